@@ -1702,12 +1702,12 @@ mod __lifecycle {
                             order: ::core::clone::Clone::clone(&input.order),
                             total: input.total,
                         };
-                        let new_key = ::core::clone::Clone::clone(&input.order);
+                        let key_new = ::core::clone::Clone::clone(&input.order);
                         let new_total = input.total;
                         self.rows_order
                             .insert(
                                 ::selvedge::__private::Box::new(OrderRow {
-                                    order: new_key,
+                                    order: key_new,
                                     total: new_total,
                                     payment: ::core::option::Option::None,
                                     state: OrderState::Placed,
@@ -1766,7 +1766,7 @@ mod __lifecycle {
                             amount: row.total,
                         };
                         let new_payment = ::core::option::Option::Some(input.payment);
-                        let also0_key = input.payment;
+                        let key_also0 = input.payment;
                         let also0_order = ::core::clone::Clone::clone(&input.order);
                         let also0_amount = row.total;
                         {
@@ -1779,7 +1779,7 @@ mod __lifecycle {
                         self.rows_payment
                             .insert(
                                 ::selvedge::__private::Box::new(PaymentRow {
-                                    payment: also0_key,
+                                    payment: key_also0,
                                     order: also0_order,
                                     amount: also0_amount,
                                     state: PaymentState::Pending,
@@ -1828,7 +1828,7 @@ mod __lifecycle {
                             payment: input.payment,
                             order: ::core::clone::Clone::clone(&row.order),
                         };
-                        let also0_key = ::core::clone::Clone::clone(&row.order);
+                        let key_also0 = ::core::clone::Clone::clone(&row.order);
                         {
                             let changed = ::selvedge::__private::present(
                                 self.rows_payment.get_mut(&input.payment),
@@ -1837,7 +1837,7 @@ mod __lifecycle {
                         }
                         {
                             let changed = ::selvedge::__private::present(
-                                self.rows_order.get_mut(&also0_key),
+                                self.rows_order.get_mut(&key_also0),
                             );
                             changed.state = OrderState::Paid;
                         }
@@ -1935,7 +1935,7 @@ mod __lifecycle {
                     let event = Closed {
                         order: ::core::clone::Clone::clone(&input.order),
                     };
-                    let also0_key = ::selvedge::__private::collect(
+                    let key_also0 = ::selvedge::__private::collect(
                         &self.rows_payment,
                         |row0| {
                             row0.order == row.order
@@ -1944,7 +1944,7 @@ mod __lifecycle {
                         |row0| (::core::clone::Clone::clone(&row0.payment),),
                     );
                     self.rows_order.remove(&input.order);
-                    for (key,) in also0_key {
+                    for (key,) in key_also0 {
                         {
                             let changed = ::selvedge::__private::present(
                                 self.rows_payment.get_mut(&key),

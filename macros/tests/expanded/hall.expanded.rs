@@ -69,14 +69,14 @@ impl HallStore {
                         party: input.party,
                         wish: input.wish,
                     };
-                    let new_key = ::core::clone::Clone::clone(&input.guest);
+                    let key_new = ::core::clone::Clone::clone(&input.guest);
                     let new_table = input.table;
                     let new_party = input.party;
                     let new_wish = input.wish;
                     self.rows_guest
                         .insert(
                             ::selvedge::__private::Box::new(GuestRow {
-                                guest: new_key,
+                                guest: key_new,
                                 table: new_table,
                                 party: new_party,
                                 wish: new_wish,

@@ -26,13 +26,13 @@ impl TwoPhaseStore {
                         }),
                     )
                 } else {
-                    let new_key = ::core::clone::Clone::clone(&input.participant);
+                    let key_new = ::core::clone::Clone::clone(&input.participant);
                     let new_sent = false;
                     let new_acknowledged = false;
                     self.rows_participant
                         .insert(
                             ::selvedge::__private::Box::new(ParticipantRow {
-                                participant: new_key,
+                                participant: key_new,
                                 sent: new_sent,
                                 acknowledged: new_acknowledged,
                                 state: ParticipantState::Working,
@@ -86,11 +86,11 @@ impl TwoPhaseStore {
                     || ::selvedge::__private::count(&self.rows_participant, |_| true),
                 ) == input.participants
                 {
-                    let new_key = ::core::clone::Clone::clone(&input.transaction);
+                    let key_new = ::core::clone::Clone::clone(&input.transaction);
                     self.rows_transaction
                         .insert(
                             ::selvedge::__private::Box::new(TransactionRow {
-                                transaction: new_key,
+                                transaction: key_new,
                                 state: TransactionState::Open,
                             }),
                         );

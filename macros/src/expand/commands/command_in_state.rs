@@ -1,6 +1,7 @@
 //! A command in one state of its row: the outcomes that are possible there.
 
-use super::effects::expand_error_struct;
+use super::effects::{effect_method, now_argument, payload_reads_row};
+use crate::expand::expressions::addressed_row::AddressedRow;
 use crate::expand::expressions::condition::expand_condition;
 use crate::expand::expressions::place::Roots;
 use crate::expand::expressions::simplify_guard::{is_true, simplify};
@@ -33,6 +34,11 @@ impl<'a> CommandInState<'a> {
             }
         }
         Self { command, entity: system.entity(command.entity), state, outcomes }
+    }
+
+    /// The roots in code that runs only in this state, and has the variable `input`.
+    pub(crate) fn roots(&self, row: TokenStream) -> Roots<'a> {
+        Roots::new(self.entity, self.state.into(), row, Some((self.command, quote!(input))))
     }
 
     pub(crate) fn accepting(&self) -> Vec<&'a Outcome> {
@@ -120,10 +126,27 @@ impl<'a> CommandInState<'a> {
         }
     }
 
+    /// Calls the method that makes the event or error of an outcome which changes no field. `row` is a reference to the
+    /// row, if there is one in this state.
+    pub(crate) fn expand_answer(&self, outcome: &Outcome, row: &TokenStream, scope: &Scope<'_>) -> TokenStream {
+        let method = effect_method(outcome, scope);
+        let now = now_argument(outcome);
+        if !payload_reads_row(outcome) {
+            return quote!(input.#method(#now));
+        }
+
+        let row = match (self.state, AddressedRow::of_outcome(self.command, outcome)) {
+            (None, _) => quote!(::core::option::Option::None),
+            (Some(_), AddressedRow::Optional) => quote!(::core::option::Option::Some(#row)),
+            (Some(_), _) => row.clone(),
+        };
+        quote!(input.#method(#now #row))
+    }
+
     /// The error of a rejecting outcome as a value of [`error_type`](Self::error_type). `row` is passed on if the error
     /// has data of the row.
     pub(super) fn expand_error(&self, outcome: &Outcome, row: &TokenStream, scope: &Scope<'_>) -> TokenStream {
-        let error = expand_error_struct(outcome, row, scope);
+        let error = self.expand_answer(outcome, row, scope);
         if self.rejecting().len() == 1 {
             return error;
         }

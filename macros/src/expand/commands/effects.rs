@@ -3,24 +3,23 @@
 //!
 //! A method reads everything before it writes anything, so that events and new values see the row before the change.
 
+use crate::expand::expressions::addressed_row::AddressedRow;
 use crate::expand::expressions::condition::expand_condition;
 use crate::expand::expressions::constant::expand_constant;
 use crate::expand::expressions::number::expand_stored_number;
 use crate::expand::expressions::place::{Roots, expand_path};
-use crate::expand::expressions::simplify_guard::{KnownState, simplify, simplify_operand};
 use crate::expand::scope::Scope;
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
 use selvedge_spec::ir::{
-    Command, Effect, Emission, Entity, Field, ListEdit, Outcome, Path, Root, Step, Type, TypeKind, ValueExpr,
+    Command, Effect, Emission, Entity, Expr, Field, ListEdit, Outcome, Path, Root, Step, Type, TypeKind, ValueExpr,
 };
 use std::collections::BTreeMap;
 
 /// Expands the methods of a command's input.
 pub(crate) fn expand_effects(command: &Command, scope: &Scope<'_>) -> TokenStream {
     let ident = scope.ident(&command.name);
-    let entity = scope.system.entity(command.entity);
-    let expand_outcome = |outcome| OutcomeExpander::new(command, entity, scope).expand_method(outcome);
+    let expand_outcome = |outcome| OutcomeExpander::new(command, outcome, scope).expand_method(outcome);
     let methods: Vec<_> = command.outcomes.iter().filter_map(expand_outcome).collect();
     if methods.is_empty() {
         return TokenStream::new();
@@ -34,15 +33,6 @@ pub(crate) fn expand_effects(command: &Command, scope: &Scope<'_>) -> TokenStrea
 /// The method of an outcome.
 pub(super) fn effect_method(outcome: &Outcome, scope: &Scope<'_>) -> Ident {
     scope.derived(&format!("answer_{}", outcome.name), &outcome.name)
-}
-
-/// Calls the method that makes the error of a rejecting outcome. `row` is its argument if the error has data of the
-/// row.
-pub(crate) fn expand_error_struct(outcome: &Outcome, row: &TokenStream, scope: &Scope<'_>) -> TokenStream {
-    let method = effect_method(outcome, scope);
-    let row = payload_reads_row(outcome).then(|| row.clone());
-    let now = now_argument(outcome);
-    quote!(input.#method(#now #row))
 }
 
 /// The first argument of an outcome's method, if its values read the clock.
@@ -75,7 +65,7 @@ fn reads_row(source: &ValueExpr) -> bool {
         ValueExpr::Path(path) => path.root == Root::Row,
         ValueExpr::Record(..) | ValueExpr::List(..) => source.parts().into_iter().any(reads_row),
         ValueExpr::Number(number) => {
-            let mut reads = false;
+            let mut reads = number.contains(|part| matches!(part, Expr::In(Root::Row, _) | Expr::Exists(Root::Row, _)));
             number.visit_paths(&mut |path| reads |= path.root == Root::Row);
             reads
         }
@@ -96,8 +86,10 @@ pub(crate) struct OutcomeExpander<'a, 's> {
 }
 
 impl<'a, 's> OutcomeExpander<'a, 's> {
-    fn new(command: &'a Command, entity: &'a Entity, scope: &'s Scope<'a>) -> Self {
-        let roots = Roots::new(entity, quote!(row), Some((command, quote!(self))));
+    fn new(command: &'a Command, outcome: &Outcome, scope: &'s Scope<'a>) -> Self {
+        let entity = scope.system.entity(command.entity);
+        let roots =
+            Roots::new(entity, AddressedRow::of_outcome(command, outcome), quote!(row), Some((command, quote!(self))));
         Self { command, entity, roots, scope, uses: BTreeMap::new() }
     }
 
@@ -119,7 +111,7 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
         Some(match &outcome.effect {
             Effect::Keep | Effect::Delete if !emits => return None,
             Effect::Reject { .. } | Effect::Keep | Effect::Delete => {
-                let row = payload_reads_row(outcome).then(|| quote!(row: &#row));
+                let row = self.row_parameter(outcome);
                 quote!(#[inline] fn #method(self #now, #row) -> #event_type { #event })
             }
             Effect::Move(_) | Effect::Update => {
@@ -144,6 +136,18 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
                 }
             }
         })
+    }
+
+    /// The parameter for the row in the method of an outcome that changes no field.
+    fn row_parameter(&self, outcome: &Outcome) -> TokenStream {
+        let row = self.scope.row_type(self.entity);
+        if !payload_reads_row(outcome) {
+            TokenStream::new()
+        } else if AddressedRow::of_outcome(self.command, outcome) == AddressedRow::Optional {
+            quote!(row: ::core::option::Option<&#row>)
+        } else {
+            quote!(row: &#row)
+        }
     }
 
     fn count_uses(&mut self, outcome: &Outcome) {
@@ -266,9 +270,9 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
                     self.is_last_use(path);
                 });
                 if number.is_condition() {
-                    expand_condition(&simplify(number, KnownState::Any), &self.roots, self.scope)
+                    expand_condition(number, &self.roots, self.scope)
                 } else {
-                    expand_stored_number(&simplify_operand(number, KnownState::Any), ty, &self.roots, self.scope)
+                    expand_stored_number(number, ty, &self.roots, self.scope)
                 }
             }
             ValueExpr::Record(id, parts) => {

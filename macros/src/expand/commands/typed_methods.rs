@@ -2,12 +2,13 @@
 
 use super::command_in_state::{CommandInState, error_struct};
 use super::describe::outcome_list;
-use super::effects::{effect_method, expand_error_struct, now_argument, payload_reads_row};
+use super::effects::{effect_method, now_argument};
 use super::machine::{expand_constructors, expand_transition};
 use super::outcome_enums::describe_states;
 use super::replies::event_member;
 use super::signatures::expand_keyless_method;
 use super::touched_rows::is_multi_row;
+use crate::expand::expressions::addressed_row::AddressedRow;
 use crate::expand::expressions::place::Roots;
 use crate::expand::scope::{Docs, Now, Scope, docs};
 use crate::expand::states::getters::expand_state_getters;
@@ -116,7 +117,8 @@ fn expand_method(states: &[&CommandInState<'_>], state_type: &TokenStream, scope
     let owned = command.may_delete().then(|| quote!(where R: #krate::Owned<#row>));
     let key = scope.ident(&declared.inputs[declared.key_input].name);
     let name = &declared.name.text;
-    let roots = Roots::new(command.entity, quote!(self.row), Some((declared, quote!(input))));
+    // Several states can share the method.
+    let roots = Roots::new(command.entity, AddressedRow::Present, quote!(self.row), Some((declared, quote!(input))));
     let body = command.expand_outcomes(&roots, scope, |outcome| expand_method_outcome(outcome, command, scope));
 
     let (visibility, keyless) = if scope.is_machine() {
@@ -155,7 +157,7 @@ fn expand_method_outcome(outcome: &Outcome, command: &CommandInState<'_>, scope:
     let effect = effect_method(outcome, scope);
     let event = event_member(outcome);
     let now = now_argument(outcome);
-    let row = payload_reads_row(outcome).then(|| quote!(&self.row));
+    let answer = command.expand_answer(outcome, &quote!(&self.row), scope);
 
     let (statement, value) = match (&outcome.effect, outcome.emits.is_some()) {
         (Effect::Move(_), true) => (
@@ -169,9 +171,9 @@ fn expand_method_outcome(outcome: &Outcome, command: &CommandInState<'_>, scope:
             (quote!(let event = input.#effect(#now &mut self.row);), quote!(#path { #field: self, #event }))
         }
         (Effect::Update, false) => (quote!(input.#effect(#now &mut self.row);), quote!(#path { #field: self })),
-        (Effect::Keep, true) => (quote!(let event = input.#effect(#now #row);), quote!(#path { #field: self, #event })),
+        (Effect::Keep, true) => (quote!(let event = #answer;), quote!(#path { #field: self, #event })),
         (Effect::Keep, false) => (quote!(), quote!(#path { #field: self })),
-        (_, true) => (quote!(let event = input.#effect(#now #row);), quote!(#path { #event })),
+        (_, true) => (quote!(let event = #answer;), quote!(#path { #event })),
         (_, false) => (quote!(), path),
     };
 
@@ -201,7 +203,7 @@ pub(super) fn expand_function(command: &CommandInState<'_>, scope: &Scope<'_>) -
             quote!(::core::result::Result<#outcome_enum, #error>)
         }
     };
-    let roots = Roots::new(command.entity, quote!(), Some((declared, quote!(input)))).in_state_module(scope);
+    let roots = command.roots(quote!()).in_state_module(scope);
     let body = command.expand_outcomes(&roots, scope, |outcome| expand_function_outcome(outcome, command, scope));
     // An outcome that keeps the absence of a row reads no input.
     let keeps = command.accepting().iter().any(|outcome| matches!(outcome.effect, Effect::Keep));
@@ -222,7 +224,7 @@ fn expand_function_outcome(outcome: &Outcome, command: &CommandInState<'_>, scop
     let root = scope.root_from_state();
     let variant = scope.pascal(&outcome.name);
     if outcome.is_rejection() {
-        let mut error = expand_error_struct(outcome, &quote!(), scope);
+        let mut error = command.expand_answer(outcome, &quote!(), scope);
         if command.rejecting().len() > 1 {
             let rejection_enum = command.rejection_enum(scope);
             error = quote!(#rejection_enum::#variant(#error));
@@ -245,7 +247,10 @@ fn expand_function_outcome(outcome: &Outcome, command: &CommandInState<'_>, scop
         (Effect::Create | Effect::CreateIn(_), false) => {
             quote!(#outcome_enum::#variant { #field: #root #typed_row::of(#private::Box::new(input.#effect(#now ))) })
         }
-        (_, true) => quote!({ let event = input.#effect(#now); #outcome_enum::#variant { #event } }),
+        (_, true) => {
+            let answer = command.expand_answer(outcome, &quote!(), scope);
+            quote!({ let event = #answer; #outcome_enum::#variant { #event } })
+        }
         (_, false) => quote!(#outcome_enum::#variant),
     };
 

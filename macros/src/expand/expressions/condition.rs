@@ -1,19 +1,25 @@
-//! Simplified conditions as Rust expressions of type `bool`.
+//! Conditions as Rust expressions of type `bool`.
 //!
 //! The declaration's checker guarantees that a guard never depends on an absent field. A comparison through an absent
 //! field may therefore have any result; it is `false`.
 
+use super::addressed_row::AddressedRow;
 use super::constant::{expand_compared_constant, expand_unwrapping, value_type, wrapped_type};
 use super::number::{expand_integer, expand_number, is_computed};
 use super::place::{Form, Place, Roots, bound_ident, expand_exists, expand_lookup, expand_path};
+use super::simplify_guard::simplify;
 use crate::expand::scope::Scope;
 use proc_macro2::{Ident, TokenStream, TokenTree};
 use quote::quote;
 use selvedge_spec::ir::{Comparison, Elements, Entity, Expr, ListQuery, Literal, Path, Root, Rows, StateId, Type};
 use std::collections::BTreeSet;
 
-/// Expands a condition to an expression of type `bool`.
+/// Expands a condition to an expression of type `bool`, without the parts that the known row decides.
 pub(crate) fn expand_condition<'a>(expr: &Expr, roots: &Roots<'a>, scope: &Scope<'a>) -> TokenStream {
+    expand_simplified(&simplify(expr, roots.addressed), roots, scope)
+}
+
+fn expand_simplified<'a>(expr: &Expr, roots: &Roots<'a>, scope: &Scope<'a>) -> TokenStream {
     match expr {
         Expr::All(parts) if parts.is_empty() => quote!(true),
         Expr::Any(parts) if parts.is_empty() => quote!(false),
@@ -26,7 +32,7 @@ pub(crate) fn expand_condition<'a>(expr: &Expr, roots: &Roots<'a>, scope: &Scope
             quote!(#(#parts)||*)
         }
         Expr::Not(inner) => {
-            let inner = expand_condition(inner, roots, scope);
+            let inner = expand_simplified(inner, roots, scope);
             quote!(!(#inner))
         }
         Expr::Compare(comparison, left, right) => expand_comparison(*comparison, left, right, roots, scope),
@@ -43,6 +49,10 @@ pub(crate) fn expand_condition<'a>(expr: &Expr, roots: &Roots<'a>, scope: &Scope
         Expr::Exists(Root::Other(lookup), expected) => {
             let exists = expand_exists(lookup, roots, scope);
             if *expected { exists } else { quote!(!#exists) }
+        }
+        Expr::Exists(Root::Row, expected) if roots.addressed == AddressedRow::Optional => {
+            let row = &roots.row;
+            if *expected { quote!(#row.is_some()) } else { quote!(#row.is_none()) }
         }
         Expr::Quantified { .. } | Expr::Unique(..) => expand_quantifier(expr, roots, scope),
         Expr::Elements(elements) => expand_elements(elements, roots, scope),
@@ -75,13 +85,20 @@ fn expand_state_test<'a>(root: &Root, states: &BTreeSet<StateId>, roots: &Roots<
             let matches = matches(scope.system.entity(lookup.entity), &quote!(inner));
             quote!(#row.is_some_and(|inner| #matches))
         }
-        _ => matches(roots.entity, &roots.row),
+        Root::Row if roots.addressed == AddressedRow::Optional => {
+            let row = &roots.row;
+            let matches = matches(roots.entity, &quote!(inner));
+            quote!(#row.is_some_and(|inner| #matches))
+        }
+        Root::Row => matches(roots.entity, &roots.row),
+        Root::Input | Root::Key(..) | Root::Element(_) => unreachable!("only rows have a state"),
+        Root::Before | Root::After | Root::Basis => unreachable!("only rules have these rows"),
     }
 }
 
 /// Expands a part of a conjunction or disjunction, in parentheses if it is one itself.
 fn expand_part<'a>(expr: &Expr, roots: &Roots<'a>, scope: &Scope<'a>) -> TokenStream {
-    let tokens = expand_condition(expr, roots, scope);
+    let tokens = expand_simplified(expr, roots, scope);
     match expr {
         Expr::All(parts) | Expr::Any(parts) if parts.len() > 1 => quote!((#tokens)),
         _ => tokens,

@@ -3,7 +3,6 @@
 use super::condition::{expand_aggregate, expand_elements};
 use super::constant::{expand_constant, expand_unwrapping, expand_wrapping, value_type, wrapped_type};
 use super::place::{Form, Place, Roots, expand_path, record_fields};
-use super::simplify_guard::{KnownState, simplify_operand};
 use crate::expand::scope::Scope;
 use proc_macro2::{Literal as Token, TokenStream};
 use quote::quote;
@@ -84,7 +83,7 @@ pub(super) fn expand_key<'a>(key: &Expr, ty: &'a Type, roots: &Roots<'a>, scope:
     if matches!(key, Expr::Literal(_) | Expr::Record(..)) {
         return (expand_key_part(key, ty, roots, scope), true);
     }
-    let number = expand_number(&simplify_operand(key, KnownState::Any), roots, scope);
+    let number = expand_number(key, roots, scope);
     let wrapped = wrap(quote!(key), ty, scope);
     (quote!(::core::primitive::i64::try_from(#number).ok().map(|key| #wrapped)), false)
 }
@@ -108,7 +107,7 @@ fn expand_key_part<'a>(part: &Expr, ty: &'a Type, roots: &Roots<'a>, scope: &Sco
             let record = scope.ident(&scope.system.type_def(*id).name);
             quote!(#record { #(#fields),* })
         }
-        number => expand_stored_number(&simplify_operand(number, KnownState::Any), ty, roots, scope),
+        number => expand_stored_number(number, ty, roots, scope),
     }
 }
 

@@ -1,7 +1,8 @@
 //! Paths of the declaration, such as `self.outer.depth`, as Rust expressions.
 
+use super::addressed_row::AddressedRow;
 use super::number::expand_key;
-use super::simplify_guard::{KnownState, simplify_operand};
+use super::simplify_guard::simplify_operand;
 use crate::expand::scope::Scope;
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
@@ -13,8 +14,10 @@ use selvedge_spec::ir::{Command, Entity, Expr, Field, Lookup, Path, Root, Slot, 
 pub(crate) struct Roots<'a> {
     /// The entity that the command or the view is about.
     pub(crate) entity: &'a Entity,
-    /// The expression for its row.
-    pub(crate) row: TokenStream,
+    /// What the function knows of its row.
+    pub(super) addressed: AddressedRow,
+    /// The expression for that row. It is not used if the row is absent.
+    pub(super) row: TokenStream,
     /// The inputs of the command or the parameters of the view, and the expression for their struct.
     pub(crate) input: Option<(&'a [Field], TokenStream)>,
     /// The prefix of paths to the root of the expansion.
@@ -29,10 +32,16 @@ pub(crate) struct Roots<'a> {
 
 impl<'a> Roots<'a> {
     /// The roots in a function at the root of the expansion.
-    pub(crate) fn new(entity: &'a Entity, row: TokenStream, input: Option<(&'a Command, TokenStream)>) -> Self {
+    pub(crate) fn new(
+        entity: &'a Entity,
+        addressed: AddressedRow,
+        row: TokenStream,
+        input: Option<(&'a Command, TokenStream)>,
+    ) -> Self {
         let input = input.map(|(command, input)| (command.inputs.as_slice(), input));
         Self {
             entity,
+            addressed,
             row,
             input,
             root: TokenStream::new(),
@@ -44,18 +53,16 @@ impl<'a> Roots<'a> {
 
     /// The same roots in a function with the parameter `totals`.
     pub(crate) fn with_totals(mut self, totals: &[StoredTotal]) -> Self {
-        self.totals = totals.iter().map(|total| simplify_operand(&total.aggregate, KnownState::Any)).collect();
+        self.totals = totals.iter().map(|total| simplify_operand(&total.aggregate, self.addressed)).collect();
         self
     }
 
-    /// The index of an aggregate in `totals`. No total tests the addressed row's state, so it has one simplified form.
+    /// The index of an aggregate in `totals`.
     pub(super) fn total(&self, aggregate: &Expr) -> Option<usize> {
         if !self.bound.is_empty() {
             return None;
         }
-        self.totals
-            .iter()
-            .position(|total| total == aggregate || *total == simplify_operand(aggregate, KnownState::Any))
+        self.totals.iter().position(|total| total == aggregate || *total == simplify_operand(aggregate, self.addressed))
     }
 
     /// The same roots in the module of a state.
@@ -207,7 +214,7 @@ fn expand_first_step<'a>(root: &Root, step: Step, roots: &Roots<'a>, scope: &Sco
             let (tokens, is_sure) = expand_key(key, ty, roots, scope);
             Place { tokens, ty, form: if is_sure { Form::Plain } else { Form::Optional } }
         }
-        (Root::Row, Step::Slot(slot)) => Place::field(&roots.row, column(roots.entity, slot), scope),
+        (Root::Row, Step::Slot(slot)) => expand_own_field(column(roots.entity, slot), roots, scope),
         (Root::Bound(depth), Step::Slot(slot)) => {
             let row = bound_ident(*depth);
             Place::field(&quote!(#row), column(roots.bound[*depth], slot), scope)
@@ -217,6 +224,20 @@ fn expand_first_step<'a>(root: &Root, step: Step, roots: &Roots<'a>, scope: &Sco
             Place::field_of_option(&expand_lookup(lookup, roots, scope), column, scope)
         }
         (root, step) => unreachable!("the checked declaration does not read {step:?} of {root:?}"),
+    }
+}
+
+/// A field of the addressed row. An absent row is like a lookup that finds nothing: the declaration proves that no
+/// result depends on its fields, but an expression can still name them behind a condition that is false.
+fn expand_own_field<'a>(field: &'a Field, roots: &Roots<'a>, scope: &Scope<'a>) -> Place<'a> {
+    match roots.addressed {
+        AddressedRow::In(_) | AddressedRow::Present => Place::field(&roots.row, field, scope),
+        AddressedRow::Optional => Place::field_of_option(&roots.row, field, scope),
+        AddressedRow::Absent => {
+            let root = &roots.root;
+            let row = scope.row_type(roots.entity);
+            Place::field_of_option(&quote!(::core::option::Option::<&#root #row>::None), field, scope)
+        }
     }
 }
 

@@ -1,26 +1,10 @@
-//! Partial evaluation of guards.
+//! Partial evaluation of guards and other conditions.
 //!
-//! The expansion of a guard runs where the row's state is already known: in a method of one state, or where the row is
-//! absent. `simplify` replaces the parts of the guard that this knowledge decides.
+//! The expansion of a condition mostly runs where the row's state is already known: in a method of one state, or where
+//! the row is absent. `simplify` replaces the parts that this knowledge decides.
 
-use selvedge_spec::ir::{Expr, Literal, Root, StateId};
-
-/// The state of the row, as far as it is known where a guard is evaluated.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum KnownState {
-    /// There is no row.
-    Absent,
-    /// The row is in this state.
-    In(StateId),
-    /// There is a row in some state.
-    Any,
-}
-
-impl From<Option<StateId>> for KnownState {
-    fn from(state: Option<StateId>) -> Self {
-        state.map_or(Self::Absent, Self::In)
-    }
-}
+use super::addressed_row::AddressedRow;
+use selvedge_spec::ir::{Expr, Literal, Root};
 
 const TRUE: Expr = Expr::All(Vec::new());
 const FALSE: Expr = Expr::Any(Vec::new());
@@ -35,12 +19,13 @@ pub(crate) fn is_true(expr: &Expr) -> bool {
 }
 
 /// Simplifies a condition by what is known of the row's state.
-pub(crate) fn simplify(expr: &Expr, known: KnownState) -> Expr {
+pub(crate) fn simplify(expr: &Expr, known: AddressedRow) -> Expr {
     match (expr, known) {
         (Expr::Literal(Literal::Bool(value)), _) => constant(*value),
-        (Expr::Exists(Root::Row, expected), known) => constant((known != KnownState::Absent) == *expected),
-        (Expr::In(Root::Row, states), KnownState::In(state)) => constant(states.contains(&state)),
-        (Expr::In(Root::Row, _), KnownState::Absent) => FALSE,
+        (Expr::Exists(Root::Row, expected), AddressedRow::Absent) => constant(!expected),
+        (Expr::Exists(Root::Row, expected), AddressedRow::In(_) | AddressedRow::Present) => constant(*expected),
+        (Expr::In(Root::Row, states), AddressedRow::In(state)) => constant(states.contains(&state)),
+        (Expr::In(Root::Row, _), AddressedRow::Absent) => FALSE,
         (Expr::Not(inner), _) => negate(simplify(inner, known)),
         (Expr::All(parts), _) => join(parts, known, true),
         (Expr::Any(parts), _) => join(parts, known, false),
@@ -52,7 +37,7 @@ pub(crate) fn simplify(expr: &Expr, known: KnownState) -> Expr {
 }
 
 /// Simplifies the conditions within a number.
-pub(crate) fn simplify_operand(operand: &Expr, known: KnownState) -> Expr {
+pub(crate) fn simplify_operand(operand: &Expr, known: AddressedRow) -> Expr {
     operand.map_children(
         |child, role| if role.is_condition { simplify(child, known) } else { simplify_operand(child, known) },
     )
@@ -60,7 +45,7 @@ pub(crate) fn simplify_operand(operand: &Expr, known: KnownState) -> Expr {
 
 /// Simplifies a conjunction (`all`) or a disjunction: drops neutral parts, stops at a deciding one, and flattens nested
 /// ones.
-fn join(parts: &[Expr], known: KnownState, all: bool) -> Expr {
+fn join(parts: &[Expr], known: AddressedRow, all: bool) -> Expr {
     let mut flat = Vec::new();
     for part in parts {
         match simplify(part, known) {
@@ -91,7 +76,7 @@ fn negate(expr: Expr) -> Expr {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use selvedge_spec::ir::{Path, Step};
+    use selvedge_spec::ir::{Path, StateId, Step};
     use std::collections::BTreeSet;
 
     /// Evaluates a condition in a state, with two optional inputs that are present or absent.

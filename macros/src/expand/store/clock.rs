@@ -1,9 +1,9 @@
 //! The clock and the timers of a store. A declaration that does not read `now` gets none of this.
 
+use crate::expand::expressions::addressed_row::AddressedRow;
 use crate::expand::expressions::condition::expand_condition;
 use crate::expand::expressions::number::expand_number;
 use crate::expand::expressions::place::Roots;
-use crate::expand::expressions::simplify_guard::{KnownState, simplify};
 use crate::expand::scope::Scope;
 use proc_macro2::TokenStream;
 use quote::quote;
@@ -53,8 +53,8 @@ fn expand_timers(command: &Command, scope: &Scope<'_>) -> Option<TokenStream> {
     let private = scope.private();
     let entity = scope.system.entity(command.entity);
     let rows = scope.rows_field(entity);
-    let roots = Roots::new(entity, quote!(row), None);
-    let condition = expand_condition(&simplify(&due.condition, KnownState::Any), &roots, scope);
+    let roots = Roots::new(entity, AddressedRow::Present, quote!(row), None);
+    let condition = expand_condition(&due.condition, &roots, scope);
     let instant = expand_number(&due.instant, &roots, scope);
     let name = scope.ident(&command.name);
     let input = scope.ident(&command.inputs[command.key_input].name);

@@ -9,7 +9,6 @@ use crate::expand::commands::effects::OutcomeExpander;
 use crate::expand::commands::replies::expand_accepted;
 use crate::expand::expressions::condition::{expand_row_test, expand_rows};
 use crate::expand::expressions::place::{Roots, expand_path};
-use crate::expand::expressions::simplify_guard::{KnownState, simplify};
 use crate::expand::scope::{Now, Scope};
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
@@ -52,7 +51,7 @@ pub(super) fn expand_execute_method(id: CommandId, command: &Command, scope: &Sc
 }
 
 fn expand_outcomes(command: &CommandInState<'_>, totals: &[StoredTotal], scope: &Scope<'_>) -> TokenStream {
-    let roots = Roots::new(command.entity, quote!(row), Some((command.command, quote!(input)))).with_totals(totals);
+    let roots = command.roots(quote!(row)).with_totals(totals);
     command.expand_outcomes(&roots, scope, |outcome| expand_outcome(outcome, command, &roots, scope))
 }
 
@@ -153,6 +152,11 @@ impl<'a> RowChange<'a> {
         format_ident!("{}_{name}", self.prefix)
     }
 
+    /// The variable for the key. The prefix comes last, because a field can be called `key`.
+    fn key_variable(&self) -> Ident {
+        format_ident!("key_{}", self.prefix)
+    }
+
     /// The variables that contain the new values of fields.
     fn value_variables(&self) -> Vec<Ident> {
         self.sets.iter().map(|set| self.variable(&self.entity.field(set.field).name.text)).collect()
@@ -165,7 +169,7 @@ impl<'a> RowChange<'a> {
     /// The `let` statements that read keys, new values and events.
     fn expand_reads(&self, command: &'a Command, roots: &Roots<'a>, scope: &Scope<'a>) -> TokenStream {
         let private = scope.private();
-        let key = self.variable("key");
+        let key = self.key_variable();
         let variables = [self.value_variables(), self.event_variables()].concat();
         let expand_values = |roots: &Roots<'a>| -> Vec<TokenStream> {
             let mut expander = OutcomeExpander::in_store(command, roots.clone(), scope);
@@ -180,7 +184,7 @@ impl<'a> RowChange<'a> {
                 let key_field = scope.ident(&self.entity.key.name);
                 let values = expand_values(&inner);
                 let rows = expand_rows(self.entity, scope);
-                let test = expand_row_test(self.entity, &simplify(condition, KnownState::Any), roots, scope);
+                let test = expand_row_test(self.entity, condition, roots, scope);
                 let read = quote!(|#row| (::core::clone::Clone::clone(&#row.#key_field), #(#values,)*));
                 // Events are in the order of their rows' keys.
                 let collect = if self.emits.is_empty() { quote!(collect) } else { quote!(collect_sorted) };
@@ -202,7 +206,7 @@ impl<'a> RowChange<'a> {
 
     /// The statements that change the rows.
     fn expand_writes(&self, scope: &Scope<'_>) -> TokenStream {
-        let key = self.variable("key");
+        let key = self.key_variable();
         let variables = [self.value_variables(), self.event_variables()].concat();
         match &self.rows {
             ChangedRows::Named(input) => self.expand_write(&quote!(input.#input), scope),
@@ -260,7 +264,7 @@ impl<'a> RowChange<'a> {
         let state_enum = scope.state_enum(self.entity);
         let initial = scope.ident(&self.entity.state(self.entity.created_in(self.effect)).name);
         let key_field = scope.ident(&self.entity.key.name);
-        let key = self.variable("key");
+        let key = self.key_variable();
         let fields = self.entity.fields.iter().enumerate().map(|(index, field)| {
             let ident = scope.ident(&field.name);
             let is_set = self.sets.iter().any(|set| set.field == FieldId(index));

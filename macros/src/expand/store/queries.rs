@@ -2,9 +2,9 @@
 
 use super::layout::variant;
 use super::views::{expand_filtered_rows, view_row};
+use crate::expand::expressions::addressed_row::AddressedRow;
 use crate::expand::expressions::condition::expand_condition;
 use crate::expand::expressions::place::Roots;
-use crate::expand::expressions::simplify_guard::{KnownState, simplify};
 use crate::expand::scope::{Scope, docs};
 use crate::expand::types::expand_struct;
 use crate::expand::types::struct_field::StructField;
@@ -70,9 +70,9 @@ fn expand_candidates(view: &View, stored: &StoredQuery<'_>, scope: &Scope<'_>) -
     let Some(related) = view.related() else { return rows };
 
     let entity = scope.system.entity(view.entity);
-    let mut roots = Roots::new(entity, quote!(row), None);
+    let mut roots = Roots::new(entity, AddressedRow::Present, quote!(row), None);
     roots.input = Some((&stored.query.parameters, quote!(input)));
-    let test = expand_condition(&simplify(related, KnownState::Any), &roots, scope);
+    let test = expand_condition(related, &roots, scope);
 
     let row = scope.row_type(entity);
     let parameters = query_struct(view, scope);

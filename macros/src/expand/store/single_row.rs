@@ -8,9 +8,7 @@
 
 use super::state_match::{execute_method, expand_state_match};
 use crate::expand::commands::command_in_state::{CommandInState, error_struct};
-use crate::expand::commands::effects::expand_error_struct;
 use crate::expand::commands::replies::{event_member, expand_accepted};
-use crate::expand::expressions::place::Roots;
 use crate::expand::scope::{Now, Scope};
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
@@ -177,9 +175,9 @@ fn expand_illegal(command: &CommandInState<'_>, takes_row: bool, scope: &Scope<'
 
 /// Expands the rejecting outcomes of an illegal command to their replies.
 fn expand_rejections(command: &CommandInState<'_>, row: &TokenStream, scope: &Scope<'_>) -> TokenStream {
-    let roots = Roots::new(command.entity, quote!(row), Some((command.command, quote!(input))));
+    let roots = command.roots(quote!(row));
     command.expand_outcomes(&roots, scope, |outcome| {
-        expand_rejected_reply(outcome, &expand_error_struct(outcome, row, scope), command, scope)
+        expand_rejected_reply(outcome, &command.expand_answer(outcome, row, scope), command, scope)
     })
 }
 

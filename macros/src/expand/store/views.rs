@@ -1,8 +1,9 @@
 //! Views: the struct of a view's rows, and the store's method that returns them.
 
+use crate::expand::expressions::addressed_row::AddressedRow;
 use crate::expand::expressions::condition::{contains_ident, expand_condition};
 use crate::expand::expressions::place::{Place, Roots};
-use crate::expand::expressions::simplify_guard::{KnownState, is_true, simplify};
+use crate::expand::expressions::simplify_guard::{is_true, simplify};
 use crate::expand::scope::{Now, Scope, docs};
 use crate::expand::types::expand_struct;
 use crate::expand::types::struct_field::StructField;
@@ -71,9 +72,10 @@ pub(super) fn expand_filtered_rows(view: &View, scope: &Scope<'_>) -> TokenStrea
     let entity = scope.system.entity(view.entity);
     let (row, rows) = (scope.row_type(entity), scope.rows_field(entity));
     let all = quote!(self.#rows.values());
-    let filter = view.filter.as_ref().map(|filter| simplify(filter, KnownState::Any)).filter(|filter| !is_true(filter));
+    let filter =
+        view.filter.as_ref().map(|filter| simplify(filter, AddressedRow::Present)).filter(|filter| !is_true(filter));
     let Some(filter) = filter else { return all };
-    let test = expand_condition(&filter, &Roots::new(entity, quote!(row), None), scope);
+    let test = expand_condition(&filter, &Roots::new(entity, AddressedRow::Present, quote!(row), None), scope);
     let capture = (view.reads_clock() || contains_ident(&test, &format_ident!("self"))).then(|| quote!(move));
     quote!(::core::iter::Iterator::filter(#all, #capture |row: &&#row| #test))
 }

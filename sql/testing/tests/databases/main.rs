@@ -1,5 +1,6 @@
 //! `selvedge-sql` and its schemas on `SQLite` and on a real `PostgreSQL`.
 
+mod addressed_row;
 mod backfills;
 mod cancellation;
 mod columns;
