@@ -99,6 +99,8 @@ const PAIRS: &[(&str, Code)] = &[
     ),
     // Stored conditions.
     ("input.any > 0 => set { «is_low¦label» = (self.count < 3 || input.alias is none) }", Code::TypeMismatch),
+    ("input.any > 0 => set { «is_low¦label» = self.is_low implies (self.count < 3) }", Code::TypeMismatch),
+    ("input.any > 0 => set { «is_low¦label» = (self.count < 3) implies (input.alias is none) }", Code::TypeMismatch),
     ("input.any > 0 => set { is_low = «!self.is_low¦!present» }", Code::TypeMismatch),
     ("input.any > 0 => set { is_low = «count(¦(some »x in Item: x.id == input.id)« > 0¦» }", Code::TypeMismatch),
 ];

@@ -261,6 +261,10 @@ fn is_condition(tokens: &[TokenTree]) -> bool {
     tokens.iter().enumerate().any(|(index, token)| match (token, tokens.get(index + 1)) {
         (TokenTree::Punct(punct), _) => "=<>!&|".contains(punct.as_char()),
         (TokenTree::Ident(word), Some(TokenTree::Ident(_))) => ["is", "in", "implies"].iter().any(|it| word == it),
+        // At the start or after an operator, this would be the conversion to a type of that name.
+        (TokenTree::Ident(word), Some(TokenTree::Group(_))) if word == "implies" => {
+            matches!(tokens[..index].last(), Some(TokenTree::Ident(_) | TokenTree::Group(_)))
+        }
         (TokenTree::Ident(word), Some(TokenTree::Group(states))) => {
             word == "in" && index > 0 && states.delimiter() == Delimiter::Brace
         }
