@@ -76,8 +76,11 @@ fn no_command_refuses_a_declaration_unless_the_manual_says_so() {
         return;
     }
     let allowed = allowed_refusals();
-    let kinds: [&[Construct]; 3] =
-        [&[Construct::Tenants, Construct::Timers, Construct::Outside], &[Construct::Reads], &Construct::ON_REQUEST];
+    let kinds: [&[Construct]; 3] = [
+        &[Construct::Tenants, Construct::Timers, Construct::Outside],
+        &[Construct::Reads],
+        &[Construct::ConditionalAlso, Construct::Impossible, Construct::EveryStep, Construct::Until],
+    ];
 
     let mut wrong = Vec::new();
     let mut counts = BTreeMap::from([("answered", 0), ("refused", 0)]);

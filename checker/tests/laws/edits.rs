@@ -40,12 +40,16 @@ fn command(outline: &Outline, name: &str, guard: &str, effect: &str) -> Command 
         entity: "Lamp".to_owned(),
         actor: None,
         sender: Sender::Client,
+        bindings: Vec::new(),
         outcomes: outcomes.into(),
     }
 }
 
 fn texts(commands: &mut [Command]) -> impl Iterator<Item = &mut String> {
-    commands.iter_mut().flat_map(|it| &mut it.outcomes).flat_map(|it| it.guard.iter_mut().chain(&mut it.effects))
+    commands.iter_mut().flat_map(|Command { bindings, outcomes, .. }| {
+        let in_outcomes = outcomes.iter_mut().flat_map(|it| it.guard.iter_mut().chain(&mut it.effects));
+        bindings.iter_mut().map(|binding| &mut binding.value).chain(in_outcomes)
+    })
 }
 
 fn add_owner(outline: &mut Outline) {

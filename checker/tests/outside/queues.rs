@@ -2,7 +2,7 @@
 //!
 //! Time passes in ticks of a millisecond. Timers have no `delay`, and clocks no skew.
 
-use selvedge_spec::interpret::{Input, Row, StepResult, Value, World, apply, commands, first_worlds, step_at};
+use selvedge_spec::interpret::{Input, Row, Scope, StepResult, Value, World, apply, commands, first_worlds, step_at};
 use selvedge_spec::ir::{CommandId, EntityId, System};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -88,9 +88,11 @@ pub(super) fn explore(system: &System) -> (BTreeSet<QueueWorld>, Reached) {
     let mut reached = Reached::default();
     while let Some(world) = open.pop() {
         let mut steps = Steps { system, from: &world, to: Vec::new(), has_progress: false };
-        steps.by_clients(&sent);
-        steps.by_webhooks();
-        world.outbox.keys().for_each(|row| steps.by_worker(row));
+        if !system.end_of_runs(0).is_some_and(|end| Scope::world(system, &world.rows).holds(end) == Ok(true)) {
+            steps.by_clients(&sent);
+            steps.by_webhooks();
+            world.outbox.keys().for_each(|row| steps.by_worker(row));
+        }
         steps.tick();
         reached.add(system, &world.rows, world.now, !steps.has_progress);
 

@@ -13,20 +13,25 @@ const DEPENDENCIES: &str = concat!(
     concat!("selvedge-spec = { path = '", env!("CARGO_MANIFEST_DIR"), "/../spec', default-features = false }\n"),
 );
 
+/// The first seed of machines, which would otherwise repeat the contexts.
+const MACHINE_SEEDS: u64 = 1 << 32;
+
 #[test]
 #[ignore = "slow: compiles other crates"]
 fn compiled_declarations_answer_as_declared() {
+    use Construct::{Also, AnswersWithoutRow, ConditionalAlso, Impossible};
+
     let generator = Generator::all()
         .without(Construct::Time, "the driver of footprints has no clock; see `time::random`")
         .without(Construct::Outside, "no code is generated for it; see `outside::random`");
 
-    let declarations = generator
-        .clone()
-        .with(Construct::ConditionalAlso)
-        .with(Construct::Impossible)
-        .declarations()
-        .take(4)
-        .chain(generator.declarations());
+    let machines = generator.declarations_from(MACHINE_SEEDS).filter_map(|drawn| drawn.as_machine());
+    let sets: [&[Construct]; 4] =
+        [&[], &[AnswersWithoutRow, Also], &[AnswersWithoutRow], &[ConditionalAlso, Impossible]];
+    let mut contexts = generator.declarations_with_each(&sets);
+
+    let declarations =
+        machines.flat_map(|machine| contexts.by_ref().take(sets.len()).chain([machine]).collect::<Vec<_>>());
     let (count, agreeing) = Programs { name: "random", dependencies: DEPENDENCIES, source }.run(declarations, 40);
     assert_eq!(agreeing, count);
 }

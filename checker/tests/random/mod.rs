@@ -5,6 +5,7 @@
 //! result is committed.
 
 mod cached;
+mod cells;
 mod commands;
 mod compiled;
 mod logs;
@@ -129,7 +130,9 @@ fn engines_agree_on_declarations_whose_rows_are_related() {
 }
 
 #[test]
-fn engines_agree_on_the_constructs_on_request() {
-    let sets = Construct::ON_REQUEST.each_ref().map(std::slice::from_ref);
+fn engines_agree_on_the_constructs_that_are_translated() {
+    use Construct::{ConditionalAlso, EveryStep, Impossible, Until};
+
+    let sets: [&[Construct]; 4] = [&[ConditionalAlso], &[Impossible], &[EveryStep], &[Until]];
     compare(count() / 2, untimed().declarations_with_each(&sets));
 }

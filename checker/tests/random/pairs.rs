@@ -9,7 +9,11 @@ const SEEDS: u64 = 1_200;
 /// The rarest pairs occur about once in a thousand seeds, so the test goes on up to here while one is missing.
 const MOST_SEEDS: u64 = 4_000;
 
-/// The language allows every pair. The constructs are those of the checked declarations.
+/// The language refuses these pairs: `until` would cut off the runs of a liveness rule.
+const REFUSED: [(Construct, Construct); 2] =
+    [(Construct::Liveness, Construct::Until), (Construct::AdvancedLiveness, Construct::Until)];
+
+/// The constructs are those of the checked declarations.
 #[test]
 #[ignore = "slow: takes several seconds"]
 fn each_pair_of_constructs_occurs() {
@@ -68,6 +72,8 @@ fn is_chance(code: Code) -> bool {
 }
 
 fn pairs<'a>(all: impl Iterator<Item = &'a Construct> + Clone) -> impl Iterator<Item = (Construct, Construct)> {
-    let all = all.filter(|construct| !Construct::ON_REQUEST.contains(construct));
-    all.clone().flat_map(move |one| all.clone().filter(move |other| one < *other).map(|other| (*one, *other)))
+    let first = all.clone();
+    let with_later =
+        move |one: &'a Construct| all.clone().filter(move |other| one < *other).map(|other| (*one, *other));
+    first.flat_map(with_later).filter(|pair| !REFUSED.contains(pair))
 }

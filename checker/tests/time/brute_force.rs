@@ -174,10 +174,16 @@ impl<'a> BruteForce<'a> {
         let mut enabled = BTreeSet::new();
         let mut later = Ticked { now: world.now + 1, ..world.clone() };
         let mut may_tick = true;
+        let has_ended =
+            system.end_of_runs(0).is_some_and(|end| Scope::world(system, &world.rows).holds(end) == Ok(true));
         for sent in self.commands_in(&world.rows) {
             let skew = system.command(sent.0).actor.map_or(0, |actor| bound.skew[actor.0]);
-            let steps: Vec<_> = (-skew..=skew).map(|ahead| self.step(world, &sent, world.now + ahead)).collect();
-            if steps.iter().all(|step| matches!(step, Some((Move::Progress(_), _)))) {
+            // After the end no command comes, and time passes as far as the delays let it.
+            let mut steps = Vec::new();
+            if !has_ended {
+                steps.extend((-skew..=skew).map(|ahead| self.step(world, &sent, world.now + ahead)));
+            }
+            if !has_ended && steps.iter().all(|step| matches!(step, Some((Move::Progress(_), _)))) {
                 enabled.insert(self.duty(&sent));
             }
             moves.extend(steps.into_iter().flatten());

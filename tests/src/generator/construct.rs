@@ -130,16 +130,20 @@ constructs! {
     EveryStep;
     /// `until` in the bound.
     Until;
+    /// `months` or `next`.
+    Calendar needs Time;
+    /// An outcome that answers both with and without its row, and has values or an `also`. Its part puts every kind of
+    /// expression into every position.
+    AnswersWithoutRow;
 }
 
 impl Construct {
-    /// The edits that a test gets only by [`with`](super::Generator::with). Most of them change what a verdict means, so
-    /// the test's oracle has to know them.
-    pub const ON_REQUEST: [Self; 4] = [Self::ConditionalAlso, Self::Impossible, Self::EveryStep, Self::Until];
+    /// The constructs whose parts come after all others, and draw from their grammar.
+    pub(super) const LAST_PARTS: [Self; 2] = [Self::Calendar, Self::AnswersWithoutRow];
 
     /// The constructs that are edits of a finished outline. They are chosen last, so a new one leaves the rest of each
     /// declaration as it is.
-    pub(super) const EDITS: [Self; 9] = [
+    pub(super) const EDITS: [Self; 13] = [
         Self::InternalEvents,
         Self::UnorderedMessages,
         Self::InitialStates,
@@ -149,6 +153,10 @@ impl Construct {
         Self::FollowedReferences,
         Self::BuiltAddresses,
         Self::RustTypes,
+        Self::ConditionalAlso,
+        Self::Impossible,
+        Self::EveryStep,
+        Self::Until,
     ];
 
     /// The construct with all that it needs, directly or not.

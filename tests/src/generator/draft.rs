@@ -139,6 +139,7 @@ impl Draft {
             entity: entity.to_owned(),
             actor: None,
             sender,
+            bindings: Vec::new(),
             outcomes: outcomes.iter().map(|text| outcome(text)).collect(),
         });
     }
@@ -159,20 +160,36 @@ impl Draft {
 
     /// Expands the templates of all commands.
     pub(super) fn write_commands(&mut self) {
-        for mut command in std::mem::take(&mut self.outline.commands) {
-            let entity = self.outline.entity(&command.entity).clone();
-            let place = self.place_in(&command, &entity);
-
-            if let Sender::Timer(due) = &mut command.sender {
-                *due = self.expand_at(due, &place);
-            }
-            for outcome in &mut command.outcomes {
-                self.write_outcome(outcome, &entity, &place);
-            }
-
-            command.inputs = self.inputs_of(&command, &entity);
-            self.outline.commands.push(command);
+        for command in std::mem::take(&mut self.outline.commands) {
+            self.write_command(command);
         }
+    }
+
+    /// Expands the templates of a command that was added after the others were written.
+    pub(super) fn write_last_command(&mut self) {
+        let command = self.outline.commands.pop().expect("a command was added");
+        self.write_command(command);
+    }
+
+    fn write_command(&mut self, mut command: Command) {
+        let entity = self.outline.entity(&command.entity).clone();
+        let place = self.place_in(&command, &entity);
+
+        if let Sender::Timer(due) = &mut command.sender {
+            *due = self.expand_at(due, &place);
+        }
+        for outcome in &mut command.outcomes {
+            self.write_outcome(outcome, &entity, &place);
+        }
+
+        command.inputs = self.inputs_of(&command, &entity);
+        self.outline.commands.push(command);
+    }
+
+    /// The place in a command that a client sends to a lamp.
+    pub(super) fn place_in_go(&self) -> Place {
+        let go = self.outline.commands.iter().find(|it| it.name == "Go").expect("every declaration has it");
+        self.place_in(go, self.outline.entity("Lamp"))
     }
 
     fn place_in(&self, command: &Command, entity: &Entity) -> Place {

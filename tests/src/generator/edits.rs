@@ -8,14 +8,18 @@ use fastrand::Rng;
 pub(super) fn rarity(outline: &Outline, edit: Construct) -> u8 {
     match edit {
         // Unlike the others, they apply to every outline.
-        Construct::InitialStates | Construct::RustTypes => 10,
+        Construct::InitialStates
+        | Construct::RustTypes
+        | Construct::Impossible
+        | Construct::EveryStep
+        | Construct::Until => 10,
         // Few outlines have both a list and a reference, so this would hardly ever meet `len` of a text.
         Construct::FollowedReferences if outline.bounds[0].entries.iter().any(|(name, _)| name == "word") => 1,
         _ => 3,
     }
 }
 
-/// Adds one of [`Construct::EDITS`] or [`Construct::ON_REQUEST`].
+/// Adds one of [`Construct::EDITS`].
 pub(super) fn apply(outline: &mut Outline, edit: Construct, random: &mut Rng) {
     match edit {
         Construct::InitialStates => start_in_second_state(outline, random),
@@ -28,10 +32,7 @@ pub(super) fn apply(outline: &mut Outline, edit: Construct, random: &mut Rng) {
         Construct::ConditionalAlso => add_conditions_to_also(outline, random),
         Construct::Impossible => add_impossible_outcome(outline, random),
         Construct::EveryStep => judge_every_step(outline, random),
-        Construct::Until => {
-            let ends = ["some x in Lamp: x in S1", "some x in Lamp: x.level == 1", "count(x in Lamp) == 2"];
-            outline.bounds[0].until = Some(one_of(random, &ends).to_owned());
-        }
+        Construct::Until => end_runs(outline, random),
         mark => parts::mark_events(outline, mark, random),
     }
 }
@@ -190,16 +191,24 @@ fn build_addresses(outline: &mut Outline, random: &mut Rng) {
 
 /// Gives each `also` of an existing row a condition. Where it can, that takes the test for the row out of the guard.
 fn add_conditions_to_also(outline: &mut Outline, random: &mut Rng) {
-    for Outcome { guard, effects, .. } in outline.commands.iter_mut().flat_map(|command| &mut command.outcomes) {
-        for effect in effects.iter_mut().filter(|it| !it.starts_with("also each") && !it.contains("create")) {
+    for command in &mut outline.commands {
+        let own_test = if command.entity == "Loan" { "$ is some && in Held" } else { "$ is some && in S0" };
+        add_conditions(&mut command.outcomes, own_test, random);
+    }
+}
+
+fn add_conditions(outcomes: &mut [Outcome], own_test: &str, random: &mut Rng) {
+    for Outcome { guard, effects, .. } in outcomes {
+        // An `also` with a condition counts as `each`, which can neither create a row nor send a message.
+        let is_possible = |effect: &str| ["also each", "create", "Asked", "Told"].iter().all(|it| !effect.contains(it));
+        for effect in effects.iter_mut().filter(|effect| is_possible(effect)) {
             let Some((key, change)) = effect.strip_prefix("also ").and_then(|it| it.split_once("] {")) else {
                 continue;
             };
             let row = format!("{key}]");
             *guard = guard.as_ref().map(|guard| guard.trim_end_matches(&format!(" && {row} is some")).to_owned());
 
-            let condition =
-                one_of(random, &["$ is some", "$ in S0", "$ is some && $.level == 0", "$ is some && in S0"]);
+            let condition = one_of(random, &["$ is some", "$ in S0", "$ is some && $.level == 0", own_test]);
             *effect = format!("also {row} when {} {{{change}", condition.replace('$', &row));
         }
     }
@@ -213,6 +222,15 @@ fn add_impossible_outcome(outline: &mut Outline, random: &mut Rng) {
 
     let effects = vec!["impossible".to_owned()];
     command.outcomes.insert(0, Outcome { name: "broken".to_owned(), guard: Some(guard.to_owned()), effects });
+}
+
+/// Adds `until`, unless a rule is about runs that never end.
+fn end_runs(outline: &mut Outline, random: &mut Rng) {
+    if outline.rules.iter().any(|rule| rule.starts_with("eventually")) {
+        return;
+    }
+    let ends = ["some x in Lamp: x in S1", "some x in Lamp: x.level == 1", "count(x in Lamp) == 2"];
+    outline.bounds[0].until = Some(one_of(random, &ends).to_owned());
 }
 
 /// Adds rules about creations, deletions and answers without a row.

@@ -14,10 +14,12 @@
 //! Every declaration has the entity `Lamp` with the field `level`, the commands `Go` and usually `Make`, and the bound
 //! `drawn`. Each key is called `id`.
 
+pub mod cells;
 mod construct;
 mod draft;
 mod edits;
 mod grammar;
+mod machine;
 mod occurrence;
 pub mod outline;
 mod parts;
@@ -130,26 +132,32 @@ impl Generator {
 
         let mut draft = Draft::new(random, chosen, self.time_unit);
         parts::write(&mut draft);
+        for part in Construct::LAST_PARTS {
+            if self.takes(part, 4, &mut draft.random) {
+                parts::write_last(&mut draft, part);
+            }
+        }
         let mut outline = draft.finish();
 
         let mut random = Rng::with_seed(!seed);
         for edit in Construct::EDITS {
-            let one_in = edits::rarity(&outline, edit);
-            if self.required.contains(&edit) || (self.allows(&edit.with_needs()) && random.u8(..one_in) == 0) {
+            if self.takes(edit, edits::rarity(&outline, edit), &mut random) {
                 edits::apply(&mut outline, edit, &mut random);
             }
         }
-        for edit in Construct::ON_REQUEST.into_iter().filter(|edit| self.required.contains(edit)) {
-            edits::apply(&mut outline, edit, &mut random);
-        }
         outline
+    }
+
+    /// Decides on a last part or an edit.
+    fn takes(&self, construct: Construct, one_in: u8, random: &mut Rng) -> bool {
+        self.required.contains(&construct) || (self.allows(&construct.with_needs()) && random.u8(..one_in) == 0)
     }
 
     /// Chooses the constructs of one declaration. All at once would have too many worlds, so it takes any two and a
     /// few more, or the required ones and fewer more.
     fn choose(&self, random: &mut Rng) -> BTreeSet<Construct> {
-        let is_edit = |it: &Construct| Construct::EDITS.contains(it) || Construct::ON_REQUEST.contains(it);
-        let is_allowed = |it: &Construct| !is_edit(it) && self.allows(&it.with_needs());
+        let comes_later = |it: &Construct| Construct::EDITS.contains(it) || Construct::LAST_PARTS.contains(it);
+        let is_allowed = |it: &Construct| !comes_later(it) && self.allows(&it.with_needs());
         let allowed: Vec<Construct> = Construct::ALL.iter().copied().filter(is_allowed).collect();
 
         let is_free = self.required.is_empty();
@@ -207,6 +215,15 @@ impl Drawn {
     #[must_use]
     pub fn has(&self, construct: Construct) -> bool {
         self.constructs.contains(&construct)
+    }
+
+    /// The part of the declaration that a machine can say. `None` if it has tenants or several entities, or if that part is invalid.
+    #[must_use]
+    pub fn as_machine(&self) -> Option<Self> {
+        if self.outline.entities.len() > 1 || self.has(Construct::Tenants) {
+            return None;
+        }
+        self.edited(|outline| machine::reduce(outline, &self.system))
     }
 
     /// The declaration after an edit. `None` if that makes it invalid.

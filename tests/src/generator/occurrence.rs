@@ -4,7 +4,7 @@ use super::Construct;
 use selvedge_spec::internal::{RustType, forbids_outcome};
 use selvedge_spec::ir::{
     Arithmetic, Command, Comparison, Effect, EntityId, Expr, Field, Literal, Outcome, Path, RelatedChange, Root,
-    RuleBody, RunBody, Slot, Step, System, Target, Type, TypeKind, ValueExpr,
+    RuleBody, RunBody, Slot, Step, System, Target, Time, Type, TypeKind, ValueExpr,
 };
 use std::collections::BTreeSet;
 
@@ -124,6 +124,8 @@ impl<'a> Survey<'a> {
                 system.rules.iter().any(|rule| matches!(&rule.body, RuleBody::Step(body) if body.covers_absent_rows()))
             }
             Construct::Until => system.rules.iter().any(|rule| rule.end_of_runs().is_some()),
+            Construct::Calendar => self.mentions(|part| matches!(part, Expr::Time(Time::Months(..) | Time::Next(..)))),
+            Construct::AnswersWithoutRow => commands.any(acts_with_and_without_row),
             Construct::Outside => system.boundary.is_some(),
             Construct::Liveness => self.liveness_rules().next().is_some(),
             Construct::AdvancedLiveness => self.liveness_rules().any(is_advanced),
@@ -259,6 +261,11 @@ fn tells_keys_apart(part: &Expr) -> bool {
     }
 }
 
+fn acts_with_and_without_row(command: &Command) -> bool {
+    let in_both = command.answers.absent.iter().filter(|id| command.answers.states.iter().any(|it| it.contains(id)));
+    in_both.map(|id| command.outcome(*id)).any(|outcome| !outcome.also.is_empty() || outcome.sources().next().is_some())
+}
+
 fn is_advanced(rule: &RunBody) -> bool {
     let is_plain = rule.entity.is_some() && rule.premise.is_some() && rule.nested.is_empty() && !rule.forever;
     !is_plain
@@ -266,7 +273,7 @@ fn is_advanced(rule: &RunBody) -> bool {
 }
 
 /// Returns true for `also each x in E: condition && x.id == key`, to which an `also` with a condition is translated.
-fn ends_with_key(also: &RelatedChange) -> bool {
+pub(super) fn ends_with_key(also: &RelatedChange) -> bool {
     let Target::Each { condition: Expr::All(parts), .. } = &also.target else { return false };
     let key = Expr::Path(Path { root: Root::Bound(0), steps: vec![Step::Slot(Slot::Key)] });
     matches!(parts.last().and_then(Expr::as_comparison), Some((Comparison::Eq, [left, _])) if left == key)

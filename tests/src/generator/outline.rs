@@ -2,11 +2,14 @@
 //!
 //! The text of an outline has one line for each member of an entity, each outcome and each entry of a bound.
 
+use super::machine;
 use std::fmt::{self, Display, Formatter};
 
 /// A declaration.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Outline {
+    /// True for the short form. Only [`Drawn::as_machine`](super::Drawn::as_machine) makes an outline that fits it.
+    pub is_machine: bool,
     /// The text after `@`.
     pub version: Option<String>,
     /// Whole items without further structure: types, supplied values, actors and errors.
@@ -81,8 +84,19 @@ pub struct Command {
     pub actor: Option<String>,
     /// What sends it.
     pub sender: Sender,
+    /// The `let` statements, which precede all outcomes.
+    pub bindings: Vec<Binding>,
     /// The outcomes.
     pub outcomes: Vec<Outcome>,
+}
+
+/// A `let`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Binding {
+    /// The name.
+    pub name: String,
+    /// All that follows the `=`.
+    pub value: String,
 }
 
 /// What sends a command.
@@ -172,15 +186,20 @@ impl Outline {
 
 impl Display for Outline {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        let head = if self.is_machine { "machine Lamp" } else { "context random.drawn" };
         match &self.version {
-            Some(version) => writeln!(f, "context random.drawn @ {version:?} {{")?,
-            None => writeln!(f, "context random.drawn {{")?,
+            Some(version) => writeln!(f, "{head} @ {version:?} {{")?,
+            None => writeln!(f, "{head} {{")?,
         }
         for definition in &self.definitions {
             writeln!(f, "    {definition}")?;
         }
 
-        self.write_side(f, false)?;
+        if self.is_machine {
+            machine::write_parts(self, f)?;
+        } else {
+            self.write_side(f, false)?;
+        }
         if self.entities.iter().any(|entity| entity.is_outside) {
             writeln!(f, "    outside world {{")?;
             self.write_side(f, true)?;
@@ -251,6 +270,9 @@ impl Display for Command {
             Sender::Message(event) => writeln!(f, " from {event} {{")?,
         }
 
+        for Binding { name, value } in &self.bindings {
+            writeln!(f, "        let {name} = {value};")?;
+        }
         for Outcome { name, guard, effects } in &self.outcomes {
             match guard {
                 Some(guard) => writeln!(f, "        {name} when {guard} => {};", effects.join(", "))?,
@@ -261,6 +283,6 @@ impl Display for Command {
     }
 }
 
-fn listed(fields: &[Field]) -> String {
+pub(super) fn listed(fields: &[Field]) -> String {
     fields.iter().map(Field::to_string).collect::<Vec<_>>().join(", ")
 }

@@ -224,6 +224,7 @@ fn merges_state(outline: &mut Outline, later: &mut Version, random: &mut Rng) {
         entity: "Lamp".to_owned(),
         actor: None,
         sender: Sender::Client,
+        bindings: Vec::new(),
         outcomes: vec![outcome("parked", "in S0", "move park"), outcome("kept", "absent || present", "keep")],
     });
 
@@ -254,6 +255,7 @@ fn texts(outline: &mut Outline) -> Vec<&mut String> {
         if let Sender::Timer(text) | Sender::Message(text) = &mut command.sender {
             all.push(text);
         }
+        all.extend(command.bindings.iter_mut().map(|binding| &mut binding.value));
         all.extend(command.outcomes.iter_mut().flat_map(|it| it.guard.iter_mut().chain(&mut it.effects)));
     }
     all

@@ -132,8 +132,13 @@ pub(super) fn plant_fault(system: &System, random: &mut Rng, lines: &mut Vec<Lin
             reply.outcome = OutcomeId(other(reply.outcome.0, command.outcomes.len()));
             let outcome = command.outcome(reply.outcome);
             reply.error = None;
-            if let Effect::Reject { error, payload } = &outcome.effect {
-                reply.error = Some((*error, vec![input.0[command.key_input].clone(); payload.len()]));
+            if let Effect::Reject { error, .. } = &outcome.effect {
+                let values = system.errors[error.0].fields.iter().map(|field| match field.ty {
+                    Type::Bool => Some(Value::Bool(false)),
+                    Type::Int => Some(Value::Int(0)),
+                    _ => input.0[command.key_input].clone(),
+                });
+                reply.error = Some((*error, values.collect()));
             }
             if outcome.emissions().next().is_none() {
                 reply.event = None;

@@ -244,17 +244,22 @@ pub(super) fn breaks(
         RuleBody::Step(body) if !body.reads_basis() => body,
         _ => return false,
     };
-    before.rows(body.entity).any(|old| {
-        let Some(new) = after.row(body.entity, &old.key) else { return false };
-        let scope = Scope::step(system, after, body.entity, Some(old), Some(new)).at(now);
+
+    let stored = before.rows(body.entity).chain(after.rows(body.entity)).map(|row| &row.key);
+    let addressed = command.iter().filter(|(taken, _)| taken.entity == body.entity).map(|(taken, _)| &taken.key);
+    stored.chain(addressed).collect::<BTreeSet<_>>().into_iter().any(|key| {
+        let [old, new] = [before, after].map(|world| world.row(body.entity, key));
+        if old.and(new).is_none() && !body.covers_absent_rows() {
+            return false;
+        }
+
+        let scope = Scope::step(system, after, body.entity, old, new).at(now);
         let Some((taken, input)) = command else {
             return body.command.is_none() && old != new && scope.holds(&body.condition) == bad;
         };
-        let is_addressed = (taken.entity, &taken.key) == (body.entity, &old.key);
+        let is_addressed = (taken.entity, &taken.key) == (body.entity, key);
         let is_selected = match body.command {
-            None => {
-                is_addressed || taken.others.iter().any(|other| (other.entity, &other.key) == (body.entity, &old.key))
-            }
+            None => is_addressed || taken.others.iter().any(|other| (other.entity, &other.key) == (body.entity, key)),
             Some(id) => is_addressed && id == taken.command && body.outcome.is_none_or(|own| own == taken.outcome),
         };
         is_selected && scope.with_command(system.command(taken.command), input).holds(&body.condition) == bad

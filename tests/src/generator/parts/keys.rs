@@ -19,11 +19,18 @@ pub(super) fn add(draft: &mut Draft) {
     }
     if draft.has(Construct::Tenants) {
         draft.outline.definitions.push("supplied tenant: Tenant isolates;".to_owned());
-        draft.grammar.set("own", &["$.id.tenant == input.id.tenant && "]);
-        draft.grammar.set("if_own", &["$.id.tenant == input.id.tenant implies "]);
     }
+    search_own_tenant(draft);
     if draft.has(Construct::DistinctKeys) {
         tell_keys_apart(draft);
+    }
+}
+
+/// From now on, searches are limited to the caller's tenant, if there are tenants.
+pub(super) fn search_own_tenant(draft: &mut Draft) {
+    if draft.has(Construct::Tenants) {
+        draft.grammar.set("own", &["$.id.tenant == input.id.tenant && "]);
+        draft.grammar.set("if_own", &["$.id.tenant == input.id.tenant implies "]);
     }
 }
 

@@ -19,6 +19,7 @@
 //! | `<own:x>`, `<if_own:x>` | the start of a condition that limits a search for `x` to the caller's tenant |
 
 mod also;
+mod calendar;
 mod events;
 mod first_rows;
 mod keys;
@@ -26,6 +27,7 @@ mod lifecycle;
 mod lists;
 mod messages;
 mod numbers;
+mod positions;
 mod references;
 mod related_rows;
 mod rules;
@@ -39,6 +41,7 @@ mod views;
 pub(super) use events::mark_events;
 pub use time::TimeUnit;
 
+use super::Construct;
 use super::draft::Draft;
 
 /// Writes a declaration. Each part adds something only if its constructs are chosen, and can use what those before it
@@ -67,4 +70,16 @@ pub(super) fn write(draft: &mut Draft) {
     keys::search_all_tenants(draft);
     views::add(draft);
     rules::add(draft);
+}
+
+/// Adds one of [`Construct::LAST_PARTS`] to a written declaration, if that has what it needs.
+pub(super) fn write_last(draft: &mut Draft, construct: Construct) {
+    if !construct.needs().iter().all(|need| draft.has(*need)) {
+        return;
+    }
+    if construct == Construct::Calendar {
+        calendar::add(draft);
+    } else {
+        positions::add(draft);
+    }
 }

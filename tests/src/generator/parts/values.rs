@@ -8,7 +8,12 @@ pub(super) fn add(draft: &mut Draft) {
         add_optional(draft);
     }
     if draft.has(Construct::Scalars) {
-        let add = draft.one_of(&[add_boolean, add_variant, add_text]);
+        // Only a text without constants can become a Rust type.
+        let add = if draft.has(Construct::RustTypes) {
+            add_text
+        } else {
+            draft.one_of(&[add_boolean, add_variant, add_text])
+        };
         add(draft);
     }
     if draft.has(Construct::Documents) {
@@ -77,7 +82,7 @@ fn add_variant(draft: &mut Draft) {
 fn add_text(draft: &mut Draft) {
     draft.field("Lamp", "label", "String");
     draft.input("label", "String", "{\"a\", \"B\"}");
-    if draft.one_in(2) {
+    if draft.one_in(2) && !draft.has(Construct::RustTypes) {
         draft.grammar.add("row", &["$.label <is> \"a\""]);
         draft.grammar.add("label", &["\"a\""]);
     }

@@ -107,7 +107,8 @@ impl Release {
         let drawn = drawn.edited(|outline| outline.rules.retain(|rule| is_about_worlds(rule))).unwrap();
 
         let limits = Limits { worlds: Some(300), ..Limits::default() };
-        let report = check_interpreted(&declared(&drawn), &Options { limits, threads: Some(1), ..Options::default() });
+        let endless = declared(&super::without_end(&drawn));
+        let report = check_interpreted(&endless, &Options { limits, threads: Some(1), ..Options::default() });
         let rules = report.unwrap().rules;
         let named = |verdict| rules.iter().filter(move |it| it.verdict == verdict).map(|it| it.name.clone());
 

@@ -142,8 +142,8 @@ async fn compare<B: Backend>(
     empty_database: &impl AsyncFn() -> Pool<B>,
     counts: &mut Counts,
 ) -> Result<(), Disagreement> {
-    let declaration = declare(&drawn.text);
-    let report = check(&declaration);
+    let endless = without_end(drawn);
+    let report = check(&declare(&endless.text));
     counts.add("declarations", true);
 
     // The schema enforces some rules, and would end a run that breaks one.
@@ -174,9 +174,14 @@ async fn compare<B: Backend>(
 
     // An incomplete search claims nothing about the runs that it lacks.
     if report.incomplete.is_none() {
-        refuted::check(drawn, &runs, &mut rng, counts)?;
+        refuted::check(&endless, &runs, &mut rng, counts)?;
     }
     Ok(())
+}
+
+/// The declaration without `until`. A service runs on beyond that end, where a verdict within the bound says nothing.
+fn without_end(drawn: &Drawn) -> Drawn {
+    drawn.edited(|outline| outline.bounds[0].until = None).expect("an end is optional")
 }
 
 /// Draws the first rows of a run, and the instant at which the service is deployed.

@@ -45,11 +45,16 @@ fn values_at(run: &Run, step: &Step, body: &StepBody) -> Vec<bool> {
     }
 
     let value = |(entity, key)| {
-        let before = step.before.row(entity, key).filter(|_| entity == body.entity)?;
-        let after = step.after.row(entity, key)?;
-        let scope = Scope::step(&run.system, &step.after, entity, Some(before), Some(after));
+        let before = step.before.row(entity, key);
+        let after = step.after.row(entity, key);
+        let is_covered = body.covers_absent_rows() || (before.is_some() && after.is_some());
+        if entity != body.entity || !is_covered {
+            return None;
+        }
+
+        let scope = Scope::step(&run.system, &step.after, entity, before, after);
         let scope = scope.with_command(run.system.command(result.command), &step.input);
-        Some(scope.with_basis(Some(before), false).at(step.at).holds(&body.condition).unwrap())
+        Some(scope.with_basis(before, false).at(step.at).holds(&body.condition).unwrap())
     };
     rows.into_iter().filter_map(value).collect()
 }
