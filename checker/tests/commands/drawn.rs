@@ -74,8 +74,11 @@ fn run_all(drawn: &Drawn) -> Vec<(String, Ran)> {
 fn no_command_refuses_a_declaration_unless_the_manual_says_so() {
     need!(Z3);
     let allowed = allowed_refusals();
-    let kinds: [&[Construct]; 3] =
-        [&[Construct::Tenants, Construct::Timers, Construct::Outside], &[Construct::Reads], &Construct::ON_REQUEST];
+    let kinds: [&[Construct]; 3] = [
+        &[Construct::Tenants, Construct::Timers, Construct::Outside],
+        &[Construct::Reads],
+        &[Construct::ConditionalAlso, Construct::Impossible, Construct::EveryStep, Construct::Until],
+    ];
 
     let mut wrong = Vec::new();
     let mut counts = BTreeMap::from([("answered", 0), ("refused", 0)]);
