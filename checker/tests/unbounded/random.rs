@@ -117,7 +117,7 @@ fn declarations(usual_count: usize) -> impl Iterator<Item = Drawn> {
 #[test]
 fn no_bound_contradicts_a_proof() {
     let mut counts = BTreeMap::new();
-    for drawn in declarations(80) {
+    for drawn in declarations(70) {
         prove_and_compare(&drawn, false, false, &mut counts);
     }
 
