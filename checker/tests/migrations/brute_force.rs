@@ -246,11 +246,12 @@ impl Migration<'_> {
                 rows.extend(step.others.iter().map(|other| (other.entity, &other.key)));
             }
             for (entity, key) in rows.into_iter().filter(|(entity, _)| *entity == body.entity) {
-                let [Some(old), Some(new)] = [before, after].map(|it| it.worlds[judged].row(entity, key)) else {
+                let [old, new] = [before, after].map(|it| it.worlds[judged].row(entity, key));
+                if old.and(new).is_none() && !body.covers_absent_rows() {
                     continue;
-                };
-                let scope = Scope::step(system, &after.worlds[judged], entity, Some(old), Some(new));
-                let scope = scope.with_command(named.unwrap_or(command), input).with_basis(Some(old), false);
+                }
+                let scope = Scope::step(system, &after.worlds[judged], entity, old, new);
+                let scope = scope.with_command(named.unwrap_or(command), input).with_basis(old, false);
                 broken.extend(
                     is_broken(rule.kind, &scope.at(before.now), &body.condition).then(|| rule.name.to_string()),
                 );

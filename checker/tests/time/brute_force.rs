@@ -7,6 +7,7 @@
 use selvedge_engine::rules::premise;
 use selvedge_engine::state_graph::Cell;
 use selvedge_engine::verdict::Verdict;
+use selvedge_spec::internal::forbids_outcome;
 use selvedge_spec::interpret::{self, Input, Row, Scope, StepResult, Value, World};
 use selvedge_spec::ir::{CommandId, Due, Expr, Inbox, Literal, RuleBody, RuleKind, RunBody, StepBody, System};
 use std::collections::{BTreeMap, BTreeSet};
@@ -77,7 +78,8 @@ impl<'a> BruteForce<'a> {
             numbers: BTreeMap::new(),
             moves: Vec::new(),
             enabled: Vec::new(),
-            found: vec![(false, false); system.rules.len()],
+            // An `impossible` outcome is meant never to answer, so its rule is not vacuous for that.
+            found: system.rules.iter().map(|rule| (forbids_outcome(rule), false)).collect(),
             cells: BTreeSet::new(),
             has_stuck_timer: false,
         };

@@ -26,6 +26,7 @@ fn generator() -> Generator {
         .without(Construct::Resettable, "zones do not decide it")
         .without(Construct::Reads, "ticks have none; `in_flight` compares with the walk")
         .without(Construct::AdvancedLiveness, "the brute force decides only `leads to` under weak fairness")
+        .without(Construct::Calendar, "ticks shorten long gaps, which `months` and `next` would notice")
         .without_both(Construct::PastDates, Construct::FirstRows, "ticks cannot age a first row by years")
 }
 
@@ -155,7 +156,11 @@ fn induction_proves_no_rule_that_ticks_break() {
 #[ignore = "slow: compiles other crates"]
 fn timed_paths_replay_on_generated_code() {
     let programs = Programs { name: "timed", dependencies: "", source: |batch| checking(batch, MOST_ZONES) };
-    let (count, paths) = programs.run(declarations(), 8);
+    let with_calendar = Generator::all().with(Construct::Calendar).with(Construct::AnswersWithoutRow).declarations();
+    let mut others = declarations();
+    let in_turns = with_calendar.flat_map(|drawn| others.by_ref().take(4).chain([drawn]).collect::<Vec<_>>());
+
+    let (count, paths) = programs.run(in_turns, 10);
     println!("replayed: {paths} paths");
     assert!(paths >= count);
 }

@@ -269,9 +269,13 @@ fn mentions(text: &str, field: &str) -> bool {
     text.split('.').skip(1).any(|rest| words(rest).next() == Some(field))
 }
 
+/// Returns true if a text closes each of its brackets.
+fn is_closed(text: &str) -> bool {
+    text.matches(['(', '{', '[']).count() == text.matches([')', '}', ']']).count()
+}
+
 /// Splits a text at the separators that are in no brackets.
 fn split<'t>(text: &'t str, separator: &str) -> Vec<&'t str> {
-    let is_closed = |part: &str| part.matches(['(', '{', '[']).count() == part.matches([')', '}', ']']).count();
     let mut parts = Vec::new();
     let mut start = 0;
     for (at, _) in text.match_indices(separator) {
@@ -286,9 +290,11 @@ fn split<'t>(text: &'t str, separator: &str) -> Vec<&'t str> {
 
 /// Removes `field = ...`, or a bare `field`, from the braces at the end of a text and from all within them.
 fn without_item(text: &str, field: &str) -> String {
-    let Some((head, inner)) = text.strip_suffix(" }").and_then(|rest| rest.split_once("{ ")) else {
-        return text.to_owned();
-    };
+    // Earlier braces can belong to a built key.
+    let last = text.rmatch_indices("{ ").find(|(at, _)| is_closed(&text[..*at]));
+    let Some(((at, brace), rest)) = last.zip(text.strip_suffix(" }")) else { return text.to_owned() };
+    let head = &text[..at];
+    let inner = rest.get(at + brace.len()..).unwrap_or_default();
 
     let kept = split(inner, ", ").into_iter().filter(|item| item.split(" = ").next() != Some(field));
     let items: Vec<_> = kept.map(|item| without_item(item, field)).collect();
