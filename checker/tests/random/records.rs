@@ -79,8 +79,7 @@ fn records_compare_as_the_numbers_that_stand_for_them() {
         .with(Construct::RelatedRows)
         .with(Construct::References)
         .without(Construct::Tenants, "a number has no tenant")
-        .without(Construct::DistinctKeys, "it reads the parts of keys")
-        .without(Construct::AnswersWithoutRow, "one of its many conditions often reads them");
+        .without(Construct::DistinctKeys, "it reads the parts of keys");
     let has_record_key = |drawn: &Drawn| drawn.outline.entity("Lamp").key_type == "Key";
     // The twin is invalid if the declaration reads a part of a key.
     let with_twin = |drawn: Drawn| Some((drawn.edited(with_numbers_as_keys)?, drawn));

@@ -16,6 +16,8 @@ use selvedge_spec::ir::{Elements, Expr, ListQuery, Literal};
 #[must_use]
 pub fn premise(body: &Expr, holds: bool) -> Expr {
     match (body, holds) {
+        // The author wrote one comparison, so no field is a premise for the others.
+        _ if body.as_record_comparison().is_some() => Expr::Literal(Literal::Bool(true)),
         (Expr::Implies(condition, conclusion), true) => {
             Expr::All(vec![(**condition).clone(), premise(conclusion, true)])
         }
