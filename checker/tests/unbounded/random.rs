@@ -93,7 +93,7 @@ fn summary(counts: &BTreeMap<String, usize>) -> String {
     counts.iter().map(|(what, count)| format!("{count} {what}")).collect::<Vec<_>>().join(", ")
 }
 
-/// Declarations that searches can prove, in turn with others of any kind.
+/// Two declarations that searches can prove, and then one of any kind, again and again.
 fn declarations(usual_count: usize) -> impl Iterator<Item = Drawn> {
     // Proofs by search rest on the order of values and on the number of rows.
     let searched = Generator::all()
@@ -110,14 +110,15 @@ fn declarations(usual_count: usize) -> impl Iterator<Item = Drawn> {
         &[Construct::FirstRows, Construct::Impossible],
     ]);
 
-    let both = searched.declarations().zip(any).flat_map(<[Drawn; 2]>::from);
+    let mut searched = searched.declarations();
+    let both = any.flat_map(move |other| [searched.next(), searched.next(), Some(other)]).flatten();
     both.take(scaled(usual_count))
 }
 
 #[test]
 fn no_bound_contradicts_a_proof() {
     let mut counts = BTreeMap::new();
-    for drawn in declarations(70) {
+    for drawn in declarations(90) {
         prove_and_compare(&drawn, false, false, &mut counts);
     }
 

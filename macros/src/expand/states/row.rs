@@ -26,6 +26,10 @@ pub(crate) fn expand_row(entity: &Entity, scope: &Scope<'_>) -> TokenStream {
     let getters = std::iter::once(&entity.key).chain(&entity.fields).map(|field| expand_row_getter(field, scope));
     let satisfies = expand_satisfies(entity, scope);
     let wire_form = expand_row_form(&ident, &fields, scope);
+    // Clippy would take the method `key` for a getter of that field.
+    let has_field_called_key = entity.fields.iter().any(|field| field.name.as_str() == "key");
+    let allow_other_key = if has_field_called_key { quote!(#[allow(clippy::misnamed_getters)]) } else { quote!() };
+
     quote! {
         #docs
         #[derive(#derives)]
@@ -47,6 +51,7 @@ pub(crate) fn expand_row(entity: &Entity, scope: &Scope<'_>) -> TokenStream {
         impl #private::Keyed for #ident {
             type Key = #key_type;
 
+            #allow_other_key
             fn key(&self) -> &Self::Key {
                 &self.#key
             }
