@@ -115,6 +115,21 @@ fn a_difference_is_shown_with_legal_values() {
     }
 }
 
+/// Code that only copies a value reads any spelling of it. Code that compares values reads only one.
+#[test]
+fn no_command_passes_a_copied_type_that_becomes_a_compared_one() {
+    let copied_uuid = format!(r#"type T = uuid::Uuid like "{SOME_UUID}";"#);
+    let own = [r#"type T = crate::Code like "a";"#, r#"type T = crate::Code like "a#####";"#];
+    for [copied, compared] in [[&copied_uuid, UUID], own] {
+        let diff = ["diff", "old.life", "new.life", "--solver", "absent"];
+        let ran = run_on(&crates(copied, 90, ""), &crates(compared, 90, ""), &diff);
+        assert!(ran.exit != 0 && ran.out.contains("the input of `Store`"), "{}{}", ran.out, ran.err);
+
+        let ran = migrate(&format!("{copied} owner: T;"), &format!("{compared} owner: T;"), &["--offline"]);
+        assert!(ran.exit != 0 && !ran.out.contains(": proved"), "{}{}", ran.out, ran.err);
+    }
+}
+
 #[test]
 fn a_report_names_the_values_of_a_bound_that_a_rust_type_may_refuse() {
     let cases = [

@@ -101,7 +101,12 @@ impl<'a> RustType<'a> {
     #[must_use]
     pub fn legality(&self, entering: Entering<'_>) -> Legality {
         match entering {
-            Entering::AnyOf(Some(other)) if other.path == self.path => Legality::Legal,
+            // A type that is compared accepts only one spelling of each value, and a type that is copied any.
+            Entering::AnyOf(Some(other))
+                if other.path == self.path && (other.is_comparable() || !self.is_comparable()) =>
+            {
+                Legality::Legal
+            }
             // The wrapper refuses it, whatever the type says.
             Entering::Json("null") => Legality::Illegal,
             Entering::Json(json) if let Some(known) = self.known() => known.legality(json),
