@@ -10,7 +10,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, thread};
 
-/// Hides all optional programs. It names a file, to which each test that is skipped for that reason adds its name.
+/// Hides all optional programs. It names a file, to which each test that is skipped for that reason adds a line with its
+/// name and the programs that it has asked for.
 const HIDING: &str = "SELVEDGE_HIDE_PROGRAMS";
 
 thread_local! {
@@ -49,6 +50,8 @@ pub enum OptionalProgram {
     Script,
     Spin,
     Sqlite,
+    /// The database of time zones, which is no program, but can be missing like one.
+    TimeZones,
     Z3,
 }
 
@@ -94,6 +97,7 @@ impl OptionalProgram {
             Self::Script => ("script", "bsdutils"),
             Self::Spin => ("spin", "spin"),
             Self::Sqlite => ("sqlite3", "sqlite3"),
+            Self::TimeZones => ("/usr/share/zoneinfo/Europe", "tzdata"),
             Self::Z3 => ("z3", "z3"),
         }
     }
@@ -127,7 +131,7 @@ impl OptionalProgram {
 pub fn ask_for(programs: &[OptionalProgram]) -> bool {
     if let Some(list) = env::var_os(HIDING) {
         print_skipped(&format!("it needs {programs:?}, and {HIDING} is set"));
-        append_test_name(list.as_ref());
+        add_to_list(list.as_ref(), programs);
         return false;
     }
 
@@ -157,9 +161,9 @@ fn print_skipped(reason: &str) {
     std::io::stderr().write_all(line.as_bytes()).expect("stderr is open");
 }
 
-fn append_test_name(list: &Path) {
+fn add_to_list(list: &Path, programs: &[OptionalProgram]) {
     // One write appends the whole line, whatever other tests do meanwhile.
-    let line = format!("{}\n", test_name());
+    let line = format!("{} {programs:?}\n", test_name());
     let written =
         File::options().create(true).append(true).open(list).and_then(|mut file| file.write_all(line.as_bytes()));
     written

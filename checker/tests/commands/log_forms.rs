@@ -7,6 +7,7 @@ use flate2::write::GzEncoder;
 use selvedge_checker::logs::{TraceOptions, trace};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::verdict::Verdict;
+use selvedge_tests::need;
 use serde_json::{Value, json};
 use std::io::Write;
 
@@ -207,6 +208,7 @@ fn no_part_of_a_record_is_dropped_without_a_word() {
 
 #[test]
 fn instants_without_a_zone_are_read_in_the_named_one() {
+    need!(TimeZones);
     let [packed, sent] = rows("", 5).map(|row| json!({ "row": row }));
     let exit = |instant: &str, zone: &str, exit| {
         let mut again = sent.clone();
