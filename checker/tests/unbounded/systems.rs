@@ -142,6 +142,7 @@ fn a_failed_induction_shows_the_smallest_world_before_the_step() {
 
 #[test]
 fn an_interrupted_check_proves_nothing() {
+    need!(Z3);
     let options = unbounded();
     options.watch.interrupt();
     let report = generated("container", "", "", &options);
