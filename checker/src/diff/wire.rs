@@ -207,6 +207,11 @@ pub(crate) fn exchanged_meaning(
     // Only a Rust type knows its values, so no sample can show that another type has the same.
     let types = [RustType::of(one, first), RustType::of(other, second)];
     if !is_read_by(types[0].as_ref(), types[1].as_ref()) || !is_read_by(types[1].as_ref(), types[0].as_ref()) {
+        if let [Some(written), Some(read)] = &types
+            && written.path == read.path
+        {
+            return Some([written, read].map(with_spelling).into());
+        }
         return Some(types.map(|it| it.map_or("a declared type".to_owned(), |it| format!("`{}`", it.path))).into());
     }
 
@@ -225,6 +230,11 @@ pub(crate) fn exchanged_meaning(
         }
         _ => None,
     }
+}
+
+/// Names a Rust type with the spellings that the generated code accepts.
+fn with_spelling(rust: &RustType<'_>) -> String {
+    format!("`{}` in {} spelling", rust.path, if rust.is_comparable() { "one" } else { "any" })
 }
 
 /// Returns true if the reader has no Rust type, or one that accepts every value of the writer.

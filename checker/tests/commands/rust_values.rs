@@ -123,7 +123,7 @@ fn no_command_passes_a_copied_type_that_becomes_a_compared_one() {
     for [copied, compared] in [[&copied_uuid, UUID], own] {
         let diff = ["diff", "old.life", "new.life", "--solver", "absent"];
         let ran = run_on(&crates(copied, 90, ""), &crates(compared, 90, ""), &diff);
-        assert!(ran.exit != 0 && ran.out.contains("the input of `Store`"), "{}{}", ran.out, ran.err);
+        assert!(ran.exit != 0 && ran.out.contains("in any spelling and read as"), "{}{}", ran.out, ran.err);
 
         let ran = migrate(&format!("{copied} owner: T;"), &format!("{compared} owner: T;"), &["--offline"]);
         assert!(ran.exit != 0 && !ran.out.contains(": proved"), "{}{}", ran.out, ran.err);
