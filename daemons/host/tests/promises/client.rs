@@ -7,6 +7,7 @@ use fastrand::Rng;
 use selvedge_tests::{first_seed, need, scaled};
 use std::collections::BTreeMap;
 use std::sync::Mutex;
+use std::sync::mpsc::{RecvTimeoutError, channel};
 use std::time::Duration;
 use std::{fs, thread};
 
@@ -119,11 +120,14 @@ impl Site {
 
         let client = self.client.clone();
         thread::scope(|scope| {
-            let operator = scope.spawn(|| self.execute(step, writer));
-            while !operator.is_finished() {
-                writer.write(&client);
-                thread::sleep(Duration::from_millis(2));
-            }
+            // The client writes until the step has ended, also if it fails.
+            let (_running, ended) = channel::<()>();
+            scope.spawn(move || {
+                while ended.recv_timeout(Duration::from_millis(2)) == Err(RecvTimeoutError::Timeout) {
+                    writer.write(&client);
+                }
+            });
+            self.execute(step, writer);
         });
     }
 
