@@ -19,3 +19,8 @@ pub mod wire;
 #[allow(dead_code, unreachable_pub, unused_imports, reason = "the tests use more of their generator")]
 #[path = "../../tests/src/generator/mod.rs"]
 mod generator;
+#[allow(dead_code, unreachable_pub, reason = "the generator needs only the seed")]
+#[path = "../../tests/src/variables.rs"]
+mod variables;
+
+use variables::first_seed;
