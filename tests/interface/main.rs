@@ -7,7 +7,7 @@ mod released;
 mod signatures;
 
 use items::Interface;
-use selvedge_tests::Scratch;
+use selvedge_tests::{Scratch, assert_expected};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -33,6 +33,15 @@ static CRATES: LazyLock<BTreeMap<String, Interface>> = LazyLock::new(|| {
     };
     libraries.into_iter().map(read).collect()
 });
+
+/// The lists in this folder show each new name in the difference of its commit.
+#[test]
+fn the_public_items_are_the_listed_ones() {
+    for (name, interface) in &*CRATES {
+        let list: String = interface.names.iter().map(|item| format!("{item}\n")).collect();
+        assert_expected(format!("{}/interface/{name}.txt", env!("CARGO_MANIFEST_DIR")), &list);
+    }
+}
 
 #[test]
 fn every_kind_of_item_is_listed_unless_it_is_private_or_internal() {
