@@ -1,4 +1,4 @@
-//! What an emitted function knows of the row that `self` names.
+//! An emitted function's knowledge of the row that `self` names.
 
 use selvedge_spec::ir::{Command, Outcome, StateId};
 

@@ -14,7 +14,7 @@ use selvedge_spec::ir::{Command, Entity, Expr, Field, Lookup, Path, Root, Slot, 
 pub(crate) struct Roots<'a> {
     /// The entity that the command or the view is about.
     pub(crate) entity: &'a Entity,
-    /// What the function knows of its row.
+    /// The function's knowledge of its row.
     pub(super) addressed: AddressedRow,
     /// The expression for that row. It is not used if the row is absent.
     pub(super) row: TokenStream,

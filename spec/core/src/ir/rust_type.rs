@@ -22,7 +22,7 @@ pub struct RustType<'a> {
     pub examples: Vec<&'a str>,
 }
 
-/// What a default, a conversion or a bound puts into a Rust type.
+/// The values that a default, a conversion or a bound puts into a Rust type.
 #[derive(Clone, Copy, Debug)]
 pub enum Entering<'a> {
     /// One value, as canonical JSON.

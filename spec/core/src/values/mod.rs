@@ -114,7 +114,7 @@ enum Recipe {
     Sample(i64),
 }
 
-/// Makes a value within so many lists.
+/// Makes a value that is nested in this number of lists.
 fn make(system: &System, ty: &Type, recipe: Recipe, lists: usize) -> Value {
     let (_, range) = sort_of(system, ty);
     match system.underlying_type(ty) {

@@ -7,7 +7,7 @@ use crate::ir::{
 /// The part after the dot in the name of the rule for an `until`.
 const UNTIL: &str = "until";
 
-/// What the author wrote for a rule.
+/// The written form from which a rule comes.
 #[derive(Clone, Copy, Debug)]
 pub enum RuleOrigin<'a> {
     /// The rule that it is.
@@ -66,7 +66,7 @@ pub fn impossible_rule(system: &System, id: CommandId, outcome: OutcomeId) -> Ru
     }
 }
 
-/// What the author wrote for a condition on steps.
+/// The written form from which a condition on steps comes.
 #[derive(Clone, Copy, Debug)]
 pub enum StepOrigin<'a> {
     /// `step of`, which skips a step whose row is absent before or after it.

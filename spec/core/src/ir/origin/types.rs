@@ -8,7 +8,7 @@ const BEFORE_EXAMPLES: &str = "`, with values like `";
 const BETWEEN_EXAMPLES: &str = "` or `";
 const END: &str = "`.";
 
-/// What the author wrote for a type.
+/// The written form from which a type comes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TypeOrigin<'a> {
     /// The newtype, enum, record or external type that it is.
