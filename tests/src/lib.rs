@@ -1,5 +1,6 @@
 //! The harness and the fixtures that the tests of several crates share.
 
+pub mod compiled;
 mod expected;
 pub mod generator;
 mod process;

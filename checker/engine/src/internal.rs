@@ -1,6 +1,8 @@
 //! Items for the other crates of Selvedge. They may change in any release.
 
 pub use crate::plan::{RefutationPlan, require_rules};
+pub use crate::random_testing::driven_store::{Contents, DrivenStore, ExecutedStore};
+pub use crate::random_testing::driver::drive_store;
 pub use crate::random_values::DrawValues;
 
 use crate::bounded::check_with_engine;

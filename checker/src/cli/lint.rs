@@ -8,6 +8,8 @@ use selvedge_engine::declaration::{CommandError, Declaration, DeclarationError};
 use selvedge_engine::report::Format;
 use selvedge_engine::support::numbers::{grouped, plural};
 use selvedge_engine::verdict::Exit;
+use selvedge_spec::internal::{Examined, examine};
+use selvedge_spec::{Code, source};
 
 #[derive(Debug, Args)]
 pub(super) struct LintArgs {
@@ -25,7 +27,10 @@ pub(super) fn lint(args: &LintArgs, targets: Targets<'_>) -> Result<Exit, Comman
     let mut errors: Vec<DeclarationError> = Vec::new();
     for target in targets.all(&args.targets) {
         match target {
-            Ok(target) => summary.push_str(&contents(&target.declaration)),
+            Ok(target) => {
+                warn_of_collisions(&target.declaration);
+                summary.push_str(&contents(&target.declaration));
+            }
             Err(refused) => {
                 output::complain(&refused.error.message);
                 if exit == Exit::Holds || refused.error.exit == Exit::Usage {
@@ -40,6 +45,20 @@ pub(super) fn lint(args: &LintArgs, targets: Targets<'_>) -> Result<Exit, Comman
     }
     output::print(&if args.format == Format::Text { summary } else { args.format.render_errors(&errors, false) })?;
     Ok(exit)
+}
+
+/// Names what the macro would refuse in a `.life` file. That is no error, because the file need not become Rust.
+fn warn_of_collisions(declaration: &Declaration) {
+    let Ok(tokens) = source::tokens(&declaration.text) else { return };
+    let Examined { analysis, problems, .. } = examine(tokens, true);
+    for problem in problems.iter().filter(|problem| problem.code == Code::NameCollision.into()) {
+        let (line, column) = analysis.spans.position(problem.at);
+        let help = problem.help.as_deref().unwrap_or_default();
+        output::complain(&format!(
+            "warning: {}:{line}:{column}: {}, so `lifecycle!` refuses this file: {help}",
+            declaration.path, problem.message
+        ));
+    }
 }
 
 /// The line for a declaration without errors.

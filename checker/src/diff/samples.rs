@@ -4,7 +4,7 @@ use crate::inputs::sample;
 use selvedge_spec::internal::values::nth;
 use selvedge_spec::internal::{Lengths, RustType};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{IntRange, Step, System, Type, TypeKind};
+use selvedge_spec::ir::{Field, IntRange, Step, System, Type, TypeId, TypeKind};
 use serde_json::json;
 use std::collections::BTreeSet;
 
@@ -15,62 +15,85 @@ use std::collections::BTreeSet;
 /// - A decoder accepts the lengths of one of `limits`, or all. So the lengths next to these decide.
 /// - Only the decoder of any JSON accepts a fraction.
 /// - Records and lists are decoded part by part, so it is enough to vary one part at a time.
+/// - A record that contains itself is varied only at the top. [`exchanged_meaning`](super::exchanged_meaning) makes sure
+///   that the decoder of the inner one is that of the outer one.
 ///
 /// The samples of a Rust type do not stand for all its values. So no comparison with another type passes.
 pub(super) fn samples(system: &System, limits: &[IntRange], ty: &Type, optional: bool) -> Vec<Value> {
-    match ty {
-        _ if let Some(rust) = RustType::of(system, ty) => {
-            let examples = (0..rust.examples.len()).map(|index| nth(system, ty, index));
-            examples.chain(rust.extreme_json().map(|json| Value::Json(json.into()))).collect()
-        }
-        _ if *system.underlying_type(ty) == Type::String => {
-            let own = system.text_length(ty).unwrap_or(IntRange::ANY_LENGTH);
-            let lengths = limits.iter().flat_map(|limit| own.probes_of(*limit));
-            let texts: BTreeSet<_> = lengths.map(|length| Value::text(&length.fitted(""))).collect();
-            std::iter::once(sample(system, ty, &[])).chain(texts).collect()
-        }
-        // The text of an instant is longest with nanoseconds.
-        Type::Timestamp if !limits.is_empty() => {
-            vec![sample(system, ty, &[]), Value::Timestamp(jiff::Timestamp::constant(0, 1))]
-        }
-        Type::Bool | Type::String | Type::Timestamp => vec![sample(system, ty, &[])],
-        Type::Int => vec![sample(system, ty, &[]), Value::Int(i64::MIN), Value::Int(i64::MAX)],
-        Type::Json => {
-            // An optional field cannot be `null`.
-            let null = (!optional).then(|| Value::json(&json!(null)));
-            [sample(system, ty, &[]), Value::json(&json!(0.5))].into_iter().chain(null).collect()
-        }
-        Type::Named(id) => match &system.type_def(*id).kind {
-            TypeKind::Newtype(_, Some(range)) => vec![Value::Int(range.low), Value::Int(range.high)],
-            TypeKind::Newtype(base, None) => samples(system, limits, base, optional),
-            TypeKind::Enum(variants) => (0..variants.len()).map(Value::Variant).collect(),
-            TypeKind::External(_) => samples(system, limits, &Type::Json, optional),
-            TypeKind::Record(fields) => {
-                let whole = |index: usize| Some(sample(system, &fields[index].ty, &[Step::Field(index)]));
-                let all: Vec<Option<Value>> = (0..fields.len()).map(whole).collect();
-                let with = |index: usize, value: Option<Value>| {
-                    let mut fields = all.clone();
-                    fields[index] = value;
-                    Value::Record(fields.into())
-                };
-                let others = fields.iter().enumerate().flat_map(|(index, field)| {
-                    let absent = field.optional.then_some(None);
-                    let present = samples(system, limits, &field.ty, field.optional).into_iter().map(Some);
-                    present.chain(absent).map(move |value| (index, value))
-                });
-                let others = others.map(|(index, value)| with(index, value));
-                std::iter::once(Value::Record(all.clone().into())).chain(others).collect()
+    Sampler { system, limits, entered: Vec::new() }.of_type(ty, optional)
+}
+
+struct Sampler<'a> {
+    system: &'a System,
+    limits: &'a [IntRange],
+    /// The records around the present part.
+    entered: Vec<TypeId>,
+}
+
+impl Sampler<'_> {
+    fn of_type(&mut self, ty: &Type, optional: bool) -> Vec<Value> {
+        let Self { system, limits, .. } = *self;
+        match ty {
+            _ if let Some(rust) = RustType::of(system, ty) => {
+                let examples = (0..rust.examples.len()).map(|index| nth(system, ty, index));
+                examples.chain(rust.extreme_json().map(|json| Value::Json(json.into()))).collect()
             }
-        },
-        Type::Ref(entity) => samples(system, limits, system.identity(*entity), optional),
-        Type::Set(item) => {
-            samples(system, limits, item, false).into_iter().map(|item| Value::List([item].into())).collect()
+            _ if *system.underlying_type(ty) == Type::String => {
+                let own = system.text_length(ty).unwrap_or(IntRange::ANY_LENGTH);
+                let lengths = limits.iter().flat_map(|limit| own.probes_of(*limit));
+                let texts: BTreeSet<_> = lengths.map(|length| Value::text(&length.fitted(""))).collect();
+                std::iter::once(sample(system, ty, &[])).chain(texts).collect()
+            }
+            // The text of an instant is longest with nanoseconds.
+            Type::Timestamp if !limits.is_empty() => {
+                vec![sample(system, ty, &[]), Value::Timestamp(jiff::Timestamp::constant(0, 1))]
+            }
+            Type::Bool | Type::String | Type::Timestamp => vec![sample(system, ty, &[])],
+            Type::Int => vec![sample(system, ty, &[]), Value::Int(i64::MIN), Value::Int(i64::MAX)],
+            Type::Json => {
+                // An optional field cannot be `null`.
+                let null = if optional { None } else { Some(Value::json(&json!(null))) };
+                [sample(system, ty, &[]), Value::json(&json!(0.5))].into_iter().chain(null).collect()
+            }
+            Type::Named(id) => match &system.type_def(*id).kind {
+                TypeKind::Newtype(_, Some(range)) => vec![Value::Int(range.low), Value::Int(range.high)],
+                TypeKind::Newtype(base, None) => self.of_type(base, optional),
+                TypeKind::Enum(variants) => (0..variants.len()).map(Value::Variant).collect(),
+                TypeKind::External(_) => self.of_type(&Type::Json, optional),
+                TypeKind::Record(fields) => self.of_record(*id, fields),
+            },
+            Type::Ref(entity) => self.of_type(system.identity(*entity), optional),
+            Type::Set(item) => self.of_type(item, false).into_iter().map(|item| Value::List([item].into())).collect(),
+            Type::List(item) => {
+                let items = self.of_type(item, false);
+                // A set refuses this one.
+                let twice = items.first().map(|item| Value::List([item.clone(), item.clone()].into()));
+                items.into_iter().map(|item| Value::List([item].into())).chain(twice).collect()
+            }
         }
-        Type::List(item) => {
-            let items = samples(system, limits, item, false);
-            // A set refuses this one.
-            let twice = items.first().map(|item| Value::List([item.clone(), item.clone()].into()));
-            items.into_iter().map(|item| Value::List([item].into())).chain(twice).collect()
+    }
+
+    /// Returns a record with all its fields, and then those that differ from it in one field.
+    fn of_record(&mut self, id: TypeId, fields: &[Field]) -> Vec<Value> {
+        let mut whole = Vec::new();
+        for (index, field) in fields.iter().enumerate() {
+            whole.push(Some(sample(self.system, &field.ty, &[Step::Field(index)])));
         }
+        let mut records = vec![Value::Record(whole.clone().into())];
+        if self.entered.contains(&id) {
+            return records;
+        }
+
+        self.entered.push(id);
+        for (index, field) in fields.iter().enumerate() {
+            let present = self.of_type(&field.ty, field.optional).into_iter().map(Some);
+            for value in present.chain(field.optional.then_some(None)) {
+                let mut varied = whole.clone();
+                varied[index] = value;
+                records.push(Value::Record(varied.into()));
+            }
+        }
+        self.entered.pop();
+        records
     }
 }

@@ -346,10 +346,21 @@ pub(super) enum Likeness {
     Layout,
 }
 
-fn are_alike((one, first): (&System, &Type), (other, second): (&System, &Type), likeness: Likeness) -> bool {
-    let inner = |first: &Type, second: &Type| are_alike((one, first), (other, second), likeness);
+fn are_alike(first: (&System, &Type), second: (&System, &Type), likeness: Likeness) -> bool {
+    are_alike_within(&[], first, second, likeness)
+}
+
+/// `outer` are the pairs of types around these two. A record can contain itself, and adds no difference there.
+fn are_alike_within(
+    outer: &[[&Type; 2]],
+    (one, first): (&System, &Type),
+    (other, second): (&System, &Type),
+    likeness: Likeness,
+) -> bool {
+    let entered = [outer, &[[first, second]]].concat();
+    let inner = |first: &Type, second: &Type| are_alike_within(&entered, (one, first), (other, second), likeness);
     match (one.underlying_kind(first), other.underlying_kind(second)) {
-        _ if std::ptr::eq(one, other) && first == second => true,
+        _ if outer.contains(&[first, second]) || (std::ptr::eq(one, other) && first == second) => true,
         (Some(TypeKind::Enum(first)), Some(TypeKind::Enum(second))) => {
             let names = [first, second].map(|variants| variants.iter().map(|(name, _)| &name.text).collect::<Vec<_>>());
             likeness == Likeness::Meaning || names[0] == names[1]

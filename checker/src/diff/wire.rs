@@ -10,6 +10,7 @@ use selvedge_spec::internal::values::doubts;
 use selvedge_spec::internal::{Entering, Legality, RustType, key_sources};
 use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::{Command, Entity, Field, Payload, System, Type, TypeKind};
+use selvedge_spec::print::Printer;
 use serde_json::{Value as Json, json};
 
 pub(super) fn context(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
@@ -186,8 +187,15 @@ fn refused((writer, written): (&System, &Field), (reader, read): (&System, &Fiel
 }
 
 /// Finds a place at which two types can have equal values with different meanings: references to different entities,
-/// different external or Rust types, or a number and a duration. Returns both types in words.
-pub(crate) fn exchanged_meaning(
+/// different external or Rust types, a number and a duration, or a record that contains itself in only one of them.
+/// Returns both types in words.
+pub(crate) fn exchanged_meaning(first: (&System, &Type), second: (&System, &Type)) -> Option<(String, String)> {
+    exchanged_meaning_within(&[], first, second)
+}
+
+/// `records` are the pairs of records around the two types.
+fn exchanged_meaning_within(
+    records: &[[&Type; 2]],
     (one, first): (&System, &Type),
     (other, second): (&System, &Type),
 ) -> Option<(String, String)> {
@@ -201,7 +209,7 @@ pub(crate) fn exchanged_meaning(
     if let (Type::List(first) | Type::Set(first), Type::List(second) | Type::Set(second)) =
         (one.underlying_type(first), other.underlying_type(second))
     {
-        return exchanged_meaning((one, first), (other, second));
+        return exchanged_meaning_within(records, (one, first), (other, second));
     }
 
     // Only a Rust type knows its values, so no sample can show that another type has the same.
@@ -224,9 +232,20 @@ pub(crate) fn exchanged_meaning(
         (TypeKind::External(first), TypeKind::External(second)) if first != second => {
             Some((format!("`{first}`"), format!("`{second}`")))
         }
-        (TypeKind::Record(first), TypeKind::Record(second)) => {
-            let mut fields = paired(first, second, |field| field.wire.as_str()).into_iter().filter_map(Paired::both);
-            fields.find_map(|(first, second)| exchanged_meaning((one, &first.ty), (other, &second.ty)))
+        (TypeKind::Record(own), TypeKind::Record(its)) => {
+            let pair = [one.underlying_type(first), other.underlying_type(second)];
+            if records.contains(&pair) {
+                return None;
+            }
+            // The samples do not vary an inner record that repeats an outer one.
+            if records.iter().any(|outer| outer[0] == pair[0]) {
+                let names = [Printer::new(one).ty(first), Printer::new(other).ty(second)];
+                return Some(names.map(|name| format!("`{name}`")).into());
+            }
+
+            let records = [records, &[pair]].concat();
+            let mut fields = paired(own, its, |field| field.wire.as_str()).into_iter().filter_map(Paired::both);
+            fields.find_map(|(first, second)| exchanged_meaning_within(&records, (one, &first.ty), (other, &second.ty)))
         }
         _ => None,
     }

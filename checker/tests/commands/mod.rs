@@ -20,6 +20,7 @@ pub(crate) mod log_histories;
 mod log_rules;
 mod machines;
 mod migrate;
+mod nested_records;
 mod no_target;
 mod released;
 mod rust_values;

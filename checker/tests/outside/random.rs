@@ -1,7 +1,7 @@
 //! Random declarations with messages.
 
 use super::comparison::agrees_with_queues;
-use crate::random::programs::{Programs, checking};
+use crate::random::programs::{checking, programs};
 use crate::random::{count, found};
 use crate::unbounded::support::checked;
 use selvedge_engine::check::{EngineChoice, Options};
@@ -9,6 +9,7 @@ use selvedge_engine::declaration::Declaration;
 use selvedge_engine::limits::Limits;
 use selvedge_engine::report::Report;
 use selvedge_tests::generator::{Construct, Drawn, Generator};
+use selvedge_tests::scaled;
 
 /// Declarations with more worlds take long and find no other faults than small ones.
 const MOST_WORLDS: usize = 150;
@@ -69,7 +70,8 @@ fn engines_agree_with_each_other_and_with_explicit_queues() {
 #[test]
 #[ignore = "slow: compiles other crates"]
 fn generated_services_agree_with_the_interpreter() {
-    let programs = Programs { name: "messages", dependencies: "", source: |batch| checking(batch, MOST_WORLDS) };
-    let (count, paths) = programs.run(declarations().map(|(drawn, _)| drawn), 8);
+    let programs = programs("messages", |batch| checking(batch, MOST_WORLDS));
+    let count = scaled(8);
+    let paths = programs.run(declarations().map(|(drawn, _)| drawn), count);
     assert!(paths >= count / 2);
 }

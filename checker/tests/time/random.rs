@@ -3,7 +3,7 @@
 use super::brute_force::BruteForce;
 use super::paths::replay_all;
 use crate::random::parsed;
-use crate::random::programs::{Programs, checking};
+use crate::random::programs::{checking, programs};
 use crate::unbounded::support::{checked, rule, shown};
 use selvedge_engine::check::Options;
 use selvedge_engine::limits::Limits;
@@ -153,12 +153,13 @@ fn induction_proves_no_rule_that_ticks_break() {
 #[test]
 #[ignore = "slow: compiles other crates"]
 fn timed_paths_replay_on_generated_code() {
-    let programs = Programs { name: "timed", dependencies: "", source: |batch| checking(batch, MOST_ZONES) };
+    let programs = programs("timed", |batch| checking(batch, MOST_ZONES));
     let with_calendar = Generator::all().with(Construct::Calendar).with(Construct::AnswersWithoutRow).declarations();
     let mut others = declarations();
     let in_turns = with_calendar.flat_map(|drawn| others.by_ref().take(4).chain([drawn]).collect::<Vec<_>>());
 
-    let (count, paths) = programs.run(in_turns, 10);
+    let count = scaled(10);
+    let paths = programs.run(in_turns, count);
     println!("replayed: {paths} paths");
     assert!(paths >= count);
 }

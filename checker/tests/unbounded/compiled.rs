@@ -1,8 +1,9 @@
 //! Compiles random declarations: their generated code gets the verdicts and the paths of the interpreter.
 
-use crate::random::programs::{Programs, checking};
+use crate::random::programs::{checking, programs};
 use crate::unbounded::random::{ARRANGEMENTS, without_bound};
 use selvedge_tests::generator::{Construct, Generator};
+use selvedge_tests::scaled;
 
 #[test]
 #[ignore = "slow: compiles other crates"]
@@ -15,8 +16,9 @@ fn paths_replay_on_generated_code() {
         .without(Construct::Reads, "`outside::random` compiles it");
     let declarations = generator.declarations().map(|drawn| without_bound(&drawn));
 
-    let programs = Programs { name: "unbounded", dependencies: "", source: |batch| checking(batch, ARRANGEMENTS) };
-    let (count, paths) = programs.run(declarations, 10);
+    let programs = programs("unbounded", |batch| checking(batch, ARRANGEMENTS));
+    let count = scaled(10);
+    let paths = programs.run(declarations, count);
     println!("replayed: {paths} paths");
     assert!(paths >= count);
 }

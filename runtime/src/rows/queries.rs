@@ -3,6 +3,8 @@
 use super::{Keyed, Rows, sorted_by_key};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
+use core::hash::{BuildHasher, Hash};
+use foldhash::fast::SeedableRandomState;
 
 /// Returns true if every row satisfies the test.
 pub fn every<R>(rows: &Rows<R>, test: impl Fn(&R) -> bool) -> bool {
@@ -40,13 +42,21 @@ pub fn unlike<'r, R: Keyed + PartialEq>(rows: &'r Rows<R>, others: &'r Rows<R>) 
 }
 
 /// Returns true if the rows that satisfy the test all have different values.
-pub fn unique<'r, R, T: Ord + 'r>(
+///
+/// Every generated type has a hash, but records, JSON and Rust types have no order.
+pub fn unique<'r, R, T: Eq + Hash + 'r>(
     rows: &'r Rows<R>,
     test: impl Fn(&R) -> bool,
     value: impl Fn(&'r R) -> &'r T,
 ) -> bool {
-    let mut seen = BTreeSet::new();
-    rows.values().filter(|row| test(row)).all(|row| seen.insert(value(row)))
+    let hasher = SeedableRandomState::with_seed(0, rows.seed);
+    let values = || rows.values().filter(|row| test(row)).map(&value);
+
+    // A repeated hash nearly always means a repeated value, which ends the loop. So the inner search runs about once.
+    let mut hashes = BTreeSet::new();
+    values()
+        .enumerate()
+        .all(|(index, own)| hashes.insert(hasher.hash_one(own)) || values().take(index).all(|it| it != own))
 }
 
 /// Collects a value from each row that satisfies the test.

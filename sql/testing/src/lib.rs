@@ -2,6 +2,7 @@
 #![allow(clippy::missing_panics_doc, reason = "these functions are tests, which report by panics")]
 
 pub mod charges;
+pub mod compiled;
 pub mod kills;
 pub mod load;
 pub mod outbox;

@@ -19,6 +19,12 @@ const TIMES: [&str; 5] = [
     "9999-12-30T22:00:00.999999999Z",
 ];
 
+/// Pauses in milliseconds, up to a month.
+const PAUSES: [i64; 10] = [1, 1, 1, 2, 2, 3, 1_000, 3_600_000, 86_400_000, 31 * 86_400_000];
+
+/// The longest pause, a century. A deadline at the end of time would stop the clock.
+const LONGEST_PAUSE: i64 = 100 * 365 * 86_400_000;
+
 /// A seeded random generator: the same seed gives the same commands.
 pub(super) struct Draw(fastrand::Rng);
 
@@ -38,6 +44,15 @@ impl Draw {
     /// One of the first worlds.
     pub(super) fn first_world<'w>(&mut self, worlds: &'w [World]) -> &'w World {
         if let [only] = worlds { only } else { &worlds[self.below(worlds.len())] }
+    }
+
+    /// The time before a command. Mostly none passes; else it often ends just before, at or after the next timer.
+    pub(super) fn pause(&mut self, to_next_timer: Option<i64>) -> i64 {
+        match (self.below(8), to_next_timer) {
+            (0, Some(wait)) if wait <= LONGEST_PAUSE => wait + self.pick(&[-1, 0, 0, 1]),
+            (0..3, _) => self.pick(&PAUSES),
+            _ => 0,
+        }
     }
 
     /// One of the given commands, or any command of the system.

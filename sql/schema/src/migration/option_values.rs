@@ -79,6 +79,9 @@ impl OptionReader<'_> {
         };
         if !fits {
             let (given, wanted) = (Printer::new(systems[0]).ty(&ty), Printer::new(systems[1]).ty(&field.ty));
+            if given == wanted {
+                return Err(format!("the new version of `{wanted}` does not take every value of the old one"));
+            }
             return Err(format!("the value has the type `{given}`, and the field the type `{wanted}`"));
         }
         let present = match &value {

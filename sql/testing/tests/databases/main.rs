@@ -8,6 +8,7 @@ mod commands;
 mod concurrency;
 mod conversions;
 mod deployments;
+mod driven;
 mod errors;
 mod existing;
 mod explored;

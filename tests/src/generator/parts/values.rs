@@ -93,11 +93,13 @@ fn add_text(draft: &mut Draft) {
     grammar
         .add("test", &["self.label <is> input.label", "(all x in Lamp: <if_own:x><related>x.label <is> input.label)"]);
     grammar.add("pair", &["x.label <is> y.label"]);
+    grammar.add("world", &["unique(x.label for x in Lamp: <own:x><lamp:x>)"]);
     grammar.add("step", &["before.label <is> after.label"]);
 }
 
 fn add_record(draft: &mut Draft) {
-    draft.define("Spot", "record Spot { floor: <level_type>, lit: Bool? }");
+    let nested = draft.one_of(&["", "", "", ", near: List<Spot>?"]);
+    draft.define("Spot", &format!("record Spot {{ floor: <level_type>, lit: Bool?{nested} }}"));
     draft.field("Lamp", "spot", "Spot");
     draft.grammar.add("first_spot", &["Spot { floor = <bit> }", "Spot { floor = <bit>, lit = true }"]);
     draft.input("spot", "Spot", "{Spot { floor = 0 }, Spot { floor = <bit>, lit = true }}");
@@ -109,11 +111,13 @@ fn add_record(draft: &mut Draft) {
     );
     grammar.add("row", &["$.spot.floor <is_level>", "$.spot.lit is <presence>"]);
     grammar.add("test", &["input.spot.floor <op> self.level"]);
+    grammar.add("world", &["unique(x.spot for x in Lamp: <own:x><lamp:x>)"]);
 }
 
 fn add_json(draft: &mut Draft) {
     draft.field("Lamp", "note", "Json");
     draft.input("note", "Json", "{Json { key = <bit> }}");
     draft.grammar.add("note", &["input.note"]);
+    draft.grammar.add("world", &["unique(x.note for x in Lamp: <own:x><lamp:x>)"]);
     draft.grammar.add("first_note", &["Json { key = <bit> }", "null"]);
 }
