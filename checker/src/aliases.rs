@@ -1,6 +1,6 @@
 //! Public paths and names of earlier releases, so that programs written against those still compile.
 
-pub use crate::{conformance as conform, diff as compare, scaffold as init};
+pub use crate::diff as compare;
 pub use selvedge_engine::{memory, random_testing as drive, subject, verdict};
 
 /// The path of an earlier release.
@@ -9,13 +9,27 @@ pub mod declaration {
 }
 
 /// The path of an earlier release.
-pub mod explorer {
-    pub use crate::web::{Server, WebSession as Guide};
+pub mod web {
+    pub use crate::explorer::{Guide as WebSession, Server};
 }
 
 /// The path of an earlier release.
-pub mod mutants {
-    pub use crate::seeded_faults::{MutantResult as Fate, *};
+pub mod conformance {
+    pub use crate::conform::{
+        Conformance, Ended, Failure, Missing, Vector, Vectors, conform, json, lines, text, vectors,
+    };
+}
+
+/// The path of an earlier release.
+pub mod scaffold {
+    pub use crate::init::{Source, TEMPLATES, Template, crate_name};
+}
+
+/// The path of an earlier release.
+pub mod seeded_faults {
+    pub use crate::mutants::{
+        Case, Mutant, MutantResult, OPERATORS, Proof, Survey, SurveyWatch, json, mutants_of, run, run_watched, text,
+    };
 }
 
 /// The path of an earlier release.

@@ -16,29 +16,29 @@
 //! | module | command |
 //! |---|---|
 //! | [`cli`] | the command line itself |
-//! | [`conformance`] | `selvedge conform`: another implementation against the declaration |
+//! | [`conform`] | `selvedge conform`: another implementation against the declaration |
 //! | [`controller`] | `selvedge check reconcile`: a controller in the loop with its system |
 //! | [`diff`] | `selvedge diff`: two declarations compared |
 //! | [`logs`] | `selvedge trace`: logs of running systems against the declaration |
 //! | [`lsp`] | `selvedge lsp`: the language server |
 //! | [`migrate`] | `selvedge migrate`: the rules of a new version on the rows of the old one |
 //! | [`replay`] | `selvedge replay`: saved paths executed again |
-//! | [`scaffold`] | `selvedge init`: new crates |
-//! | [`seeded_faults`] | `selvedge mutants`: faults planted in a system, which the rules must find |
-//! | [`web`] | `selvedge explore`: interactive exploration in a browser |
+//! | [`init`] | `selvedge init`: new crates |
+//! | [`mutants`] | `selvedge mutants`: faults planted in a system, which the rules must find |
+//! | [`explorer`] | `selvedge explore`: interactive exploration in a browser |
 
 mod aliases;
 pub mod cli;
-pub mod conformance;
+pub mod conform;
 pub mod diff;
 mod disclosures;
+pub mod explorer;
+pub mod init;
 mod inputs;
 pub mod lsp;
 pub mod migrate;
-pub mod scaffold;
-pub mod seeded_faults;
+pub mod mutants;
 mod sync;
-pub mod web;
 
 #[doc(hidden)]
 pub use aliases::*;

@@ -292,7 +292,7 @@ fn shared_state_uses_replaceable_types() {
         // The same for a list that is computed from constant data.
         "checker/engine/src/search/related_rows/reachable.rs",
         // One thread sets the report of a check once, and pages read it without waiting.
-        "checker/src/web/session.rs",
+        "checker/src/explorer/session.rs",
     ];
     let root = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/..")).canonicalize().expect("it is there");
     let sources =

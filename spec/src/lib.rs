@@ -44,6 +44,7 @@ mod references;
 #[cfg(feature = "checks")]
 mod search_condition;
 pub mod source;
+mod spans;
 pub mod spelling;
 pub mod storage;
 mod unexportable;

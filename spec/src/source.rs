@@ -6,11 +6,14 @@ mod unclosed;
 
 pub(crate) use single_quotes::SINGLE_QUOTED;
 
-use crate::diagnostics::Spans;
 use crate::ir::SpanId;
+use crate::spans::Spans;
 use proc_macro2::{Delimiter, Group, Spacing, TokenStream, TokenTree};
 use std::fmt;
 use std::ops::Range;
+
+/// Limit for nested brackets, negations and type arguments. It keeps the recursion within the stack.
+pub(crate) const MAX_NESTING: usize = 128;
 
 /// An error that prevents a text from being split into tokens.
 #[derive(Clone, Debug, PartialEq, Eq)]

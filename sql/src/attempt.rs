@@ -7,14 +7,14 @@ use crate::backend::driver::Dialect;
 use crate::backend::{Backend, Cells, fetch};
 use crate::clock::Clock;
 use crate::locks::{self, LockCall, Locks};
+use crate::opened_file::OpenedFile;
 use crate::read::{Query, REQUEST, VERSION};
-use crate::readiness::OpenedFile;
+use crate::reply::{events, is_not_due};
 use crate::statement::MOST_PARTS;
-use crate::timers;
 use crate::transaction::{Guard, Owner};
 use crate::write::{self, Writes};
 use crate::write_faults::{Access, Privilege, WriteFaults};
-use crate::{Error, cell, erasure, history, long_work, pool, read_back, schema};
+use crate::{Error, cell, erased_keys, long_work, pool, read_back, row_hashes, schema};
 use selvedge::storage::{Execution, Footprint, Isolation, Persistent, RowChange, Selection, Table};
 use selvedge::wire::{self, Decode};
 use serde_json::Value;
@@ -176,7 +176,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
         }
         now.inspect(|now| execution.advance_clock(*now));
         let (reply, changes) = long_work::on_rows(loaded, || execution.finish());
-        if self.is_timer && timers::is_not_due::<S>(&reply) {
+        if self.is_timer && is_not_due::<S>(&reply) {
             return Ok(Executed { reply, changes });
         }
         let writes = self.writes(Writes::at(B::DIALECT, now), &addressed, &reply, &changes)?;
@@ -255,7 +255,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
 
     fn stored_reply(&self, (command, reply): (&str, &str)) -> Result<S::Reply, Error> {
         let key = self.key.unwrap_or_default().to_owned();
-        if command == erasure::ERASED {
+        if command == erased_keys::ERASED {
             return Err(Error::Erased);
         }
         if command != self.command_text() {
@@ -314,7 +314,9 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
         let row_hashes = (self.history == History::Recorded && self.has_history_index).then(|| {
             let changed = changes.iter().map(|change| (S::layout().tables[change.table].entity, &change.key));
             let emitting = events(&reply).filter_map(|(row, _)| row);
-            history::row_hashes(&changed.chain(emitting).chain([(table.entity, key)]).map(history::row_hash).collect())
+            row_hashes::column_value(
+                &changed.chain(emitting).chain([(table.entity, key)]).map(row_hashes::row_hash).collect(),
+            )
         });
         let reply = reply.to_string();
 
@@ -357,12 +359,4 @@ async fn take<B: Backend>(connection: &mut B::Connection, calls: &[LockCall]) ->
     }
     let results = B::fetch(connection, locks::statement(calls), Vec::new()).await?;
     if results.iter().flatten().any(|cell| cell.as_deref() == Some("f")) { Err(Stop::LockTaken) } else { Ok(()) }
-}
-
-/// The events of an encoded reply in order, each with the entity and the key of its row unless that is the addressed one.
-pub(crate) fn events(reply: &Value) -> impl Iterator<Item = (Option<(&str, &Value)>, &Value)> {
-    std::iter::once(reply).chain(reply["more_events"].as_array().into_iter().flatten()).filter_map(|holder| {
-        let row = holder["row"].as_object().and_then(|row| row.iter().next());
-        Some((row.map(|(entity, key)| (entity.as_str(), key)), holder.get("event")?))
-    })
 }

@@ -1,10 +1,11 @@
 //! The SQL store as a [`Store`], so that the model checker explores it like any other.
 
 use crate::Error;
-use crate::attempt::{History, Request, events};
+use crate::attempt::{History, Request};
 use crate::backend::driver::{Dialect, Driver};
 use crate::clock::Clock;
 use crate::read::all_rows;
+use crate::reply::events;
 use crate::transaction::Owner;
 use crate::write::Writes;
 use crate::write_faults::WriteFaults;

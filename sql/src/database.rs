@@ -3,19 +3,23 @@
 use crate::attempt::{History, MOST_KEY_BYTES, Request};
 use crate::backend::Backend;
 use crate::clock::Clock;
-use crate::outbox::FailedRows;
+use crate::opened_file::OpenedFile;
 use crate::pool::LimitedPool;
-use crate::readiness::OpenedFile;
 use crate::transaction::{Guard, Owner};
-use crate::{Error, cell, encoding, history, read, read_back, schema, search_path};
+use crate::{Error, cell, encoding, read, read_back, row_hashes, schema, search_path};
 use selvedge::Timestamp;
 use selvedge::storage::Persistent;
 use selvedge::wire::{self, Decode};
 use serde_core::Serialize;
 use sqlx::{Pool, Transaction};
+use std::collections::{BTreeMap, BTreeSet};
 use std::marker::PhantomData;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
+
+/// Rows whose first message has failed. Each hash has the stored spellings of its entity and key, or the
+/// `seq` of an unordered message.
+pub(crate) type FailedRows = BTreeMap<i64, BTreeSet<String>>;
 
 /// The number of times that a call repeats its own transaction after a conflict.
 pub(crate) const RETRIES: usize = 8;
@@ -74,7 +78,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         encoding::warn::<B>(guard.connection()).await?;
 
         let reads_back = read_back::is_needed::<B>(guard.connection(), S::layout()).await?;
-        let has_history_index = history::has_index::<B>(guard.connection()).await?;
+        let has_history_index = row_hashes::has_history_index::<B>(guard.connection()).await?;
         let file = OpenedFile::find::<B>(guard.connection()).await.map(Arc::new);
         Ok(Self {
             clock: Arc::new(Clock::new(None)),

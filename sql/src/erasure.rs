@@ -4,16 +4,14 @@
 //! its caller can be personal too. Hiding them is a step of its own, because the release 44f54d1f would not find the key.
 
 use crate::backend::{Backend, Cells, integer};
-use crate::history::{addressed_row, emitting_rows, row_hash};
-use crate::locks::lock_number;
+use crate::erased_keys::{ERASED, hidden_key, hidden_owner};
+use crate::row_hashes::{addressed_row, emitting_rows, row_hash};
 use crate::{Database, Error, cell};
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
 use serde_json::Value;
 use std::collections::BTreeSet;
 
-/// The command and the reply of an erased key.
-pub(crate) const ERASED: &str = "null";
 /// The number of rows that one statement looks at.
 const PAGE: usize = 500;
 const IS_KEY: &str = "system = $1 AND key = $2";
@@ -30,16 +28,6 @@ pub struct Erasure {
     pub waiting: Vec<i64>,
     /// The number of stored commands that this version cannot decode. They stay, and may be of the row.
     pub undecoded: usize,
-}
-
-/// The owner of all hidden keys of a system. It is no JSON, and so no caller.
-pub(crate) fn hidden_owner(system: &str) -> String {
-    format!("{system} erased")
-}
-
-/// The text that stands for a key and its owner. It is stored, so it never changes.
-pub(crate) fn hidden_key(owner: &str, key: &str) -> String {
-    lock_number(&[owner, key]).to_string()
 }
 
 fn text(cells: &Cells, index: usize) -> &str {

@@ -3,15 +3,13 @@
 //! With an index, each entry lists the hashes of its rows in the column `row_hashes`. A program that does not know this
 //! column leaves its default, [`UNLISTED`], and a search decodes all such entries. So any mix of programs loses none.
 
-use crate::attempt::events;
 use crate::backend::driver::Dialect;
 use crate::backend::{Backend, Cells, integer};
-use crate::locks::lock_number;
-use crate::{Database, Error, cell, schema};
-use selvedge::storage::{Execution, Persistent};
-use selvedge::wire::{self, Decode};
+use crate::row_hashes::{addressed_row, column_value, emitting_rows, has_history_index, row_hash};
+use crate::{Database, Error, schema};
+use selvedge::storage::Persistent;
+use selvedge::wire::Decode;
 use serde_json::{Value, json};
-use std::collections::BTreeSet;
 
 /// The number of commands that one query returns.
 const PAGE: usize = 1000;
@@ -67,34 +65,6 @@ impl Entry {
         let is_listed = cells[4].as_deref() != Some(UNLISTED);
         Self { seq: integer(&cells, 0), at: cells[1].take(), command, reply, is_listed }
     }
-}
-
-/// The hash of the row that a stored command addresses; `None` if the command does not decode.
-pub(crate) fn addressed_row<S: Persistent>(command: &Value) -> Option<i64> {
-    let selections = Execution::<S>::new(wire::from_value(command).ok()?).next_selections()?;
-    let addressed = selections.first()?;
-    let (_, key) = addressed.equal.as_ref()?;
-    Some(row_hash((S::layout().tables[addressed.read.table].entity, key)))
-}
-
-/// The hashes of the other rows that have an event in a stored reply.
-pub(crate) fn emitting_rows(reply: &Value) -> impl Iterator<Item = i64> {
-    events(reply).filter_map(|(row, _)| row).map(row_hash)
-}
-
-/// The number that stands for the row with an entity and a key. It is stored, so it never changes.
-pub(crate) fn row_hash((entity, key): (&str, &Value)) -> i64 {
-    lock_number(&[entity, &cell::canonical(key)]).max(1)
-}
-
-/// The value of the column `row_hashes`.
-pub(crate) fn row_hashes(rows: &BTreeSet<i64>) -> String {
-    rows.iter().map(i64::to_string).collect::<Vec<_>>().join(",")
-}
-
-pub(crate) async fn has_index<B: Backend>(connection: &mut B::Connection) -> sqlx::Result<bool> {
-    let columns = schema::columns::<B>(connection, "selvedge_history").await?;
-    Ok(columns.iter().any(|column| column[0].as_deref() == Some("row_hashes")))
 }
 
 impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
@@ -162,7 +132,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     #[doc(hidden)]
     pub async fn index_history(&self) -> Result<usize, Error> {
         let mut transaction = schema::begin_change(self.pool()).await?;
-        if !has_index::<B>(&mut transaction).await? {
+        if !has_history_index::<B>(&mut transaction).await? {
             let script = match B::DIALECT {
                 // Commands queue behind an `ALTER TABLE` that waits.
                 Dialect::Postgres => format!("SET LOCAL lock_timeout = '1s'; {ADD_COLUMN}"),
@@ -192,7 +162,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     async fn list_rows(&self, entries: &[Entry]) -> Result<usize, Error> {
         let update = |entry: &Entry| {
             let hashes =
-                row_hashes(&emitting_rows(&entry.reply).chain([addressed_row::<S>(&entry.command)?]).collect());
+                column_value(&emitting_rows(&entry.reply).chain([addressed_row::<S>(&entry.command)?]).collect());
             Some(format!("UPDATE selvedge_history SET row_hashes = '{hashes}' WHERE seq = {}; ", entry.seq))
         };
         let updates: Vec<_> = entries.iter().filter_map(update).collect();

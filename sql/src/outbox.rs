@@ -18,7 +18,6 @@ mod upgrade;
 mod worker;
 
 pub(crate) use deaths::Backlog;
-pub(crate) use deliver::FailedRows;
 pub(crate) use set_aside::Failed;
 pub use set_aside::{Remedy, SetAsideMessage};
 pub use worker::{Outbox, OutboxFailure, OutboxRound};

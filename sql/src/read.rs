@@ -6,7 +6,7 @@ use crate::clock::CLOCK;
 use crate::filter::{Filter, state_column};
 use crate::statement::Statement;
 use crate::transaction::Owner;
-use crate::{Error, cell, erasure, mapping};
+use crate::{Error, cell, erased_keys, mapping};
 use selvedge::storage::{Column, ColumnType, Persistent, SqlType, StorageLayout, Table};
 
 /// The tag of a row with an accepted version and the isolation level.
@@ -54,8 +54,8 @@ impl Query {
     }
 
     pub(crate) fn request(&mut self, system: &str, owner: &str, key: &str, alias: Option<&str>) {
-        let [hidden, hidden_alias] = [key, alias.unwrap_or(key)].map(|key| erasure::hidden_key(owner, key));
-        self.requests_of(&erasure::hidden_owner(system))
+        let [hidden, hidden_alias] = [key, alias.unwrap_or(key)].map(|key| erased_keys::hidden_key(owner, key));
+        self.requests_of(&erased_keys::hidden_owner(system))
             .push(" IN (")
             .bind(hidden)
             .push(", ")

@@ -22,6 +22,7 @@ use crate::clock::Jump;
 use crate::filter::key_column;
 use crate::pool::{self, BRIEF_WAIT, Borrowed};
 use crate::read::select_cell;
+use crate::reply::is_not_due;
 use crate::statement::Statement;
 use crate::transaction::{Guard, Owner};
 use crate::{Database, Error, cell, mapping, pause};
@@ -350,9 +351,4 @@ async fn next_page<S: Persistent<Reply: Decode>, B: Backend>(
     }
     sql.push(" ORDER BY t.selvedge_due").push(&order).push(" LIMIT ").number(PAGE);
     Ok((start, fetch::<B>(guard.connection(), sql).await?))
-}
-
-/// Returns true if the reply to a command with `due` is `not_due`. A system spells that outcome in one way.
-pub(crate) fn is_not_due<S: Persistent>(reply: &S::Reply) -> bool {
-    wire::to_value(reply).is_ok_and(|reply| S::timer_views().iter().any(|view| reply["outcome"] == view.not_due))
 }

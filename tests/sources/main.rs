@@ -1,6 +1,7 @@
 //! Rules for the files of this repository.
 
 mod copies;
+mod layers;
 mod style;
 
 use std::fs;

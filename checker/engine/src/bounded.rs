@@ -1,11 +1,12 @@
 //! Checks within a bound.
 
 use crate::declaration::{CommandError, Declaration};
+use crate::explored::Explored;
 use crate::limits::{Limits, MAX_COMMANDS, Stop};
 use crate::options::{EngineChoice, Options, all_threads};
 use crate::report::internal::excuse_missing_way_back;
 use crate::report::{CheckRun, Report};
-use crate::search::{BreadthFirst, Engine, Exact, Explored};
+use crate::search::{BreadthFirst, Engine, Exact};
 use crate::subject::Opaque;
 use crate::task::Task;
 use crate::verdict::{Exit, Verdict};

@@ -7,9 +7,10 @@ pub use crate::random_values::DrawValues;
 
 use crate::bounded::check_with_engine;
 use crate::declaration::{CommandError, Declaration};
+use crate::explored::Explored;
 use crate::options::Options;
 use crate::report::Report;
-use crate::search::{Engine, Explored};
+use crate::search::Engine;
 use crate::subject::{Interpreted, Opaque};
 use crate::task::Task;
 use crate::zones::{self, Shortcuts};

@@ -13,24 +13,36 @@
 //! system!("agents", selvedge_model::loom_agent::LoomAgents, "../../model/src/loom_agent.rs").assert_holds("s");
 //! ```
 //!
-//! | module | content |
-//! |---|---|
-//! | [`check`] | the plan, which orders the methods and joins their evidence |
-//! | [`subject`] | the system under check: generated code, or the interpreter alone |
-//! | [`search`] | breadth-first search, and two faster searches that use how rows depend on each other |
-//! | [`state_graph`] | the worlds found, with their shortest paths |
-//! | [`rules`] | the built-in rules, and the evaluation of every rule on a world or a step |
-//! | `liveness` | rules over infinite runs: fair cycles, lasso counterexamples |
-//! | `zones` | the search for declarations with time |
-//! | [`unbounded`] | checks for every value and any number of rows |
-//! | [`checklist`], [`verdict`], [`report`] | the result, and its formats |
-//! | `model` | a generated store as a model of stateright (feature `stateright`) |
-//! | [`interactive`] | a session in which a person chooses the steps |
-//! | [`random_testing`] | generated code driven by random commands, beyond every bound |
+//! The modules form layers, and each imports only those above it in this table.
+//!
+//! | layer | modules | content |
+//! |---|---|---|
+//! | steps | [`subject`] | the system under check: generated code, or the interpreter alone |
+//! | | [`state_graph`] | the worlds found, with their shortest paths |
+//! | | [`rules`], `step` | the built-in rules; one step in lock-step, and the evaluation of every rule on it |
+//! | | `liveness` | rules over infinite runs: fair cycles, lasso counterexamples |
+//! | | [`checklist`], [`verdict`], [`report`] | the result, and its formats |
+//! | within a bound | [`search`] | breadth-first search, and two faster searches that use how rows depend on each other |
+//! | | `zones` | the search for declarations with time |
+//! | without a bound | `simulation`, `evidence` | runs on the interpreter; the record that the next three share |
+//! | | `runs`, `cutoff`, `induction` | random runs; proofs by a few rows; proofs by a solver |
+//! | | `derived_bounds` | bounds that the user has not declared |
+//! | plan | [`check`], [`unbounded`] | the order of the methods, and the verdict from their evidence |
+//! | other uses | [`interactive`] | a session in which a person chooses the steps |
+//! | | `model` | a generated store as a model of stateright (feature `stateright`) |
+//! | | [`random_testing`] | generated code driven by random commands, beyond every bound |
 
 mod bounded;
 pub mod check;
+mod cutoff;
+mod derived_bounds;
+mod engines;
+mod entity_reads;
+mod evidence;
+mod explored;
 mod generated_system;
+#[cfg(feature = "solver")]
+mod induction;
 pub mod interactive;
 #[doc(hidden)]
 pub mod internal;
@@ -46,8 +58,11 @@ pub mod random_testing;
 mod random_values;
 pub mod report;
 pub mod rules;
+mod runs;
 pub mod search;
+mod simulation;
 pub mod state_graph;
+mod step;
 pub mod subject;
 #[doc(hidden)]
 pub mod support;

@@ -1,13 +1,14 @@
 //! A declaration with the text it was read from.
 
 pub(crate) mod derived;
+pub(crate) mod omissions;
 pub(crate) mod proof_file;
 mod refusal;
 
 pub use refusal::{DeclarationError, RefusedDeclaration, utf8_text};
 
-use crate::report::internal::Omissions;
 use crate::verdict::Exit;
+use omissions::Omissions;
 use selvedge_spec::export::Unexportable;
 use selvedge_spec::internal::{Examined, Problem, examine, render_problems};
 use selvedge_spec::ir::{Bound, SpanId, System};

@@ -2,7 +2,7 @@
 
 use super::output::{self, OutputFormat};
 use super::target::Targets;
-use crate::conformance;
+use crate::conform;
 use clap::Args;
 use selvedge_engine::declaration::CommandError;
 use selvedge_engine::verdict::Exit;
@@ -36,11 +36,11 @@ pub(super) fn conform(args: &ConformArgs, targets: Targets<'_>) -> Result<Exit, 
     let target = targets.find_or_first(args.system.as_deref())?;
     let system = &*target.declaration.system.service();
     let timeout = Duration::from_secs_f64(args.timeout);
-    let found = conformance::conform(system, &conformance::vectors(system), &args.command, timeout)
+    let found = conform::conform(system, &conform::vectors(system), &args.command, timeout)
         .map_err(|error| CommandError::usage(format!("cannot start `{}`: {error}", args.command[0])))?;
     output::print(&match args.format {
-        OutputFormat::Text => conformance::text(&found, &system.name.text),
-        OutputFormat::Json => conformance::json(&found, &system.name.text),
+        OutputFormat::Text => conform::text(&found, &system.name.text),
+        OutputFormat::Json => conform::json(&found, &system.name.text),
     })?;
     Ok(found.verdict().exit())
 }

@@ -4,8 +4,8 @@ use super::ExploreArgs;
 use super::output;
 use super::target::Targets;
 use crate::check::CheckOptions;
+use crate::explorer::{Guide, Server};
 use crate::sync::{mpsc, thread};
-use crate::web::{Server, WebSession};
 use selvedge_engine::declaration::CommandError;
 use selvedge_engine::limits::Limits;
 use selvedge_engine::verdict::Exit;
@@ -24,7 +24,7 @@ pub(super) fn explore(args: &ExploreArgs, targets: Targets<'_>) -> Result<Exit, 
     let target = targets.find_or_first(args.target.as_deref())?;
     let declaration = target.declaration.clone();
     let system = declaration.system.name.text.clone();
-    let session = WebSession::new(declaration, args.bound.as_deref(), |input| target.start_session(input))?;
+    let session = Guide::new(declaration, args.bound.as_deref(), |input| target.start_session(input))?;
     let server = Server::listen(args.port)?;
     let session = Arc::new(session);
     let (end, ended) = mpsc::channel::<()>();

@@ -3,7 +3,7 @@
 use super::migrate::DialectChoice;
 use super::output;
 use super::target::{Target, Targets};
-use crate::conformance;
+use crate::conform;
 use clap::{Args, ValueEnum};
 use selvedge_engine::declaration::CommandError;
 use selvedge_engine::verdict::Exit;
@@ -186,8 +186,8 @@ fn script(args: &ExportArgs, script: &Script) -> Result<Exit, CommandError> {
 /// Writes test vectors. They need no bound: the guards determine the inputs, and where rows are related, all bounds are
 /// used.
 fn vectors(args: &ExportArgs, system: &System) -> Result<Exit, CommandError> {
-    let vectors = conformance::vectors(system);
-    output::print_or_write(args.output.as_deref(), &conformance::lines(system, &vectors))?;
+    let vectors = conform::vectors(system);
+    output::print_or_write(args.output.as_deref(), &conform::lines(system, &vectors))?;
     for missing in &vectors.missing {
         output::complain(&format!("no vector for {missing}"));
     }

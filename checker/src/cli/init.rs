@@ -1,7 +1,7 @@
 //! `selvedge init`.
 
 use super::output;
-use crate::scaffold::{Source, TEMPLATES, Template, crate_name};
+use crate::init::{Source, TEMPLATES, Template, crate_name};
 use clap::Args;
 use selvedge_engine::declaration::CommandError;
 use selvedge_engine::verdict::Exit;

@@ -5,7 +5,7 @@ use super::output::{self, OutputFormat};
 use super::progress::MutantProgress;
 use super::signals::CaughtSignals;
 use super::target::Targets;
-use crate::seeded_faults::{self, OwnRules, SurveyWatch};
+use crate::mutants::{self, OwnRules, SurveyWatch};
 use clap::Args;
 use selvedge_engine::check::{CheckPlan, Options, all_threads};
 use selvedge_engine::declaration::{CommandError, Declaration};
@@ -64,9 +64,9 @@ pub(super) fn mutants(args: &MutantsArgs, targets: Targets<'_>) -> Result<Exit, 
     }
 
     let survey = if args.unbounded {
-        seeded_faults::run_unbounded(&declaration, &without, threads, observer)?
+        mutants::run_unbounded(&declaration, &without, threads, observer)?
     } else {
-        seeded_faults::run_watched(&declaration, args.bound.as_deref(), &without, threads, observer)?
+        mutants::run_watched(&declaration, args.bound.as_deref(), &without, threads, observer)?
     };
     drop(progress);
 
@@ -78,8 +78,8 @@ pub(super) fn mutants(args: &MutantsArgs, targets: Targets<'_>) -> Result<Exit, 
     drop((progress, signals));
 
     output::print(&match args.format {
-        OutputFormat::Text => seeded_faults::text_with(&survey, own.as_ref(), args.verbose),
-        OutputFormat::Json => seeded_faults::json_with(&survey, own.as_ref()),
+        OutputFormat::Text => mutants::text_with(&survey, own.as_ref(), args.verbose),
+        OutputFormat::Json => mutants::json_with(&survey, own.as_ref()),
     })?;
     Ok(if watch.is_interrupted() { Exit::Interrupted } else { survey.exit() })
 }

@@ -3,8 +3,8 @@
 //! A proof that they agree comes first. Without one, only a run on the interpreter counts as a difference: the world
 //! that a solver suggests may be unreachable.
 
-use super::claims::Notes;
 use super::logic::{FALSE, TRUE, all, any, differ};
+use super::notes::Notes;
 use super::observe::ComparedItem;
 use super::outcomes::Differences;
 use super::proof::{Method, ProofResult, Question};

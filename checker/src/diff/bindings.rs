@@ -2,7 +2,7 @@
 //! while one of these changes.
 
 use super::Versions;
-use super::claims::Notes;
+use super::notes::Notes;
 use selvedge_spec::interface::{Action, operations};
 use selvedge_spec::ir::{Command, Entity, Field, System, View};
 use selvedge_spec::storage::record_fields;

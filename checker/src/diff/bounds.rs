@@ -1,7 +1,7 @@
 //! Compares bounds, by the JSON of their values.
 
 use super::Versions;
-use super::claims::Notes;
+use super::notes::Notes;
 use super::observe::{row_json, with_entity};
 use selvedge_spec::interpret::{self, Value, wire};
 use selvedge_spec::ir::{Bound, FirstRow, Literal, Start, System, Type};

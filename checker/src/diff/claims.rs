@@ -1,11 +1,10 @@
-//! The claims of a comparison, and the notes that the examination of one claim leaves.
+//! The claims of a comparison, and the function that examines each.
 
-use super::proof::Method;
+use super::notes::{Grounds, Notes};
 use super::{
-    Change, Comparison, Concern, Paired, Versions, behaviour, bindings, bounds, facts, paired, promises, requests,
-    rules, timers, wire,
+    Comparison, Concern, Paired, Versions, behaviour, bindings, bounds, facts, paired, promises, requests, rules,
+    timers, wire,
 };
-use selvedge_engine::checklist::Finding;
 use selvedge_spec::ir::{Command, Entity, Payload, Rule, System, View};
 
 /// A part of the declarations of which it has to be shown that it breaks no client.
@@ -187,65 +186,5 @@ impl<'a> DiffClaim<'a> {
         }
 
         notes
-    }
-}
-
-/// The grounds for a claim. A search that finds no example is none.
-#[derive(Clone, Copy)]
-pub(super) enum Grounds {
-    Missing,
-    /// The parts of both declarations were compared one by one.
-    Declarations,
-    /// A decoder has accepted a sample of each class of values.
-    Decoders,
-    Proof(Method),
-}
-
-impl Grounds {
-    fn finding(self) -> Finding {
-        let scope = match self {
-            Self::Missing => return Finding::NotExamined { cause: "no proof was found".to_owned() },
-            Self::Declarations => "as declared",
-            Self::Decoders => "for every value",
-            Self::Proof(Method::NormalForm) => "for every value and any number of rows, by equal normal forms",
-            Self::Proof(Method::Guards) => "for every value and any number of rows, by the analysis of guards",
-            Self::Proof(Method::Solver) => "for every value and any number of rows, by Z3",
-        };
-        Finding::Established { scope: scope.to_owned() }
-    }
-}
-
-/// The results of examining one claim.
-pub(super) struct Notes {
-    concern: Concern,
-    pub(super) changes: Vec<Change>,
-    /// The reason why a breaking change cannot be excluded.
-    pub(super) gap: Option<String>,
-    /// The grounds for the claim, if it has no gap and no breaking change.
-    pub(super) scope: Grounds,
-}
-
-impl Notes {
-    pub(super) fn breaks(&mut self, what: String, witness: Option<String>) {
-        self.add(true, what, witness);
-    }
-
-    pub(super) fn fits(&mut self, what: String, witness: Option<String>) {
-        self.add(false, what, witness);
-    }
-
-    /// Adds a change. Of several with one description the first stays.
-    pub(super) fn add(&mut self, breaking: bool, what: String, witness: Option<String>) {
-        if !self.changes.iter().any(|other| other.what == what) {
-            self.changes.push(Change { breaking, concern: self.concern, what, witness });
-        }
-    }
-
-    pub(super) fn finding(&self) -> Finding {
-        match (self.changes.iter().find(|change| change.breaking), &self.gap) {
-            (Some(change), _) => Finding::Refuted { example: change.what.clone() },
-            (None, Some(cause)) => Finding::NotExamined { cause: cause.clone() },
-            (None, None) => self.scope.finding(),
-        }
     }
 }

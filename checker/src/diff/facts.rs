@@ -1,6 +1,6 @@
 //! Compares the facts of each state. The description of a service promises them, and decoders refuse a row without them.
 
-use super::claims::Notes;
+use super::notes::Notes;
 use super::{Paired, Versions, paired};
 use selvedge_spec::internal::range;
 use selvedge_spec::ir::{Comparison, Entity, Fact, Field, IntSet, Known, Presence, System, TypeKind};

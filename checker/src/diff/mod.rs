@@ -27,6 +27,7 @@ mod draw;
 mod facts;
 mod likeness;
 mod logic;
+mod notes;
 mod observe;
 mod outcomes;
 mod promises;

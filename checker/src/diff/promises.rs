@@ -1,6 +1,6 @@
 //! Compares actors, lifecycles, the columns and the freshness of views, and exemptions from built-in rules.
 
-use super::claims::Notes;
+use super::notes::Notes;
 use super::{Paired, Versions, covers_bound, paired};
 use selvedge_spec::internal::initial_names;
 use selvedge_spec::ir::{

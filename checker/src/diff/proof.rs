@@ -3,8 +3,8 @@
 //! A proof covers more than those worlds: any number of rows, with any values that their types and the facts of their
 //! states allow. The facts are those of one declaration, so each question is asked for both.
 
-use super::claims::Grounds;
 use super::logic::{FALSE, in_state};
+use super::notes::Grounds;
 use super::observe::entity_named;
 use super::{Deadline, Versions};
 use selvedge_engine::unbounded::{ConditionSolver, Satisfiability};

@@ -1,6 +1,6 @@
 //! Compares what a request leaves to the server, and the parameters, the order and the actor of a view.
 
-use super::claims::Notes;
+use super::notes::Notes;
 use super::timers::runs_unasked;
 use super::{Paired, Versions, paired};
 use selvedge_spec::internal::PathRoots;

@@ -1,8 +1,8 @@
 //! Compares declared rules: their conditions, their fairness assumptions, and the bounds in which they are checked.
 
 use super::bounds::Extent;
-use super::claims::Notes;
 use super::logic::{differ, not};
+use super::notes::Notes;
 use super::proof::{ProofResult, Question};
 use super::translate::{Gap, Translator};
 use super::{Comparison, Paired, Versions};

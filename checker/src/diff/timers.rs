@@ -3,7 +3,7 @@
 //!
 //! The instant and the condition of a timer are the guard of `not_due`, which `behaviour` compares.
 
-use super::claims::Notes;
+use super::notes::Notes;
 use super::{Paired, Versions, paired};
 use selvedge_spec::ir::{Command, Effect, Name, Outcome, System};
 use selvedge_spec::print::duration;

@@ -4,9 +4,9 @@
 //! for the other declaration, and the subject is tried in both. A breadth-first search would need a bound, and a bound
 //! that suits the rules is often too small for a changed limit. The seed is fixed, so the output repeats.
 
-use super::claims::Notes;
 use super::clock::{instant_json, next_instant};
 use super::draw::{Habits, constants};
+use super::notes::Notes;
 use super::observe::{
     ComparedItem, ObservedResult, Worlds, changed_rows, convert_row, convert_value, entity_named, rows_json,
 };

@@ -3,7 +3,7 @@
 //! Decoders are strict. The new system must decode the commands of old clients and the rows that the old system has
 //! stored. Old clients must decode the replies, events, errors and rows of the new system.
 
-use super::claims::{Grounds, Notes};
+use super::notes::{Grounds, Notes};
 use super::samples::samples;
 use super::{Paired, Versions, paired};
 use selvedge_spec::internal::values::doubts;

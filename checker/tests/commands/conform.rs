@@ -1,7 +1,7 @@
 //! `selvedge export vectors` and `selvedge conform`, with an implementation in Python.
 
 use crate::commands::support::{Ran, TESTS, golden, run};
-use selvedge_checker::conformance::vectors;
+use selvedge_checker::conform::vectors;
 use selvedge_checker::systems::SYSTEMS;
 use selvedge_tests::{OptionalProgram, need};
 use serde_json::Value as Json;

@@ -1,7 +1,7 @@
 //! `selvedge init`: the crate of each template compiles, passes its tests, checks and lints, and is formatted.
 
 use crate::commands::support::{Ran, SELVEDGE, Scratch, run_in, transcript_in};
-use selvedge_checker::scaffold::TEMPLATES;
+use selvedge_checker::init::TEMPLATES;
 use std::fs;
 use std::path::Path;
 use std::process::Command;

@@ -5,7 +5,7 @@ use super::support::{changed, declared, ended, interpreted, rule, subject, withi
 use crate::random::found;
 use crate::time::paths::replay_all;
 use selvedge_checker::check::{CheckOptions, EngineChoice};
-use selvedge_checker::seeded_faults::mutants_of;
+use selvedge_checker::mutants::mutants_of;
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::report::{Format, Report, Style};
 use selvedge_engine::subject::{Fault, Generated, Interpreted, Observed, Subject};

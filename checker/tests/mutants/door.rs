@@ -1,7 +1,7 @@
 //! The mutants of a door, whose declaration has a view with a filter, and the effect of disabled rules.
 
 use crate::mutants::{assert_killed, survey, those};
-use selvedge_checker::seeded_faults::{MutantResult, json, run, text};
+use selvedge_checker::mutants::{MutantResult, json, run, text};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::verdict::Exit;
 use std::collections::BTreeSet;

@@ -2,7 +2,7 @@
 
 use crate::mutants::{assert_killed, case, survey, those};
 use selvedge_checker::engine::declaration::Declaration;
-use selvedge_checker::seeded_faults::{MutantResult, Survey, mutants_of};
+use selvedge_checker::mutants::{MutantResult, Survey, mutants_of};
 use selvedge_checker::systems::NamedSystem;
 use selvedge_engine::verdict::Exit;
 use std::collections::{BTreeMap, BTreeSet};

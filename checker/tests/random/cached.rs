@@ -2,7 +2,7 @@
 
 use super::{MOST_WORLDS, checked, count, parsed, untimed};
 use selvedge_checker::check::{CheckOptions, EngineChoice};
-use selvedge_checker::seeded_faults::{Mutant, mutants_of};
+use selvedge_checker::mutants::{Mutant, mutants_of};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::limits::Limits;
 use selvedge_engine::verdict::Verdict;

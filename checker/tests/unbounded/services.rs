@@ -1,7 +1,7 @@
 //! Declarations with tenants, time and messages, checked without a bound.
 
 use crate::unbounded::support::{checked, declared, is_proved, rule, shown, unbounded, with_rules};
-use selvedge_checker::seeded_faults::{self, Case, MutantResult};
+use selvedge_checker::mutants::{self, Case, MutantResult};
 use selvedge_engine::check::Options;
 use selvedge_engine::report::{Extent, Format, Report, Style};
 use selvedge_engine::verdict::Verdict;
@@ -190,7 +190,7 @@ fn a_timer_that_stays_due_is_found_and_never_passes_untried() {
 #[test]
 fn random_runs_kill_the_mutants_of_a_declaration_without_a_bound() {
     let offers = edited(OFFERS, &[("o in Open && now > o.ends + 5s", "o in Closed && now < o.ends")]);
-    let survey = |text: &str| seeded_faults::run(&declared(text), None, &BTreeSet::new(), 1);
+    let survey = |text: &str| mutants::run(&declared(text), None, &BTreeSet::new(), 1);
 
     let cases = survey(&offers).unwrap_or_else(|refused| panic!("{}", refused.message)).cases;
     for part in ["Make.made/ends=90001ms", "Close.not_due/<:<="] {

@@ -3,8 +3,8 @@
 //! A private item is visible in its module and in all modules below. Without a module of its own, the code around the
 //! macro call could change rows and forge states.
 
-use super::scope::Scope;
-use super::types::rust_type::expand_aliases;
+use crate::expand::scope::Scope;
+use crate::expand::types::rust_type::expand_aliases;
 use proc_macro2::{Ident, TokenStream, TokenTree};
 use quote::{format_ident, quote};
 

@@ -12,7 +12,7 @@
 //! | `expressions` | guards, paths and constants inside function bodies |
 //! | `scope` | nothing by itself: identifiers, paths and documentation for all of the above |
 //!
-//! A module imports only modules below it in this table. `tests/layers.rs` checks that.
+//! A module imports only modules below it in this table. `tests/sources/layers.rs` checks that.
 //!
 //! The expansion refers to everything outside the declaration by an absolute path. So it also compiles in a module that
 //! shadows the prelude, in a crate without `std`, and in one that renames the runtime crate.

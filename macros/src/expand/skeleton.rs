@@ -1,9 +1,9 @@
 //! The expansion of a declaration with errors: its types only. Code that names them then causes no further errors.
 
-use super::expand_data;
-use super::exports::Module;
-use super::scope::Scope;
-use super::states::state_types::expand_state_types;
+use crate::expand::expand_data;
+use crate::expand::exports::Module;
+use crate::expand::scope::Scope;
+use crate::expand::states::state_types::expand_state_types;
 use proc_macro2::TokenStream;
 use quote::quote;
 use selvedge_spec::internal::Extras;

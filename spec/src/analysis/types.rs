@@ -8,7 +8,7 @@ use crate::diagnostics::Problem;
 use crate::foreign_words;
 use crate::internal::{RustType, TypeOrigin};
 use crate::ir::{EntityId, Field, IntRange, Name, Payload, System, Type, TypeDef, TypeKind};
-use crate::parse::MAX_NESTING;
+use crate::source::MAX_NESTING;
 use selvedge_instant::millis::LONGEST;
 
 /// The range of `Duration`.

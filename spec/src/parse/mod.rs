@@ -54,6 +54,7 @@ use crate::diagnostics::{Problem, Sink, Spans};
 use crate::extras::Extras;
 use crate::ir::{Name, SpanId};
 use crate::name_map::{NameMap, NameSet};
+use crate::source::MAX_NESTING;
 use crate::spelling::nearest;
 use cursor::Cursor;
 use proc_macro2::{Delimiter, Span, TokenStream, TokenTree};
@@ -64,9 +65,6 @@ pub(crate) use token::with_self_as;
 
 /// The result of a parsing function: the syntax node, or the first error in it.
 type Parsed<T> = Result<T, Box<Problem>>;
-
-/// Limit for nested brackets, negations and type arguments. It keeps the recursion within the stack.
-pub(crate) const MAX_NESTING: usize = 128;
 
 /// State shared by all parsing functions.
 struct Parser<'a> {

@@ -1,7 +1,7 @@
 //! Texts in single quotes, as in SQL and TypeScript. They are no tokens of Rust, so they would hide every other error.
 
+use super::MAX_NESTING;
 use super::opaque_length;
-use crate::parse::MAX_NESTING;
 use proc_macro2::{Group, Literal, TokenStream, TokenTree};
 
 /// The suffix that marks a string which was written in single quotes. The parser reports it.

@@ -3,21 +3,18 @@
 use super::{Message, StoredMessage, exclude_deliver, is_one_of};
 use crate::backend::driver::Dialect;
 use crate::backend::{Backend, fetch};
+use crate::database::FailedRows;
 use crate::statement::Statement;
 use crate::{Database, Error};
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
 use serde_json::Value;
 use sqlx::Transaction;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::PoisonError;
 
 /// The greatest number of failed rows that one call leaves to the next.
 const MOST_FAILED_ROWS: usize = 10_000;
-
-/// Rows whose first message has failed. Each hash has the stored spellings of its entity and key, or the
-/// `seq` of an unordered message.
-pub(crate) type FailedRows = BTreeMap<i64, BTreeSet<String>>;
 
 /// The progress of a call.
 #[derive(Default)]

@@ -10,15 +10,17 @@ mod rule_status;
 mod search;
 mod time;
 
+pub use crate::search::related_rows::SearchResult;
 pub use rule_status::{RuleScope, RuleStatus, scope_of_rule};
-pub use search::SearchResult;
 
-use crate::search::{Goal, Lockstep, Slicing};
+use crate::search::Goal;
 use crate::state_graph::{Action, ActionExt, Delivery, InFlightCommand, SystemState, world_id};
+use crate::step::Lockstep;
 use crate::subject::{Fault, Opaque, Subject};
 use crate::task::Task;
 use rule_status::rule_statuses;
 use search::ReachableWorlds;
+use selvedge_report::slicing::Slicing;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, World};
 use selvedge_spec::ir::{CommandId, Expr, System};

@@ -6,29 +6,16 @@
 use super::Session;
 use crate::limits::Limits;
 use crate::rules::RuleId;
-use crate::search::{Goal, Lockstep, nearest};
+use crate::search::related_rows::SearchResult;
+use crate::search::{Goal, nearest};
 use crate::state_graph::{Action, ActionExt, SystemState, Witness, world_id};
+use crate::step::Lockstep;
 use crate::task::Task;
 use selvedge_spec::interpret::{Scope, World};
 use selvedge_spec::ir::{Expr, System};
 use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
-
-/// The result of a search.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SearchResult {
-    /// The shortest path to a world that satisfies the condition.
-    pub path: Option<Vec<Action>>,
-    /// The number of worlds examined, nearest first.
-    pub looked_at: usize,
-    /// True if the search covered the whole bound. A missing path then proves that no world satisfies the condition.
-    pub is_complete: bool,
-    /// The number of worlds in which the condition cannot be evaluated, and the first such error.
-    pub meaningless: Option<(usize, String)>,
-    /// The number of worlds whose rows cannot be read.
-    pub unread: usize,
-}
 
 /// All worlds within a bound, nearest first, each with its shortest path.
 #[derive(Debug)]

@@ -7,8 +7,8 @@
 use super::search::MAX_SLOW_WORLDS;
 use super::{SearchResult, Session};
 use crate::rules::{RuleId, Ruling};
-use crate::search::Lockstep;
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, SystemState, world_id};
+use crate::step::Lockstep;
 use crate::task::Task;
 use crate::zones::{self, Shortcuts};
 use selvedge_spec::interpret::World;

@@ -1,11 +1,12 @@
 //! Searches within bounds that the user has not declared. The choice of such a bound must never cause a violation.
 
 use super::run::{BoundBudget, PlanRun, caches_steps};
+use crate::derived_bounds::{DerivedBound, bounds_of_runs, small_bound, take_paths};
+use crate::evidence::Evidence;
 use crate::options::{EngineChoice, Options};
 use crate::report::{Report, RuleReport};
 use crate::rules::Kind;
-use crate::unbounded::UnboundedCheck;
-use crate::unbounded::small_bound::DerivedBound;
+use crate::runs::RandomRuns;
 use crate::verdict::Verdict;
 use selvedge_spec::ir::{Root, System, Target};
 
@@ -26,13 +27,13 @@ const WIDER_FACTOR: usize = 100;
 
 impl PlanRun<'_> {
     /// Looks for paths with some rows, and with values on both sides of each constant.
-    pub(super) fn search_small_bound(&self, check: &mut UnboundedCheck<'_>, rows: usize) {
-        if let Some(derived) = check.small_bound(rows) {
-            self.seek_paths(check, &derived);
+    pub(super) fn search_small_bound(&self, evidence: &mut Evidence<'_>, rows: usize) {
+        if let Some(derived) = small_bound(evidence, rows) {
+            self.seek_paths(evidence, &derived);
         }
     }
 
-    fn seek_paths(&self, check: &mut UnboundedCheck<'_>, derived: &DerivedBound) {
+    fn seek_paths(&self, evidence: &mut Evidence<'_>, derived: &DerivedBound) {
         let system = &derived.declaration.system;
         let budget = FOR_PATHS.worlds_in(system, derived.bound());
         if budget < MIN_WORLDS {
@@ -49,36 +50,36 @@ impl PlanRun<'_> {
         // No limit of worlds ends that.
         options.engine = if caches_steps(system) { EngineChoice::Exact } else { EngineChoice::Walk };
         if let Some(report) = self.search_derived(derived, options) {
-            check.take_paths(derived, &report);
+            take_paths(evidence, derived, &report);
         }
     }
 
     /// Searches the bounds that have the values of short runs.
-    pub(super) fn search_bounds_of_runs(&self, check: &mut UnboundedCheck<'_>) {
+    pub(super) fn search_bounds_of_runs(&self, runs: &mut RandomRuns<'_, '_>) {
         if self.declaration.system.bounds.is_empty() {
-            self.decide_liveness(check);
+            self.decide_liveness(runs);
         } else {
             // The verdict is that of a declared bound, unless there is a counterexample.
-            for derived in check.derive_bounds() {
-                self.seek_paths(check, &derived);
+            for derived in bounds_of_runs(runs) {
+                self.seek_paths(runs.evidence, &derived);
             }
         }
     }
 
     /// Takes the verdicts on liveness from a derived bound: from the wider one, if that decides as much.
-    fn decide_liveness(&self, check: &mut UnboundedCheck<'_>) {
+    fn decide_liveness(&self, runs: &mut RandomRuns<'_, '_>) {
         let count = |report: &Report, verdict| {
             report.rules.iter().filter(|rule| rule.kind == Kind::Eventually && rule.verdict == verdict).count()
         };
 
         let mut best = None;
-        for derived in check.derive_bounds() {
+        for derived in bounds_of_runs(runs) {
             let budget = FOR_LIVENESS.worlds_in(&derived.declaration.system, derived.bound());
             let mut options = self.remaining(Some(derived.bound().name.as_str()));
             let worlds = *options.limits.worlds.get_or_insert(budget);
             let Some(report) = self.search_derived(&derived, options) else { break };
             if self.is_whole {
-                check.take_paths(&derived, &report);
+                take_paths(runs.evidence, &derived, &report);
             }
 
             let is_violated = count(&report, Verdict::Violated) > 0;
@@ -94,8 +95,8 @@ impl PlanRun<'_> {
         }
 
         if let Some((text, report)) = best {
-            check.note(format!("The derived bound, ready to paste: {text}"));
-            check.fall_back_on(report);
+            runs.evidence.note(format!("The derived bound, ready to paste: {text}"));
+            runs.evidence.fall_back_on(report);
         }
     }
 

@@ -3,26 +3,28 @@
 //! | module | job |
 //! |---|---|
 //! | `order` | lists the methods, the cheapest first |
-//! | `run` | applies them, and collects the evidence |
+//! | `methods` | says when each method without a bound is needed, and holds their state |
+//! | `run` | applies all methods, and collects their reports |
 //! | `derived` | searches bounds that the user has not declared |
 //! | `refutation` | applies the cheapest methods to many variants of a declaration |
-//! | `verdict` | turns the evidence into one report |
+//! | `verdict` | joins these into one report |
 
 mod derived;
+mod methods;
 mod order;
 mod refutation;
 mod run;
 mod verdict;
 
-pub(crate) use order::ProofMethod;
+use order::ProofMethod;
 pub use refutation::RefutationPlan;
 
 use crate::declaration::{CommandError, Declaration};
+use crate::evidence::{MakeSubject, interpreter};
 use crate::options::Options;
 use crate::report::Report;
 use crate::report::internal::open_rules;
 use crate::rules::rules_of;
-use crate::unbounded::{MakeSubject, interpreter};
 use selvedge_spec::spelling::nearest;
 use std::fmt;
 

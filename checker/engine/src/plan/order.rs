@@ -5,7 +5,7 @@
 
 /// A source of evidence that needs no declared bound.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum ProofMethod {
+pub(super) enum ProofMethod {
     /// Searches of arrangements, which prove a rule if it has a cutoff.
     Cutoffs,
     /// The same, but a search is put off as soon as it is unlikely to finish.

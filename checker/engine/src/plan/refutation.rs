@@ -2,13 +2,15 @@
 //! which a mutant has not passed.
 
 use super::ProofMethod;
+use super::methods::Methods;
 use crate::bounded::check_within_bound;
 use crate::declaration::{CommandError, Declaration};
+use crate::derived_bounds::small_bound;
+use crate::evidence::{interpreter, with_evidence};
 use crate::options::{EngineChoice, Options};
 use crate::report::Report;
 use crate::report::internal::with_system;
 use crate::support::numbers::{grouped, plural};
-use crate::unbounded::{interpreter, with_check};
 use crate::verdict::Verdict;
 use selvedge_spec::interpret::command_count;
 use selvedge_spec::ir::{Bound, Rule, RuleBody, RuleKind, System};
@@ -57,11 +59,11 @@ impl RefutationPlan {
 
         plan.chosen = system.bounds.first().cloned();
         plan.others.extend(system.bounds.iter().skip(1).cloned());
-        with_check(declaration, &plan.options, &interpreter, |check| {
+        with_evidence(declaration, &plan.options, &interpreter, |evidence| {
             let is_whole_plan = true;
             for method in ProofMethod::in_order(is_whole_plan) {
                 if let ProofMethod::SmallBound(rows) = method {
-                    plan.derived.extend(check.small_bound(rows).map(|derived| derived.bound().clone()));
+                    plan.derived.extend(small_bound(evidence, rows).map(|derived| derived.bound().clone()));
                 }
             }
         })?;
@@ -159,14 +161,16 @@ impl RefutationPlan {
 
     fn run(&self, declaration: &Declaration, rules: &[String]) -> Result<Vec<String>, CommandError> {
         let is_sought = |name: &str| rules.iter().any(|rule| rule == name);
-        with_check(declaration, &self.options, &interpreter, |mut check| {
-            check.select(&is_sought);
-            check.seek_only(&is_sought);
-            check.run_up_to(RUNS);
-            if check.needs(ProofMethod::RepeatedTimers) {
-                check.apply(ProofMethod::RepeatedTimers);
+        with_evidence(declaration, &self.options, &interpreter, |evidence| {
+            evidence.select(&is_sought);
+            evidence.seek_only(&is_sought);
+
+            let mut methods = Methods::new(evidence);
+            methods.runs().run_up_to(RUNS);
+            if methods.needs(ProofMethod::RepeatedTimers) {
+                methods.apply(ProofMethod::RepeatedTimers);
             }
-            violated(check.report(), rules)
+            violated(evidence.report(), rules)
         })
     }
 }

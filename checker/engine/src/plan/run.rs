@@ -3,17 +3,17 @@
 //! The order is: the *chosen* bound (the first, unless the options name one), the other bounds, and the methods that need
 //! none. All share one time limit, so each method after the first takes its options from [`PlanRun::remaining`].
 
-use super::verdict::Evidence;
+use super::methods::Methods;
+use super::verdict::MethodReports;
 use super::{CheckPlan, PlanProgress, ProofMethod};
 use crate::bounded::check_within_bound;
 use crate::declaration::{CommandError, Declaration};
+use crate::evidence::{Evidence, MakeSubject, ProofFile, with_evidence};
 use crate::limits::Stop;
 use crate::options::{EngineChoice, Options};
 use crate::report::Report;
 use crate::report::internal::with_rules;
 use crate::rules::Kind;
-use crate::unbounded::proof_file::ProofFile;
-use crate::unbounded::{MakeSubject, UnboundedCheck, with_check};
 use crate::verdict::{Exit, Verdict};
 use selvedge_spec::interpret::{command_count, first_worlds};
 use selvedge_spec::ir::{Bound, Inbox, System};
@@ -72,7 +72,7 @@ pub(super) struct PlanRun<'a> {
     pub(super) started: Instant,
     /// False if the caller has chosen between a bound and the proofs.
     pub(super) is_whole: bool,
-    pub(super) evidence: Evidence,
+    pub(super) reports: MethodReports,
     /// The entries for the proof file, if the plan keeps proofs.
     entries: Vec<String>,
 }
@@ -84,9 +84,9 @@ pub(super) fn check(
     make: MakeSubject<'_>,
 ) -> Result<Report, CommandError> {
     let is_whole = !plan.is_restricted && options.bound.is_none() && !options.unbounded.enabled;
-    let evidence = Evidence::default();
+    let reports = MethodReports::default();
     let mut run =
-        PlanRun { plan, declaration, options, make, started: Instant::now(), is_whole, evidence, entries: Vec::new() };
+        PlanRun { plan, declaration, options, make, started: Instant::now(), is_whole, reports, entries: Vec::new() };
 
     if options.unbounded.enabled || declaration.system.bounds.is_empty() {
         run.prove(options.bound.as_deref(), ProofRole::Standalone)?;
@@ -101,7 +101,7 @@ pub(super) fn check(
         && report.verdict != Verdict::Violated
     {
         // A check that has left work undone does not know which of the old entries are needless.
-        let is_partial = run.stop().is_some() || !plan.rules.is_empty() || run.evidence.proofs.is_empty();
+        let is_partial = run.stop().is_some() || !plan.rules.is_empty() || run.reports.proofs.is_empty();
         keeper(&ProofFile::of(declaration).map_err(CommandError::usage)?.rewritten(&run.entries, is_partial));
     }
     Ok(report)
@@ -113,8 +113,8 @@ impl PlanRun<'_> {
         self.announce(&format!("bound {}", bound.name));
 
         let report = self.search(self.declaration, self.options)?;
-        self.evidence.overflowing_command = self.overflowing_command(&report);
-        self.evidence.chosen = Some(report);
+        self.reports.overflowing_command = self.overflowing_command(&report);
+        self.reports.chosen = Some(report);
         Ok(())
     }
 
@@ -134,7 +134,7 @@ impl PlanRun<'_> {
             let mut options = self.remaining(Some(bound.name.as_str()));
             options.limits.worlds.get_or_insert(budget.worlds_in(system, bound));
             let report = unless_refused(self.search(self.declaration, &options))?;
-            self.evidence.others.push((bound.name.text.clone(), report));
+            self.reports.others.push((bound.name.text.clone(), report));
         }
         Ok(())
     }
@@ -142,7 +142,7 @@ impl PlanRun<'_> {
     /// Applies the methods that need no bound, once for each set of first rows, delays and skews that some bound assumes.
     fn prove_beyond_bounds(&mut self) -> Result<(), CommandError> {
         let system = self.declaration.system.as_declared();
-        let has_overflow = self.evidence.overflowing_command.is_some();
+        let has_overflow = self.reports.overflowing_command.is_some();
         if !self.is_whole {
             if has_overflow && self.stop().is_none() {
                 unless_refused(self.prove(self.options.bound.as_deref(), ProofRole::Standalone))?;
@@ -153,7 +153,7 @@ impl PlanRun<'_> {
         let first: Vec<_> = system.bounds.iter().map(|bound| first_worlds(system, bound)).collect();
         // For each bound, the index of the first one that has the same first worlds.
         let starts: Vec<_> = first.iter().map(|own| first.iter().take_while(|other| *other != own).count()).collect();
-        self.evidence.starts.clone_from(&starts);
+        self.reports.starts.clone_from(&starts);
 
         let mut covered = Vec::new();
         for (bound, start) in system.bounds.iter().zip(starts) {
@@ -164,7 +164,7 @@ impl PlanRun<'_> {
 
             let is_chosen = covered.is_empty();
             covered.push(assumptions);
-            self.evidence.begin_proof(start);
+            self.reports.begin_proof(start);
             let name = if is_chosen { None } else { Some(bound.name.as_str()) };
             let role = if is_chosen && has_overflow { ProofRole::Standalone } else { ProofRole::Supplement };
             unless_refused(self.prove(name, role))?;
@@ -177,48 +177,49 @@ impl PlanRun<'_> {
         let is_supplement = role == ProofRole::Supplement;
         let options = self.remaining(bound);
         let known = self.report();
-        let index = self.evidence.proofs.len();
+        let index = self.reports.proofs.len();
 
-        with_check(self.declaration, &options, self.make, |mut check| {
-            check.prepare()?;
-            check.select(&|name| self.plan.selects(name));
+        with_evidence(self.declaration, &options, self.make, |evidence| {
+            evidence.prepare()?;
+            evidence.select(&|name| self.plan.selects(name));
             if is_supplement && let Some(known) = &known {
-                check.add_to(known);
+                evidence.add_to(known);
             }
 
+            let mut methods = Methods::new(evidence);
             for method in ProofMethod::in_order(self.is_whole) {
-                if !check.needs(method) {
+                if !methods.needs(method) {
                     continue;
                 }
                 self.announce(method.name());
                 match method {
-                    ProofMethod::SmallBound(rows) => self.search_small_bound(&mut check, rows),
+                    ProofMethod::SmallBound(rows) => self.search_small_bound(methods.evidence, rows),
                     ProofMethod::RemainingInBound if is_supplement || self.declaration.system.bounds.is_empty() => {
-                        self.search_bounds_of_runs(&mut check);
+                        self.search_bounds_of_runs(&mut methods.runs());
                     }
-                    ProofMethod::RemainingInBound => self.search_remaining(&mut check)?,
-                    _ => check.apply(method),
+                    ProofMethod::RemainingInBound => self.search_remaining(methods.evidence)?,
+                    _ => methods.apply(method),
                 }
                 if self.plan.observer.is_some() {
-                    self.evidence.set_proof(index, check.report());
+                    self.reports.set_proof(index, methods.evidence.report());
                 }
             }
-            self.evidence.set_proof(index, check.report());
+            self.reports.set_proof(index, evidence.report());
             if self.plan.keeper.is_some() {
-                self.entries.extend(check.entries_to_keep());
+                self.entries.extend(evidence.entries_to_keep());
             }
             Ok(())
         })?
     }
 
     /// Searches the chosen bound for the rules that no other method has decided.
-    fn search_remaining(&self, check: &mut UnboundedCheck<'_>) -> Result<(), CommandError> {
+    fn search_remaining(&self, evidence: &mut Evidence<'_>) -> Result<(), CommandError> {
         let mut options = self.remaining(self.options.bound.as_deref());
-        if check.needs_bound_only_as_test() {
+        if evidence.needs_bound_only_as_test() {
             options.limits.worlds.get_or_insert(TESTED_WORLDS);
         }
 
-        check.fall_back_on(match &self.evidence.chosen {
+        evidence.fall_back_on(match &self.reports.chosen {
             Some(report) => report.clone(),
             None => self.search(self.declaration, &options)?,
         });
@@ -250,8 +251,8 @@ impl PlanRun<'_> {
     /// Returns true if the check is vacuous so far, and a further bound could change that.
     fn needs_coverage(&self) -> bool {
         let is_vacuous = |report: &Report| report.verdict == Verdict::Vacuous && report.steps > 0;
-        self.evidence.chosen.as_ref().is_some_and(is_vacuous)
-            && self.evidence.other_reports().all(|other| other.verdict != Verdict::Violated)
+        self.reports.chosen.as_ref().is_some_and(is_vacuous)
+            && self.reports.other_reports().all(|other| other.verdict != Verdict::Violated)
             && self.report().as_ref().is_some_and(is_vacuous)
     }
 

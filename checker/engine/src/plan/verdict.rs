@@ -13,7 +13,7 @@ use crate::verdict::Verdict;
 
 /// The results of the methods so far.
 #[derive(Default)]
-pub(super) struct Evidence {
+pub(super) struct MethodReports {
     /// The search within the chosen bound, which is the first by default.
     pub(super) chosen: Option<Report>,
     /// A command for whose messages that bound has too few slots.
@@ -31,32 +31,32 @@ pub(super) struct Evidence {
 impl PlanRun<'_> {
     /// Reports on the evidence so far; `None` before the first method has ended.
     pub(super) fn report(&self) -> Option<Report> {
-        let evidence = &self.evidence;
-        let mut report = match &evidence.chosen {
-            None => evidence.proofs.first()?.clone(),
-            Some(chosen) => evidence.proof_in_place_of(chosen).unwrap_or_else(|| self.with_joint_coverage(chosen)),
+        let reports = &self.reports;
+        let mut report = match &reports.chosen {
+            None => reports.proofs.first()?.clone(),
+            Some(chosen) => reports.proof_in_place_of(chosen).unwrap_or_else(|| self.with_joint_coverage(chosen)),
         };
         report.declaration = self.declaration.clone();
         let false_where_skipped =
-            evidence.proofs.iter().flat_map(|it| Omissions::of(it).false_where_skipped.clone()).collect();
+            reports.proofs.iter().flat_map(|it| Omissions::of(it).false_where_skipped.clone()).collect();
         let with_too_few_values =
-            evidence.proofs.iter().flat_map(|it| Omissions::of(it).with_too_few_values.clone()).collect();
+            reports.proofs.iter().flat_map(|it| Omissions::of(it).with_too_few_values.clone()).collect();
         *Omissions::of_mut(&mut report) =
             Omissions { false_where_skipped, with_too_few_values, ..Omissions::default() };
 
-        if evidence.chosen.is_some() {
+        if reports.chosen.is_some() {
             if self.is_whole {
-                evidence.widen_scopes(&mut report);
-                evidence.add_other_bounds(&mut report, self.plan.rules);
-                evidence.add_counterexamples_of_bounds(&mut report);
-                evidence.add_counterexamples_beyond_bounds(&mut report);
+                reports.widen_scopes(&mut report);
+                reports.add_other_bounds(&mut report, self.plan.rules);
+                reports.add_counterexamples_of_bounds(&mut report);
+                reports.add_counterexamples_beyond_bounds(&mut report);
             } else {
-                evidence.name_violations_beyond_bound(&mut report);
+                reports.name_violations_beyond_bound(&mut report);
             }
         }
         self.leave_out_unselected(&mut report);
 
-        if !evidence.others.is_empty() || !evidence.proofs.is_empty() {
+        if !reports.others.is_empty() || !reports.proofs.is_empty() {
             report.seconds = self.started.elapsed().as_secs_f64();
             report.peak_bytes = peak_bytes();
         }
@@ -66,7 +66,7 @@ impl PlanRun<'_> {
     /// Adds the coverage of the other bounds in declared order, until nothing is vacuous or a rule is violated.
     fn with_joint_coverage(&self, chosen: &Report) -> Report {
         let mut report = chosen.clone();
-        for (name, other) in &self.evidence.others {
+        for (name, other) in &self.reports.others {
             if report.verdict != Verdict::Vacuous || report.steps == 0 {
                 break;
             }
@@ -121,7 +121,7 @@ impl PlanRun<'_> {
     }
 }
 
-impl Evidence {
+impl MethodReports {
     /// Notes the start of the next proof, and forgets that of an attempt which has left no report.
     pub(super) fn begin_proof(&mut self, start: usize) {
         self.starts_of_proofs.truncate(self.proofs.len());

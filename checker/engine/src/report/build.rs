@@ -1,6 +1,7 @@
 //! Builds a report: collects the verdicts of the rules, and describes the search and its size.
 
 use crate::declaration::Declaration;
+use crate::explored::{Explored, Method};
 use crate::limits::Stop;
 use crate::memory::peak_bytes;
 use crate::options::EngineChoice;
@@ -10,7 +11,6 @@ use crate::report::messages::{overflow_reason, without_lost_messages};
 use crate::report::verdicts::RuleVerdicts;
 use crate::report::{CellReport, FoundHazard, Report};
 use crate::rules::{Kind, rules_of};
-use crate::search::{Explored, Method};
 use crate::support::numbers::grouped;
 use crate::verdict::Verdict;
 use selvedge_spec::internal::inserted;

@@ -1,8 +1,8 @@
 //! Says why messages leave a rule open, and which of them wait at the end of a path.
 
+use crate::explored::Explored;
 use crate::report::internal::{command_text, siblings};
 use crate::rules::{Builtin, Ruling};
-use crate::search::Explored;
 use crate::state_graph::{Delivery, PathStep};
 use selvedge_spec::interpret::internal::has_uncounted_copies;
 use selvedge_spec::interpret::{self, Input, World, is_repeat};

@@ -3,11 +3,11 @@
 //! A real path decides a rule even after a partial search. The absence of a path counts only after a complete one. A rule
 //! is *open*, and so incomplete, if zones or inexact messages leave its result in doubt.
 
+use crate::explored::{Explored, Method, ZoneSummary};
 use crate::limits::Stop;
 use crate::report::messages::{blocked_messages, merged_reason, uncounted_reason, undone_reason};
 use crate::report::{CheckRun, Coverage, FirstRowReport, RuleReport, StepReport, describe_path};
 use crate::rules::{Builtin, Kind, RuleId, RuleInfo, RuleRef, Ruling, TimerRule};
-use crate::search::{Explored, Method, ZoneSummary};
 use crate::state_graph::PathStep;
 use crate::verdict::Verdict;
 use selvedge_spec::ir::{Expr, RuleBody};

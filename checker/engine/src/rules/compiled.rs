@@ -1,8 +1,8 @@
 //! Data derived from the declaration that every evaluation of a world or a step needs. It is computed once for each
 //! check.
 
+use crate::rules::time_assumptions::TimeAssumptions;
 use crate::rules::{Kind, RuleId, RuleRef, premise, rules_of};
-use crate::search::clock::TimeAssumptions;
 use crate::state_graph::{StateGraph, Witness};
 use selvedge_spec::ir::{EntityId, Expr, Literal, Path, Root, Rule, RuleBody, RuleKind, Slot, Step, System};
 use std::collections::BTreeSet;

@@ -7,11 +7,10 @@ mod observed_step;
 mod premise;
 mod rebuild;
 mod ruling;
-mod set;
 mod step_rules;
+pub(crate) mod time_assumptions;
 
 pub use evaluate::{Evaluation, evaluate};
 pub use premise::premise;
 pub use ruling::Ruling;
 pub use selvedge_report::rules::{Builtin, Kind, RuleId, RuleInfo, RuleRef, TimerRule, rules_of};
-pub(crate) use set::RuleSet;

@@ -3,11 +3,11 @@
 //! It assumes nothing about the system, so the faster searches are tested against it. The set of visited
 //! worlds compares whole worlds, so a hash collision cannot hide one.
 
+use crate::explored::{Explored, Method};
 use crate::progress::Stage;
-use crate::search::{Engine, Explored, Lockstep, Method};
 use crate::state_graph::{SystemState, WorldId, world_id};
+use crate::step::Lockstep;
 use crate::task::Task;
-use crate::zones::{self, Shortcuts};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -54,13 +54,9 @@ impl BreadthFirst {
         }
         VisitedStates { worlds, successors }
     }
-}
 
-impl Engine for BreadthFirst {
-    fn explore(&self, task: &Task) -> Result<Explored, String> {
-        if task.system.uses_time() {
-            return zones::explore(task, Shortcuts::None);
-        }
+    /// Searches a system without time.
+    pub(crate) fn search(task: &Task) -> Result<Explored, String> {
         task.watch.begin(Stage::Worlds, None);
         let lockstep = Lockstep::new(task);
         let commands: Vec<usize> = (0..task.commands.len()).collect();

@@ -7,14 +7,14 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
+use crate::entity_reads::{EntityReads, join, related_groups};
+use crate::explored::{Explored, Method, ZoneSummary};
 use crate::limits::{Limits, Stop};
 use crate::report::{Coverage, coverage, is_overflow};
 use crate::rules::{RuleId, RuleRef, Ruling};
-use crate::search::{Engine, Explored, Method, ZoneSummary};
+use crate::search::Engine;
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery};
 use crate::task::Task;
-use crate::unbounded::fixed_rows::EntityReads;
-use crate::unbounded::groups::{join, related_groups};
 use selvedge_spec::internal::sort;
 use selvedge_spec::interpret::internal::has_transactions;
 use selvedge_spec::ir::{EntityId, Fairness, Rule, RuleBody, System};

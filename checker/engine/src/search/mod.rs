@@ -8,29 +8,26 @@
 //! | `related_rows` | breadth-first search over packed worlds, with a cached result for each read set |
 //! | `groups` | one of these for each group of entities that has nothing to do with the others |
 //!
-//! All of them execute steps through `lockstep`, which also evaluates the rules. They leave a declaration with time to
-//! the module `zones`.
+//! All of them execute their steps through [`Lockstep`], which also evaluates the rules. They know no time: as an
+//! [`Engine`], each leaves that to the zones.
 
-mod asynchronous;
 mod bfs;
-pub(crate) mod clock;
-mod explored;
 mod groups;
 mod independent_rows;
-mod lockstep;
-mod related_rows;
+mod observation;
+pub(crate) mod related_rows;
 #[cfg(test)]
 mod schedules;
 #[cfg(feature = "stateright")]
 mod stateright;
 
-pub use crate::zones::ZoneSummary;
+pub use crate::explored::{Explored, Method, ZoneSummary};
+pub use crate::step::{Lockstep, Successor};
 pub use bfs::BreadthFirst;
-pub use explored::{Explored, Method};
 pub(crate) use groups::InGroups;
 pub(crate) use independent_rows::is_decided_by_single_rows;
 pub use independent_rows::{Exact, product};
-pub use lockstep::{Lockstep, Successor};
+pub(crate) use observation::Observation;
 pub(crate) use related_rows::{ExampleSearch, ExampleWorld, Examples, Goal, RowSorter, have_same_symmetries, nearest};
 pub use related_rows::{ReachableRows, StepAt};
 pub use selvedge_report::slicing::{Sliced, Slicing};

@@ -1,14 +1,16 @@
 //! Runs complete searches under many thread schedules. Several threads must find exactly what one thread finds.
 
 use crate::declaration::Declaration;
+use crate::explored::{Explored, Method};
 use crate::limits::{Limits, Stop};
 use crate::progress::Watch;
 use crate::rules::Ruling;
-use crate::search::{BreadthFirst, Engine, Exact, Explored, Method, Slicing};
+use crate::search::{BreadthFirst, Engine, Exact};
 use crate::subject::{Generated, Interpreted, Opaque, Subject};
 use crate::support::sync::thread;
 use crate::task::Task;
 use selvedge_model::loom_agent::{LoomAgents, SOURCE};
+use selvedge_report::slicing::Slicing;
 use selvedge_spec::interpret::{self, Input};
 use selvedge_spec::ir::{CommandId, System};
 use selvedge_tests::schedules::on_many;

@@ -4,11 +4,11 @@
 //! where a limit ended its search or nothing was checked, and the last counterexample instead of the first. It runs on
 //! one thread, so that it finds the nearest worlds first.
 
+use crate::explored::{Explored, Method};
 use crate::progress::Stage;
-use crate::search::{Engine, Explored, Lockstep, Method};
 use crate::state_graph::{Action, SystemState};
+use crate::step::Lockstep;
 use crate::task::Task;
-use crate::zones::{self, Shortcuts};
 use stateright::{Checker, Model, Property};
 use std::sync::Arc;
 
@@ -49,11 +49,9 @@ impl Model for Adapter {
     }
 }
 
-impl Engine for Stateright {
-    fn explore(&self, task: &Task) -> Result<Explored, String> {
-        if task.system.uses_time() {
-            return zones::explore(task, Shortcuts::None);
-        }
+impl Stateright {
+    /// Searches a system without time.
+    pub(crate) fn search(task: &Task) -> Result<Explored, String> {
         task.watch.begin(Stage::Worlds, None);
         let lockstep = Arc::new(Lockstep::new(task));
         let adapter = Adapter {

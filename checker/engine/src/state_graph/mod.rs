@@ -6,14 +6,16 @@
 mod action;
 mod path;
 mod released_names;
+mod rule_set;
 mod system_state;
 
 pub(crate) use action::{ActionExt, CommandIndex};
+pub(crate) use rule_set::RuleSet;
 pub use selvedge_report::steps::{Action, Cell, Delivery, PathStep};
 pub use system_state::{Clock, InFlightCommand, SystemState};
 
-use crate::rules::{RuleId, RuleSet};
 use crate::support::fast_map::Map;
+use selvedge_report::rules::RuleId;
 use selvedge_spec::interpret::World;
 use selvedge_spec::ir::{CommandId, EntityId, MoveId, OutcomeId, StateId};
 use std::collections::BTreeSet;

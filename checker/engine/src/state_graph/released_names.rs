@@ -1,8 +1,8 @@
 //! Method names of earlier releases, for programs that call them.
 
-use crate::rules::RuleId;
 use crate::state_graph::{Action, Edge, PathStep, RuleRecord, StateGraph, SystemState, Witness, WorldId};
 use crate::subject::OpaqueWorld;
+use selvedge_report::rules::RuleId;
 use std::sync::Arc;
 
 #[doc(hidden)]

@@ -4,13 +4,13 @@
 //! precisely. Each complete search has every real run, so the last complete one gives the result. A repetition that a
 //! limit cuts off proves nothing, and does not replace the search before it.
 
-use super::branch::Observation;
 use super::drift::{Drifts, drifts};
 use super::model::TimedModel;
 use super::probe::Prober;
 use super::search::{Precision, ZoneSearch};
 use super::{ZoneCheck, refinement_budget};
 use crate::rules::TimerRule;
+use crate::search::Observation;
 use selvedge_spec::interpret::Row;
 use selvedge_spec::ir::EntityId;
 use std::collections::{BTreeMap, BTreeSet};

@@ -5,8 +5,8 @@
 
 use super::branch::{BranchOf, RuleParts};
 use crate::rules::compiled::CompiledRules;
-use crate::search::Lockstep;
-use crate::search::clock::TimeAssumptions;
+use crate::rules::time_assumptions::TimeAssumptions;
+use crate::step::Lockstep;
 use crate::task::Task;
 use selvedge_spec::internal::inserted;
 use selvedge_spec::interpret::{Value, is_repeat, wire};

@@ -3,7 +3,6 @@
 //! Every real run follows a path of a complete [`RunGraph`], so a rule holds if no fair cycle there violates it. A
 //! finding in the graph counts only with a real run. Without one it is a *doubt*, and a finer graph is tried.
 
-use super::branch::Observation;
 use super::model::TimedModel;
 use super::periodic::endless_run;
 use super::replay::RealRun;
@@ -13,6 +12,7 @@ use super::{ZoneCheck, refinement_budget};
 use crate::limits::Stop;
 use crate::liveness::{RunFindings, find_runs};
 use crate::rules::{RuleId, Ruling};
+use crate::search::Observation;
 use crate::state_graph::WorldId;
 use selvedge_spec::ir::RunBody;
 

@@ -49,15 +49,14 @@ mod widening;
 mod without_clocks;
 mod zone;
 
-pub(crate) use branch::Observation;
+use crate::search::{Observation, is_decided_by_single_rows};
 pub(crate) use model::turning_points;
-pub use summary::ZoneSummary;
 
+use crate::explored::{Explored, ZoneSummary};
 use crate::limits::Stop;
 use crate::liveness::is_about_single_rows;
 use crate::rules::compiled::CompiledRules;
 use crate::rules::{Builtin, RuleId};
-use crate::search::{Explored, is_decided_by_single_rows};
 use crate::task::Task;
 use drift::Drifts;
 use input::ModelInput;

@@ -4,7 +4,7 @@
 //! depend on the drifts and on the sorter: a change to either must clear them. No number of a branch is used twice,
 //! because searches keep tables by these numbers.
 
-use super::branch::{Arrival, Branch, BranchOf, BranchResult, Observation};
+use super::branch::{Arrival, Branch, BranchOf, BranchResult};
 use super::cases::{Guard, NoValue, TimeCase, all_cases};
 use super::drift::Drifts;
 use super::input::ModelInput;
@@ -16,9 +16,10 @@ use super::symmetry;
 use super::zone::{Constraint, FIRST_SLOT, NOW, Offset, ZERO};
 use crate::rules::compiled::CompiledRules;
 use crate::rules::{Builtin, RuleId};
-use crate::search::clock::first_due_since;
-use crate::search::{Lockstep, RowSorter};
+use crate::search::{Observation, RowSorter};
 use crate::state_graph::{Action, Delivery};
+use crate::step::Lockstep;
+use crate::step::clock::first_due_since;
 use crate::support::fast_map::Map;
 use crate::task::Task;
 use selvedge_spec::interpret::{Scope, World};

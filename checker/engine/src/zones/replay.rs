@@ -3,11 +3,12 @@
 //! [`Confirmed::add`] reads its observations from the executed run, never from the way that suggested it. So a wrong
 //! zone or schedule cannot make it report something that did not happen.
 
-use super::branch::{BranchOf, Observation};
+use super::branch::BranchOf;
 use super::input::ModelInput;
 use super::model::TimedModel;
 use super::schedule::{Chooser, Leg, Route, Schedule};
 use crate::rules::{Builtin, RuleId, Ruling, TimerRule};
+use crate::search::Observation;
 use crate::state_graph::{Action, ActionExt, Delivery, PathStep, StateGraph, SystemState, Witness, WorldId};
 use selvedge_spec::interpret::World;
 use selvedge_spec::ir::OutcomeId;

@@ -6,7 +6,7 @@
 //! [`Widening`] learns its constants from the branches that the search takes. When they change, earlier zones may have
 //! forgotten too much, so the search starts again.
 
-use super::branch::{Arrival, Branch, BranchOf, Observation};
+use super::branch::{Arrival, Branch, BranchOf};
 use super::model::TimedModel;
 use super::probe::Prober;
 use super::schedule::{Leg, Route};
@@ -18,6 +18,7 @@ use crate::limits::Stop;
 use crate::memory::MemoryGrowth;
 use crate::progress::Stage;
 use crate::rules::{RuleId, TimerRule};
+use crate::search::Observation;
 use crate::task::Task;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

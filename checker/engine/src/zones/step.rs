@@ -6,7 +6,7 @@
 
 mod arrival;
 
-use super::branch::{BranchOf, BranchResult, Observation};
+use super::branch::{BranchOf, BranchResult};
 use super::cases::NoValue;
 use super::input::ModelInput;
 use super::linear::Linear;
@@ -14,6 +14,7 @@ use super::shape::{Shape, ShapeId, Shapes, TimeSlot};
 use super::symbolic::{Surroundings, Symbolic};
 use super::zone::NOW;
 use crate::rules::{Builtin, RuleId, TimerRule};
+use crate::search::Observation;
 use crate::state_graph::Delivery;
 use selvedge_spec::interpret::{Row, Scope, Value, World, is_owed};
 use selvedge_spec::ir::{Change, Command, Effect, EntityId, Expr, Outcome, OutcomeId, RuleBody, Target, Time};

@@ -4,46 +4,15 @@
 //! leave open each verdict that depends on it.
 
 use super::ZoneCheck;
-use super::branch::Observation;
+use crate::explored::{Explored, Method};
 use crate::limits::Stop;
 use crate::report::coverage;
 use crate::rules::compiled::CompiledRules;
 use crate::rules::{RuleId, RuleRef, TimerRule};
-use crate::search::{Explored, Method};
+use crate::search::Observation;
 use crate::state_graph::Cell;
 use selvedge_spec::ir::{MoveId, Rule, StateId, System};
-use std::collections::{BTreeMap, BTreeSet};
-
-/// The details of [`Method::Zones`], with everything that the method did not decide.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ZoneSummary {
-    /// The number of rows that were explored one at a time; at most 1 if all were explored together.
-    pub separate_rows: usize,
-    /// The reason why some steps were not explored, if any were not. No rule is then proved.
-    pub declined: Option<String>,
-    /// The rules that are neither proved nor refuted, each with the reason.
-    pub open: BTreeMap<RuleId, String>,
-    /// The reason why an outcome, a move or a state that was not reached may be reachable, if one may be.
-    pub open_coverage: Option<String>,
-    /// The method of a search without clocks, if the counts are those of that search.
-    pub method_without_clocks: Option<Method>,
-    /// The number of worlds without clocks, if that search was complete but left something to zones.
-    pub worlds_without_clocks: Option<u64>,
-    /// The rules that it has decided. Their verdicts do not need complete zones.
-    pub settled: BTreeSet<RuleId>,
-    /// True if zones have used symmetry reduction.
-    pub has_symmetry: bool,
-}
-
-impl ZoneSummary {
-    /// Lists the reasons for everything that is not decided, each once.
-    #[must_use]
-    pub fn reasons(&self) -> Vec<&str> {
-        let mut seen = BTreeSet::new();
-        let all = self.declined.iter().chain(self.open.values()).chain(&self.open_coverage);
-        all.map(String::as_str).filter(|reason| seen.insert(*reason)).collect()
-    }
-}
+use std::collections::BTreeSet;
 
 /// The cells, moves and states that real runs have reached.
 #[derive(Default)]

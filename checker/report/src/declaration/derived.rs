@@ -1,7 +1,7 @@
 //! Declarations that the checker derives from that of the user.
 
+use super::omissions::Omissions;
 use super::{Declaration, token_length};
-use crate::report::internal::Omissions;
 use selvedge_spec::ir::{Bound, Rule, System};
 use std::sync::Arc;
 

@@ -13,7 +13,7 @@
 //! }
 //! ```
 
-use selvedge_spec::ir::{Command, Effect, Entity, Outcome, Presence, StateId, System};
+use selvedge_spec::ir::{Command, Effect, Entity, Outcome, Presence, State, StateId, System};
 use selvedge_spec::spelling::{pascal, snake};
 use selvedge_tests::compiled::store_of;
 use selvedge_tests::generator::Drawn;
@@ -85,8 +85,8 @@ fn getters_arm(entity: &Entity, state: StateId) -> String {
         tests += &format!("assert_field(&{holder}.{}(), &json, {:?});", field.name, field.wire);
     }
 
-    let name = &entity.state(state).name;
-    format!("Any{}::{name}(row) => {{ assert_eq!(json[\"state\"], \"{name}\"); {tests} }}\n", entity.name)
+    let State { name, wire, .. } = entity.state(state);
+    format!("Any{}::{name}(row) => {{ assert_eq!(json[\"state\"], {wire:?}); {tests} }}\n", entity.name)
 }
 
 /// The calls of one command.

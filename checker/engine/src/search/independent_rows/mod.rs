@@ -12,12 +12,12 @@ mod symmetry;
 
 pub(crate) use cross_row_rule::is_decided_by_single_rows;
 
+use crate::explored::{Explored, Method};
 use crate::limits::{Limits, Stop};
 use crate::liveness;
 use crate::rules::compiled::CompiledRules;
-use crate::search::{BreadthFirst, Engine, Explored, Method, related_rows};
+use crate::search::{BreadthFirst, related_rows};
 use crate::task::Task;
-use crate::zones::{self, Shortcuts};
 use cross_row_rule::{CombinationRank, CrossRowRule};
 use product::{Component, Product, SweepLimits, SweepResult};
 use row_state_space::{RowStateSpace, explore_rows};
@@ -33,21 +33,15 @@ pub struct Exact;
 /// The number of combinations beyond which they are only counted, unless a rule that relates rows needs each of them.
 const MAX_ENUMERATED: u128 = 1 << 29;
 
-impl Engine for Exact {
-    fn explore(&self, task: &Task) -> Result<Explored, String> {
-        // The shortcuts never see a whole world, so they would go on beyond the end.
-        if task.system.end_of_runs(task.bound).is_some() {
-            return BreadthFirst.explore(task);
-        }
-        if task.system.uses_time() {
-            return zones::explore(task, Shortcuts::Usual);
-        }
+impl Exact {
+    /// Searches a system without time, whose runs have no end.
+    pub(crate) fn search(task: &Task) -> Result<Explored, String> {
         // Only the walk asks each world which commands can be sent in it.
         if task.system.commands.iter().any(|command| !command.reads.is_empty()) {
-            return BreadthFirst.explore(task);
+            return BreadthFirst::search(task);
         }
         if task.system.relates_rows() || !task.starts_without_rows() {
-            return related_rows::explore(task).unwrap_or_else(|| BreadthFirst.explore(task));
+            return related_rows::explore(task).unwrap_or_else(|| BreadthFirst::search(task));
         }
 
         let rules = CompiledRules::compile(&task.system, task.bound);
@@ -59,7 +53,7 @@ impl Engine for Exact {
         if let Some(length) = lengths.min() {
             // The rows have stopped at different depths. Paths are the shortest only if all stop at the same.
             let limits = Limits { depth: Some(length), fail_fast: false, ..task.limits };
-            let mut explored = self.explore(&Task { limits, ..task.clone() })?;
+            let mut explored = Self::search(&Task { limits, ..task.clone() })?;
             explored.stop = explored.stop.map(|stop| if stop == Stop::Depth { Stop::Violation } else { stop });
             return Ok(explored);
         }

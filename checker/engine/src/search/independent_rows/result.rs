@@ -1,5 +1,6 @@
 //! Derives the result for the whole system from the rows' state spaces.
 
+use crate::explored::{Explored, Method};
 use crate::limits::Stop;
 use crate::liveness::{self, LivenessResult};
 use crate::rules::{Builtin, RuleId, Ruling};
@@ -7,7 +8,6 @@ use crate::search::independent_rows::cross_row_rule::CrossRowRule;
 use crate::search::independent_rows::product::SweepResult;
 use crate::search::independent_rows::row_state_space::RowStateSpace;
 use crate::search::independent_rows::{ProductSearch, sum};
-use crate::search::{Explored, Method};
 use crate::state_graph::{PathStep, StateGraph, Witness};
 use crate::support::sync::atomic::Ordering;
 use selvedge_spec::internal::inserted;

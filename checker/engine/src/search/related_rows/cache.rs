@@ -6,13 +6,13 @@
 //! Threads share [`AnswerCache::look_up`], which only reads. Where it fails, one thread calls [`AnswerCache::fill`].
 //! After that the lookup must succeed in that world, until a group is split.
 
-use crate::rules::{Builtin, RuleSet};
+use crate::rules::Builtin;
 use crate::search::related_rows::answers::{AnswerIndex, CachedAnswers, GroundedQuery, Query};
 use crate::search::related_rows::diagram::DecisionDiagram;
 use crate::search::related_rows::execute::{Executor, Tally};
 use crate::search::related_rows::identities::{ContentSet, Identities, IdentitySet, Packed, Unfit, Unpacked};
 use crate::search::related_rows::terms::{Operator, Term, Terms};
-use crate::state_graph::WorldId;
+use crate::state_graph::{RuleSet, WorldId};
 use selvedge_spec::ir::RuleBody;
 use std::collections::BTreeMap;
 

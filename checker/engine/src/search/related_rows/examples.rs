@@ -3,11 +3,11 @@
 use super::identities::{Packed, Unpacked};
 use super::symmetry::SymmetryMode;
 use super::{RelatedRows, with_all_identities};
+use crate::explored::Explored;
 use crate::rules::{RuleId, RuleRef};
-use crate::search::Explored;
+use crate::search::Observation;
 use crate::state_graph::{PathStep, StateGraph};
 use crate::task::Task;
-use crate::zones::Observation;
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::EntityId;
 use std::collections::BTreeMap;

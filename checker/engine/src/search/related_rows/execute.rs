@@ -5,16 +5,15 @@
 
 use crate::limits::Limits;
 use crate::rules::compiled::CompiledRules;
-use crate::rules::{Builtin, Evaluation, RuleId, RuleSet, evaluate};
-use crate::search::Examples;
-use crate::search::Lockstep;
+use crate::rules::{Builtin, Evaluation, RuleId, evaluate};
 use crate::search::related_rows::identities::{Identities, Identity, IdentitySet, Packed, Unfit, Unpacked};
+use crate::search::{Examples, Observation};
 use crate::state_graph::{
-    Action, ActionExt, CommandIndex, Delivery, InFlightCommand, StateGraph, SystemState, WorldId,
+    Action, ActionExt, CommandIndex, Delivery, InFlightCommand, RuleSet, StateGraph, SystemState, WorldId,
 };
+use crate::step::Lockstep;
 use crate::subject::OpaqueWorld;
 use crate::task::Task;
-use crate::zones::Observation;
 use selvedge_spec::interpret::{self, Scope, World};
 use selvedge_spec::ir::{CommandId, Expr, OutcomeId};
 use std::collections::BTreeMap;

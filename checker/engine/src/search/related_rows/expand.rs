@@ -4,13 +4,12 @@
 //! [`Expander`] collects the steps of several worlds, seeks their targets together, and moves those that matter into
 //! a [`Chunk`]. This is the innermost loop of the search, so the buffers are reused.
 
-use crate::rules::RuleSet;
 use crate::search::related_rows::cache::AnswerCache;
 use crate::search::related_rows::execute::Tally;
 use crate::search::related_rows::identities::Unpacked;
 use crate::search::related_rows::symmetry::Reducer;
 use crate::search::related_rows::worlds::{SHARDS, VisitedWorlds, WorldHash, is_same};
-use crate::state_graph::WorldId;
+use crate::state_graph::{RuleSet, WorldId};
 use crate::support::fast_map::Map;
 use std::hint::black_box;
 

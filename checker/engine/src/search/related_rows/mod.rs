@@ -48,13 +48,14 @@ mod terms;
 mod worlds;
 
 pub(crate) use examples::{ExampleSearch, ExampleWorld, Examples};
+pub use nearest::SearchResult;
 pub(crate) use nearest::{Goal, nearest};
 pub use reachable::{ReachableRows, StepAt};
 pub(crate) use symmetry::{RowSorter, have_same_symmetries};
 
+use crate::explored::Explored;
 use crate::limits::Stop;
 use crate::progress::Stage;
-use crate::search::Explored;
 use crate::state_graph::WorldId;
 use crate::task::Task;
 use batch::BatchBuffers;

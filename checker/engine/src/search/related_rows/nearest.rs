@@ -1,6 +1,5 @@
 //! Searches only until it finds a world or a step that someone asks for.
 
-use crate::interactive::SearchResult;
 use crate::rules::RuleId;
 use crate::search::related_rows::diagram::DecisionDiagram;
 use crate::search::related_rows::execute::{FindingKey, RuleFinding};
@@ -12,6 +11,21 @@ use crate::state_graph::{Action, ActionExt};
 use crate::task::Task;
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::ir::Expr;
+
+/// The result of a search.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SearchResult {
+    /// The shortest path to a world that satisfies the condition.
+    pub path: Option<Vec<Action>>,
+    /// The number of worlds examined, nearest first.
+    pub looked_at: usize,
+    /// True if the search covered the whole bound. A missing path then proves that no world satisfies the condition.
+    pub is_complete: bool,
+    /// The number of worlds in which the condition cannot be evaluated, and the first such error.
+    pub meaningless: Option<(usize, String)>,
+    /// The number of worlds whose rows cannot be read.
+    pub unread: usize,
+}
 
 /// What a search looks for.
 #[derive(Clone, Copy, Debug)]

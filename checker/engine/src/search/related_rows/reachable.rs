@@ -16,10 +16,11 @@ use crate::search::related_rows::identities::{Identities, RowKey, Unfit, Unpacke
 use crate::search::related_rows::terms::{Operator, Term, Terms};
 use crate::search::related_rows::worlds::VisitedWorlds;
 use crate::search::related_rows::{RelatedRows, with_all_identities};
-use crate::search::{Lockstep, Slicing};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, SystemState, WorldId};
+use crate::step::Lockstep;
 use crate::subject::{Interpreted, Opaque, Subject};
 use crate::task::Task;
+use selvedge_report::slicing::Slicing;
 use selvedge_spec::interpret::{Input, World};
 use selvedge_spec::ir::{CommandId, System};
 use std::collections::BTreeSet;

@@ -1,5 +1,6 @@
 //! Derives the result for the whole system from the visited worlds and the findings of the queries.
 
+use crate::explored::{Explored, Method};
 use crate::limits::Stop;
 use crate::liveness::{self, LivenessResult};
 use crate::rules::{Builtin, RuleId, Ruling};
@@ -7,7 +8,6 @@ use crate::search::related_rows::RelatedRows;
 use crate::search::related_rows::execute::{FindingKey, LocalAction, RuleFinding};
 use crate::search::related_rows::identities::Packed;
 use crate::search::related_rows::symmetry::SymmetryMode;
-use crate::search::{Explored, Method};
 use crate::state_graph::{PathStep, StateGraph, WorldId};
 use std::sync::Arc;
 

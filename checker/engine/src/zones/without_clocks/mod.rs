@@ -18,8 +18,8 @@ mod task;
 
 use super::ZoneCheck;
 use super::input::ModelInput;
+use crate::explored::Explored;
 use crate::limits::Stop;
-use crate::search::Explored;
 use outline::Outline;
 use selvedge_spec::internal::WithoutClocks;
 use selvedge_spec::interpret::World;

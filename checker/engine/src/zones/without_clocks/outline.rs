@@ -7,11 +7,11 @@
 use super::paths::PathFinder;
 use super::steps::repeat_with_clocks;
 use super::task::UntimedTask;
+use crate::explored::Explored;
 use crate::limits::Stop;
 use crate::rules::{Builtin, Kind, RuleId, RuleRef, Ruling, TimerRule};
-use crate::search::{ExampleSearch, Examples, Explored};
+use crate::search::{ExampleSearch, Examples, Observation};
 use crate::zones::ZoneCheck;
-use crate::zones::branch::Observation;
 use crate::zones::input::ModelInput;
 use crate::zones::replay::command_count;
 use selvedge_spec::internal::{WithoutClocks, inserted};

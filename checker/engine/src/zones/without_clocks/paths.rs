@@ -3,9 +3,9 @@
 
 use super::task::{UntimedPath, UntimedTask};
 use crate::rules::{RuleId, RuleRef, Ruling};
-use crate::search::{ExampleSearch, ExampleWorld};
+use crate::search::{ExampleSearch, ExampleWorld, Observation};
 use crate::zones::ZoneCheck;
-use crate::zones::branch::{Branch, Observation};
+use crate::zones::branch::Branch;
 use crate::zones::input::ModelInput;
 use crate::zones::model::TimedModel;
 use crate::zones::probe::Prober;

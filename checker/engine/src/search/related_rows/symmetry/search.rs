@@ -96,7 +96,7 @@ impl<'a> RelatedRows<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::search::Method;
+    use crate::explored::Method;
     use crate::search::related_rows::with_all_identities;
     use crate::search::schedules::seats;
     use selvedge_tests::schedules::on_all;

@@ -1,0 +1,208 @@
+//! Writes the arrangements of one row as an inductive invariant, with the questions that confirm it.
+//!
+//! The invariant says that the row has one of the arrangements that the search reached. The questions show that the
+//! empty world satisfies it, that every step keeps it, and that it implies the rules. They are only written here, each
+//! with its expected answer: no verdict depends on them.
+
+use super::Cutoffs;
+use super::arrangement::FlatRow;
+use super::classes::{ValueClasses, ValueGap};
+use super::plan::SearchPlan;
+use super::search::ReachedArrangement;
+use super::usage::ValueUse;
+use selvedge_smt::encoding::formula::{Moment, TermScope};
+use selvedge_smt::encoding::records::components_of;
+use selvedge_smt::encoding::script::{RowFunction, SmtScript};
+use selvedge_smt::encoding::{and, has_value, integer, question};
+use selvedge_spec::internal::places::ValueSort;
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{EntityId, Rule, RuleBody, RuleKind};
+
+impl Cutoffs<'_, '_> {
+    /// Adds the certificate of a complete search, or a note that it has none.
+    pub(super) fn certify(&mut self, plan: &SearchPlan, classes: &ValueClasses<'_>, reached: &[ReachedArrangement]) {
+        let proved = plan.rules.iter().filter(|rule| self.evidence.is_unbroken(**rule));
+        let rules: Vec<&Rule> = proved.map(|rule| &self.setting.places.system.rules[*rule]).collect();
+        if rules.is_empty() && !plan.builtin {
+            return;
+        }
+
+        let mut script = SmtScript::new(self.setting.places, Some(&plan.rows));
+        let is_encoded = plan.basis.is_none() && script.unsupported.is_none() && !script.has_lists;
+        let is_single = plan.rows.iter().sum::<usize>() == 1 && is_encoded;
+        let starts_empty = self.setting.first_row_counts().iter().all(|rows| *rows == 0);
+        if is_single
+            && starts_empty
+            && let Some(entity) = plan.rows.iter().position(|rows| *rows == 1)
+            // Otherwise the invariant would lack the rows in which these fields differ.
+            && classes.all.iter().all(|class| !class.has_run_out || class.count_in(self.setting.places.entities[entity]) < 2)
+        {
+            define_invariant(&mut script, EntityId(entity), classes, reached);
+            self.ask_questions(&mut script, EntityId(entity), &rules, plan.builtin);
+            if script.unsupported.is_none() {
+                self.evidence.report.certificate += &format!("(reset)\n{}", script.text);
+                return;
+            }
+        }
+        for rule in rules {
+            self.evidence.report.notes.push(format!("The certificate does not cover `{}`.", rule.name));
+        }
+    }
+
+    fn ask_questions(&self, script: &mut SmtScript<'_>, entity: EntityId, rules: &[&Rule], with_facts: bool) {
+        let system = self.setting.places.system;
+        let key = script.named[entity.0][0].clone();
+        let invariant = invariant_at(script, entity, Moment::Before);
+        let absent = has_value(script.read(entity, RowFunction::Exists, &key, Moment::Before), false);
+        refute(
+            script,
+            &and(&[absent, has_value(invariant.clone(), false)]),
+            "the first world is outside the invariant",
+        );
+
+        script.assert(&invariant);
+        if with_facts {
+            let broken = script.facts(entity, false, Moment::Before);
+            refute(script, &broken, "a world of the invariant breaks facts_hold");
+        }
+        for rule in rules {
+            if let RuleBody::World(body) = &rule.body {
+                let broken = script.condition(body, rule.kind != RuleKind::Always, &TermScope::world(Moment::Before));
+                refute(script, &broken, &format!("a world of the invariant breaks {}", rule.name));
+            }
+        }
+
+        // Each step gets a scope of its own, so its copy of the script has to start without text.
+        let mut text = std::mem::take(&mut script.text);
+        for (id, command) in system.commands_on(entity) {
+            for outcome in command.outcome_ids() {
+                let name = format!("{}.{}", command.name, command.outcome(outcome).name);
+                let mut step = script.clone();
+                let scope = step.step((id, outcome));
+                step.assert_answers(outcome, &scope);
+                // Assertions that contradict each other would prove everything.
+                if self.evidence.is_reached((id, outcome)) && !system.relates_rows() {
+                    step.text += &question("sat", &format!("{name} answers"));
+                }
+                let leaves = has_value(invariant_at(&mut step, entity, Moment::After), false);
+                refute(&mut step, &leaves, &format!("{name} leaves the invariant"));
+                // The script assumes the types, and only a computed number could leave them.
+                if system.computes_numbers() {
+                    let broken = step.breaks_types(entity);
+                    refute(&mut step, &broken, &format!("{name} leaves the types"));
+                }
+                for rule in rules {
+                    if let Some(broken) = step.breaks(rule, outcome, &scope) {
+                        refute(&mut step, &broken, &format!("{name} breaks {}", rule.name));
+                    }
+                }
+                script.unsupported = step.unsupported.or(step.approximated);
+                text += &format!("(push 1)\n{}(pop 1)\n", step.text);
+            }
+        }
+        script.text = text;
+    }
+}
+
+fn refute(script: &mut SmtScript<'_>, formula: &str, text: &str) {
+    script.text += &format!("(push 1)\n(assert {formula})\n{}(pop 1)\n", question("unsat", text));
+}
+
+/// Lists the parameters of the invariant.
+fn parameters(script: &SmtScript<'_>, entity: EntityId) -> Vec<RowFunction> {
+    [components_of(script.places, script.places.key(entity)), script.functions(entity)].concat()
+}
+
+/// Names a parameter like its function, with `row` in place of the entity.
+fn parameter(script: &SmtScript<'_>, entity: EntityId, function: RowFunction) -> String {
+    let entity_name = &script.places.system.entity(entity).name.text;
+    format!("|row{}|", &script.name(entity, function)[entity_name.len()..])
+}
+
+/// Applies the invariant to the only row.
+fn invariant_at(script: &mut SmtScript<'_>, entity: EntityId, moment: Moment) -> String {
+    let key = script.named[entity.0][0].clone();
+    let arguments: Vec<_> =
+        parameters(script, entity).iter().map(|it| script.read(entity, *it, &key, moment)).collect();
+    format!("(invariant {})", arguments.join(" "))
+}
+
+fn define_invariant(
+    script: &mut SmtScript<'_>,
+    entity: EntityId,
+    classes: &ValueClasses<'_>,
+    reached: &[ReachedArrangement],
+) {
+    let declare = |it: &RowFunction| format!("({} {})", parameter(script, entity, *it), it.sort());
+    let parameters: Vec<_> = parameters(script, entity).iter().map(declare).collect();
+    script.text += "; One line for each arrangement. States, variants and strings are numbered from 0.\n";
+    script.text += &format!("(define-fun invariant ({}) Bool (or false\n", parameters.join(" "));
+    for arrangement in reached {
+        let exists = parameter(script, entity, RowFunction::Exists);
+        let formula = match arrangement.rows.first() {
+            None => has_value(exists, false),
+            Some(row) => and(&[vec![exists], arrangement_terms(script, classes, row)].concat()),
+        };
+        script.text += &format!("  {formula}\n");
+    }
+    script.text += "))\n";
+}
+
+/// A parameter that has a symbolic value in a representative.
+struct SymbolicTerm<'a> {
+    class: usize,
+    value: &'a Value,
+    term: String,
+}
+
+/// Lists the formulas that a row satisfies if this representative stands for it.
+fn arrangement_terms(script: &mut SmtScript<'_>, classes: &ValueClasses<'_>, row: &FlatRow) -> Vec<String> {
+    let entity = row.entity;
+    let first = script.places.key(entity);
+    let mut parts = vec![format!("(= {} {})", parameter(script, entity, RowFunction::State), row.state.0)];
+    let mut earlier: Vec<SymbolicTerm<'_>> = Vec::new();
+    for (at, value) in first.onwards().zip(&row.values) {
+        let place = &script.places.all[at];
+        let class = classes.of(at);
+
+        if place.optional
+            && !class.ignores_presence
+            && place.parent.is_none_or(|record| row.values[record.offset_from(first)].is_some())
+        {
+            parts.push(has_value(parameter(script, entity, RowFunction::Has(at)), value.is_some()));
+        }
+
+        if class.usage == ValueUse::Copied || class.sort == ValueSort::Record {
+            continue;
+        }
+        let Some(value) = value else { continue };
+        let term = parameter(script, entity, RowFunction::At(at));
+        if !class.is_symbolic(value) {
+            parts.push(format!("(= {term} {})", script.literal(value)));
+            continue;
+        }
+
+        let is_ordered = class.usage == ValueUse::Ordered;
+        if is_ordered {
+            let ValueGap { low, high } = class.gap(value);
+            parts.push(format!("(< {} {term} {})", integer(low), integer(high)));
+        } else {
+            parts.extend(
+                class.constants.iter().map(|constant| format!("(distinct {term} {})", script.literal(constant))),
+            );
+        }
+
+        for other in earlier.iter().filter(|other| other.class == classes.index[at]) {
+            let relation = match value.cmp(other.value) {
+                std::cmp::Ordering::Equal => "=",
+                _ if !is_ordered => "distinct",
+                std::cmp::Ordering::Less => "<",
+                std::cmp::Ordering::Greater => ">",
+            };
+            parts.push(format!("({relation} {term} {})", other.term));
+        }
+        earlier.push(SymbolicTerm { class: classes.index[at], value, term });
+    }
+
+    parts
+}

@@ -1,0 +1,86 @@
+//! Proves safety rules by searching a few rows, with one world for each order of their values.
+//!
+//! Take a declaration that stores a `price` and compares it with a `limit`. It cannot tell the world with 3 and 5 from
+//! that with 10 and 99, so one of them stands for both (data independence). Such worlds have one *arrangement*, or order
+//! type, and there are finitely many arrangements. If a rule also needs only some number of rows, its *cutoff*, a search
+//! of them proves it. Arrangements know no clock and no messages.
+//!
+//! | modules | job |
+//! |---|---|
+//! | `lists` | find the rules that no search can decide, because they depend on a list |
+//! | `usage`, `classes` | find the distinctions that the declaration makes between the values at its places |
+//! | `rows`, `plan` | find the number of rows that each rule needs |
+//! | `arrangement`, `search` | explore one representative of each arrangement |
+//! | `concrete` | turn a path between representatives into a real one |
+//! | `proof`, `too_few_values` | record what a search proves |
+//! | `certificate` | write such a proof for a solver to confirm (feature `solver`) |
+
+mod arrangement;
+#[cfg(feature = "solver")]
+mod certificate;
+mod classes;
+mod concrete;
+mod lists;
+mod plan;
+mod proof;
+mod rows;
+mod search;
+mod too_few_values;
+mod usage;
+
+pub(crate) use proof::PostponedSearch;
+
+use crate::evidence::{Evidence, RuleEvidence, Setting};
+use crate::rules::RuleId;
+use plan::SearchPlan;
+
+/// The searches of arrangements, at work on the evidence of a check.
+pub(crate) struct Cutoffs<'e, 'a> {
+    setting: &'a Setting<'a>,
+    evidence: &'e mut Evidence<'a>,
+    postponed: &'e mut Vec<PostponedSearch>,
+}
+
+impl<'e, 'a> Cutoffs<'e, 'a> {
+    pub(crate) fn new(evidence: &'e mut Evidence<'a>, postponed: &'e mut Vec<PostponedSearch>) -> Self {
+        Self { setting: evidence.setting, evidence, postponed }
+    }
+
+    /// Searches for all rules. If `may_be_postponed`, a search that is unlikely to finish is put off.
+    pub(crate) fn search_arrangements(&mut self, may_be_postponed: bool) {
+        for plan in self.plan() {
+            self.search_and_record(&SearchPlan { may_be_postponed, ..plan });
+        }
+    }
+
+    /// Repeats the searches that were put off with their whole budget, for the rules that have neither proof nor path.
+    pub(crate) fn search_postponed(&mut self) {
+        for PostponedSearch { mut plan, evidence } in std::mem::take(self.postponed) {
+            plan.may_be_postponed = false;
+            plan.builtin = false;
+            plan.rules.retain(|index| {
+                let rule = RuleId::declared(*index);
+                self.evidence.accepts_path(rule) && !self.evidence.rules[rule.0].is_proof()
+            });
+
+            // The samples that were tried in place of the search must not count against it.
+            for (_, rule) in plan.rule_ids() {
+                let failed_induction = self.evidence.rules[rule.0].failed_induction.take();
+                self.evidence.rules[rule.0] = RuleEvidence { failed_induction, ..evidence[rule.0].clone() };
+            }
+            if !plan.rules.is_empty() {
+                self.search_and_record(&plan);
+            }
+        }
+    }
+
+    fn search_and_record(&mut self, plan: &SearchPlan) {
+        let result = self.carry_out(plan);
+        for (_, rule) in plan.rule_ids() {
+            match result.clone() {
+                Ok(searched) => self.evidence.rules[rule.0].grounds.push(searched),
+                Err(stop) => self.evidence.rules[rule.0].stop = Some(stop),
+            }
+        }
+    }
+}

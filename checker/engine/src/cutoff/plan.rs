@@ -1,0 +1,139 @@
+//! Distributes the rules among searches. Rules that need several rows, commands in flight or arithmetic get searches of
+//! their own, so that they do not burden the others.
+
+use super::Cutoffs;
+use super::lists::depends_on_lists;
+use super::rows::RowCutoffs;
+use crate::evidence::ANY_LENGTH;
+use crate::rules::{Builtin, RuleId};
+use selvedge_spec::internal::{Aggregate, searched_condition};
+use selvedge_spec::ir::{EntityId, Expr, RuleBody};
+
+/// The values that a search tries for an input with which the declaration computes.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub(super) enum ComputedInputs {
+    /// Every value, if the type has few enough.
+    #[default]
+    All,
+    /// Samples, because all values were too many.
+    Samples,
+}
+
+/// The task of one search.
+#[derive(Clone, Default)]
+#[allow(clippy::struct_excessive_bools, reason = "they are independent")]
+pub(super) struct SearchPlan {
+    /// True if other methods go first when the search is unlikely to finish.
+    pub(super) may_be_postponed: bool,
+    /// True if the search executes the system under check and decides the built-in rules. Otherwise it uses the
+    /// interpreter alone, and only its paths are replayed on the system.
+    pub(super) builtin: bool,
+    /// The indices of the declared rules.
+    pub(super) rules: Vec<usize>,
+    /// The most rows of each entity.
+    pub(super) rows: Vec<usize>,
+    /// True if these rows are enough for any number.
+    pub(super) has_cutoff: bool,
+    /// The entity to which one command can be in flight.
+    pub(super) basis: Option<EntityId>,
+    /// True if the rules compute numbers.
+    pub(super) computes: bool,
+    /// The values to try for computed inputs.
+    pub(super) inputs: ComputedInputs,
+}
+
+impl SearchPlan {
+    /// Lists the rules, each with its ID in the search and its ID in the whole check.
+    pub(super) fn rule_ids(&self) -> Vec<(RuleId, RuleId)> {
+        let mut ids = Vec::new();
+        if self.builtin {
+            Builtin::ALL.iter().for_each(|&rule| ids.push((rule.into(), rule.into())));
+        }
+        for (index, rule) in self.rules.iter().enumerate() {
+            ids.push((RuleId::declared(index), RuleId::declared(*rule)));
+        }
+        ids
+    }
+
+    /// Returns true if this search can also decide the rules of another plan.
+    fn covers(&self, other: &Self) -> bool {
+        if self.has_cutoff != other.has_cutoff || self.basis != other.basis {
+            return false;
+        }
+        // Searches without a cutoff all try the same numbers of rows.
+        if !self.has_cutoff {
+            return true;
+        }
+        if self.computes || other.computes {
+            return false;
+        }
+
+        let has_enough_rows = || self.rows.iter().zip(&other.rows).all(|(own, other)| own >= other);
+        self.rows == other.rows || (self.builtin && has_enough_rows())
+    }
+}
+
+impl Cutoffs<'_, '_> {
+    /// Plans the searches, and records the reason for each rule without a cutoff.
+    pub(super) fn plan(&mut self) -> Vec<SearchPlan> {
+        let system = self.setting.places.system;
+        let first = self.setting.first_row_counts();
+        let cutoffs = RowCutoffs::new(self.setting.places, &first);
+        let cutoffs = || cutoffs.as_ref().map_err(String::clone);
+
+        let mut plans = Vec::new();
+        for entity in 0..system.entities.len() {
+            let plan = SearchPlan { builtin: true, ..SearchPlan::default() };
+            if self.setting.uses_elements {
+                self.obstruct(&plan, ANY_LENGTH);
+                break;
+            }
+            let plan = self.with_cutoff(plan, cutoffs().and_then(|cutoffs| cutoffs.of_entity(EntityId(entity))));
+            if !plan.has_cutoff {
+                plans = vec![plan];
+                break;
+            }
+            plans.push(plan);
+        }
+
+        for (index, rule) in system.rules.iter().enumerate() {
+            let Some(condition) = searched_condition(rule) else { continue };
+            if self.evidence.ignores(RuleId::declared(index)) {
+                continue;
+            }
+
+            let mut plan = SearchPlan { rules: vec![index], ..SearchPlan::default() };
+            if self.setting.uses_elements && depends_on_lists(self.setting.places, rule) {
+                self.obstruct(&plan, ANY_LENGTH);
+                continue;
+            }
+
+            condition.visit(&mut |part| {
+                plan.computes |= matches!(part, Expr::Arithmetic(..)) || Aggregate::is_number(part);
+            });
+            if let RuleBody::Step(body) = &rule.body
+                && body.reads_basis()
+            {
+                plan.basis = Some(body.entity);
+            }
+
+            let plan = self.with_cutoff(plan, cutoffs().and_then(|cutoffs| cutoffs.of_rule(rule)));
+            match plans.iter_mut().find(|other| other.covers(&plan)) {
+                Some(other) => other.rules.push(index),
+                None => plans.push(plan),
+            }
+        }
+
+        plans
+    }
+
+    fn with_cutoff(&mut self, plan: SearchPlan, cutoff: Result<Vec<usize>, String>) -> SearchPlan {
+        match cutoff {
+            Ok(rows) => SearchPlan { rows, has_cutoff: true, ..plan },
+            Err(reason) => {
+                self.obstruct(&plan, &format!("no number of rows is known to be enough, because {reason}"));
+                plan
+            }
+        }
+    }
+}

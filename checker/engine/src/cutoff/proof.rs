@@ -1,0 +1,202 @@
+//! Runs the planned searches, and records what each of them proves.
+//!
+//! A rule with grounds counts as proved unless it has an obstacle. A search that tries only samples or too few
+//! rows adds grounds too, so each such shortcut must be recorded with `obstruct`. For samples, `search` below does that.
+//! For too few rows, `plan.rs` does when it makes a plan without a cutoff.
+
+use super::Cutoffs;
+use super::classes::{ValueClasses, insert_sorted};
+use super::plan::{ComputedInputs, SearchPlan};
+use super::search::{ArrangementSearch, ReachedArrangement, SearchBreak};
+use super::usage::ValueUse;
+use crate::evidence::RuleEvidence;
+use crate::support::numbers::plural;
+use selvedge_spec::internal::places::ValueSort;
+use selvedge_spec::internal::places::{PlaceId, PlaceRange};
+use selvedge_spec::ir::System;
+use std::sync::Arc;
+
+/// The steps after which a proof gives up, unless the user sets a limit.
+pub(super) const PROOF_STEPS: u128 = 2_000_000;
+
+/// The steps after which a search gives up that can only find violations.
+pub(super) const TRIAL_STEPS: u128 = 100_000;
+
+/// The most rows of each entity that a search tries without a cutoff.
+const TRIAL_ROWS: usize = 3;
+
+/// The number of the last arrangements from which the causes of a large search are read.
+const ARRANGEMENTS_FOR_CAUSES: usize = 10_000;
+
+/// A search that was unlikely to finish, and what was known about each rule when it was put off.
+pub(crate) struct PostponedSearch {
+    pub(super) plan: SearchPlan,
+    pub(super) evidence: Vec<RuleEvidence>,
+}
+
+/// The description of a search that reached no limit of the check.
+struct FinishedSearch {
+    text: String,
+    /// True if the search ended at its own limit of steps. It tried samples or too few rows, so it was a test anyway.
+    is_cut: bool,
+}
+
+impl Cutoffs<'_, '_> {
+    /// Records a reason why a plan proves nothing.
+    pub(super) fn obstruct(&mut self, plan: &SearchPlan, reason: &str) {
+        for (_, rule) in plan.rule_ids() {
+            let obstacles = &mut self.evidence.rules[rule.0].obstacles;
+            if !obstacles.iter().any(|known| known == reason) {
+                obstacles.push(reason.to_owned());
+            }
+        }
+    }
+
+    /// Searches with the rows of the cutoff, or else with more and more rows. Describes the largest complete search, or
+    /// else the first one if it was [cut](FinishedSearch::is_cut). Otherwise returns the reason why that one stopped.
+    pub(super) fn carry_out(&mut self, plan: &SearchPlan) -> Result<String, String> {
+        if plan.has_cutoff {
+            return self.search(plan).map(|searched| searched.text);
+        }
+
+        let mut largest = None;
+        let mut plan = plan.clone();
+        plan.rows = self.setting.first_row_counts();
+        for _ in 0..TRIAL_ROWS {
+            plan.rows.iter_mut().for_each(|rows| *rows += 1);
+            match self.search(&plan) {
+                Ok(searched) if searched.is_cut => return Ok(largest.unwrap_or(searched.text)),
+                Ok(searched) => largest = Some(searched.text),
+                Err(stop) => return largest.ok_or(stop),
+            }
+        }
+        Ok(largest.unwrap_or_default())
+    }
+
+    /// Returns true if a plan tries only samples of some input of which these classes try every value.
+    fn has_fewer_inputs(&self, plan: &SearchPlan, classes: &ValueClasses<'_>, system: &System) -> bool {
+        ValueClasses::new(self.setting.places, plan, &system.rules, self.setting.first).sampled.len()
+            > classes.sampled.len()
+    }
+
+    /// Returns the steps after which a search gives up.
+    fn max_steps(&self, is_proof: bool) -> u128 {
+        if !is_proof {
+            return TRIAL_STEPS;
+        }
+
+        let limits = self.setting.options.limits;
+        let has_limit = limits.worlds.is_some() || limits.time.is_some() || limits.bytes.is_some();
+        // If the check adds to the bounds, the user's limit is meant for those.
+        if has_limit && !self.evidence.adds_to_bounds { u128::MAX } else { PROOF_STEPS }
+    }
+
+    /// Runs one search. It starts again with more constants if a gap is too narrow, and with samples if it is too large.
+    fn search(&mut self, plan: &SearchPlan) -> Result<FinishedSearch, String> {
+        let mut system = self.setting.places.system.clone();
+        system.rules = plan.rules.iter().map(|rule| system.rules[*rule].clone()).collect();
+        let system = &Arc::new(system);
+        let mut classes = ValueClasses::new(self.setting.places, plan, &system.rules, self.setting.first);
+        let sampled = classes.names(&|place| classes.is_sampled(place) && classes.takes_part(plan, place));
+        if !sampled.is_empty() {
+            self.obstruct(
+                plan,
+                &format!("the declaration computes with {sampled}, so only samples of them were tried"),
+            );
+        }
+        self.obstruct_for_too_few_values(plan, &classes);
+
+        let is_proof = plan.has_cutoff && sampled.is_empty();
+        let max_steps = self.max_steps(is_proof);
+        let sampling = SearchPlan { inputs: ComputedInputs::Samples, ..plan.clone() };
+        // `search.rs` decides whether to put a search off, and adds it to `postponed`.
+        // Until its turn, a search with samples takes the place of one that is put off.
+        let may_be_postponed = plan.may_be_postponed && self.has_fewer_inputs(&sampling, &classes, system);
+        let plan = &SearchPlan { may_be_postponed, ..plan.clone() };
+
+        loop {
+            let mut search = ArrangementSearch::new(self, plan, system, &classes);
+            let result = search.run(max_steps);
+            let reached = search.reached;
+            let result = match result {
+                Err(SearchBreak::Narrow(narrow)) => {
+                    classes.all[narrow.class].fill(narrow.gap);
+                    continue;
+                }
+                // A narrower type must not prove less than a wide one, of which the search tries samples at once.
+                Err(SearchBreak::Steps(_) | SearchBreak::Inputs(_))
+                    if self.has_fewer_inputs(&sampling, &classes, system) =>
+                {
+                    return self.search(&sampling);
+                }
+                Err(SearchBreak::Steps(limit)) if !is_proof => {
+                    let text = format!("searched {} until {limit}", plural(reached.len(), "arrangement"));
+                    Ok(FinishedSearch { text, is_cut: true })
+                }
+                Err(SearchBreak::Limit(limit) | SearchBreak::Steps(limit)) => Err(limit + &classes.causes(&reached)),
+                Err(SearchBreak::Failed(reason) | SearchBreak::Inputs(reason)) => Err(reason),
+                Ok(()) => Ok(FinishedSearch { text: classes.describe(plan, reached.len()), is_cut: false }),
+            };
+
+            self.evidence.found.worlds += reached.len() as u64;
+            self.evidence.found.depth = self.evidence.found.depth.max(reached.last().map_or(0, |last| last.depth));
+            #[cfg(feature = "solver")]
+            if is_proof && result.is_ok() && self.setting.options.unbounded.certificate {
+                self.certify(plan, &classes, &reached);
+            }
+            return result;
+        }
+    }
+}
+
+impl ValueClasses<'_> {
+    /// Lists the names of some places.
+    pub(super) fn names(&self, is_listed: &dyn Fn(PlaceId) -> bool) -> String {
+        let mut names = Vec::new();
+        for place in self.places.all.ids().iter() {
+            if is_listed(place) {
+                names.push(format!("`{}`", self.places.all[place].name));
+            }
+        }
+        names.join(", ")
+    }
+
+    /// Returns true for the places of the entities that have rows in a search, and of the commands on them.
+    pub(super) fn takes_part(&self, plan: &SearchPlan, place: PlaceId) -> bool {
+        let owner = |owners: &[PlaceRange]| owners.iter().position(|places| places.contains(place));
+        let addressed = owner(&self.places.commands).map(|command| self.places.system.commands[command].entity.0);
+        owner(&self.places.entities).or(addressed).is_some_and(|entity| plan.rows[entity] > 0)
+    }
+
+    /// Describes a complete search.
+    fn describe(&self, plan: &SearchPlan, arrangements: usize) -> String {
+        let mut parts = Vec::new();
+        for (index, entity) in self.places.system.entities.iter().enumerate() {
+            if plan.rows[index] > 0 {
+                parts.push(format!("{} of `{}`", plural(plan.rows[index], "row"), entity.name));
+            }
+        }
+        if plan.basis.is_some() {
+            parts.push("1 command in flight".to_owned());
+        }
+        let rows = if parts.is_empty() { "0 rows".to_owned() } else { parts.join(" and ") };
+        let enough = if plan.has_cutoff { ", which is enough for any number" } else { "" };
+        let computed = self.names(&|place| {
+            let is_computed = self.of(place).usage == ValueUse::Exact && self.of(place).sort == ValueSort::Int;
+            is_computed && !self.is_sampled(place) && self.takes_part(plan, place)
+        });
+        let each = if computed.is_empty() { "" } else { ", and with each value of the computed " };
+        format!("searched {} with up to {rows}{enough}{each}{computed}", plural(arrangements, "arrangement"))
+    }
+
+    /// Names the fields that take the most values.
+    fn causes(&self, reached: &[ReachedArrangement]) -> String {
+        let mut values = self.index.with_each(|_| Vec::new());
+        for arrangement in &reached[reached.len().saturating_sub(ARRANGEMENTS_FOR_CAUSES)..] {
+            self.visit(&arrangement.rows, &mut |place, value| insert_sorted(&mut values[place], value.clone()));
+        }
+        let most = values.values().map(Vec::len).max().unwrap_or(0);
+        let names = self.names(&|place| values[place].len() > (most / 4).max(1));
+        if names.is_empty() { names } else { format!("; the arrangements differ most in {names}") }
+    }
+}

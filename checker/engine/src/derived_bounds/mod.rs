@@ -1,0 +1,136 @@
+//! Bounds that the checker adds to a declaration, and what a search within one shows beyond it.
+
+mod of_runs;
+
+pub(crate) use of_runs::bounds_of_runs;
+
+use crate::declaration::Declaration;
+use crate::entity_reads::EntityReads;
+use crate::evidence::{Evidence, Setting};
+use crate::report::internal::with_bound;
+use crate::report::{ChangedRow, Report, RuleReport};
+use crate::rules::{Builtin, RuleId, TimerRule, rules_of};
+use crate::verdict::Verdict;
+use of_runs::has_all_fair_inputs;
+use selvedge_spec::internal::searched_condition;
+use selvedge_spec::interpret::{Value, wire};
+use selvedge_spec::ir::{Bound, EntityId, Fairness, RuleBody, Type};
+use std::collections::BTreeSet;
+
+/// The grounds of a path from a derived bound.
+const FOUND_IN_BOUND: &str = "a search within a derived bound found the path, so a shorter one may exist";
+
+/// A bound as text, and the declaration that has it as its last.
+pub(crate) struct DerivedBound {
+    pub(crate) text: String,
+    pub(crate) declaration: Declaration,
+}
+
+impl DerivedBound {
+    pub(crate) fn bound(&self) -> &Bound {
+        self.declaration.system.bounds.last().expect("one was added")
+    }
+
+    /// Returns true if a run that breaks a liveness rule stays fair when clients can send every input. That needs all
+    /// values of the fair commands, and the key of each row of their entities that the run has.
+    pub(crate) fn is_fair_beyond(&self, rule: &RuleReport) -> bool {
+        let system = self.declaration.system.as_declared();
+        let declared = system.rules.iter().find(|declared| declared.name.text == rule.name);
+        let Some(RuleBody::Run(body)) = declared.map(|declared| &declared.body) else { return false };
+
+        // A command addresses only keys of the bound, so only an `also` can create a row with another.
+        let has_all_keys = |id: EntityId| {
+            let entity = system.entity(id);
+            let text = |key| wire::encode_value(system, &entity.key.ty, &Value::from(key)).to_string();
+            let is_known = |row: &ChangedRow| self.bound().keys[id.0].iter().any(|key| text(key) == row.row);
+            let changed = rule.path.iter().flatten().flat_map(|step| &step.others);
+            changed.filter(|row| row.entity == entity.name.text).all(is_known)
+        };
+        let mut fair = body.fair.iter().flat_map(Fairness::commands);
+        has_all_fair_inputs(system, body) && fair.all(|(id, _)| has_all_keys(system.command(id).entity))
+    }
+}
+
+/// Adds a bound with some entries, and with the delays and skews that the check assumes. Returns `None` if they are
+/// invalid, or if the check assumes first rows, which need the keys of their own bound.
+fn with_entries(setting: &Setting<'_>, entries: &str) -> Option<DerivedBound> {
+    if setting.bound.is_some_and(|bound| !bound.start.is_empty()) {
+        return None;
+    }
+
+    let mut name = "derived".to_owned();
+    while setting.system.bounds.iter().any(|bound| bound.name.text == name) {
+        name.push('_');
+    }
+    let text = format!("bound {name} {{ {entries} }}");
+    Some(DerivedBound { declaration: with_bound(setting.declaration, &text, setting.bound)?, text })
+}
+
+/// Returns a bound with this many rows of the entities that matter to the open rules. The analysis derives the rest.
+pub(crate) fn small_bound(evidence: &Evidence<'_>, rows: usize) -> Option<DerivedBound> {
+    if rows == 1 {
+        return with_entries(evidence.setting, "");
+    }
+
+    // The type of a key may have fewer values.
+    let entries = contending_entities(evidence)
+        .into_iter()
+        .map(|id| format!("{}: {rows};", evidence.setting.system.entity(id).name));
+    let entries: Vec<_> = entries.filter(|entry| with_entries(evidence.setting, entry).is_some()).collect();
+    if entries.is_empty() { None } else { with_entries(evidence.setting, &entries.join(" ")) }
+}
+
+/// Lists the entities that the open rules read. Rows get in each other's way if they refer to the same row, so an
+/// entity to which another of them refers is left out.
+fn contending_entities(evidence: &Evidence<'_>) -> BTreeSet<EntityId> {
+    let system = evidence.setting.system;
+    let mut reads = EntityReads::default();
+    for (index, rule) in system.rules.iter().enumerate() {
+        match &rule.body {
+            RuleBody::Run(body) if evidence.is_open_liveness(index) => {
+                reads.0.extend(body.entity);
+                body.conditions().for_each(|condition| reads.expr(condition));
+            }
+            RuleBody::Step(body) if evidence.is_open(index) => _ = reads.0.insert(body.entity),
+            _ => {}
+        }
+        if evidence.is_open(index) {
+            searched_condition(rule).into_iter().for_each(|condition| reads.expr(condition));
+        }
+    }
+
+    let refers = |from: EntityId, to| from != to && system.entity(from).fields.iter().any(|it| it.ty == Type::Ref(to));
+    let is_referred_to = |to: EntityId| reads.0.iter().any(|from| refers(*from, to));
+    reads.0.iter().copied().filter(|entity| !is_referred_to(*entity)).collect()
+}
+
+/// Takes what a search has reached. Each run of a derived bound is a run of the system, so its paths count. What the
+/// search has not reached says nothing.
+pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, report: &Report) {
+    let system = evidence.setting.system;
+    // A report has one start of the clock for all its paths.
+    if derived.declaration.system.clock_start != system.clock_start {
+        return;
+    }
+
+    let reached = &report.coverage.reached;
+    evidence.found.cells.extend(&reached.cells);
+    evidence.found.moves.extend(&reached.moves);
+    evidence.found.states.extend(&reached.states);
+
+    for (index, info) in rules_of(system).iter().enumerate() {
+        let id = RuleId(index);
+        let Some(rule) = report.rules.iter().find(|rule| rule.name == info.name) else { continue };
+
+        // The path of these two ends where something is impossible, which may be due to the bound.
+        if id == Builtin::RowsComeBack.into() || TimerRule::of(system, id) == Some(TimerRule::TimePasses) {
+            continue;
+        }
+        if rule.path.is_some() && evidence.accepts_path(id) {
+            evidence.rules[index].adopted = Some(rule.clone());
+            evidence.rules[index].path_origin = Some(FOUND_IN_BOUND);
+        } else if rule.verdict == Verdict::Holds && evidence.rules[index].is_inductive {
+            evidence.found.rulings[index].exercised += rule.worlds_exercised.min(1);
+        }
+    }
+}

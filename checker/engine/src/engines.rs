@@ -1,0 +1,29 @@
+//! The engines as a user chooses them. Each leaves a declaration with time to the zones.
+
+use crate::explored::Explored;
+use crate::search::{BreadthFirst, Engine, Exact};
+use crate::task::Task;
+use crate::zones::{self, Shortcuts};
+
+impl Engine for BreadthFirst {
+    fn explore(&self, task: &Task) -> Result<Explored, String> {
+        if task.system.uses_time() { zones::explore(task, Shortcuts::None) } else { Self::search(task) }
+    }
+}
+
+impl Engine for Exact {
+    fn explore(&self, task: &Task) -> Result<Explored, String> {
+        // The shortcuts never see a whole world, so they would go on beyond the end.
+        if task.system.end_of_runs(task.bound).is_some() {
+            return BreadthFirst.explore(task);
+        }
+        if task.system.uses_time() { zones::explore(task, Shortcuts::Usual) } else { Self::search(task) }
+    }
+}
+
+#[cfg(feature = "stateright")]
+impl Engine for crate::search::Stateright {
+    fn explore(&self, task: &Task) -> Result<Explored, String> {
+        if task.system.uses_time() { zones::explore(task, Shortcuts::None) } else { Self::search(task) }
+    }
+}

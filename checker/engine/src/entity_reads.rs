@@ -1,0 +1,126 @@
+//! The entities on which a condition, a command or a rule depends.
+
+#![deny(clippy::wildcard_enum_match_arm)]
+
+use selvedge_spec::ir::{EntityId, Expr, Outcome, Path, Root, Rule, RuleBody, System, Target, ValueExpr};
+use std::collections::BTreeSet;
+
+/// The entities that expressions read by key or through a quantifier.
+#[derive(Default)]
+pub(crate) struct EntityReads(pub(crate) BTreeSet<EntityId>);
+
+impl EntityReads {
+    pub(crate) fn outcome(&mut self, outcome: &Outcome) {
+        outcome.guard.iter().for_each(|guard| self.expr(guard));
+        outcome.sources().for_each(|value| self.value(value));
+        for also in &outcome.also {
+            match &also.target {
+                Target::One(lookup) => self.expr(&Expr::Path(lookup.key.clone())),
+                Target::Each { condition, .. } => self.expr(condition),
+            }
+        }
+    }
+
+    fn value(&mut self, value: &ValueExpr) {
+        match value {
+            ValueExpr::Path(path) => self.expr(&Expr::Path(path.clone())),
+            ValueExpr::Number(number) => self.expr(number),
+            ValueExpr::Literal(_) | ValueExpr::Record(..) | ValueExpr::Absent | ValueExpr::List(..) => {
+                value.parts().into_iter().for_each(|part| self.value(part));
+            }
+        }
+    }
+
+    pub(crate) fn expr(&mut self, expr: &Expr) {
+        expr.visit(&mut |part| match part {
+            Expr::Quantified { entity, .. } => _ = self.0.insert(*entity),
+            Expr::Count(rows) => _ = self.0.insert(rows.entity),
+            Expr::Sum(path, rows) | Expr::Unique(path, rows) => {
+                self.0.insert(rows.entity);
+                self.root(&path.root);
+            }
+            Expr::Path(Path { root, .. })
+            | Expr::Is(Path { root, .. }, _)
+            | Expr::In(root, _)
+            | Expr::Exists(root, _) => {
+                self.root(root);
+            }
+            Expr::Elements(elements) => elements.paths().for_each(|path| self.root(&path.root)),
+            Expr::Literal(_)
+            | Expr::Compare(..)
+            | Expr::Gone
+            | Expr::Not(_)
+            | Expr::All(_)
+            | Expr::Any(_)
+            | Expr::Implies(..)
+            | Expr::Arithmetic(..)
+            | Expr::Time(_)
+            | Expr::Record(..)
+            | Expr::Convert(..) => {}
+        });
+    }
+
+    /// Follows a chain of lookups. A computed key at its end is a part of the expression, and is visited as one.
+    fn root(&mut self, mut root: &Root) {
+        while let Root::Other(lookup) = root {
+            self.0.insert(lookup.entity);
+            root = &lookup.key.root;
+        }
+    }
+}
+
+/// Returns an entity that no command creates and on which a rule depends. A built-in rule (`None`) depends on all.
+///
+/// Such an entity has only the first rows of one bound, so a proof that depends on it says nothing about another number.
+pub(crate) fn fixed_entity(system: &System, rule: Option<&Rule>) -> Option<EntityId> {
+    let mut reads = EntityReads::default();
+    match rule.map(|rule| &rule.body) {
+        Some(RuleBody::World(condition)) => reads.expr(condition),
+        Some(RuleBody::Step(body)) => {
+            reads.0.insert(body.entity);
+            reads.expr(&body.condition);
+        }
+        _ => reads.0.extend((0..system.entities.len()).map(EntityId)),
+    }
+    // The rows of an entity depend on everything that the commands read which address or change them.
+    let mut known = 0;
+    while known < reads.0.len() {
+        known = reads.0.len();
+        for command in &system.commands {
+            let mut changes = command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity));
+            if changes.any(|change| reads.0.contains(&change.entity)) {
+                reads.0.insert(command.entity);
+                command.outcomes.iter().for_each(|outcome| reads.outcome(outcome));
+            }
+        }
+    }
+    reads.0.into_iter().find(|entity| !system.creates_rows(*entity))
+}
+
+/// Divides the entities into the smallest groups such that no command reads, changes or sends a message to the rows of
+/// another group than its own.
+pub(crate) fn related_groups(system: &System) -> Vec<BTreeSet<EntityId>> {
+    let mut groups: Vec<BTreeSet<EntityId>> = Vec::new();
+    for command in &system.commands {
+        let mut related = EntityReads::default();
+        for outcome in &command.outcomes {
+            related.outcome(outcome);
+            related.0.extend(outcome.changes(command.entity).map(|change| change.entity));
+            for emission in outcome.emissions() {
+                let receivers = system.commands.iter().filter(|receiver| receiver.comes_from(emission.event));
+                related.0.extend(receivers.map(|receiver| receiver.entity));
+            }
+        }
+
+        join(&mut groups, related.0);
+    }
+    groups
+}
+
+/// Makes one group of some entities and all groups that have any of them.
+pub(crate) fn join(groups: &mut Vec<BTreeSet<EntityId>>, mut group: BTreeSet<EntityId>) {
+    for overlapping in groups.extract_if(.., |other| !other.is_disjoint(&group)).collect::<Vec<_>>() {
+        group.extend(overlapping);
+    }
+    groups.push(group);
+}

@@ -1,0 +1,237 @@
+//! Executes commands that no bound lists, in lock-step.
+//!
+//! Searches, runs and the solver only propose paths. One is recorded for a rule after the system under check has
+//! executed it, and only if that execution decides the rule.
+
+use super::Evidence;
+use super::executed_path::{ExecutedPath, PlannedPath};
+use crate::limits::Limits;
+use crate::report::RuleReport;
+use crate::rules::{Builtin, RuleId, Ruling, TimerRule};
+use crate::simulation::{Run, RunStep};
+use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, SystemState};
+use crate::step::Lockstep;
+use crate::subject::{Interpreted, Opaque};
+use crate::task::Task;
+use selvedge_report::slicing::Slicing;
+use selvedge_spec::internal::CLOCK_END;
+use selvedge_spec::internal::inserted;
+use selvedge_spec::internal::searched_condition;
+use selvedge_spec::interpret::{Input, World};
+use selvedge_spec::ir::{CommandId, System};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// The most worlds that are kept of one run.
+const MAX_KEPT: usize = 64;
+
+/// The length of the path of a rule that has none. Every path is shorter.
+pub(super) const NO_PATH: usize = usize::MAX;
+
+impl Evidence<'_> {
+    /// Loads rows into the system under check, or only into the interpreter. Their world has the index 0.
+    pub(crate) fn start(
+        &mut self,
+        system: &Arc<System>,
+        uses_subject: bool,
+        commands: &[(CommandId, Input)],
+        rows: &World,
+    ) -> Result<(Lockstep, SystemState), String> {
+        let commands: Arc<[_]> = commands.into();
+        let subject = if uses_subject {
+            (self.setting.make)(&self.setting.declaration.system, &commands).inspect_err(|fault| {
+                self.found.rulings[Builtin::WireAsDeclared.index()] =
+                    Ruling { exercised: 1, decided: Some(Vec::new()), detail: fault.clone(), ..Ruling::default() };
+            })?
+        } else {
+            Opaque::new(Interpreted::new(Arc::clone(system), Arc::clone(&commands)))
+        };
+        let store = if rows.all_rows().next().is_none() { Some(subject.first()) } else { subject.restore(rows) };
+        let store = store.ok_or("the store cannot load the rows of an arrangement")?;
+        let lockstep = Lockstep::new(&Task {
+            system: Arc::clone(system),
+            commands,
+            subject,
+            first: [store.clone()].into(),
+            limits: Limits::default(),
+            bound: 0,
+            late: vec![0; system.entities.len()].into(),
+            symmetry: false,
+            no_symmetry: true,
+            slicing: Slicing::default(),
+            threads: 1,
+            started: self.setting.started,
+            // The progress counts arrangements, not the worlds around each.
+            watch: Arc::default(),
+        });
+        let world = SystemState::first(store, system);
+        lockstep.start_at(&world);
+        Ok((lockstep, world))
+    }
+
+    /// Executes a path on the system under check. If it decides the rule, records it and returns true. `issued` is the
+    /// number of commands after which the last one is issued, if that is late.
+    pub(crate) fn replay(
+        &mut self,
+        rule: RuleId,
+        first: &World,
+        commands: &[(CommandId, Input)],
+        issued: Option<usize>,
+    ) -> bool {
+        let mut actions = Vec::new();
+        for index in 0..commands.len() {
+            let last = commands.len() - 1;
+            if issued == Some(index) {
+                actions.push(Action::send(CommandIndex::new(last), Delivery::Issued));
+            }
+            let way = if issued.is_some() && index == last { Delivery::Late(0) } else { Delivery::AtOnce };
+            actions.push(Action::send(CommandIndex::new(index), way));
+        }
+
+        let path = PlannedPath { commands: commands.to_vec(), actions, ..PlannedPath::default() };
+        self.execute(first, path).is_some_and(|executed| self.record(rule, &executed))
+    }
+
+    /// Records a path as that of a rule, and returns true, if it decides the rule.
+    fn record(&mut self, rule: RuleId, executed: &ExecutedPath) -> bool {
+        let system = self.setting.system;
+        let record = executed.graph.record(rule);
+        let steps = |witness| {
+            let mut steps = executed.steps_to(system, rule, witness)?;
+            for step in &mut steps {
+                let command = CommandIndex::new(self.commands.len() + step.act.command_index().get());
+                step.act = Action::send(command, step.act.way);
+            }
+            Some(steps)
+        };
+        let decided = record.decided.and_then(steps);
+        let meaningless = record.meaningless.and_then(steps);
+        if decided.is_none() && meaningless.is_none() {
+            return false;
+        }
+
+        self.found.rulings[rule.0] = Ruling {
+            exercised: self.found.rulings[rule.0].exercised.max(1),
+            decided,
+            meaningless,
+            first: executed.graph.rows(0),
+            again: None,
+            detail: record.detail.clone(),
+        };
+        self.commands.extend_from_slice(&executed.path.commands);
+        true
+    }
+
+    fn execute(&mut self, first: &World, path: PlannedPath) -> Option<ExecutedPath> {
+        let system = &self.setting.declaration.system;
+        // The system under check has no logs of messages.
+        let first = World::merge(system, [first]);
+        let (lockstep, world) = self.start(system, true, &path.commands, &first).ok()?;
+
+        let mut world = Arc::new(world);
+        let mut worlds = vec![0];
+        for (index, action) in path.actions.iter().enumerate() {
+            let Some(after) = lockstep.step_from(worlds[index], &world, *action) else { break };
+            worlds.push(after.number);
+            world = after.world;
+        }
+        Some(ExecutedPath { path, graph: lockstep.finish().0, worlds })
+    }
+
+    /// Executes those steps of a run that are possible.
+    pub(super) fn execute_run(&mut self, run: &Run) -> Option<ExecutedPath> {
+        let mut simulation = self.setting.simulation(run.first);
+        let mut path = PlannedPath::default();
+        path.settled.insert(0, (Arc::new(simulation.world.clone()), simulation.now));
+
+        for step in &run.steps {
+            let Some(taken) = simulation.take(step) else { continue };
+            if let RunStep::Wait(time) = step {
+                path.actions.push(Action::wait(*time));
+            }
+            for command in taken.commands {
+                path.actions.push(Action::send(CommandIndex::new(path.commands.len()), Delivery::AtOnce));
+                path.commands.push(command);
+            }
+            path.cells.extend(taken.cells);
+            path.settled.insert(path.actions.len(), (Arc::new(simulation.world.clone()), simulation.now));
+        }
+        self.execute(&self.setting.first[run.first], path)
+    }
+
+    /// Executes a run on the system under check, and records everything that it shows. `origin` is the grounds for a
+    /// rule that it decides.
+    pub(crate) fn follow(&mut self, mut run: Run, origin: &'static str) {
+        run.steps.truncate(self.setting.max_depth());
+        let Some(executed) = self.execute_run(&run) else { return };
+        let graph = &executed.graph;
+
+        self.found.steps += u128::from(graph.steps);
+        if self.reason_for_runs.is_some() {
+            self.found.worlds += graph.worlds() as u64;
+            self.found.depth = self.found.depth.max(graph.depth());
+        }
+        self.found.cells.extend(&graph.cells);
+        let is_complete = executed.worlds.len() > executed.path.actions.len();
+        if is_complete {
+            self.found.cells.extend(&executed.path.cells);
+        }
+        self.found.moves.extend(&graph.moves);
+        self.found.states.extend(&graph.states);
+        self.found.event_faults.extend(graph.event_faults.iter().cloned());
+        self.keep_worlds(&executed);
+        self.keep_if_new(&run, &executed);
+
+        let system = self.setting.system;
+        let searched = system.rules.iter().enumerate().filter(|(_, rule)| searched_condition(rule).is_some());
+        let declared = searched.map(|(index, _)| RuleId::declared(index));
+        let of_timers = if system.has_timers() { Some(TimerRule::TimersAdvance.id(system)) } else { None };
+        for rule in Builtin::ALL.iter().map(|rule| RuleId::from(*rule)).chain(declared).chain(of_timers) {
+            self.found.rulings[rule.0].exercised += u64::from(executed.exercises(system, rule));
+            if self.accepts_path(rule) && executed.decides(system, rule) {
+                self.replay_shortened(rule, run.clone());
+                self.rules[rule.0].path_origin = Some(origin);
+            }
+        }
+    }
+
+    /// Keeps some worlds of a run, in which to test the guesses of invariants.
+    fn keep_worlds(&mut self, executed: &ExecutedPath) {
+        let settled = executed.path.settled.iter();
+        let distinct: BTreeMap<_, _> =
+            inserted(settled.filter_map(|(at, world)| Some((executed.worlds.get(*at)?, world))));
+        let distance = distinct.len().div_ceil(MAX_KEPT).max(1);
+
+        for (index, (world, now)) in distinct.into_values().rev().step_by(distance).enumerate() {
+            // The induction lets a world last for any time, so every fourth one gets the last instant.
+            let instant = if self.setting.uses_time && index % 4 == 3 { CLOCK_END } else { *now };
+            self.seen_worlds.push((Arc::clone(world), instant));
+        }
+    }
+
+    /// Records a run that decides a rule, without the steps that it does not need.
+    fn replay_shortened(&mut self, rule: RuleId, run: Run) {
+        let system = self.setting.system;
+        let run = run.shortened(|shorter| {
+            self.stop_at_once().is_none()
+                && self.execute_run(shorter).is_some_and(|executed| executed.decides(system, rule))
+        });
+        if let Some(executed) = self.execute_run(&run) {
+            self.record(rule, &executed);
+        }
+    }
+
+    pub(crate) fn has_path(&self, rule: RuleId) -> bool {
+        self.path_length(rule) < NO_PATH
+    }
+
+    /// Returns the length of the path that decides a rule, or [`NO_PATH`].
+    pub(crate) fn path_length(&self, rule: RuleId) -> usize {
+        if let Some(RuleReport { path: Some(path), .. }) = &self.rules[rule.0].adopted {
+            return path.len();
+        }
+
+        let ruling = &self.found.rulings[rule.0];
+        ruling.meaningless.as_ref().or(ruling.decided.as_ref()).map_or(NO_PATH, Vec::len)
+    }
+}

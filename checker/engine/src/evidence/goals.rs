@@ -1,0 +1,128 @@
+//! The goals of runs and of the solver: the coverage, examples and counterexamples that the searches have not found.
+
+use super::Evidence;
+use crate::report::internal::is_exempt_from_coverage;
+use crate::rules::{Builtin, Kind, RuleId};
+use crate::state_graph::Cell;
+use selvedge_spec::internal::searched_condition;
+use selvedge_spec::ir::RuleKind;
+use selvedge_spec::ir::{CommandId, Effect, EntityId, MoveId, OutcomeId};
+
+/// Something that a path can reach.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum PathGoal {
+    /// An outcome answers, in any state.
+    Outcome(CommandId, OutcomeId),
+    Cell(Cell),
+    /// An `also` takes a move.
+    Move(EntityId, MoveId),
+    /// The premise of the declared rule with this index holds.
+    Premise(usize),
+    /// That rule is broken, or has the example that it asks for.
+    Decision(usize),
+}
+
+impl Evidence<'_> {
+    /// Returns true if a path from outside the searches may decide a rule. A search that tries every value and enough
+    /// rows finds the shortest path, so a rule of such a search waits for it, even if a limit has ended it.
+    pub(crate) fn accepts_path(&self, rule: RuleId) -> bool {
+        let evidence = &self.rules[rule.0];
+        let waits_for_search = evidence.stop.is_some() && evidence.obstacles.is_empty();
+        !self.ignores(rule) && !self.has_path(rule) && !waits_for_search
+    }
+
+    fn needs_path(&self, rule: RuleId) -> bool {
+        self.accepts_path(rule) && !self.rules[rule.0].is_proof()
+    }
+
+    /// Returns true if examples are left to the bound, which has the user's own values. With time or messages, a search
+    /// within it can take far longer than the runs and the solver.
+    fn leaves_examples_to_bound(&self) -> bool {
+        if self.adds_to_bounds {
+            // The worlds on the way to them help to decide an open rule, and a bound must not take that help away.
+            return !self.has_open_rule();
+        }
+        self.setting.bound.is_some() && self.has_searches
+    }
+
+    /// Returns true if some path could still add to the report.
+    pub(crate) fn lacks_path(&self) -> bool {
+        self.has_open_rule() || !self.rule_goals().is_empty() || !self.coverage_goals().is_empty()
+    }
+
+    /// Lists what the coverage lacks.
+    pub(crate) fn coverage_goals(&self) -> Vec<PathGoal> {
+        let system = self.setting.system;
+        let mut goals = Vec::new();
+        let is_wanted = self.seeks_coverage || self.has_open_rule();
+        if !is_wanted || self.leaves_examples_to_bound() || !self.needs_path(Builtin::EveryOutcomeReached.into()) {
+            return goals;
+        }
+
+        for (index, command) in system.commands.iter().enumerate() {
+            let id = CommandId(index);
+            let entity = system.entity(command.entity);
+            let is_due = |outcome| !is_exempt_from_coverage(system, id, outcome);
+            let mut guards = command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref());
+            let has_sender = command.from.is_some() || !command.reads.is_empty();
+            if has_sender || guards.any(|guard| guard.relates_rows() || guard.reads_elements()) {
+                let missed = command.outcome_ids().filter(|it| is_due(*it) && !self.is_reached((id, *it)));
+                goals.extend(missed.map(|outcome| PathGoal::Outcome(id, outcome)));
+            } else {
+                let states = entity.state_ids().filter(|state| entity.facts[state.0].is_some()).map(Some);
+                for place in states.chain([None]) {
+                    let cells = command.answers.at(place).iter().filter(|it| is_due(**it)).map(|it| (id, place, *it));
+                    goals.extend(cells.filter(|cell| !self.found.cells.contains(cell)).map(PathGoal::Cell));
+                }
+            }
+
+            for also in command.outcomes.iter().flat_map(|outcome| &outcome.also) {
+                if let Effect::Move(taken) = also.effect
+                    && !self.found.moves.contains(&(also.entity().0, taken))
+                    && !goals.contains(&PathGoal::Move(also.entity(), taken))
+                {
+                    goals.push(PathGoal::Move(also.entity(), taken));
+                }
+            }
+        }
+
+        goals
+    }
+
+    /// Lists the paths that declared rules lack: a counterexample of each open rule, and without a bound also the
+    /// examples for `reach` and `hazard`, and for the premises of rules that induction proved.
+    pub(crate) fn rule_goals(&self) -> Vec<PathGoal> {
+        let mut goals = Vec::new();
+        for (index, rule) in self.setting.system.rules.iter().enumerate() {
+            let id = RuleId::declared(index);
+            let is_example = Kind::from(rule.kind).is_search();
+            if searched_condition(rule).is_none() {
+                continue;
+            }
+            let is_left_to_bound = || is_example && self.leaves_examples_to_bound();
+            if self.needs_path(id) && !is_left_to_bound() {
+                goals.push(PathGoal::Decision(index));
+            } else if self.rules[id.0].is_inductive
+                && self.found.rulings[id.0].exercised == 0
+                && !self.leaves_examples_to_bound()
+            {
+                goals.push(PathGoal::Premise(index));
+            }
+        }
+        goals
+    }
+
+    pub(crate) fn is_reached(&self, step: (CommandId, OutcomeId)) -> bool {
+        self.found.cells.iter().any(|&(command, _, outcome)| (command, outcome) == step)
+    }
+
+    /// Returns true for a liveness rule that a derived bound could still refute.
+    pub(crate) fn is_open_liveness(&self, index: usize) -> bool {
+        let rule = &self.setting.system.rules[index];
+        rule.kind == RuleKind::Eventually && rule.within.is_empty() && self.accepts_path(RuleId::declared(index))
+    }
+
+    pub(crate) fn has_open_liveness(&self) -> bool {
+        (0..self.setting.system.rules.len()).any(|index| self.is_open_liveness(index))
+    }
+}

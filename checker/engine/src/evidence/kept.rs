@@ -1,0 +1,282 @@
+//! Uses the entries of a proof file, and collects new ones.
+//!
+//! Nothing in the file is trusted. Its invariants are further claims of the induction, and its paths are further runs.
+
+use super::Evidence;
+use super::executed_path::ExecutedPath;
+use super::goals::PathGoal;
+use super::proof_file::{Numbered, ProofFile};
+use crate::report::internal::{lemma_parser, proof_path};
+use crate::rules::{Kind, RuleId};
+use crate::simulation::tenants::has_several_tenants;
+use crate::simulation::{Run, RunStep};
+use selvedge_spec::internal::{not, searched_condition};
+use selvedge_spec::interpret::{Scope, wire};
+use selvedge_spec::ir::{EntityId, Expr};
+use std::collections::BTreeSet;
+
+/// The most problems of the file that get a note each.
+const MAX_NOTES: usize = 5;
+
+/// The most steps of a path that is kept. A longer one repeats a command, and is soon found again.
+const MAX_STEPS: usize = 1_000;
+
+#[derive(Default)]
+pub(crate) struct KeptProofs {
+    pub(crate) invariants: Vec<KeptInvariant>,
+    pub(crate) paths: Vec<Run>,
+    problems: Vec<Numbered<String>>,
+    /// True once the induction has tried the invariants.
+    pub(crate) is_examined: bool,
+    /// True if the solver has failed, so that the check cannot tell which entries are needless.
+    pub(crate) is_cut_short: bool,
+    /// The number in the name of the last inferred invariant.
+    last_number: usize,
+    /// The conditions of the inferred invariants that are proved, old and new.
+    pub(crate) inferred: Vec<String>,
+    /// The runs that were the first to reach something.
+    firsts: Vec<(Run, BTreeSet<PathGoal>)>,
+    reached: BTreeSet<PathGoal>,
+}
+
+pub(crate) struct KeptInvariant {
+    line: usize,
+    /// A name that no other claim has.
+    pub(crate) name: String,
+    pub(crate) condition: Expr,
+    /// True if the user has written it.
+    pub(crate) is_lemma: bool,
+    pub(crate) is_proved: bool,
+    /// The reason why the induction does not prove it.
+    pub(crate) obstacle: Option<String>,
+}
+
+impl KeptProofs {
+    /// Returns the index of the lemma that a claim stands for.
+    #[cfg(feature = "solver")]
+    pub(crate) fn lemma(&self, name: &str) -> Option<usize> {
+        self.invariants.iter().position(|kept| kept.is_lemma && kept.name == name)
+    }
+}
+
+impl Evidence<'_> {
+    pub(crate) fn read_proof_file(&mut self) {
+        let mut file = ProofFile::of(self.setting.declaration).unwrap_or_else(|problem| {
+            self.note(format!("The proof file is left out: {problem}."));
+            ProofFile::default()
+        });
+
+        if !file.claims.is_empty() {
+            let parse = lemma_parser(self.setting.declaration, self.setting.places.system);
+            for (line, text) in &file.claims {
+                match self.read_claim(*line, text, &parse) {
+                    Ok(invariant) => self.kept.invariants.push(invariant),
+                    Err(problem) => file.problems.push((*line, problem)),
+                }
+            }
+        }
+
+        for steps in &file.paths {
+            let mut run = Run { first: 0, steps: Vec::new() };
+            for (line, text) in steps {
+                if let Err(problem) = self.read_step(text, &mut run) {
+                    file.problems.push((*line, problem));
+                }
+            }
+            // The path may belong to the first rows of another bound.
+            if run.first < self.setting.first.len() {
+                self.kept.paths.push(run);
+            }
+        }
+        file.problems.sort();
+        self.kept.problems = file.problems;
+    }
+
+    fn read_claim(
+        &mut self,
+        line: usize,
+        text: &str,
+        parse: &dyn Fn(&str) -> Result<Expr, String>,
+    ) -> Result<KeptInvariant, String> {
+        let expected = "expected `always name: condition;`";
+        let (head, body) = text.strip_suffix(';').and_then(|text| text.split_once(':')).ok_or(expected)?;
+        let is_name = |name: &str| name.chars().all(|letter| letter.is_alphanumeric() || letter == '_');
+
+        let (name, condition) = match head.split_whitespace().collect::<Vec<_>>()[..] {
+            ["inferred"] => (None, parse(body)?),
+            ["always", name] if is_name(name) => (Some(name), parse(body)?),
+            ["never", name] if is_name(name) => (Some(name), not(parse(body)?)),
+            _ => return Err(expected.to_owned()),
+        };
+        let is_lemma = name.is_some();
+        let name = name.map_or_else(|| self.name_for_invariant(), |name| format!("the lemma `{name}`"));
+        if self.kept.invariants.iter().any(|kept| kept.name == name) {
+            return Err(format!("{name} is there twice"));
+        }
+        Ok(KeptInvariant { line, name, condition, is_lemma, is_proved: false, obstacle: None })
+    }
+
+    fn read_step(&self, text: &str, run: &mut Run) -> Result<(), String> {
+        let system = self.setting.system;
+        let (word, rest) = text.split_once([' ', '\t']).unwrap_or((text, ""));
+        if run.steps.len() >= MAX_STEPS {
+            return Err(format!("a path has at most {MAX_STEPS} steps"));
+        }
+
+        match word {
+            "from" => run.first = rest.trim().parse().map_err(|_| "expected the number of a first world")?,
+            "wait" => run.steps.push(RunStep::Wait(rest.trim().parse().map_err(|_| "expected milliseconds")?)),
+            name => {
+                let inputs: serde_json::Value =
+                    serde_json::from_str(rest).map_err(|error| format!("the inputs are no JSON: {error}"))?;
+                let (id, input) = wire::decode_command(system, serde_json::json!({ name: inputs }))
+                    .map_err(|error| error.to_string())?;
+
+                // Such a command could break a rule although no server sends it.
+                if has_several_tenants(system, id, &input) && system.command(id).from.is_none() {
+                    return Err("the inputs have several tenants".to_owned());
+                }
+                run.steps.push(RunStep::Command(id, input));
+            }
+        }
+        Ok(())
+    }
+
+    pub(crate) fn name_for_invariant(&mut self) -> String {
+        loop {
+            self.kept.last_number += 1;
+            let name = format!("inferred_{}", self.kept.last_number);
+            if self.setting.places.system.rules.iter().all(|rule| rule.name.text != name) {
+                return name;
+            }
+        }
+    }
+
+    pub(super) fn notes_on_proof_file(&self) -> Vec<String> {
+        let path = proof_path(self.setting.declaration);
+        let path = path.display();
+        let problems = &self.kept.problems;
+        let mut notes: Vec<_> = problems
+            .iter()
+            .take(MAX_NOTES)
+            .map(|(line, problem)| format!("{path}:{line} is left out: {problem}."))
+            .collect();
+        if problems.len() > MAX_NOTES {
+            notes.push(format!("{path} has {} more such lines.", problems.len() - MAX_NOTES));
+        }
+
+        let unproved = self.kept.invariants.iter().filter(|kept| self.kept.is_examined && !kept.is_proved);
+        for KeptInvariant { line, name, condition, obstacle, .. } in unproved.clone().filter(|kept| kept.is_lemma) {
+            let is_false = self.is_false_in_reached_world(condition);
+            notes.push(match obstacle {
+                _ if is_false => format!("{path}:{line}: {name} is false in a world that a run reaches."),
+                Some(obstacle) => format!("{path}:{line}: {name} is not proved: {obstacle}."),
+                None => format!("{path}:{line}: {name} is not proved."),
+            });
+        }
+        if let Some(stale) = unproved.clone().find(|kept| !kept.is_lemma) {
+            notes.push(format!("{path}:{} is no longer proved: `--keep-proofs` renews the file.", stale.line));
+        }
+        notes
+    }
+
+    fn is_false_in_reached_world(&self, condition: &Expr) -> bool {
+        let system = self.setting.places.system;
+        let first = self.setting.first.iter().map(|world| (world, system.clock_start));
+        let mut worlds = first.chain(self.seen_worlds.iter().map(|(world, now)| (&**world, *now)));
+        worlds.any(|(world, now)| Scope::world(system, world).at(now).holds(condition).ok() == Some(false))
+    }
+
+    /// Remembers a run that is the first to reach something.
+    pub(super) fn keep_if_new(&mut self, run: &Run, executed: &ExecutedPath) {
+        let mut new = self.reached_by(executed);
+        new.retain(|goal| self.kept.reached.insert(*goal));
+        if !new.is_empty() && run.steps.len() <= MAX_STEPS {
+            self.kept.firsts.push((run.clone(), new));
+        }
+    }
+
+    fn reached_by(&self, executed: &ExecutedPath) -> BTreeSet<PathGoal> {
+        let system = self.setting.system;
+        let mut goals: BTreeSet<_> = executed.path.cells.iter().map(|cell| PathGoal::Cell(*cell)).collect();
+        goals.extend(executed.graph.moves.iter().map(|(entity, taken)| PathGoal::Move(EntityId(*entity), *taken)));
+
+        for (index, rule) in system.rules.iter().enumerate().filter(|(_, rule)| searched_condition(rule).is_some()) {
+            let id = RuleId::declared(index);
+            if Kind::from(rule.kind).is_search() {
+                if executed.decides(system, id) {
+                    goals.insert(PathGoal::Decision(index));
+                }
+            } else if executed.exercises(system, id) {
+                goals.insert(PathGoal::Premise(index));
+            }
+        }
+        goals
+    }
+
+    /// Returns the entries that the proof file should have after this check.
+    pub(crate) fn entries_to_keep(&mut self) -> Vec<String> {
+        let mut entries = Vec::new();
+        if self.kept.is_cut_short
+            && let Ok(old) = ProofFile::of(self.setting.declaration)
+        {
+            entries = old.written;
+        }
+        entries.extend(self.kept.inferred.iter().map(|condition| format!("inferred: {condition};")));
+
+        // A late run has often passed through what the early ones reached.
+        let mut covered = BTreeSet::new();
+        let mut paths = Vec::new();
+        for (run, new) in std::mem::take(&mut self.kept.firsts).into_iter().rev() {
+            let wanted = &new - &covered;
+            let Some(last) = wanted.last() else { continue };
+
+            let reached = |evidence: &mut Self, run: &Run| {
+                evidence.execute_run(run).map(|it| evidence.reached_by(&it)).unwrap_or_default()
+            };
+            let run = run.shortened(|shorter| {
+                self.stop().is_none() && self.has_cells(shorter, &wanted) && reached(self, shorter).is_superset(&wanted)
+            });
+            covered.extend(reached(self, &run));
+            paths.push(self.path_entry(&run, *last));
+        }
+        entries.extend(paths.into_iter().rev());
+        entries
+    }
+
+    /// Returns true if a run reaches the cells among some goals. That needs only the interpreter.
+    fn has_cells(&self, run: &Run, goals: &BTreeSet<PathGoal>) -> bool {
+        let mut simulation = self.setting.simulation(run.first);
+        let cells: Vec<_> =
+            run.steps.iter().filter_map(|step| simulation.take(step)).flat_map(|taken| taken.cells).collect();
+        goals.iter().all(|goal| match goal {
+            PathGoal::Cell(cell) => cells.contains(cell),
+            _ => true,
+        })
+    }
+
+    fn path_entry(&self, run: &Run, goal: PathGoal) -> String {
+        let system = self.setting.system;
+        let mut lines = vec![match goal {
+            PathGoal::Outcome(id, outcome) | PathGoal::Cell((id, _, outcome)) => {
+                format!("path: to {}.{}", system.command(id).name, system.command(id).outcome(outcome).name)
+            }
+            PathGoal::Move(id, taken) => {
+                format!("path: to {}.{}", system.entity(id).name, system.entity(id).move_(taken).name)
+            }
+            PathGoal::Premise(rule) | PathGoal::Decision(rule) => format!("path: for {}", system.rules[rule].name),
+        }];
+
+        if run.first > 0 {
+            lines.push(format!("from {}", run.first));
+        }
+        lines.extend(run.steps.iter().map(|step| match step {
+            RunStep::Wait(time) => format!("wait {time}"),
+            RunStep::Command(id, input) => {
+                let name = system.command(*id).name.as_str();
+                format!("{name} {}", wire::encode_command(system, *id, input)[name])
+            }
+        }));
+        lines.join("\n    ")
+    }
+}

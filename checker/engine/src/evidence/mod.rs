@@ -1,0 +1,194 @@
+//! The record that all methods without a bound share. They only add to it, and the report follows from it.
+//!
+//! Take `always positive: all a in Account: a.balance >= 0`. At first the rule is *open*. Then either the induction adds
+//! its grounds, or a random run proposes a path. The path counts once [`Evidence::follow`] has executed it.
+//!
+//! | term | meaning |
+//! |---|---|
+//! | place | a key, a field or an input, or a field of a record in one of them |
+//! | first world | a world in which runs start: the empty one, or one with the first rows of the bound |
+//! | cell | a command, the state of the row that it addresses (or none), and the outcome that answers |
+//! | basis | the addressed row as it was when a late command was issued |
+//! | open rule | a safety rule that needs a verdict, and has neither a proof nor a counterexample |
+//!
+//! | modules | job |
+//! |---|---|
+//! | `setting` | what is fixed for a check |
+//! | `selection`, `goals` | the rules that are asked for, and the paths that are still missing |
+//! | `rule` | what is known about one rule |
+//! | `execution`, `executed_path` | execute a proposed path, and record what it shows |
+//! | `proof_file`, `kept` | read and write the lemmas, invariants and paths that are kept between checks |
+//! | `verdicts`, `summary`, `notes` | the scope of each verdict, and the report |
+//!
+//! `docs/internals/soundness.md` lists the assumptions of the proofs.
+
+mod executed_path;
+mod execution;
+mod goals;
+mod kept;
+mod notes;
+mod proof_file;
+mod rule;
+mod selection;
+mod setting;
+mod summary;
+mod verdicts;
+
+pub(crate) use goals::PathGoal;
+pub(crate) use proof_file::ProofFile;
+pub(crate) use rule::RuleEvidence;
+pub(crate) use setting::Setting;
+pub use setting::{MakeSubject, interpreter};
+
+use crate::declaration::{CommandError, Declaration};
+use crate::explored::{Explored, Method};
+use crate::limits::Stop;
+use crate::options::Options;
+use crate::report::{Report, UnboundedReport};
+use crate::rules::{Kind, RuleId, Ruling, rules_of};
+use execution::NO_PATH;
+use kept::KeptProofs;
+use selvedge_spec::interpret::{Input, World};
+use selvedge_spec::ir::{CommandId, EntityId};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+/// The reason why no search decides a rule of a declaration with time or messages.
+const TIME_OR_MESSAGES: &str = "no search without a bound covers time, messages or `reads`";
+
+/// The reason why no search decides a rule about lists.
+pub(crate) const ANY_LENGTH: &str = "no search is complete, because lists, sets or the lengths of texts matter";
+
+/// All that the methods of one check have shown so far.
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts about the declaration and the caller")]
+pub(crate) struct Evidence<'a> {
+    pub(crate) setting: &'a Setting<'a>,
+    /// The description of the system under check.
+    subject: &'static str,
+
+    /// True if the declared bounds have been searched, so that only proofs and counterexamples are of interest.
+    pub(crate) adds_to_bounds: bool,
+    seeks_coverage: bool,
+    /// The rules whose violation ends the check, if it consists only of runs.
+    sought: Option<Vec<RuleId>>,
+    /// False if the caller takes only the results of the induction.
+    pub(crate) has_report: bool,
+    /// False with time, messages or `reads`, which arrangements do not cover.
+    pub(crate) has_searches: bool,
+    /// The reason why random runs test the built-in rules, if no search does.
+    pub(crate) reason_for_runs: Option<&'static str>,
+
+    /// The evidence for each rule, by [`RuleId`].
+    pub(crate) rules: Vec<RuleEvidence>,
+    /// The sizes, the coverage and the paths of all searches and runs.
+    pub(crate) found: Explored,
+    /// The commands of those paths.
+    commands: Vec<(CommandId, Input)>,
+    /// Some of the worlds that executed runs have reached, each with an instant at which it existed.
+    pub(crate) seen_worlds: Vec<(Arc<World>, i64)>,
+    /// The number of random runs.
+    pub(crate) run_count: usize,
+    /// The limit that ended the first random runs early.
+    pub(crate) runs_stop: Option<Stop>,
+    /// The search that decides the rules which need a bound.
+    bounded: Option<Report>,
+    /// The rules over steps that an outcome which they skip would break, each with that outcome.
+    pub(crate) false_where_skipped: BTreeMap<String, String>,
+    /// The most rows that the proofs assume of some entities, so that sums over them are exact.
+    pub(crate) row_limits: BTreeMap<EntityId, u128>,
+    pub(crate) kept: KeptProofs,
+    /// The notes, the inferred invariants and the certificate.
+    pub(crate) report: UnboundedReport,
+}
+
+/// Begins a check without any evidence, and hands it to `work`.
+pub(crate) fn with_evidence<T>(
+    declaration: &Declaration,
+    options: &Options,
+    make: MakeSubject<'_>,
+    work: impl FnOnce(&mut Evidence<'_>) -> T,
+) -> Result<T, CommandError> {
+    setting::with_setting(declaration, options, make, |setting| work(&mut Evidence::new(setting)))
+}
+
+impl<'a> Evidence<'a> {
+    fn new(setting: &'a Setting<'a>) -> Self {
+        let rules = rules_of(setting.system).len();
+        let has_searches = !setting.uses_time && setting.system.command_with_sender().is_none();
+        let reason_for_runs =
+            if has_searches { setting.uses_elements.then_some(ANY_LENGTH) } else { Some(TIME_OR_MESSAGES) };
+        Self {
+            setting,
+            subject: "nothing",
+            adds_to_bounds: false,
+            seeks_coverage: true,
+            sought: None,
+            has_report: true,
+            has_searches,
+            reason_for_runs,
+            rules: vec![RuleEvidence::default(); rules],
+            found: nothing_explored(rules),
+            commands: Vec::new(),
+            seen_worlds: Vec::new(),
+            run_count: 0,
+            runs_stop: None,
+            bounded: None,
+            false_where_skipped: BTreeMap::new(),
+            row_limits: BTreeMap::new(),
+            kept: KeptProofs::default(),
+            report: UnboundedReport::default(),
+        }
+    }
+
+    /// Returns the reason to start nothing more, if there is one.
+    pub(crate) fn stop(&self) -> Option<Stop> {
+        if self.fails_fast() { Some(Stop::Violation) } else { self.stop_at_once() }
+    }
+
+    /// Returns the reason not even to shorten a path, if there is one.
+    fn stop_at_once(&self) -> Option<Stop> {
+        let is_found = self.sought.iter().flatten().any(|rule| self.has_path(*rule));
+        self.setting
+            .options
+            .limits
+            .over(self.setting.started, &self.setting.options.watch)
+            .or(is_found.then_some(Stop::Violation))
+    }
+
+    /// Returns true if the check is to end at the first violation, and has one.
+    pub(crate) fn fails_fast(&self) -> bool {
+        self.fails_fast_within(NO_PATH - 1)
+    }
+
+    /// Returns true if that violation has at most this many steps.
+    pub(crate) fn fails_fast_within(&self, steps: usize) -> bool {
+        let is_broken = |id: RuleId| {
+            let seeks_example = self.setting.declared_rule(id).is_some_and(|rule| Kind::from(rule.kind).is_search());
+            !seeks_example && self.path_length(id) <= steps
+        };
+        self.setting.options.limits.fail_fast && (0..self.rules.len()).map(RuleId).any(is_broken)
+    }
+
+    /// Takes the verdicts of a search within a bound for the rules that no other method decides.
+    pub(crate) fn fall_back_on(&mut self, bounded: Report) {
+        self.bounded = Some(bounded);
+    }
+}
+
+fn nothing_explored(rules: usize) -> Explored {
+    Explored {
+        worlds: 0,
+        steps: 0,
+        depth: 0,
+        cells: BTreeSet::new(),
+        moves: BTreeSet::new(),
+        states: BTreeSet::new(),
+        event_faults: BTreeSet::new(),
+        rulings: vec![Ruling::default(); rules],
+        stop: None,
+        method: Method::OneByOne,
+        contents: Vec::new(),
+        symmetry_obstacles: Vec::new(),
+        sliced: None,
+    }
+}

@@ -1,0 +1,41 @@
+//! The remarks on a whole check.
+
+use super::Evidence;
+use crate::rules::{RuleId, rules_of};
+use crate::support::numbers::grouped;
+use selvedge_spec::ir::EntityId;
+
+impl Evidence<'_> {
+    /// Adds a remark on the whole check, once.
+    pub(crate) fn note(&mut self, text: String) {
+        if !self.report.notes.contains(&text) {
+            self.report.notes.push(text);
+        }
+    }
+
+    /// Lists the remarks that later methods can still change.
+    pub(super) fn notes_on_proofs(&self) -> Vec<String> {
+        let mut notes = Vec::new();
+        if let Some(limits) = self.row_limits_in_words() {
+            notes.push(format!("The proofs assume {limits}, so that sums fit into 64 bits."));
+        }
+
+        let rules = rules_of(self.setting.system);
+        let cut = (0..rules.len()).filter(|it| self.rules[*it].is_inference_cut && !self.has_path(RuleId(*it)));
+        let names: Vec<_> = cut.map(|index| rules[index].name.as_str()).collect();
+        if !names.is_empty() {
+            notes.push(format!("Inference reached its budget for `{}`.", names.join("`, `")));
+        }
+
+        notes.extend(self.notes_on_proof_file());
+        notes
+    }
+
+    pub(crate) fn row_limits_in_words(&self) -> Option<String> {
+        let words = |(entity, rows): (&EntityId, &u128)| {
+            format!("{} rows of `{}`", grouped(*rows), self.setting.places.system.entity(*entity).name)
+        };
+        let limits: Vec<_> = self.row_limits.iter().map(words).collect();
+        if limits.is_empty() { None } else { Some(format!("at most {}", limits.join(" and "))) }
+    }
+}

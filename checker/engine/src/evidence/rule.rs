@@ -1,0 +1,47 @@
+//! What is known about one rule.
+//!
+//! A rule is proved if it has grounds, no obstacle, no stop and enough values.
+
+use crate::report::RuleReport;
+
+/// Everything that is known about a rule, besides the paths of searches and runs.
+#[derive(Clone, Default)]
+pub(crate) struct RuleEvidence {
+    /// The descriptions of the searches, or of the induction. A search that was cut has an obstacle too.
+    pub(crate) grounds: Vec<String>,
+    /// The reasons why these are no proof.
+    pub(crate) obstacles: Vec<String>,
+    /// The same if a search had too few values of a type. Unlike the others, it can leave the rule holding.
+    pub(crate) too_few_values: Option<String>,
+    /// The reason why not even the smallest search was complete.
+    pub(crate) stop: Option<String>,
+    /// True if induction proved the rule, which does not show whether its premise ever holds.
+    pub(crate) is_inductive: bool,
+    /// The reason why induction did not prove the rule.
+    pub(crate) failed_induction: Option<String>,
+    /// True if the inference for the rule has reached a budget.
+    pub(crate) is_inference_cut: bool,
+    /// The origin of the rule's path, unless a search found it.
+    pub(crate) path_origin: Option<&'static str>,
+    /// The verdict with a path that a search within a derived bound has found.
+    pub(crate) adopted: Option<RuleReport>,
+    /// True if the caller needs no verdict on the rule.
+    pub(crate) is_skipped: bool,
+}
+
+impl RuleEvidence {
+    pub(crate) fn is_proof(&self) -> bool {
+        self.covers_known_values() && self.too_few_values.is_none()
+    }
+
+    /// Returns true if the grounds are a proof for the values that the maker has.
+    pub(super) fn covers_known_values(&self) -> bool {
+        !self.grounds.is_empty() && self.obstacles.is_empty() && self.stop.is_none()
+    }
+
+    /// Describes the evidence. The step that the induction cannot exclude comes first, because the user can act on it.
+    pub(crate) fn describe(&self) -> String {
+        let gaps = [self.stop.as_slice(), &self.obstacles, self.too_few_values.as_slice()].concat();
+        [self.failed_induction.as_slice(), &self.grounds, &gaps].concat().join("; ")
+    }
+}

@@ -1,0 +1,74 @@
+//! The rules on which a check spends work, and what is known about them before any method runs.
+
+use super::{Evidence, TIME_OR_MESSAGES};
+use crate::declaration::CommandError;
+use crate::report::{Extent, Report};
+use crate::rules::{Builtin, Kind, RuleId, RuleRef, rules_of};
+use crate::verdict::Verdict;
+
+/// The built-in rules that share the goals of the first.
+const COVERAGE: [Builtin; 4] =
+    [Builtin::EveryOutcomeReached, Builtin::EveryMoveReached, Builtin::EveryStateReached, Builtin::EveryCellReached];
+
+impl Evidence<'_> {
+    /// Records the obstacles that are known before any method runs.
+    pub(crate) fn prepare(&mut self) -> Result<(), CommandError> {
+        let subject = (self.setting.make)(&self.setting.declaration.system, &[]).map_err(CommandError::usage)?;
+        self.subject = subject.describe();
+        self.read_proof_file();
+
+        if subject.lags() {
+            for rule in [Builtin::EventualViewsConverge, Builtin::DeletedRowsGone] {
+                self.rules[rule.index()].obstacles.push("views lagged by only one command".to_owned());
+            }
+        }
+        if self.setting.system.has_more_events() {
+            let reason = "the arrangements do not distinguish the values in `more_events`";
+            for rule in [Builtin::EventsAsDeclared, Builtin::EventsRebuildRows] {
+                self.rules[rule.index()].obstacles.push(reason.to_owned());
+            }
+        }
+        if !self.has_searches {
+            self.rules.iter_mut().for_each(|evidence| evidence.obstacles = vec![TIME_OR_MESSAGES.to_owned()]);
+        }
+        Ok(())
+    }
+
+    /// Spends no work on the rules that are not selected.
+    pub(crate) fn select(&mut self, is_selected: &dyn Fn(&str) -> bool) {
+        let rules = rules_of(self.setting.system);
+        for (rule, evidence) in rules.iter().zip(&mut self.rules) {
+            evidence.is_skipped = !is_selected(&rule.name);
+        }
+
+        // A `reach` can ask for coverage too.
+        self.seeks_coverage = COVERAGE.iter().any(|rule| is_selected(rule.name()))
+            || rules.iter().any(|rule| rule.kind == Kind::Reach && is_selected(&rule.name));
+    }
+
+    /// Spends no work on what is refuted or proved for all bounds, and on the rules that are left to them.
+    pub(crate) fn add_to(&mut self, known: &Report) {
+        self.adds_to_bounds = true;
+        for (index, info) in rules_of(self.setting.system).iter().enumerate() {
+            let is_violated = known.rules.iter().any(|it| it.name == info.name && it.verdict == Verdict::Violated);
+            let is_proved = info.kind != Kind::Builtin
+                && known.scope(&info.name).is_some_and(|it| it.extent == Extent::Unbounded)
+                && known.bound != "none";
+            let names_bounds = self.setting.declared_rule(RuleId(index)).is_some_and(|rule| !rule.within.is_empty());
+            self.rules[index].is_skipped |= is_violated || is_proved || names_bounds || info.kind.is_search();
+        }
+    }
+
+    /// Asks only for violations of some safety rules, and ends the check at the first.
+    pub(crate) fn seek_only(&mut self, is_sought: &dyn Fn(&str) -> bool) {
+        self.subject = "the mutant";
+        self.has_searches = false;
+        self.reason_for_runs = Some("only runs were asked for");
+        self.sought = Some(self.safety_rules(is_sought));
+    }
+
+    /// Returns true if a path for a rule is of no interest. The built-in rules cost nothing, so they always get theirs.
+    pub(crate) fn ignores(&self, rule: RuleId) -> bool {
+        self.rules[rule.0].is_skipped && matches!(rule.rule(), RuleRef::Declared(_))
+    }
+}

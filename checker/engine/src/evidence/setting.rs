@@ -1,0 +1,155 @@
+//! What is fixed for a check without a bound: the system, its first worlds, and the options.
+
+use crate::declaration::{CommandError, Declaration};
+use crate::options::Options;
+use crate::report::internal::with_system;
+use crate::rules::{RuleId, RuleRef};
+use crate::simulation::{MessageLogs, Run, Simulation};
+use crate::subject::{Interpreted, Opaque};
+use selvedge_spec::internal::has_list_operations;
+use selvedge_spec::internal::places::{MAX_PLACES, ValuePlaces};
+use selvedge_spec::interpret::{self, Input, World};
+use selvedge_spec::ir::{Bound, CommandId, EntityId, Rule, System, Type, TypeKind};
+use std::sync::Arc;
+use std::time::Instant;
+
+/// A function that creates the system under check for some commands. All its subjects must support
+/// [`Subject::restore`](crate::subject::Subject::restore).
+pub type MakeSubject<'a> = &'a dyn Fn(&Arc<System>, &[(CommandId, Input)]) -> Result<Opaque, String>;
+
+/// The [`MakeSubject`] for a check without generated code.
+///
+/// # Errors
+/// Never, but other such functions can fail.
+pub fn interpreter(system: &Arc<System>, commands: &[(CommandId, Input)]) -> Result<Opaque, String> {
+    Ok(Opaque::new(Interpreted::new(Arc::clone(system), commands.into())))
+}
+
+/// The inputs of all methods. None of them changes it.
+pub(crate) struct Setting<'a> {
+    /// The declaration for a check within a bound, in which messages are rows.
+    pub(crate) lowered: &'a Declaration,
+    /// The declaration as written.
+    pub(crate) declaration: &'a Declaration,
+    /// Its system.
+    pub(crate) system: &'a System,
+    pub(crate) options: &'a Options,
+    pub(crate) make: MakeSubject<'a>,
+    /// The bound whose first rows, delays and skews the check assumes.
+    pub(crate) bound: Option<&'a Bound>,
+    /// The places of the system about which proofs reason: the declared one with the logs of its messages.
+    pub(crate) places: &'a ValuePlaces<'a>,
+    pub(crate) logs: &'a MessageLogs,
+    /// The worlds in which runs start.
+    pub(crate) first: &'a [World],
+    pub(crate) started: Instant,
+    /// True if the declaration has sets or operations on lists. Random runs then take the place of most searches.
+    pub(crate) uses_elements: bool,
+    pub(crate) uses_time: bool,
+}
+
+/// Derives the setting of a check, and hands it to `work`.
+pub(super) fn with_setting<T>(
+    lowered: &Declaration,
+    options: &Options,
+    make: MakeSubject<'_>,
+    work: impl for<'a> FnOnce(&'a Setting<'a>) -> T,
+) -> Result<T, CommandError> {
+    let has_messages = lowered.system.commands.iter().any(|command| command.from.is_some());
+    let declaration =
+        &if has_messages { with_system(lowered, lowered.system.as_declared().clone()) } else { lowered.clone() };
+    let system = &declaration.system;
+    let (logged, logs) = &MessageLogs::add_to(system);
+
+    let bound = match options.bound.as_deref() {
+        name if !system.bounds.is_empty() => Some(declaration.bound(name)?.1),
+        None => None,
+        Some(name) => {
+            let help = "to check without one, omit `--bound`, or call `assert_holds(\"unbounded\")`";
+            return Err(CommandError::usage(format!(
+                "`{}` declares no bound `{name}`\n  help: {help}",
+                declaration.path
+            )));
+        }
+    };
+    let Some(places) = &ValuePlaces::new(logged) else {
+        let message = format!("`{}` has more than {MAX_PLACES} fields and inputs", declaration.path);
+        return Err(CommandError::usage(format!("{message}, counting those of records: check it within a bound")));
+    };
+    let first = bound.map_or_else(|| vec![World::empty(system)], |bound| interpret::first_worlds(system, bound));
+    let first: &Vec<_> = &first.iter().map(|world| World::merge(logged, [world])).collect();
+
+    Ok(work(&Setting {
+        lowered,
+        declaration,
+        system,
+        options,
+        make,
+        bound,
+        places,
+        logs,
+        first,
+        started: Instant::now(),
+        uses_elements: uses_elements(system),
+        uses_time: system.uses_time(),
+    }))
+}
+
+impl<'a> Setting<'a> {
+    pub(crate) fn declared_rule(&self, id: RuleId) -> Option<&'a Rule> {
+        match id.rule() {
+            RuleRef::Builtin(_) => None,
+            RuleRef::Declared(index) => self.system.rules.get(index),
+        }
+    }
+
+    /// Returns the most steps that the limits allow a path.
+    pub(crate) fn max_depth(&self) -> usize {
+        self.options.limits.depth.map_or(usize::MAX, |depth| depth as usize)
+    }
+
+    /// Starts a simulation in the first world with this index.
+    pub(crate) fn simulation(&self, first: usize) -> Simulation<'a> {
+        let delays = self.bound.map_or(&[][..], |bound| &bound.delay);
+        Simulation::new(self.system, self.logs, delays, self.first[first].clone())
+    }
+
+    pub(crate) fn end_of(&self, run: &Run) -> Simulation<'a> {
+        let mut simulation = self.simulation(run.first);
+        for step in &run.steps {
+            simulation.take(step);
+        }
+        simulation
+    }
+
+    /// Returns, for each entity, the most rows in a first world.
+    pub(crate) fn first_row_counts(&self) -> Vec<usize> {
+        let mut counts = vec![0; self.places.entities.len()];
+        for world in self.first {
+            for (entity, count) in counts.iter_mut().enumerate() {
+                *count = world.rows(EntityId(entity)).len().max(*count);
+            }
+        }
+        counts
+    }
+}
+
+/// Returns true if a declaration has a set, or reads or edits the elements of a list.
+fn uses_elements(system: &System) -> bool {
+    let mut fields = Vec::new();
+    for def in &system.types {
+        match &def.kind {
+            TypeKind::Record(own) => fields.extend(own),
+            TypeKind::Newtype(base, _) if has_set(base) => return true,
+            TypeKind::Newtype(..) | TypeKind::Enum(_) | TypeKind::External(_) => {}
+        }
+    }
+    system.entities.iter().for_each(|entity| fields.extend(entity.fields.iter().chain([&entity.key])));
+    system.commands.iter().for_each(|command| fields.extend(&command.inputs));
+    system.events.iter().for_each(|event| fields.extend(&event.fields));
+    fields.iter().any(|field| has_set(&field.ty)) || has_list_operations(system)
+}
+
+fn has_set(ty: &Type) -> bool {
+    if let Type::List(item) = ty { has_set(item) } else { matches!(ty, Type::Set(_)) }
+}

@@ -1,0 +1,169 @@
+//! Induction without the searches, for callers that search in their own way.
+
+use super::{Prover, ProverState};
+use crate::declaration::{CommandError, Declaration};
+use crate::entity_reads::EntityReads;
+use crate::evidence::{interpreter, with_evidence};
+use crate::options::Options;
+use crate::report::internal::with_system;
+use crate::rules::RuleId;
+use crate::runs::RunCorpus;
+use selvedge_spec::ir::{Expr, Rule, RuleBody, System};
+use selvedge_spec::print::Printer;
+use std::mem::take;
+use std::sync::Arc;
+
+/// The result of an induction for one rule.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Induction {
+    /// The rule holds for every value and any number of rows.
+    Proved,
+    /// The rule is not proved. It may still hold.
+    Failed {
+        /// The obstacle, if the rule is of a kind that induction can prove.
+        reason: String,
+        /// The integers of a step that breaks the rule, from a world that may be unreachable.
+        numbers: Vec<i64>,
+    },
+}
+
+/// Tries to prove each declared rule by induction, from the first worlds of the bound that the options name. It infers
+/// the invariants that the rules need. A command with `from` or `reads` can come with any inputs.
+///
+/// # Errors
+/// If the solver is missing or fails, or a limit ends the work. Nothing is proved then.
+pub fn prove_by_induction(declaration: &Declaration, options: &Options) -> Result<Vec<Induction>, String> {
+    let task = ProofTask { inference: Inference::Plain, is_goal: &|_| true, is_costly: &|_| false };
+
+    let is_lowered = declaration.system.commands.iter().any(|command| command.inbox.is_some());
+    let written = if is_lowered { declaration.system.as_declared() } else { &declaration.system };
+    let mut system = System { declared: None, ..written.clone() };
+    for command in &mut system.commands {
+        command.from = None;
+        command.reads.clear();
+    }
+
+    prove_with_invariants(&with_system(declaration, system), options, task).map(|proofs| proofs.rules)
+}
+
+/// The guesses that an induction may try.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Inference {
+    /// None.
+    None,
+    /// The plain ones. A rule that they leave open is often false.
+    Plain,
+    /// All that `selvedge check` tries.
+    Wide,
+}
+
+/// The wishes of a caller that needs to know on what the proofs rest.
+#[derive(Clone, Copy)]
+#[expect(missing_debug_implementations, reason = "it consists of functions")]
+pub struct ProofTask<'a> {
+    /// The guesses.
+    pub inference: Inference,
+    /// True for the rules whose proofs matter. The others are lemmas.
+    pub is_goal: &'a dyn Fn(&Rule) -> bool,
+    /// True for the invariants that the proofs should do without where they can.
+    pub is_costly: &'a dyn Fn(&Expr) -> bool,
+}
+
+/// The results of an induction.
+#[derive(Clone, Debug)]
+pub struct Proofs {
+    /// The result for each declared rule.
+    pub rules: Vec<Induction>,
+    /// Conditions that every step keeps true together. The proved goals hold from each world on that satisfies them and
+    /// has its types and facts.
+    pub invariants: Vec<Expr>,
+    /// The further such conditions that read emitted messages or outside rows, as text.
+    pub beyond_service: Vec<String>,
+    /// The limits on the numbers of rows with which the sums of the proofs are exact, in words.
+    pub row_limits: Option<String>,
+}
+
+impl Proofs {
+    /// The results for some rules of which none can be proved.
+    #[must_use]
+    pub fn none(rules: usize, reason: String) -> Self {
+        let failed = Induction::Failed { reason, numbers: Vec::new() };
+        Self { rules: vec![failed; rules], invariants: Vec::new(), beyond_service: Vec::new(), row_limits: None }
+    }
+}
+
+/// Does the same as [`prove_by_induction`], but follows messages, and also returns the invariants of the proofs.
+///
+/// # Errors
+/// As [`prove_by_induction`].
+pub fn prove_with_invariants(
+    declaration: &Declaration,
+    options: &Options,
+    task: ProofTask<'_>,
+) -> Result<Proofs, String> {
+    with_prover(declaration, options, |prover| proofs(prover, task))
+        .unwrap_or_else(|refusal| Ok(Proofs::none(declaration.system.rules.len(), refusal.message)))
+}
+
+/// Returns the wanted rules and plain guesses that induction proves, whether or not a rule needs them.
+///
+/// # Errors
+/// As [`prove_by_induction`], and if the induction refuses the declaration.
+pub fn all_invariants(
+    declaration: &Declaration,
+    options: &Options,
+    is_wanted: &dyn Fn(&Expr) -> bool,
+) -> Result<Vec<Expr>, String> {
+    let mut system = (*declaration.system).clone();
+    system.rules.retain(|rule| matches!(rule.body, RuleBody::World(_)));
+    let mut own = declaration.clone();
+    own.system = Arc::new(system);
+
+    let work =
+        |mut prover: Prover<'_, '_>| prover.prove_guesses(is_wanted).map(|()| take(&mut prover.state.invariants));
+    with_prover(&own, options, work).map_err(|refusal| refusal.message)?
+}
+
+fn with_prover<T>(
+    declaration: &Declaration,
+    options: &Options,
+    work: impl FnOnce(Prover<'_, '_>) -> T,
+) -> Result<T, CommandError> {
+    with_evidence(declaration, options, &interpreter, |evidence| {
+        evidence.has_report = false;
+        work(Prover::new(evidence, &mut RunCorpus::default(), &mut ProverState::default()))
+    })
+}
+
+fn proofs(mut prover: Prover<'_, '_>, task: ProofTask<'_>) -> Result<Proofs, String> {
+    let hints = prover.prove_alone(task)?;
+    let result = |rule: usize| {
+        let evidence = &prover.evidence.rules[RuleId::declared(rule).0];
+        if evidence.is_proof() {
+            return Induction::Proved;
+        }
+        let numbers = hints.iter().filter(|(of, _)| *of == rule).flat_map(|(_, numbers)| numbers);
+        let numbers = numbers.filter_map(|number| i64::try_from(*number).ok()).collect();
+        Induction::Failed { reason: evidence.describe(), numbers }
+    };
+    let rules: Vec<_> = (0..prover.setting.places.system.rules.len()).map(result).collect();
+
+    let mut results = prover.setting.places.system.rules.iter().zip(&rules);
+    if results.any(|(rule, result)| (task.is_goal)(rule) && *result == Induction::Proved) {
+        // If a limit ends this, the proofs stand with all their invariants.
+        let _ = prover.reduce_invariants(task.is_goal, task.is_costly);
+    } else {
+        prover.state.invariants.clear();
+    }
+
+    let system = prover.setting.places.system;
+    let row_limits = prover.evidence.row_limits_in_words();
+    let (beyond, invariants): (Vec<_>, Vec<_>) =
+        take(&mut prover.state.invariants).into_iter().partition(|invariant| {
+            let mut reads = EntityReads::default();
+            reads.expr(invariant);
+            reads.0.iter().any(|entity| system.is_outside(*entity) || system.is_hidden(*entity))
+        });
+    let beyond_service = beyond.iter().map(|invariant| Printer::new(system).expr(invariant)).collect();
+    Ok(Proofs { rules, invariants, beyond_service, row_limits })
+}

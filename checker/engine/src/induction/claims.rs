@@ -1,0 +1,320 @@
+//! The statements that an induction proves, and their formulas.
+//!
+//! A claim has two formulas: its *assumption* before a step, and its *violation* by that step. An assumption may be too
+//! weak or missing, which only costs proofs. A violation must admit every real way to break the claim, and `steps` must
+//! list every step that can.
+
+use super::Prover;
+use crate::entity_reads::EntityReads;
+use crate::evidence::Setting;
+use crate::rules::facts::{contradiction, outside_type};
+use crate::rules::{RuleId, TimerRule};
+use selvedge_smt::encoding::formula::{Moment, TermScope};
+use selvedge_smt::encoding::script::SmtScript;
+use selvedge_spec::internal::places::ValuePlaces;
+use selvedge_spec::internal::{Aggregate, not};
+use selvedge_spec::interpret::{Scope, World};
+use selvedge_spec::ir::{
+    CommandId, EntityId, Expr, FieldId, Lookup, OutcomeId, Path, Root, Rule, RuleBody, RuleKind, Slot, Step, System,
+    Type,
+};
+use std::collections::BTreeSet;
+
+/// An outcome of a command.
+pub(super) type StepId = (CommandId, OutcomeId);
+
+/// A statement that the induction tries to prove.
+#[derive(Clone)]
+pub(super) struct InductiveClaim<'a> {
+    pub(super) name: String,
+    /// The index of the declared rule, unless the claim only helps to prove others.
+    pub(super) rule: Option<usize>,
+    /// True if a search or an earlier induction has proved the claim.
+    pub(super) is_proved: bool,
+    body: ClaimBody<'a>,
+}
+
+#[derive(Clone)]
+enum ClaimBody<'a> {
+    /// The condition has this value in every world.
+    World(Expr, bool),
+    /// The keys and values of an entity are within their types.
+    Types(EntityId),
+    /// The facts of the static analysis hold for an entity.
+    Facts(EntityId),
+    Step(&'a Rule),
+    /// The step of a timer ends its `due`, or moves it to a later instant.
+    TimersAdvance,
+}
+
+impl<'a> InductiveClaim<'a> {
+    fn auxiliary(name: String, body: ClaimBody<'a>) -> Self {
+        Self { name, rule: None, is_proved: false, body }
+    }
+
+    /// Claims that a condition holds in every world.
+    pub(super) fn invariant(name: String, condition: Expr) -> Self {
+        Self::auxiliary(name, ClaimBody::World(condition, true))
+    }
+
+    /// The condition that the claim states of every world, unless it is about types, facts or steps.
+    pub(super) fn condition(&self) -> Option<Expr> {
+        match &self.body {
+            ClaimBody::World(condition, true) => Some(condition.clone()),
+            ClaimBody::World(condition, false) => Some(not(condition.clone())),
+            ClaimBody::Types(_) | ClaimBody::Facts(_) | ClaimBody::Step(_) | ClaimBody::TimersAdvance => None,
+        }
+    }
+
+    /// States that the claim holds before the step; `None` for a claim about steps.
+    pub(super) fn assumption(&self, script: &mut SmtScript<'_>) -> Option<String> {
+        self.assumption_at(script, Moment::Before)
+    }
+
+    fn assumption_at(&self, script: &mut SmtScript<'_>, moment: Moment) -> Option<String> {
+        match &self.body {
+            // The script has no term for the time at which the command was issued.
+            ClaimBody::World(condition, _) if moment == Moment::Issued && condition.reads_clock() => None,
+            ClaimBody::World(condition, value) => Some(script.condition(condition, *value, &TermScope::world(moment))),
+            ClaimBody::Types(entity) => Some(script.types(*entity, moment)),
+            ClaimBody::Facts(entity) => Some(script.facts(*entity, true, moment)),
+            ClaimBody::Step(_) | ClaimBody::TimersAdvance => None,
+        }
+    }
+
+    pub(super) fn reads_basis(&self) -> bool {
+        matches!(self.body, ClaimBody::Step(Rule { body: RuleBody::Step(step), .. }) if step.reads_basis())
+    }
+
+    /// Returns the entities whose rows the claim reads; `None` if these depend on the step.
+    pub(super) fn entities(&self) -> Option<BTreeSet<EntityId>> {
+        let mut reads = EntityReads::default();
+        match &self.body {
+            ClaimBody::World(condition, _) => reads.expr(condition),
+            ClaimBody::Types(entity) | ClaimBody::Facts(entity) => _ = reads.0.insert(*entity),
+            ClaimBody::Step(_) | ClaimBody::TimersAdvance => return None,
+        }
+        Some(reads.0)
+    }
+
+    /// Lists the steps that may break the claim: those that change an entity which it reads.
+    pub(super) fn steps(&self, system: &System) -> Vec<StepId> {
+        let read = self.entities();
+        let may_break = |(command, outcome): &StepId| {
+            let command = system.command(*command);
+            let outcome = command.outcome(*outcome);
+            read.as_ref().is_none_or(|read| {
+                outcome.changes_rows() && outcome.changes(command.entity).any(|it| read.contains(&it.entity))
+            })
+        };
+        steps_of(system).filter(may_break).collect()
+    }
+
+    /// Returns the entity if the claim says something of all its rows.
+    pub(super) fn subject(&self) -> Option<EntityId> {
+        match &self.body {
+            ClaimBody::World(Expr::Quantified { all, entity, .. }, value) if all == value => Some(*entity),
+            ClaimBody::World(Expr::Unique(_, rows), true) => Some(rows.entity),
+            ClaimBody::Types(entity) | ClaimBody::Facts(entity) => Some(*entity),
+            ClaimBody::World(..) | ClaimBody::Step(_) | ClaimBody::TimersAdvance => None,
+        }
+    }
+
+    /// Returns true if two named claims are the same. The rules of a migration can share a name.
+    pub(super) fn is_same(&self, other: &Self) -> bool {
+        self.name == other.name && self.rule == other.rule
+    }
+
+    pub(super) fn is_about_types(&self) -> bool {
+        matches!(self.body, ClaimBody::Types(_))
+    }
+
+    pub(super) fn is_about_steps(&self) -> bool {
+        matches!(self.body, ClaimBody::Step(_) | ClaimBody::TimersAdvance)
+    }
+
+    /// Returns true if the claim counts or adds rows, or asks for a row that no key names. As an assumption, it brings
+    /// further rows into a question, with which all others are instantiated.
+    pub(super) fn is_costly(&self) -> bool {
+        matches!(&self.body, ClaimBody::World(condition, value) if brings_rows(condition, *value))
+    }
+
+    /// Tests the base case of the induction.
+    pub(super) fn holds_at_first(&self, setting: &Setting<'_>) -> bool {
+        let system = setting.places.system;
+        setting.first.iter().all(|world| self.holds_at(system, world, system.clock_start))
+    }
+
+    pub(super) fn holds_at(&self, system: &System, world: &World, now: i64) -> bool {
+        match &self.body {
+            ClaimBody::World(condition, value) => {
+                Scope::world(system, world).at(now).holds(condition).ok() == Some(*value)
+            }
+            ClaimBody::Facts(entity) => {
+                world.rows(*entity).all(|row| contradiction(system.entity(*entity), row).is_none())
+            }
+            ClaimBody::Types(entity) => {
+                world.rows(*entity).all(|row| outside_type(system, system.entity(*entity), row).is_none())
+            }
+            ClaimBody::Step(_) | ClaimBody::TimersAdvance => true,
+        }
+    }
+
+    /// States that the step of a script breaks the claim; `None` if the step does not concern it.
+    pub(super) fn violation(
+        &self,
+        script: &mut SmtScript<'_>,
+        outcome: OutcomeId,
+        scope: &TermScope,
+    ) -> Option<String> {
+        script.reads_changes = false;
+        let broken = match &self.body {
+            ClaimBody::World(condition, value) => script.condition(condition, !value, &TermScope::world(Moment::After)),
+            ClaimBody::Types(entity) => script.breaks_types(*entity),
+            ClaimBody::Facts(entity) => script.facts(*entity, false, Moment::After),
+            ClaimBody::Step(rule) => return script.breaks(rule, outcome, scope),
+            ClaimBody::TimersAdvance => return script.stays_due(outcome, scope),
+        };
+        // A claim about worlds holds before the step, and so after it if it reads nothing that the step writes.
+        (script.reads_changes || script.unsupported.is_some()).then_some(broken)
+    }
+
+    /// Asks for a step that breaks the claim, from any world; `None` if the step does not concern the claim.
+    pub(super) fn broken_by<'s>(&self, mut script: SmtScript<'s>, step: StepId) -> Option<SmtScript<'s>> {
+        let (_, outcome) = step;
+        let scope = script.step(step);
+
+        // A value without an encoding matters only to the claims that read what the step writes.
+        let of_step = script.unsupported.take();
+        let broken = self.violation(&mut script, outcome, &scope)?;
+        script.unsupported = script.unsupported.or(of_step);
+
+        script.assert(&broken);
+        script.assert_answers(outcome, &scope);
+        Some(script)
+    }
+
+    /// Returns true if the encoding only approximates the claim, or what a step writes.
+    pub(super) fn is_approximated(&self, places: &ValuePlaces<'_>, step: StepId) -> bool {
+        let (_, outcome) = step;
+        let mut script = SmtScript::untyped(places, None);
+        let scope = script.step(step);
+        self.violation(&mut script, outcome, &scope);
+        script.approximated.is_some()
+    }
+
+    /// Asks for a time after which the claim breaks without a command; `None` if the claim does not read the clock.
+    pub(super) fn broken_by_waiting<'s>(&self, world: &SmtScript<'s>) -> Option<SmtScript<'s>> {
+        let ClaimBody::World(condition, value) = &self.body else { return None };
+        if !condition.reads_clock() {
+            return None;
+        }
+
+        let mut script = world.clone();
+        let later = script.wait();
+        let broken = script.condition(condition, !value, &later);
+        script.assert(&broken);
+        Some(script)
+    }
+}
+
+/// Returns true if a condition can have a value only through a count, a sum, or the existence of some row.
+pub(super) fn brings_rows(condition: &Expr, value: bool) -> bool {
+    match condition {
+        Expr::Not(inner) => brings_rows(inner, !value),
+        Expr::All(parts) | Expr::Any(parts) => parts.iter().any(|part| brings_rows(part, value)),
+        Expr::Implies(premise, conclusion) => brings_rows(premise, !value) || brings_rows(conclusion, value),
+        Expr::Quantified { all, body, .. } => *all != value || brings_rows(body, value),
+        other => other.contains(Aggregate::is_number),
+    }
+}
+
+/// Asserts that the world before the step satisfies some claims. This comes last, because they are instantiated with
+/// the keys named so far. Leaving out a claim only admits more worlds.
+pub(super) fn assume<'c>(script: &mut SmtScript<'_>, claims: impl IntoIterator<Item = &'c InductiveClaim<'c>>) {
+    assume_if(script, claims.into_iter().map(|claim| (None, claim)).collect());
+}
+
+/// Does the same as [`assume`], but a claim with the number 7 is assumed only if the new Boolean `a7` is true.
+pub(super) fn assume_if(script: &mut SmtScript<'_>, mut claims: Vec<(Option<usize>, &InductiveClaim<'_>)>) {
+    let moments: &[_] = if script.has_basis { &[Moment::Before, Moment::Issued] } else { &[Moment::Before] };
+    for number in claims.iter().filter_map(|(number, _)| *number) {
+        script.text += &format!("(declare-const a{number} Bool)\n");
+    }
+
+    // A claim about all rows of an entity that nothing reads cannot help: it is true if that entity has no rows.
+    let matters = |script: &SmtScript<'_>, claim: &InductiveClaim<'_>| {
+        script.is_finite || claim.subject().is_none_or(|entity| script.is_read[entity.0])
+    };
+    // An assumption can read further entities, so the claims that were passed over are tested again.
+    while let Some(next) = claims.iter().position(|(_, claim)| matters(script, claim)) {
+        let (number, claim) = claims.remove(next);
+        for moment in moments {
+            let Some(formula) = script.attempt(|script| claim.assumption_at(script, *moment)).flatten() else {
+                continue;
+            };
+            match number {
+                Some(number) => script.assert(&format!("(=> a{number} {formula})")),
+                None => script.assert(&formula),
+            }
+        }
+    }
+    script.relate_sums();
+}
+
+/// Lists all outcomes of all commands.
+pub(super) fn steps_of(system: &System) -> impl Iterator<Item = StepId> {
+    let commands = system.commands.iter().enumerate();
+    commands.flat_map(|(index, command)| command.outcome_ids().map(move |outcome| (CommandId(index), outcome)))
+}
+
+impl<'a> Prover<'_, 'a> {
+    /// Lists the claims of the declaration: the types, that each reference leads to a row, the rules, and the facts.
+    pub(super) fn claims(&self) -> Vec<InductiveClaim<'a>> {
+        let system = self.setting.places.system;
+        let mut claims = Vec::new();
+        for (index, entity) in system.entities.iter().enumerate() {
+            let name = format!("the types of {}", entity.name);
+            claims.push(InductiveClaim::auxiliary(name, ClaimBody::Types(EntityId(index))));
+        }
+
+        for (index, entity) in system.entities.iter().enumerate() {
+            for (field, declared) in entity.fields.iter().enumerate() {
+                let Type::Ref(target) = declared.ty else { continue };
+                let key = Path { root: Root::Bound(0), steps: vec![Step::Slot(Slot::Field(FieldId(field)))] };
+                let is_none = Expr::Is(key.clone(), false);
+                let exists = Expr::Exists(Root::Other(Box::new(Lookup { entity: target, key })), true);
+                let body = Box::new(Expr::Any(vec![is_none, exists]));
+                let name = format!("the reference {}.{}", entity.name, declared.name);
+                claims.push(InductiveClaim::invariant(
+                    name,
+                    Expr::Quantified { all: true, entity: EntityId(index), body },
+                ));
+            }
+        }
+
+        for (index, rule) in system.rules.iter().enumerate().filter(|(index, _)| self.evidence.is_unbroken(*index)) {
+            let body = match &rule.body {
+                RuleBody::World(condition) => ClaimBody::World(condition.clone(), rule.kind == RuleKind::Always),
+                _ => ClaimBody::Step(rule),
+            };
+            // A skipped rule is a lemma: it is proved with the others, or dropped.
+            let evidence = &self.evidence.rules[RuleId::declared(index).0];
+            let goal = if evidence.is_skipped { None } else { Some(index) };
+            let name = rule.name.text.clone();
+            claims.push(InductiveClaim { name, rule: goal, is_proved: evidence.is_proof(), body });
+        }
+
+        if let Some(index) = self.evidence.timer_rule().filter(|index| self.evidence.is_open(*index)) {
+            let name = TimerRule::TimersAdvance.name().to_owned();
+            claims.push(InductiveClaim { name, rule: Some(index), is_proved: false, body: ClaimBody::TimersAdvance });
+        }
+
+        for (index, entity) in system.entities.iter().enumerate() {
+            let name = format!("the facts of {}", entity.name);
+            claims.push(InductiveClaim::auxiliary(name, ClaimBody::Facts(EntityId(index))));
+        }
+
+        claims
+    }
+}

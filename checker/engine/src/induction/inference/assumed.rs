@@ -1,0 +1,83 @@
+//! The invariants that a migration assumes of the stored rows, and therefore has to test.
+
+use super::ROUND_WORK;
+use super::candidates::Candidates;
+use super::selection::Selection;
+use crate::induction::Prover;
+use crate::induction::claims::InductiveClaim;
+use crate::induction::session::SmtSession;
+use crate::induction::solver::SmtSolver;
+use selvedge_smt::guesses::candidates::Breadth;
+use selvedge_smt::guesses::flow::ValueFlow;
+use selvedge_spec::ir::{Expr, Rule};
+
+/// The most candidates that are screened.
+const MAX_CANDIDATES: usize = 1_500;
+
+impl Prover<'_, '_> {
+    /// Proves the goals that have a proof once more, with as few costly invariants as the solver finds. Afterwards
+    /// `self.state.invariants` has those of the new proof. It stays as it is if there is none.
+    pub(in crate::induction) fn reduce_invariants(
+        &mut self,
+        is_goal: &dyn Fn(&Rule) -> bool,
+        is_costly: &dyn Fn(&Expr) -> bool,
+    ) -> Result<(), String> {
+        let (costly, free): (Vec<_>, Vec<_>) = self.state.invariants.iter().cloned().partition(is_costly);
+        if costly.is_empty() {
+            return Ok(());
+        }
+
+        // The types and the facts have no condition. The goals become open again.
+        let rules = &self.setting.places.system.rules;
+        let mut claims = self.claims();
+        claims.retain(|claim| match claim.rule {
+            Some(rule) => claim.is_proved && is_goal(&rules[rule]),
+            None => claim.condition().is_none(),
+        });
+        claims.iter_mut().for_each(|claim| claim.is_proved = false);
+        let known: Vec<_> = claims.iter().filter_map(InductiveClaim::condition).collect();
+        claims.extend(free.into_iter().filter(|it| !known.contains(it)).map(unnamed));
+
+        let mut session = SmtSession::start(self.setting.options, self.setting.started, ROUND_WORK)?;
+        let flow = ValueFlow::new(self.setting.places);
+        let mut candidates = Candidates::none(&flow);
+        candidates.of_worlds = costly;
+        let goals: Vec<_> =
+            (0..claims.len()).filter(|it| claims[*it].rule.is_some() || claims[*it].is_about_types()).collect();
+        let mut selection = Selection::new(claims, candidates);
+        let Some(needed) = selection.prove(self.evidence, &mut session, &goals)? else { return Ok(()) };
+
+        let mut claims = needed.iter().map(|index| selection.claims[*index].clone()).collect();
+        self.prove_all(&mut SmtSolver::start(self.setting.options, self.setting.started)?, &mut claims, &|_| true)?;
+        if claims.len() == needed.len() {
+            self.state.invariants = claims.iter().filter_map(InductiveClaim::condition).collect();
+        }
+        Ok(())
+    }
+
+    /// Adds each wanted guess that is an invariant to `self.state.invariants`, whether or not a rule needs it.
+    pub(in crate::induction) fn prove_guesses(&mut self, is_wanted: &dyn Fn(&Expr) -> bool) -> Result<(), String> {
+        let mut solver = SmtSolver::start(self.setting.options, self.setting.started)?;
+        let mut session = SmtSession::start(self.setting.options, self.setting.started, ROUND_WORK)?;
+
+        // Observed rows refute most guesses cheaply, so runs are made even if no rule needs them.
+        self.runs().run_randomly();
+        self.runs().run_at_least_once();
+        let mut candidates =
+            Candidates::new(self.evidence, &ValueFlow::new(self.setting.places), Breadth::Plain, None).all();
+        candidates.retain(|candidate| is_wanted(&candidate.invariant(self.setting.places.system)));
+        // Those with a premise go last, so they are the first to be cut off.
+        candidates.sort_by_key(|candidate| candidate.rows.as_ref().is_some_and(|rows| rows.premise.is_some()));
+        candidates.truncate(MAX_CANDIDATES);
+
+        let mut claims = self.claims();
+        claims.retain(|claim| claim.condition().is_none_or(|condition| is_wanted(&condition)));
+        let screened = self.screen(&mut session, &mut claims, &candidates)?;
+        claims.extend(screened.into_iter().map(unnamed));
+        self.prove_all(&mut solver, &mut claims, &|_| true).map(drop)
+    }
+}
+
+fn unnamed<'a>(condition: Expr) -> InductiveClaim<'a> {
+    InductiveClaim::invariant(String::new(), condition)
+}

@@ -1,0 +1,317 @@
+//! The guesses that no observed world refutes. Testing one costs far less than a question to the solver.
+//!
+//! A table is built when it is first needed. It then observes the worlds that were added in the meantime, so that no
+//! table misses a world that has refuted a guess.
+
+use super::focus::Focus;
+use super::table::{Clause, ClauseTable, NO_PREMISES, Premises, TimedWorld, has_rows, spread};
+use crate::evidence::Evidence;
+use crate::induction::claims::{InductiveClaim, brings_rows};
+use selvedge_smt::guesses::candidates::{Breadth, Candidate, CandidateRows};
+use selvedge_smt::guesses::clauses::{ClauseSpace, NO_ROWS};
+use selvedge_smt::guesses::equations;
+use selvedge_smt::guesses::flow::{ValueFlow, roots_within};
+use selvedge_smt::guesses::templates::{Guesses, Vocabulary};
+use selvedge_smt::guesses::terms::{is_aggregate, not};
+use selvedge_spec::internal::PathRoots;
+use selvedge_spec::internal::places::{PlaceId, ValueSort};
+use selvedge_spec::interpret::Scope;
+use selvedge_spec::ir::{Comparison, EntityId, Expr, Path, Root, RuleBody, RuleKind, StateId, System};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// The most worlds in which a guess is tested at first.
+const MAX_WORLDS_AT_FIRST: usize = 200;
+
+/// The most worlds in which it is tested before a proof relies on it.
+const MAX_WORLDS_BEFORE_PROOF: usize = 4_000;
+
+/// The increase in the rank of a clause for each of its entities that the question does not read.
+const UNREAD_PENALTY: usize = 4;
+
+/// The fewest rows that satisfy the premises of a likely clause. With fewer, nearly every conclusion would hold.
+const MIN_SUPPORT: usize = 4;
+
+pub(super) struct Candidates<'f, 'a> {
+    pub(super) flow: &'f ValueFlow<'a>,
+    pub(super) focus: Option<Focus>,
+    vocabularies: Vec<Vocabulary<'a>>,
+    /// The first are the spaces of one row, by [`EntityId`].
+    spaces: Vec<LazyTable<'a>>,
+    /// The guesses about whole worlds.
+    pub(super) of_worlds: Vec<Expr>,
+    /// The worlds of the runs.
+    reached: Vec<TimedWorld>,
+    /// The worlds that have refuted a guess since.
+    added: Vec<TimedWorld>,
+}
+
+/// A space, with its table once a question has needed it.
+struct LazyTable<'a> {
+    space: ClauseSpace,
+    table: Option<ClauseTable<'a>>,
+}
+
+/// A clause of a table. The lower its rank, the likelier it is to be true and to help.
+pub(super) struct RankedClause {
+    pub(super) rank: usize,
+    pub(super) is_costly: bool,
+    table: usize,
+    clause: Clause,
+}
+
+impl<'f, 'a> Candidates<'f, 'a> {
+    pub(super) fn none(flow: &'f ValueFlow<'a>) -> Self {
+        Self {
+            flow,
+            focus: None,
+            vocabularies: Vec::new(),
+            spaces: Vec::new(),
+            of_worlds: Vec::new(),
+            reached: Vec::new(),
+            added: Vec::new(),
+        }
+    }
+
+    pub(super) fn new(
+        evidence: &Evidence<'a>,
+        flow: &'f ValueFlow<'a>,
+        breadth: Breadth,
+        focus: Option<Focus>,
+    ) -> Self {
+        let system = flow.places.system;
+        let first = evidence.setting.first.iter().map(|world| (Arc::new(world.clone()), system.clock_start));
+        let reached = first.chain(evidence.seen_worlds.iter().cloned()).collect();
+        let mut all = Self { focus, vocabularies: Vocabulary::all(flow), reached, ..Self::none(flow) };
+
+        for mut space in ClauseSpace::all(flow, &all.vocabularies, breadth) {
+            space.premises.retain(|it| all.is_in_focus(it, &space.entities));
+            space.conclusions.retain(|it| all.is_in_focus(it, &space.entities));
+            all.spaces.push(LazyTable { space, table: None });
+        }
+
+        let sample = spread(all.reached.iter().collect(), MAX_WORLDS_AT_FIRST);
+        let scopes = sample.map(|(world, now)| Scope::world(system, world).at(*now));
+        let worlds = [scopes.collect::<Vec<_>>()];
+        let mut guesses = Guesses::default();
+        all.vocabularies.iter().for_each(|vocabulary| vocabulary.guess_unique(&mut guesses));
+        if matches!(breadth, Breadth::Wide | Breadth::Long) {
+            guess_wider_limits(system, &mut guesses);
+            equations::guess_for_worlds(&all.vocabularies, &worlds, &mut guesses);
+        }
+        let holds_in_sample = |guess: &Expr| worlds[0].iter().all(|scope| scope.holds(guess).unwrap_or(false));
+        guesses.list.retain(|guess| all.is_in_focus(guess, &[]) && holds_in_sample(guess));
+        all.of_worlds = guesses.list;
+        all
+    }
+
+    fn is_in_focus(&self, condition: &Expr, bound: &[EntityId]) -> bool {
+        self.focus.as_ref().is_none_or(|focus| focus.covers(self.flow, condition, bound))
+    }
+
+    /// Returns true if a budget left out some guesses.
+    pub(super) fn is_cut(&self) -> bool {
+        self.spaces.iter().any(|lazy| lazy.space.is_cut)
+    }
+
+    fn table(&mut self, index: usize) -> &mut ClauseTable<'a> {
+        let lazy = &mut self.spaces[index];
+        if lazy.table.is_none() {
+            let table = lazy.table.insert(ClauseTable::new(self.flow.places.system, lazy.space.clone(), &self.reached));
+            self.added.iter().for_each(|world| table.observe(world));
+            // This does nothing for the later spaces, whose index is that of no entity.
+            self.guess_equations(EntityId(index));
+        }
+        self.spaces[index].table.as_mut().expect("the table was just made")
+    }
+
+    /// Adds the equations that the observed rows of an entity satisfy. When one is refuted, a longer one may hold.
+    pub(super) fn guess_equations(&mut self, entity: EntityId) {
+        let Some(own) = self.vocabularies.get(entity.0) else { return };
+        let Some(LazyTable { table: Some(table), .. }) = self.spaces.get(entity.0) else { return };
+
+        let mut guesses = Guesses::default();
+        equations::guess_for_rows(
+            own,
+            &self.vocabularies,
+            &table.scopes(),
+            &|it| self.is_in_focus(it, &[entity]),
+            &mut guesses,
+        );
+        guesses.list.into_iter().for_each(|equation| self.table(entity.0).add_conclusion(equation));
+    }
+
+    pub(super) fn observe(&mut self, world: TimedWorld) {
+        for table in self.spaces.iter_mut().filter_map(|lazy| lazy.table.as_mut()) {
+            table.observe(&world);
+        }
+        self.added.push(world);
+    }
+
+    /// Seeks a reached world that refutes a claim, among more than the tables have.
+    pub(super) fn refuting(&self, claim: &InductiveClaim<'_>) -> Option<TimedWorld> {
+        let worlds = self.reached.iter().filter(|(world, _)| has_rows(claim.subject().as_slice(), world));
+        spread(worlds.collect(), MAX_WORLDS_BEFORE_PROOF)
+            .find(|(world, now)| !claim.holds_at(self.flow.places.system, world, *now))
+            .cloned()
+    }
+
+    /// Lists the clauses that exclude a world, the best first. A question reads some places, and rows of some entities.
+    pub(super) fn excluding(
+        &mut self,
+        world: &TimedWorld,
+        places: &BTreeSet<PlaceId>,
+        is_read: &[bool],
+    ) -> Vec<RankedClause> {
+        let flow = self.flow;
+        let (rows, _) = world;
+        let mut ranked = Vec::new();
+        for index in 0..self.spaces.len() {
+            if has_rows(&self.spaces[index].space.entities, rows) {
+                let table = self.table(index);
+                for clause in table.excluding(world) {
+                    let unread = table.space.entities.iter().filter(|entity| !is_read[entity.0]).count();
+                    let rank = rank(flow, table, &clause, places) + UNREAD_PENALTY * unread;
+                    let is_costly = brings_rows(&table.space.conclusions[clause.conclusion], true);
+                    ranked.push(RankedClause { rank, is_costly, table: index, clause });
+                }
+            }
+        }
+        ranked.sort_by_key(|it| (it.rank, std::cmp::Reverse(it.clause.support)));
+        ranked
+    }
+
+    pub(super) fn invariant(&mut self, ranked: &RankedClause) -> Expr {
+        self.table(ranked.table).generalised(&ranked.clause)
+    }
+
+    /// Lists the invariants without a premise that count or add the rows which name a row of an entity.
+    pub(super) fn with_aggregates(&mut self, entity: EntityId) -> Vec<Expr> {
+        if self.spaces.is_empty() {
+            return Vec::new();
+        }
+        let clauses = self.of_entity(entity, NO_PREMISES, &|conclusion| conclusion.contains(is_aggregate));
+        let mut invariants: Vec<_> = clauses.iter().map(|clause| self.table(entity.0).generalised(clause)).collect();
+
+        // Equations come first. One about the rows in some states is mostly an accident, or follows from one about all.
+        invariants.sort_by_key(|invariant| {
+            let is_equation =
+                |part: &Expr| matches!(part, Expr::Compare(Comparison::Eq, ..)) && part.contains(is_aggregate);
+            (invariant.contains(|part| matches!(part, Expr::Implies(..))), !invariant.contains(is_equation))
+        });
+        invariants
+    }
+
+    /// Lists the guesses about whole worlds, and the clauses over one row whose premise is at most a Boolean or an enum.
+    pub(super) fn all(&mut self) -> Vec<Candidate> {
+        let mut all = Vec::new();
+        for entity in (0..self.vocabularies.len()).map(EntityId) {
+            // These are the first premises of a space.
+            let flags = self.vocabularies[entity.0].flags().len().min(Premises::BITS as usize - 1);
+            let flag_premises: Premises = (1 << flags) - 1;
+            for clause in self.of_entity(entity, flag_premises, &|conclusion| *conclusion != NO_ROWS) {
+                let table = self.table(entity.0);
+                let premise = table.premises(clause.premises).pop().cloned();
+                let condition = table.space.conclusions[clause.conclusion].clone();
+                let is_likely = match &premise {
+                    Some(premise) => clause.support >= MIN_SUPPORT && paths_of(premise) != paths_of(&condition),
+                    None => true,
+                };
+                if is_likely {
+                    let rows = CandidateRows { entity, premise, states: [clause.states[0]].into() };
+                    all.push(Candidate { rows: Some(rows), condition });
+                }
+            }
+        }
+        all.extend(self.of_worlds.iter().map(|condition| Candidate { rows: None, condition: condition.clone() }));
+        all.extend((0..self.vocabularies.len()).flat_map(|entity| self.of_unobserved_states(EntityId(entity))));
+        all
+    }
+
+    /// Guesses every conclusion for the states that no run has reached. Stored rows can be in them, and nothing refutes one.
+    fn of_unobserved_states(&mut self, entity: EntityId) -> Vec<Candidate> {
+        let declared = self.flow.places.system.entity(entity);
+        let table = self.table(entity.0);
+
+        let mut guesses = Vec::new();
+        for state in declared.state_ids() {
+            let is_reachable = declared.facts[state.0].is_some();
+            if !is_reachable || table.has_observed(&[state]) {
+                continue;
+            }
+            for condition in table.space.conclusions.iter().filter(|conclusion| **conclusion != NO_ROWS) {
+                let rows = CandidateRows { entity, premise: None, states: [state].into() };
+                guesses.push(Candidate { rows: Some(rows), condition: condition.clone() });
+            }
+        }
+        guesses
+    }
+
+    /// Lists the clauses over one row of an entity that have a wanted conclusion, and take their premises from a set.
+    fn of_entity(&mut self, entity: EntityId, premises: Premises, is_wanted: &dyn Fn(&Expr) -> bool) -> Vec<Clause> {
+        let declared = self.flow.places.system.entity(entity);
+        let table = self.table(entity.0);
+        let mut clauses = Vec::new();
+        for conclusion in 0..table.space.conclusions.len() {
+            if is_wanted(&table.space.conclusions[conclusion]) {
+                clauses.extend(declared.state_ids().flat_map(|state| table.clauses(&[state], premises, conclusion)));
+            }
+        }
+        clauses
+    }
+}
+
+/// Short clauses with many observations are more often true, and those about the values of a question more often help.
+fn rank(flow: &ValueFlow<'_>, table: &ClauseTable<'_>, clause: &Clause, of_question: &BTreeSet<PlaceId>) -> usize {
+    let roots = roots_within(&table.space.entities);
+    let conclusion = &table.space.conclusions[clause.conclusion];
+    let premises = table.premises(clause.premises);
+
+    let mut read = BTreeSet::new();
+    premises.iter().chain([&conclusion]).for_each(|part| flow.collect_reads(part, &roots, &mut read));
+    let foreign =
+        read.difference(of_question).filter(|place| flow.places.all[**place].sort != ValueSort::Record).count();
+
+    let is_equation = matches!(conclusion, Expr::Compare(Comparison::Eq, ..));
+    let penalties = [
+        (3, premises.len()),
+        (3, table.space.entities.len() - 1),
+        (1, foreign),
+        (4, usize::from(!flow.suggests(conclusion, &roots))),
+        (4, usize::from(clause.support < MIN_SUPPORT)),
+        (2, usize::from(matches!(conclusion, Expr::Compare(Comparison::Ne, ..)))),
+        (if is_equation { 4 } else { 5 }, usize::from(brings_rows(conclusion, true))),
+    ];
+    penalties.iter().map(|(weight, count)| weight * count).sum()
+}
+
+fn paths_of(condition: &Expr) -> BTreeSet<Path> {
+    let mut paths = BTreeSet::new();
+    condition.visit_paths(&mut |path| _ = paths.insert(path.clone()));
+    paths
+}
+
+/// Guesses that a rule which counts or adds rows also holds with the rows in one more state.
+fn guess_wider_limits(system: &System, guesses: &mut Guesses) {
+    fn widened(expr: &Expr, roots: &PathRoots, entity: EntityId, added: StateId) -> Expr {
+        match expr {
+            Expr::In(Root::Bound(depth), states) if roots.bound[*depth] == entity => {
+                Expr::In(Root::Bound(*depth), states.iter().copied().chain([added]).collect())
+            }
+            _ => expr.map_children(|child, role| widened(child, &roots.bind(role.bound), entity, added)),
+        }
+    }
+
+    let roots = PathRoots::new(None, None);
+    for rule in system.rules.iter().filter(|rule| matches!(rule.kind, RuleKind::Always | RuleKind::Never)) {
+        let RuleBody::World(body) = &rule.body else { continue };
+        if !body.contains(is_aggregate) {
+            continue;
+        }
+        for (index, entity) in system.entities.iter().enumerate() {
+            let wider =
+                entity.state_ids().map(|state| widened(body, &roots, EntityId(index), state)).filter(|it| it != body);
+            guesses.add(wider.map(|it| if rule.kind == RuleKind::Always { it } else { not(it) }));
+        }
+    }
+}

@@ -1,0 +1,198 @@
+//! Finds the auxiliary invariants that make a true rule inductive.
+//!
+//! | module | job |
+//! |---|---|
+//! | `selvedge_smt::guesses` | the premises and conclusions of clauses |
+//! | `focus` | the values that matter most to a claim |
+//! | `table` | finds the clauses that hold in the observed worlds, and fail in another |
+//! | `candidates` | ranks the clauses of all tables, and the guesses about whole worlds |
+//! | `selection` | keeps track of the invariants that a rule needs |
+//! | `support` | finds those for one step, by excluding one counterexample after the other |
+//! | `question`, `small_worlds` | ask the solver for it: about any number of rows, and about a few |
+//! | `assumed`, `screening` | find the invariants that a migration has to test |
+//!
+//! A *guess* is a condition that may be an invariant. Most are *clauses*: rows in certain states that satisfy some
+//! premises also satisfy a conclusion. A *space* has the premises and conclusions for one list of entities. A guess
+//! *excludes* a world in which it is false. It is *costly* if it counts, adds or asks for rows.
+//!
+//! None of this has to be right. Its result is a list of further claims for [`Prover::prove_all`], which proves
+//! them like declared rules, or drops them.
+
+mod assumed;
+mod candidates;
+mod focus;
+mod question;
+mod screening;
+mod selection;
+mod small_worlds;
+mod support;
+mod table;
+
+use super::claims::InductiveClaim;
+use super::proof::FailedClaim;
+use super::session::SmtSession;
+use super::strategy::InductionState;
+use crate::induction::Prover;
+use crate::rules::RuleId;
+use candidates::Candidates;
+use selection::Selection;
+use selvedge_smt::guesses::candidates::Breadth;
+use selvedge_smt::guesses::flow::ValueFlow;
+use selvedge_smt::guesses::units;
+use selvedge_spec::internal::PathRoots;
+use selvedge_spec::interpret::{Scope, World};
+use selvedge_spec::ir::{Expr, System};
+use selvedge_spec::print::Printer;
+
+/// The work that Z3 may spend on one rule with one range of guesses, in its own units.
+const RULE_WORK: u64 = 15_000_000;
+
+/// The work after which a range of guesses is tried for no further rule.
+const ROUND_WORK: u64 = 60_000_000;
+
+impl<'a> Prover<'_, 'a> {
+    /// Tries to prove the user's lemmas and the open rules that are goals, with each range of guesses in turn.
+    pub(super) fn infer_invariants(
+        &mut self,
+        breadths: &[Breadth],
+        state: &mut InductionState<'a>,
+        is_goal: &dyn Fn(usize) -> bool,
+    ) -> Result<(), String> {
+        let flow = ValueFlow::new(self.setting.places);
+        for breadth in breadths {
+            let has_hope = |it: &&FailedClaim<'_>| it.step.is_some();
+            let is_open_goal =
+                |it: &&FailedClaim<'_>| it.claim.rule.is_some_and(|rule| is_goal(rule) && self.evidence.is_open(rule));
+            let rules = state.failures.iter().filter(has_hope).filter(is_open_goal);
+            if rules.clone().count() == 0 {
+                break;
+            }
+
+            let lemmas =
+                state.failures.iter().filter(has_hope).filter(|it| self.evidence.kept.lemma(&it.claim.name).is_some());
+            let goals: Vec<_> = lemmas.chain(rules).map(|failure| failure.claim.clone()).collect();
+            self.infer_for(&goals, *breadth, &flow, state)?;
+        }
+        Ok(())
+    }
+
+    fn infer_for(
+        &mut self,
+        goals: &[InductiveClaim<'a>],
+        breadth: Breadth,
+        flow: &ValueFlow<'a>,
+        state: &mut InductionState<'a>,
+    ) -> Result<(), String> {
+        let mut session = SmtSession::start(self.setting.options, self.setting.started, 0)?;
+        let mut earlier: Option<Selection<'_, 'a>> = None;
+
+        for goal in goals {
+            let Some(failure) = state.failures.iter().position(|it| it.claim.is_same(goal)) else { continue };
+            session.renew(RULE_WORK.min(ROUND_WORK.saturating_sub(session.spent())));
+
+            // With the same guesses, what has failed for one rule fails for the next.
+            let focus = if breadth == Breadth::Narrow { Some(self.focus(flow, goal)) } else { None };
+            earlier.take_if(|selection| selection.candidates.focus != focus);
+            let selection = earlier.get_or_insert_with(|| {
+                Selection::new(self.unbroken_claims(state), Candidates::new(self.evidence, flow, breadth, focus))
+            });
+
+            let index = selection.index_of(goal);
+            if let Some(needed) = selection.prove(self.evidence, &mut session, &[index])? {
+                let mut claims: Vec<_> = needed.iter().map(|index| selection.claims[*index].clone()).collect();
+                let is_confirmed = self.confirm(state, &mut claims, goal)?;
+                if is_confirmed {
+                    for (index, claim) in needed.into_iter().zip(claims) {
+                        selection.claims[index] = claim;
+                    }
+                }
+            } else if let Some((step, guesses)) = selection.obstacle(index) {
+                state.failures[failure].step = Some(step);
+                state.failures[failure].guesses = guesses;
+            }
+
+            if let Some(rule) = goal.rule.filter(|rule| self.evidence.is_open(*rule)) {
+                let is_cut = selection.is_exhausted(&session) || selection.candidates.is_cut();
+                self.evidence.rules[RuleId::declared(rule).0].is_inference_cut |= is_cut;
+            }
+        }
+        Ok(())
+    }
+
+    /// Runs the induction on the claims that a goal needs, of which the new ones have no name yet. Returns true if it
+    /// proves all.
+    fn confirm(
+        &mut self,
+        state: &mut InductionState<'a>,
+        claims: &mut Vec<InductiveClaim<'a>>,
+        goal: &InductiveClaim<'a>,
+    ) -> Result<bool, String> {
+        let mut inferred = Vec::new();
+        for claim in claims.iter_mut().filter(|claim| claim.name.is_empty()) {
+            let condition = claim.condition().expect("a guess is about worlds");
+            let condition = units::with_units(self.setting.places, &condition, &PathRoots::new(None, None));
+            *claim = InductiveClaim::invariant(self.evidence.name_for_invariant(), condition);
+            inferred.push(claim.name.clone());
+        }
+
+        let count = claims.len();
+        let were_open: Vec<_> = claims.iter().filter(|claim| !claim.is_proved).cloned().collect();
+        self.prove_all(&mut state.solver, claims, &|claim| claim.is_same(goal))?;
+
+        let is_new = |claim: &&InductiveClaim<'a>| claim.is_proved && were_open.iter().any(|open| open.is_same(claim));
+        let proved: Vec<_> = claims.iter().filter(is_new).cloned().collect();
+        for claim in &proved {
+            state.failures.retain(|failure| !failure.claim.is_same(claim));
+            if let Some(rule) = claim.rule {
+                self.evidence.rules[RuleId::declared(rule).0]
+                    .grounds
+                    .push("it needs the inferred invariants".to_owned());
+            } else if inferred.contains(&claim.name) {
+                self.report_invariant(claim);
+            }
+        }
+        self.report_kept(&proved);
+        state.proved.extend(proved);
+        Ok(claims.len() == count)
+    }
+
+    /// Records the proofs of those claims that come from the proof file.
+    pub(super) fn report_kept(&mut self, proved: &[InductiveClaim<'a>]) {
+        for claim in proved {
+            if let Some(kept) = self.evidence.kept.invariants.iter_mut().find(|kept| kept.name == claim.name) {
+                kept.is_proved = true;
+                if !kept.is_lemma {
+                    self.report_invariant(claim);
+                }
+            }
+        }
+    }
+
+    fn report_invariant(&mut self, claim: &InductiveClaim<'a>) {
+        let system = self.setting.places.system;
+        let Some(condition) = claim.condition() else { return };
+        let text = Printer::new(system).expr(&folded(system, &condition));
+
+        // A declaration cannot speak of the messages that have been emitted.
+        let reads_messages = claim.entities().into_iter().flatten().any(|entity| system.is_hidden(entity));
+        let rule = format!("{}always {}: {text};", if reads_messages { "// " } else { "" }, claim.name);
+        if self.setting.options.unbounded.certificate {
+            self.evidence.report.certificate += &format!("; {rule}\n");
+        }
+        self.evidence.report.invariants.push(rule);
+        self.evidence.kept.inferred.push(text);
+    }
+}
+
+/// Replaces each comparison of two constants by `true` or `false`, because a declaration must not contain one.
+fn folded(system: &System, condition: &Expr) -> Expr {
+    let varies =
+        |part: &Expr| !matches!(part, Expr::Compare(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Literal(_));
+    if matches!(condition, Expr::Compare(..))
+        && !condition.contains(varies)
+        && let Ok(value) = Scope::world(system, &World::empty(system)).holds(condition)
+    {
+        return if value { Expr::All(Vec::new()) } else { Expr::Any(Vec::new()) };
+    }
+    condition.map_children(|child, _| folded(system, child))
+}

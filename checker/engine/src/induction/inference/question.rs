@@ -1,0 +1,121 @@
+//! Asks the solver whether a step keeps a claim, and which assumptions that takes.
+//!
+//! Claims and guesses are indices into [`Selection::claims`]. A claim is *accepted* if it is proved or needed anyway.
+//! It is *costly* if it counts, adds or asks for rows: assuming it brings further rows into a question. Any other is
+//! *cheap*.
+//! A *core* is the set of assumptions that the solver has used to refute a question.
+
+use super::selection::{ClaimSet, Selection};
+use crate::induction::claims::{StepId, assume_if};
+use crate::induction::session::SmtSession;
+use selvedge_smt::encoding::script::SmtScript;
+use selvedge_spec::internal::places::PlaceId;
+use std::collections::BTreeSet;
+
+/// The work for one question.
+pub(super) const WORK: u64 = 300_000;
+
+/// The question whether a step keeps a claim.
+pub(super) struct Question<'a> {
+    pub(super) claim: usize,
+    pub(super) step: StepId,
+    /// Asks for the step among any number of rows.
+    pub(super) script: SmtScript<'a>,
+    /// The places on which the answer depends.
+    pub(super) read: BTreeSet<PlaceId>,
+    /// The accepted claims that are always assumed: the cheap ones, and `claim` itself.
+    pub(super) free: Vec<usize>,
+    /// The other accepted claims. One joins `guesses` when it excludes a world.
+    pub(super) accepted_costly: Vec<usize>,
+    /// The claims that have excluded a world. The list only grows.
+    pub(super) guesses: Vec<RankedGuess>,
+}
+
+/// A claim that excludes a world. The best one sorts first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct RankedGuess {
+    pub(super) rank: usize,
+    pub(super) claim: usize,
+}
+
+/// The laws of sums that a question may use.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum SumLaws {
+    Basic,
+    /// Also the further ones, if the basic ones give no proof.
+    All,
+}
+
+impl Question<'_> {
+    /// Lists the guesses that pass a test, the best first.
+    pub(super) fn best(&self, is_wanted: impl Fn(usize) -> bool) -> Vec<usize> {
+        let sorted = BTreeSet::from_iter(&self.guesses);
+        sorted.into_iter().map(|guess| guess.claim).filter(|claim| is_wanted(*claim)).collect()
+    }
+
+    /// Lists all guesses, the best first.
+    pub(super) fn all_guesses(&self) -> Vec<usize> {
+        self.best(|_| true)
+    }
+}
+
+impl Selection<'_, '_> {
+    /// Keeps the step and the guesses so far, as the explanation in case the claim fails.
+    pub(super) fn note_obstacle(&mut self, question: &Question<'_>) {
+        self.obstacles.insert(question.claim, (question.step, question.all_guesses()));
+    }
+
+    /// Asks about any number of rows. Returns the claims that a proof uses, with as few and as early guesses as possible.
+    pub(super) fn core(
+        &self,
+        session: &mut SmtSession<'_>,
+        script: &SmtScript<'_>,
+        free: &[usize],
+        guesses: &[usize],
+        laws: SumLaws,
+    ) -> Result<Option<ClaimSet>, String> {
+        let mut script = script.clone();
+        self.assume(&mut script, &[free, guesses].concat());
+        script.assume_exact_sums();
+
+        // After this, the text of the script has only the further laws.
+        let text = std::mem::take(&mut script.text);
+        script.relate_sums_further();
+        session.with(&text, |session| match best_core(session, free, guesses)? {
+            None if laws == SumLaws::All && !script.text.is_empty() => {
+                session.add(&mut script)?;
+                best_core(session, free, guesses)
+            }
+            core => Ok(core),
+        })
+    }
+
+    /// Writes claims into a script. Each counts only in the checks that list its index.
+    pub(super) fn assume(&self, script: &mut SmtScript<'_>, claims: &[usize]) {
+        assume_if(script, claims.iter().map(|index| (Some(*index), &self.claims[*index])).collect());
+    }
+}
+
+/// Returns the claims that a proof uses; `None` if there is no proof. It uses a guess only if the earlier ones are not enough.
+pub(super) fn best_core(
+    session: &mut SmtSession<'_>,
+    free: &[usize],
+    mut guesses: &[usize],
+) -> Result<Option<ClaimSet>, String> {
+    let mut core_with = |claims: Vec<usize>| {
+        let is_proof = session.check_numbered(&claims, WORK)? == Some(false);
+        if is_proof { session.core().map(ClaimSet::from_iter).map(Some) } else { Ok(None) }
+    };
+
+    let mut required = free.to_vec();
+    let Some(mut core) = core_with([free, guesses].concat())? else { return Ok(None) };
+    // Each round tries to do without the worst guess of the core, which is required if that fails.
+    while let Some(last) = guesses.iter().rposition(|guess| core.contains(guess)) {
+        match core_with([&required, &guesses[..last]].concat())? {
+            Some(better) => core = better,
+            None => required.push(guesses[last]),
+        }
+        guesses = &guesses[..last];
+    }
+    Ok(Some(core))
+}

@@ -1,0 +1,185 @@
+//! Collects guesses that exclude the small worlds from which a step breaks a claim. `question` defines the terms.
+
+use super::question::{Question, RankedGuess, WORK, best_core};
+use super::selection::{ClaimSet, Selection};
+use super::table::TimedWorld;
+use crate::evidence::Evidence;
+use crate::induction::counterexample::rows_for_step;
+use crate::induction::model::SolverModel;
+use crate::induction::session::SmtSession;
+use crate::runs::worlds_from;
+use selvedge_smt::encoding::clock::NOW;
+use selvedge_smt::encoding::formula::Moment;
+use selvedge_smt::encoding::script::SmtScript;
+use std::sync::Arc;
+
+/// One world adds at most this many clauses, or as many as the question has guesses if that is more.
+const BATCH_LIMIT: usize = 8;
+
+/// The most costly ones among them.
+const MAX_COSTLY: usize = 2;
+
+/// The most by which their ranks differ. A worse guess gets its turn if the better ones leave a world.
+const RANK_RANGE: usize = 3;
+
+/// The rank of a claim that is proved or needed anyway. Lower ranks are tried first.
+const RANK_OF_ACCEPTED: usize = 0;
+
+/// The rank of any other given claim.
+const RANK_OF_GIVEN: usize = 2;
+
+/// The rank of a guess about whole worlds, on the scale of the clauses.
+const RANK_OF_LISTED: usize = 6;
+
+/// The rows of a small world beyond those that a question names.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum WorldSize {
+    /// This many of each entity.
+    Spare(usize),
+    /// Any number, which show only in counts and sums.
+    Crowd,
+}
+
+/// The result of a search among small worlds.
+pub(super) enum SmallWorlds {
+    /// None is left. Of the costly guesses, those in this list are enough. It may contain other claims too.
+    Excluded(Vec<usize>),
+    /// One satisfies all guesses.
+    Remain,
+    /// The search has reached a limit, could not read a world, or could not exclude a crowd.
+    Unknown,
+}
+
+impl<'a> Selection<'_, 'a> {
+    /// Adds guesses to a question until no small world has its step, or one satisfies them all.
+    pub(super) fn exclude_worlds(
+        &mut self,
+        evidence: &Evidence<'a>,
+        session: &mut SmtSession<'_>,
+        question: &mut Question<'a>,
+        size: WorldSize,
+    ) -> Result<SmallWorlds, String> {
+        let claim = &self.claims[question.claim];
+        let spare = if let WorldSize::Spare(rows) = size { rows } else { 0 };
+        let mut world = SmtScript::for_example(evidence.setting.places, &rows_for_step(&question.script, claim, spare));
+        if size == WorldSize::Crowd {
+            world.add_crowd();
+        }
+
+        let Some(mut script) = claim.broken_by(world, question.step) else {
+            // The step does not concern the claim among these rows, which says nothing about more rows.
+            return Ok(SmallWorlds::Unknown);
+        };
+        let assumed = [question.free.clone(), question.all_guesses()].concat();
+        self.assume(&mut script, &assumed);
+
+        let text = std::mem::take(&mut script.text);
+        session.with(&text, |session| self.exclude_in_scope(evidence, session, question, &mut script, assumed, size))
+    }
+
+    /// The loop of [`Self::exclude_worlds`], within a scope of the solver that has received `script`.
+    ///
+    /// The text of `script` is only what is still to be sent. `assumed` lists the free claims and the guesses of the
+    /// question, so a new guess must go to the solver, to `assumed` and to the question.
+    fn exclude_in_scope(
+        &mut self,
+        evidence: &Evidence<'a>,
+        session: &mut SmtSession<'_>,
+        question: &mut Question<'a>,
+        script: &mut SmtScript<'a>,
+        mut assumed: Vec<usize>,
+        size: WorldSize,
+    ) -> Result<SmallWorlds, String> {
+        while let Some(has_world) = session.check_numbered(&assumed, WORK)?
+            && !self.is_exhausted(session)
+        {
+            if !has_world {
+                return self.needed_costly(session, question, assumed).map(SmallWorlds::Excluded);
+            }
+
+            self.worlds += 1;
+            let mut model = SolverModel::new(&mut session.solver, script);
+            let now = model.instant(NOW).unwrap_or(evidence.setting.system.clock_start);
+            let Some(before) = model.world(Moment::Before).map(|world| (Arc::new(world), now)) else { break };
+
+            let added = self.excluding(&before, question, &assumed);
+            if added.is_empty() && size == WorldSize::Crowd {
+                break;
+            }
+            if added.is_empty() {
+                // Inductive guesses hold in this world, and so in each that follows it, reachable or not.
+                if let Some(after) = model.world(Moment::After) {
+                    for later in worlds_from(evidence.setting, after, now, self.worlds as u64) {
+                        self.observe(later, Some(&before));
+                    }
+                }
+                self.note_obstacle(question);
+                return Ok(SmallWorlds::Remain);
+            }
+
+            let claims: Vec<_> = added.iter().map(|guess| guess.claim).collect();
+            self.assume(script, &claims);
+            session.add(script)?;
+            assumed.extend(claims);
+            question.guesses.extend(added);
+        }
+        Ok(SmallWorlds::Unknown)
+    }
+
+    /// Returns the list for [`SmallWorlds::Excluded`]: a core with few costly guesses, or else all costly guesses.
+    fn needed_costly(
+        &self,
+        session: &mut SmtSession<'_>,
+        question: &Question<'a>,
+        mut assumed: Vec<usize>,
+    ) -> Result<Vec<usize>, String> {
+        let costly = question.best(|it| self.claims[it].is_costly());
+        assumed.retain(|it| !costly.contains(it));
+        let core = if costly.is_empty() { None } else { best_core(session, &assumed, &costly)? };
+        Ok(core.map_or(costly, Vec::from_iter))
+    }
+
+    /// Returns the best claims that exclude a world and are not assumed yet.
+    fn excluding(&mut self, world: &TimedWorld, question: &Question<'a>, assumed: &[usize]) -> Vec<RankedGuess> {
+        let (rows, now) = world;
+        let system = self.candidates.flow.places.system;
+        let mut seen: ClaimSet = assumed.iter().chain(&self.failed).copied().collect();
+
+        let mut found = Vec::new();
+        for index in question.accepted_costly.iter().copied().chain(0..self.listed) {
+            if seen.contains(&index) || self.claims[index].holds_at(system, rows, *now) {
+                continue;
+            }
+            seen.insert(index);
+            let rank = if question.accepted_costly.contains(&index) {
+                RANK_OF_ACCEPTED
+            } else if index < self.given {
+                RANK_OF_GIVEN
+            } else {
+                RANK_OF_LISTED
+            };
+            found.push(RankedGuess { rank, claim: index });
+        }
+
+        let batch = found.len() + BATCH_LIMIT.max(question.guesses.len());
+        let mut best = None;
+        let mut costly = 0;
+        for clause in self.candidates.excluding(world, &question.read, &question.script.is_read) {
+            if found.len() >= batch || best.is_some_and(|best| clause.rank > best + RANK_RANGE) {
+                break;
+            }
+            if clause.is_costly && costly >= MAX_COSTLY {
+                continue;
+            }
+
+            let invariant = self.candidates.invariant(&clause);
+            let index = self.add(invariant);
+            if seen.insert(index) {
+                best.get_or_insert(clause.rank);
+                costly += usize::from(clause.is_costly);
+                found.push(RankedGuess { rank: clause.rank, claim: index });
+            }
+        }
+        found
+    }
+}

@@ -1,0 +1,155 @@
+//! Finds the guesses with which one step keeps one claim.
+//!
+//! The solver shows a small world from which the step breaks the claim. The best guesses that exclude this world are
+//! assumed, and so on until there is none. A question about any number of rows then tells which of them are needed. So
+//! the solver sees only the few guesses that have to do with the step.
+//!
+//! `question` defines the terms. An edit here, there or in `small_worlds` cannot prove a false rule, since the result is
+//! proved again. But it can lose proofs, even by reordering assumptions, because the solver's work is limited. The
+//! tests in `checker/tests/unbounded/inference.rs` show that. They need Z3.
+
+use super::focus::read_by_step;
+use super::question::{Question, SumLaws};
+use super::selection::{ClaimSet, Selection};
+use super::small_worlds::{SmallWorlds, WorldSize};
+use crate::evidence::Evidence;
+use crate::induction::claims::StepId;
+use crate::induction::counterexample::MAX_SPARE;
+use crate::induction::session::SmtSession;
+use selvedge_smt::encoding::script::SmtScript;
+use selvedge_spec::ir::EntityId;
+
+/// The most guesses with counts or sums that are tried one by one, if no small world tells which one helps.
+const MAX_BLIND_TRIES: usize = 16;
+
+/// The result of the attempt to find a proof with the help of small worlds.
+enum GuidedProof {
+    /// A proof uses these claims.
+    Found(ClaimSet),
+    /// The step breaks the claim from a world that no guess excludes.
+    Impossible,
+    /// Neither. These costly guesses, besides the accepted claims, were needed for the largest excluded size.
+    Open(Vec<usize>),
+}
+
+impl<'a> Selection<'_, 'a> {
+    /// Returns the claims with which a step keeps a claim; `None` if the guesses are not enough.
+    pub(super) fn support(
+        &mut self,
+        evidence: &Evidence<'a>,
+        session: &mut SmtSession<'_>,
+        claim: usize,
+        step: StepId,
+        needed: &ClaimSet,
+    ) -> Result<Option<ClaimSet>, String> {
+        let Some(script) = self.claims[claim].broken_by(SmtScript::untyped(evidence.setting.places, None), step) else {
+            // The step does not concern the claim, so it keeps it without help.
+            return Ok(Some(ClaimSet::new()));
+        };
+        if script.unsupported.is_some() {
+            return Ok(None);
+        }
+
+        let accepted = (0..self.claims.len()).filter(|it| self.claims[*it].is_proved || needed.contains(it));
+        let (free, accepted_costly): (Vec<_>, Vec<_>) =
+            accepted.partition(|it| *it == claim || !self.claims[*it].is_costly());
+        if let Some(used) = self.core(session, &script, &free, &[], SumLaws::Basic)? {
+            return Ok(Some(used));
+        }
+
+        let read = read_by_step(self.candidates.flow, &self.claims[claim], step);
+        let mut question = Question { claim, step, script, read, free, accepted_costly, guesses: Vec::new() };
+        let costly_guesses = match self.try_small_worlds(evidence, session, &mut question)? {
+            GuidedProof::Found(used) => return Ok(Some(used)),
+            GuidedProof::Impossible => return Ok(None),
+            GuidedProof::Open(costly_guesses) => costly_guesses,
+        };
+
+        // Noted now, so that it lists only the guesses from small worlds. It does not mark the claim as failed.
+        self.note_obstacle(&question);
+        // The step may need many rows, as after a guard `count(...) > 40`.
+        // This search only adds guesses to the question. However it ends, the last attempt follows.
+        self.exclude_worlds(evidence, session, &mut question, WorldSize::Crowd)?;
+        self.try_blindly(session, &question, &costly_guesses)
+    }
+
+    /// Collects guesses from ever larger worlds, and tries a proof after each size.
+    fn try_small_worlds(
+        &mut self,
+        evidence: &Evidence<'a>,
+        session: &mut SmtSession<'_>,
+        question: &mut Question<'a>,
+    ) -> Result<GuidedProof, String> {
+        let mut costly_guesses = Vec::new();
+        for spare in 0..=MAX_SPARE {
+            let count_before = question.guesses.len();
+            let worlds = self.exclude_worlds(evidence, session, question, WorldSize::Spare(spare))?;
+            let selected = match &worlds {
+                SmallWorlds::Excluded(used) => question.best(|it| !self.claims[it].is_costly() || used.contains(&it)),
+                SmallWorlds::Unknown => question.all_guesses(),
+                SmallWorlds::Remain => return Ok(GuidedProof::Impossible),
+            };
+
+            let is_new_question = spare == 0 || question.guesses.len() > count_before;
+            if is_new_question
+                && let Some(used) = self.core(session, &question.script, &question.free, &selected, SumLaws::All)?
+            {
+                return Ok(GuidedProof::Found(used));
+            }
+            if matches!(worlds, SmallWorlds::Unknown) {
+                break;
+            }
+            costly_guesses = selected;
+            costly_guesses.retain(|it| self.claims[*it].is_costly() && !question.accepted_costly.contains(it));
+        }
+        Ok(GuidedProof::Open(costly_guesses))
+    }
+
+    /// Returns those of some claims with which a step keeps a claim; `None` if no proof is found.
+    pub(super) fn support_among(
+        &self,
+        session: &mut SmtSession<'_>,
+        claim: usize,
+        step: StepId,
+        assumed: &[usize],
+    ) -> Result<Option<ClaimSet>, String> {
+        let script = self.claims[claim].broken_by(SmtScript::untyped(self.candidates.flow.places, None), step);
+        // The caller has a proof that uses a guess, so there is a script. Without one it would keep that proof.
+        let Some(script) = script else { return Ok(None) };
+        self.core(session, &script, assumed, &[], SumLaws::Basic)
+    }
+
+    /// Tries the guesses so far, and then adds, one at a time, costly ones that no small world asks for. A limit of 100
+    /// rows breaks in none, and the laws of sums may need an equation that follows from the others.
+    fn try_blindly(
+        &mut self,
+        session: &mut SmtSession<'_>,
+        question: &Question<'a>,
+        costly_guesses: &[usize],
+    ) -> Result<Option<ClaimSet>, String> {
+        let script = &question.script;
+        let mut extras: Vec<_> = (0..self.listed).filter(|it| self.claims[*it].is_costly()).collect();
+        for entity in (0..script.named.len()).filter(|entity| !script.named[*entity].is_empty()) {
+            let aggregates = self.candidates.with_aggregates(EntityId(entity));
+            extras.extend(aggregates.into_iter().map(|guess| self.add(guess)));
+        }
+
+        let cheap_guesses = question.best(|it| !self.claims[it].is_costly());
+        let guesses = [question.accepted_costly.as_slice(), costly_guesses, cheap_guesses.as_slice()].concat();
+        let mut seen: ClaimSet = guesses.iter().chain(&question.free).chain(&self.failed).copied().collect();
+        let reads_summed_rows =
+            |claim: usize| self.claims[claim].entities().into_iter().flatten().any(|entity| script.sums_over(entity));
+        extras.retain(|claim| seen.insert(*claim) && reads_summed_rows(*claim));
+
+        if let Some(used) = self.core(session, script, &question.free, &guesses, SumLaws::All)? {
+            return Ok(Some(used));
+        }
+        for added in extras.into_iter().take(MAX_BLIND_TRIES) {
+            let extended = [guesses.as_slice(), &[added]].concat();
+            if let Some(used) = self.core(session, script, &question.free, &extended, SumLaws::Basic)? {
+                return Ok(Some(used));
+            }
+        }
+        Ok(None)
+    }
+}

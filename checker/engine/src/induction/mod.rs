@@ -1,0 +1,68 @@
+//! Proves safety rules by induction with an SMT solver, and asks it for paths.
+//!
+//! Take `always covered: all a in Account: a.balance >= 0`. For each outcome that changes an account, the solver is asked
+//! for a world that satisfies the rule, and a step from it that breaks the rule. If there is none, the rule is proved. If
+//! there is one, its world may be unreachable, and the inference seeks an invariant that excludes it.
+//!
+//! | modules | job |
+//! |---|---|
+//! | `strategy` | the tasks that the plan gives, and what they pass on to each other |
+//! | `claims`, `proof` | the statements of an induction, and their proof |
+//! | `inference` | finds the invariants that a rule needs |
+//! | `counterexample` | shows the step at which an induction fails |
+//! | `paths` | asks for short paths |
+//! | `solver`, `session`, `model` | talk to the solver; `selvedge_smt::encoding` writes the formulas |
+//! | `alone`, `condition` | the induction and single questions, for `selvedge migrate` and `selvedge diff` |
+
+pub(crate) mod alone;
+mod claims;
+mod condition;
+mod counterexample;
+mod inference;
+mod model;
+mod paths;
+mod proof;
+mod session;
+mod solver;
+mod strategy;
+
+pub use condition::{ConditionSolver, Satisfiability};
+pub(crate) use strategy::SolverTask;
+
+use crate::evidence::{Evidence, Setting};
+use crate::runs::{RandomRuns, RunCorpus};
+use selvedge_spec::ir::Expr;
+use strategy::InductionState;
+
+/// What the tasks of the solver leave to later ones.
+#[derive(Default)]
+pub(crate) struct ProverState<'a> {
+    induction: Option<InductionState<'a>>,
+    /// True if the solver is missing or has failed, or a limit has ended it.
+    has_ended: bool,
+    /// The conditions about worlds that the inductions have assumed and proved.
+    invariants: Vec<Expr>,
+}
+
+/// The solver, at work on the evidence of a check.
+pub(crate) struct Prover<'e, 'a> {
+    setting: &'a Setting<'a>,
+    evidence: &'e mut Evidence<'a>,
+    corpus: &'e mut RunCorpus,
+    state: &'e mut ProverState<'a>,
+}
+
+impl<'e, 'a> Prover<'e, 'a> {
+    pub(crate) fn new(
+        evidence: &'e mut Evidence<'a>,
+        corpus: &'e mut RunCorpus,
+        state: &'e mut ProverState<'a>,
+    ) -> Self {
+        Self { setting: evidence.setting, evidence, corpus, state }
+    }
+
+    /// The random runs, which continue the solver's paths and refute its guesses.
+    fn runs(&mut self) -> RandomRuns<'_, 'a> {
+        RandomRuns::new(self.evidence, self.corpus)
+    }
+}

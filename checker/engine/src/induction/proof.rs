@@ -1,0 +1,221 @@
+//! Proves safety rules by induction: they hold in the first worlds, and no step from a world in which they all hold
+//! breaks one.
+//!
+//! A claim that fails is dropped, and the others are proved again without it (the Houdini algorithm). Nothing is
+//! assumed of a world but the claims: even that rows have their types is one of them. So a gap in the static analysis
+//! can cost a proof, but cannot produce one.
+
+use super::Prover;
+use super::claims::{InductiveClaim, StepId, assume};
+use super::solver::{SmtSolver, Tactic};
+use crate::evidence::RuleEvidence;
+use crate::rules::RuleId;
+use selvedge_smt::encoding::script::SmtScript;
+use selvedge_smt::encoding::sums::{RowLimits, limit_rows};
+
+/// A claim that induction does not prove.
+#[derive(Clone)]
+pub(super) struct FailedClaim<'a> {
+    pub(super) claim: InductiveClaim<'a>,
+    pub(super) reason: String,
+    /// The step that may break the claim; `None` if waiting may, or the encoding does not cover the claim or a step.
+    pub(super) step: Option<StepId>,
+    /// Guesses that hold in all runs, and do not exclude that step.
+    pub(super) guesses: Vec<InductiveClaim<'a>>,
+}
+
+/// The evidence that every step keeps a claim.
+#[derive(Default)]
+struct Proof {
+    /// The questions, for a certificate.
+    text: String,
+    row_limits: RowLimits,
+}
+
+impl<'a> Prover<'_, 'a> {
+    /// Drops claims until the rest are inductive together, marks these as proved, and returns the dropped ones. It
+    /// proves nothing if no claim remains that `is_goal`.
+    pub(super) fn prove_all(
+        &mut self,
+        solver: &mut SmtSolver<'_>,
+        claims: &mut Vec<InductiveClaim<'a>>,
+        is_goal: &dyn Fn(&InductiveClaim<'a>) -> bool,
+    ) -> Result<Vec<FailedClaim<'a>>, String> {
+        claims.retain(|claim| claim.holds_at_first(self.setting));
+
+        // `next` goes round the claims, and `proofs` has the proofs of those just before it.
+        let mut failures = Vec::new();
+        let mut next = 0;
+        let mut proofs = Vec::new();
+        while claims.iter().any(|claim| is_goal(claim) && !claim.is_proved) {
+            if proofs.len() == claims.len() {
+                self.record_proofs(claims, &proofs);
+                break;
+            }
+
+            next %= claims.len();
+            match self.prove(solver, &claims[next], claims)? {
+                Ok(proof) => {
+                    proofs.push(proof);
+                    next += 1;
+                }
+                Err(failure) => {
+                    // The proofs so far assumed this claim, unless it is about steps.
+                    if !claims.remove(next).is_about_steps() {
+                        proofs.clear();
+                    }
+                    failures.push(*failure);
+                }
+            }
+        }
+        Ok(failures)
+    }
+
+    fn record_proofs(&mut self, claims: &mut [InductiveClaim<'a>], proofs: &[Proof]) {
+        for claim in claims {
+            if !claim.is_proved
+                && let Some(rule) = claim.rule
+            {
+                let grounds =
+                    vec![format!("Z3 proved it by induction over the steps of the declaration{}", self.generality())];
+                self.evidence.rules[RuleId::declared(rule).0] =
+                    RuleEvidence { grounds, is_inductive: true, ..RuleEvidence::default() };
+            }
+            claim.is_proved = true;
+            if let Some(condition) = claim.condition().filter(|it| !self.state.invariants.contains(it)) {
+                self.state.invariants.push(condition);
+            }
+        }
+
+        for proof in proofs {
+            proof
+                .row_limits
+                .iter()
+                .for_each(|(entity, rows)| limit_rows(&mut self.evidence.row_limits, *entity, *rows));
+            if self.setting.options.unbounded.certificate {
+                self.evidence.report.certificate += &proof.text;
+            }
+        }
+    }
+
+    /// Says which timing and which deliveries a proof covers.
+    fn generality(&self) -> String {
+        let system = self.setting.system;
+        let has_skew = system.bounds.iter().flat_map(|bound| &bound.skew).any(|skew| *skew > 0);
+        let parts = [
+            (self.setting.uses_time, "every instant up to the year 4000"),
+            (system.has_timers(), "any delay of its timers"),
+            (self.setting.uses_time && has_skew, "the greatest skews of its bounds"),
+            (system.commands.iter().any(|it| it.from.is_some()), "messages in any order, with any delay and repeats"),
+        ];
+        let parts: Vec<_> = parts.iter().filter(|(applies, _)| *applies).map(|(_, text)| *text).collect();
+        match &parts[..] {
+            [] => String::new(),
+            [only] => format!(", for {only}"),
+            [others @ .., last] => format!(", for {} and {last}", others.join(", ")),
+        }
+    }
+
+    /// Proves that every step keeps a claim, which is one of `all`. The outer error ends the induction.
+    fn prove(
+        &self,
+        solver: &mut SmtSolver<'_>,
+        claim: &InductiveClaim<'a>,
+        all: &[InductiveClaim<'a>],
+    ) -> Result<Result<Proof, Box<FailedClaim<'a>>>, String> {
+        let mut proof = Proof::default();
+        if claim.is_proved {
+            proof.text =
+                format!("; The induction assumes {}, which a search or an earlier induction proved.\n", claim.name);
+            return Ok(Ok(proof));
+        }
+
+        let mut world = SmtScript::untyped(self.setting.places, None);
+        // A caller without a report starts from stored rows, of whose earlier worlds nothing is known.
+        if self.evidence.has_report && claim.reads_basis() {
+            world.declare_basis();
+        }
+
+        let fail =
+            |reason, step| Ok(Err(Box::new(FailedClaim { claim: claim.clone(), reason, step, guesses: Vec::new() })));
+        let waiting = claim.broken_by_waiting(&world).map(|script| (None, script));
+        let commands = claim.steps(self.setting.places.system).into_iter();
+        let commands = commands.filter_map(|step| Some((Some(step), claim.broken_by(world.clone(), step)?)));
+
+        for (step, script) in commands.chain(waiting) {
+            if let Some(construct) = script.unsupported {
+                return fail(format!("induction does not cover {construct}"), None);
+            }
+
+            let name = step.map_or("waiting".to_owned(), |step| self.step_name(step));
+            if !refute(solver, &script, claim, all, &format!("{name} breaks {}", claim.name), &mut proof)? {
+                let kept = match step {
+                    Some(_) => format!("`{name}` keeps the rule"),
+                    None => "the rule stays true while time passes, however late the timers are".to_owned(),
+                };
+                // The scripts that infer invariants and show a step have no basis.
+                let step = if script.has_basis { None } else { step };
+                return fail(format!("Z3 could not prove that {kept}"), step);
+            }
+        }
+        Ok(Ok(proof))
+    }
+
+    pub(super) fn step_name(&self, step: StepId) -> String {
+        let (command, outcome) = step;
+        let command = self.setting.places.system.command(command);
+        format!("{}.{}", command.name, command.outcome(outcome).name)
+    }
+}
+
+/// Returns true, and extends the proof, if no world that satisfies all claims has the step of a script.
+///
+/// Each try assumes some of the claims and some laws, so `unsat` for any of them is a proof; `unknown` is none. The
+/// cheap ones come first, because a needless assumption can make Z3 give up.
+fn refute(
+    solver: &mut SmtSolver<'_>,
+    broken: &SmtScript<'_>,
+    claim: &InductiveClaim<'_>,
+    all: &[InductiveClaim<'_>],
+    title: &str,
+    proof: &mut Proof,
+) -> Result<bool, String> {
+    let mut asked = Vec::new();
+    let mut ask = |script: &SmtScript<'_>, tactic: Tactic, row_limits: RowLimits| -> Result<bool, String> {
+        let question = (tactic, script.text.clone());
+        let is_refuted = !asked.contains(&question) && solver.refutes(&script.text, tactic)?;
+        asked.push(question);
+        if is_refuted {
+            proof.text += &tactic.certificate(&script.text, title);
+            row_limits.into_iter().for_each(|(entity, rows)| limit_rows(&mut proof.row_limits, entity, rows));
+        }
+        Ok(is_refuted)
+    };
+
+    let mut few = broken.clone();
+    assume(&mut few, all.iter().filter(|other| !other.is_costly() || std::ptr::eq(*other, claim)));
+    if ask(&few, Tactic::Triggers, RowLimits::new())? {
+        return Ok(true);
+    }
+    let mut whole = broken.clone();
+    assume(&mut whole, all);
+
+    // The limits on rows follow from the types of the terms.
+    let entity_count = broken.named.len();
+    let has_types = all.iter().filter(|other| other.is_about_types()).count() == entity_count;
+    // Some of these combinations give the same script, which `ask` sends only once.
+    for has_more_laws in [false, true] {
+        for is_exact in [false, has_types] {
+            for mut script in [few.clone(), whole.clone()] {
+                if has_more_laws {
+                    script.relate_sums_further();
+                }
+                let row_limits = if is_exact { script.assume_exact_sums() } else { RowLimits::new() };
+                if ask(&script, Tactic::Triggers, row_limits)? {
+                    return Ok(true);
+                }
+            }
+        }
+    }
+    ask(&whole, Tactic::Models, RowLimits::new())
+}

@@ -1,0 +1,184 @@
+//! The tasks of the solver, and what they pass on to each other.
+
+use super::Prover;
+use super::alone::{Inference, ProofTask};
+use super::claims::InductiveClaim;
+use super::proof::FailedClaim;
+use super::session::SmtSession;
+use super::solver::SmtSolver;
+use crate::evidence::Evidence;
+use crate::rules::RuleId;
+use selvedge_smt::guesses::candidates::Breadth;
+
+/// The ranges of guesses of the plain inference, and of the wide one.
+const PLAIN: [Breadth; 2] = [Breadth::Plain, Breadth::Pairs];
+const WIDE: [Breadth; 2] = [Breadth::Wide, Breadth::Long];
+
+/// Something that the plan can ask of the solver.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum SolverTask {
+    Induction,
+    /// Runs towards the commands at which the induction has failed.
+    AimedRuns,
+    /// Asks for the worlds in which the induction fails.
+    FailingSteps,
+    NarrowInference,
+    PlainInference,
+    WideInference,
+    PathsToOutcomes,
+    PathsForRules,
+}
+
+/// An induction that has run, and to which inference can add.
+pub(super) struct InductionState<'a> {
+    pub(super) solver: SmtSolver<'a>,
+    pub(super) proved: Vec<InductiveClaim<'a>>,
+    pub(super) failures: Vec<FailedClaim<'a>>,
+}
+
+impl<'a> Prover<'_, 'a> {
+    /// Carries out a task. A note tells if that fails.
+    pub(crate) fn carry_out(&mut self, task: SolverTask) {
+        if self.state.has_ended && task != SolverTask::FailingSteps {
+            return;
+        }
+
+        let mut induction = self.state.induction.take();
+        if let Err(reason) = self.ask_solver(task, &mut induction) {
+            self.state.has_ended = true;
+            self.evidence.kept.is_cut_short = true;
+            self.evidence.note(match task {
+                SolverTask::Induction => format!("Induction proved nothing: {reason}."),
+                _ => format!("The search for invariants and paths ended early: {reason}."),
+            });
+        }
+        if let Some(Err(reason)) = induction.as_ref().map(|it| it.solver.check_time()) {
+            self.evidence.note(format!("{reason}."));
+        }
+        self.state.induction = induction;
+    }
+
+    fn ask_solver(&mut self, task: SolverTask, induction: &mut Option<InductionState<'a>>) -> Result<(), String> {
+        let any = &|_| true;
+        match (task, induction) {
+            (SolverTask::Induction, induction) => *induction = Some(self.start_with_induction()?),
+            (SolverTask::AimedRuns, Some(state)) => self.aim_at(&state.failures),
+            (SolverTask::PathsToOutcomes, _) => self.find_paths(Evidence::coverage_goals)?,
+            (SolverTask::PathsForRules, _) => self.find_paths(Evidence::rule_goals)?,
+            (SolverTask::FailingSteps, Some(state)) => _ = self.explain(state),
+            (SolverTask::NarrowInference, Some(state)) => self.infer_invariants(&[Breadth::Narrow], state, any)?,
+            (SolverTask::PlainInference, Some(state)) => self.infer_invariants(&PLAIN, state, any)?,
+            (SolverTask::WideInference, Some(state)) => {
+                let goals = self.evidence.rule_goals();
+                self.infer_invariants(&WIDE, state, any)?;
+                // A rule that is proved now needs its premise, and no longer takes work from the others.
+                if self.evidence.rule_goals() != goals {
+                    self.find_paths(Evidence::rule_goals)?;
+                }
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    /// Runs only the induction, with inferred invariants. Returns each rule that fails, with the integers of the step
+    /// that breaks it.
+    pub(super) fn prove_alone(&mut self, task: ProofTask<'_>) -> Result<Vec<(usize, Vec<i128>)>, String> {
+        if task.inference != Inference::None {
+            self.evidence.read_proof_file();
+        }
+        let state = &mut self.start_with_induction()?;
+
+        let rules = &self.setting.places.system.rules;
+        let is_goal = &|rule: usize| (task.is_goal)(&rules[rule]);
+        if task.inference != Inference::None && state.failures.iter().filter_map(|it| it.claim.rule).any(is_goal) {
+            self.runs().follow_kept_paths();
+            self.runs().run_randomly();
+            if !self.evidence.has_searches {
+                self.infer_invariants(&[Breadth::Narrow], state, is_goal)?;
+            }
+            if task.inference == Inference::Wide {
+                self.runs().run_longer();
+                self.infer_invariants(&[PLAIN, WIDE].concat(), state, is_goal)?;
+            } else {
+                self.infer_invariants(&[Breadth::Plain], state, is_goal)?;
+            }
+        }
+        let numbers = self.explain(state);
+        self.evidence.stop().map_or(Ok(numbers), |stop| Err(stop.reason().to_owned()))
+    }
+
+    fn start_with_induction(&mut self) -> Result<InductionState<'a>, String> {
+        let mut solver = SmtSolver::start(self.setting.options, self.setting.started)?;
+
+        // Each claim that fails makes the others start again. Types, references and facts seldom need a rule, so they go first.
+        let (mut proved, rules): (Vec<_>, Vec<_>) = self.claims().into_iter().partition(|claim| claim.rule.is_none());
+        let again = self.prove_all(&mut solver, &mut proved, &|_| true)?;
+        proved.extend(again.into_iter().map(|failure| failure.claim).chain(rules));
+        for kept in &self.evidence.kept.invariants {
+            proved.push(InductiveClaim::invariant(kept.name.clone(), kept.condition.clone()));
+        }
+
+        let failures = self.prove_all(&mut solver, &mut proved, &|_| true)?;
+        self.evidence.kept.is_examined = true;
+        self.report_kept(&proved);
+        Ok(InductionState { solver, proved, failures })
+    }
+
+    /// Aims runs at the commands that may break the open rules.
+    fn aim_at(&mut self, failures: &[FailedClaim<'a>]) {
+        let mut short = None;
+        for failure in failures {
+            if let Some(rule) = failure.claim.rule
+                && self.evidence.is_open(rule)
+                && let Some((command, _)) = failure.step
+            {
+                let short = short.get_or_insert_with(|| self.runs().short_runs());
+                self.runs().aim_at_rule(rule, command, short);
+            }
+        }
+    }
+
+    /// Records why each rule and lemma that is still unproved fails. Returns these rules, with the integers of their steps.
+    fn explain(&mut self, state: &InductionState<'a>) -> Vec<(usize, Vec<i128>)> {
+        let claims = self.unbroken_claims(state);
+        let mut session = None;
+        let mut numbers = Vec::new();
+        for failure in &state.failures {
+            let lemma = self.evidence.kept.lemma(&failure.claim.name);
+            // Only a caller without searches of its own takes the numbers, also for a rule that a run has broken.
+            let needs_reason = match failure.claim.rule {
+                Some(rule) => !self.evidence.has_report || self.evidence.is_open(rule),
+                None => lemma.is_some(),
+            };
+            if !needs_reason {
+                continue;
+            }
+
+            let session =
+                session.get_or_insert_with(|| SmtSession::start(self.setting.options, self.setting.started, 0).ok());
+            let shown = session.as_mut().and_then(|session| self.counterexample(session, failure, &claims).ok());
+            let reason = match (failure.claim.rule, lemma) {
+                (Some(rule), _) => &mut self.evidence.rules[RuleId::declared(rule).0].failed_induction,
+                (None, Some(lemma)) => &mut self.evidence.kept.invariants[lemma].obstacle,
+                (None, None) => continue,
+            };
+
+            // If the solver has ended, a note says so. The step that it has shown before remains, or else the plain reason.
+            if let Some(shown) = shown {
+                *reason = Some(shown.text);
+                numbers.extend(failure.claim.rule.map(|rule| (rule, shown.numbers)));
+            } else if reason.is_none() {
+                *reason = Some(failure.reason.clone());
+            }
+        }
+        numbers
+    }
+
+    /// Lists the proved claims, and then the failed ones, apart from the rules that a path breaks.
+    pub(super) fn unbroken_claims(&self, state: &InductionState<'a>) -> Vec<InductiveClaim<'a>> {
+        let failed = state.failures.iter().map(|failure| &failure.claim);
+        let unbroken = failed.filter(|claim| claim.rule.is_none_or(|rule| self.evidence.is_unbroken(rule)));
+        state.proved.iter().chain(unbroken).cloned().collect()
+    }
+}

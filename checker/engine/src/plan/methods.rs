@@ -1,0 +1,122 @@
+//! The methods without a bound as the plan sees them: when each is needed, and how it is applied.
+
+use super::ProofMethod;
+use crate::cutoff::{Cutoffs, PostponedSearch};
+use crate::evidence::Evidence;
+#[cfg(feature = "solver")]
+use crate::induction::{Prover, ProverState, SolverTask};
+use crate::progress::Stage;
+use crate::runs::{RandomRuns, RunCorpus, one_sided_rules, small_counters};
+
+/// The evidence of one check, and the state of each method. Only the plan knows them all.
+pub(super) struct Methods<'e, 'a> {
+    pub(super) evidence: &'e mut Evidence<'a>,
+    corpus: RunCorpus,
+    postponed: Vec<PostponedSearch>,
+    #[cfg(feature = "solver")]
+    prover: ProverState<'a>,
+}
+
+impl<'e, 'a> Methods<'e, 'a> {
+    pub(super) fn new(evidence: &'e mut Evidence<'a>) -> Self {
+        Self {
+            evidence,
+            corpus: RunCorpus::default(),
+            postponed: Vec::new(),
+            #[cfg(feature = "solver")]
+            prover: ProverState::default(),
+        }
+    }
+
+    pub(super) fn runs(&mut self) -> RandomRuns<'_, 'a> {
+        RandomRuns::new(self.evidence, &mut self.corpus)
+    }
+
+    fn cutoffs(&mut self) -> Cutoffs<'_, 'a> {
+        Cutoffs::new(self.evidence, &mut self.postponed)
+    }
+
+    /// Returns true if a method could decide something that is open.
+    pub(super) fn needs(&mut self, method: ProofMethod) -> bool {
+        let evidence = &mut *self.evidence;
+        if evidence.fails_fast() {
+            return false;
+        }
+
+        let lacks_path = evidence.lacks_path();
+        match method {
+            ProofMethod::Cutoffs | ProofMethod::ShortCutoffs => evidence.has_searches,
+            ProofMethod::LongCutoffs => !self.postponed.is_empty() && evidence.stop().is_none(),
+            ProofMethod::KeptPaths => !evidence.kept.paths.is_empty(),
+            ProofMethod::VariedRuns => lacks_path && !evidence.has_searches,
+            ProofMethod::RandomRuns => lacks_path || evidence.reason_for_runs.is_some(),
+            ProofMethod::RepeatedTimers => lacks_path && evidence.setting.system.has_timers(),
+            ProofMethod::RaisedCounters => lacks_path && !small_counters(evidence.setting.system).is_empty(),
+            // Two rows can starve each other, and a search for cycles among three rarely ends within its budget.
+            ProofMethod::SmallBound(rows) => {
+                evidence.stop().is_none() && (lacks_path || rows < 3 && evidence.has_open_liveness())
+            }
+            ProofMethod::AimedRuns | ProofMethod::NarrowInference => evidence.has_open_rule() && !evidence.has_searches,
+            ProofMethod::Induction
+            | ProofMethod::FailingSteps
+            | ProofMethod::LongerRuns
+            | ProofMethod::PlainInference
+            | ProofMethod::WideInference => evidence.has_open_rule(),
+            ProofMethod::PathsToOutcomes => !evidence.coverage_goals().is_empty(),
+            ProofMethod::PathsForRules => !evidence.rule_goals().is_empty(),
+            ProofMethod::SkippedSteps => !one_sided_rules(evidence).is_empty(),
+            ProofMethod::RemainingInBound if evidence.adds_to_bounds => evidence.has_open_liveness(),
+            ProofMethod::RemainingInBound => !evidence.rules_for_bound().is_empty(),
+        }
+    }
+
+    /// Applies a method that searches no bound.
+    pub(super) fn apply(&mut self, method: ProofMethod) {
+        self.evidence.setting.options.watch.begin(Stage::Worlds, None);
+        match method {
+            ProofMethod::Cutoffs => self.search_arrangements(false),
+            ProofMethod::ShortCutoffs => self.search_arrangements(true),
+            ProofMethod::LongCutoffs => self.cutoffs().search_postponed(),
+            ProofMethod::KeptPaths => self.runs().follow_kept_paths(),
+            ProofMethod::VariedRuns => self.runs().vary_runs(),
+            ProofMethod::RandomRuns => self.runs().run_randomly(),
+            ProofMethod::RepeatedTimers => self.runs().repeat_timers(),
+            ProofMethod::RaisedCounters => self.runs().raise_counters(),
+            ProofMethod::LongerRuns => self.runs().run_longer(),
+            ProofMethod::SkippedSteps => self.runs().try_skipped_steps(),
+            _ => self.use_solver(method),
+        }
+    }
+
+    fn search_arrangements(&mut self, may_be_postponed: bool) {
+        self.cutoffs().search_arrangements(may_be_postponed);
+
+        // These runs take the place of the searches that lists rule out.
+        if self.evidence.setting.uses_elements {
+            self.runs().run_randomly();
+        }
+    }
+
+    #[cfg(feature = "solver")]
+    fn use_solver(&mut self, method: ProofMethod) {
+        let task = match method {
+            ProofMethod::Induction => SolverTask::Induction,
+            ProofMethod::AimedRuns => SolverTask::AimedRuns,
+            ProofMethod::FailingSteps => SolverTask::FailingSteps,
+            ProofMethod::NarrowInference => SolverTask::NarrowInference,
+            ProofMethod::PlainInference => SolverTask::PlainInference,
+            ProofMethod::WideInference => SolverTask::WideInference,
+            ProofMethod::PathsToOutcomes => SolverTask::PathsToOutcomes,
+            ProofMethod::PathsForRules => SolverTask::PathsForRules,
+            _ => return,
+        };
+        Prover::new(self.evidence, &mut self.corpus, &mut self.prover).carry_out(task);
+    }
+
+    #[cfg(not(feature = "solver"))]
+    fn use_solver(&mut self, method: ProofMethod) {
+        if method == ProofMethod::FailingSteps {
+            self.evidence.note("Induction was not tried: enable the feature `solver` of `selvedge-engine`.".to_owned());
+        }
+    }
+}

@@ -1,0 +1,160 @@
+//! Random runs that aim at one command.
+//!
+//! A fault of a command often shows only beside rows that need many steps of their own, and a plain run rarely has both.
+//! So an aimed run begins with a short run to any cell, and goes on with just the commands that lead to its aim.
+
+use super::RandomRuns;
+use super::inputs::RandomInputs;
+use crate::simulation::tenants::edit_tenants;
+use crate::simulation::{Run, RunStep};
+use crate::state_graph::Cell;
+use selvedge_spec::internal::places::sort_of;
+use selvedge_spec::interpret::{Value, admits};
+use selvedge_spec::ir::{CommandId, System};
+
+/// The random commands after the short run.
+const COMMANDS: usize = 24;
+
+/// The most cells that get a short run.
+const MAX_CELLS: usize = 128;
+
+impl RandomRuns<'_, '_> {
+    /// Returns short runs to the cells that were reached last, also with small numbers if these lead there too.
+    pub(crate) fn short_runs(&self) -> Vec<Run> {
+        let mut short = Vec::new();
+        for run in self.corpus.beginnings.iter().rev().take(MAX_CELLS).take_while(|_| self.evidence.stop().is_none()) {
+            let mut run = run.clone();
+            let Some(last) = run.steps.pop() else { continue };
+            let mut run = self.needed_for(run, &last);
+            run.steps.push(last);
+
+            let small = with_small_numbers(self.setting.system, run.clone());
+            if self.last_cells(&small) == self.last_cells(&run) {
+                short.push(small);
+            }
+            short.push(run);
+        }
+        short
+    }
+
+    /// Returns the cells that the last step of a run reaches; `None` if that step is not possible.
+    fn last_cells(&self, run: &Run) -> Option<Vec<Cell>> {
+        let mut simulation = self.setting.simulation(run.first);
+        let mut last = None;
+        for step in &run.steps {
+            last = simulation.take(step);
+        }
+        last.map(|taken| taken.cells)
+    }
+
+    /// Draws a run; `None` if no short run ends with the command.
+    pub(super) fn aimed_run(&self, aim: CommandId, short: &[Run], inputs: &mut RandomInputs<'_>) -> Option<Run> {
+        let to_aim = short.iter().filter(|run| run.steps.last().and_then(command_of) == Some(aim));
+        let to_aim = inputs.random.choice(to_aim.collect::<Vec<_>>())?;
+        inputs.keep_to(to_aim.steps.iter().filter_map(command_of));
+
+        let mut run = inputs.random.choice(short)?.clone();
+        let mut simulation = self.setting.end_of(&run);
+        for _ in 0..COMMANDS {
+            simulation.take_and_record(inputs.wait(&simulation), &mut run.steps);
+            simulation.take_and_record(inputs.command(&simulation), &mut run.steps);
+        }
+
+        if inputs.one_in(3) {
+            let of_other_tenant = self.setting.system.tenant().is_some() && inputs.random.bool();
+            run = with_twins(self.setting.system, run, of_other_tenant, inputs.random.bool());
+        }
+        Some(run)
+    }
+
+    /// Seeks a path that breaks a declared rule about worlds, by a command for which its induction has failed.
+    #[cfg(feature = "solver")]
+    pub(crate) fn aim_at_rule(&mut self, index: usize, aim: CommandId, short: &[Run]) {
+        use selvedge_spec::interpret::Scope;
+        use selvedge_spec::ir::{Rule, RuleBody, RuleKind};
+
+        /// The aimed runs for each short one.
+        const RUNS: usize = 5;
+
+        let system = self.setting.system;
+        let Some(Rule { body: RuleBody::World(condition), kind, .. }) = system.rules.get(index) else { return };
+        let mut inputs = self.random_inputs();
+
+        for _ in 0..RUNS * short.len() {
+            if !self.evidence.is_open(index) || self.evidence.stop().is_some() {
+                return;
+            }
+            let Some(run) = self.aimed_run(aim, short, &mut inputs) else { return };
+
+            let mut simulation = self.setting.simulation(run.first);
+            let breaks_rule = run.steps.iter().any(|step| {
+                let has_effect = simulation.take(step).is_some_and(|taken| taken.has_effect);
+                let scope = Scope::world(system, &simulation.world).at(simulation.now);
+                has_effect && scope.holds(condition).ok() == Some(*kind == RuleKind::Never)
+            });
+            if breaks_rule {
+                self.evidence.follow(run, super::FOUND_BY_RUN);
+            }
+        }
+    }
+}
+
+fn command_of(step: &RunStep) -> Option<CommandId> {
+    if let RunStep::Command(id, _) = step { Some(*id) } else { None }
+}
+
+/// Brings each number as near to 1 as its type allows, so that few further steps reach a limit.
+fn with_small_numbers(system: &System, mut run: Run) -> Run {
+    for step in &mut run.steps {
+        let RunStep::Command(id, input) = step else { continue };
+        for (field, value) in system.command(*id).inputs.iter().zip(&mut input.0) {
+            if let Some(Value::Int(_)) = value {
+                let (sort, (low, high)) = sort_of(system, &field.ty);
+                *value = Some(sort.value(1.clamp(low, high)));
+            }
+        }
+    }
+    run
+}
+
+/// Sends each command a second time, for another tenant or else with other texts. Each row then has a twin, with which
+/// a faulty condition can confuse it.
+fn with_twins(system: &System, run: Run, of_other_tenant: bool, is_twin_first: bool) -> Run {
+    let mut steps = Vec::new();
+    for step in run.steps {
+        let RunStep::Command(id, mut input) = step.clone() else {
+            steps.push(step);
+            continue;
+        };
+
+        // A longer text may not fit its type, and no client can send such a command.
+        let mut is_admitted = true;
+        for (field, value) in system.command(id).inputs.iter().zip(&mut input.0) {
+            let Some(value) = value else { continue };
+            if !of_other_tenant {
+                *value = twin(value);
+            }
+            edit_tenants(system, &field.ty, value, &mut |tenant| *tenant = twin(tenant));
+            is_admitted &= admits(system, &field.ty, value);
+        }
+        if !is_admitted {
+            steps.push(step);
+            continue;
+        }
+
+        let copy = RunStep::Command(id, input);
+        steps.extend(if is_twin_first { [copy, step] } else { [step, copy] });
+    }
+    Run { first: run.first, steps }
+}
+
+/// Adds a mark to each text of a value, or removes it. So doing this twice keeps a tenant.
+fn twin(value: &Value) -> Value {
+    match value {
+        Value::Text(text) => {
+            Value::Text(text.strip_suffix('2').map_or_else(|| format!("{text}2"), str::to_owned).into())
+        }
+        Value::Record(fields) => Value::Record(fields.iter().map(|field| field.as_ref().map(twin)).collect()),
+        other => other.clone(),
+    }
+}

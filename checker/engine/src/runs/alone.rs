@@ -1,0 +1,175 @@
+//! Random runs without searches and proofs, for callers that only ask whether faulty code is caught, or need examples.
+
+use super::{FOUND_BY_RUN, RandomRuns, with_runs};
+use crate::declaration::{CommandError, Declaration};
+use crate::evidence::{MakeSubject, interpreter};
+use crate::options::Options;
+use crate::report::Report;
+use crate::report::internal::without_text;
+use crate::simulation::{Run, RunStep};
+use selvedge_spec::internal::inserted;
+use selvedge_spec::interpret::{Input, World, step_at};
+use selvedge_spec::ir::{CommandId, System};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The runs that all mutants share, for each short run.
+const SHARED_RUNS: usize = 100;
+
+/// One in this many shared runs has no aim.
+const PLAIN_SHARE: usize = 8;
+
+/// The most runs in which a mutant has another result, and yet breaks no rule.
+const MAX_MISSES: usize = 50;
+
+/// The number of runs for one mutant.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RunEffort {
+    /// Those with which a check begins.
+    First,
+    /// About ten times as many.
+    Longest,
+}
+
+/// A mutant whose fault lies in the declaration of some commands.
+#[expect(missing_debug_implementations, reason = "it has a function")]
+pub struct ChangedCommands<'a> {
+    /// The changed declaration.
+    pub system: &'a System,
+    /// The commands that differ in it.
+    pub commands: Vec<CommandId>,
+    /// Creates the mutant.
+    pub make: MakeSubject<'a>,
+}
+
+/// Executes the random runs of a check without a bound, until one breaks a rule that `is_sought`. Only the violations of
+/// the report have a meaning.
+///
+/// # Errors
+/// As [`check_unbounded`](crate::unbounded::check_unbounded).
+pub fn seek_violation(
+    declaration: &Declaration,
+    options: &Options,
+    make: MakeSubject<'_>,
+    is_sought: &dyn Fn(&str) -> bool,
+    effort: RunEffort,
+) -> Result<Report, CommandError> {
+    with_runs(declaration, options, make, |mut runs| {
+        runs.evidence.seek_only(is_sought);
+        runs.run_randomly();
+        if effort == RunEffort::Longest {
+            runs.run_longest();
+        }
+        runs.evidence.report()
+    })
+}
+
+/// Seeks violations for several mutants in many further runs, which are drawn once for all. A mutant executes only those
+/// in which one of its commands has another result. `is_caught` gets its index and the report of such a run.
+///
+/// # Errors
+/// As [`seek_violation`].
+pub fn seek_violations_together(
+    declaration: &Declaration,
+    options: &Options,
+    mutants: &[ChangedCommands<'_>],
+    is_sought: &dyn Fn(&str) -> bool,
+    is_caught: &mut dyn FnMut(usize, &Report) -> bool,
+) -> Result<(), CommandError> {
+    let execute = |mutant: usize, run: &Run| {
+        with_runs(declaration, options, mutants[mutant].make, |runs| {
+            runs.evidence.seek_only(is_sought);
+            runs.evidence.follow(run.clone(), FOUND_BY_RUN);
+            runs.evidence.report()
+        })
+    };
+
+    with_runs(declaration, options, &interpreter, |mut runs| {
+        runs.evidence.seek_only(is_sought);
+        runs.run_randomly();
+        let short = runs.short_runs();
+        let mut inputs = runs.random_inputs();
+        let mut open: BTreeSet<_> = (0..mutants.len()).collect();
+        let mut misses = vec![0; mutants.len()];
+
+        for number in 0..SHARED_RUNS * short.len() {
+            let aims: BTreeSet<&CommandId> = inserted(open.iter().flat_map(|mutant| &mutants[*mutant].commands));
+            let Some(aim) = inputs.random.choice(aims) else { break };
+            if runs.evidence.stop().is_some() {
+                break;
+            }
+
+            let aimed = if number % PLAIN_SHARE == 0 { None } else { runs.aimed_run(*aim, &short, &mut inputs) };
+            let run =
+                aimed.unwrap_or_else(|| runs.extended(short[inputs.random.usize(..short.len())].clone(), &mut inputs));
+
+            for mutant in runs.differing(&run, mutants, &open) {
+                misses[mutant] += 1;
+                if is_caught(mutant, &execute(mutant, &run)?) || misses[mutant] == MAX_MISSES {
+                    open.remove(&mutant);
+                }
+            }
+        }
+        Ok(())
+    })?
+}
+
+/// Returns the commands of some runs that together reach as many cells as they can, each with the world before it, and
+/// each command for each row at their ends. These worlds also have rows of hidden entities, after those of the declared ones.
+#[must_use]
+pub fn example_steps(system: &System) -> Vec<(World, CommandId, Input)> {
+    let declaration = without_text(system.as_declared().clone());
+    let collect = |mut runs: RandomRuns<'_, '_>| {
+        runs.evidence.seek_only(&|_| false);
+        runs.run_randomly();
+
+        let mut steps = BTreeSet::new();
+        let mut ends = Vec::new();
+        for run in &runs.corpus.beginnings {
+            let mut simulation = runs.setting.simulation(run.first);
+            for step in &run.steps {
+                if let RunStep::Command(id, input) = step {
+                    steps.insert((simulation.world.clone(), *id, input.clone()));
+                }
+                simulation.take(step);
+            }
+
+            ends.push(simulation.world);
+        }
+
+        // No run sends a message to a row that cannot have caused it, but the command has an answer for that too.
+        let inputs: BTreeMap<_, _> = inserted(steps.iter().map(|(_, id, input)| (*id, input.clone())));
+        for world in &ends {
+            for (id, input) in &inputs {
+                let command = runs.setting.system.command(*id);
+                for row in world.rows(command.entity) {
+                    let mut input = input.clone();
+                    input.0[command.key_input] = Some(row.key.clone());
+                    steps.insert((world.clone(), *id, input));
+                }
+            }
+        }
+        steps.into_iter().collect()
+    };
+    with_runs(&declaration, &Options::default(), &interpreter, collect).unwrap_or_default()
+}
+
+impl RandomRuns<'_, '_> {
+    /// Lists the open mutants that have another result for some command of a run.
+    fn differing(&self, run: &Run, mutants: &[ChangedCommands<'_>], open: &BTreeSet<usize>) -> BTreeSet<usize> {
+        let mut simulation = self.setting.simulation(run.first);
+        let mut found = BTreeSet::new();
+        for step in &run.steps {
+            let mut differing = Vec::new();
+            if let RunStep::Command(id, input) = step {
+                let result = |system| step_at(system, &simulation.world, *id, input, simulation.now).ok();
+                let declared = std::cell::LazyCell::new(|| result(self.setting.system));
+                let concerned = open.iter().copied().filter(|mutant| mutants[*mutant].commands.contains(id));
+                differing.extend(concerned.filter(|mutant| result(mutants[*mutant].system) != *declared));
+            }
+            if simulation.take(step).is_some() {
+                found.extend(differing);
+            }
+        }
+        found
+    }
+}

@@ -1,0 +1,81 @@
+//! Compares generated code with its declaration in random runs, and asks nothing about the design.
+//!
+//! A proof is about the declaration. It says something about a program only if the generated code does the same, so a
+//! user's plain `cargo test` runs this comparison. It has to be quick in an unoptimised build, and needs no solver.
+
+use super::with_runs;
+use crate::declaration::{CommandError, Declaration};
+use crate::evidence::MakeSubject;
+use crate::options::Options;
+use crate::report::Style;
+use crate::report::internal::violation_text;
+use crate::rules::Builtin;
+use crate::verdict::Verdict;
+
+/// The fewest runs. There are more while some outcome has not answered.
+const RUNS: usize = 200;
+
+/// Runs keep one in this many of the steps that change nothing. Faulty code may act just where the declaration does not.
+const IDLE_SHARE: u8 = 3;
+
+/// The result of the runs.
+pub(crate) struct Comparison {
+    /// The description of a difference, with the path to it.
+    pub(crate) difference: Option<String>,
+    /// The names of the outcomes that have not answered.
+    pub(crate) unexecuted: Vec<String>,
+}
+
+/// Executes the runs, until one shows a difference.
+///
+/// # Errors
+/// If the declaration is too large.
+pub(crate) fn compare(declaration: &Declaration, make: MakeSubject<'_>) -> Result<Comparison, CommandError> {
+    let report = with_runs(declaration, &Options::default(), make, |mut runs| {
+        runs.evidence.select(&|name| concerns_code(name) || name == Builtin::EveryOutcomeReached.name());
+        runs.evidence.seek_only(&concerns_code);
+        runs.evidence.prepare()?;
+        runs.corpus.idle_share = Some(IDLE_SHARE);
+
+        runs.follow_kept_paths();
+        runs.run_randomly();
+        runs.run_up_to(RUNS);
+        if runs.evidence.lacks_path() {
+            runs.vary_runs();
+        }
+        Ok::<_, CommandError>(runs.evidence.report())
+    })??;
+
+    // One difference often causes others, whose paths are longer.
+    let violated = report.rules.iter().filter(|rule| concerns_code(&rule.name) && rule.verdict == Verdict::Violated);
+    let first = violated.min_by_key(|rule| rule.path.as_ref().map_or(0, Vec::len));
+    let style = Style { colour: false, width: 100, verbose: false };
+    let difference = first.map(|rule| violation_text(&report, rule, style));
+    Ok(Comparison { difference, unexecuted: report.coverage.outcomes.missing })
+}
+
+/// Returns true for the name of a rule that right code satisfies, whatever the design is.
+fn concerns_code(name: &str) -> bool {
+    let Some(rule) = Builtin::ALL.iter().find(|rule| rule.name() == name) else { return false };
+    match rule {
+        Builtin::OneOutcome
+        | Builtin::DeclaredMoves
+        | Builtin::RejectionsChangeNothing
+        | Builtin::KeepsChangeNothing
+        | Builtin::EffectsAsDeclared
+        | Builtin::OthersUntouched
+        | Builtin::EventsAsDeclared
+        | Builtin::ErrorsAsDeclared
+        | Builtin::DeletedRowsGone
+        | Builtin::ReadYourWrites
+        | Builtin::EventualViewsConverge
+        | Builtin::FactsHold
+        | Builtin::WireAsDeclared => true,
+        Builtin::EventsRebuildRows
+        | Builtin::RowsComeBack
+        | Builtin::EveryOutcomeReached
+        | Builtin::EveryMoveReached
+        | Builtin::EveryStateReached
+        | Builtin::EveryCellReached => false,
+    }
+}

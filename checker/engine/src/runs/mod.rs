@@ -1,0 +1,346 @@
+//! Random runs. They go deeper than a search, and have more rows and other values. They prove nothing; they find paths,
+//! and their worlds refute most wrong guesses of invariants. The seeds are fixed, so a check has the same runs each time.
+//!
+//! | modules | job |
+//! |---|---|
+//! | `inputs`, `text_lengths` | draw commands |
+//! | `aimed`, `deep`, `varied` | runs towards one command, to the end of a counter, and near the longest so far |
+//! | `skipped_steps` | try the rules over steps where they do not apply |
+//! | `alone` | the runs without other methods, for `selvedge mutants` and the test vectors |
+//! | `comparison` | the runs as a test of generated code |
+
+mod aimed;
+pub(crate) mod alone;
+pub(crate) mod comparison;
+mod deep;
+mod inputs;
+mod skipped_steps;
+mod text_lengths;
+mod varied;
+
+pub(crate) use deep::small_counters;
+pub(crate) use skipped_steps::one_sided_rules;
+
+use crate::declaration::{CommandError, Declaration};
+use crate::evidence::{Evidence, MakeSubject, PathGoal, Setting, with_evidence};
+use crate::options::Options;
+use crate::simulation::{Run, RunStep, Simulation};
+use crate::state_graph::Cell;
+use inputs::{RandomInputs, constants_of};
+use selvedge_spec::interpret::World;
+use selvedge_spec::ir::ValueExpr;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// The number of runs at first.
+const RUNS: usize = 100;
+
+/// The most runs that are added while they reach new cells.
+const MAX_RUNS: usize = 2_000;
+
+/// The steps that every run gets.
+const BASE_STEPS: usize = 24;
+
+/// The further steps for each command of the declaration.
+const STEPS_PER_COMMAND: usize = 2;
+
+/// The most commands that add to the steps.
+const MAX_COMMANDS: usize = 50;
+
+/// The commands that a run tries to find one that changes a row.
+const TRIES: usize = 10;
+
+/// A run usually keeps one in this many of the steps that change nothing.
+const IDLE_SHARE: u8 = 32;
+
+/// The most times that a run repeats one command to reach the limit of a counter.
+const MAX_REPEATS: usize = 20_000;
+
+/// The number of detours that are tried before a command of which an outcome has not answered.
+const DETOURS: usize = 100;
+
+/// The most steps of a detour.
+const MAX_DETOUR_STEPS: usize = 6;
+
+/// The grounds of a path from the proof file.
+const FOUND_IN_FILE: &str = "the path is part of one in the proof file, so a shorter one may exist";
+
+/// The grounds of a path from a run.
+const FOUND_BY_RUN: &str = "a random run found the path, so a shorter one may exist";
+
+/// What the runs so far leave to later ones.
+#[derive(Default)]
+pub(crate) struct RunCorpus {
+    /// Replaces [`IDLE_SHARE`].
+    idle_share: Option<u8>,
+    /// The cells that the interpreter has reached.
+    cells: BTreeSet<Cell>,
+    /// The runs up to each step that reached a cell first. Half of the later runs continue one of them.
+    beginnings: Vec<Run>,
+}
+
+impl RunCorpus {
+    /// Records that some cells were reached. Returns true if any of them is new.
+    fn add_cells(&mut self, cells: &[Cell]) -> bool {
+        let known = self.cells.len();
+        self.cells.extend(cells);
+        self.cells.len() > known
+    }
+}
+
+/// The random runs, at work on the evidence of a check.
+pub(crate) struct RandomRuns<'e, 'a> {
+    pub(crate) setting: &'a Setting<'a>,
+    pub(crate) evidence: &'e mut Evidence<'a>,
+    corpus: &'e mut RunCorpus,
+}
+
+impl<'e, 'a> RandomRuns<'e, 'a> {
+    pub(crate) fn new(evidence: &'e mut Evidence<'a>, corpus: &'e mut RunCorpus) -> Self {
+        Self { setting: evidence.setting, evidence, corpus }
+    }
+
+    /// The runs up to each step that reached a cell first.
+    pub(crate) fn beginnings(&self) -> &[Run] {
+        &self.corpus.beginnings
+    }
+
+    /// Executes the first runs, unless that has happened or nothing needs them.
+    pub(crate) fn run_randomly(&mut self) {
+        let is_needed = |evidence: &Evidence<'_>| evidence.reason_for_runs.is_some() || evidence.lacks_path();
+        if self.evidence.run_count > 0 || !is_needed(self.evidence) {
+            return;
+        }
+        let mut inputs = self.random_inputs();
+        self.run_while(RUNS, &mut inputs, &is_needed);
+        self.evidence.runs_stop = self.evidence.stop();
+
+        // Without searches, only runs reach the outcomes, and a large declaration needs many.
+        while !self.evidence.has_searches && self.evidence.run_count < MAX_RUNS {
+            let known = self.corpus.cells.len();
+            self.take_detours(&mut inputs);
+            self.run_while(self.evidence.run_count + RUNS, &mut inputs, &|evidence| {
+                !evidence.coverage_goals().is_empty()
+            });
+            if self.corpus.cells.len() == known {
+                break;
+            }
+        }
+        for run in self.corpus.beginnings.clone() {
+            if !self.evidence.coverage_goals().is_empty() && self.evidence.stop().is_none() {
+                self.repeat_last_command(run, &mut inputs);
+            }
+        }
+    }
+
+    /// Executes the first runs, even if no rule needs them.
+    pub(crate) fn run_at_least_once(&mut self) {
+        self.run_up_to(RUNS);
+    }
+
+    /// Adds runs until there are `count`.
+    pub(crate) fn run_up_to(&mut self, count: usize) {
+        self.run_while(count, &mut self.random_inputs(), &|_| true);
+    }
+
+    /// Seeks the outcomes that have not answered. A run that got one answer from their command has passed most of its
+    /// guards, so this takes a few other steps before that command, and sends it again.
+    fn take_detours(&mut self, inputs: &mut RandomInputs<'_>) {
+        for mut run in self.corpus.beginnings.clone().into_iter().rev() {
+            let Some(last @ RunStep::Command(id, _)) = run.steps.pop() else { continue };
+            let lacks_outcome = |goal: &PathGoal| matches!(goal, PathGoal::Outcome(command, _) if *command == id);
+            if self.evidence.stop().is_some() || !self.evidence.coverage_goals().iter().any(lacks_outcome) {
+                continue;
+            }
+
+            let start = self.setting.end_of(&run);
+            let needed = self.needed_for(run.clone(), &last).steps;
+            for _ in 0..DETOURS {
+                inputs.change_style();
+                let mut simulation = start.clone();
+                let mut detour = Vec::new();
+                for _ in 0..inputs.random.usize(1..=MAX_DETOUR_STEPS) {
+                    let is_varied = inputs.random.bool();
+                    let step =
+                        if is_varied { inputs.varied(&needed, &simulation) } else { inputs.command(&simulation) };
+                    simulation.take_and_record(step, &mut detour);
+                }
+
+                let cells = simulation.take(&last).map(|taken| taken.cells).unwrap_or_default();
+                if self.corpus.add_cells(&cells) {
+                    let steps = [&run.steps[..], &detour, std::slice::from_ref(&last)].concat();
+                    self.corpus.beginnings.push(Run { steps: steps.clone(), ..run });
+                    self.evidence.follow(Run { steps, ..run }, FOUND_BY_RUN);
+                }
+            }
+        }
+    }
+
+    /// Drops the steps of a run without which a further step gets the same answer.
+    fn needed_for(&self, run: Run, next: &RunStep) -> Run {
+        let answers = |run: &Run| self.setting.end_of(run).take(next).map(|taken| taken.cells);
+        let expected = answers(&run);
+        run.shortened(|shorter| answers(shorter) == expected)
+    }
+
+    /// Adds more runs while a rule is open.
+    pub(crate) fn run_longer(&mut self) {
+        self.run_while(4 * RUNS, &mut self.random_inputs(), &|evidence| evidence.has_open_rule());
+    }
+
+    /// Adds still more runs, for a caller that has no other method.
+    fn run_longest(&mut self) {
+        self.run_up_to(10 * RUNS);
+    }
+
+    fn run_while(&mut self, most: usize, inputs: &mut RandomInputs<'_>, is_needed: &dyn Fn(&Evidence<'_>) -> bool) {
+        while self.evidence.run_count < most && self.evidence.stop().is_none() && is_needed(self.evidence) {
+            let beginning = inputs.random.choice(&self.corpus.beginnings);
+            let first = inputs.random.usize(..self.setting.first.len());
+            let run = match beginning {
+                Some(beginning) if self.evidence.run_count % 2 == 1 => beginning.clone(),
+                _ => Run { first, steps: Vec::new() },
+            };
+            self.continue_run(run, inputs);
+        }
+    }
+
+    pub(crate) fn random_inputs(&self) -> RandomInputs<'a> {
+        RandomInputs::new(self.setting.system, constants_of(self.setting.system), self.evidence.run_count as u64)
+    }
+
+    /// Adds random steps to a run, and executes it on the system under check.
+    pub(crate) fn continue_run(&mut self, run: Run, inputs: &mut RandomInputs<'_>) {
+        let run = self.extended(run, inputs);
+        self.evidence.run_count += 1;
+        self.evidence.follow(run, FOUND_BY_RUN);
+    }
+
+    /// Adds random steps to a run.
+    pub(crate) fn extended(&mut self, mut run: Run, inputs: &mut RandomInputs<'_>) -> Run {
+        let mut simulation = self.setting.end_of(&run);
+        let idle_share = self.corpus.idle_share.unwrap_or(IDLE_SHARE);
+        inputs.change_style();
+
+        for _ in 0..BASE_STEPS + STEPS_PER_COMMAND * inputs.command_count().min(MAX_COMMANDS) {
+            simulation.take_and_record(inputs.wait(&simulation), &mut run.steps);
+            for _ in 0..TRIES {
+                let Some(step) = inputs.command(&simulation) else { break };
+                let Some(taken) = simulation.take(&step) else { continue };
+                let is_new = self.corpus.add_cells(&taken.cells);
+
+                // Rules also speak about steps that change nothing, and a built-in rule reports a step without a result.
+                if taken.has_effect || is_new || taken.cells.is_empty() || inputs.one_in(idle_share) {
+                    run.steps.push(step);
+                    if is_new {
+                        self.corpus.beginnings.push(run.clone());
+                    }
+                    break;
+                }
+            }
+        }
+        run
+    }
+
+    /// Repeats a command that computes a field, until another outcome answers.
+    fn repeat_last_command(&mut self, mut run: Run, inputs: &mut RandomInputs<'_>) {
+        let Some(step) = run.steps.pop() else { return };
+        let mut simulation = self.setting.end_of(&run);
+        let mut repeated = None;
+
+        for _ in 0..MAX_REPEATS {
+            let before = simulation.clone();
+            let Some(taken) = simulation.take(&step) else { return };
+            let [(id, _, outcome)] = taken.cells[..] else { return };
+            if *repeated.get_or_insert(outcome) != outcome {
+                return self.follow_if_new(run, &before, step, inputs);
+            }
+            run.steps.push(step.clone());
+
+            let command = self.setting.system.command(id);
+            let counts = command.outcome(outcome).changes(command.entity).any(|change| {
+                !change.effect.creates() && change.sets.iter().any(|set| matches!(set.value, ValueExpr::Number(_)))
+            });
+            // A list, a table or an outbox that grows with each step would make the time quadratic.
+            let grows = self.setting.uses_elements || simulation.size() > before.size();
+            if !counts || !taken.has_effect || grows {
+                return;
+            }
+        }
+    }
+
+    /// Executes a long run only if one more command, the given one or a random one, reaches a new cell after it.
+    fn follow_if_new(&mut self, mut run: Run, end: &Simulation<'_>, next: RunStep, inputs: &mut RandomInputs<'_>) {
+        if run.steps.len() >= self.setting.max_depth() {
+            return;
+        }
+
+        let mut steps = vec![next];
+        for _ in 0..TRIES {
+            inputs.change_style();
+            steps.extend((0..TRIES).filter_map(|_| inputs.command(end)));
+        }
+
+        for step in steps {
+            let cells = end.clone().take(&step).map(|taken| taken.cells).unwrap_or_default();
+            if cells.iter().any(|cell| !self.evidence.found.cells.contains(cell)) && self.evidence.stop().is_none() {
+                run.steps.push(step);
+                self.evidence.follow(run.clone(), FOUND_BY_RUN);
+                run.steps.pop();
+            }
+        }
+    }
+
+    /// Executes the paths of the file. Random runs can then continue them.
+    pub(crate) fn follow_kept_paths(&mut self) {
+        for run in std::mem::take(&mut self.evidence.kept.paths) {
+            if self.evidence.stop().is_some() {
+                return;
+            }
+
+            let mut simulation = self.setting.simulation(run.first);
+            for (index, step) in run.steps.iter().enumerate() {
+                let cells = simulation.take(step).map(|taken| taken.cells).unwrap_or_default();
+                if self.corpus.add_cells(&cells) {
+                    self.corpus.beginnings.push(Run { first: run.first, steps: run.steps[..=index].to_vec() });
+                }
+            }
+            self.evidence.follow(run, FOUND_IN_FILE);
+        }
+    }
+}
+
+/// Returns any world, and some to which random steps lead from it. They need not be reachable.
+#[cfg(feature = "solver")]
+pub(crate) fn worlds_from(setting: &Setting<'_>, world: World, now: i64, seed: u64) -> Vec<(Arc<World>, i64)> {
+    let mut inputs = RandomInputs::new(setting.system, constants_of(setting.system), seed);
+    let mut start = Simulation::new(setting.system, setting.logs, &[], world);
+    start.now = now;
+
+    let mut worlds = vec![(Arc::new(start.world.clone()), now)];
+    for _ in 0..TRIES {
+        let mut simulation = start.clone();
+        inputs.change_style();
+        for _ in 0..BASE_STEPS {
+            if let Some(wait) = inputs.wait(&simulation) {
+                simulation.take(&wait);
+            }
+            if let Some(command) = inputs.command(&simulation) {
+                simulation.take(&command);
+            }
+        }
+        worlds.push((Arc::new(simulation.world), simulation.now));
+    }
+    worlds.dedup();
+    worlds
+}
+
+/// Begins a check that consists only of runs, and hands them to `work`.
+pub(crate) fn with_runs<T>(
+    declaration: &Declaration,
+    options: &Options,
+    make: MakeSubject<'_>,
+    work: impl FnOnce(RandomRuns<'_, '_>) -> T,
+) -> Result<T, CommandError> {
+    with_evidence(declaration, options, make, |evidence| work(RandomRuns::new(evidence, &mut RunCorpus::default())))
+}

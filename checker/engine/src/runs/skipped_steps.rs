@@ -1,0 +1,100 @@
+//! Tries the rules over steps where they do not apply: at a row that is created or deleted, or does not exist.
+//!
+//! A failure there is no violation. But the author of `after.size <= 8` has probably meant new rows too.
+
+use super::RandomRuns;
+use crate::evidence::Evidence;
+use crate::simulation::{Run, Simulation, TakenStep};
+use selvedge_spec::interpret::{Scope, World};
+use selvedge_spec::ir::{Expr, Root, Rule, RuleBody, RuleKind, StepBody};
+
+/// The number of random runs.
+const RUNS: usize = 30;
+
+impl RandomRuns<'_, '_> {
+    /// Records an outcome for each of those rules that a step would break if it were not skipped.
+    pub(crate) fn try_skipped_steps(&mut self) {
+        let rules = one_sided_rules(self.evidence);
+        let mut inputs = self.random_inputs();
+        for first in (0..self.setting.first.len()).cycle().take(RUNS) {
+            if self.evidence.stop().is_some() {
+                break;
+            }
+
+            let mut simulation = self.setting.simulation(first);
+            for step in self.extended(Run { first, steps: Vec::new() }, &mut inputs).steps {
+                let before = simulation.world.clone();
+                let Some(taken) = simulation.take(&step) else { continue };
+                for (rule, body) in &rules {
+                    if let Some(outcome) = self.breaking_outcome(rule.kind, body, &before, &taken, &simulation) {
+                        self.evidence.false_where_skipped.entry(rule.name.text.clone()).or_insert(outcome);
+                    }
+                }
+            }
+        }
+    }
+
+    /// Names the outcome of a step if a rule skips a row of it, and would fail there.
+    fn breaking_outcome(
+        &self,
+        kind: RuleKind,
+        body: &StepBody,
+        before: &World,
+        taken: &TakenStep,
+        after: &Simulation<'_>,
+    ) -> Option<String> {
+        // The worlds between the commands of one transaction are not at hand.
+        let [(id, _, outcome)] = taken.cells[..] else { return None };
+        let (_, input) = taken.commands.first()?;
+        if body.command.is_some_and(|only| only != id) || body.outcome.is_some_and(|only| only != outcome) {
+            return None;
+        }
+
+        let command = self.setting.system.command(id);
+        let keys: Vec<_> = match body.command {
+            Some(_) => input.0[command.key_input].iter().collect(),
+            None => before.rows(body.entity).chain(after.world.rows(body.entity)).map(|row| &row.key).collect(),
+        };
+        for key in keys {
+            let old = before.row(body.entity, key);
+            let new = after.world.row(body.entity, key);
+            let lacks_value = old.is_none() && reads(body, &Root::Before) || new.is_none() && reads(body, &Root::After);
+            let rule_applies = old.is_some() && new.is_some();
+            if lacks_value || rule_applies {
+                continue;
+            }
+
+            let scope = Scope::step(self.setting.system, &after.world, body.entity, old, new)
+                .with_command(command, input)
+                .at(after.now);
+            if scope.holds(&body.condition).ok() == Some(kind == RuleKind::Never) {
+                return Some(format!("{}.{}", command.name, command.outcome(outcome).name));
+            }
+        }
+        None
+    }
+}
+
+/// Returns true if a rule reads the row on one side of the step.
+fn reads(body: &StepBody, side: &Root) -> bool {
+    let mut is_read =
+        body.condition.contains(|part| matches!(part, Expr::In(root, _) | Expr::Exists(root, _) if root == side));
+    body.condition.visit_paths(&mut |path| is_read |= path.root == *side);
+    is_read
+}
+
+/// Lists the unbroken safety rules over steps that have a value without one side of their row.
+pub(crate) fn one_sided_rules<'a>(evidence: &Evidence<'a>) -> Vec<(&'a Rule, &'a StepBody)> {
+    let mut rules = Vec::new();
+    for (index, rule) in evidence.setting.system.rules.iter().enumerate() {
+        if let RuleBody::Step(body) = &rule.body
+            && evidence.is_unbroken(index)
+            && !body.reads_basis()
+            && !body.covers_absent_rows()
+            && !(reads(body, &Root::Before) && reads(body, &Root::After))
+        {
+            rules.push((rule, body));
+        }
+    }
+    rules
+}

@@ -1,0 +1,228 @@
+//! Messages in proofs: the set of emitted events, which only grows.
+//!
+//! Each event that sends a command gets a hidden entity, its *log*. Emitting the event adds a row to it, and the command
+//! answers only if its inputs are those of some row. Nothing says in which order, how often or how late a message is
+//! delivered, so every real run is one of this system. Invariants about a log relate a message to the rows of its sender
+//! and its receiver. A proof without such an invariant holds whatever inputs a `from` command gets.
+//!
+//! The solver chooses the key of a new row. It may replace an older row, which only adds runs. No interpreter executes
+//! these commands: a [simulation](super::simulation) executes the declared ones, and fills the logs itself.
+
+use selvedge_spec::internal::{compare, declared_paths};
+use selvedge_spec::interpret::{Row, Value, World};
+use selvedge_spec::ir::{
+    Assignment, Command, Comparison, Effect, Emission, Entity, EntityId, EventId, Expr, Fact, Facts, Field, FieldId,
+    Known, Lookup, Name, Outcome, Path, Presence, RelatedChange, Root, Slot, SpanId, State, StateId, Step, System,
+    Target, Type, ValueExpr,
+};
+use std::sync::Arc;
+
+/// The logs of a declaration.
+#[derive(Default)]
+pub(crate) struct MessageLogs(Vec<MessageLog>);
+
+struct MessageLog {
+    event: EventId,
+    entity: EntityId,
+    /// The entities whose rows emit the event without naming themselves in it. After the fields of the event, a row of
+    /// the log has a key for each.
+    senders: Vec<EntityId>,
+}
+
+/// An event in an outcome, with the row that emits it.
+struct EmittedBy<'o> {
+    emission: &'o Emission,
+    entity: EntityId,
+    key: Path,
+}
+
+impl MessageLogs {
+    /// Returns the system about which proofs reason, and its logs. Declared ids stay as they are.
+    pub(crate) fn add_to(declared: &Arc<System>) -> (Arc<System>, Self) {
+        let mut logs = Self::default();
+        if declared.commands.iter().all(|command| command.from.is_none()) {
+            return (Arc::clone(declared), logs);
+        }
+
+        let mut system = System { declared: Some(Arc::clone(declared)), ..System::clone(declared) };
+        for event in (0..declared.events.len()).map(EventId) {
+            if declared.commands.iter().any(|command| command.comes_from(event)) {
+                let log =
+                    MessageLog { event, entity: EntityId(system.entities.len()), senders: senders(declared, event) };
+                system.entities.push(log.as_entity(declared));
+                logs.0.push(log);
+            }
+        }
+
+        for command in &mut system.commands {
+            for log in &logs.0 {
+                log.require_row(command, declared);
+                log.add_rows(command);
+            }
+        }
+        (Arc::new(system), logs)
+    }
+
+    /// Adds an event that a row has emitted to the logs in a world.
+    pub(crate) fn record(&self, world: &mut World, event: EventId, values: &[Option<Value>], row: &(EntityId, Value)) {
+        let Some(log) = self.0.iter().find(|log| log.event == event) else { return };
+        let (entity, key) = row;
+        let senders = log.senders.iter().map(|sender| if sender == entity { Some(key.clone()) } else { None });
+        let fields: Vec<_> = values.iter().cloned().chain(senders).collect();
+
+        if world.rows(log.entity).all(|row| row.fields != fields) {
+            let number = i64::try_from(world.rows(log.entity).len()).expect("a run is short");
+            world.put(log.entity, Row { key: Value::Int(number), state: StateId(0), fields });
+        }
+    }
+}
+
+impl MessageLog {
+    fn as_entity(&self, system: &System) -> Entity {
+        let event = &system.events[self.event.0];
+        let at = event.name.at;
+
+        let mut fields = event.fields.clone();
+        for sender in &self.senders {
+            let mut name = if self.senders.len() == 1 {
+                "sender".to_owned()
+            } else {
+                format!("sender_{}", system.entity(*sender).name)
+            };
+            while fields.iter().any(|field| field.name.text == name) {
+                name.push('_');
+            }
+            let optional = emissions_of(system, self.event).any(|emitted| emitted.entity != *sender);
+            fields.push(Field { optional, ..hidden_field(&name, Type::Ref(*sender), at) });
+        }
+
+        let state = State { name: hidden_name("Sent", at), docs: String::new(), is_final: true, wire: "Sent".into() };
+        let unknown = Facts { fields: vec![Fact { presence: Presence::Either, value: Known::Any }; fields.len()] };
+        Entity {
+            name: hidden_name(&format!("emitted {}", event.name), at),
+            docs: String::new(),
+            key: hidden_field("its number", Type::Int, at),
+            fields,
+            states: vec![state],
+            groups: Vec::new(),
+            initial: StateId(0),
+            more_initial: Vec::new(),
+            is_resettable: false,
+            moves: Vec::new(),
+            facts: vec![Some(unknown)],
+            table: None,
+        }
+    }
+
+    /// Lets a command that comes from the event answer only with the inputs of a row of the log.
+    fn require_row(&self, command: &mut Command, system: &System) {
+        if !command.comes_from(self.event) {
+            return;
+        }
+        let Some(from) = command.from.clone() else { return };
+        let row = Root::Other(Box::new(self.chosen_row(command, "the delivered")));
+
+        let mut tests = vec![Expr::Exists(row.clone(), true)];
+        for (index, (field, received)) in from.fields.iter().zip(declared_paths(command)).enumerate() {
+            let sent = Path { root: row.clone(), steps: vec![Step::Slot(Slot::Field(FieldId(*field)))] };
+            let is_equal = compare(Comparison::Eq, Expr::Path(sent.clone()), Expr::Path(received.clone()));
+
+            if command.declared_inputs()[index].optional || system.events[self.event.0].fields[*field].optional {
+                let both = |some| vec![Expr::Is(sent.clone(), some), Expr::Is(received.clone(), some)];
+                let both_absent = Expr::All(both(false));
+                let present_and_equal = Expr::All([both(true), vec![is_equal]].concat());
+                tests.push(Expr::Any(vec![both_absent, present_and_equal]));
+            } else {
+                tests.push(is_equal);
+            }
+        }
+
+        for outcome in &mut command.outcomes {
+            outcome.guard = Some(Expr::All(tests.iter().cloned().chain(outcome.guard.take()).collect()));
+        }
+    }
+
+    /// Lets each outcome that emits the event add a row to the log.
+    fn add_rows(&self, command: &mut Command) {
+        let values_of = |outcome| emitted_by(command, outcome, self.event).map(|emitted| self.values(&emitted));
+        let values: Vec<_> = command.outcomes.iter().map(values_of).collect();
+        if values.iter().all(Option::is_none) {
+            return;
+        }
+
+        let row = self.chosen_row(command, "the new");
+        for (outcome, values) in command.outcomes.iter_mut().zip(values) {
+            let Some(values) = values else { continue };
+            let at = outcome.name.at;
+            let sets =
+                values.into_iter().enumerate().map(|(index, value)| Assignment { field: FieldId(index), value, at });
+            outcome.also.push(RelatedChange {
+                target: Target::One(row.clone()),
+                effect: Effect::Create,
+                sets: sets.collect(),
+                clears: Vec::new(),
+                emits: Vec::new(),
+                at,
+            });
+        }
+    }
+
+    fn values(&self, emitted: &EmittedBy<'_>) -> Vec<ValueExpr> {
+        let key = |sender: &EntityId| {
+            if *sender == emitted.entity { ValueExpr::Path(emitted.key.clone()) } else { ValueExpr::Absent }
+        };
+        emitted.emission.payload.iter().cloned().chain(self.senders.iter().map(key)).collect()
+    }
+
+    /// Adds an input to a command that chooses a row of the log, and returns that row.
+    fn chosen_row(&self, command: &mut Command, which: &str) -> Lookup {
+        let name = format!("{which} message {}", self.event.0);
+        command.inputs.push(hidden_field(&name, Type::Int, command.name.at));
+        Lookup { entity: self.entity, key: input(command.inputs.len() - 1) }
+    }
+}
+
+/// Lists the entities whose rows emit an event without their key among its fields.
+fn senders(system: &System, event: EventId) -> Vec<EntityId> {
+    let is_unnamed = |emitted: &EmittedBy<'_>| {
+        let own_key = Path { root: Root::Row, steps: vec![Step::Slot(Slot::Key)] };
+        let keys = [emitted.key.clone(), own_key].map(ValueExpr::Path);
+        !emitted.emission.payload.iter().any(|value| keys.contains(value))
+    };
+    let mut senders: Vec<_> = emissions_of(system, event).filter(is_unnamed).map(|emitted| emitted.entity).collect();
+    senders.sort();
+    senders.dedup();
+    senders
+}
+
+fn emissions_of(system: &System, event: EventId) -> impl Iterator<Item = EmittedBy<'_>> {
+    let outcomes = system.commands.iter().flat_map(|command| command.outcomes.iter().map(move |it| (command, it)));
+    outcomes.filter_map(move |(command, outcome)| emitted_by(command, outcome, event))
+}
+
+/// Finds an event in an outcome. The analysis lets an outcome emit one that sends a command at most once, and not within
+/// `also each`.
+fn emitted_by<'o>(command: &Command, outcome: &'o Outcome, event: EventId) -> Option<EmittedBy<'o>> {
+    if let Some(emission) = outcome.own_emissions().find(|emission| emission.event == event) {
+        return Some(EmittedBy { emission, entity: command.entity, key: input(command.key_input) });
+    }
+
+    outcome.also.iter().find_map(|also| {
+        let emission = also.emits.iter().find(|emission| emission.event == event)?;
+        let Target::One(row) = &also.target else { unreachable!("`also each` emits no message") };
+        Some(EmittedBy { emission, entity: row.entity, key: row.key.clone() })
+    })
+}
+
+fn input(index: usize) -> Path {
+    Path { root: Root::Input, steps: vec![Step::Input(index)] }
+}
+
+/// Creates a name. One with a space cannot be the name of a declared item.
+fn hidden_name(text: &str, at: SpanId) -> Name {
+    Name { text: text.to_owned(), at }
+}
+
+fn hidden_field(name: &str, ty: Type, at: SpanId) -> Field {
+    Field { name: hidden_name(name, at), ty, optional: false, wire: name.to_owned(), docs: String::new(), column: None }
+}

@@ -1,0 +1,275 @@
+//! Executes a run on the interpreter, with a clock and with the messages that wait.
+//!
+//! A run may contain any steps. A simulation takes only those that the running system certainly allows, and skips the
+//! others. So whatever it shows is real, wherever the run came from, and steps can be dropped from a run at will.
+
+mod message_log;
+mod run;
+pub(crate) mod tenants;
+
+pub(crate) use message_log::MessageLogs;
+pub(crate) use run::Run;
+
+use crate::state_graph::Cell;
+use selvedge_spec::internal::CLOCK_END;
+use selvedge_spec::interpret::{self, Input, StepResult, Value, World};
+use selvedge_spec::ir::{CommandId, EntityId, EventId, System};
+
+/// A step of a run.
+#[derive(Clone)]
+pub(crate) enum RunStep {
+    /// A client or a timer sends a command, or a message with these inputs is delivered to it.
+    Command(CommandId, Input),
+    /// This many milliseconds pass.
+    Wait(i64),
+}
+
+/// A message that a command can receive now.
+pub(crate) struct PossibleDelivery {
+    pub(crate) command: CommandId,
+    pub(crate) input: Input,
+    /// False for a repeat: the command has accepted the message before.
+    pub(crate) is_owed: bool,
+}
+
+impl PossibleDelivery {
+    pub(crate) fn into_step(self) -> RunStep {
+        RunStep::Command(self.command, self.input)
+    }
+}
+
+/// The result of a step.
+#[derive(Default)]
+pub(crate) struct TakenStep {
+    /// The commands of its transaction. A wait has none.
+    pub(crate) commands: Vec<(CommandId, Input)>,
+    /// The answers, also those that were rolled back.
+    pub(crate) cells: Vec<Cell>,
+    /// True if a later step may depend on it.
+    pub(crate) has_effect: bool,
+}
+
+#[derive(Clone)]
+struct Message {
+    event: EventId,
+    values: Vec<Option<Value>>,
+    /// The row under which the outbox stores it; `None` if an outside system has emitted it.
+    row: Option<(EntityId, Value)>,
+    emitted_at: i64,
+    /// The commands that have not accepted it yet.
+    owed: Vec<CommandId>,
+}
+
+/// A run in progress.
+#[derive(Clone)]
+pub(crate) struct Simulation<'a> {
+    system: &'a System,
+    logs: &'a MessageLogs,
+    /// The `delay` of each command. It is empty without a bound.
+    delays: &'a [Option<i64>],
+    /// The rows, and the logs of the messages.
+    pub(crate) world: World,
+    pub(crate) now: i64,
+    /// All messages so far, in the order of emission.
+    messages: Vec<Message>,
+}
+
+impl<'a> Simulation<'a> {
+    pub(crate) fn new(system: &'a System, logs: &'a MessageLogs, delays: &'a [Option<i64>], world: World) -> Self {
+        Self { system, logs, delays, world, now: system.clock_start, messages: Vec::new() }
+    }
+
+    /// Takes a step; `None` if it is not possible.
+    pub(crate) fn take(&mut self, step: &RunStep) -> Option<TakenStep> {
+        match step {
+            RunStep::Wait(time) => self.wait(*time),
+            RunStep::Command(id, input) if self.system.command(*id).from.is_some() => self.deliver(*id, input),
+            RunStep::Command(id, input) => {
+                if !interpret::can_be_sent(self.system.command(*id), &self.world, input) {
+                    return None;
+                }
+                let mut taken = TakenStep::default();
+                self.execute(*id, input, &mut taken);
+                Some(taken)
+            }
+        }
+    }
+
+    /// Takes a step and appends it to `steps`, if there is one and it is possible.
+    pub(crate) fn take_and_record(&mut self, step: Option<RunStep>, steps: &mut Vec<RunStep>) {
+        if let Some(step) = step
+            && self.take(&step).is_some()
+        {
+            steps.push(step);
+        }
+    }
+
+    /// Returns the number of rows and messages.
+    pub(crate) fn size(&self) -> usize {
+        self.world.all_rows().count() + self.messages.len()
+    }
+
+    pub(crate) fn deliveries(&self) -> Vec<PossibleDelivery> {
+        let mut deliveries = Vec::new();
+        for (index, message) in self.messages.iter().enumerate() {
+            for id in self.receivers(message.event).filter(|id| self.can_deliver(index, *id)) {
+                let input = self.input(message, id);
+                deliveries.push(PossibleDelivery { command: id, input, is_owed: message.owed.contains(&id) });
+            }
+        }
+        deliveries
+    }
+
+    /// Lists the timers of all rows, each with the instant from which it is due.
+    pub(crate) fn timers(&self) -> impl Iterator<Item = (CommandId, i64)> {
+        let commands = self.system.commands.iter().enumerate().filter(|(_, command)| command.due.is_some());
+        commands.flat_map(move |(index, command)| {
+            let due_at = move |row| interpret::due_at(self.system, CommandId(index), row).ok().flatten();
+            self.world.rows(command.entity).filter_map(due_at).map(move |due| (CommandId(index), due))
+        })
+    }
+
+    /// Lets time pass, unless a timer or a message could then be later than its `delay`.
+    fn wait(&mut self, time: i64) -> Option<TakenStep> {
+        let end = self.now.checked_add(time).filter(|end| self.now < *end && *end <= CLOCK_END)?;
+
+        let messages = self.messages.iter().flat_map(|it| it.owed.iter().map(|id| (*id, it.emitted_at)));
+        let is_late = |(id, since): (CommandId, i64)| {
+            self.delays.get(id.0).copied().flatten().is_some_and(|delay| since.saturating_add(delay) < end)
+        };
+        if self.timers().chain(messages).any(is_late) {
+            return None;
+        }
+
+        self.now = end;
+        Some(TakenStep { has_effect: true, ..TakenStep::default() })
+    }
+
+    /// Executes a command, and returns true if it accepts.
+    fn execute(&mut self, id: CommandId, input: &Input, taken: &mut TakenStep) -> bool {
+        taken.commands.push((id, input.clone()));
+        let Ok(step) = interpret::step_at(self.system, &self.world, id, input, self.now) else { return false };
+        taken.cells.push((id, self.world.row(step.entity, &step.key).map(|row| row.state), step.outcome));
+
+        if self.system.command(id).outcome(step.outcome).changes_rows() {
+            let before = self.world.clone();
+            interpret::apply(&mut self.world, &step);
+            taken.has_effect |= self.world != before;
+        }
+        taken.has_effect |= self.emit(&step);
+        step.error.is_none()
+    }
+
+    /// Adds the messages of a step. Returns true if it has any.
+    fn emit(&mut self, step: &StepResult) -> bool {
+        let count = self.messages.len();
+        let first = step.event.iter().map(|event| (None, event));
+        let others = step.more_events.iter().map(|more| (more.row.clone(), &more.event));
+
+        for (row, (event, values)) in first.chain(others) {
+            let owed: Vec<_> = self.receivers(*event).collect();
+            if owed.is_empty() {
+                continue;
+            }
+            let row = row.unwrap_or_else(|| (step.entity, step.key.clone()));
+            self.logs.record(&mut self.world, *event, values, &row);
+
+            let (entity, _) = row;
+            let row = if self.system.is_outside(entity) { None } else { Some(row) };
+            self.messages.push(Message { event: *event, values: values.clone(), row, emitted_at: self.now, owed });
+        }
+        self.messages.len() > count
+    }
+
+    fn receivers(&self, event: EventId) -> impl Iterator<Item = CommandId> + use<'a> {
+        let system = self.system;
+        (0..system.commands.len()).map(CommandId).filter(move |id| system.command(*id).comes_from(event))
+    }
+
+    fn input(&self, message: &Message, id: CommandId) -> Input {
+        Input::from_event(self.system.command(id), &message.values)
+    }
+
+    /// Returns true if the outbox itself executes a command, in the transaction that deletes the message.
+    fn is_routed(&self, message: &Message, id: CommandId) -> bool {
+        message.row.is_some() && !self.system.is_outside(self.system.command(id).entity)
+    }
+
+    /// Returns true if a command can now receive the message with this index.
+    fn can_deliver(&self, index: usize, id: CommandId) -> bool {
+        let message = &self.messages[index];
+        // An outside system sends its messages in any order, and any number of times.
+        if message.row.is_none() {
+            return true;
+        }
+        // Routing deletes a message, so only an outside system can get it again.
+        let is_repeat = !message.owed.contains(&id);
+        if is_repeat {
+            return !self.is_routed(message, id);
+        }
+
+        let is_in_queue = |it: &Message| it.row == message.row && !self.system.events[it.event.0].is_unordered;
+        let is_held_back =
+            is_in_queue(message) && self.messages[..index].iter().any(|it| is_in_queue(it) && !it.owed.is_empty());
+        // The worker routes a message after the outside systems have accepted it.
+        let is_sent = message.owed.iter().all(|owed| self.is_routed(message, *owed));
+        !is_held_back && (is_sent || !self.is_routed(message, id))
+    }
+
+    /// Delivers a message with these inputs: one that is owed, or else one that can be repeated.
+    fn deliver(&mut self, id: CommandId, input: &Input) -> Option<TakenStep> {
+        let fits = |index: &usize| {
+            let message = &self.messages[*index];
+            self.system.command(id).comes_from(message.event)
+                && self.input(message, id) == *input
+                && self.can_deliver(*index, id)
+        };
+        let is_repeat = |index: &usize| !self.messages[*index].owed.contains(&id);
+        let index = (0..self.messages.len()).filter(fits).min_by_key(is_repeat)?;
+        if self.is_routed(&self.messages[index], id) {
+            return Some(self.route(index));
+        }
+
+        let mut taken = TakenStep::default();
+        if self.execute(id, input, &mut taken) {
+            let owed = &mut self.messages[index].owed;
+            taken.has_effect |= owed.contains(&id);
+            owed.retain(|owed| *owed != id);
+        }
+        Some(taken)
+    }
+
+    /// Executes all commands of the service that come from a message, or none. One that rejects gets another turn if
+    /// others have accepted.
+    fn route(&mut self, index: usize) -> TakenStep {
+        let message = self.messages[index].clone();
+        let mut after = self.clone();
+        let mut taken = TakenStep::default();
+        let mut open = message.owed.clone();
+        let mut first_accepted = None;
+
+        loop {
+            let count = open.len();
+            open.retain(|id| {
+                let accepts = after.execute(*id, &self.input(&message, *id), &mut taken);
+                if accepts {
+                    first_accepted.get_or_insert(taken.commands.len() - 1);
+                }
+                !accepts
+            });
+            if open.is_empty() || open.len() == count {
+                break;
+            }
+        }
+
+        taken.has_effect = open.is_empty();
+        if taken.has_effect {
+            *self = after;
+            self.messages[index].owed.clear();
+        } else if let Some(first_accepted) = first_accepted {
+            // Only the rejections before it have met rows that were not rolled back.
+            taken.commands.truncate(first_accepted);
+        }
+        taken
+    }
+}

@@ -1,0 +1,39 @@
+//! The tenants in the inputs of commands.
+
+use crate::random_values::list_of;
+use selvedge_spec::interpret::{Input, Value};
+use selvedge_spec::ir::{CommandId, System, Type, TypeKind};
+use std::collections::BTreeSet;
+
+/// Lets a function change each tenant in a value of a type.
+pub(crate) fn edit_tenants(system: &System, ty: &Type, value: &mut Value, edit: &mut dyn FnMut(&mut Value)) {
+    match (&*value, system.underlying_type(ty), system.underlying_kind(ty)) {
+        _ if system.is_tenant(ty) => edit(value),
+        (Value::Record(values), _, Some(TypeKind::Record(fields))) => {
+            let mut values = values.to_vec();
+            for (field, value) in fields.iter().zip(&mut values) {
+                if let Some(value) = value {
+                    edit_tenants(system, &field.ty, value, edit);
+                }
+            }
+            *value = Value::Record(values.into());
+        }
+        (Value::List(items), list @ (Type::List(item) | Type::Set(item)), _) => {
+            let mut items = items.to_vec();
+            items.iter_mut().for_each(|value| edit_tenants(system, item, value, edit));
+            *value = list_of(list, items);
+        }
+        _ => {}
+    }
+}
+
+/// Returns true for inputs that no server supplies, because they mix tenants.
+pub(crate) fn has_several_tenants(system: &System, command: CommandId, input: &Input) -> bool {
+    let mut tenants = BTreeSet::new();
+    for (field, value) in system.command(command).inputs.iter().zip(input.0.clone()) {
+        if let Some(mut value) = value {
+            edit_tenants(system, &field.ty, &mut value, &mut |tenant| _ = tenants.insert(tenant.clone()));
+        }
+    }
+    tenants.len() > 1
+}

@@ -1,0 +1,122 @@
+//! Steps of asynchronous systems: issuing commands that execute later, and updating views that lag.
+//!
+//! A bound limits the commands in flight for each row. With one limit for all rows, a command to one row could block
+//! those to another, and rows could not be explored separately.
+
+use crate::rules::Builtin;
+use crate::state_graph::{Action, ActionExt, Delivery, Edge, InFlightCommand, SystemState, Witness, WorldId};
+use crate::step::lockstep::{Lockstep, Successor, record_fault};
+use selvedge_spec::internal::inserted;
+use selvedge_spec::interpret::wire::Reply;
+use selvedge_spec::interpret::{self, RowChange, Value, World};
+use selvedge_spec::ir::{Effect, EntityId};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+impl Lockstep {
+    /// Issues a command, which is then in flight. No outcome answers yet, so there is nothing to evaluate.
+    pub(super) fn issue(&self, from: WorldId, world: &SystemState, action: Action) -> Option<Successor> {
+        self.with_progress(|progress| {
+            let graph = &mut progress.graph;
+            graph.steps += 1;
+            let rows = graph.rows(from)?;
+            let (entity, key) = self.addressed_row(action.command as usize);
+            let basis = key.and_then(|key| rows.row(entity, key)).map(|row| Arc::new(row.clone()));
+
+            let mut after = world.clone();
+            after.flights.push(InFlightCommand::new(action.command_index(), basis));
+            after.flights.sort();
+            let after = Arc::new(after);
+            let known = graph.find(&after);
+            let to = known.unwrap_or_else(|| self.insert(graph, Arc::clone(&after), Some((from, action))));
+            if self.rules.needs_edges {
+                graph.add_edge(from, Edge { to, act: action, answer: None });
+            }
+            Some(Successor { number: to, is_new: known.is_none(), world: after, answer: None })
+        })
+    }
+
+    /// Returns the commands in flight after a command was executed, and that command as it was issued, if it was in
+    /// flight.
+    ///
+    /// If the step deletes the basis of a command in flight, that command is marked. It will find no row, or a new row
+    /// with the same key.
+    pub(super) fn in_flight_after(
+        &self,
+        rows: Option<&World>,
+        world: &SystemState,
+        action: Action,
+        reply: &Reply,
+    ) -> (Vec<InFlightCommand>, Option<InFlightCommand>) {
+        let mut in_flight = world.flights.clone();
+        let executed = match action.way {
+            Delivery::Late(index) => Some(in_flight.remove(index)),
+            Delivery::AtOnce
+            | Delivery::Issued
+            | Delivery::Projected
+            | Delivery::Start
+            | Delivery::Wait(_)
+            | Delivery::Skewed(_) => None,
+        };
+        if !in_flight.is_empty() {
+            let deleted = self.deleted_rows(rows, action, reply, world.now());
+            for other in in_flight.iter_mut().filter(|other| other.basis.is_some()) {
+                let (entity, key) = self.addressed_row(other.command as usize);
+                other.is_gone |= key.is_some_and(|key| deleted.contains(&(entity, key.clone())));
+            }
+            in_flight.sort();
+        }
+        (in_flight, executed)
+    }
+
+    /// Returns the rows that a step deletes: the addressed row according to the reply, other rows according to the
+    /// interpreter.
+    fn deleted_rows(
+        &self,
+        rows: Option<&World>,
+        action: Action,
+        reply: &Reply,
+        now: i64,
+    ) -> BTreeSet<(EntityId, Value)> {
+        let outcome = self.system.command(reply.command).outcome(reply.outcome);
+        let (entity, key) = self.addressed_row(action.command as usize);
+        let addressed = match (&outcome.effect, key) {
+            (Effect::Delete, Some(key)) => Some((entity, key.clone())),
+            _ => None,
+        };
+        let mut deleted: BTreeSet<_> = inserted(addressed);
+        if outcome.also.iter().any(|also| matches!(also.effect, Effect::Delete)) {
+            let (id, input) = &self.commands[action.command as usize];
+            let expected = rows.map(|rows| interpret::step_at(&self.system, rows, *id, input, now));
+            let related = expected.into_iter().flatten().flat_map(|step| step.others);
+            let related = related.filter(|other| other.change == RowChange::Deleted);
+            deleted.extend(related.map(|other| (other.entity, other.key)));
+        }
+        deleted
+    }
+
+    /// Updates a view that lags, by one step of its projection. The world after the step is evaluated like any other;
+    /// the step itself must not change a row.
+    pub(super) fn update_view(&self, from: WorldId, world: &SystemState, action: Action) -> Option<Successor> {
+        let result = self.subject.project(&world.store, action.command as usize).transpose()?;
+        self.with_progress(|progress| {
+            let graph = &mut progress.graph;
+            graph.steps += 1;
+            let witness = Witness { world: from, act: Some(action) };
+            let store = result.map_err(|fault| record_fault(graph, witness, fault)).ok()?;
+
+            let after = Arc::new(SystemState { store, ..world.clone() });
+            let known = graph.find(&after);
+            let to = known.unwrap_or_else(|| self.insert(graph, Arc::clone(&after), Some((from, action))));
+            if self.rules.needs_edges && to != from {
+                graph.add_edge(from, Edge { to, act: action, answer: None });
+            }
+            if graph.rows(from) != graph.rows(to) {
+                graph.decide(Builtin::EventualViewsConverge, witness, || {
+                    "bringing a view up to date changed a row".to_owned()
+                });
+            }
+            Some(Successor { number: to, is_new: known.is_none(), world: after, answer: None })
+        })
+    }
+}

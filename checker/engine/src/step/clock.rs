@@ -1,0 +1,145 @@
+//! The clock of a concrete run: time passing, and the assumptions of the bound about it.
+//!
+//! A timer with a `delay` is not due for longer than that without a break. Its own step starts the delay again. A
+//! message counts as a timer that is due while its delivery is owed.
+
+use crate::rules::time_assumptions::CLOCK_END;
+use crate::rules::{Builtin, TimerRule};
+use crate::state_graph::{Action, Clock, Delivery, StateGraph, SystemState, Witness, WorldId};
+use crate::step::lockstep::{Lockstep, Successor};
+use crate::subject::OpaqueWorld;
+use selvedge_spec::interpret::internal::restarts_delay;
+use selvedge_spec::interpret::wire::Reply;
+use selvedge_spec::interpret::{Input, World, due_at, is_owed};
+use selvedge_spec::ir::{CommandId, System};
+use std::sync::Arc;
+
+/// Returns the instant at which a command is due for the row that it addresses.
+fn due(system: &System, sent: &(CommandId, Input), rows: &World) -> Option<i64> {
+    let (id, input) = sent;
+    let command = system.command(*id);
+    if command.inbox.is_some() {
+        return is_owed(system, rows, *id, input).then_some(system.clock_start);
+    }
+
+    let key = input.0[command.key_input].as_ref()?;
+    let row = rows.row(command.entity, key)?;
+    due_at(system, *id, row).ok()?
+}
+
+/// Returns the instant from which a timer of a first world is due.
+pub(crate) fn first_due_since(system: &System, command: &(CommandId, Input), rows: &World) -> Option<i64> {
+    due(system, command, rows).map(|due| due.max(system.clock_start))
+}
+
+impl Lockstep {
+    /// Iterates over the commands that have a `delay`, each with its index and its limit.
+    fn delayed(&self) -> impl Iterator<Item = (usize, i64)> {
+        let commands = self.commands.iter().enumerate();
+        commands.filter_map(|(index, (id, _))| Some((index, self.rules.time.limits[id.0]?)))
+    }
+
+    /// Returns the instant from which a timer with a `delay` is due, or will be.
+    fn due_since(&self, world: &SystemState, rows: &World, command: usize) -> Option<i64> {
+        let known = world.clock.iter().flat_map(|clock| &clock.due_since).find(|(own, _)| *own == command);
+        known.map(|(_, since)| *since).or_else(|| first_due_since(&self.system, &self.commands[command], rows))
+    }
+
+    /// Returns the last instant that a world can reach before a timer has to fire; `None` if there is no such limit.
+    #[must_use]
+    pub fn deadline(&self, world: &SystemState) -> Option<i64> {
+        let rows = self.subject.observe_at(&world.store, world.now()).ok()?.rows;
+        self.delayed()
+            .filter_map(|(index, limit)| Some(self.due_since(world, &rows, index)?.saturating_add(limit)))
+            .min()
+    }
+
+    /// Returns the most by which the clock of the command with this index differs from the true time.
+    #[must_use]
+    pub fn skew(&self, command: usize) -> i64 {
+        self.commands.get(command).map_or(0, |(id, _)| self.rules.time.skews[id.0])
+    }
+
+    /// Returns false if a step waits longer than a `delay` allows, or reads a clock beyond its `skew`.
+    #[must_use]
+    pub fn assumptions_allow(&self, world: &SystemState, action: Action) -> bool {
+        match action.way {
+            Delivery::Wait(time) => {
+                let latest = self.deadline(world).unwrap_or(CLOCK_END).min(CLOCK_END);
+                (1..=latest - world.now()).contains(&time)
+            }
+            Delivery::Skewed(by) => by != 0 && by.unsigned_abs() <= self.skew(action.command as usize).unsigned_abs(),
+            Delivery::AtOnce | Delivery::Issued | Delivery::Late(_) | Delivery::Start | Delivery::Projected => true,
+        }
+    }
+
+    /// Lets time pass. The world after it is evaluated like any other.
+    pub(super) fn wait(&self, from: WorldId, world: &SystemState, action: Action, time: i64) -> Successor {
+        let due_since = world.clock.as_ref().map_or_else(Vec::new, |clock| clock.due_since.clone());
+        let clock = Some(Arc::new(Clock { now: world.now().saturating_add(time), due_since }));
+        let after = Arc::new(SystemState { clock, ..world.clone() });
+        self.with_progress(|progress| {
+            let known = progress.graph.find(&after);
+            let to =
+                known.unwrap_or_else(|| self.insert(&mut progress.graph, Arc::clone(&after), Some((from, action))));
+            Successor { number: to, is_new: known.is_none(), world: after, answer: None }
+        })
+    }
+
+    /// Returns the clock after a command, which has led from the rows `before` to a store.
+    pub(super) fn clock_after(
+        &self,
+        world: &SystemState,
+        before: Option<&World>,
+        action: Action,
+        store: &OpaqueWorld,
+        reply: &Reply,
+    ) -> Option<Arc<Clock>> {
+        let command = self.system.command(reply.command);
+        let outcome = command.outcome(reply.outcome);
+        let has_fired = command.fires(reply.outcome);
+        let has_effect = outcome.changes_rows();
+        let now = world.now();
+        let is_affected = (has_fired || has_effect) && self.rules.time.limits.iter().any(Option::is_some);
+        let after = if is_affected { self.subject.observe_at(store, now).ok() } else { None };
+        let (Some(before), Some(after)) = (before, after) else { return world.clock.clone() };
+
+        let due_since = self.delayed().filter_map(|(index, _)| {
+            let due = due(&self.system, &self.commands[index], &after.rows)?;
+            if due > now {
+                return Some((index, due));
+            }
+            let fired = &self.commands[action.command as usize];
+            let restarts = has_fired && restarts_delay(&self.system, &after.rows, fired, &self.commands[index]);
+            match self.due_since(world, before, index) {
+                Some(since) if since <= now && !restarts => Some((index, since)),
+                _ => Some((index, now)),
+            }
+        });
+        Some(Arc::new(Clock { now, due_since: due_since.collect() }))
+    }
+
+    /// Evaluates the built-in rule that a timer's step ends or postpones its `due`.
+    pub(super) fn check_timer(&self, graph: &mut StateGraph, witness: Witness, reply: &Reply, to: WorldId) {
+        let command = self.system.command(reply.command);
+        let Some(action) = witness.act else { return };
+        let timer_has_fired = command.due.is_some() && command.fires(reply.outcome);
+        if !timer_has_fired {
+            return;
+        }
+        // After a wrong outcome the rows prove nothing about the declaration.
+        if graph.record(Builtin::OneOutcome).decided == Some(witness) {
+            return;
+        }
+
+        let due = |world| due(&self.system, &self.commands[action.command as usize], &*graph.rows(world)?);
+        let is_stuck = due(witness.world).zip(due(to)).is_some_and(|(before, after)| after <= before);
+        let rule = TimerRule::TimersAdvance.id(&self.system);
+        graph.exercise(rule, witness.world);
+        if is_stuck {
+            let outcome = &command.outcome(reply.outcome).wire;
+            graph
+                .decide(rule, witness, || format!("after `{outcome}`, `{}` is due no later than before", command.name));
+        }
+    }
+}

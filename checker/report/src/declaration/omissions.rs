@@ -1,0 +1,16 @@
+//! What a check has left out.
+
+use std::collections::BTreeMap;
+
+/// [`Report`](crate::report::Report) is a closed type, so these facts travel in its copy of the declaration. A new fact about a check goes here.
+#[derive(Clone, Debug, Default)]
+pub struct Omissions {
+    /// The rules that `--rule` has left out.
+    pub unselected_rules: Vec<String>,
+    /// The further bounds whose search a limit has ended or prevented.
+    pub unfinished_bounds: Vec<String>,
+    /// The rules over steps that an outcome which they skip would break, each with that outcome.
+    pub false_where_skipped: BTreeMap<String, String>,
+    /// The safety rules that would be proved if their types had no more values than the search.
+    pub with_too_few_values: Vec<String>,
+}

@@ -1,0 +1,166 @@
+//! The results of all mutants as text for people.
+
+use super::super::{Case, MutantResult, OwnRules, Proof, Survey};
+use super::{Counts, by_operator, why};
+use crate::mutants::run::NO_BOUND;
+use selvedge_engine::support::numbers::plural;
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+
+/// The most faults that are listed as missed by the declared rules, unless all are asked for.
+const MAX_MISSED: usize = 20;
+
+/// The results as text; `verbose` includes the killed mutants.
+#[must_use]
+pub fn text(survey: &Survey, verbose: bool) -> String {
+    text_with(survey, None, verbose)
+}
+
+/// The same, with what the declared rules find by themselves.
+pub(crate) fn text_with(survey: &Survey, own: Option<&OwnRules>, verbose: bool) -> String {
+    let mut text = format!("{} ({})\n", survey.system, survey.path);
+    let scope = if survey.bounds.is_empty() { within(NO_BOUND) } else { format!("within {}", quoted(&survey.bounds)) };
+    let _ = writeln!(text, "mutants of the interpreted declaration {scope}");
+    if !survey.left_out.is_empty() {
+        let _ = writeln!(text, "skipped {}, where the unchanged declaration violates a rule", quoted(&survey.left_out));
+    }
+    if !survey.without.is_empty() {
+        let _ = writeln!(text, "ignored rules: {}", quoted(&survey.without));
+    }
+    text.push('\n');
+    operators(&mut text, survey);
+    killers(&mut text, survey);
+    equivalents(&mut text, survey);
+    if verbose {
+        results(&mut text, survey, "killed", killed);
+    }
+    results(&mut text, survey, "undecided", undecided);
+    results(&mut text, survey, "survived", survived);
+    if let Some(own) = own {
+        own_rules(&mut text, own, verbose);
+    }
+    let _ = writeln!(text, "{}", summary(survey));
+    text
+}
+
+fn own_rules(text: &mut String, own: &OwnRules, verbose: bool) {
+    let OwnRules { scope, found, missed } = own;
+    if !missed.is_empty() {
+        let shown = if verbose { missed.len() } else { missed.len().min(MAX_MISSED) };
+        let _ = writeln!(text, "found only by the comparison with the declaration\n  {}", missed[..shown].join("\n  "));
+        if shown < missed.len() {
+            let _ = writeln!(text, "  and {} more, which `--verbose` lists", missed.len() - shown);
+        }
+        text.push('\n');
+    }
+
+    let all = plural(found.len() + missed.len(), "fault");
+    let _ = writeln!(text, "the declared rules alone find {} of {all} in the declaration, {scope}", found.len());
+}
+
+fn quoted(names: &[String]) -> String {
+    names.iter().map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ")
+}
+
+fn operators(text: &mut String, survey: &Survey) {
+    let _ = writeln!(text, "  {:<22} {:>7} {:>7} {:>10} {:>8}", "fault", "mutants", "killed", "equivalent", "survived");
+    for (operator, says, counts) in by_operator(survey) {
+        let Counts { planted, killed, equivalent, survived, .. } = counts;
+        let _ = writeln!(text, "  {operator:<22} {planted:>7} {killed:>7} {equivalent:>10} {survived:>8}  {says}");
+    }
+    text.push('\n');
+}
+
+/// The number of mutants that each rule killed, and the longest path to one.
+fn killers(text: &mut String, survey: &Survey) {
+    let mut killers: BTreeMap<&str, (usize, Option<usize>)> = BTreeMap::new();
+    for case in &survey.cases {
+        if let MutantResult::Killed { rules, path_length, .. } = &case.fate {
+            let (count, longest) = killers.entry(rules.first().map_or("", String::as_str)).or_default();
+            *count += 1;
+            *longest = (*longest).max(*path_length);
+        }
+    }
+    let mut killers: Vec<_> = killers.into_iter().collect();
+    killers.sort_by_key(|(_, (count, _))| std::cmp::Reverse(*count));
+    let _ = writeln!(text, "  {:<28} {:>7} {:>13}", "first rule to find it", "mutants", "longest path");
+    for (rule, (count, longest)) in killers {
+        let longest = longest.map_or("none".to_owned(), |longest| longest.to_string());
+        let _ = writeln!(text, "  {rule:<28} {count:>7} {longest:>13}");
+    }
+    text.push('\n');
+}
+
+/// The equivalent mutants, grouped by their proofs.
+fn equivalents(text: &mut String, survey: &Survey) {
+    let mut proved: Vec<(&[Proof], Vec<&Case>)> = Vec::new();
+    for case in &survey.cases {
+        if let MutantResult::Equivalent(proofs) = &case.fate {
+            match proved.iter_mut().find(|(other, _)| other == proofs) {
+                Some((_, cases)) => cases.push(case),
+                None => proved.push((proofs, vec![case])),
+            }
+        }
+    }
+    for (proofs, cases) in proved {
+        let bounds: Vec<_> =
+            proofs.iter().map(|proof| format!("in all {} worlds of `{}`", proof.worlds, proof.bound)).collect();
+        let scope =
+            if bounds.is_empty() { "for every value and any number of rows".to_owned() } else { bounds.join(" and ") };
+        let _ = writeln!(text, "equivalent: the same rows, views and replies {scope}");
+        for case in cases {
+            let _ = writeln!(text, "  {}\n    {}", case.id, why(case.operator));
+        }
+        text.push('\n');
+    }
+}
+
+fn results(text: &mut String, survey: &Survey, title: &str, words: impl Fn(&MutantResult) -> Option<String>) {
+    let selected = survey.cases.iter().filter_map(|case| Some((&case.id, words(&case.fate)?)));
+    let lines: Vec<String> = selected.map(|(id, words)| format!("  {id}\n    {words}\n")).collect();
+    if !lines.is_empty() {
+        let _ = writeln!(text, "{title}\n{}", lines.concat());
+    }
+}
+
+fn within(bound: &str) -> String {
+    if bound == NO_BOUND { "in random runs".to_owned() } else { format!("within `{bound}`") }
+}
+
+fn killed(fate: &MutantResult) -> Option<String> {
+    let MutantResult::Killed { rules, path_length, bound } = fate else { return None };
+    let path = path_length.map_or("without a path".to_owned(), |length| format!("after {}", plural(length, "step")));
+    Some(format!("{path} {}: {}", within(bound), rules.join(", ")))
+}
+
+fn undecided(fate: &MutantResult) -> Option<String> {
+    match fate {
+        MutantResult::Undecided { bound } => Some(format!("too many worlds to compare within `{bound}`")),
+        MutantResult::Unnoticed { bound } if bound == NO_BOUND => {
+            Some("no random run shows a difference; only a bound can prove that there is none".to_owned())
+        }
+        MutantResult::Unnoticed { bound } => {
+            Some(format!("no rule is violated within `{bound}`, and zones prove no equivalence"))
+        }
+        _ => None,
+    }
+}
+
+fn survived(fate: &MutantResult) -> Option<String> {
+    let MutantResult::Survived { bound, shows_after } = fate else { return None };
+    Some(format!("differs after {} {}, and no rule is violated", plural(*shows_after, "step"), within(bound)))
+}
+
+fn summary(survey: &Survey) -> String {
+    let Counts { planted, killed, equivalent, survived, undecided } = Counts::count(&survey.cases);
+    if planted == 0 {
+        return "no mutants: there is nothing to change".to_owned();
+    }
+    let undecided = if undecided > 0 { format!(", {undecided} undecided") } else { String::new() };
+    let is_interrupted = survey.cases.iter().any(|case| case.fate == MutantResult::Interrupted);
+    let interrupted = if is_interrupted { "; interrupted" } else { "" };
+    format!(
+        "{}: {killed} killed, {equivalent} proved equivalent{undecided}, {survived} survived{interrupted}",
+        plural(planted, "mutant")
+    )
+}

@@ -1,0 +1,245 @@
+//! Looks at the first lines of a log, and proposes the options that it needs. The reader itself never guesses.
+//!
+//! People follow a proposal without a second look, so it must not hide a fault. Where the lines allow two readings, a
+//! question names both and nothing is proposed.
+//!
+//! | module | finds |
+//! |---|---|
+//! | `sample` | the format, and the columns of the first lines |
+//! | `states` | the state after a change and before it |
+//! | `deletions` | the mark of a deletion |
+//! | `fields` | the key, the fields and the inputs |
+//! | `values` | other spellings of names, and unrelated lines |
+//! | `order` | the time, and its direction |
+//!
+//! A [`Guess`] has four kinds of results. *Options* are proposed. Any *question* withdraws all options. *Notes* are
+//! only shown. A *doubt* keeps the check from establishing anything. The order of the guesses matters: each takes
+//! columns away from the later ones, and *steps*, the pairs of consecutive lines of one row, need the key and the
+//! direction of the log.
+
+mod deletions;
+mod fields;
+mod order;
+mod sample;
+mod states;
+mod values;
+
+pub(crate) use sample::Sample;
+
+use crate::findings::Traced;
+use crate::findings::advice::{Advice, ColumnValues};
+use crate::options::TraceOptions;
+use crate::read::reading::Reading;
+use crate::read::spelling::{for_shell, is_same_name};
+use crate::read::table;
+use sample::Column;
+use std::collections::BTreeMap;
+
+/// The number of values of a column that a report shows.
+const SHOWN_VALUES: usize = 3;
+
+/// The usual names of columns, the likeliest first.
+const STATE_NAMES: [&str; 6] = ["state", "status", "newstatus", "newstate", "phase", "stage"];
+const COMMAND_NAMES: [&str; 4] = ["command", "activity", "concept:name", "action"];
+
+/// Adds the advice to the result of a check, if there is any.
+pub(crate) fn advise(sample: &Sample, reading: Reading, options: TraceOptions, traced: &mut Traced) {
+    let is_readable = traced.read > 0 && traced.unreadable.is_empty();
+    let (format, columns) = sample.columns(reading);
+    let mut guess = Guess::new(reading, &columns, options, is_readable);
+    guess.run();
+
+    // Unrelated lines blur all other guesses.
+    let related: Vec<_>;
+    if let Some((condition, lines)) = guess.selection.take() {
+        related = columns.iter().map(|column| column.only(&lines)).collect();
+        guess = Guess::new(reading, &related, options, is_readable);
+        guess.run();
+        guess.propose("--where", &condition);
+    }
+
+    if !guess.questions.is_empty() {
+        guess.options.clear();
+        if guess.is_read_backwards && traced.unexplained.is_some() {
+            guess.doubt.get_or_insert_with(|| "the newest line seems to come first".to_owned());
+        }
+        if !is_readable || traced.unexplained.is_some() {
+            guess.notes.append(&mut guess.questions);
+        }
+    }
+    if guess.is_read_backwards && guess.doubt.is_some() && traced.broken.is_empty() {
+        traced.withdraw_unexplained();
+    }
+    traced.summary.notes.append(&mut guess.notes);
+
+    if !is_readable || !guess.options.is_empty() || guess.doubt.is_some() {
+        let shown = columns.iter().map(|column| {
+            let values = column.values().take(SHOWN_VALUES).map(str::to_owned).collect();
+            ColumnValues { name: column.name.clone(), values }
+        });
+        traced.summary.advice =
+            Some(Advice { columns: shown.collect(), options: guess.options, doubt: guess.doubt, format });
+    }
+}
+
+/// A column that may have the states or the commands.
+#[derive(Clone, Copy)]
+struct Candidate<'a> {
+    column: &'a Column,
+    /// The number of lines in which it has a declared name.
+    fitting: usize,
+}
+
+/// A guess in progress.
+#[derive(Clone)]
+struct Guess<'a> {
+    reading: Reading<'a>,
+    given: TraceOptions,
+    /// True if every line was read. Then no field is missed.
+    is_readable: bool,
+    all: &'a [Column],
+    /// The columns that have no meaning yet.
+    unassigned: Vec<&'a Column>,
+    /// The columns that make up the key, and those of fields with instants.
+    key: Vec<&'a Column>,
+    instants: Vec<&'a Column>,
+    is_newest_first: bool,
+    /// True if the newest line comes first, and no option says so.
+    is_read_backwards: bool,
+    /// An argument of `--where`, and for each line whether it selects it.
+    selection: Option<(String, Vec<bool>)>,
+    options: Vec<String>,
+    questions: Vec<String>,
+    notes: Vec<String>,
+    doubt: Option<String>,
+}
+
+impl<'a> Guess<'a> {
+    fn new(reading: Reading<'a>, all: &'a [Column], given: TraceOptions, is_readable: bool) -> Self {
+        Self {
+            reading,
+            given,
+            is_readable,
+            all,
+            unassigned: all.iter().collect(),
+            key: Vec::new(),
+            instants: Vec::new(),
+            is_newest_first: reading.mapping.is_newest_first,
+            is_read_backwards: false,
+            selection: None,
+            options: Vec::new(),
+            questions: Vec::new(),
+            notes: Vec::new(),
+            doubt: None,
+        }
+    }
+
+    /// Decides whether the log has rows or commands, and makes the guesses for that.
+    fn run(&mut self) {
+        let reading @ Reading { system, mapping, .. } = self.reading;
+        let entities =
+            system.entities.iter().filter(|it| mapping.entity.as_ref().is_none_or(|name| it.name.text == *name));
+        // `max_by_key` takes the last of equals, so `rev` prefers the first.
+        let rows = entities.rev().filter_map(|entity| {
+            let names = [table::state_column(entity).as_slice(), &STATE_NAMES].concat();
+            Some((self.best("state", &names, |value| reading.state(entity, value).is_some())?, entity))
+        });
+        let rows = rows.max_by_key(|(states, _)| states.fitting);
+        let commands = self.best("command", &COMMAND_NAMES, |value| reading.command(value).is_some());
+
+        // With replies, a state is that of an event or an error.
+        let has_replies =
+            self.all.iter().any(|it| it.name.split('.').rev().skip(1).any(|key| ["command", "reply"].contains(&key)));
+        match (rows, commands) {
+            _ if has_replies && self.is_readable => {}
+            (Some((states, entity)), _) if commands.is_none_or(|commands| commands.fitting <= states.fitting) => {
+                self.rows(entity, states.column);
+            }
+            (Some(_), _) if self.is_readable => {}
+            (rows, Some(commands)) => {
+                if rows.is_some_and(|(states, _)| states.column.is_called("state")) {
+                    self.propose_column("state", "");
+                }
+                self.activities(commands.column);
+                self.order();
+            }
+            _ => self.order(),
+        }
+    }
+
+    /// The column that the user has named, or else the one with the most fitting lines, or else one with a usual name.
+    fn best(&self, name: &str, usual: &[&str], fits: impl Fn(&str) -> bool) -> Option<Candidate<'a>> {
+        if self.reading.mapping.column(name) == Some("") {
+            return None;
+        }
+
+        let rank = |column: &Column| usual.iter().rev().position(|usual| column.is_called(usual));
+        let best = self.all.iter().rev().max_by_key(|column| (column.count(&fits), rank(column)));
+        let best = best.filter(|column| column.count(&fits) > 0 || rank(column).is_some());
+        self.named(name).pop().or(best).map(|column| Candidate { column, fitting: column.count(&fits) })
+    }
+
+    fn find(&self, name: &str) -> Option<&'a Column> {
+        self.all.iter().find(|column| is_same_name(&column.name, name))
+    }
+
+    /// The columns that the user has named for a declared name.
+    fn named(&self, name: &str) -> Vec<&'a Column> {
+        let mapping = self.reading.mapping;
+        let row = mapping.column("row").unwrap_or("row");
+        let find = |path: &str| {
+            self.find(&format!("{row}.{path}"))
+                .or_else(|| self.find(path))
+                .or_else(|| self.all.iter().find(|it| it.is_called(path)))
+        };
+        mapping.column(name).iter().flat_map(|paths| paths.split_terminator('+')).filter_map(find).collect()
+    }
+
+    /// Notes that a column has a meaning.
+    fn take(&mut self, column: &Column) {
+        self.unassigned.retain(|other| other.name != column.name);
+    }
+
+    /// Returns true for the events of a watch of Kubernetes.
+    fn is_watch(&self) -> bool {
+        self.find("type").is_some() && self.find("object.metadata.name").is_some()
+    }
+
+    /// The positions of each two lines of one row that follow each other, the older first.
+    fn steps(&self) -> Vec<[usize; 2]> {
+        let entity = self.find("entity");
+        let mut last = BTreeMap::new();
+        let mut steps = Vec::new();
+        for line in self.key.first().map_or(0..0, |column| column.lines()) {
+            let Some(key) = self.key.iter().chain(&entity).map(|it| it.at(line)).collect::<Option<Vec<_>>>() else {
+                continue;
+            };
+            if let Some(above) = last.insert(key, line) {
+                steps.push(if self.is_newest_first { [line, above] } else { [above, line] });
+            }
+        }
+        steps
+    }
+
+    fn propose_column(&mut self, name: &str, column: &str) {
+        if self.reading.mapping.column(name).is_none() {
+            self.propose("--column", &format!("{name}={column}"));
+        }
+    }
+
+    fn propose(&mut self, option: &str, value: &str) {
+        if !value.contains(char::is_control) {
+            self.options.push(format!("{option} {}", for_shell(value)));
+        }
+    }
+
+    /// Leaves the choice between some columns to the user.
+    fn ask(&mut self, name: &str, columns: &[&Column]) {
+        let options: Vec<_> = columns.iter().map(|column| column_option(name, &column.name)).collect();
+        self.questions.push(format!("several columns may be `{name}`: add {}", options.join(" or ")));
+    }
+}
+
+fn column_option(name: &str, column: &str) -> String {
+    format!("`--column {}`", for_shell(&format!("{name}={}", column.replace(char::is_control, " "))))
+}

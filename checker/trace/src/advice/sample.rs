@@ -1,0 +1,204 @@
+//! The first lines of a log, as columns.
+
+use crate::findings::advice::LogFormat;
+use crate::read::csv::{Header, SEPARATORS};
+use crate::read::forms::members_of;
+use crate::read::members::Members;
+use crate::read::reading::Reading;
+use crate::read::records::{self, MOST_TITLE_LINES};
+use crate::read::selection::Selection;
+use crate::read::spelling::is_same_name;
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+/// The greatest numbers of lines, bytes and columns that are looked at.
+const MOST_LINES: usize = 1_000;
+const MOST_BYTES: usize = 1 << 20;
+const MOST_COLUMNS: usize = 300;
+
+/// The greatest number of objects around a value that counts as a column.
+const MOST_DEPTH: usize = 3;
+
+#[derive(Default)]
+pub(crate) struct Sample {
+    lines: Vec<String>,
+    bytes: usize,
+}
+
+impl Sample {
+    pub(crate) fn add(&mut self, line: &[u8]) {
+        if self.lines.len() < MOST_LINES && self.bytes + line.len() <= MOST_BYTES {
+            self.bytes += line.len();
+            self.lines.push(String::from_utf8_lossy(line).into_owned());
+        }
+    }
+
+    pub(super) fn columns(&self, reading: Reading) -> (LogFormat, Vec<Column>) {
+        let has = |text: &str| self.lines.iter().any(|line| line.contains(text));
+        if self.lines.first().is_some_and(|line| line.starts_with("<?xml") || line.starts_with("<log")) {
+            return (if has("xes.version") || has("<trace") { LogFormat::Xes } else { LogFormat::Xml }, Vec::new());
+        }
+        if let Some((header, records)) =
+            (0..self.lines.len().min(MOST_TITLE_LINES)).find_map(|it| self.table_at(reading, it))
+        {
+            let lines: Vec<_> = records.iter().filter_map(|line| header.members(line).ok()?).collect();
+            return (LogFormat::Csv, columns_of(reading, &lines));
+        }
+
+        let lines: Vec<_> = self.lines.iter().filter_map(|line| members_of(reading.system, line)).collect();
+        let format = match lines[..] {
+            [] => LogFormat::Unknown,
+            _ if has("\":") => LogFormat::Json,
+            _ => LogFormat::Logfmt,
+        };
+        (format, columns_of(reading, &lines))
+    }
+
+    /// Takes a line for a header if it has as many cells as most records after it. Returns those records too.
+    fn table_at<'r>(&self, reading: Reading<'r>, index: usize) -> Option<(Header<'r>, Vec<String>)> {
+        let line = &self.lines[index];
+        if line.contains(['{', '=']) {
+            return None;
+        }
+        let rest = self.lines[index + 1..].concat();
+
+        let tables = SEPARATORS.into_iter().filter_map(|separator| {
+            let header = Header::split(reading, line, separator)?;
+            let mut found = Vec::new();
+            records::table(&mut rest.as_bytes(), &header, &mut |bytes, _| {
+                found.push(String::from_utf8_lossy(bytes).into_owned());
+            })
+            .ok()?;
+            found.retain(|record| !record.is_empty());
+
+            let names = header.columns.iter().filter(|name| !name.is_empty()).count();
+            let fitting = found.iter().filter(|line| header.members(line).is_ok()).count();
+            (names > 1 && fitting * 2 > found.len()).then_some((header, found))
+        });
+        tables.max_by_key(|(header, _)| header.columns.len())
+    }
+}
+
+/// The columns of the lines that `--where` selects, or of all if it selects none.
+fn columns_of(reading: Reading, lines: &[Members]) -> Vec<Column> {
+    let mut selection = Selection::new(&reading.mapping.conditions);
+    let mut selected: Vec<_> = lines.iter().filter(|line| selection.selects(line) != Ok(false)).collect();
+    if selected.is_empty() {
+        selected.extend(lines);
+    }
+
+    let mut columns: Vec<(String, Vec<Option<String>>)> = Vec::new();
+    for (line, members) in selected.iter().enumerate() {
+        visit_cells(members, "", 0, &mut |name, cell| {
+            let position = columns.iter().position(|(known, _)| *known == name).unwrap_or(columns.len());
+            if position == columns.len() && position < MOST_COLUMNS {
+                columns.push((name, vec![None; selected.len()]));
+            }
+            if let Some((_, cells)) = columns.get_mut(position) {
+                cells[line] = cell;
+            }
+        });
+    }
+    columns.into_iter().map(|(name, cells)| Column::new(name, cells)).collect()
+}
+
+fn visit_cells(members: &Members, prefix: &str, depth: usize, visit: &mut dyn FnMut(String, Option<String>)) {
+    for (key, member) in &members.0 {
+        let name = format!("{prefix}{key}");
+        let text = member.text();
+        if depth < MOST_DEPTH
+            && text.starts_with('{')
+            && let Ok((inner, _)) = Members::of_json(&text)
+            && !inner.0.is_empty()
+        {
+            visit_cells(&inner, &format!("{name}."), depth + 1, visit);
+        } else {
+            visit(name, if member.is_null() { None } else { Some(text.trim().to_owned()) });
+        }
+    }
+}
+
+pub(super) struct Column {
+    /// The name. Those of nested objects come before it, with dots.
+    pub(super) name: String,
+    /// The value of each line.
+    cells: Vec<Option<String>>,
+    /// The different values in the order of the lines, each with the number of its lines.
+    pub(super) counts: Vec<(String, usize)>,
+}
+
+impl Column {
+    fn new(name: String, cells: Vec<Option<String>>) -> Self {
+        let mut totals = BTreeMap::new();
+        cells.iter().flatten().for_each(|cell| *totals.entry(cell).or_default() += 1);
+        // A total is removed at the first line with its value.
+        let counts =
+            cells.iter().flatten().filter_map(|cell| totals.remove(cell).map(|count| (cell.clone(), count))).collect();
+        Self { name, cells, counts }
+    }
+
+    pub(super) fn only(&self, is_kept: &[bool]) -> Self {
+        Self::new(
+            self.name.clone(),
+            self.lines().filter(|line| is_kept[*line]).map(|line| self.cells[line].clone()).collect(),
+        )
+    }
+
+    pub(super) fn lines(&self) -> Range<usize> {
+        0..self.cells.len()
+    }
+
+    pub(super) fn at(&self, line: usize) -> Option<&str> {
+        self.cells[line].as_deref()
+    }
+
+    pub(super) fn values(&self) -> impl Iterator<Item = &str> {
+        self.counts.iter().map(|(value, _)| value.as_str())
+    }
+
+    /// The number of lines whose value has a property.
+    pub(super) fn count(&self, has: impl Fn(&str) -> bool) -> usize {
+        self.counts.iter().filter(|(value, _)| has(value)).map(|(_, count)| count).sum()
+    }
+
+    /// Returns true if at least half of the lines with a value have such a one.
+    pub(super) fn mostly(&self, has: impl Fn(&str) -> bool) -> bool {
+        !self.counts.is_empty() && self.count(has) * 2 >= self.count(|_| true)
+    }
+
+    pub(super) fn repeats(&self) -> bool {
+        self.counts.iter().any(|(_, count)| *count > 1)
+    }
+
+    /// The path of the object that has the column, with a dot at its end. It is empty for the line itself.
+    pub(super) fn path(&self) -> &str {
+        let length = self.name.rfind('.').map_or(0, |dot| dot + 1);
+        &self.name[..length]
+    }
+
+    /// The name without the path.
+    pub(super) fn own_name(&self) -> &str {
+        &self.name[self.path().len()..]
+    }
+
+    pub(super) fn is_called(&self, name: &str) -> bool {
+        is_same_name(self.own_name(), name)
+    }
+
+    /// Returns true if its name or its path has one of some words.
+    pub(super) fn has_word(&self, wanted: &[&str]) -> bool {
+        words(&self.name).iter().any(|word| wanted.contains(&word.as_str()))
+    }
+}
+
+/// The words of a name such as `old_status` or `fromString`, in lower case.
+pub(super) fn words(name: &str) -> Vec<String> {
+    let mut spaced = String::new();
+    for own in name.chars() {
+        if own.is_uppercase() && spaced.ends_with(char::is_lowercase) {
+            spaced.push(' ');
+        }
+        spaced.push(if own.is_alphanumeric() { own } else { ' ' });
+    }
+    spaced.split_whitespace().map(str::to_lowercase).collect()
+}

@@ -1,0 +1,315 @@
+//! Lists what the check of a log has to establish, and records a finding for each entry.
+//!
+//! The order of the cases matters. A refutation stands even if the log was not read to its end, so it comes first.
+//! An entry is established last, and only through [`WholeLog`].
+
+use super::Traced;
+use super::evidence::WholeLog;
+use crate::follow::judge::Subject;
+use crate::follow::knowledge::has_first_rows;
+use crate::follow::messages::{Messages, has_own_event};
+use crate::follow::standing::{Standing, Standings};
+use crate::follow::timeline::{Timeline, Tolerance};
+use crate::options::TraceOptions;
+use selvedge_engine::checklist::{Checklist, EntryId, Finding};
+use selvedge_engine::support::numbers::{grouped, plural};
+use selvedge_spec::ir::{CommandId, EntityId, Rule, RuleKind, System};
+
+/// The facts about a log that limit what it can show.
+#[derive(Default)]
+pub(crate) struct Coverage {
+    pub(crate) commands: u64,
+    /// The number of commands that lack a reply, without those of unknown effect.
+    pub(crate) without_reply: u64,
+    /// The number of those that the declaration rejects, and the first.
+    pub(crate) rejected: u64,
+    pub(crate) first_rejected: Option<u64>,
+    /// The number of lines that `--where` has not selected.
+    pub(crate) unselected: u64,
+    /// True if a `row` or `deleted` line may stand for a step.
+    pub(crate) has_steps_without_command: bool,
+    pub(crate) ends_within_step: bool,
+    pub(crate) first_ordinary: Option<u64>,
+    /// The number of lines with a state before their change.
+    pub(crate) changes: u64,
+    pub(crate) lacks_creations: bool,
+    /// The reason why the log was not read to its end.
+    pub(crate) stop: Option<String>,
+}
+
+/// The entries of the checklist. The first is about the lines.
+pub(crate) struct Claims<'a> {
+    system: &'a System,
+    options: TraceOptions,
+    list: Checklist,
+    lines: EntryId,
+    /// The rules with their positions in the declaration. `reach` and `hazard` demand nothing of a run.
+    rules: Vec<(usize, EntryId)>,
+}
+
+impl<'a> Claims<'a> {
+    pub(crate) fn new(system: &'a System, options: TraceOptions) -> Self {
+        let mut list = Checklist::default();
+        let lines = list.add("the lines");
+
+        let is_demand = |rule: &Rule| !matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard);
+        let rules = system.rules.iter().enumerate().filter(|(_, rule)| is_demand(rule));
+        let rules = rules.map(|(id, rule)| (id, list.add(format!("rule `{}`", rule.name)))).collect();
+        for rule in system.outside_rules().filter(|rule| is_demand(rule)) {
+            let entry = list.add(format!("rule `{}`", rule.name));
+            list.record(entry, left_out("a log of the service shows nothing outside it"));
+        }
+        Self { system, options, list, lines, rules }
+    }
+
+    pub(crate) fn conclude(
+        mut self,
+        traced: &Traced,
+        coverage: &Coverage,
+        standings: &Standings,
+        timeline: &Timeline,
+        messages: &Messages,
+    ) -> Checklist {
+        let whole = WholeLog::of(traced, coverage);
+        self.list.record(self.lines, lines(traced, coverage, &whole));
+        for (id, entry) in std::mem::take(&mut self.rules) {
+            let rule = &self.system.rules[id];
+            let finding = match (Subject::of(rule), standings.get(id), &whole) {
+                (None, ..) if rule.kind == RuleKind::Eventually => {
+                    left_out("a log ends, so it cannot break `eventually`")
+                }
+                (None, ..) => left_out("a log does not show `basis`"),
+                (_, Standing { broken: Some(line), .. }, _) => Finding::Refuted { example: format!("line {line}") },
+                (_, Standing { doubt: Some((line, doubt)), .. }, _) => {
+                    Finding::NotExamined { cause: doubt.words(line) }
+                }
+                (.., Err(finding)) => finding.clone(),
+                (Some(subject), standing, Ok(log)) => self.unbroken(*log, subject, standing, traced, coverage),
+            };
+            self.list.record(entry, finding);
+        }
+
+        for (index, command) in self.system.commands.iter().enumerate() {
+            let id = CommandId(index);
+            // Most messages have no delay, and then there is nothing to claim.
+            if command.due.is_none() && Tolerance::of(self.system, id).is_none() {
+                continue;
+            }
+            let finding = match (timeline.overdue.get(&id).or(messages.overdue.get(&id)), &whole) {
+                (Some(words), _) => Finding::Refuted { example: words.clone() },
+                (_, Err(finding)) => finding.clone(),
+                (_, Ok(log)) => self.in_time(*log, id, traced, coverage, timeline, messages),
+            };
+            let entry = self.list.add(format!("the delay of `{}`", command.name));
+            self.list.record(entry, finding);
+        }
+
+        if self.system.commands.iter().any(has_own_event) {
+            let finding = match (&messages.misdelivery, &whole) {
+                (Some(words), _) => Finding::Refuted { example: words.clone() },
+                (_, Err(finding)) => finding.clone(),
+                (_, Ok(log)) => self.in_order(*log, coverage, messages),
+            };
+            let entry = self.list.add("the order of the messages");
+            self.list.record(entry, finding);
+        }
+
+        self.add_left_out(traced, coverage);
+        self.list
+    }
+
+    /// Adds an entry for each part of a run that the log does not show.
+    fn add_left_out(&mut self, traced: &Traced, coverage: &Coverage) {
+        if coverage.without_reply > 0 {
+            let mut cause = if coverage.without_reply == coverage.commands {
+                "no command has a `reply`".to_owned()
+            } else {
+                format!(
+                    "{} of {} have no `reply`",
+                    grouped(coverage.without_reply),
+                    plural(coverage.commands, "command")
+                )
+            };
+            if let Some(first) = coverage.first_rejected {
+                let count = grouped(coverage.rejected);
+                cause += &format!(
+                    "; the declaration rejects {count}, first in line {first}: if all took place, add `--succeeded`"
+                );
+            }
+            let entry = self.list.add("the replies");
+            self.list.record(entry, Finding::LeftOut { cause });
+        }
+        if coverage.lacks_creations {
+            let entry = self.list.add("the creations");
+            self.list.record(entry, left_out("the first line of a row begins in an initial state"));
+        }
+        if coverage.ends_within_step {
+            let entry = self.list.add("the last step");
+            self.list.record(entry, left_out("it changes further rows, and the log ends before their lines"));
+        }
+        if let Some(first) = coverage.first_ordinary {
+            let lines = plural(traced.ordinary, "line");
+            let mut cause = format!("no record was found in {lines}, the first of which is line {first}");
+            if coverage.unselected > 0 {
+                cause += &format!("; `--where` excludes {} of them", grouped(coverage.unselected));
+            }
+            let entry = self.list.add("the other lines");
+            self.list.record(entry, Finding::LeftOut { cause });
+        }
+    }
+
+    /// The finding for the messages of the outbox, if no delivery was found out of turn.
+    fn in_order(&self, log: WholeLog, coverage: &Coverage, messages: &Messages) -> Finding {
+        if !self.options.is_complete() || self.options.midway {
+            return left_out("the log may lack steps, or have them in another order");
+        }
+        if coverage.has_steps_without_command {
+            return left_out("`row` lines show no messages");
+        }
+
+        match messages.gap_in_order() {
+            Some(cause) => Finding::LeftOut { cause },
+            None => log.establishes("each delivery comes once, in the order of its row"),
+        }
+    }
+
+    /// The finding for a command none of whose timers or messages was found overdue.
+    fn in_time(
+        &self,
+        log: WholeLog,
+        id: CommandId,
+        traced: &Traced,
+        coverage: &Coverage,
+        timeline: &Timeline,
+        messages: &Messages,
+    ) -> Finding {
+        if Tolerance::of(self.system, id).is_none() {
+            return left_out("no bound states a `delay`");
+        }
+        if !self.options.is_complete() {
+            return left_out("the log may lack steps, or have them in another order");
+        }
+        if !traced.unreadable.is_empty() {
+            return Finding::NotExamined { cause: "some lines could not be checked".to_owned() };
+        }
+
+        let command = self.system.command(id);
+        let has_row_lines = coverage.commands < traced.read;
+        let outcomes = self.system.commands.iter().flat_map(|command| &command.outcomes);
+        let has_also = outcomes.flat_map(|outcome| &outcome.also).any(|also| also.entity() == command.entity);
+        let has_unknown_rows =
+            self.options.midway || timeline.unknown.is_some() || has_first_rows(self.system, command.entity);
+        let gap = match &command.from {
+            Some(from) if from.event.is_none() => Some("a log does not show when another system emits an event".into()),
+            Some(_) if self.options.midway => Some("messages from before the log may hold others back".into()),
+            Some(_) if has_row_lines => Some("`row` lines show no messages".into()),
+            Some(_) => messages.gap(id),
+            None if has_row_lines => Some("`row` lines show only the timers that are still overdue at them".into()),
+            None if has_also || has_unknown_rows => Some("evaluated only for known rows that a line addresses".into()),
+            None => None,
+        };
+        match gap {
+            Some(cause) => Finding::LeftOut { cause },
+            None => log.establishes("until the last line"),
+        }
+    }
+
+    /// The finding for a rule that no line breaks. Parts that the user's options or the form of the log hide are left
+    /// out; any other gap is not examined.
+    fn unbroken(
+        &self,
+        log: WholeLog,
+        subject: Subject,
+        standing: Standing,
+        traced: &Traced,
+        coverage: &Coverage,
+    ) -> Finding {
+        let hiding = match self.options {
+            TraceOptions { gaps: true, .. } => Some("`--gaps`"),
+            TraceOptions { coalesced: Some(2..), .. } => Some("`--coalesced`"),
+            _ => None,
+        };
+        let has_first_rows = (0..self.system.entities.len()).any(|index| has_first_rows(self.system, EntityId(index)));
+        let midway = self.options.midway.then_some("`--midway`");
+        let unknown_rows = hiding.or(midway).or(has_first_rows.then_some("rows that no command creates"));
+
+        if let Some(line) = standing.unknown
+            && unknown_rows.is_none()
+        {
+            let cause = format!("at line {line} it depends on rows that the log leaves unknown");
+            return Finding::NotExamined { cause };
+        }
+        if let Subject::Step(body) = subject
+            && body.command.is_some()
+            && coverage.has_steps_without_command
+        {
+            return left_out("`row` lines do not show the command of a step");
+        }
+
+        let limitation = match subject {
+            _ if standing.unknown.is_some() => unknown_rows,
+            Subject::Step(_) | Subject::World(_) => hiding,
+            Subject::Row(..) => None,
+        };
+        if let Some(cause) = limitation {
+            return left_out(&format!("evaluated only as far as the log shows the rows ({cause})"));
+        }
+        if let Subject::Row(_, body) | Subject::World(body) = subject
+            && body.reads_clock()
+        {
+            return left_out("it reads `now`, and was evaluated only at the instants of lines");
+        }
+
+        let lines = if traced.unexplained.is_none() && traced.unreadable.is_empty() { "" } else { "explained " };
+        let parts = if matches!(subject, Subject::Step(_)) { "steps" } else { "rows" };
+        let order = if self.options.reordered > 0 { ", in an order that explains them" } else { "" };
+        log.establishes(&format!("for the {parts} that the {lines}lines show{order}"))
+    }
+}
+
+/// The finding for the entry about the lines.
+fn lines(traced: &Traced, coverage: &Coverage, whole: &Result<WholeLog, Finding>) -> Finding {
+    if let Some((line, _)) = &traced.unexplained {
+        return Finding::Refuted { example: format!("line {line} is unexplained") };
+    }
+
+    match whole {
+        Err(finding @ Finding::NotExamined { .. }) => finding.clone(),
+        _ if traced.lines == 0 => Finding::Vacuous { cause: "the log is empty".to_owned() },
+        _ if traced.read == 0 => Finding::NotExamined { cause: why_no_line_is_valid(traced, coverage) },
+        _ if !traced.unreadable.is_empty() => {
+            Finding::NotExamined { cause: "some lines could not be checked, and the others are explained".to_owned() }
+        }
+        Err(finding) => finding.clone(),
+        Ok(log) if traced.summary.rows == traced.read && coverage.changes == 0 => {
+            log.establishes("every line is explained, but no row has two steps")
+        }
+        Ok(log) => log.establishes("every line is explained"),
+    }
+}
+
+fn why_no_line_is_valid(traced: &Traced, coverage: &Coverage) -> String {
+    let advice = traced.summary.advice.as_ref();
+    let Some((_, problem)) = traced.unreadable.first() else {
+        if coverage.unselected > 0 {
+            return "`--where` selects no line with a record".to_owned();
+        }
+        let format = advice.map(|advice| advice.format).unwrap_or_default();
+        return format!("no line has a record: {}", format.remedy());
+    };
+
+    // The tested words are those of `spelling` and `parse`.
+    if advice.is_some_and(|advice| !advice.options.is_empty()) {
+        "no line is valid with these options".to_owned()
+    } else if problem.contains("`--date-order") {
+        "no line is valid without `--date-order`".to_owned()
+    } else if problem.starts_with("it is not a ") {
+        "no line is valid: is it the log of another system?".to_owned()
+    } else {
+        format!("no line is valid: {problem}")
+    }
+}
+
+fn left_out(cause: &str) -> Finding {
+    Finding::LeftOut { cause: cause.to_owned() }
+}

@@ -1,0 +1,9 @@
+//! Collects what was found in a log: a finding for the lines and for each rule, and the totals.
+
+pub(crate) mod advice;
+pub(crate) mod claims;
+mod evidence;
+pub(crate) mod summary;
+mod traced;
+
+pub use traced::Traced;

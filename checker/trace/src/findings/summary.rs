@@ -1,0 +1,319 @@
+//! Counts the findings of a log by kind, the rows that they concern, and the moves and last states of all rows.
+
+use super::advice::Advice;
+use crate::follow::knowledge::{Knowledge, Moves};
+use crate::follow::symbolic::RowRef;
+use crate::follow::{Broken, LogFinding};
+use crate::line::RowId;
+use crate::read::parse::UNDECLARED_STATE;
+use selvedge_core::internal::sort_by_key;
+use selvedge_engine::support::fast_map::{Map, Set};
+use selvedge_spec::interpret::wire;
+use selvedge_spec::ir::{EntityId, StateId, System};
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// The greatest number of kinds of lines that were not checked. Their words have texts of the log.
+const MOST_UNCHECKED_KINDS: usize = 100;
+
+/// The totals of a log.
+#[derive(Debug, Default, Serialize)]
+pub struct LogSummary {
+    /// The number of rows that lines show or address.
+    pub(crate) rows: u64,
+    /// The numbers of rows and lines that are unexplained or break a rule.
+    pub(crate) deviating_rows: u64,
+    pub(crate) deviating_lines: u64,
+    /// The number of unreadable lines after which every row was unknown.
+    pub(crate) lines_that_hide_all_rows: u64,
+    /// The kinds of findings, the most frequent first.
+    pub(crate) kinds: Vec<Kind>,
+    pub(crate) entities: Vec<EntityTotals>,
+    #[serde(skip)]
+    pub(crate) advice: Option<Advice>,
+    /// Remarks on the options, and on what the proposal leaves open.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) notes: Vec<String>,
+    /// Every finding, if that was asked for.
+    #[serde(skip)]
+    pub(crate) findings: Option<Vec<FindingReport>>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum FindingClass {
+    Unexplained,
+    BrokenRule,
+    /// The line is unreadable, or was not decided.
+    Unchecked,
+}
+
+/// One finding.
+#[derive(Clone, Debug, Serialize)]
+pub(crate) struct FindingReport {
+    pub(crate) line: u64,
+    pub(crate) finding: FindingClass,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) entity: Option<String>,
+    /// The key, as in the wire format.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) key: Option<serde_json::Value>,
+    /// What the findings of its kind have in common.
+    pub(crate) kind: String,
+    /// The fields that differ from what the closest outcome leaves.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) fields: Vec<String>,
+    pub(crate) detail: String,
+}
+
+/// The findings with the same class, entity and words.
+#[derive(Debug, Serialize)]
+pub(crate) struct Kind {
+    pub(crate) lines: u64,
+    pub(crate) rows: u64,
+    /// The first of them.
+    pub(crate) example: FindingReport,
+    /// The change of state, if no outcome makes it.
+    #[serde(skip)]
+    pub(crate) undeclared: Option<(EntityId, Option<StateId>, Option<StateId>)>,
+    #[serde(skip)]
+    last_line: u64,
+}
+
+#[derive(Debug, Serialize)]
+pub(crate) struct EntityTotals {
+    pub(crate) entity: String,
+    /// The number of rows in each state after the last line, in declared order.
+    pub(crate) states: Vec<StateTotal>,
+    /// The number of rows whose last state the log leaves open.
+    pub(crate) unknown: u64,
+    pub(crate) moves: Vec<MoveTotal>,
+}
+
+#[derive(Debug, Serialize)]
+pub(crate) struct StateTotal {
+    pub(crate) state: String,
+    pub(crate) rows: u64,
+}
+
+/// The number of changes from one state to another. `None` is the absence of the row.
+#[derive(Debug, Serialize)]
+pub(crate) struct MoveTotal {
+    pub(crate) from: Option<String>,
+    pub(crate) to: Option<String>,
+    pub(crate) count: u64,
+    #[serde(skip)]
+    pub(crate) ends: (Option<StateId>, Option<StateId>),
+}
+
+impl LogSummary {
+    /// The kinds that are faults of the system.
+    pub(crate) fn deviations(&self) -> impl Iterator<Item = &Kind> + Clone {
+        self.kinds.iter().filter(|kind| kind.example.finding != FindingClass::Unchecked)
+    }
+
+    pub(crate) fn unchecked(&self) -> impl Iterator<Item = &Kind> + Clone {
+        self.kinds.iter().filter(|kind| kind.example.finding == FindingClass::Unchecked)
+    }
+}
+
+/// A summary under construction.
+pub(crate) struct Counter<'a> {
+    system: &'a System,
+    pub(crate) summary: LogSummary,
+    /// The position of each kind.
+    positions: BTreeMap<(FindingClass, Option<EntityId>, String), usize>,
+    unchecked_kinds: usize,
+    /// The rows that exist or have deviated.
+    rows: Set<RowId>,
+    /// The positions of the kinds of each row that has deviated.
+    deviating: Map<RowId, Vec<usize>>,
+    last_deviating_line: u64,
+}
+
+impl<'a> Counter<'a> {
+    pub(crate) fn new(system: &'a System, keeps_findings: bool) -> Self {
+        Self {
+            system,
+            summary: LogSummary { findings: keeps_findings.then(Vec::new), ..LogSummary::default() },
+            positions: BTreeMap::new(),
+            unchecked_kinds: 0,
+            rows: Set::default(),
+            deviating: Map::default(),
+            last_deviating_line: 0,
+        }
+    }
+
+    /// Counts a row, unless it is counted already.
+    pub(crate) fn row(&mut self, row: RowId) {
+        self.summary.rows += u64::from(self.rows.insert(row));
+    }
+
+    /// Forgets a deleted row, so that memory does not grow with the log. Its key counts again if it is created again.
+    pub(crate) fn forget(&mut self, row: &RowId) {
+        if !self.deviating.contains_key(row) {
+            self.rows.remove(row);
+        }
+    }
+
+    pub(crate) fn add(&mut self, finding: &LogFinding) {
+        match finding {
+            LogFinding::Unexplained(line, deviation) => {
+                let why = &deviation.why;
+                let detail = match &why.nearest {
+                    Some(nearest) => format!("{}; closest outcome: {nearest}", why.found),
+                    None => why.found.clone(),
+                };
+                let entry =
+                    self.entry(*line, FindingClass::Unexplained, Some(&deviation.row), deviation.kind.clone(), detail);
+
+                let kind =
+                    self.count(FindingReport { fields: deviation.fields.clone(), ..entry }, Some(&deviation.row));
+                kind.undeclared = deviation.undeclared.map(|(from, to)| (deviation.entity(), from, to));
+            }
+            LogFinding::Breach { line, rule, rows } => {
+                for row in rows {
+                    let entry = self.entry(*line, FindingClass::BrokenRule, Some(row), breaks(rule), breaks(rule));
+                    self.count(entry, Some(row));
+                }
+            }
+            // A rule over several rows names none, and is not evaluated again.
+            LogFinding::Broken(Broken { line, rule, is_hazard: false }) => {
+                if self.summary.kinds.iter().all(|kind| kind.example.kind != breaks(rule)) {
+                    let words = format!("first line that {}", breaks(rule));
+                    self.count(self.entry(*line, FindingClass::BrokenRule, None, words.clone(), words), None);
+                }
+            }
+            LogFinding::Unchecked(line, problem) => {
+                let mut kind =
+                    if problem.contains(UNDECLARED_STATE) { problem.clone() } else { without_numbers(problem) };
+                if !self.positions.contains_key(&(FindingClass::Unchecked, None, kind.clone())) {
+                    self.unchecked_kinds += 1;
+                    if self.unchecked_kinds > MOST_UNCHECKED_KINDS {
+                        "other problems".clone_into(&mut kind);
+                    }
+                }
+                self.count(self.entry(*line, FindingClass::Unchecked, None, kind, problem.clone()), None);
+            }
+            LogFinding::Broken(_)
+            | LogFinding::Overdue(_)
+            | LogFinding::Misdelivered(_)
+            | LogFinding::Doubted(..)
+            | LogFinding::Gap => {}
+        }
+    }
+
+    fn entry(
+        &self,
+        line: u64,
+        finding: FindingClass,
+        row: Option<&RowId>,
+        kind: String,
+        detail: String,
+    ) -> FindingReport {
+        let row = row.map(|(entity, key)| (self.system.entity(*entity), key));
+        FindingReport {
+            line,
+            finding,
+            entity: row.map(|(entity, _)| entity.name.text.clone()),
+            key: row.map(|(entity, key)| wire::encode_value(self.system, &entity.key.ty, key)),
+            kind,
+            fields: Vec::new(),
+            detail,
+        }
+    }
+
+    /// Adds a finding to its kind, and returns the kind. A line and a row count once for each kind, and once in all.
+    fn count(&mut self, entry: FindingReport, row: Option<&RowId>) -> &mut Kind {
+        let kinds = &mut self.summary.kinds;
+        let name = (entry.finding, row.map(|(entity, _)| *entity), entry.kind.clone());
+        let position = *self.positions.entry(name).or_insert_with(|| {
+            kinds.push(Kind { lines: 0, rows: 0, example: entry.clone(), undeclared: None, last_line: 0 });
+            kinds.len() - 1
+        });
+
+        // The findings of a line come one after another.
+        let kind = &mut kinds[position];
+        if kind.last_line != entry.line {
+            kind.last_line = entry.line;
+            kind.lines += 1;
+        }
+        if entry.finding != FindingClass::Unchecked && self.last_deviating_line != entry.line {
+            self.last_deviating_line = entry.line;
+            self.summary.deviating_lines += 1;
+        }
+
+        if let Some(row) = row {
+            self.row(row.clone());
+            let kinds_of_row = self.deviating.entry(row.clone()).or_default();
+            if kinds_of_row.is_empty() {
+                self.summary.deviating_rows += 1;
+            }
+            if !kinds_of_row.contains(&position) {
+                kinds_of_row.push(position);
+                self.summary.kinds[position].rows += 1;
+            }
+        }
+
+        if let Some(findings) = &mut self.summary.findings {
+            findings.push(entry);
+        }
+        &mut self.summary.kinds[position]
+    }
+
+    /// Completes the summary. `parts` have the rows after the last line, each row in one of them.
+    pub(crate) fn finish(self, parts: &[&Knowledge], moves: &Moves) -> LogSummary {
+        let mut summary = self.summary;
+        sort_by_key(&mut summary.kinds, |kind| (std::cmp::Reverse((kind.rows, kind.lines)), kind.example.line));
+
+        for (index, entity) in self.system.entities.iter().enumerate() {
+            let id = EntityId(index);
+            let name = |state: Option<StateId>| state.map(|state| entity.state(state).name.text.clone());
+
+            let states = entity.states.iter().map(|state| StateTotal { state: state.name.text.clone(), rows: 0 });
+            let mut states: Vec<_> = states.collect();
+            for state in parts.iter().flat_map(|part| part.rows(id)).filter_map(RowRef::state) {
+                states[state.0].rows += 1;
+            }
+
+            let unknown = match parts {
+                [all] if all.knows(id) => 0,
+                [all] => self.rows.iter().filter(|(own, key)| *own == id && all.is_unknown(id, key)).count(),
+                _ => parts.iter().map(|part| part.keys(id).filter(|key| part.is_unknown(id, key)).count()).sum(),
+            };
+
+            let moves = moves.iter().filter(|((own, ..), _)| *own == id);
+            let moves = moves.map(|(&(_, from, to), &count)| MoveTotal {
+                from: name(from),
+                to: name(to),
+                count,
+                ends: (from, to),
+            });
+            let moves = moves.collect();
+            summary.entities.push(EntityTotals {
+                entity: entity.name.text.clone(),
+                states,
+                unknown: unknown as u64,
+                moves,
+            });
+        }
+        summary
+    }
+}
+
+fn breaks(rule: &str) -> String {
+    format!("breaks the rule `{rule}`")
+}
+
+/// Problems that differ only in their numbers, such as those of dates, are of one kind.
+fn without_numbers(problem: &str) -> String {
+    let mut kind = String::new();
+    for own in problem.chars() {
+        if !own.is_ascii_digit() {
+            kind.push(own);
+        } else if !kind.ends_with('#') {
+            kind.push('#');
+        }
+    }
+    kind.replace("#.#", "#").replace("# PM", "#").replace("# AM", "#")
+}

@@ -1,0 +1,60 @@
+//! Finds lines whose timestamp goes back. Rows that nothing relates each have their own order, so a log may be sorted
+//! by row.
+
+use crate::line::{LogLine, RowId};
+use jiff::Timestamp;
+use selvedge_engine::support::fast_map::Map;
+use selvedge_spec::ir::System;
+use std::collections::VecDeque;
+
+struct RecentLine {
+    number: u64,
+    /// `None` if all lines have one order.
+    row: Option<RowId>,
+    at: Timestamp,
+}
+
+pub(crate) struct Chronology<'a> {
+    system: &'a System,
+    /// True if all lines have one order.
+    are_rows_related: bool,
+    /// The number of lines by which a line may be too early.
+    reordered: u64,
+    /// The lines whose step may still come after that of the next line.
+    recent: VecDeque<RecentLine>,
+    /// The latest instant of the other lines: for each row, or under `None` for all.
+    latest: Map<Option<RowId>, Timestamp>,
+}
+
+impl<'a> Chronology<'a> {
+    pub(crate) fn new(system: &'a System, are_rows_related: bool, reordered: u64) -> Self {
+        Self { system, are_rows_related, reordered, recent: VecDeque::new(), latest: Map::default() }
+    }
+
+    /// Takes a line, and describes its problem if it has one.
+    pub(crate) fn add(&mut self, line: &LogLine) -> Option<String> {
+        let at = line.at?;
+        let row = if self.are_rows_related { None } else { line.record.row(self.system) };
+        let row = row.map(|(entity, key)| (entity, key.clone()));
+
+        let is_settled = |recent: &mut RecentLine| line.number.abs_diff(recent.number) > self.reordered;
+        while let Some(RecentLine { row, at, .. }) = self.recent.pop_front_if(is_settled) {
+            let latest = self.latest.entry(row).or_insert(at);
+            *latest = at.max(*latest);
+        }
+
+        let latest = self.latest.get(&row).copied();
+        self.recent.push_back(RecentLine { number: line.number, row, at });
+
+        let latest = latest.filter(|latest| at < *latest)?;
+        let whose = if self.are_rows_related { "line, and the rows depend on each other" } else { "line of its row" };
+        Some(format!("its timestamp {at} is earlier than {latest}, that of a previous {whose}: sort the log by `at`"))
+    }
+
+    /// Forgets a row that no longer exists.
+    pub(crate) fn forget(&mut self, row: RowId) {
+        let row = Some(row);
+        self.recent.retain(|recent| recent.row != row);
+        self.latest.remove(&row);
+    }
+}

@@ -1,0 +1,40 @@
+//! What following a log finds at one line.
+
+use super::why::Deviation;
+use crate::line::RowId;
+use serde::Serialize;
+
+/// A declared rule that a log violates, or a hazard that occurs in it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Broken {
+    /// The number of the line.
+    pub line: u64,
+    /// The name of the rule.
+    pub rule: String,
+    /// True for a hazard: the declaration permits it.
+    #[serde(rename = "hazard")]
+    pub is_hazard: bool,
+}
+
+/// A result for one line, with its number.
+pub(crate) enum LogFinding {
+    Unexplained(u64, Box<Deviation>),
+    /// The line is invalid or could not be decided.
+    Unchecked(u64, String),
+    /// The first line that breaks a rule or meets a hazard.
+    Broken(Broken),
+    /// Any line at which rows break a rule about each row alone.
+    Breach {
+        line: u64,
+        rule: String,
+        rows: Vec<RowId>,
+    },
+    /// A timer or a message is later than the bounds assume.
+    Overdue(String),
+    /// A message is delivered out of order, or twice.
+    Misdelivered(String),
+    /// The rule of this name is not decided, for this reason.
+    Doubted(String, String),
+    /// Only missing lines explain the line.
+    Gap,
+}

@@ -1,0 +1,287 @@
+//! The rows of a system, as far as its log has shown them: known, partly known, or unknown.
+//!
+//! A row is in at most one place: `world` or `parked` if its whole content is known, `partial` if it is one of some
+//! possibilities, and `absent`. A key that is in none is absent too, unless its entity is *open*: then it is unknown.
+//!
+//! - The true content of a row must stay among its possibilities. So the limits on memory only ever forget.
+//! - `note_change` comes before each change of a row, because the indexes and the moves need its old content.
+//! - Only the row in [focus](Knowledge::focus) may be changed while others are parked.
+
+use super::index::{IndexPlans, Indexes, Meter};
+use super::symbolic::{Evaluator, Possibility, RowRef, Variables};
+use selvedge_engine::support::fast_map::Map;
+use selvedge_spec::interpret::{Row, Value, World};
+use selvedge_spec::ir::{EntityId, StateId, System};
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+use std::rc::Rc;
+use std::sync::Arc;
+
+/// The greatest number of possible contents of a row. With more, the row is unknown.
+const MOST_POSSIBILITIES: usize = 64;
+
+/// The greatest number of keys of an entity that are remembered as absent where other keys are unknown.
+const MOST_ABSENT: usize = 100_000;
+
+/// The number of changes from one state to another. `None` is the absence of the row.
+pub(crate) type Moves = BTreeMap<(EntityId, Option<StateId>, Option<StateId>), u64>;
+
+#[derive(Clone)]
+pub(crate) struct Knowledge<'a> {
+    /// The rows whose whole content is known, apart from the [parked](Self::focus) ones.
+    pub(crate) world: World,
+    entities: Vec<EntityKnowledge>,
+    pub(crate) indexes: Indexes<'a>,
+    /// The changes so far of which both states were known.
+    pub(crate) moves: Moves,
+}
+
+/// The indexes follow from the rows, and no later line depends on the moves.
+impl PartialEq for Knowledge<'_> {
+    fn eq(&self, other: &Self) -> bool {
+        self.world == other.world && self.entities == other.entities
+    }
+}
+
+#[derive(Clone, Default, PartialEq, Eq)]
+struct EntityKnowledge {
+    /// True if a key that is listed nowhere is unknown. Otherwise it is absent.
+    is_open: bool,
+    absent: BTreeSet<Value>,
+    /// Known rows that the current line cannot read. They are only looked up and counted.
+    parked: Map<Value, Arc<Row>>,
+    partial: BTreeMap<Value, Rc<[Possibility]>>,
+    /// The `uid` with which a row was observed last.
+    uids: BTreeMap<Value, Rc<str>>,
+}
+
+impl EntityKnowledge {
+    /// `known` is the row with this key among those whose whole content is known.
+    fn row<'r>(&'r self, key: &Value, known: Option<&'r Row>) -> RowRef<'r> {
+        if let Some(row) = known {
+            RowRef::Known(row)
+        } else if let Some(row) = self.parked.get(key) {
+            RowRef::Known(row)
+        } else if let Some(possibilities) = self.partial.get(key) {
+            seen_from_outside(possibilities)
+        } else if self.is_open && !self.absent.contains(key) {
+            RowRef::Unknown
+        } else {
+            RowRef::Absent
+        }
+    }
+}
+
+impl<'a> Knowledge<'a> {
+    /// The knowledge before the first line.
+    pub(crate) fn new(system: &System, plans: &'a IndexPlans<'a>, midway: bool) -> Self {
+        let entities = (0..system.entities.len()).map(|index| EntityKnowledge {
+            is_open: midway || has_first_rows(system, EntityId(index)),
+            ..EntityKnowledge::default()
+        });
+        Self {
+            world: World::empty(system),
+            entities: entities.collect(),
+            indexes: Indexes::new(plans),
+            moves: Moves::new(),
+        }
+    }
+
+    /// Leaves only one row in `world`, for a system in which no row depends on another. In a long history, searching the
+    /// ordered rows would take half of the time.
+    pub(crate) fn focus(&mut self, entity: EntityId, key: &Value) {
+        let last = self.world.shared_rows().next().map(|(own, row)| (own, Arc::clone(row)));
+        if let Some((own, row)) = last {
+            if own == entity && row.key == *key {
+                return;
+            }
+            self.world.remove(own, &row.key);
+            self.entities[own.0].parked.insert(row.key.clone(), row);
+        }
+
+        if let Some(row) = self.entities[entity.0].parked.remove(key) {
+            self.world.put_shared(entity, row);
+        }
+    }
+
+    fn known_rows(&self, entity: EntityId) -> impl Iterator<Item = &Row> {
+        self.world.rows(entity).chain(self.entities[entity.0].parked.values().map(Arc::as_ref))
+    }
+
+    /// Returns true if rows of the entity may exist that are listed nowhere.
+    pub(crate) fn is_open(&self, entity: EntityId) -> bool {
+        self.entities[entity.0].is_open
+    }
+
+    /// Computes the stale rows of these indexes again, as far as the meter allows. Inner indexes come first, so each row
+    /// reads only indexes that are up to date.
+    pub(crate) fn refresh(&mut self, system: &System, positions: Range<usize>, meter: &Meter) {
+        for position in positions {
+            while let Some((plan, key)) = self.indexes.next_stale(position) {
+                let outside = Evaluator::new(system, Some(self), &[], RowRef::Unknown).with_meter(meter);
+                let place = outside.place(plan, self.row(plan.entity, &key));
+                if !meter.pay(1) {
+                    return;
+                }
+                self.indexes.put(position, &key, place, meter.take_sources());
+            }
+        }
+    }
+
+    /// Returns true if every row of the entity is known.
+    pub(crate) fn knows(&self, entity: EntityId) -> bool {
+        !self.entities[entity.0].is_open && self.entities[entity.0].partial.is_empty()
+    }
+
+    pub(crate) fn knows_all(&self) -> bool {
+        (0..self.entities.len()).all(|entity| self.knows(EntityId(entity)))
+    }
+
+    /// Returns true if the content of the row, or its absence, is known.
+    pub(crate) fn knows_row(&self, entity: EntityId, key: &Value) -> bool {
+        self.knows(entity) || matches!(self.row(entity, key), RowRef::Known(_) | RowRef::Absent)
+    }
+
+    pub(crate) fn row(&self, entity: EntityId, key: &Value) -> RowRef<'_> {
+        self.entities[entity.0].row(key, self.world.row(entity, key))
+    }
+
+    /// Returns true if the row is known not to exist.
+    pub(crate) fn is_absent(&self, entity: EntityId, key: &Value) -> bool {
+        matches!(self.row(entity, key), RowRef::Absent)
+    }
+
+    /// Returns true if not even the state of the row, or its absence, is known.
+    pub(crate) fn is_unknown(&self, entity: EntityId, key: &Value) -> bool {
+        matches!(self.row(entity, key), RowRef::Unknown)
+    }
+
+    /// The rows of an entity. One unknown row stands for all that are listed nowhere.
+    pub(crate) fn rows(&self, entity: EntityId) -> impl Iterator<Item = RowRef<'_>> {
+        let own = &self.entities[entity.0];
+        let partial = own.partial.values().map(|possibilities| seen_from_outside(possibilities));
+        self.known_rows(entity).map(RowRef::Known).chain(partial).chain(own.is_open.then_some(RowRef::Unknown))
+    }
+
+    /// The keys of the rows that are known or partly known.
+    pub(crate) fn keys(&self, entity: EntityId) -> impl Iterator<Item = &Value> {
+        self.known_rows(entity).map(|row| &row.key).chain(self.entities[entity.0].partial.keys())
+    }
+
+    /// The number of [`keys`](Self::keys).
+    pub(crate) fn listed(&self, entity: EntityId) -> usize {
+        let own = &self.entities[entity.0];
+        self.world.rows(entity).len() + own.parked.len() + own.partial.len()
+    }
+
+    pub(crate) fn size(&self) -> usize {
+        (0..self.entities.len()).map(|entity| self.listed(EntityId(entity))).sum()
+    }
+
+    pub(crate) fn possibilities(&self, system: &System, entity: EntityId, key: &Value) -> Rc<[Possibility]> {
+        match self.entities[entity.0].partial.get(key) {
+            Some(possibilities) => Rc::clone(possibilities),
+            None if self.knows_row(entity, key) => [Possibility::certain(self.world.row(entity, key))].into(),
+            None => anything(system, entity, key),
+        }
+    }
+
+    pub(crate) fn uid(&self, entity: EntityId, key: &Value) -> Option<&Rc<str>> {
+        self.entities[entity.0].uids.get(key)
+    }
+
+    pub(crate) fn set_uid(&mut self, entity: EntityId, key: &Value, uid: Option<&Rc<str>>) {
+        let uids = &mut self.entities[entity.0].uids;
+        match uid {
+            Some(uid) => uids.insert(key.clone(), Rc::clone(uid)),
+            None => uids.remove(key),
+        };
+    }
+
+    /// Records the whole content of a row, or its absence.
+    pub(crate) fn put(&mut self, entity: EntityId, key: &Value, row: Option<Row>) {
+        self.note_change(entity, key, row.as_ref().into());
+        let own = &mut self.entities[entity.0];
+        own.partial.remove(key);
+        if let Some(row) = row {
+            own.absent.remove(key);
+            return self.world.put(entity, row);
+        }
+
+        self.world.remove(entity, key);
+        own.uids.remove(key);
+        if own.absent.len() == MOST_ABSENT {
+            own.absent.clear();
+        }
+        if own.is_open {
+            own.absent.insert(key.clone());
+        }
+    }
+
+    /// Records that the row is one of these. Each must be satisfiable.
+    pub(crate) fn put_one_of(&mut self, system: &System, entity: EntityId, key: &Value, all: Vec<Possibility>) {
+        let mut distinct = Vec::new();
+        for possibility in all.into_iter().map(|own| own.normalised().bounded()) {
+            if !distinct.contains(&possibility) {
+                distinct.push(possibility);
+            }
+        }
+        match &distinct[..] {
+            [only] if only.row.is_none() || only.constant().is_some() => self.put(entity, key, only.constant()),
+            all if all.is_empty() || all.len() > MOST_POSSIBILITIES => self.forget(system, entity, key),
+            _ => self.put_partial(entity, key, distinct.into()),
+        }
+    }
+
+    pub(crate) fn forget(&mut self, system: &System, entity: EntityId, key: &Value) {
+        self.put_partial(entity, key, anything(system, entity, key));
+    }
+
+    /// Records that rows with unknown keys may have been created.
+    pub(crate) fn open(&mut self, entity: EntityId) {
+        let own = &mut self.entities[entity.0];
+        let was_fully_open = own.is_open && own.absent.is_empty();
+        if !was_fully_open {
+            self.indexes.change_all();
+        }
+        own.is_open = true;
+        own.absent.clear();
+    }
+
+    fn note_change(&mut self, entity: EntityId, key: &Value, after: RowRef) {
+        let before = self.entities[entity.0].row(key, self.world.row(entity, key));
+        let is_known = !matches!(before, RowRef::Unknown) && !matches!(after, RowRef::Unknown);
+        if is_known && before.state() != after.state() {
+            *self.moves.entry((entity, before.state(), after.state())).or_default() += 1;
+        }
+
+        if !self.indexes.is_empty() {
+            self.indexes.change(entity, key, before, after);
+        }
+    }
+
+    fn put_partial(&mut self, entity: EntityId, key: &Value, possibilities: Rc<[Possibility]>) {
+        self.note_change(entity, key, seen_from_outside(&possibilities));
+        let own = &mut self.entities[entity.0];
+        self.world.remove(entity, key);
+        own.absent.remove(key);
+        own.uids.remove(key);
+        own.partial.insert(key.clone(), possibilities);
+    }
+}
+
+/// Returns true if rows of the entity exist although no command creates them. They exist from the start.
+pub(crate) fn has_first_rows(system: &System, entity: EntityId) -> bool {
+    !system.creates_rows(entity) && system.entity(entity).facts.iter().any(Option::is_some)
+}
+
+/// The possibilities of an unknown row.
+pub(crate) fn anything(system: &System, entity: EntityId, key: &Value) -> Rc<[Possibility]> {
+    let all = Variables::new(system).any_row(system.entity(entity), &key.into());
+    all.into_iter().map(Possibility::normalised).collect()
+}
+
+/// The row as other rows read it: the constants of its only possibility, or nothing if it has several.
+fn seen_from_outside(possibilities: &[Possibility]) -> RowRef<'_> {
+    if let [only] = possibilities { only.row().foreign() } else { RowRef::Unknown }
+}

@@ -1,0 +1,128 @@
+//! Watches the delays of owed messages.
+//!
+//! A watched delivery is in `by_limit` under the limit for its `owed_since`. So `unwatch` must come before
+//! its removal from `waiting`. To *excuse* a delivery is to stop watching it, and to note the reason for the report.
+
+use super::{Delivery, Excuse, Messages, Origin, Queued, Waiting};
+use crate::follow::knowledge::Knowledge;
+use crate::follow::timeline::{LineInstant, instant};
+use crate::line::{LogLine, LogRecord};
+use selvedge_spec::interpret::step_at;
+use selvedge_spec::ir::{Command, Outcome};
+use selvedge_spec::print::duration;
+use std::collections::VecDeque;
+
+/// The greatest number of owed messages of which each line asks whether they would be rejected.
+const MOST_REJECTABLE: usize = 100;
+
+impl Messages<'_> {
+    /// Finds the messages that were not delivered in time before a command.
+    pub(crate) fn before(&mut self, line: &LogLine) -> Vec<String> {
+        let mut found = Vec::new();
+        if self.watched.is_empty() || !matches!(line.record, LogRecord::Command(_)) {
+            return found;
+        }
+        let Some(now) = LineInstant::of(self.system, line) else { return found };
+
+        while self.by_limit.first().is_some_and(|(limit, _)| *limit < now.earliest) {
+            let Some((_, delivery)) = self.by_limit.pop_first() else { break };
+            self.rejectable.remove(&delivery);
+            found.extend(self.report(&delivery, line.number, now));
+        }
+        found
+    }
+
+    pub(super) fn stop_watching(&mut self, line: u64) {
+        self.timeless_at.get_or_insert(line);
+        self.watched.clear();
+        self.by_limit.clear();
+        self.rejectable.clear();
+    }
+
+    /// Starts the delays of the first message of a row, unless they run already.
+    pub(super) fn owe_first(&mut self, origin: &Origin, now: LineInstant) {
+        let Some(Queued::Shown(deliveries)) = self.queues.get(origin).and_then(VecDeque::front) else { return };
+        let system = self.system;
+        let has_rejection = deliveries.iter().any(|delivery| can_reject(system.command(delivery.command)));
+
+        for delivery in deliveries {
+            let Some(waiting) = self.waiting.get_mut(delivery) else { continue };
+            if waiting.owed_since.is_some() {
+                continue;
+            }
+            waiting.owed_since = Some(now.latest);
+            let Some(tolerance) = self.watched.get(&delivery.command) else { continue };
+
+            // The rows at the lines tell whether a command rejects only if it runs alone and does not read the clock.
+            let is_predictable = deliveries.len() == 1 && !system.command(delivery.command).reads_clock();
+            if has_rejection && (!is_predictable || self.rejectable.len() == MOST_REJECTABLE) {
+                self.excuses.entry(delivery.command).or_insert(Excuse::Rejectable);
+                continue;
+            }
+            if has_rejection {
+                self.rejectable.insert(delivery.clone());
+            }
+            self.by_limit.insert((tolerance.limit(now.latest), delivery.clone()));
+        }
+    }
+
+    /// Returns true if a command accepts its message late, while the only other command of the event still rejects it.
+    /// The rejections excuse nothing then, because this system does not run the two in one transaction.
+    pub(super) fn is_late_alone(&self, delivery: &Delivery, now: LineInstant, rows: Option<&Knowledge>) -> bool {
+        let Some(Waiting { origin, owed_since: Some(since) }) = self.waiting.get(delivery) else { return false };
+        let is_late =
+            self.watched.get(&delivery.command).is_some_and(|tolerance| tolerance.limit(*since) < now.earliest);
+        if !is_late || can_reject(self.system.command(delivery.command)) {
+            return false;
+        }
+
+        let Some(Queued::Shown(deliveries)) = self.queues.get(origin).and_then(VecDeque::front) else { return false };
+        let others: Vec<_> = deliveries.iter().filter(|other| *other != delivery).collect();
+        matches!(others[..], [other] if self.rejects(other, now, rows) == Some(true))
+    }
+
+    /// Returns true if the command would reject the delivery now; `None` if that depends on unknown rows.
+    pub(super) fn rejects(&self, delivery: &Delivery, now: LineInstant, rows: Option<&Knowledge>) -> Option<bool> {
+        let rows = rows.filter(|rows| rows.knows_all())?;
+        let step = step_at(self.system, &rows.world, delivery.command, &delivery.input, now.shown).ok()?;
+        Some(step.error.is_some())
+    }
+
+    pub(super) fn excuse(&mut self, delivery: &Delivery, excuse: Excuse) {
+        self.unwatch(delivery);
+        self.excuses.entry(delivery.command).or_insert(excuse);
+    }
+
+    pub(super) fn unwatch(&mut self, delivery: &Delivery) {
+        self.rejectable.remove(delivery);
+        if let Some(Waiting { owed_since: Some(since), .. }) = self.waiting.get(delivery)
+            && let Some(tolerance) = self.watched.get(&delivery.command)
+        {
+            self.by_limit.remove(&(tolerance.limit(*since), delivery.clone()));
+        }
+    }
+
+    /// Describes a message that is overdue, if it is the first of its command.
+    pub(super) fn report(&mut self, delivery: &Delivery, line: u64, now: LineInstant) -> Option<String> {
+        let id = &delivery.command;
+        if self.overdue.contains_key(id) {
+            return None;
+        }
+
+        let since = self.waiting.get(delivery)?.owed_since?;
+        let words = format!(
+            "at line {line} `{}` is overdue for {}: its message has waited for {}, since {}, and {}",
+            self.system.command(*id).name,
+            self.row_name(delivery)?,
+            duration(now.earliest - since),
+            instant(since),
+            self.watched[id].words(),
+        );
+        self.overdue.insert(*id, words.clone());
+        Some(words)
+    }
+}
+
+fn can_reject(command: &Command) -> bool {
+    command.outcomes.iter().any(Outcome::is_rejection)
+}

@@ -1,0 +1,166 @@
+//! Follows the queues of the outbox, and finds deliveries that do not fit them.
+//!
+//! A message is *hidden* if the log cannot show when it is accepted: it also goes to another system, or an equal
+//! delivery waits at the same time. Its deliveries are then *unplaced*: they are counted, and may come in any order.
+//! While delays are watched, [`Queued::Hidden`] keeps its place, so that the messages behind it are not owed.
+
+use super::{Delivery, Excuse, Messages, Origin, Queued, Waiting};
+use crate::follow::timeline::LineInstant;
+use crate::line::Exchange;
+use selvedge_core::internal::deliveries;
+use selvedge_spec::interpret::Value;
+use selvedge_spec::interpret::wire::Reply;
+use selvedge_spec::ir::EventId;
+
+impl Messages<'_> {
+    /// Describes why the outbox cannot make this delivery now.
+    pub(super) fn fault(&self, delivery: &Delivery) -> Option<String> {
+        if self.unplaced.contains_key(delivery) {
+            return None;
+        }
+        let Some((origin, position)) = self.place_of(delivery) else {
+            let name = self.name(delivery)?;
+            return Some(format!("{name} accepts a message that does not wait: it came twice, or was never emitted"));
+        };
+
+        let earlier = self.queues.get(&origin)?.range(..position).find_map(|queued| match queued {
+            Queued::Shown(deliveries) => deliveries.first(),
+            Queued::Hidden => None,
+        });
+        let earlier = self.name(earlier?)?;
+        Some(format!("{} comes before {earlier}, whose message the same row has emitted earlier", self.name(delivery)?))
+    }
+
+    pub(super) fn emit_all(&mut self, exchange: &Exchange, reply: &Reply, now: LineInstant) {
+        let addressed = Origin::Row(exchange.entity, exchange.key(self.system).clone());
+        if let Some((event, values)) = &reply.event {
+            self.emit(&addressed, *event, values, now);
+        }
+        for more in &reply.more_events {
+            let other = more.row.clone().map(|(entity, key)| Origin::Row(entity, key));
+            let (event, values) = &more.event;
+            self.emit(other.as_ref().unwrap_or(&addressed), *event, values, now);
+        }
+    }
+
+    /// Queues the message of an event, if it sends any command.
+    fn emit(&mut self, origin: &Origin, event: EventId, values: &[Option<Value>], now: LineInstant) {
+        let all =
+            deliveries(self.system.as_declared(), event, values).map(|(command, input)| Delivery { command, input });
+        // The commands of other systems are numbered after those of the service.
+        let is_own = |delivery: &Delivery| delivery.command.0 < self.system.commands.len();
+        let (deliveries, outside): (Vec<_>, Vec<_>) = all.partition(is_own);
+        let mut is_hidden = !outside.is_empty();
+        if deliveries.is_empty() && !is_hidden {
+            return;
+        }
+
+        for delivery in &deliveries {
+            if self.waiting.contains_key(delivery) || self.unplaced.contains_key(delivery) {
+                self.hide(delivery);
+                self.excuse(delivery, Excuse::Equal);
+                is_hidden = true;
+            }
+        }
+
+        if is_hidden {
+            deliveries.iter().for_each(|delivery| self.add_unplaced(delivery.clone()));
+            // Only delays depend on the place of such a message.
+            if self.watched.is_empty() {
+                return;
+            }
+        }
+
+        let is_unordered = self.system.as_declared().events[event.0].is_unordered;
+        if is_unordered && is_hidden {
+            for delivery in &deliveries {
+                self.excuses.entry(delivery.command).or_insert(Excuse::HeldBack);
+            }
+            return;
+        }
+        let origin = if is_unordered { &Origin::Unordered(deliveries.clone()) } else { origin };
+
+        let queue = self.queues.entry(origin.clone()).or_default();
+        if is_hidden && queue.back() != Some(&Queued::Hidden) {
+            queue.push_back(Queued::Hidden);
+        }
+        if queue.contains(&Queued::Hidden) {
+            for delivery in &deliveries {
+                self.excuses.entry(delivery.command).or_insert(Excuse::HeldBack);
+            }
+        }
+        if !is_hidden {
+            for delivery in &deliveries {
+                self.waiting.insert(delivery.clone(), Waiting { origin: origin.clone(), owed_since: None });
+            }
+            queue.push_back(Queued::Shown(deliveries));
+            self.owe_first(origin, now);
+        }
+    }
+
+    fn add_unplaced(&mut self, delivery: Delivery) {
+        *self.unplaced.entry(delivery).or_default() += 1;
+        self.had_unplaced = true;
+    }
+
+    /// Stops tracking the waiting message with this delivery, because the next such line may be that of an equal one.
+    fn hide(&mut self, delivery: &Delivery) {
+        let Some((origin, position)) = self.place_of(delivery) else { return };
+        let Some(queue) = self.queues.get_mut(&origin) else { return };
+        let Queued::Shown(deliveries) = std::mem::replace(&mut queue[position], Queued::Hidden) else { return };
+
+        for later in queue.range(position..) {
+            let Queued::Shown(later) = later else { continue };
+            self.excuses.extend(later.iter().map(|delivery| (delivery.command, Excuse::HeldBack)));
+        }
+        if self.watched.is_empty() {
+            queue.remove(position);
+            if queue.is_empty() {
+                self.queues.remove(&origin);
+            }
+        }
+
+        for delivery in deliveries {
+            self.excuse(&delivery, Excuse::Equal);
+            self.waiting.remove(&delivery);
+            self.add_unplaced(delivery);
+        }
+    }
+
+    /// Removes an accepted delivery, and its message if that has no other.
+    pub(super) fn accept(&mut self, delivery: &Delivery, now: LineInstant) {
+        if let Some(copies) = self.unplaced.remove(delivery).filter(|copies| *copies > 1) {
+            self.unplaced.insert(delivery.clone(), copies - 1);
+        }
+
+        let Some((origin, position)) = self.place_of(delivery) else { return };
+        self.unwatch(delivery);
+        self.waiting.remove(delivery);
+
+        let Some(queue) = self.queues.get_mut(&origin) else { return };
+        if let Queued::Shown(deliveries) = &mut queue[position] {
+            deliveries.retain(|other| other != delivery);
+            if deliveries.is_empty() {
+                queue.remove(position);
+            }
+        }
+        // The messages before it have been accepted too.
+        for earlier in (0..position).rev() {
+            if queue[earlier] == Queued::Hidden {
+                queue.remove(earlier);
+            }
+        }
+
+        if queue.is_empty() {
+            self.queues.remove(&origin);
+        }
+        self.owe_first(&origin, now);
+    }
+
+    /// The row of a waiting delivery, and the position of its message in the queue.
+    fn place_of(&self, delivery: &Delivery) -> Option<(Origin, usize)> {
+        let origin = &self.waiting.get(delivery)?.origin;
+        let has_it = |queued: &Queued| matches!(queued, Queued::Shown(deliveries) if deliveries.contains(delivery));
+        Some((origin.clone(), self.queues.get(origin)?.iter().position(has_it)?))
+    }
+}

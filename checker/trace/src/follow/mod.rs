@@ -1,0 +1,28 @@
+//! Follows the lines of a log, and keeps the runs of the declaration that explain them so far.
+//!
+//! ```text
+//! search, order (the possible explanations) -> track (one of them, with its knowledge of the rows)
+//!        explain, whole_step (steps that lead to a row) -> symbolic
+//!        judge, standing (the declared rules) -> index
+//!        why (the reason for an unexplained line)
+//! chronology, timeline, messages (instants that go back, timers and deliveries)
+//! ```
+
+pub(crate) mod chronology;
+pub(crate) mod explain;
+mod finding;
+pub(crate) mod index;
+pub(crate) mod judge;
+pub(crate) mod knowledge;
+pub(crate) mod messages;
+mod order;
+pub(crate) mod search;
+pub(crate) mod standing;
+pub(crate) mod symbolic;
+pub(crate) mod timeline;
+pub(crate) mod track;
+mod whole_step;
+pub(crate) mod why;
+
+pub use finding::Broken;
+pub(crate) use finding::LogFinding;

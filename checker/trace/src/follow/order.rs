@@ -1,0 +1,322 @@
+//! Searches for an order of the lines that the declaration explains.
+//!
+//! A line can have several explanations, and it can stand too early. Each possibility is a *history*: the rows that it
+//! leaves, and the lines that it has not explained yet.
+//!
+//! A line is unexplained, or a rule broken, only if that is so in every history. So a limit that drops or skips a
+//! history must set `is_cut`, after which both are reported as not decided.
+
+use super::LogFinding;
+use super::knowledge::Knowledge;
+use super::standing::Doubt;
+use super::track::{LineResult, Searched, TraceSetup, Tracker};
+use crate::line::LogLine;
+use selvedge_core::internal::sort_by_key;
+use selvedge_spec::ir::System;
+use std::rc::Rc;
+
+/// The greatest number of histories that are followed at the same time.
+const MOST_HISTORIES: usize = 500;
+
+/// The number of histories from which only the oldest waiting line is tried.
+const MOST_REORDERED: usize = MOST_HISTORIES / 2;
+
+/// The greatest number of histories that a search of orders hands on to the next line.
+const MOST_KEPT: usize = MOST_HISTORIES / 4;
+
+/// The greatest number of histories that a command of unknown effect doubles.
+const MOST_DOUBLED: usize = 16;
+
+/// The greatest number of related rows with which more than one order is tried.
+const MOST_ROWS: usize = 1_000;
+
+/// The same for rows that only rules relate. Their lines fit in any order, so there are more histories to copy.
+const MOST_INDEPENDENT_ROWS: usize = 100;
+
+/// One way to explain the log so far.
+#[derive(Clone)]
+struct History<'a> {
+    tracker: Tracker<'a>,
+    /// The lines that wait for an explanation, in the order of the log.
+    waiting: Vec<Rc<LogLine>>,
+}
+
+/// All histories that are followed. There is always one.
+pub(crate) struct Histories<'a> {
+    setup: &'a TraceSetup<'a>,
+    all: Vec<History<'a>>,
+    /// True if not all possibilities were followed.
+    is_cut: bool,
+}
+
+impl<'a> Histories<'a> {
+    pub(crate) fn new(setup: &'a TraceSetup<'a>) -> Self {
+        Self { setup, all: vec![History { tracker: Tracker::new(setup), waiting: Vec::new() }], is_cut: false }
+    }
+
+    /// Returns true if no line waits and no row exists.
+    pub(crate) fn is_empty(&self) -> bool {
+        let is_empty = |own: &History| own.waiting.is_empty() && own.tracker.knowledge.size() == 0;
+        !self.is_cut && self.all.iter().all(is_empty) && self.all.iter().any(|own| own.tracker.first_breach.is_none())
+    }
+
+    pub(crate) fn is_cut(&self) -> bool {
+        self.is_cut
+    }
+
+    /// The rows, if all explanations agree on them.
+    pub(crate) fn certain(&self) -> Option<&Knowledge<'a>> {
+        match &self.all[..] {
+            [only] if !self.is_cut => Some(&only.tracker.knowledge),
+            _ => None,
+        }
+    }
+
+    /// The explanation that follows the log most closely.
+    pub(crate) fn first(&self) -> &Tracker<'a> {
+        &self.all[0].tracker
+    }
+
+    /// Returns true if every explanation needs further lines for its last step.
+    pub(crate) fn is_within_step(&self) -> bool {
+        self.all.iter().all(|history| history.tracker.is_within_step())
+    }
+
+    pub(crate) fn judge_idle_rows(&mut self, instant: i64) {
+        self.all.iter_mut().for_each(|history| history.tracker.judge_idle_rows(instant));
+    }
+
+    /// Evaluates the rules after the last line. The log passes only if one explanation keeps all of them.
+    pub(crate) fn finish(&mut self, findings: &mut Vec<LogFinding>) {
+        for history in &mut self.all {
+            history.tracker.finish();
+        }
+        self.report_common(findings);
+
+        // This is `None` if some history keeps all rules.
+        let first_breaches: Option<Vec<_>> = self.all.iter().map(|history| history.tracker.first_breach).collect();
+        for (rule, line) in first_breaches.into_iter().flatten() {
+            self.setup.judge.standings.doubt(rule, line, self.doubt().unwrap_or(Doubt::OneOfSeveral));
+        }
+    }
+
+    /// The reason why the histories may lack the true one.
+    fn doubt(&self) -> Option<Doubt> {
+        if self.setup.has_lost_line.get() {
+            Some(Doubt::UnreadableLine)
+        } else if self.is_cut {
+            Some(Doubt::TooManyOrders)
+        } else {
+            None
+        }
+    }
+
+    /// Adds a line of a log in which no line is too early.
+    pub(crate) fn add_in_order(&mut self, line: &LogLine, findings: &mut Vec<LogFinding>) {
+        let may_branch = self.all.len() <= MOST_DOUBLED;
+        let mut others = Vec::new();
+        let fails = |history: &mut History<'a>| match history.tracker.check_line(line, may_branch) {
+            LineResult::Explained => false,
+            LineResult::Ambiguous(tracker) => {
+                others.push(History { tracker: *tracker, waiting: Vec::new() });
+                false
+            }
+            LineResult::Unexplained => true,
+        };
+        let failed: Vec<_> = self.all.extract_if(.., fails).collect();
+        if self.all.is_empty() {
+            self.all = failed;
+            self.accept(line, findings);
+        }
+
+        // The line may have made histories equal, which `insert` merges.
+        if self.all.len() + others.len() > 1 {
+            for history in std::mem::take(&mut self.all).into_iter().chain(others) {
+                self.insert(history);
+            }
+        }
+        self.report_common(findings);
+    }
+
+    /// Adds a line that may be too early.
+    pub(crate) fn add_waiting(&mut self, line: &Rc<LogLine>) {
+        self.all.iter_mut().for_each(|history| history.waiting.push(Rc::clone(line)));
+    }
+
+    /// Explains the line of this number, which is the oldest that waits, after any of the other waiting lines.
+    pub(crate) fn explain(&mut self, number: u64, findings: &mut Vec<LogFinding>) {
+        let is_done = |history: &History| history.waiting.first().is_none_or(|line| line.number > number);
+        let rows = self.all[0].tracker.knowledge.size();
+        let is_for_rules = self.setup.searched == Searched::ForRules;
+        let is_too_costly = rows > MOST_ROWS || (is_for_rules && (rows > MOST_INDEPENDENT_ROWS || self.is_cut));
+        if is_too_costly {
+            // One history goes on, if possible one that keeps all rules.
+            self.is_cut = true;
+            sort_by_key(&mut self.all, |history| history.tracker.first_breach.is_some());
+            self.all.truncate(1);
+            self.all[0].explain_as_they_come(self.setup.system);
+        } else {
+            self.search_orders(is_done);
+        }
+
+        if self.all.iter().any(is_done) {
+            self.all.retain(is_done);
+        } else {
+            let line = Rc::clone(&self.all[0].waiting[0]);
+            for history in &mut self.all {
+                history.waiting.remove(0);
+            }
+            self.accept(&line, findings);
+        }
+        self.report_common(findings);
+    }
+
+    /// Adds the histories that result from explaining waiting lines in any order, until each is done.
+    fn search_orders(&mut self, is_done: impl Fn(&History) -> bool) {
+        let may_branch = self.all.len() <= MOST_DOUBLED;
+        let most = self.all.iter().map(|history| history.waiting.len()).max().unwrap_or_default();
+        // Equal histories are merged before they are continued, because they have as many waiting lines.
+        for count in (1..=most).rev() {
+            let open = |index: &usize| self.all[*index].waiting.len() == count && !is_done(&self.all[*index]);
+            let open: Vec<usize> = (0..self.all.len()).filter(open).collect();
+            self.advance(&open, count, may_branch);
+        }
+
+        // The histories that follow the order of the log most closely come first.
+        sort_by_key(&mut self.all, |history| (!is_done(history), std::cmp::Reverse(history.waiting.len())));
+        if self.all.get(MOST_KEPT).is_some_and(is_done) {
+            self.is_cut = true;
+            self.all.truncate(MOST_KEPT);
+        }
+    }
+
+    /// Adds the histories that explain one more line than those at the indexes `open`, in which `count` lines wait.
+    /// The indexes stay valid, because `insert` only merges or appends.
+    fn advance(&mut self, open: &[usize], count: usize, may_branch: bool) {
+        for position in 0..count {
+            for &index in open {
+                let is_full = self.all.len() == MOST_HISTORIES;
+                if is_full || (position > 0 && self.all.len() >= MOST_REORDERED) {
+                    self.is_cut = true;
+                    return;
+                }
+                if !may_come_first(self.setup.system, &self.all[index].waiting, position) {
+                    continue;
+                }
+
+                let mut next = self.all[index].clone();
+                let line = next.waiting.remove(position);
+                match next.tracker.check_line(&line, may_branch) {
+                    LineResult::Explained => {}
+                    LineResult::Ambiguous(other) => {
+                        self.insert(History { tracker: *other, waiting: next.waiting.clone() });
+                    }
+                    LineResult::Unexplained => continue,
+                }
+                self.insert(next);
+            }
+        }
+    }
+
+    /// Adds a history, or merges it with an equal one.
+    fn insert(&mut self, history: History<'a>) {
+        if let Some(History { tracker, .. }) = self.all.iter_mut().find(|other| other.is_same(&history)) {
+            tracker.merge_breaches(&history.tracker);
+            // `None` is the least: one history that assumes nothing is enough.
+            tracker.undecided = tracker.undecided.min(history.tracker.undecided);
+        } else if self.all.len() < MOST_HISTORIES {
+            self.all.push(history);
+        } else {
+            self.is_cut = true;
+        }
+    }
+
+    /// Reports a line that no history explains, and continues with the one that came closest.
+    fn accept(&mut self, line: &LogLine, findings: &mut Vec<LogFinding>) {
+        sort_by_key(&mut self.all, |history| (history.tracker.is_within_step(), history.waiting.len()));
+        self.all.truncate(1);
+        let doubt = self.doubt();
+        let tracker = &mut self.all[0].tracker;
+        let why = tracker.why(line);
+        // The histories that were dropped may have kept these rules.
+        for breach in tracker.breaches.values_mut() {
+            breach.doubt.get_or_insert(Doubt::OneOfSeveral);
+        }
+
+        let is_gap = tracker.accept(line);
+        if is_gap {
+            findings.push(LogFinding::Gap);
+            return;
+        }
+        let undecided = |words: &str| LogFinding::Unchecked(line.number, format!("not decided: {words}"));
+        findings.extend(match doubt {
+            None => why.map(|why| LogFinding::Unexplained(line.number, Box::new(why))),
+            Some(Doubt::UnreadableLine) => Some(undecided("only a line that could not be read can explain it")),
+            _ => Some(undecided("too many orders of the lines before it are possible; lower `--reordered`")),
+        });
+    }
+
+    /// Reports the rules that every history breaks, and a line that is undecided if every history has one.
+    fn report_common(&mut self, findings: &mut Vec<LogFinding>) {
+        // The minimum is `None` if any history has no such line.
+        if let Some(line) = self.all.iter().map(|history| history.tracker.undecided).min().flatten() {
+            let words = "not decided: no explanation was found, but there are too many inputs and steps to try all";
+            findings.push(LogFinding::Unchecked(line, words.to_owned()));
+            self.all.iter_mut().for_each(|history| history.tracker.undecided = None);
+        }
+        if self.all[0].tracker.breaches.is_empty() {
+            return;
+        }
+
+        let judge = self.setup.judge;
+        for rule in &judge.rules {
+            let breaches = self.all.iter().map(|history| history.tracker.breaches.get(&rule.id).cloned());
+            let Some(breaches) = breaches.collect::<Option<Vec<_>>>() else { continue };
+            for history in &mut self.all {
+                history.tracker.breaches.remove(&rule.id);
+            }
+
+            let doubt_of_search = if rule.is_hazard { None } else { self.doubt() };
+            let doubt = breaches.iter().find_map(|breach| breach.doubt).or(doubt_of_search);
+            let line = breaches.iter().map(|breach| breach.line).max().unwrap_or_default();
+            match doubt {
+                Some(doubt) => judge.standings.doubt(rule.id, line, doubt),
+                None => judge.standings.broken(rule.id, line),
+            }
+
+            if doubt.is_none() && rule.is_counted() {
+                let is_common = |row: &&_| breaches.iter().all(|breach| breach.rows.contains(*row));
+                let rows = breaches[0].rows.iter().filter(is_common).cloned().collect();
+                findings.push(LogFinding::Breach {
+                    line,
+                    rule: self.setup.system.rules[rule.id].name.text.clone(),
+                    rows,
+                });
+            }
+        }
+    }
+}
+
+impl History<'_> {
+    fn is_same(&self, other: &Self) -> bool {
+        let number = |line: &Rc<LogLine>| line.number;
+        self.waiting.iter().map(number).eq(other.waiting.iter().map(number))
+            && self.tracker.has_same_rows(&other.tracker)
+    }
+
+    /// Explains the first waiting line that can be explained, as long as there is one.
+    fn explain_as_they_come(&mut self, system: &System) {
+        let Self { tracker, waiting } = self;
+        let mut is_explained = |line: &LogLine| !matches!(tracker.check_line(line, false), LineResult::Unexplained);
+        while let Some(index) =
+            (0..waiting.len()).find(|index| may_come_first(system, waiting, *index) && is_explained(&waiting[*index]))
+        {
+            waiting.remove(index);
+        }
+    }
+}
+
+/// Returns true unless the timestamps forbid a waiting line to come before the earlier ones.
+fn may_come_first(system: &System, waiting: &[Rc<LogLine>], position: usize) -> bool {
+    !waiting[..position].iter().any(|earlier| waiting[position].is_clearly_after(earlier, system))
+}

@@ -1,0 +1,139 @@
+//! Feeds the lines of a log to its possible explanations: to those of each row, or to those of all rows together.
+
+use super::LogFinding;
+use super::knowledge::{Knowledge, Moves};
+use super::order::Histories;
+use super::track::{Searched, TraceSetup, Tracker};
+use crate::line::{LogLine, LogRecord};
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::EntityId;
+use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
+
+/// The row whose lines are ordered on their own; `None` if all lines are ordered together.
+type Partition = Option<(EntityId, Value)>;
+
+pub(crate) struct Search<'a> {
+    setup: &'a TraceSetup<'a>,
+    histories: BTreeMap<Partition, Histories<'a>>,
+    /// The numbers of the lines that may still be too early.
+    waiting: VecDeque<(u64, Partition)>,
+    /// The moves of the rows that no longer have histories.
+    past_moves: Moves,
+    pub(crate) findings: Vec<LogFinding>,
+}
+
+impl<'a> Search<'a> {
+    pub(crate) fn new(setup: &'a TraceSetup<'a>) -> Self {
+        Self {
+            setup,
+            histories: BTreeMap::new(),
+            waiting: VecDeque::new(),
+            past_moves: Moves::new(),
+            findings: Vec::new(),
+        }
+    }
+
+    pub(crate) fn add(&mut self, line: &Rc<LogLine>) {
+        let setup = self.setup;
+        if matches!(line.record, LogRecord::Command(_)) {
+            setup.note_command(line.number);
+        }
+        let partition = match (setup.searched, line.record.row(setup.system)) {
+            (Searched::EachRow, Some((entity, key))) => Some((entity, key.clone())),
+            (Searched::EachRow, None) => {
+                setup.has_lost_line.set(true);
+                return;
+            }
+            _ => None,
+        };
+        let histories = self.histories.entry(partition.clone()).or_insert_with(|| Histories::new(setup));
+        if setup.options.reordered == 0 {
+            histories.add_in_order(line, &mut self.findings);
+        } else {
+            self.waiting.push_back((line.number, partition));
+            histories.add_waiting(line);
+        }
+    }
+
+    /// Explains the waiting lines up to this number.
+    pub(crate) fn settle(&mut self, last: u64) {
+        while let Some((number, partition)) = self.waiting.pop_front_if(|(number, _)| *number <= last) {
+            let Some(histories) = self.histories.get_mut(&partition) else { continue };
+            histories.explain(number, &mut self.findings);
+            // With `--midway`, a row without a history would be unknown again instead of absent.
+            if partition.is_some() && !self.setup.options.midway && histories.is_empty() {
+                add_moves(&mut self.past_moves, &histories.first().knowledge.moves);
+                self.histories.remove(&partition);
+            }
+        }
+    }
+
+    /// Evaluates the rules that read `now` on each row at the last instant of the log.
+    pub(crate) fn judge_idle_rows(&mut self, instant: i64) {
+        self.histories.values_mut().for_each(|histories| histories.judge_idle_rows(instant));
+    }
+
+    /// Evaluates the rules after the last line.
+    pub(crate) fn finish(&mut self) {
+        self.histories.values_mut().for_each(|histories| histories.finish(&mut self.findings));
+    }
+
+    /// Evaluates the rules over several rows on the last contents that a search of each row has found. Those do not
+    /// depend on how the lines of different rows interleave, so this works for any number of rows.
+    pub(crate) fn judge_last_rows(&self, of_each_row: &Self, line: u64) {
+        if of_each_row.setup.has_lost_line.get() {
+            return;
+        }
+        let mut tracker = Tracker::new(self.setup);
+        for (partition, histories) in &of_each_row.histories {
+            let Some((entity, key)) = partition else { continue };
+            match histories.certain() {
+                Some(own) if own.knows_row(*entity, key) => {
+                    tracker.knowledge.put(*entity, key, own.world.row(*entity, key).cloned());
+                }
+                _ => tracker.knowledge.forget(self.setup.system, *entity, key),
+            }
+        }
+        tracker.line = line;
+        self.setup.judge.grant_last_budget();
+        tracker.finish();
+        for (rule, _) in tracker.breaches.iter().filter(|(_, breach)| breach.doubt.is_none()) {
+            self.setup.judge.standings.broken(*rule, line);
+        }
+    }
+
+    /// The rows, if the lines are in order and have one explanation.
+    pub(crate) fn certain(&self) -> Option<&Knowledge<'a>> {
+        self.histories.get(&None)?.certain()
+    }
+
+    /// The rows in the explanations that follow the log most closely, and their moves.
+    pub(crate) fn totals(&self) -> (Vec<&Knowledge<'a>>, Moves) {
+        let parts: Vec<_> = self.histories.values().map(|histories| &histories.first().knowledge).collect();
+        let mut moves = self.past_moves.clone();
+        parts.iter().for_each(|part| add_moves(&mut moves, &part.moves));
+        (parts, moves)
+    }
+
+    /// Returns true if the declaration rejects the command of this line, which was the last and has no reply.
+    pub(crate) fn has_rejected(&self, line: u64) -> bool {
+        self.histories.get(&None).is_some_and(|histories| histories.first().rejected_line == Some(line))
+    }
+
+    /// Returns true if the last step lacks the lines of some rows that it changed.
+    pub(crate) fn is_within_step(&self) -> bool {
+        self.histories.values().any(Histories::is_within_step)
+    }
+
+    /// Returns true if not all orders were tried.
+    pub(crate) fn is_cut(&self) -> bool {
+        self.histories.values().any(Histories::is_cut)
+    }
+}
+
+fn add_moves(sum: &mut Moves, more: &Moves) {
+    for (change, count) in more {
+        *sum.entry(*change).or_default() += count;
+    }
+}

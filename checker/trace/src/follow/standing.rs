@@ -1,0 +1,105 @@
+//! The result for each declared rule so far: broken, in doubt, or dependent on something unknown.
+
+use super::{Broken, LogFinding};
+use selvedge_spec::ir::{RuleKind, System};
+use std::cell::{Cell, RefCell};
+
+/// A reason why a rule is neither kept nor broken for certain.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Doubt {
+    MissingLines,
+    UnknownEffect,
+    UnfinishedStep,
+    OpenTransaction,
+    TooManyOrders,
+    UnreadableLine,
+    /// Each explanation of the log breaks a rule, but not all break the same.
+    OneOfSeveral,
+    Cost,
+}
+
+impl Doubt {
+    pub(crate) fn words(self, line: u64) -> String {
+        let rest = match self {
+            Self::MissingLines => "breaks it, unless steps that the log leaves out have changed the rows",
+            Self::UnknownEffect => "breaks it if its command of unknown effect was executed",
+            Self::UnfinishedStep => "breaks it, unless the log ends before the other lines of that step",
+            Self::OpenTransaction => {
+                "breaks it while only some commands of an event have their line, and nobody may have seen these rows"
+            }
+            Self::TooManyOrders => "breaks it or fits none of the orders that were tried, and there are more orders",
+            Self::UnreadableLine => "breaks it, unless a line that could not be read has changed the rows",
+            Self::OneOfSeveral => "breaks it in one explanation of the log, and every explanation breaks some rule",
+            Self::Cost => {
+                "is the first at which it was skipped, because it reads too many rows; relate its rows with `==`"
+            }
+        };
+        format!("line {line} {rest}")
+    }
+}
+
+/// The result for one rule.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Standing {
+    /// The first line that breaks it in every explanation.
+    pub(crate) broken: Option<u64>,
+    pub(crate) doubt: Option<(u64, Doubt)>,
+    /// The first line at which its value depended on something that the log does not show.
+    pub(crate) unknown: Option<u64>,
+    /// True if it was too expensive at some line.
+    pub(crate) was_skipped: bool,
+}
+
+/// The results for all rules, by their position in the declaration. All explanations of a log share them.
+pub(crate) struct Standings<'a> {
+    system: &'a System,
+    all: Vec<Cell<Standing>>,
+    /// The findings that are not reported yet.
+    news: RefCell<Vec<LogFinding>>,
+}
+
+impl<'a> Standings<'a> {
+    pub(crate) fn new(system: &'a System) -> Self {
+        Self { system, all: vec![Cell::default(); system.rules.len()], news: RefCell::default() }
+    }
+
+    pub(crate) fn get(&self, rule: usize) -> Standing {
+        self.all[rule].get()
+    }
+
+    pub(crate) fn is_broken(&self, rule: usize) -> bool {
+        self.get(rule).broken.is_some()
+    }
+
+    pub(crate) fn broken(&self, rule: usize, line: u64) {
+        if !self.is_broken(rule) {
+            self.all[rule].update(|own| Standing { broken: Some(line), ..own });
+            let declared = &self.system.rules[rule];
+            let is_hazard = declared.kind == RuleKind::Hazard;
+            self.news.borrow_mut().push(LogFinding::Broken(Broken {
+                line,
+                rule: declared.name.text.clone(),
+                is_hazard,
+            }));
+        }
+    }
+
+    pub(crate) fn doubt(&self, rule: usize, line: u64, doubt: Doubt) {
+        let declared = &self.system.rules[rule];
+        let mut own = self.get(rule);
+        if own.doubt.is_none() && own.broken.is_none() && declared.kind != RuleKind::Hazard {
+            own.doubt = Some((line, doubt));
+            self.news.borrow_mut().push(LogFinding::Doubted(declared.name.text.clone(), doubt.words(line)));
+        }
+        own.was_skipped |= doubt == Doubt::Cost;
+        self.all[rule].set(own);
+    }
+
+    pub(crate) fn unknown(&self, rule: usize, line: u64) {
+        self.all[rule].update(|own| Standing { unknown: own.unknown.or(Some(line)), ..own });
+    }
+
+    pub(crate) fn take_news(&self) -> Vec<LogFinding> {
+        self.news.take()
+    }
+}

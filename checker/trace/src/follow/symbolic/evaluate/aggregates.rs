@@ -1,0 +1,177 @@
+//! Evaluates `all`, `some`, `count`, `sum` and `unique`: from an index if there is one, else row by row.
+//!
+//! Unknown rows may or may not be selected. So the result is a constant only if no such row could change it: one
+//! witness decides `some`, one counterexample `all`, one duplicate `unique`, and a count becomes a lower limit.
+
+use super::{Evaluator, RowRef, Term};
+use crate::follow::index::{Group, IndexKey, IndexPlan, IndexSource, Place, Summary};
+use selvedge_spec::internal::Aggregate;
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{EntityId, Expr, Path, Root, Slot, Step, Type, TypeKind};
+use std::collections::BTreeMap;
+
+/// The part of an index that an aggregate needs.
+struct Found<'i> {
+    summary: Summary<'i>,
+    group: Option<&'i Group>,
+    has_duplicates: bool,
+    /// True if further rows may belong to the group.
+    is_open: bool,
+}
+
+impl<'a> Evaluator<'a> {
+    pub(super) fn aggregate(&self, expr: &Expr) -> Term {
+        let Some(aggregate) = Aggregate::of(expr) else { return Term::Unknown };
+        let Some(others) = self.others else {
+            return if matches!(expr, Expr::Count(_)) { Term::AtLeast(0) } else { Term::Unknown };
+        };
+        let entity = aggregate.entity;
+        let Some(Found { summary, group, has_duplicates, is_open }) = self.find(expr, entity) else {
+            self.record(|| IndexSource::AllRows(entity));
+            return self.scan(expr, aggregate, others.listed(entity), &mut others.rows(entity));
+        };
+
+        let count = group.map_or(0, |group| group.count);
+        let total = |known| {
+            let unknown = if is_open { self.unknown_summand(aggregate) } else { Term::Int(0) };
+            Term::sum([Term::Int(known), unknown])
+        };
+        match summary {
+            // The group has the witnesses of `some`, or the counterexamples of `all`.
+            Summary::Any if count > 0 => Term::Bool(aggregate.wanted),
+            Summary::Unique(_) if has_duplicates => Term::Bool(false),
+            Summary::Any | Summary::Unique(_) if is_open => Term::Unknown,
+            Summary::Any => Term::Bool(!aggregate.wanted),
+            Summary::Unique(_) => Term::Bool(true),
+            Summary::Count => total(count.into()),
+            Summary::Sum(_) => total(group.map_or(0, |group| group.sum)),
+            Summary::Keys => {
+                let rows = group.into_iter().flat_map(|group| &group.keys).map(|key| others.row(entity, key));
+                let cost = group.map_or(0, |group| group.keys.len());
+                self.scan(expr, aggregate, cost, &mut rows.chain(is_open.then_some(RowRef::Unknown)))
+            }
+        }
+    }
+
+    /// Computes the place of a row in an index.
+    pub(crate) fn place(&self, plan: &IndexPlan, row: RowRef) -> Place {
+        match row {
+            RowRef::Absent => return Place::Outside,
+            RowRef::Unknown => return Place::Unknown,
+            _ => {}
+        }
+
+        let inner = Evaluator { bound: Some((plan.depth, row, self)), ..*self };
+        let passes = |(filter, wanted): &(&Expr, bool)| inner.holds(filter).equals(&Term::Bool(*wanted));
+        match Term::all(plan.filters.iter().map(passes)) {
+            Term::Bool(false) => Place::Outside,
+            Term::Bool(true) => inner.place_in_group(plan).unwrap_or(Place::Unknown),
+            _ => Place::Unknown,
+        }
+    }
+
+    /// The place of the bound row, which passes all filters. `None` if its group or its amount is no constant.
+    fn place_in_group(&self, plan: &IndexPlan) -> Option<Place> {
+        let amount = match plan.summary {
+            Summary::Unique(path) => {
+                let value = self.path(path).value()?;
+                return Some(Place::In(Some(value), 0));
+            }
+            Summary::Sum(path) => {
+                let Value::Int(amount) = self.path(path).value()? else { return None };
+                amount
+            }
+            Summary::Any | Summary::Count | Summary::Keys => 0,
+        };
+        let group = group_key(plan.joins.iter().map(|(own, _)| self.term(own)))?;
+        Some(Place::In(group, amount))
+    }
+
+    /// Looks an aggregate up. That needs an index that is up to date, and constants on the outer side of its joins.
+    fn find(&self, expr: &Expr, entity: EntityId) -> Option<Found<'a>> {
+        let others = self.others?;
+        let (position, plan, index) = others.indexes.of(expr)?;
+        let key = group_key(plan.joins.iter().map(|(_, outer)| self.term(outer)))?;
+        let group = index.groups.get(&key);
+        self.record(|| IndexSource::Group(position, key));
+        let is_open = index.unknown > 0 || others.is_open(entity);
+        Some(Found { summary: plan.summary, group, has_duplicates: index.duplicates > 0, is_open })
+    }
+
+    /// Evaluates an aggregate on each of these rows. `cost` is their number.
+    fn scan(&self, expr: &Expr, aggregate: Aggregate, cost: usize, rows: &mut dyn Iterator<Item = RowRef<'a>>) -> Term {
+        if let Some(meter) = self.meter
+            && !meter.pay(cost)
+        {
+            return Term::Unknown;
+        }
+        let selected = rows.map(|row| {
+            let inner = self.with_bound(row);
+            let holds = if row.state().is_some() { inner.holds(aggregate.condition) } else { Term::Unknown };
+            (holds, inner)
+        });
+        match expr {
+            Expr::Quantified { all, .. } => Term::chain(*all, selected.map(|(holds, _)| holds)),
+            Expr::Unique(path, _) => {
+                unique(selected.filter(|(holds, _)| !holds.is(false)).map(|(holds, row)| (holds, row.path(path))))
+            }
+            _ => Term::sum(selected.map(|(holds, row)| {
+                let amount = aggregate.value.map_or(Term::Int(1), |path| row.path(path));
+                match (holds, amount) {
+                    (Term::Unknown, _) | (Term::Bool(true), Term::Unknown) => self.unknown_summand(aggregate),
+                    (holds, amount) => holds.choose(amount, Term::Int(0)),
+                }
+            })),
+        }
+    }
+
+    /// The amount that unknown rows add to a count or a sum. They cannot lower it if its type has no negative values.
+    fn unknown_summand(&self, aggregate: Aggregate) -> Term {
+        let least = aggregate.value.map_or(Some(0), |path| self.least(aggregate.entity, path));
+        if least.is_some_and(|least| least >= 0) { Term::AtLeast(0) } else { Term::Unknown }
+    }
+
+    /// The least value that the type of a summand allows, if it has a range.
+    fn least(&self, entity: EntityId, path: &Path) -> Option<i64> {
+        let entity = match &path.root {
+            Root::Bound(depth) if *depth == self.depth() => entity,
+            Root::Other(lookup) => lookup.entity,
+            _ => return None,
+        };
+        let kind = |ty: &Type| if let Type::Named(id) = ty { Some(&self.system.type_def(*id).kind) } else { None };
+        let [Step::Slot(Slot::Field(id)), rest @ ..] = &path.steps[..] else { return None };
+
+        let mut current = kind(&self.system.entity(entity).field(*id).ty)?;
+        for step in rest {
+            let TypeKind::Record(fields) = current else { return None };
+            let Step::Field(index) = step else { return None };
+            current = kind(&fields[*index].ty)?;
+        }
+        if let TypeKind::Newtype(_, Some(range)) = current { Some(range.low) } else { None }
+    }
+}
+
+/// The key for these sides of joins, if all are values or absent.
+fn group_key(mut sides: impl ExactSizeIterator<Item = Term>) -> Option<IndexKey> {
+    // The outer `None` is a side that is no constant, the inner one an absent value.
+    let part = |side: Term| if side == Term::Absent { Some(None) } else { side.value().map(Some) };
+    let key = match sides.len() {
+        0 => None,
+        1 => part(sides.next()?)?,
+        _ => Some(Value::Record(sides.map(part).collect::<Option<_>>()?)),
+    };
+    Some(key)
+}
+
+/// The condition under which no two selected rows have the same value. Each row comes with its condition and value.
+fn unique(rows: impl Iterator<Item = (Term, Term)>) -> Term {
+    // For each value, the condition under which an earlier selected row has it.
+    let mut earlier = BTreeMap::<Value, Term>::new();
+    Term::all(rows.map(|(is_selected, value)| {
+        let Some(value) = value.value() else { return Term::Unknown };
+        let is_taken = earlier.entry(value).or_insert(Term::Bool(false));
+        let clashes = is_taken.clone().and(|| is_selected.clone());
+        *is_taken = Term::any([is_taken.clone(), is_selected]);
+        clashes.negated()
+    }))
+}

@@ -1,0 +1,62 @@
+//! Operations on lists and sets. Terms have no operators for them, so the result for an unknown list is unknown.
+
+use super::{Evaluator, Term};
+use crate::follow::symbolic::term::{Variable, VariableDomain};
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{Elements, ListEdit, ListQuery, ValueExpr};
+
+/// The length of an unknown text is a variable of its own, whose number is greater by this.
+const FIRST_LENGTH: u32 = 1 << 31;
+
+impl Evaluator<'_> {
+    pub(super) fn over_elements(&self, over: &Elements) -> Term {
+        let list = self.path(&over.list);
+        if let Term::Variable(Variable { id, domain: VariableDomain::Text(shortest, longest) }) = list {
+            return Term::Variable(Variable { id: id + FIRST_LENGTH, domain: VariableDomain::Int(shortest, longest) });
+        }
+
+        let Some(items) = list.value().and_then(|list| list.elements()) else { return Term::Unknown };
+        let results = items.iter().map(|item| {
+            let inner = Evaluator { elements: &[self.elements, &[item]].concat(), ..*self };
+            let holds = inner.holds(&over.condition);
+            if holds == Term::Unknown || !over.is_number() {
+                return holds;
+            }
+            let summand = over.summand().map_or(Term::Int(1), |path| inner.path(path));
+            holds.choose(summand, Term::Int(0))
+        });
+        match over.query {
+            ListQuery::All => Term::all(results),
+            ListQuery::Some => Term::any(results),
+            ListQuery::First => Term::any(results.take(1)),
+            ListQuery::Count | ListQuery::Sum(_) => Term::sum(results),
+        }
+    }
+
+    pub(super) fn edited(&self, list: &ValueExpr, edits: &[(ListEdit, ValueExpr)]) -> Term {
+        let edits: Option<Vec<_>> =
+            edits.iter().map(|(edit, element)| Some((*edit, self.source(element).value()?))).collect();
+        edits.and_then(|edits| self.source(list).value()?.edited(edits)).map_or(Term::Unknown, Term::Constant)
+    }
+
+    /// The condition on the element under which one edit of a known list gives the observed result.
+    pub(super) fn edit_gives(&self, list: &ValueExpr, edit: ListEdit, element: &ValueExpr, result: &Value) -> Term {
+        let Some(list) = self.source(list).value() else { return Term::Unknown };
+        let Value::List(before) = &list else { return Term::Unknown };
+        let Value::List(after) = result else { return Term::Unknown };
+
+        let is_member = || Term::any(before.iter().map(|item| self.gives(element, Some(item))));
+        let longer = match edit {
+            ListEdit::Insert if before == after => return is_member(),
+            ListEdit::Remove if before == after => return is_member().negated(),
+            ListEdit::Append | ListEdit::Insert => after,
+            ListEdit::Remove => before,
+        };
+
+        // The element can only be the one at which the lists first differ. The edit with it confirms the rest.
+        let common_length = before.iter().zip(after.iter()).take_while(|(old, new)| old == new).count();
+        let Some(candidate) = longer.get(common_length) else { return Term::Bool(false) };
+        let gives_result = list.edited([(edit, candidate.clone())]).as_ref() == Some(result);
+        if gives_result { self.gives(element, Some(candidate)) } else { Term::Bool(false) }
+    }
+}

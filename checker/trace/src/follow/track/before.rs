@@ -1,0 +1,84 @@
+//! Compares what a line says of its row before the change with what the earlier lines have left.
+
+use super::Tracker;
+use crate::follow::judge::Subject;
+use crate::follow::knowledge::anything;
+use crate::follow::symbolic::RowRef;
+use crate::line::{Before, BrokenChain, Observation};
+use selvedge_spec::interpret::Row;
+use selvedge_spec::ir::StateId;
+
+impl Tracker<'_> {
+    /// The row as its last line shows it, including a first observation that is not stored yet.
+    fn last_shown(&self, seen: &Observation) -> RowRef<'_> {
+        match self.sighted.get(&(seen.entity, seen.key.clone())) {
+            Some(earlier) => earlier.seen.row.as_ref().into(),
+            None => self.knowledge.row(seen.entity, &seen.key),
+        }
+    }
+
+    /// Returns the state that the earlier lines have left and that which a line claims, if the rows differ.
+    pub(super) fn broken_chain(&self, seen: &Observation, before: &Before) -> Option<BrokenChain> {
+        // Steps without a line may have changed the row in between.
+        if self.setup.most_steps(self.line) > 1 {
+            return None;
+        }
+
+        let known = self.last_shown(seen);
+        let Some((state, row)) = claimed(before) else {
+            // A feed may lack old rows altogether. In a column of old states, an empty one stands for a creation.
+            let moves = known.state().zip(seen.row.as_ref()).is_some_and(|(state, row)| state != row.state);
+            let is_broken = moves && self.shows_old_states;
+            return is_broken.then_some(BrokenChain { left: known.state(), claimed: None });
+        };
+
+        let agrees = match (known, row) {
+            (RowRef::Unknown, _) => true,
+            // Many tables record changes, but no creations.
+            (RowRef::Absent, _) => !self.shows_creations && self.setup.system.entity(seen.entity).is_initial(state),
+            (RowRef::Known(known), Some(row)) => known == row,
+            _ => known.state() == Some(state),
+        };
+        if agrees { None } else { Some(BrokenChain { left: known.state(), claimed: Some(state) }) }
+    }
+
+    /// Takes a row that no line has shown from the line of its first change.
+    pub(super) fn begin_with(&mut self, seen: &Observation, before: &Before) {
+        let system = self.setup.system;
+        let Observation { entity, key, .. } = seen;
+        self.shows_old_states |= matches!(before, Before::State(_));
+        let Some((state, row)) = claimed(before) else {
+            self.shows_creations |= self.knowledge.is_absent(*entity, key);
+            return;
+        };
+        match self.last_shown(seen) {
+            RowRef::Absent if system.entity(*entity).is_initial(state) => self.setup.lacks_creations.set(true),
+            RowRef::Unknown => {}
+            _ => return,
+        }
+
+        if let Some(row) = row.filter(|row| row.key == *key) {
+            return self.knowledge.put(*entity, key, Some(row.clone()));
+        }
+        let possible =
+            anything(system, *entity, key).iter().filter(|it| it.row().state() == Some(state)).cloned().collect();
+        self.knowledge.put_one_of(system, *entity, key, possible);
+
+        if !self.knowledge.knows_row(*entity, key) {
+            let judge = self.setup.judge;
+            for rule in &judge.rules {
+                if matches!(rule.subject, Subject::Step(step) if step.entity == *entity) {
+                    judge.standings.unknown(rule.id, self.line);
+                }
+            }
+        }
+    }
+}
+
+fn claimed(before: &Before) -> Option<(StateId, Option<&Row>)> {
+    match before {
+        Before::Empty => None,
+        Before::State(state) => Some((*state, None)),
+        Before::Row(row) => Some((row.state, Some(row))),
+    }
+}

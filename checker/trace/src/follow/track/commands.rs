@@ -1,0 +1,330 @@
+//! Checks a line with a command: with the interpreter if all rows that it reads are known, else symbolically.
+//!
+//! The symbolic check lists the [`Execution`]s: each possible content of the addressed row, with each outcome that may
+//! give the logged reply on it. Afterwards the row is one of those that they leave.
+//!
+//! A command of unknown effect either *branches* into two trackers, of which one has executed it, or is *optional*:
+//! one tracker keeps the old contents among the possibilities. If a line is unexplained, its command changes no row.
+
+mod also;
+
+use super::replies::replies;
+use super::rules::Evidence;
+use super::{LineResult, Searched, Tracker};
+use crate::follow::explain::own_change;
+use crate::follow::judge::{AnsweredCommand, Failures, RowStep, RuleFailure};
+use crate::follow::knowledge::anything;
+use crate::follow::symbolic::{Evaluator, Possibility, RowRef, Satisfiable, Solver, Term};
+use crate::line::Exchange;
+use selvedge_spec::interpret::wire::Reply;
+use selvedge_spec::interpret::{Row, RowChange, StepResult, Value};
+use selvedge_spec::ir::{Command, Due, EntityId, Outcome, OutcomeId};
+use std::rc::Rc;
+
+/// A way in which a command may have been answered.
+struct Execution<'p> {
+    before: RowRef<'p>,
+    id: OutcomeId,
+    outcome: &'p Outcome,
+    after: Possibility,
+}
+
+impl Execution<'_> {
+    /// Returns true if neither the outcome nor the row that it leaves depends on anything unknown.
+    fn is_certain(&self) -> bool {
+        self.after.condition.is(true) && (self.after.row.is_none() || self.after.constant().is_some())
+    }
+}
+
+/// A row of a step of the interpreter.
+struct ChangedRow<'e> {
+    entity: EntityId,
+    key: Value,
+    before: Option<Row>,
+    command: Option<AnsweredCommand<'e>>,
+}
+
+/// A row that a command may have changed with `also`.
+struct OtherRow {
+    entity: EntityId,
+    key: Value,
+    before: Rc<[Possibility]>,
+}
+
+impl<'a> Tracker<'a> {
+    /// Checks a command and its reply, and applies it if it is explained.
+    pub(super) fn exchange(&mut self, exchange: &Exchange, may_branch: bool) -> LineResult<'a> {
+        if !self.sighted.is_empty() {
+            self.store_lines();
+            self.judge_observed();
+        }
+        self.judge_before(exchange);
+
+        let setup = self.setup;
+        let system = setup.system;
+        // Possibilities of single rows cannot say that several rows depend on one command.
+        let has_rules = || setup.searched != Searched::EachRow && setup.judge.relating().any(|rule| !rule.is_hazard);
+        let branches = exchange.is_uncertain && may_branch && (setup.explainer.relates_rows() || has_rules());
+        let without_effect = if branches { Some(Box::new(self.clone())) } else { None };
+        let is_optional = exchange.is_uncertain && !branches;
+        let knows_now =
+            setup.explainer.window.get().exact().is_some() || !setup.explainer.reads_clock[exchange.command.0];
+        let is_known = self.knows_all_for(exchange) && knows_now && !is_optional;
+
+        let transactions = self.transactions.clone();
+        self.transactions.add(system, exchange);
+
+        // The interpreter has no indexes, so it comes second where they can answer.
+        let is_explained = if is_known && !setup.explainer.is_indexed[exchange.command.0] {
+            self.interpret(exchange)
+        } else {
+            let before = self.knowledge.possibilities(system, exchange.entity, exchange.key(system));
+            let (best, executions) = self.executions(exchange, exchange.reply.as_ref(), &before);
+            if is_known && !executions.iter().all(Execution::is_certain) {
+                self.interpret(exchange)
+            } else {
+                self.apply_executions(exchange, best, &executions, &before, is_optional)
+            }
+        };
+        if !is_explained {
+            self.transactions = transactions;
+            return LineResult::Unexplained;
+        }
+        without_effect.map_or(LineResult::Explained, LineResult::Ambiguous)
+    }
+
+    /// Executes a command on known rows at a known instant. Returns false if it gives another reply.
+    fn interpret(&mut self, exchange: &Exchange) -> bool {
+        let Ok(step) = self.setup.explainer.interpret(&self.knowledge, exchange) else {
+            // The row contradicts the facts of its state, and an earlier line was reported for it.
+            self.assume_exchange(exchange);
+            return true;
+        };
+        if exchange.reply.as_ref().is_some_and(|reply| *reply != Reply::from_step(exchange.command, &step)) {
+            return false;
+        }
+        if exchange.has_succeeded && is_refusal(self.setup.system.command(exchange.command), step.outcome) {
+            return false;
+        }
+        if step.error.is_some() && exchange.reply.is_none() && !exchange.is_uncertain {
+            self.rejected_line = Some(self.line);
+        }
+
+        self.apply(step, exchange);
+        true
+    }
+
+    fn evaluator<'e>(&'e self, input: &'e [Term], row: RowRef<'e>) -> Evaluator<'e> {
+        Evaluator::new(self.setup.system, self.others(), input, row).during(self.setup.explainer.window.get())
+    }
+
+    /// Returns true if all rows that a command can read or change are known.
+    pub(super) fn knows_all_for(&self, exchange: &Exchange) -> bool {
+        if self.setup.explainer.relates[exchange.command.0] {
+            return !self.setup.ignores_others && self.knowledge.knows_all();
+        }
+        self.knowledge.knows_row(exchange.entity, exchange.key(self.setup.system))
+    }
+
+    pub(super) fn accept_exchange(&mut self, exchange: &Exchange) -> bool {
+        self.transactions.add(self.setup.system, exchange);
+        self.assume_exchange(exchange)
+    }
+
+    /// Takes a command for executed on any row. Returns true if missing lines explain its reply.
+    fn assume_exchange(&mut self, exchange: &Exchange) -> bool {
+        let system = self.setup.system;
+        let key = exchange.key(system);
+        let before = anything(system, exchange.entity, key);
+        if self.setup.options.gaps && self.execute(exchange, exchange.reply.as_ref(), &before, false) {
+            return true;
+        }
+        // Any outcome may have changed other rows.
+        self.execute(exchange, None, &before, true);
+        self.knowledge.forget(system, exchange.entity, key);
+        false
+    }
+
+    /// Applies a step of the interpreter, and evaluates the rules on it.
+    fn apply(&mut self, step: StepResult, exchange: &Exchange) {
+        let command = Some(AnsweredCommand { id: exchange.command, outcome: step.outcome, input: &exchange.input });
+        if step.change == RowChange::Unchanged && step.others.is_empty() {
+            let mut failures = self.judge_world();
+            let row = self.knowledge.row(step.entity, &step.key);
+            let step = RowStep { entity: step.entity, before: row, after: row, command };
+            self.setup.judge.step(self.line, &self.knowledge, step, &mut failures);
+            return self.record(failures, Evidence::Command);
+        }
+        for other in &step.others {
+            self.judge_idle_row(other.entity, &other.key);
+        }
+
+        // Rules read the world after the whole step, so all rows are stored first.
+        let mut changed = Vec::new();
+        let before = self.store_change(step.entity, &step.key, step.change);
+        changed.push(ChangedRow { entity: step.entity, key: step.key, before, command });
+        for other in step.others {
+            let before = self.store_change(other.entity, &other.key, other.change);
+            changed.push(ChangedRow { entity: other.entity, key: other.key, before, command: None });
+        }
+
+        let judge = self.setup.judge;
+        let mut failures = self.judge_world();
+        for ChangedRow { entity, key, before, command } in changed {
+            let after = self.knowledge.row(entity, &key);
+            let step = RowStep { entity, before: before.as_ref().into(), after, command };
+            judge.row(self.line, entity, after, &mut failures);
+            judge.step(self.line, &self.knowledge, step, &mut failures);
+        }
+        self.record(failures, Evidence::Command);
+    }
+
+    /// Changes a known row, and returns its old content.
+    fn store_change(&mut self, entity: EntityId, key: &Value, change: RowChange) -> Option<Row> {
+        let before = self.knowledge.world.row(entity, key).cloned();
+        match change {
+            RowChange::Unchanged => {}
+            RowChange::Created(row) | RowChange::Replaced(row) => self.knowledge.put(entity, key, Some(row)),
+            RowChange::Deleted => self.knowledge.put(entity, key, None),
+        }
+        before
+    }
+
+    /// Executes a command on each possible content of its row. Returns false if none gives the reply.
+    fn execute(
+        &mut self,
+        exchange: &Exchange,
+        reply: Option<&Reply>,
+        before: &[Possibility],
+        is_optional: bool,
+    ) -> bool {
+        let (best, executions) = self.executions(exchange, reply, before);
+        self.apply_executions(exchange, best, &executions, before, is_optional)
+    }
+
+    /// The ways in which a command gives the reply on these contents of its row, and the best answer of the solver.
+    fn executions<'p>(
+        &self,
+        exchange: &Exchange,
+        reply: Option<&Reply>,
+        before: &'p [Possibility],
+    ) -> (Satisfiable, Vec<Execution<'p>>)
+    where
+        'a: 'p,
+    {
+        let system = self.setup.system;
+        let command = system.command(exchange.command);
+        let key = exchange.key(system);
+        let input: Vec<Term> = exchange.input.0.iter().map(Term::from).collect();
+
+        let mut solver = Solver::default();
+        let mut best = Satisfiable::No;
+        let mut executions = Vec::new();
+        for possibility in before {
+            let before = possibility.row();
+            let step = self.evaluator(&input, before);
+            for id in command.outcome_ids().filter(|id| reply.is_none_or(|reply| reply.outcome == *id)) {
+                let outcome = command.outcome(id);
+                if exchange.has_succeeded && is_refusal(command, id) {
+                    continue;
+                }
+
+                let mut condition = possibility.condition.clone().and(|| step.answers(command, id));
+                if let Some(reply) = reply {
+                    condition = condition.and(|| replies(&step, outcome, reply));
+                }
+                let answer = solver.solve(&condition);
+                if answer != Satisfiable::No {
+                    best = best.max(answer);
+                    let after = step.apply(own_change(command, outcome), &key.into(), before, condition);
+                    executions.extend(after.map(|after| Execution { before, id, outcome, after }));
+                }
+            }
+        }
+        (best, executions)
+    }
+
+    /// Records that one of these executions took place, or none if that is optional. Returns false if there is none.
+    fn apply_executions(
+        &mut self,
+        exchange: &Exchange,
+        best: Satisfiable,
+        executions: &[Execution],
+        before: &[Possibility],
+        is_optional: bool,
+    ) -> bool {
+        if !self.assume(best) {
+            return false;
+        }
+
+        let system = self.setup.system;
+        let input: Vec<Term> = exchange.input.0.iter().map(Term::from).collect();
+        let changed = self.change_others(&input, executions, is_optional);
+        let unchanged = if is_optional { before } else { &[] };
+        let after = unchanged.iter().chain(executions.iter().map(|execution| &execution.after)).cloned().collect();
+        self.knowledge.put_one_of(system, exchange.entity, exchange.key(system), after);
+
+        // A certain command is optional only in `assume_exchange`, whose executions are no evidence for rules.
+        if exchange.is_uncertain || !is_optional {
+            self.judge_executions(exchange, executions, &changed, is_optional);
+        }
+        true
+    }
+
+    /// Evaluates the rules on a command of which one of these executions took place, or none if it is optional.
+    fn judge_executions(
+        &mut self,
+        exchange: &Exchange,
+        executions: &[Execution],
+        others: &[OtherRow],
+        is_optional: bool,
+    ) {
+        let judge = self.setup.judge;
+        let mut failures = self.judge_world();
+
+        for OtherRow { entity, key, before } in others {
+            let after = self.knowledge.row(*entity, key);
+            judge.row(self.line, *entity, after, &mut failures);
+            for possibility in before.iter() {
+                // Unless the row has visibly changed, the command may not have selected it.
+                let is_step = before.len() == 1
+                    && matches!(after, RowRef::Known(row) if possibility.constant().is_some_and(|own| own != *row));
+                let mut own = Vec::new();
+                let step = RowStep { entity: *entity, before: possibility.row(), after, command: None };
+                judge.step(self.line, &self.knowledge, step, &mut own);
+                failures.extend(own.into_iter().map(|own| RuleFailure { is_broken: own.is_broken && is_step, ..own }));
+            }
+        }
+
+        let mut by_execution = Vec::with_capacity(executions.len());
+        for execution in executions {
+            let command = Some(AnsweredCommand { id: exchange.command, outcome: execution.id, input: &exchange.input });
+            let after = execution.after.row();
+            let step = RowStep { entity: exchange.entity, before: execution.before, after, command };
+            let mut own = Vec::new();
+            judge.row(self.line, exchange.entity, after, &mut own);
+            judge.step(self.line, &self.knowledge, step, &mut own);
+            by_execution.push(own);
+        }
+
+        let common = merge_failures(&by_execution);
+        self.record(failures, Evidence::Command);
+        self.record(common, if is_optional { Evidence::UncertainCommand } else { Evidence::Command });
+    }
+}
+
+/// Any of the executions may be the true one, so a rule is broken only if all break it. Other failures become unknown.
+fn merge_failures<'a>(by_execution: &[Failures<'a>]) -> Failures<'a> {
+    let mut merged = Vec::new();
+    for failure in by_execution.iter().flatten() {
+        let breaks_rule = |other: &RuleFailure| other.rule.id == failure.rule.id && other.is_broken;
+        let is_broken = by_execution.iter().all(|failures| failures.iter().any(breaks_rule));
+        merged.push(RuleFailure { is_broken, ..failure.clone() });
+    }
+    merged
+}
+
+/// Returns true for an outcome that no event log would list as an activity: a rejection, or a timer that is not due.
+fn is_refusal(command: &Command, outcome: OutcomeId) -> bool {
+    command.outcome(outcome).is_rejection() || (command.due.is_some() && outcome == Due::NOT_DUE)
+}

@@ -1,0 +1,95 @@
+//! Applies the `also` clauses of a command that is executed symbolically.
+//!
+//! Each row gets its possibilities alone: those of every execution, selected or not. That forgets which contents of
+//! two rows belong together, so it allows more worlds than the command can leave, but never fewer.
+
+use super::{Execution, OtherRow};
+use crate::follow::symbolic::{Possibility, RowRef, Satisfiable, Solver, Term};
+use crate::follow::track::Tracker;
+use crate::follow::track::rules::Evidence;
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{EntityId, Target};
+use std::collections::BTreeSet;
+
+impl Tracker<'_> {
+    /// Applies the `also` clauses of the possible executions. Returns the rows that they may have changed.
+    pub(super) fn change_others(
+        &mut self,
+        input: &[Term],
+        executions: &[Execution],
+        is_optional: bool,
+    ) -> Vec<OtherRow> {
+        let system = self.setup.system;
+        let mut rows = BTreeSet::new();
+        let mut opened = Vec::new();
+        for execution in executions {
+            let step = self.evaluator(input, execution.before.foreign());
+            for also in &execution.outcome.also {
+                let entity = also.entity();
+                if let Target::One(lookup) = &also.target
+                    && let Some(key) = step.path(&lookup.key).value()
+                {
+                    rows.insert((entity, key));
+                } else {
+                    // Any row may be selected, and a creation may have any key.
+                    rows.extend(self.knowledge.keys(entity).map(|key| (entity, key.clone())));
+                    if also.effect.creates() {
+                        opened.push(entity);
+                    }
+                }
+            }
+        }
+
+        // All results are computed before any is stored, because effects read the rows from before the step.
+        let results = rows.iter().map(|(entity, key)| self.other_row(input, executions, *entity, key, is_optional));
+        let results: Vec<_> = results.collect();
+        let mut others = Vec::new();
+        for ((entity, key), after) in rows.into_iter().zip(results) {
+            self.judge_idle_row(entity, &key);
+            let before = self.knowledge.possibilities(system, entity, &key);
+            self.knowledge.put_one_of(system, entity, &key, after);
+            others.push(OtherRow { entity, key, before });
+        }
+
+        for entity in opened {
+            self.knowledge.open(entity);
+            let mut failures = Vec::new();
+            self.setup.judge.row(self.line, entity, RowRef::Unknown, &mut failures);
+            self.record(failures, Evidence::Command);
+        }
+
+        others
+    }
+
+    /// The possible contents of a row that the command does not address.
+    fn other_row(
+        &self,
+        input: &[Term],
+        executions: &[Execution],
+        entity: EntityId,
+        key: &Value,
+        is_optional: bool,
+    ) -> Vec<Possibility> {
+        let system = self.setup.system;
+        let all = self.knowledge.possibilities(system, entity, key);
+        let key = Term::from(key);
+        let mut after = if is_optional { all.to_vec() } else { Vec::new() };
+        for execution in executions {
+            for before in all.iter() {
+                let step = self.evaluator(input, execution.before.foreign());
+                let mut untouched = before.clone();
+                for also in execution.outcome.also.iter().filter(|also| also.entity() == entity) {
+                    let (selected, inner) = step.selects(also, &key, before.row());
+                    untouched.condition = untouched.condition.and(|| selected.clone().negated());
+                    let condition = before.condition.clone().and(|| selected);
+                    after.extend(inner.apply(also.change(), &key, before.row(), condition));
+                }
+                after.push(untouched);
+            }
+        }
+
+        let mut solver = Solver::default();
+        after.retain(|after| solver.solve(&after.condition) != Satisfiable::No);
+        after
+    }
+}

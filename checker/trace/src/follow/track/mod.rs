@@ -1,0 +1,317 @@
+//! Tracks the rows of a system along its log, and checks whether the next line fits them.
+//!
+//! A [`Tracker`] is one explanation of the lines so far; `order` keeps several. `commands` and `rows` check the two
+//! kinds of lines, `before` checks the column of `--before`, and `rules` evaluates the rules on the result.
+//!
+//! `check_line` must not apply an unexplained line, because `why` describes it from the rows before it, and another
+//! order may try it again. Only `accept` applies it.
+
+mod before;
+mod commands;
+mod replies;
+mod rows;
+mod rules;
+mod transactions;
+
+use super::explain::Explainer;
+use super::index::{IndexPlans, Meter};
+use super::judge::Judge;
+use super::knowledge::Knowledge;
+use super::symbolic::Satisfiable;
+use super::why::{self, Deviation};
+use crate::line::{LogLine, LogRecord, Observation};
+use crate::options::TraceOptions;
+use rules::Breach;
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{EntityId, System};
+use std::cell::Cell;
+use std::collections::BTreeMap;
+use std::ops::Range;
+use transactions::Transactions;
+
+/// The purpose of a search for explanations.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Searched {
+    /// All lines and all rules.
+    Everything,
+    /// The lines and the rules of each row alone. Independent rows are ordered one by one, which scales.
+    EachRow,
+    /// Only the rules over several rows, which a search of each row leaves out.
+    ForRules,
+}
+
+/// The parts of a search that all histories share.
+pub(crate) struct TraceSetup<'a> {
+    pub(crate) system: &'a System,
+    explainer: &'a Explainer<'a>,
+    pub(crate) judge: &'a Judge<'a>,
+    plans: &'a IndexPlans<'a>,
+    /// The indexes that guards use.
+    guard_indexes: Range<usize>,
+    pub(crate) options: TraceOptions,
+    pub(crate) searched: Searched,
+    /// True if rows may have changed since their last line, or are tracked elsewhere.
+    ignores_others: bool,
+    /// True if the lines are in order, and nothing reads another row than that of the line.
+    reads_one_row: bool,
+    /// The number of the first line with a command.
+    first_command: Cell<Option<u64>>,
+    /// True if a search of each row has met a line that could not be read and may belong to any row.
+    pub(crate) has_lost_line: Cell<bool>,
+    /// True if a row was taken to be created, because its first change begins in an initial state.
+    pub(crate) lacks_creations: Cell<bool>,
+}
+
+impl<'a> TraceSetup<'a> {
+    pub(crate) fn new(
+        explainer: &'a Explainer<'a>,
+        judge: &'a Judge<'a>,
+        plans: &'a IndexPlans<'a>,
+        guard_indexes: Range<usize>,
+        options: TraceOptions,
+        searched: Searched,
+    ) -> Self {
+        Self {
+            system: explainer.system,
+            explainer,
+            judge,
+            plans,
+            guard_indexes,
+            options,
+            searched,
+            ignores_others: searched == Searched::EachRow || options.hides_steps(),
+            reads_one_row: options.reordered == 0
+                && !explainer.relates_rows()
+                && judge.relating().next().is_none()
+                && !judge.reads_clock()
+                && explainer.system.commands.iter().all(|command| command.due.is_none() && command.from.is_none()),
+            first_command: Cell::new(None),
+            has_lost_line: false.into(),
+            lacks_creations: false.into(),
+        }
+    }
+
+    /// Notes that the line of this number has a command.
+    pub(crate) fn note_command(&self, line: u64) {
+        let first = self.first_command.get().unwrap_or(line);
+        self.first_command.set(Some(first.min(line)));
+    }
+
+    fn set_clock(&self, line: &LogLine) {
+        self.explainer.window.set(line.window);
+        self.judge.window.set(line.window);
+    }
+
+    /// Returns true if an unreadable line with a readable key cannot have changed other rows.
+    pub(crate) fn loses_only_its_row(&self) -> bool {
+        !self.explainer.has_also
+    }
+
+    /// Returns true if rows change only at the lines of commands, from this line on.
+    fn shows_each_step(&self, line: u64) -> bool {
+        self.options.is_complete() && self.most_steps(line) == 0
+    }
+
+    /// The greatest number of steps that may lead to the row of this line.
+    pub(crate) fn most_steps(&self, line: u64) -> u32 {
+        let precedes_commands = match self.first_command.get() {
+            None => true,
+            // Lines that are taken in order may have falling numbers.
+            Some(first) => self.options.reordered > 0 && line < first,
+        };
+        // From the first command on, each step has its own line, and a row only confirms the result.
+        self.options.coalesced.unwrap_or(u32::from(precedes_commands))
+    }
+}
+
+/// The result of checking a line.
+pub(crate) enum LineResult<'a> {
+    Explained,
+    /// The line has a second explanation, with this result.
+    Ambiguous(Box<Tracker<'a>>),
+    /// No run explains the line. The rows are as before.
+    Unexplained,
+}
+
+/// An observation of a row whose content was not known.
+#[derive(Clone, PartialEq, Eq)]
+struct Sighting {
+    /// The position of its line, or 0 if the lines are not in order.
+    position: u64,
+    seen: Observation,
+}
+
+/// The current world of the system according to one explanation of its log.
+#[derive(Clone)]
+pub(crate) struct Tracker<'a> {
+    setup: &'a TraceSetup<'a>,
+    pub(crate) knowledge: Knowledge<'a>,
+    /// The lines of a step that changes further rows. `knowledge` is the world before that step.
+    shown: Vec<Observation>,
+    /// First observations since the last step. They may belong to the next step, so they are unknown before it.
+    sighted: BTreeMap<(EntityId, Value), Sighting>,
+    transactions: Transactions,
+    /// An instant until which the rows were as they are before the current line.
+    waited_until: Option<i64>,
+    /// The last line with a command that lacks a reply, and that the declaration rejects.
+    pub(crate) rejected_line: Option<u64>,
+    /// The number of the current line.
+    pub(crate) line: u64,
+    /// The number of lines that were checked.
+    position: u64,
+    /// True if a line with an empty `--before` has created a row.
+    shows_creations: bool,
+    /// True once a line has had a state in the column of `--before`.
+    shows_old_states: bool,
+    /// The rules that this explanation breaks and that are not reported yet.
+    pub(crate) breaches: BTreeMap<usize, Breach>,
+    /// The first rule that this explanation breaks, with the line. Hazards do not count.
+    pub(crate) first_breach: Option<(usize, u64)>,
+    /// The first line that this explanation assumes, because the solver could not decide it.
+    pub(crate) undecided: Option<u64>,
+}
+
+impl<'a> Tracker<'a> {
+    pub(crate) fn new(setup: &'a TraceSetup<'a>) -> Self {
+        Self {
+            setup,
+            knowledge: Knowledge::new(setup.system, setup.plans, setup.options.midway),
+            shown: Vec::new(),
+            sighted: BTreeMap::new(),
+            transactions: Transactions::default(),
+            waited_until: None,
+            rejected_line: None,
+            line: 0,
+            position: 0,
+            shows_creations: false,
+            shows_old_states: false,
+            breaches: BTreeMap::new(),
+            first_breach: None,
+            undecided: None,
+        }
+    }
+
+    /// Returns true if both trackers explain the same further lines.
+    pub(crate) fn has_same_rows(&self, other: &Self) -> bool {
+        self.shown == other.shown && self.sighted == other.sighted && self.knowledge == other.knowledge
+    }
+
+    pub(crate) fn is_within_step(&self) -> bool {
+        !self.shown.is_empty()
+    }
+
+    /// Checks a line, and updates the rows if it is explained. With `may_branch`, a command of unknown effect is ambiguous.
+    pub(crate) fn check_line(&mut self, line: &LogLine, may_branch: bool) -> LineResult<'a> {
+        self.line = line.number;
+        self.position += 1;
+        self.setup.set_clock(line);
+        if self.setup.reads_one_row
+            && let Some((entity, key)) = line.record.row(self.setup.system)
+        {
+            self.knowledge.focus(entity, key);
+        }
+        self.knowledge.refresh(self.setup.system, self.setup.guard_indexes.clone(), &Meter::new(usize::MAX));
+        self.waited_until = if self.setup.shows_each_step(line.number) { line.waited_until } else { None };
+        self.leave_transaction(&line.record);
+
+        match &line.record {
+            LogRecord::Row(seen) => {
+                if let Some(before) = &line.before {
+                    if self.broken_chain(seen, before).is_some() {
+                        return LineResult::Unexplained;
+                    }
+                    self.begin_with(seen, before);
+                }
+                self.observe(seen)
+            }
+            LogRecord::Unreadable(row) => {
+                self.lose_track(row.as_ref());
+                LineResult::Explained
+            }
+            LogRecord::Command(_) if self.is_within_step() => LineResult::Unexplained,
+            LogRecord::Command(exchange) => self.exchange(exchange, may_branch),
+        }
+    }
+
+    /// Forgets all that an unreadable line may have changed. `row` is the row that it is about, if that could be read.
+    fn lose_track(&mut self, row: Option<&(EntityId, Value)>) {
+        let setup = self.setup;
+        if let Some((entity, key)) = row
+            && setup.loses_only_its_row()
+        {
+            self.knowledge.forget(setup.system, *entity, key);
+        } else {
+            let moves = std::mem::take(&mut self.knowledge.moves);
+            self.knowledge = Knowledge::new(setup.system, setup.plans, true);
+            self.knowledge.moves = moves;
+            self.shown.clear();
+            self.sighted.clear();
+        }
+    }
+
+    /// Describes why a line is unexplained. A line that could not be read accuses nobody.
+    pub(crate) fn why(&self, line: &LogLine) -> Option<Deviation> {
+        self.setup.set_clock(line);
+        let explainer = self.setup.explainer;
+        let most = self.setup.most_steps(line.number);
+        if let LogRecord::Row(seen) = &line.record
+            && let Some(before) = &line.before
+            && let Some(chain) = self.broken_chain(seen, before)
+        {
+            return Some(why::other_start(self.setup.system, seen, chain));
+        }
+
+        Some(match (self.shown.first(), &line.record) {
+            (_, LogRecord::Unreadable(_)) => return None,
+            (Some(first), _) => why::unfinished_step(explainer, &self.knowledge, first),
+            (_, LogRecord::Row(seen)) => why::no_step(explainer, &self.knowledge, seen, most),
+            (_, LogRecord::Command(exchange)) => {
+                why::other_reply(explainer, &self.knowledge, exchange, self.knows_all_for(exchange))
+            }
+        })
+    }
+
+    /// Accepts an unexplained line, so that later lines are checked against it. Returns true if missing lines explain it.
+    pub(crate) fn accept(&mut self, line: &LogLine) -> bool {
+        self.line = line.number;
+        self.setup.set_clock(line);
+        self.store_lines();
+        match &line.record {
+            LogRecord::Row(seen) => self.accept_row(seen),
+            LogRecord::Command(exchange) => self.accept_exchange(exchange),
+            LogRecord::Unreadable(row) => {
+                self.lose_track(row.as_ref());
+                false
+            }
+        }
+    }
+
+    /// The rows that guards read besides their own.
+    fn others(&self) -> Option<&Knowledge<'a>> {
+        if self.setup.ignores_others { None } else { Some(&self.knowledge) }
+    }
+
+    /// Returns true unless the solver has refuted the line.
+    fn assume(&mut self, answer: Satisfiable) -> bool {
+        // At worst it is a gap.
+        if answer == Satisfiable::Undecided && !self.setup.options.gaps {
+            self.undecided.get_or_insert(self.line);
+        }
+        answer != Satisfiable::No
+    }
+
+    fn store(&mut self, seen: Observation) {
+        self.knowledge.set_uid(seen.entity, &seen.key, seen.uid.as_ref());
+        self.knowledge.put(seen.entity, &seen.key, seen.row);
+    }
+
+    /// Stores the observations that have waited for the end of a step.
+    fn store_lines(&mut self) {
+        while let Some(seen) = self.shown.pop() {
+            self.store(seen);
+        }
+        while let Some((_, sighting)) = self.sighted.pop_last() {
+            self.store(sighting.seen);
+        }
+    }
+}

@@ -1,0 +1,195 @@
+//! Checks a line that shows a row or its absence.
+//!
+//! Usually each line is checked alone: the row is unchanged, or one step leads to it, or a path of several.
+//!
+//! Lines are *grouped* if a step can change several rows and the log shows each change. Then `knowledge` must stay the
+//! world before the current step until that ends. Meanwhile the lines of known rows wait in `shown`, where
+//! `whole_step` explains them together, and those of other rows wait in `sighted`.
+
+use super::rules::Evidence;
+use super::{LineResult, Sighting, Tracker};
+use crate::follow::judge::{Failures, RowStep};
+use crate::follow::symbolic::{Possibility, Satisfiable, Solver, Term};
+use crate::follow::whole_step;
+use crate::line::Observation;
+
+/// The result of comparing the `uid` of a line with the last one of its row.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Incarnation {
+    /// The row was not deleted in between.
+    Same,
+    /// It was deleted and created again.
+    New,
+    /// One of the two has no `uid`.
+    Unknown,
+}
+
+impl<'a> Tracker<'a> {
+    /// Checks an observation, and applies it if it is explained.
+    pub(super) fn observe(&mut self, seen: &Observation) -> LineResult<'a> {
+        let setup = self.setup;
+        let entity = seen.entity;
+        let key = &seen.key;
+        let most = setup.most_steps(self.line);
+        let is_grouped = setup.explainer.has_also && most == 1 && !setup.ignores_others;
+        if is_grouped {
+            let id = (entity, key.clone());
+            let earlier = self.sighted.get(&id);
+            if earlier.is_some_and(|earlier| earlier.seen == *seen) || self.shown.contains(seen) {
+                return LineResult::Explained;
+            }
+            if let Some(earlier) = self.sighted.remove(&id) {
+                self.store_sightings_up_to(earlier);
+            }
+        }
+
+        let incarnation = self.incarnation(seen);
+        let is_known = self.knowledge.knows_row(entity, key) && incarnation != Incarnation::New;
+        let before = self.knowledge.world.row(entity, key);
+        let is_unchanged = is_known && before == seen.row.as_ref();
+        if is_grouped && is_known && (!is_unchanged || self.is_within_step()) {
+            return self.continue_step(seen);
+        }
+
+        // The cheap explanations come first: no step, or one step on a known row.
+        let mut answer = if is_unchanged {
+            Satisfiable::Yes
+        } else if is_known && most > 0 {
+            setup.explainer.one_step(self.others(), before, seen)
+        } else {
+            Satisfiable::No
+        };
+        let must_be_one_step = is_known && most == 1 && !setup.options.gaps;
+        // Rules over steps are not evaluated on the two ends of a path.
+        let is_step = !is_unchanged && (must_be_one_step || answer == Satisfiable::Yes);
+        if answer != Satisfiable::Yes && !must_be_one_step {
+            answer = self.search_paths(seen, most, incarnation);
+        }
+
+        // Only rules over steps need a copy of the old row.
+        let before = if is_step && setup.judge.has_step_rules(entity) { before.cloned() } else { None };
+        if !self.assume(answer) {
+            return LineResult::Unexplained;
+        }
+
+        self.judge_row(seen);
+        if is_grouped && !is_known {
+            let position = if setup.options.reordered == 0 { self.position } else { 0 };
+            self.sighted.insert((entity, key.clone()), Sighting { position, seen: seen.clone() });
+        } else {
+            self.store(seen.clone());
+            let mut failures = self.judge_world();
+            if is_step {
+                let step =
+                    RowStep { entity, before: before.as_ref().into(), after: seen.row.as_ref().into(), command: None };
+                setup.judge.step(self.line, &self.knowledge, step, &mut failures);
+            }
+            self.record(failures, Evidence::Row);
+        }
+        LineResult::Explained
+    }
+
+    /// Stores a sighting whose row has another line now, and all sightings before it. A step has one line for a row, so
+    /// the current step began after them.
+    fn store_sightings_up_to(&mut self, last: Sighting) {
+        let earlier: Vec<_> = self.sighted.extract_if(.., |_, sighting| sighting.position < last.position).collect();
+        for (_, sighting) in earlier {
+            self.store(sighting.seen);
+        }
+        self.store(last.seen);
+        self.judge_observed();
+    }
+
+    fn incarnation(&self, seen: &Observation) -> Incarnation {
+        match (&seen.uid, self.knowledge.uid(seen.entity, &seen.key)) {
+            (Some(new), Some(old)) if new == old => Incarnation::Same,
+            (Some(_), Some(_)) => Incarnation::New,
+            _ => Incarnation::Unknown,
+        }
+    }
+
+    /// Decides whether the row can have the observed content after at most `most` steps.
+    fn search_paths(&self, seen: &Observation, most: u32, incarnation: Incarnation) -> Satisfiable {
+        let system = self.setup.system;
+        let explainer = self.setup.explainer;
+        if seen.contradiction(system).is_some() {
+            return Satisfiable::No;
+        }
+        if incarnation == Incarnation::New {
+            // One step deleted the row, and the others made a new one.
+            return explainer.steps(&[Possibility::certain(None)], seen, most.saturating_sub(1), false);
+        }
+
+        let from = self.knowledge.possibilities(system, seen.entity, &seen.key);
+        let is_unchanged = Term::any(from.iter().map(|before| before.is(seen.row.as_ref())));
+        let may_delete = incarnation == Incarnation::Unknown;
+        match Solver::default().solve(&is_unchanged) {
+            Satisfiable::Yes => Satisfiable::Yes,
+            unchanged => unchanged.max(explainer.steps(&from, seen, most, may_delete)),
+        }
+    }
+
+    /// Adds a line to those of the current step. The step may end with it, or change further rows.
+    fn continue_step(&mut self, seen: &Observation) -> LineResult<'a> {
+        self.shown.push(seen.clone());
+        let found = whole_step::search(self.setup.explainer, &self.knowledge, &self.shown);
+        if found.complete == Satisfiable::No && found.partial == Satisfiable::No {
+            self.shown.pop();
+            return LineResult::Unexplained;
+        }
+        self.judge_row(seen);
+        if found.complete == Satisfiable::No {
+            self.assume(found.partial);
+            return LineResult::Explained;
+        }
+
+        // This tracker ends the step. If it may also go on, a copy waits for its further lines.
+        let mut result = LineResult::Explained;
+        if found.partial != Satisfiable::No {
+            let mut unfinished = Box::new(self.clone());
+            unfinished.assume(found.partial);
+            result = LineResult::Ambiguous(unfinished);
+        }
+        self.assume(found.complete);
+        let failures = self.finish_step();
+        self.record(failures, Evidence::Row);
+        result
+    }
+
+    /// Stores the lines of the current step, and evaluates the rules on it.
+    pub(super) fn finish_step(&mut self) -> Failures<'a> {
+        let world = &self.knowledge.world;
+        let change = |seen: &Observation| (seen.entity, world.row(seen.entity, &seen.key).cloned(), seen.row.clone());
+        let changes: Vec<_> = self.shown.iter().map(change).filter(|(_, before, after)| before != after).collect();
+        self.store_lines();
+        let mut failures = self.judge_world();
+        for (entity, before, after) in &changes {
+            let step = RowStep {
+                entity: *entity,
+                before: before.as_ref().into(),
+                after: after.as_ref().into(),
+                command: None,
+            };
+            self.setup.judge.step(self.line, &self.knowledge, step, &mut failures);
+        }
+        failures
+    }
+
+    fn judge_row(&mut self, seen: &Observation) {
+        let mut failures = Vec::new();
+        self.setup.judge.row(self.line, seen.entity, seen.row.as_ref().into(), &mut failures);
+        self.record(failures, Evidence::Row);
+    }
+
+    /// Stores an unexplained row. Returns true if missing lines explain it.
+    pub(super) fn accept_row(&mut self, seen: &Observation) -> bool {
+        self.store(seen.clone());
+        let is_gap = self.setup.options.gaps && seen.contradiction(self.setup.system).is_none();
+        // A rule about one row needs no explanation of the step.
+        self.judge_row(seen);
+        if is_gap {
+            self.judge_observed();
+        }
+        is_gap
+    }
+}

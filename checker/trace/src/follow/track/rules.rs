@@ -1,0 +1,226 @@
+//! Evaluates the rules on the rows of one explanation, and decides how certain a breach is.
+//!
+//! A [`Breach`] stays with its tracker until `order` finds it in every explanation. It has a [`Doubt`] whenever the
+//! system may never have had the rows that break the rule. An *idle* row is one that stays as it is while time passes,
+//! which can break a rule that reads `now`.
+
+use super::{Searched, Tracker};
+use crate::follow::judge::{Failures, RuleFailure, Subject, Watched};
+use crate::follow::standing::Doubt;
+use crate::follow::symbolic::Evaluator;
+use crate::line::{Exchange, LogRecord, Observation, RowId};
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{Change, EntityId, Outcome, Target};
+use std::collections::BTreeSet;
+
+/// The place at which an explanation breaks a rule.
+#[derive(Clone)]
+pub(crate) struct Breach {
+    pub(crate) line: u64,
+    /// The reason why the system may have kept the rule all the same.
+    pub(crate) doubt: Option<Doubt>,
+    /// The rows that break it beyond doubt, if it is about each row alone.
+    pub(crate) rows: BTreeSet<RowId>,
+}
+
+/// The kind of line from which rows are known.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Evidence {
+    Row,
+    Command,
+    /// A command that may not have been executed.
+    UncertainCommand,
+}
+
+impl<'a> Tracker<'a> {
+    /// Evaluates the rules over several rows after rows have changed. Rules over steps can be evaluated afterwards.
+    pub(super) fn judge_world(&mut self) -> Failures<'a> {
+        let mut failures = Vec::new();
+        if self.setup.searched != Searched::EachRow {
+            self.setup.judge.prepare(&mut self.knowledge, self.line);
+            self.setup.judge.world(self.line, &self.knowledge, &mut failures);
+        }
+        failures
+    }
+
+    /// Evaluates the rules over several rows after lines that are no step.
+    pub(super) fn judge_observed(&mut self) {
+        let failures = self.judge_world();
+        self.record(failures, Evidence::Row);
+    }
+
+    /// Evaluates the rules that read `now` on the rows as they are before a command, at its instant.
+    pub(super) fn judge_before(&mut self, exchange: &Exchange) {
+        let judge = self.setup.judge;
+        let Some(instant) = self.waited_until else { return };
+        if !judge.reads_clock() {
+            return;
+        }
+
+        let mut failures = Vec::new();
+        judge.prepare(&mut self.knowledge, self.line);
+        judge.idle_world(self.line, instant, &self.knowledge, &mut failures);
+        self.record_idle(failures);
+
+        self.judge_idle_row(exchange.entity, exchange.key(self.setup.system));
+    }
+
+    /// The same for one row, which the command is about to change.
+    pub(super) fn judge_idle_row(&mut self, entity: EntityId, key: &Value) {
+        let Some(instant) = self.waited_until else { return };
+        let Some(row) = self.knowledge.world.row(entity, key) else { return };
+
+        let mut failures = Vec::new();
+        self.setup.judge.idle_row(self.line, instant, entity, row, &mut failures);
+        self.record_idle(failures);
+    }
+
+    /// The same for all rows at the end of a log of commands.
+    pub(crate) fn judge_idle_rows(&mut self, instant: i64) {
+        if !self.setup.shows_each_step(self.line) || !self.setup.judge.reads_clock() {
+            return;
+        }
+
+        let mut failures = Vec::new();
+        for (entity, row) in self.knowledge.world.all_rows() {
+            self.setup.judge.idle_row(self.line, instant, entity, row, &mut failures);
+        }
+        self.record_idle(failures);
+    }
+
+    /// A rule that reads `now` is left out unless it is broken, so an unknown value changes nothing.
+    fn record_idle(&mut self, mut failures: Failures) {
+        failures.retain(|failure| failure.is_broken);
+        self.record(failures, Evidence::Command);
+    }
+
+    /// Puts in doubt the rules that the rows within a transaction break, if the next line does not continue it.
+    pub(super) fn leave_transaction(&mut self, next: &LogRecord) {
+        let continues = matches!(next, LogRecord::Command(exchange) if self.transactions.lack(exchange.command));
+        if !self.transactions.is_within || continues {
+            return;
+        }
+
+        self.transactions.is_within = false;
+        for (rule, line) in std::mem::take(&mut self.transactions.put_off) {
+            let breach = Breach { line, doubt: Some(Doubt::OpenTransaction), rows: BTreeSet::new() };
+            self.breaches.entry(rule).or_insert(breach);
+        }
+    }
+
+    pub(super) fn record(&mut self, failures: Failures, evidence: Evidence) {
+        for failure in failures {
+            let doubt = self.doubt(failure.rule, evidence);
+            self.record_one(failure, doubt);
+        }
+    }
+
+    /// The reason why a failure of the rule on this evidence would prove nothing.
+    fn doubt(&self, rule: &Watched, evidence: Evidence) -> Option<Doubt> {
+        let options = self.setup.options;
+        let may_be_wrong = match (evidence, rule.subject) {
+            (Evidence::UncertainCommand, _) => return Some(Doubt::UnknownEffect),
+            // The lines of two transactions can alternate.
+            (_, Subject::World(_)) if self.transactions.is_any_open() => return Some(Doubt::OpenTransaction),
+            (Evidence::Row, Subject::Row(..)) => false,
+            // A command shows its own step, unless a missing line has changed the row before it.
+            (Evidence::Command, _) if !rule.relates => options.gaps,
+            _ => options.hides_steps(),
+        };
+        may_be_wrong.then_some(Doubt::MissingLines)
+    }
+
+    fn record_one(&mut self, failure: RuleFailure, doubt: Option<Doubt>) {
+        let RuleFailure { rule, is_broken, row } = failure;
+        let belongs_to_other_search = match self.setup.searched {
+            Searched::Everything => false,
+            Searched::EachRow => rule.relates,
+            Searched::ForRules => !rule.relates,
+        };
+        if belongs_to_other_search {
+            return;
+        }
+        if !is_broken {
+            self.setup.judge.standings.unknown(rule.id, self.line);
+            return;
+        }
+        if self.transactions.is_within && matches!(rule.subject, Subject::World(_)) {
+            self.transactions.put_off.entry(rule.id).or_insert(self.line);
+            return;
+        }
+
+        let breach = || Breach { line: self.line, doubt, rows: BTreeSet::new() };
+        let first = self.breaches.entry(rule.id).or_insert_with(breach);
+        if doubt.is_none() {
+            // A certain breach replaces an earlier one that is in doubt.
+            if first.doubt.is_some() {
+                *first = breach();
+            }
+            first.rows.extend(row);
+        }
+
+        if !rule.is_hazard {
+            self.first_breach.get_or_insert((rule.id, self.line));
+        }
+    }
+
+    /// Evaluates the rules on the rows after the last line, including those that waited for the end of a step.
+    pub(crate) fn finish(&mut self) {
+        self.transactions.is_within = false;
+
+        // The last lines may be part of a step whose other lines are missing. A rule that reads those is in doubt.
+        let latest = self.sighted.values().map(|sighting| sighting.position).max();
+        let sighted =
+            self.sighted.values().filter(|sighting| Some(sighting.position) == latest).map(|sighting| &sighting.seen);
+        let missing: Vec<Change> = self.shown.iter().chain(sighted).flat_map(|seen| self.other_changes(seen)).collect();
+        for failure in self.finish_step() {
+            let rule = failure.rule;
+            let is_early = missing.iter().any(|change| rule.may_notice(*change));
+            let doubt = self.doubt(rule, Evidence::Row).or(is_early.then_some(Doubt::UnfinishedStep));
+            self.record_one(failure, doubt);
+        }
+    }
+
+    /// The changes of other rows in all steps that can leave this row. The log may end before their lines.
+    fn other_changes(&self, seen: &Observation) -> Vec<Change<'a>> {
+        let system = self.setup.system;
+        let to = seen.row.as_ref().map(|row| row.state);
+        let leaves = |change: Change| {
+            let mut places = system.entity(seen.entity).state_ids().map(Some).chain([None]);
+            change.entity == seen.entity && places.any(|from| Evaluator::leads(system, change, from, to))
+        };
+        // Change 0 is that of the addressed row. Only an `also each` can make its change in further rows.
+        let is_repeated = |outcome: &Outcome, position: usize| {
+            position > 0 && matches!(outcome.also[position - 1].target, Target::Each { .. })
+        };
+
+        let mut others = Vec::new();
+        for command in &system.commands {
+            for outcome in &command.outcomes {
+                let changes = || outcome.changes(command.entity).enumerate();
+                for (own, _) in changes().filter(|(_, change)| leaves(*change)) {
+                    for (position, change) in changes() {
+                        if position != own || is_repeated(outcome, own) {
+                            others.push(change);
+                        }
+                    }
+                }
+            }
+        }
+        others
+    }
+
+    /// Takes over the breaches of an explanation with the same rows: only those of both are certain.
+    pub(crate) fn merge_breaches(&mut self, other: &Self) {
+        self.breaches.retain(|rule, breach| {
+            let Some(other) = other.breaches.get(rule) else { return false };
+            breach.doubt = breach.doubt.or(other.doubt);
+            breach.line = breach.line.max(other.line);
+            breach.rows.retain(|row| other.rows.contains(row));
+            true
+        });
+        if other.first_breach.is_none() {
+            self.first_breach = None;
+        }
+    }
+}

@@ -1,0 +1,181 @@
+//! Searches for one step that explains several consecutive lines, in systems whose steps change several rows.
+//!
+//! A log of rows has one line for each row that a step changes, and no mark at the end of the step. `shown` are the
+//! lines of the step so far, and `knowledge` has the rows before it. A row is *settled* if it needs no further line:
+//! it is shown, or the step leaves it as it was. A step is *complete* if all rows are settled, and else *partial*.
+//! Steps of both kinds can explain the same lines, so the search answers both questions.
+
+use super::explain::{Cause, Explainer, own_change};
+use super::knowledge::Knowledge;
+use super::symbolic::{Evaluator, Possibility, Satisfiable, Solver, Term, Variables};
+use crate::line::Observation;
+use selvedge_spec::interpret::{Row, Value};
+use selvedge_spec::ir::{EntityId, RelatedChange, Target};
+
+/// The steps that leave all observed rows.
+#[derive(Clone, Copy)]
+pub(crate) struct WholeStep {
+    /// Some step changes no other row.
+    pub(crate) complete: Satisfiable,
+    /// Some step changes further rows, which the next lines have to show.
+    pub(crate) partial: Satisfiable,
+}
+
+/// Searches for steps. All observed rows were known before, and the first one has changed.
+pub(crate) fn search(explainer: &Explainer, knowledge: &Knowledge, shown: &[Observation]) -> WholeStep {
+    let system = explainer.system;
+    let first = &shown[0];
+    let before = knowledge.world.row(first.entity, &first.key);
+    let after = first.row.as_ref();
+    let mut solver = Solver::default();
+    let mut variables = Variables::new(system);
+    let mut found = WholeStep { complete: Satisfiable::No, partial: Satisfiable::No };
+
+    // The step has changed the first row, so it is among the causes of that change.
+    let causes = explainer.leading(before.into(), first);
+    for cause in causes.filter(|cause| cause.explains_unset_fields(before, after)) {
+        solver.is_strict = cause.is_determined_by(knowledge);
+        for (key, addressed) in addressed_rows(explainer, knowledge, &mut variables, cause, shown) {
+            let input = cause.input(&mut variables, key.clone(), after);
+            let evaluator =
+                Evaluator::new(system, Some(knowledge), &input, addressed.row()).during(explainer.window.get());
+            let step = AssumedStep { knowledge, shown, cause, evaluator, key: key.value(), addressed: &addressed };
+
+            let addressed_is_settled = step.addressed_is_settled();
+            // Such a step can only be partial, and one of those is found already.
+            if found.partial == Satisfiable::Yes && addressed_is_settled.is(false) {
+                continue;
+            }
+
+            let explains = Term::all(shown.iter().map(|seen| step.leaves(seen.entity, &seen.key, seen.row.as_ref())))
+                .and(|| evaluator.answers(cause.command, cause.id))
+                .and(|| addressed.condition.clone());
+            if explains.is(false) {
+                continue;
+            }
+
+            let targets = cause.outcome().also.iter().map(|also| step.targets_are_settled(also));
+            let is_complete = addressed_is_settled.and(|| Term::all(targets));
+            let is_partial = is_complete.clone().negated();
+            if found.complete != Satisfiable::Yes {
+                found.complete = found.complete.max(solver.solve(&is_complete.and(|| explains.clone())));
+            }
+            if found.partial != Satisfiable::Yes {
+                found.partial = found.partial.max(solver.solve(&is_partial.and(|| explains.clone())));
+            }
+            if found.complete == Satisfiable::Yes && found.partial == Satisfiable::Yes {
+                return found;
+            }
+        }
+    }
+
+    found
+}
+
+/// The rows that the command may have addressed. A variable stands for the keys that no line has shown.
+fn addressed_rows(
+    explainer: &Explainer,
+    knowledge: &Knowledge,
+    variables: &mut Variables,
+    cause: &Cause,
+    shown: &[Observation],
+) -> Vec<(Term, Possibility)> {
+    let id = cause.command.entity;
+    let world = &knowledge.world;
+    let known = |key: &Value| (Term::from(key), Possibility::certain(world.row(id, key)));
+    if cause.also.is_none() {
+        return vec![known(&shown[0].key)];
+    }
+
+    // The known keys: those of shown rows that were absent before the step, and those of all known rows.
+    let absent = shown.iter().filter(|seen| seen.entity == id && world.row(id, &seen.key).is_none());
+    let known_keys = absent.map(|seen| &seen.key).chain(world.rows(id).map(|row| &row.key));
+    let mut rows: Vec<_> = known_keys.map(known).collect();
+
+    // Any other key. Its row is absent if all rows of the entity are known.
+    let entity = explainer.system.entity(id);
+    let key = variables.field(&entity.key);
+    let is_other = Term::all(rows.iter().map(|(other, _)| key.equals(other).negated()));
+    let others = if knowledge.knows(id) { vec![Possibility::certain(None)] } else { variables.any_row(entity, &key) };
+    for Possibility { row, condition } in others {
+        rows.push((key.clone(), Possibility { row, condition: condition.and(|| is_other.clone()) }));
+    }
+
+    rows.retain(|(_, row)| cause.command.answers.at(row.row().state()).contains(&cause.id));
+    rows
+}
+
+/// An outcome on one addressed row, with any input.
+struct AssumedStep<'a> {
+    knowledge: &'a Knowledge<'a>,
+    shown: &'a [Observation],
+    cause: &'a Cause<'a>,
+    evaluator: Evaluator<'a>,
+    /// The addressed key, if a line has shown it.
+    key: Option<Value>,
+    addressed: &'a Possibility,
+}
+
+impl AssumedStep<'_> {
+    /// The condition under which the step leaves `after` in a known row.
+    fn leaves(&self, entity: EntityId, key: &Value, after: Option<&Row>) -> Term {
+        let before = self.knowledge.world.row(entity, key);
+        let outcome = self.cause.outcome();
+        if entity == self.cause.command.entity && self.key.as_ref() == Some(key) {
+            return self.evaluator.leaves(own_change(self.cause.command, outcome), before.into(), after);
+        }
+
+        // Either some `also` selects the row and leaves `after`, or none selects it and it stays as it was.
+        let mut untouched = Term::Bool(before == after);
+        let mut changed = Vec::new();
+        for also in outcome.also.iter().filter(|also| also.entity() == entity) {
+            let (selected, inner) = self.evaluator.selects(also, &key.into(), before.into());
+            untouched = untouched.and(|| selected.clone().negated());
+            changed.push(selected.and(|| inner.leaves(also.change(), before.into(), after)));
+        }
+        Term::any(changed.into_iter().chain([untouched]))
+    }
+
+    /// The condition under which a row needs no further line.
+    fn is_settled(&self, entity: EntityId, key: &Value) -> Term {
+        if self.shown.iter().any(|seen| seen.entity == entity && seen.key == *key) {
+            Term::Bool(true)
+        } else if self.knowledge.knows_row(entity, key) {
+            self.leaves(entity, key, self.knowledge.world.row(entity, key))
+        } else {
+            Term::Unknown
+        }
+    }
+
+    /// The condition under which the addressed row needs no further line.
+    fn addressed_is_settled(&self) -> Term {
+        let command = self.cause.command;
+        match &self.key {
+            Some(key) => self.is_settled(command.entity, key),
+            None if self.knowledge.knows(command.entity) => {
+                self.evaluator.leaves(own_change(command, self.cause.outcome()), self.addressed.row(), None)
+            }
+            None => Term::Unknown,
+        }
+    }
+
+    /// The condition under which the rows that `also` changes need no further line.
+    fn targets_are_settled(&self, also: &RelatedChange) -> Term {
+        let entity = also.entity();
+        // The result for the rows that are not listed, which is certain only if there are none.
+        let or_unknown = |value| if self.knowledge.knows(entity) { Term::Bool(value) } else { Term::Unknown };
+        if let Target::One(lookup) = &also.target {
+            let key = self.evaluator.path(&lookup.key);
+            if let Some(key) = key.value() {
+                return self.is_settled(entity, &key);
+            }
+            if also.effect.creates() {
+                // A created row needs a line, so the key must be that of a shown row.
+                let shown = self.shown.iter().filter(|seen| seen.entity == entity);
+                return Term::any(shown.map(|seen| key.equals(&(&seen.key).into())).chain([or_unknown(false)]));
+            }
+        }
+        let rows = self.knowledge.world.rows(entity);
+        Term::all(rows.map(|row| self.is_settled(entity, &row.key)).chain([or_unknown(true)]))
+    }
+}

@@ -1,0 +1,118 @@
+//! Describes why a line of a log is unexplained, and which changes were possible instead.
+//!
+//! The search has refuted the line already; nothing here explains it after all. `rows` describes observed rows, and
+//! `replies` describes commands. The summary groups deviations by their `kind`, so that text has no key or value.
+
+mod replies;
+mod rows;
+
+pub(crate) use replies::other_reply;
+pub(crate) use rows::{no_step, other_start, unfinished_step};
+
+use super::explain::Explainer;
+use super::knowledge::Knowledge;
+use super::symbolic::Evaluator;
+use super::timeline::instant;
+use crate::line::RowId;
+use selvedge_spec::interpret::{self, Row, Value, wire};
+use selvedge_spec::ir::{Change, Command, CommandId, EntityId, StateId, System};
+use selvedge_spec::print::duration;
+use serde::Serialize;
+use std::collections::BTreeSet;
+
+/// The reason why a line is unexplained.
+#[derive(Clone, Debug, Serialize)]
+pub struct Why {
+    /// The entity.
+    pub entity: String,
+    /// The identity, as JSON.
+    pub row: String,
+    /// The observation, and the previous state of the row.
+    pub found: String,
+    /// The outcome that is closest to explaining the line, and the difference.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub nearest: Option<String>,
+    /// The changes that were possible.
+    pub instead: Vec<Instead>,
+}
+
+/// A possible next state of a row, and the outcomes that lead to it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Instead {
+    /// The state, or `absent`.
+    pub to: String,
+    /// The outcomes, as `Command.outcome`.
+    pub by: Vec<String>,
+}
+
+/// An unexplained line, with what a summary needs.
+pub(crate) struct Deviation {
+    pub(crate) why: Why,
+    pub(crate) row: RowId,
+    /// The words that it shares with the others of its kind.
+    pub(crate) kind: String,
+    /// The fields that differ from what the closest outcome leaves.
+    pub(crate) fields: Vec<String>,
+    /// The change of state, if no outcome makes it.
+    pub(crate) undeclared: Option<(Option<StateId>, Option<StateId>)>,
+    /// True if the row differs from what the commands left only in instants, which are slightly earlier.
+    pub(crate) is_slightly_early: bool,
+}
+
+impl Deviation {
+    fn new(system: &System, entity: EntityId, key: &Value, kind: String, found: String) -> Self {
+        let declared = system.entity(entity);
+        let why = Why {
+            entity: declared.name.text.clone(),
+            row: wire::encode_value(system, &declared.key.ty, key).to_string(),
+            found,
+            nearest: None,
+            instead: Vec::new(),
+        };
+        Self { why, row: (entity, key.clone()), kind, fields: Vec::new(), undeclared: None, is_slightly_early: false }
+    }
+
+    pub(crate) fn entity(&self) -> EntityId {
+        let (entity, _) = self.row;
+        entity
+    }
+
+    /// Adds the fields that differ, by their positions.
+    fn with_fields(mut self, system: &System, fields: &[usize]) -> Self {
+        let declared = &system.entity(self.entity()).fields;
+        self.fields = fields.iter().map(|index| declared[*index].name.text.clone()).collect();
+        if !fields.is_empty() {
+            self.kind = format!("{}, with another `{}`", self.kind, self.fields.join("`, `"));
+        }
+        self
+    }
+}
+
+/// Describes a timer that becomes due only after the current line.
+fn early(explainer: &Explainer, command: &Command, row: Option<&Row>) -> Option<String> {
+    let id = explainer.system.commands.iter().position(|own| own.name.text == command.name.text)?;
+    let due = interpret::due_at(explainer.system, CommandId(id), row?).ok()??;
+    let gap = due - explainer.window.get().last;
+    if gap <= 0 {
+        return None;
+    }
+    Some(format!("it is {} early, because the timer is due at {}", duration(gap), instant(due)))
+}
+
+/// The name of a state, or `absent`.
+fn state_name(system: &System, entity: EntityId, state: Option<StateId>) -> String {
+    state.map_or("absent".to_owned(), |state| system.entity(entity).state(state).name.text.clone())
+}
+
+/// `Open or Shut`
+fn possible_states(system: &System, knowledge: &Knowledge, entity: EntityId, key: &Value) -> String {
+    let states: BTreeSet<_> =
+        knowledge.possibilities(system, entity, key).iter().map(|own| own.row().state()).collect();
+    states.into_iter().map(|state| state_name(system, entity, state)).collect::<Vec<_>>().join(" or ")
+}
+
+/// The state to which a change leads, if it is possible.
+fn left_by(system: &System, change: Change, before: Option<StateId>) -> Option<String> {
+    let mut places = system.entity(change.entity).state_ids().map(Some).chain([None]);
+    places.find(|to| Evaluator::leads(system, change, before, *to)).map(|to| state_name(system, change.entity, to))
+}

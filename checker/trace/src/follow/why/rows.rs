@@ -1,0 +1,222 @@
+//! Describes an observed row that no step explains, and finds the outcome that comes closest.
+
+use super::{Deviation, Instead, early, left_by, possible_states, state_name};
+use crate::follow::explain::{Cause, Explainer};
+use crate::follow::knowledge::Knowledge;
+use crate::follow::symbolic::{Evaluator, Satisfiable, Solver, Variables};
+use crate::line::{BrokenChain, Observation};
+use selvedge_spec::interpret::{Row, Value, wire};
+use selvedge_spec::ir::{Change, EntityId, Field, Presence, StateId, System, Type};
+use std::collections::BTreeSet;
+use std::fmt::Write as _;
+
+/// The milliseconds that usually suffice for a service to log a step after it has read its clock.
+const USUAL_LAG: i64 = 1_000;
+
+/// The reason for an observed row to which no step leads. `most` is the greatest number of steps that were allowed.
+pub(crate) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &Observation, most: u32) -> Deviation {
+    let system = explainer.system;
+    let entity = seen.entity;
+    let key = &seen.key;
+    let is_known = knowledge.knows_row(entity, key);
+    let state = seen.row.as_ref().map(|row| row.state);
+    let is = state_name(system, entity, state);
+    if !is_known && let Some(words) = seen.contradiction(system) {
+        let found = format!("no run produces such a row: {words}");
+        return Deviation::new(system, entity, key, format!("{is} as no run leaves it"), found)
+            .with_fields(system, &lacking_fields(system, seen));
+    }
+
+    let was = possible_states(system, knowledge, entity, key);
+    let is_new = seen.uid.as_ref().zip(knowledge.uid(entity, key)).is_some_and(|(new, old)| new != old);
+    let uid = if is_new { ", with another `uid`" } else { "" };
+    let steps = match most {
+        0 => "no command of the log leads there".to_owned(),
+        1 => "no step leads there".to_owned(),
+        most => format!("no {most} steps or fewer lead there"),
+    };
+    let found = format!("it was {was} and is now {is}{uid}: {steps}");
+    let mut deviation = Deviation::new(system, entity, key, format!("{was} -> {is}{uid}"), found);
+    if !is_known {
+        return deviation;
+    }
+
+    let before = knowledge.row(entity, key);
+    deviation.why.instead = instead(explainer, entity, before.state());
+    let has_cause = explainer.leading(before, seen).next().is_some();
+    if !has_cause && before.state() != state {
+        deviation.kind.push_str(", which is not declared");
+        deviation.undeclared = Some((before.state(), state));
+        return deviation;
+    }
+
+    // Where no step is possible, the row has to be as it was.
+    let has_no_step = most == 0 || !has_cause;
+    if has_no_step
+        && let Some(old) = knowledge.world.row(entity, key)
+        && let Some(new) = &seen.row
+        && old.state == new.state
+    {
+        return with_changed_fields(deviation, system, old, new, most);
+    }
+
+    // The closest outcome differs in the fewest fields. A reason other than fields counts as one field.
+    let mismatches =
+        explainer.leading(before, seen).filter_map(|cause| Some((cause, mismatch(explainer, knowledge, cause, seen)?)));
+    let closest = mismatches.min_by_key(|(_, mismatch)| mismatch.fields.len().max(1));
+    let Some((cause, Mismatch { fields, words })) = closest else {
+        deviation.kind.push_str(if most == 0 { " without a command" } else { ", which no outcome allows there" });
+        return deviation;
+    };
+
+    deviation.why.nearest = Some(format!("{}: {words}", outcome_name(cause)));
+    if fields.is_empty() {
+        deviation.kind.push_str(", which no outcome allows there");
+    }
+    deviation.with_fields(system, &fields)
+}
+
+/// Describes the fields that have changed in a row which had to stay as it was.
+fn with_changed_fields(mut deviation: Deviation, system: &System, old: &Row, new: &Row, most: u32) -> Deviation {
+    let declared = &system.entity(deviation.entity()).fields;
+    let changed: Vec<_> = (0..new.fields.len()).filter(|&index| old.fields[index] != new.fields[index]).collect();
+    for &index in &changed {
+        let field = &declared[index];
+        let was = value_text(system, field, old.fields[index].as_ref());
+        let is = value_text(system, field, new.fields[index].as_ref());
+        let _ = write!(deviation.why.found, "; `{}` was {was} and is now {is}", field.name);
+    }
+
+    let is_early = |&index: &usize| {
+        let is_instant = *system.underlying_type(&declared[index].ty) == Type::Timestamp;
+        let Some(was) = old.fields[index].as_ref().and_then(Value::millis) else { return false };
+        let Some(is) = new.fields[index].as_ref().and_then(Value::millis) else { return false };
+        is_instant && (1..=USUAL_LAG).contains(&(was - is))
+    };
+    deviation.is_slightly_early =
+        most == 0 && system.reads_clock() && !changed.is_empty() && changed.iter().all(is_early);
+    deviation.with_fields(system, &changed)
+}
+
+/// The reason for a change that begins elsewhere than the one before it has ended.
+pub(crate) fn other_start(system: &System, seen: &Observation, chain: BrokenChain) -> Deviation {
+    let left = state_name(system, seen.entity, chain.left);
+    let claimed = state_name(system, seen.entity, chain.claimed);
+    let detail = match chain.left {
+        None => "; if the log begins after its creation, add `--midway`",
+        _ if left == claimed => " with other fields",
+        _ => "",
+    };
+
+    let found = format!("the line says that it was {claimed}, but the earlier lines leave it {left}{detail}");
+    Deviation::new(system, seen.entity, &seen.key, format!("{left}, and then a change from {claimed}"), found)
+}
+
+/// The fields that a row lacks, although every row in its state has them.
+fn lacking_fields(system: &System, seen: &Observation) -> Vec<usize> {
+    let Some(row) = &seen.row else { return Vec::new() };
+    let Some(facts) = &system.entity(seen.entity).facts[row.state.0] else { return Vec::new() };
+
+    let is_lacking = |index: &usize| row.fields[*index].is_none() && facts.fields[*index].presence == Presence::Present;
+    (0..row.fields.len()).filter(is_lacking).collect()
+}
+
+fn value_text(system: &System, field: &Field, value: Option<&Value>) -> String {
+    value.map_or("absent".to_owned(), |value| wire::encode_value(system, &field.ty, value).to_string())
+}
+
+/// The reason for a line that interrupts a step which changes several rows. `first` is the first line of that step.
+pub(crate) fn unfinished_step(explainer: &Explainer, knowledge: &Knowledge, first: &Observation) -> Deviation {
+    let causes = explainer.leading(knowledge.row(first.entity, &first.key), first);
+    let names: BTreeSet<String> = causes.filter(|cause| !cause.outcome().also.is_empty()).map(outcome_name).collect();
+    let names = names.into_iter().collect::<Vec<_>>().join(" or ");
+    let found = format!("the step that changed it ({names}) changes further rows, and this line shows no such change");
+    Deviation::new(explainer.system, first.entity, &first.key, format!("only a part of the step {names}"), found)
+}
+
+fn outcome_name(cause: &Cause) -> String {
+    format!("{}.{}", cause.command.name, cause.outcome().name)
+}
+
+/// The reason why a cause does not explain an observation.
+struct Mismatch {
+    /// The positions of the fields that differ.
+    fields: Vec<usize>,
+    words: String,
+}
+
+/// Finds the first reason among these: a field that the cause does not set, a timer that is not due, another outcome
+/// that answers instead, and a field that it sets. For an `also`, it looks only for the first.
+fn mismatch(explainer: &Explainer, knowledge: &Knowledge, cause: &Cause, seen: &Observation) -> Option<Mismatch> {
+    let system = explainer.system;
+    let before = knowledge.world.row(seen.entity, &seen.key);
+    let after = seen.row.as_ref();
+    let differing: Vec<_> = cause.unexplained_fields(before, after).collect();
+    if !differing.is_empty() {
+        let mut sentences = Vec::new();
+        for &index in &differing {
+            let field = &system.entity(seen.entity).fields[index];
+            let kept = value_text(system, field, cause.unset_value(before, index));
+            let shown = value_text(system, field, after.and_then(|row| row.fields[index].as_ref()));
+            sentences.push(format!("it leaves `{}` {kept}, but the log has {shown}", field.name));
+        }
+        return Some(Mismatch { fields: differing, words: sentences.join("; ") });
+    }
+    if cause.also.is_some() {
+        return None;
+    }
+
+    let input = cause.input(&mut Variables::new(system), (&seen.key).into(), after);
+    let step = Evaluator::new(system, Some(knowledge), &input, before.into()).during(explainer.window.get());
+    let writes = step.leaves(cause.change, before.into(), after);
+    let mut solver = Solver::default();
+    let mut answering = Vec::new();
+    for id in cause.command.outcome_ids() {
+        let condition = writes.clone().and(|| step.answers(cause.command, id));
+        if solver.solve(&condition) != Satisfiable::No {
+            answering.push(id);
+        }
+    }
+
+    if let Some(early) = early(explainer, cause.command, before) {
+        return Some(Mismatch { fields: Vec::new(), words: early });
+    }
+    if answering.contains(&cause.id) {
+        return None;
+    }
+
+    // Outcomes are tried in order, so the last one that answers is the closest.
+    if let Some(other) = answering.last() {
+        let other = &cause.command.outcome(*other).name;
+        let words = format!("`{other}` answers instead, with every input that writes these values");
+        return Some(Mismatch { fields: Vec::new(), words });
+    }
+
+    let mut fields = Vec::new();
+    let mut values = Vec::new();
+    for set in cause.change.sets {
+        let alone = Change { sets: std::slice::from_ref(set), ..cause.change };
+        if solver.solve(&step.sets(alone, after)) == Satisfiable::No {
+            let field = system.entity(seen.entity).field(set.field);
+            fields.push(set.field.0);
+            values.push(format!("`{}` {}", field.name, value_text(system, field, after?.fields[set.field.0].as_ref())));
+        }
+    }
+    let values =
+        if values.is_empty() { "writes these values".to_owned() } else { format!("leaves {}", values.join(", ")) };
+    Some(Mismatch { fields, words: format!("no input {values}") })
+}
+
+/// The possible next states of a row.
+fn instead(explainer: &Explainer, entity: EntityId, before: Option<StateId>) -> Vec<Instead> {
+    let mut ways: Vec<Instead> = Vec::new();
+    let answers = |cause: &&Cause| cause.also.is_some() || cause.command.answers.at(before).contains(&cause.id);
+    for cause in explainer.causes(entity).iter().filter(answers) {
+        let Some(to) = left_by(explainer.system, cause.change, before) else { continue };
+        match ways.iter_mut().find(|way| way.to == to) {
+            Some(way) => way.by.push(outcome_name(cause)),
+            None => ways.push(Instead { to, by: vec![outcome_name(cause)] }),
+        }
+    }
+    ways
+}

@@ -1,0 +1,152 @@
+//! The content of a line: a command with its reply, an observed row, or a deletion.
+
+use selvedge_engine::rules::facts::contradiction;
+use selvedge_instant::millis::{FIRST, LAST};
+use selvedge_spec::interpret::wire::Reply;
+use selvedge_spec::interpret::{Input, Row, Value};
+use selvedge_spec::ir::{CommandId, EntityId, StateId, System};
+use std::rc::Rc;
+
+/// A row, by its entity and its key.
+pub(crate) type RowId = (EntityId, Value);
+
+/// The least time in milliseconds by which `at` may be later than the step, where lines are reordered.
+const LEAST_LAG: i64 = 60_000;
+
+/// The content of a line, with its number and its timestamp.
+pub(crate) struct LogLine {
+    pub(crate) number: u64,
+    pub(crate) record: LogRecord,
+    /// The claim of the line about its row before the change.
+    pub(crate) before: Option<Before>,
+    pub(crate) at: Option<jiff::Timestamp>,
+    /// The milliseconds by which `at` may be later than the step.
+    pub(crate) lag: i64,
+    /// True if the line is read as a deletion, but its number may be a count.
+    pub(crate) may_be_count: bool,
+    /// The instants of the steps that the line shows.
+    pub(crate) window: Window,
+    /// An instant until which the rows were certainly as the lines before this one have left them, if no step is hidden.
+    pub(crate) waited_until: Option<i64>,
+}
+
+impl LogLine {
+    pub(crate) fn new(number: u64, record: LogRecord) -> Self {
+        Self {
+            number,
+            record,
+            before: None,
+            at: None,
+            lag: 0,
+            may_be_count: false,
+            window: Window::default(),
+            waited_until: None,
+        }
+    }
+
+    /// Returns true if the timestamps show that the step of this line came after that of another line of its row.
+    pub(crate) fn is_clearly_after(&self, other: &Self, system: &System) -> bool {
+        let gap = self.at.zip(other.at).map(|(own, other)| own.as_millisecond() - other.as_millisecond());
+        gap.is_some_and(|gap| gap > self.lag.max(LEAST_LAG)) && self.record.row(system) == other.record.row(system)
+    }
+}
+
+/// The content of the column that `--before` names.
+pub(crate) enum Before {
+    /// That is so for a creation, but some sources also leave it empty for a change.
+    Empty,
+    State(StateId),
+    Row(Box<Row>),
+}
+
+/// A claim in the column of `--before` that contradicts the earlier lines. `None` is the absence of the row.
+#[derive(Clone, Copy)]
+pub(crate) struct BrokenChain {
+    /// The state that the earlier lines have left.
+    pub(crate) left: Option<StateId>,
+    pub(crate) claimed: Option<StateId>,
+}
+
+/// The content of a line.
+pub(crate) enum LogRecord {
+    Command(Exchange),
+    Row(Observation),
+    /// A line that could not be read, with the row that it is about, if that much is clear.
+    Unreadable(Option<RowId>),
+}
+
+impl LogRecord {
+    /// The row that the line shows or addresses.
+    pub(crate) fn row(&self, system: &System) -> Option<(EntityId, &Value)> {
+        match self {
+            Self::Command(exchange) => Some((exchange.entity, exchange.key(system))),
+            Self::Row(seen) => Some((seen.entity, &seen.key)),
+            Self::Unreadable(row) => row.as_ref().map(|(entity, key)| (*entity, key)),
+        }
+    }
+}
+
+/// A command, and its reply if the log contains it.
+pub(crate) struct Exchange {
+    pub(crate) command: CommandId,
+    pub(crate) entity: EntityId,
+    pub(crate) input: Input,
+    pub(crate) reply: Option<Reply>,
+    /// True if the command was sent, and may or may not have been executed.
+    pub(crate) is_uncertain: bool,
+    /// True if it has no reply, and the user says that it was not rejected.
+    pub(crate) has_succeeded: bool,
+}
+
+impl Exchange {
+    /// The key of the addressed row.
+    pub(crate) fn key(&self, system: &System) -> &Value {
+        self.input.0[system.command(self.command).key_input].as_ref().expect("a key is not optional")
+    }
+}
+
+/// An observed row, or its absence.
+#[derive(Clone, PartialEq, Eq)]
+pub(crate) struct Observation {
+    pub(crate) entity: EntityId,
+    pub(crate) key: Value,
+    pub(crate) row: Option<Row>,
+    /// The identity that the source gives to the row until it is deleted.
+    pub(crate) uid: Option<Rc<str>>,
+}
+
+impl Observation {
+    /// Describes how the row contradicts the facts of its state.
+    pub(crate) fn contradiction(&self, system: &System) -> Option<String> {
+        contradiction(system.entity(self.entity), self.row.as_ref()?)
+    }
+}
+
+/// The first and the last millisecond in which a step may have read the clock.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Window {
+    pub(crate) first: i64,
+    pub(crate) last: i64,
+}
+
+impl Default for Window {
+    fn default() -> Self {
+        Self { first: FIRST, last: LAST }
+    }
+}
+
+impl Window {
+    pub(crate) fn at(instant: i64) -> Self {
+        Self { first: instant, last: instant }
+    }
+
+    /// The only instant, if there is no other.
+    pub(crate) fn exact(self) -> Option<i64> {
+        (self.first == self.last).then_some(self.last)
+    }
+
+    /// The last instant alone, at which the line shows its rows.
+    pub(crate) fn end(self) -> Self {
+        if self.last == LAST { self } else { Self { first: self.last, ..self } }
+    }
+}

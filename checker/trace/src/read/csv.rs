@@ -1,0 +1,186 @@
+//! Splits the lines of a CSV file into cells, and names them by its header.
+//!
+//! The crate `csv` does not say whether a cell had quotes, which is how databases tell the empty text from an absent
+//! value. And it lets a quote that is not closed take in the rest of the file.
+
+use super::columns::is_read;
+use super::members::{Member, Members, Quotes};
+use super::reading::Reading;
+use super::spelling::is_field;
+use super::table;
+use std::borrow::Cow;
+
+pub(crate) const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
+
+/// The header of a CSV file.
+pub(crate) struct Header<'r> {
+    reading: Reading<'r>,
+    separator: char,
+    pub(crate) columns: Vec<String>,
+    /// True if the names have spaces around them. Then the cells have them too.
+    is_padded: bool,
+    /// For each column, true if its cells are read.
+    is_read: Vec<bool>,
+    /// True if an object in any column may be a reply.
+    has_commands: bool,
+}
+
+/// The quotes of the cell at this position are wrong.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Misquoted {
+    Open(usize),
+    Partly(usize),
+}
+
+impl<'r> Header<'r> {
+    /// Takes any line with several cells for a header.
+    pub(crate) fn split(reading: Reading<'r>, line: &str, separator: char) -> Option<Self> {
+        let line = line.trim_end_matches(['\r', '\n']);
+        let mut columns = Vec::new();
+        let count =
+            cells(line, separator, true, |_| true, |_, cell| columns.push(cell.text().trim().to_owned())).ok()?;
+
+        let is_padded = line.split(separator).skip(1).all(|name| name.starts_with(' '));
+        let is_header = count > 1 && columns.iter().all(|name| !name.contains("\":"));
+        is_header.then_some(Self {
+            reading,
+            separator,
+            columns,
+            is_padded,
+            is_read: vec![true; count],
+            has_commands: false,
+        })
+    }
+
+    /// Reads a line that names the columns of rows or commands. After other lines, such as a title, it needs more
+    /// evidence than as the first one.
+    pub(crate) fn of(reading: Reading<'r>, line: &[u8], is_first: bool) -> Option<Self> {
+        let Reading { system, mapping, .. } = reading;
+        let line = String::from_utf8_lossy(line);
+        let mut headers = SEPARATORS.into_iter().filter_map(|separator| Self::split(reading, &line, separator));
+
+        let mut has_commands = false;
+        let header = headers.find(|header| {
+            let names = header.columns.iter().map(|name| (name.into(), Member::Cell("".into(), Quotes::None)));
+            let mut names = Members(names.collect());
+            mapping.rename(system, &mut names, false);
+
+            let has_state = system.entities.iter().any(|entity| table::state(entity, &names).is_some());
+            has_commands = names.get("command").is_some();
+            let has_record = has_state || has_commands || mapping.column("row").is_some();
+
+            let mut inputs = system.commands.iter().map(|command| &command.inputs[command.key_input]);
+            let has_key = system.entities.iter().any(|entity| table::has(system, &entity.key, &names))
+                || inputs.any(|input| names.0.iter().any(|(name, _)| is_field(name, input)));
+            let has_only_names = header.columns.iter().all(|name| !name.contains(['{', ':', '=']));
+            has_record && (has_key || (is_first && has_only_names))
+        })?;
+
+        let is_read = header.columns.iter().map(|name| is_read(reading, name)).collect();
+        Some(Self { is_read, has_commands, ..header })
+    }
+
+    pub(crate) fn unread_columns(&self) -> impl Iterator<Item = &String> {
+        self.columns.iter().zip(&self.is_read).filter(|(_, is_read)| !**is_read).map(|(name, _)| name)
+    }
+
+    pub(crate) fn count_cells(&self, line: &str) -> Result<usize, Misquoted> {
+        cells(line.trim_end_matches(['\r', '\n']), self.separator, self.is_padded, |_| false, |_, _| {})
+    }
+
+    /// Returns true if a line has all cells, and a state or a command among them. It is then no part of a quoted text.
+    pub(crate) fn is_record(&self, line: &str) -> bool {
+        let reading = self.reading;
+        let is_declared = |text: &str| {
+            reading.command(text).is_some()
+                || reading.system.entities.iter().any(|it| reading.state(it, text).is_some())
+        };
+
+        // Where the quoted text is in the first column, its last line has all cells too.
+        let mut cells = line.split(self.separator);
+        self.count_cells(line) == Ok(self.columns.len())
+            && !cells.clone().next().is_some_and(|it| it.ends_with('"'))
+            && cells.any(is_declared)
+    }
+
+    /// The cells of a line that are read. Returns `None` for one that only shapes the table: an empty row, a rule, the number of
+    /// rows as `psql` prints it, or the header again.
+    pub(crate) fn members<'a>(&'a self, line: &'a str) -> Result<Option<Members<'a>>, String> {
+        let line = line.trim_end_matches(['\r', '\n']);
+        let is_rule = line.chars().all(|own| own == self.separator || matches!(own, ' ' | '-' | '+' | '"'));
+        let is_count = line.starts_with('(') && (line.ends_with(" rows)") || line == "(1 row)");
+        if is_rule || (is_count && !line.contains(self.separator)) {
+            return Ok(None);
+        }
+
+        let takes_all = self.has_commands && line.contains('{');
+        let mut members = Vec::new();
+        let mut is_header = true;
+        let is_wanted = |index: usize| self.is_read.get(index).is_some_and(|is_read| *is_read || takes_all);
+        let count = cells(line, self.separator, self.is_padded, is_wanted, |index, cell| {
+            let name = &self.columns[index];
+            is_header = is_header && cell.text().trim_matches(['\u{feff}', ' ']) == name;
+            members.push((Cow::from(name), cell));
+        });
+
+        match count {
+            Ok(count) if count == self.columns.len() => {
+                let repeats_header = is_header && !members.is_empty();
+                Ok(if repeats_header { None } else { Some(Members(members)) })
+            }
+            Ok(count) => Err(format!("it has {count} cells, and the header has {}", self.columns.len())),
+            Err(Misquoted::Open(_)) => Err("a quote is not closed".to_owned()),
+            Err(Misquoted::Partly(index)) => Err(format!("cell {} is only partly in quotes", index + 1)),
+        }
+    }
+}
+
+/// Passes the wanted cells of a line to a function, and counts all. A quote opens a cell only at its start. Such a cell
+/// may have separators and line ends, and `""` for a quote.
+fn cells<'l>(
+    line: &'l str,
+    separator: char,
+    is_padded: bool,
+    is_wanted: impl Fn(usize) -> bool,
+    mut each: impl FnMut(usize, Member<'l>),
+) -> Result<usize, Misquoted> {
+    let mut rest = line;
+    let mut index = 0;
+    loop {
+        if is_padded {
+            rest = rest.trim_start_matches(' ');
+        }
+        let mut quoted = None;
+        if rest.starts_with('"') {
+            let (text, after) = unquoted(rest).ok_or(Misquoted::Open(index))?;
+            quoted = Some(text);
+            rest = after;
+        }
+
+        let end = rest.bytes().position(|byte| char::from(byte) == separator).unwrap_or(rest.len());
+        let plain = if is_padded { rest[..end].trim_end_matches(' ') } else { &rest[..end] };
+        match quoted {
+            Some(_) if !plain.is_empty() => return Err(Misquoted::Partly(index)),
+            _ if !is_wanted(index) => {}
+            Some(text) => each(index, Member::Cell(text, Quotes::Own)),
+            None if plain.starts_with(" \"") => return Err(Misquoted::Partly(index)),
+            None => each(index, Member::Cell(plain.into(), Quotes::None)),
+        }
+
+        index += 1;
+        let Some(after) = rest.get(end + 1..) else { return Ok(index) };
+        rest = after;
+    }
+}
+
+/// The content of the quotes with which a text begins, and all that follows them.
+fn unquoted(text: &str) -> Option<(Cow<'_, str>, &str)> {
+    let (first, mut rest) = text[1..].split_once('"')?;
+    let mut content = Cow::Borrowed(first);
+    while let Some(inner) = rest.strip_prefix('"') {
+        let (part, after) = inner.split_once('"')?;
+        content.to_mut().extend(["\"", part]);
+        rest = after;
+    }
+    Some((content, rest))
+}

@@ -1,0 +1,352 @@
+//! Finds the record in a line as loggers, container runtimes and databases write it: behind a prefix, inside a wrapper,
+//! or as a bare row. A line without a record is *ordinary*.
+//!
+//! A *wrapper* is a key under which a logger puts the program's output, and a *bare row* is a line whose own keys are
+//! the fields. Ordinary lines are skipped, so a line that only seems to have a record must be a [`Problem`] instead.
+//! `plain` and `columns` are short cuts, which must give the same record as the general way through `parse`.
+
+use super::columns::RowColumns;
+use super::forms::{Form, content, is_suspect, ordinary, shows_row, split};
+use super::lenient::PassedOver;
+use super::members::{Member, Members};
+use super::parse::{Decoder, Shape};
+use super::precision::ComputedInstants;
+use super::reading::Reading;
+use super::selection::Selection;
+use super::spelling::is_same_name;
+use super::{plain, table};
+use crate::line::{Before, LogLine, LogRecord, RowId};
+use jiff::Timestamp;
+use selvedge_spec::ir::{Entity, EntityId, Expr, Step};
+use std::cell::OnceCell;
+use std::collections::BTreeMap;
+
+/// The keys under which loggers put the program's own output: Docker, `tracing`, structlog, journald, and most others.
+pub(crate) const WRAPPERS: [&str; 6] = ["log", "fields", "event", "MESSAGE", "message", "msg"];
+
+/// The greatest number of wrappers around a record.
+const MOST_WRAPPERS: usize = 4;
+
+/// The keys that describe a record, but are no part of it.
+const ABOUT_RECORD: [&str; 3] = ["at", "uid", "entity"];
+
+/// The reason why a line is invalid, and the row that it is about, if that much is clear.
+pub(crate) struct Problem {
+    pub(crate) words: String,
+    pub(crate) row: Option<RowId>,
+}
+
+impl From<String> for Problem {
+    fn from(words: String) -> Self {
+        Self { words, row: None }
+    }
+}
+
+/// The record of a line, or `None` for an ordinary one.
+pub(crate) type LineRecord = Result<Option<LogLine>, Problem>;
+
+/// The columns of an entity in which a log of bare rows or of activities may be misread.
+#[derive(Default)]
+pub(crate) struct Doubts {
+    /// A column such as `order_id` that differs from `id`. In a history table, it is the key.
+    pub(crate) other_key: Option<String>,
+    /// The optional fields for which a CSV file has no column.
+    pub(crate) lacking: Vec<String>,
+    /// An optional input for which it has none, and which a guard of a command in it tests.
+    pub(crate) lacking_input: Option<String>,
+}
+
+/// The findings of `--deletion` and `--before` in a line.
+struct ChangeMarks<'m> {
+    is_deletion: bool,
+    before: Option<Member<'m>>,
+}
+
+/// Reads the lines of one log.
+pub(crate) struct LineReader<'a> {
+    reading: Reading<'a>,
+    computed: ComputedInstants,
+    pub(crate) passed_over: PassedOver,
+    pub(crate) doubts: BTreeMap<EntityId, Doubts>,
+    pub(crate) selection: Selection<'a>,
+    /// True if the column of `--before` was read in some line.
+    pub(crate) has_before: bool,
+    /// The places of a row among the cells, once a line has been read in the general way.
+    columns: OnceCell<Option<RowColumns<'a>>>,
+    /// True if a line had the key `row` or `command`. Then a bare row is more likely a quotation than a record.
+    has_keyed_records: bool,
+    pub(crate) has_bare_rows: bool,
+}
+
+impl<'a> LineReader<'a> {
+    pub(crate) fn new(reading: Reading<'a>) -> Self {
+        Self {
+            reading,
+            computed: ComputedInstants::new(reading.system),
+            passed_over: PassedOver::default(),
+            doubts: BTreeMap::new(),
+            selection: Selection::new(&reading.mapping.conditions),
+            has_before: false,
+            columns: OnceCell::new(),
+            has_keyed_records: false,
+            has_bare_rows: false,
+        }
+    }
+
+    /// Reads a line of a file without a header.
+    pub(crate) fn read(&mut self, number: u64, text: &str) -> LineRecord {
+        let Some((record, at)) = plain::read(self.reading, text) else {
+            return self.read_within(number, text, 0, &Members::default());
+        };
+
+        self.has_keyed_records = true;
+        Ok(Some(self.line(number, record, at)))
+    }
+
+    /// Reads the cells of a line of CSV.
+    pub(crate) fn read_cells<'m>(&mut self, number: u64, mut members: Members<'m>) -> LineRecord
+    where
+        'a: 'm,
+    {
+        if !self.selection.selects(&members)? {
+            return Ok(None);
+        }
+        let marks = self.marks(&mut members);
+
+        if self.has_bare_rows
+            && !marks.is_deletion
+            && let Some(columns) = self.columns.get_or_init(|| RowColumns::of(self.reading, &members))
+            && let Some((record, at)) = columns.decode(&members, &mut self.passed_over)
+        {
+            return self.with_before(self.line(number, record, at), &marks);
+        }
+
+        self.reading.mapping.rename(self.reading.system, &mut members, false);
+        match self.shape(&members, Form::Csv, &marks) {
+            Some(shape) => self.decode(number, members, shape, Form::Csv, &marks),
+            None => Err("the header has no column for the key of a row".to_owned().into()),
+        }
+    }
+
+    fn marks<'m>(&self, members: &mut Members<'m>) -> ChangeMarks<'m> {
+        let mapping = self.reading.mapping;
+        let is_deletion = mapping.marks_deletion(members);
+        let before =
+            mapping.before.as_ref().and_then(|column| members.take(column).or_else(|| members.at_path(column)));
+        ChangeMarks { is_deletion, before }
+    }
+
+    fn with_before(&mut self, mut line: LogLine, marks: &ChangeMarks) -> LineRecord {
+        if let LogRecord::Row(seen) = &line.record
+            && let Some(member) = &marks.before
+        {
+            let problem = |words| Problem { words, row: Some((seen.entity, seen.key.clone())) };
+            line.before = Decoder::earlier(self.reading, seen.entity, member).map_err(problem)?;
+            if let Some(Before::Row(row)) = &mut line.before {
+                self.computed.round_row(seen.entity, row);
+            }
+            self.has_before |= line.before.is_some();
+        }
+        Ok(Some(line))
+    }
+
+    /// `outer` has what the user has named in the wrappers around the text.
+    fn read_within<'m>(&mut self, number: u64, text: &'m str, wrappers: usize, outer: &Members<'m>) -> LineRecord
+    where
+        'a: 'm,
+    {
+        let Reading { system, mapping, .. } = self.reading;
+        let split = if wrappers <= MOST_WRAPPERS { split(self.reading, text, wrappers)? } else { None };
+        let Some((mut members, form)) = split else { return ordinary(self.reading, text) };
+        if wrappers == 0 && !self.selection.selects(&members)? {
+            return Ok(None);
+        }
+        let marks = self.marks(&mut members);
+
+        // In logfmt, `at` is often the level.
+        if form == Form::Logfmt && members.get("at").is_some_and(|at| at.text().chars().all(char::is_alphabetic)) {
+            members.take("at");
+        }
+        mapping.rename(system, &mut members, false);
+        let inherited: Vec<_> = outer.0.iter().filter(|(key, _)| members.get(key).is_none()).cloned().collect();
+        members.0.extend(inherited);
+
+        if let Some(shape) = self.shape(&members, form, &marks) {
+            return self.decode(number, members, shape, form, &marks);
+        }
+        if let Some(line) = self.read_wrapped(number, &members, wrappers)? {
+            return self.with_before(line, &marks);
+        }
+
+        let has_field = |entity: &Entity| entity.fields.iter().any(|field| table::has(system, field, &members));
+        let lacks_state = |entity: &Entity| table::has(system, &entity.key, &members) && has_field(entity);
+        if self.has_bare_rows && system.entities.iter().any(lacks_state) {
+            return Err("it has the key and a field of a row, but no `state`".to_owned().into());
+        }
+
+        // A number under `deleted`, for one, is harmless once the user has said what that key is.
+        let ignores_deleted = mapping.column("deleted") == Some("");
+        if ignores_deleted && !shows_row(self.reading, text) && !is_suspect(system, &text.replace("deleted", "")) {
+            return Ok(None);
+        }
+        ordinary(self.reading, text)
+    }
+
+    /// The place of the record, if the line itself has one.
+    fn shape(&self, members: &Members, form: Form, marks: &ChangeMarks) -> Option<Shape> {
+        if marks.is_deletion {
+            return Some(Shape::Deletion);
+        }
+
+        let system = self.reading.system;
+        let command = members.get("command");
+        let is_object = |member: Option<&Member>| member.is_some_and(|member| member.object().is_some());
+        if is_object(command) || is_object(members.get("row")) {
+            return Some(Shape::Keyed);
+        }
+        if system.entities.iter().any(|entity| self.is_bare_row(entity, members, form)) {
+            return Some(Shape::BareRow);
+        }
+
+        // Other programs log commands too, but not with the key of a row.
+        let has_key = || {
+            let mut inputs = system.commands.iter().map(|command| &command.inputs[command.key_input]);
+            system.entities.iter().any(|entity| table::has(system, &entity.key, members))
+                || inputs.any(|input| table::has(system, input, members))
+        };
+        if let Some(name) = command.filter(|name| name.is_text() && !name.is_null())
+            && (self.reading.command(&name.text()).is_some() || form == Form::Csv || has_key())
+        {
+            return Some(Shape::Activity);
+        }
+
+        let has_part = members.get("deleted").is_some()
+            || is_object(members.get("reply"))
+            || ["command", "row"].iter().any(|key| members.get(key).is_some_and(Member::is_null))
+            || members.get("effect").is_some_and(|effect| effect.text() == "unknown");
+        (has_part && form != Form::Logfmt).then_some(Shape::Keyed)
+    }
+
+    fn is_bare_row(&self, entity: &Entity, members: &Members, form: Form) -> bool {
+        let system = self.reading.system;
+        let Some(state) = table::state(entity, members) else { return false };
+        if !table::has(system, &entity.key, members) {
+            return false;
+        }
+        if form == Form::Csv || (form == Form::Json && members.get("state").is_some()) {
+            return true;
+        }
+
+        // Many messages have an `id` and a `status`.
+        let has_fields = entity.fields.iter().all(|field| field.optional || table::has(system, field, members));
+        self.reading.state(entity, &state.text()).is_some() || (has_fields && !self.has_keyed_records)
+    }
+
+    fn decode(&mut self, number: u64, members: Members, shape: Shape, form: Form, marks: &ChangeMarks) -> LineRecord {
+        let is_bare = shape == Shape::BareRow;
+        if is_bare && self.has_keyed_records {
+            return Err("it has a row outside `row`, unlike the lines before it".to_owned().into());
+        }
+        if is_bare {
+            self.note_doubts(&members, form);
+        }
+        if shape == Shape::Activity && form == Form::Csv {
+            self.note_lacking_input(&members);
+        }
+
+        let has_row_or_command =
+            ["row", "command"].iter().any(|key| members.get(key).is_some_and(|it| it.object().is_some()));
+        self.has_keyed_records |= has_row_or_command;
+        let may_be_count = self.may_count_deletions(&members);
+
+        let mut decoder = Decoder::new(self.reading);
+        decoder.before.clone_from(&marks.before);
+        let (record, at) = decoder.line(members, shape).map_err(|words| Problem { words, row: decoder.row.take() })?;
+        self.has_bare_rows |= is_bare;
+        self.passed_over.add(&decoder.passed_over);
+
+        let may_be_count = may_be_count && matches!(&record, LogRecord::Row(seen) if seen.row.is_none());
+        self.with_before(LogLine { may_be_count, ..self.line(number, record, at) }, marks)
+    }
+
+    fn line(&self, number: u64, mut record: LogRecord, at: Option<Timestamp>) -> LogLine {
+        self.computed.round(&mut record);
+        let lag = self.reading.mapping.tolerance.unwrap_or(0);
+        LogLine { at, lag, ..LogLine::new(number, record) }
+    }
+
+    /// Returns true if a number under `deleted` stands beside a logger's message, and nothing says whose key it is.
+    fn may_count_deletions(&self, members: &Members) -> bool {
+        members.get("deleted").is_some_and(|deleted| !deleted.is_text())
+            && WRAPPERS.iter().any(|key| members.get(key).is_some())
+            && members.get("entity").is_none()
+            && self.reading.mapping.column("deleted").is_none()
+    }
+
+    /// Notes the columns of a bare row that may be misread. They matter only if a line is unexplained.
+    fn note_doubts(&mut self, members: &Members, form: Form) {
+        let Reading { system, mapping, .. } = self.reading;
+        let Ok(id) = self.reading.entity(members.get("entity").map(Member::text).as_deref()) else { return };
+        let entity = system.entity(id);
+
+        let doubts = self.doubts.entry(id).or_insert_with(|| {
+            let fields = entity.fields.iter().filter(|field| field.optional && form == Form::Csv);
+            let lacking = fields.filter(|field| !table::has(system, field, members) && !mapping.names_column_of(field));
+            Doubts { lacking: lacking.map(|field| field.name.text.clone()).collect(), ..Doubts::default() }
+        });
+
+        let is_settled = mapping.names_column_of(&entity.key) || table::column(&entity.key).is_some();
+        if doubts.other_key.is_none() && !is_settled {
+            let name = format!("{}{}", entity.name, entity.key.name);
+            let key = members.get(&entity.key.wire).map(Member::text);
+            let other =
+                members.0.iter().find(|(column, member)| is_same_name(column, &name) && Some(member.text()) != key);
+            if let Some((column, _)) = other {
+                let is_declared = entity.fields.iter().any(|field| is_same_name(&field.wire, &name));
+                if !is_declared {
+                    doubts.other_key = Some(column.to_string());
+                }
+            }
+        }
+    }
+
+    fn note_lacking_input(&mut self, members: &Members) {
+        let Reading { system, mapping, .. } = self.reading;
+        let Some(command) = members.get("command").and_then(|name| self.reading.command(&name.text())) else { return };
+
+        let is_tested = |index: usize| {
+            let tests = |part: &Expr| matches!(part, Expr::Is(path, _) if path.steps == [Step::Input(index)]);
+            command.outcomes.iter().flat_map(|outcome| &outcome.guard).any(|guard| guard.contains(tests))
+        };
+        let tested = command.inputs.iter().enumerate().filter(|(index, input)| input.optional && is_tested(*index));
+        let mut optional = tested.map(|(_, input)| input);
+        if let Some(input) = optional.find(|it| !table::has(system, it, members) && !mapping.names_column_of(it)) {
+            let doubts = self.doubts.entry(command.entity).or_default();
+            doubts.lacking_input.get_or_insert_with(|| input.name.text.clone());
+        }
+    }
+
+    /// Reads the one record among the values of wrappers.
+    fn read_wrapped(&mut self, number: u64, members: &Members, wrappers: usize) -> LineRecord {
+        let mapping = self.reading.mapping;
+        let about = members.0.iter().filter(|(key, _)| ABOUT_RECORD.iter().any(|own| is_same_name(key, own)));
+        let (named, others): (Vec<_>, Vec<_>) = about.cloned().partition(|(key, _)| mapping.column(key).is_some());
+        let named = Members(named);
+
+        let mut found = None;
+        for (key, member) in members.0.iter().filter(|(key, _)| WRAPPERS.contains(&&**key)) {
+            let text = content(key, member)?;
+            let Some(line) = self.read_within(number, &text, wrappers + 1, &named)? else { continue };
+            if found.is_some() {
+                return Err("it has several records".to_owned().into());
+            }
+            found = Some(line);
+        }
+
+        // A logger may use these keys for its own purposes, so they are listed and not read.
+        if found.is_some() {
+            others.iter().for_each(|(key, _)| self.passed_over.key(key));
+        }
+        Ok(found)
+    }
+}

@@ -1,0 +1,153 @@
+//! Splits a line of JSON or logfmt, and tells a damaged record from a line that has none.
+//!
+//! A line without a record is skipped, so a damaged one must not be taken for it. [`is_suspect`] and [`shows_row`]
+//! look for traces of a record in text that could not be decoded.
+
+use super::envelope::LineRecord;
+use super::mapping::Mapping;
+use super::members::{Member, Members};
+use super::parse::EXPECTED;
+use super::reading::Reading;
+use super::spelling::is_same_name;
+use super::table;
+use selvedge_spec::ir::System;
+use std::borrow::Cow;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Form {
+    Json,
+    Logfmt,
+    Csv,
+}
+
+/// The members of a line in JSON or logfmt, for a look at its columns.
+pub(crate) fn members_of<'t>(system: &System, text: &'t str) -> Option<Members<'t>> {
+    split(Reading::new(system, &Mapping::default()), text, 0).ok().flatten().map(|(members, _)| members)
+}
+
+/// Splits a text that has a JSON object, or is in logfmt.
+pub(crate) fn split<'t>(
+    reading: Reading,
+    text: &'t str,
+    wrappers: usize,
+) -> Result<Option<(Members<'t>, Form)>, String> {
+    let system = reading.system;
+    let Some(start) = start_of_object(text) else {
+        let members = if text.contains('\0') { None } else { Members::of_logfmt(text) };
+        return Ok(members.map(|members| (members, Form::Logfmt)));
+    };
+    let (prefix, object) = text.split_at(start);
+    if is_suspect(system, prefix) {
+        return Err("it begins with the remains of another line".to_owned());
+    }
+
+    // A message may quote JSON. But a line that starts or ends inside an object is damaged.
+    let is_record = || (start == 0 && wrappers == 0) || is_suspect(system, text);
+    // Without its line end, an object that is cut inside a string is recognised as cut.
+    match Members::of_json(object.trim_ascii_end()) {
+        Ok((members, rest)) if !rest.contains(['{', '}', '"', '\0']) && !shows_row(reading, rest) => {
+            Ok(Some((members, Form::Json)))
+        }
+        Ok(_) if is_record() => Err("it is not JSON: the object is followed by the remains of another".to_owned()),
+        Err(error) if error.is_eof() || is_record() => Err(format!("it is not JSON: {error}")),
+        _ => Ok(None),
+    }
+}
+
+/// The text under a wrapper. journald writes a message as an array of bytes if it has control characters, such as colours.
+pub(crate) fn content<'m>(key: &str, member: &Member<'m>) -> Result<Cow<'m, str>, String> {
+    if key == "MESSAGE"
+        && let Member::Json(raw) = member
+        && let Ok(bytes) = serde_json::from_str(raw.get())
+    {
+        return String::from_utf8(bytes).map(Cow::Owned).map_err(|_| "its `MESSAGE` is not UTF-8".to_owned());
+    }
+    Ok(member.text())
+}
+
+/// The position of the first `{` that starts the line or precedes a key.
+fn start_of_object(text: &str) -> Option<usize> {
+    let mut braces = text.match_indices('{').map(|(position, _)| position);
+    braces.find(|position| {
+        *position == 0 || text[position + 1..].trim_start().chars().next().is_none_or(|next| next == '"')
+    })
+}
+
+/// Accepts a line in which no record was found, unless it seems to have one.
+pub(crate) fn ordinary(reading: Reading, text: &str) -> LineRecord {
+    if is_suspect(reading.system, text) || shows_row(reading, text) {
+        Err(format!("it seems to have a record in another form: {EXPECTED}").into())
+    } else {
+        Ok(None)
+    }
+}
+
+fn is_quote(character: char) -> bool {
+    matches!(character, '"' | '\'' | '\\')
+}
+
+fn is_letter(character: char) -> bool {
+    character.is_alphanumeric() || character == '_'
+}
+
+/// Returns true if a text gives both the key and a state of one entity, as in `id=1 state=Paid`, in any notation.
+/// One of them alone is common in other messages.
+pub(crate) fn shows_row(reading: Reading, text: &str) -> bool {
+    let Reading { system, mapping, .. } = reading;
+    let named = |name: &str| mapping.column(name).and_then(|path| path.rsplit('.').next()).filter(|it| !it.is_empty());
+
+    // The words on both sides of each `:` and `=`.
+    let pairs = text.match_indices([':', '=']).map(|(position, _)| {
+        let name = text[..position].trim_end().trim_end_matches(is_quote).rsplit(|own| !is_letter(own)).next();
+        let rest = text[position + 1..].trim_start_matches(|own| is_quote(own) || own == ' ');
+        let word = rest.split(|own| !is_letter(own) && own != '-').next();
+        (name.unwrap_or_default(), word.unwrap_or_default())
+    });
+    system.entities.iter().any(|entity| {
+        let is_state = |(name, word): (&str, &str)| {
+            let columns = [Some("state"), Some("status"), named("state"), table::state_column(entity)];
+            columns.into_iter().flatten().any(|it| is_same_name(name, it)) && reading.state(entity, word).is_some()
+        };
+        let is_key = |(name, _): (&str, &str)| {
+            let key = &entity.key;
+            let declared = [key.wire.as_str(), key.name.as_str()];
+            let mut columns =
+                declared.into_iter().chain(declared.into_iter().filter_map(named)).chain(table::column(key));
+            columns.any(|it| is_same_name(name, it))
+        };
+        pairs.clone().any(is_state) && pairs.clone().any(is_key)
+    })
+}
+
+/// Returns true if a text has parts of a record, or shows that output was lost.
+pub(crate) fn is_suspect(system: &System, text: &str) -> bool {
+    text.contains('\0')
+        || has_lost_start(text)
+        || text.match_indices(':').any(|(colon, _)| is_member_of_record(system, text, colon))
+}
+
+/// Returns true if a text closes an object that it has not opened.
+fn has_lost_start(text: &str) -> bool {
+    text.trim_end().ends_with('}') && !text.starts_with('{') && text.matches('}').count() > text.matches('{').count()
+}
+
+/// Returns true if the colon at this position stands between a key of a record and a value that fits it.
+fn is_member_of_record(system: &System, text: &str, colon: usize) -> bool {
+    let quoted = text[..colon].trim_end();
+    let unquoted = quoted.trim_end_matches(is_quote);
+    let (before, key) = unquoted.split_at(unquoted.trim_end_matches(is_letter).len());
+    let has_quote = unquoted.len() < quoted.len();
+    let is_key = has_quote || before.trim_end().ends_with('{');
+    if !is_key {
+        return false;
+    }
+
+    let value = text[colon + 1..].trim_start().trim_start_matches(is_quote);
+    let word = value.split(|own| !is_letter(own)).next().unwrap_or_default();
+    let mut states = system.entities.iter().flat_map(|entity| &entity.states);
+    let mut records =
+        ["row", "command", "reply"].into_iter().chain(system.commands.iter().map(|own| own.name.as_str()));
+    is_same_name(key, "deleted")
+        || (value.starts_with('{') && records.any(|name| is_same_name(key, name)))
+        || (is_same_name(key, "state") && states.any(|state| is_same_name(word, &state.wire)))
+}

@@ -1,0 +1,237 @@
+//! What the user says about a log: which column is what, what its values mean, and which lines count.
+
+use super::members::{Member, Members};
+use super::selection::Condition;
+use super::spelling::{DateOrder, is_field, is_same_name};
+use jiff::tz::TimeZone;
+use selvedge_spec::ir::{Field, System, TypeKind};
+use selvedge_spec::spelling::nearest;
+use selvedge_spec::storage::record_fields;
+use std::borrow::Cow;
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+
+/// The keys that describe a line, and are no part of a row.
+pub(crate) const LINE_KEYS: [&str; 8] = ["command", "reply", "row", "deleted", "uid", "entity", "effect", "at"];
+
+/// The way in which the lines of a log are read.
+#[derive(Default)]
+pub struct Mapping {
+    /// The entity of rows whose line names none.
+    pub entity: Option<String>,
+    /// The time zone of instants that have none.
+    pub zone: Option<TimeZone>,
+    /// The order of day and month.
+    pub date_order: Option<DateOrder>,
+    /// Declared names, each with the column that has its value. An empty one says that no column has it.
+    pub columns: Vec<Pair>,
+    /// Declared names, each with a text that stands for it.
+    pub values: Vec<Pair>,
+    /// The conditions that select lines.
+    pub conditions: Vec<Condition>,
+    /// The column with the state or the row before the change.
+    pub before: Option<String>,
+    /// Columns with a text that marks a deletion.
+    pub deletions: Vec<Pair>,
+    /// True if the last line is the oldest.
+    pub is_newest_first: bool,
+    /// True if no command without a reply was rejected.
+    pub has_only_successes: bool,
+    /// The milliseconds by which `at` may be later than the step.
+    pub tolerance: Option<i64>,
+    /// The declared names whose column some line has had so far.
+    pub found: RefCell<BTreeSet<String>>,
+}
+
+/// The two sides of an argument `NAME=TEXT`.
+#[derive(Clone, Debug)]
+pub struct Pair {
+    pub(crate) name: String,
+    pub(crate) text: String,
+}
+
+impl Pair {
+    /// Splits an argument.
+    ///
+    /// # Errors
+    /// If it has no name or no `=`.
+    pub fn parse(argument: &str) -> Result<Self, String> {
+        match argument.split_once('=') {
+            Some((name, text)) if !name.is_empty() => Ok(Self { name: name.to_owned(), text: text.to_owned() }),
+            _ => Err("write a name, `=` and a text".to_owned()),
+        }
+    }
+}
+
+impl Mapping {
+    /// Checks that the declaration has all names, and gives them their spelling on the wire.
+    ///
+    /// # Errors
+    /// If it lacks one, with the remedy.
+    pub fn resolved(mut self, system: &System) -> Result<Self, String> {
+        if let Some(name) = &self.entity {
+            let entities: Vec<_> = system.entities.iter().map(|entity| entity.name.as_str()).collect();
+            if !entities.contains(&name.as_str()) {
+                return Err(format!("no entity is called `{name}`: `--entity` takes one of {}", entities.join(", ")));
+            }
+        }
+
+        let parts = fields(system).flat_map(|field| {
+            record_fields(system, &field.ty).iter().map(move |part| format!("{}.{}", field.name, part.name))
+        });
+        let parts: Vec<_> = parts.collect();
+        let keys = LINE_KEYS.into_iter().chain(["state"]).chain(parts.iter().map(String::as_str)).map(|key| (key, key));
+        let columns: Vec<_> = keys.chain(fields(system).map(|field| (field.name.as_str(), &*field.wire))).collect();
+        for (index, pair) in self.columns.iter().enumerate() {
+            find(&columns, pair, "--column", "key, field or input")?;
+            if self.columns[..index].iter().any(|earlier| is_same_name(&earlier.name, &pair.name)) {
+                return Err(format!("`--column` names `{}` twice: leave one out", pair.name));
+            }
+        }
+
+        let names = value_names(system);
+        let mut values = Vec::new();
+        for pair in &self.values {
+            let wires = find(&names, pair, "--value", "state, variant, command, outcome or entity")?;
+            values.extend(wires.into_iter().map(|wire| Pair { name: wire.to_owned(), text: pair.text.clone() }));
+        }
+        self.values = values;
+        Ok(self)
+    }
+
+    /// Returns true if a part in the wire format means what it says.
+    pub(crate) fn keeps_wire_format(&self) -> bool {
+        self.values.is_empty() && self.columns.iter().all(|pair| is_line_key(&pair.name))
+    }
+
+    /// Returns true if no option renames or selects anything.
+    pub(crate) fn takes_lines_as_they_are(&self) -> bool {
+        self.values.is_empty()
+            && self.columns.is_empty()
+            && self.conditions.is_empty()
+            && self.before.is_none()
+            && self.deletions.is_empty()
+    }
+
+    /// The column that the user has named for a declared name.
+    pub(crate) fn column(&self, name: &str) -> Option<&str> {
+        self.columns.iter().find(|pair| is_same_name(&pair.name, name)).map(|pair| &*pair.text)
+    }
+
+    pub(crate) fn names_column_of(&self, field: &Field) -> bool {
+        self.columns
+            .iter()
+            .any(|pair| pair.name.split('.').take(1).chain([&*pair.name]).any(|name| is_field(name, field)))
+    }
+
+    /// The one among the declared names for which a text stands, according to the user.
+    pub(crate) fn meaning<'n>(&self, text: &str, mut declared: impl Iterator<Item = &'n str>) -> Option<&'n str> {
+        if self.values.is_empty() {
+            return None;
+        }
+        declared.find(|name| self.values.iter().any(|pair| pair.text == text && pair.name == *name))
+    }
+
+    /// Returns true if a line has a mark of a deletion. The empty text stands for an absent value.
+    pub(crate) fn marks_deletion(&self, members: &Members) -> bool {
+        self.deletions.iter().any(|Pair { name, text }| {
+            members.at_path(name).is_some_and(|member| member.text() == *text || (text.is_empty() && member.is_null()))
+        })
+    }
+
+    /// Returns true if an option reads a column, or a part of it.
+    pub(crate) fn mentions(&self, column: &str) -> bool {
+        let named = self.columns.iter().map(|pair| &pair.text).chain(&self.before);
+        let tested = self.conditions.iter().map(|it| &it.column).chain(self.deletions.iter().map(|pair| &pair.name));
+        let paths = named.chain(tested).flat_map(|text| text.split('+').chain([text.as_str()]));
+        paths.flat_map(|path| path.split('.').take(1).chain([path])).any(|name| is_same_name(name, column))
+    }
+
+    /// Describes each named column that no line has had. A slip in its name would hide the values of the right one.
+    pub(crate) fn missing_columns(&self) -> Vec<String> {
+        let found = self.found.borrow();
+        let missing = self.columns.iter().filter(|pair| !pair.text.is_empty() && !found.contains(&pair.name));
+        let describe = |Pair { name, text }: &Pair| {
+            format!(
+                "no line has the column `{text}`: correct `--column {name}={text}`, or say with `--column {name}=` that there is none"
+            )
+        };
+        missing.map(describe).collect()
+    }
+
+    /// Gives the columns of a line their declared names. Within a row, the keys of a line mean nothing.
+    pub(crate) fn rename<'a>(&'a self, system: &System, members: &mut Members<'a>, is_within_row: bool) {
+        if self.columns.is_empty() {
+            return;
+        }
+        let pairs = || self.columns.iter().filter(|pair| !is_within_row || !is_line_key(&pair.name));
+
+        let found = pairs().filter(|pair| !pair.text.is_empty());
+        let found = found.filter_map(|pair| Some((Cow::Borrowed(&*pair.name), members.joined(&pair.text)?)));
+        let found: Vec<(Cow<str>, Member)> = found.collect();
+        let mut known = self.found.borrow_mut();
+        for (name, _) in &found {
+            if !known.contains(&**name) {
+                known.insert(name.to_string());
+            }
+        }
+
+        // A column that is a field too keeps that meaning.
+        let is_replaced = |key: &str| {
+            let is_source = |pair: &Pair| is_same_name(key, &pair.text) && !fields(system).any(|it| is_field(key, it));
+            pairs().any(|pair| is_same_name(key, &pair.name) || is_source(pair))
+        };
+        members.0.retain(|(key, _)| !is_replaced(key));
+        members.0.extend(found);
+    }
+}
+
+pub(crate) fn is_line_key(key: &str) -> bool {
+    LINE_KEYS.iter().any(|own| is_same_name(own, key))
+}
+
+/// The keys and fields of all entities, and the inputs of all commands.
+pub(crate) fn fields(system: &System) -> impl Iterator<Item = &Field> {
+    let of_rows = system.entities.iter().flat_map(|entity| entity.fields.iter().chain([&entity.key]));
+    of_rows.chain(system.commands.iter().flat_map(|command| &command.inputs))
+}
+
+/// The names that can be values in a log, each with its spelling on the wire.
+fn value_names(system: &System) -> Vec<(&str, &str)> {
+    let mut names = vec![("true", "true"), ("false", "false")];
+    for entity in &system.entities {
+        names.push((entity.name.as_str(), entity.name.as_str()));
+        names.extend(entity.states.iter().map(|state| (state.name.as_str(), &*state.wire)));
+    }
+    for command in &system.commands {
+        names.push((command.name.as_str(), command.name.as_str()));
+        names.extend(command.outcomes.iter().map(|outcome| (outcome.name.as_str(), &*outcome.wire)));
+    }
+    for ty in &system.types {
+        if let TypeKind::Enum(variants) = &ty.kind {
+            names.extend(variants.iter().map(|(name, _)| (name.as_str(), name.as_str())));
+        }
+    }
+    names
+}
+
+/// The spellings on the wire of the name in an argument.
+fn find<'n>(names: &[(&'n str, &'n str)], pair: &Pair, option: &str, kinds: &str) -> Result<Vec<&'n str>, String> {
+    let with_name = |wanted: &str| {
+        let fitting = names.iter().filter(|(name, wire)| is_same_name(name, wanted) || is_same_name(wire, wanted));
+        fitting.map(|(_, wire)| *wire).collect::<Vec<_>>()
+    };
+    let wires = with_name(&pair.name);
+    if !wires.is_empty() {
+        return Ok(wires);
+    }
+
+    let help = if !with_name(&pair.text).is_empty() {
+        format!("the declared name comes first: `{option} {}={}`", pair.text, pair.name)
+    } else if let Some(near) = nearest(&pair.name, names.iter().map(|(name, _)| *name)) {
+        format!("did you mean `{near}`?")
+    } else {
+        format!("`{option}` takes the declared name, `=`, and the text of the log")
+    };
+    Err(format!("no {kinds} is called `{}`: {help}", pair.name))
+}

@@ -1,0 +1,106 @@
+//! Decodes rows: after a change, before it, and in a line that marks their deletion.
+
+use super::{Decoder, with_value};
+use crate::line::{Before, LogRecord};
+use crate::read::members::{Member, Members, Quotes};
+use crate::read::reading::Reading;
+use crate::read::{table, unread};
+use selvedge_spec::interpret::{Row, wire};
+use selvedge_spec::ir::{EntityId, StateId};
+
+impl<'a> Decoder<'a> {
+    pub(super) fn row_of_text(&mut self, entity: EntityId, text: &str) -> Result<Row, String> {
+        let Reading { system, mapping, .. } = self.reading;
+        if let Some(row) = self.strictly(text, |json| wire::decode_row(system, entity, json)) {
+            return Ok(row);
+        }
+
+        let mut members: Members =
+            serde_json::from_str(text).map_err(|error| format!("its row is not JSON: {error}"))?;
+        mapping.rename(system, &mut members, true);
+
+        // A key can stand outside the row, as in the metadata of Kubernetes.
+        for (key, member) in &self.rest.0 {
+            if mapping.column(key).is_some() && members.get(key).is_none() {
+                members.0.push((key.clone(), member.clone()));
+            }
+        }
+        self.row_of_members(entity, members)
+    }
+
+    pub(super) fn row_of_members<'m>(&mut self, id: EntityId, mut members: Members<'m>) -> Result<Row, String>
+    where
+        'a: 'm,
+    {
+        let Reading { system, mapping, .. } = self.reading;
+        let entity = system.entity(id);
+        table::rename(entity, &mut members, |name| mapping.column(name).is_some());
+
+        // An export that puts a state in quotes does so with every text.
+        if matches!(members.get("state"), Some(Member::Cell(_, Quotes::Own))) {
+            for (_, member) in &mut members.0 {
+                if let Member::Cell(_, quotes @ Quotes::Own) = member {
+                    *quotes = Quotes::Everywhere;
+                }
+            }
+        }
+
+        let fields: Vec<_> = entity.fields.iter().chain([&entity.key]).collect();
+        let row = self.object(members.clone(), &fields).and_then(|mut json| {
+            self.passed_over.row(self.reading, entity, &mut json)?;
+            wire::decode_row(system, id, &json).map_err(|error| with_value(&error, &json))
+        });
+        let row =
+            row.map_err(|problem| self.with_unknown_keys(&format!("it is not a row of {}: {problem}", entity.name)));
+
+        let row = row.and_then(|row| unread::refuse_later_state(entity, row.state, &members).map(|()| row));
+        row.inspect_err(|_| self.note_row(id, &entity.key, &members))
+    }
+
+    pub(super) fn deletion(&mut self) -> Result<LogRecord, String> {
+        let Reading { system, mapping, .. } = self.reading;
+        let id = self.entity()?;
+        let entity = system.entity(id);
+
+        // The line comes last, because it can have an `id` of its own.
+        let objects = [self.take("row"), self.before.clone()].map(|member| member?.object());
+        let mut places = Vec::new();
+        for text in objects.iter().flatten() {
+            let Ok((mut members, _)) = Members::of_json(text) else { continue };
+            mapping.rename(system, &mut members, true);
+            places.push(members);
+        }
+        places.push(self.rest.clone());
+
+        for mut members in places {
+            table::rename(entity, &mut members, |name| mapping.column(name).is_some());
+            self.note_row(id, &entity.key, &members);
+            if let Some((_, key)) = self.row.clone() {
+                return self.observation(id, key, None);
+            }
+        }
+        Err(format!("it marks a deletion, and has no key of {}", entity.name))
+    }
+
+    /// Decodes the column of `--before`. An object counts as far as it goes: for the row, the state, or nothing.
+    pub(crate) fn earlier(reading: Reading<'a>, id: EntityId, member: &Member) -> Result<Option<Before>, String> {
+        if member.is_null() {
+            return Ok(Some(Before::Empty));
+        }
+        let entity = reading.system.entity(id);
+        let state = |text: &str| match reading.state(entity, text) {
+            Some(index) => Ok(Before::State(StateId(index))),
+            None => Err(format!("`--before`: {:.60} is no state of {}", format!("{text:?}"), entity.name)),
+        };
+
+        let Some(object) = member.object() else { return state(&member.text()).map(Some) };
+        if let Ok(row) = Self::new(reading).row_of_text(id, &object) {
+            return Ok(Some(Before::Row(row.into())));
+        }
+
+        let (mut members, _) =
+            Members::of_json(&object).map_err(|error| format!("`--before`: it is not JSON: {error}"))?;
+        reading.mapping.rename(reading.system, &mut members, true);
+        table::state(entity, &members).filter(|it| !it.is_null()).map(|it| state(&it.text())).transpose()
+    }
+}

@@ -1,0 +1,279 @@
+//! Splits a log into records: its lines, or the elements of JSON arrays.
+//!
+//! The caller numbers the records by counting them. So a record over several lines, such as an indented object or a
+//! quoted cell, is followed by one empty record for each further line. The elements of an array count one each.
+
+use super::csv::{Header, Misquoted};
+use super::gzip::Expanded;
+use std::collections::VecDeque;
+use std::io::{self, BufRead, BufReader, Read};
+
+/// The greatest length of a record in bytes.
+pub(crate) const LONGEST: usize = 1 << 20;
+
+/// The greatest number of lines, without empty ones, among which the header of a CSV file is sought.
+pub(crate) const MOST_TITLE_LINES: usize = 10;
+
+/// Reads a line if it is the header of a CSV file. Its second argument is true for the first line.
+type ReadHeader<'a> = &'a dyn Fn(&[u8], bool) -> Option<Header<'a>>;
+
+const GZIP_MAGIC: [u8; 2] = [0x1f, 0x8b];
+
+/// The first bytes of formats that are not read, each with its description.
+const FORMATS: [(&[u8], &str); 6] = [
+    (b"PK\x03\x04", "a zip archive, or a workbook such as xlsx; unpack it, or save it as CSV"),
+    (b"\xd0\xcf\x11\xe0", "a workbook of Excel; save it as CSV"),
+    (b"PAR1\x15", "Parquet; export it as CSV"),
+    (b"SQLite format 3\0", "a database of SQLite; export the table as CSV"),
+    (b"%PDF-", "a PDF document"),
+    (b"BZh91AY", "compressed with bzip2; expand it"),
+];
+
+/// The way in which a record ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum RecordEnd {
+    Whole,
+    /// The log ends before the separator.
+    Cut,
+    TooLong,
+    /// It is no record, but the header of a CSV file.
+    Header,
+}
+
+/// Calls `each` with every record, including empty ones. An empty record stands for each further line of a record.
+pub(crate) fn read(
+    mut log: impl BufRead,
+    header_of: ReadHeader,
+    each: &mut dyn FnMut(&[u8], RecordEnd),
+) -> io::Result<()> {
+    let mut magic = Vec::new();
+    log.by_ref().take(2).read_to_end(&mut magic)?;
+    let mut log = magic.as_slice().chain(log);
+    if magic == GZIP_MAGIC {
+        split(&mut BufReader::new(Expanded::new(log)), header_of, each)
+    } else {
+        split(&mut log, header_of, each)
+    }
+}
+
+fn split(mut log: &mut dyn BufRead, header_of: ReadHeader, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
+    let (mut start, mut visible) = beginning(log)?;
+    // The first two visible characters tell an array from a line such as `[info] started`.
+    while matches!(visible[..], [b'[', b'{' | b']']) {
+        elements(visible[1..].chain(&mut log), each)?;
+        (start, visible) = beginning(log)?;
+        // The line end after an array is no line of its own.
+        start = start.trim_ascii_start().to_vec();
+    }
+    lines(start.chain(log), header_of, each)
+}
+
+/// Reads up to the second visible character. Returns all that was read, and the visible characters.
+fn beginning(mut log: &mut dyn BufRead) -> io::Result<(Vec<u8>, Vec<u8>)> {
+    let mut start = Vec::new();
+    let mut visible = Vec::new();
+    while visible.len() < 2 && start.len() < LONGEST && (&mut log).take(1).read_to_end(&mut start)? == 1 {
+        match start[..] {
+            [0xff, 0xfe] | [0xfe, 0xff] => return Err(io::Error::other("it is UTF-16; convert it to UTF-8")),
+            _ if start == GZIP_MAGIC => return Err(io::Error::other("it is compressed twice; pipe it through `zcat`")),
+            // Zstandard and xz.
+            [b'(', 0xb5] | [0xfd, b'7'] => return Err(io::Error::other("it is compressed, not with gzip; expand it")),
+            // The byte order mark of UTF-8 is dropped.
+            [0xef] | [0xef, 0xbb] => {}
+            [0xef, 0xbb, 0xbf] => start.clear(),
+            _ => visible.extend(start.last().filter(|byte| !byte.is_ascii_whitespace())),
+        }
+    }
+    Ok((start, visible))
+}
+
+fn lines(mut log: impl BufRead, header_of: ReadHeader, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
+    let mut bytes = Vec::new();
+    // The number of lines that were tried as a header.
+    let mut titles = 0;
+
+    loop {
+        bytes.clear();
+        let (end, further) = next_record(&mut log, &mut bytes)?;
+        if bytes.is_empty() {
+            return Ok(());
+        }
+
+        if titles == 0
+            && let Some((_, format)) = FORMATS.iter().find(|(start, _)| bytes.starts_with(start))
+        {
+            return Err(io::Error::other(format!("it is {format}")));
+        }
+
+        if titles < MOST_TITLE_LINES && !bytes.trim_ascii().is_empty() {
+            let header = header_of(&bytes, titles == 0);
+            let is_whole_file = titles == 0 && end != RecordEnd::Whole && bytes.ends_with(b"\r");
+            if (header.is_some() || is_whole_file) && bytes.trim_ascii().contains(&b'\r') {
+                return Err(io::Error::other(r"its lines end with CR alone; pipe it through `tr '\r' '\n'`"));
+            }
+
+            titles += 1;
+            if let Some(header) = header {
+                each(&bytes, RecordEnd::Header);
+                return table(&mut log, &header, each);
+            }
+        }
+        each(&bytes, end);
+        (0..further).for_each(|_| each(&[], RecordEnd::Whole));
+    }
+}
+
+/// Appends a line to a record.
+fn next_line(log: &mut impl BufRead, bytes: &mut Vec<u8>) -> io::Result<RecordEnd> {
+    let count = log.by_ref().take((LONGEST - bytes.len()) as u64).read_until(b'\n', bytes)?;
+    if count > 0 && bytes.ends_with(b"\n") {
+        Ok(RecordEnd::Whole)
+    } else if bytes.len() == LONGEST {
+        log.skip_until(b'\n').map(|_| RecordEnd::TooLong)
+    } else {
+        Ok(RecordEnd::Cut)
+    }
+}
+
+/// Reads a line, and those that continue it in an indented object. Returns their number too.
+fn next_record(log: &mut impl BufRead, bytes: &mut Vec<u8>) -> io::Result<(RecordEnd, usize)> {
+    let mut further = 0;
+    loop {
+        let start = bytes.len();
+        let end = next_line(log, bytes)?;
+        let continues =
+            || if further == 0 { bytes.trim_ascii_end() == b"{" } else { bytes[start].is_ascii_whitespace() };
+        if end != RecordEnd::Whole || !continues() {
+            return Ok((end, further));
+        }
+        further += 1;
+    }
+}
+
+/// The lines that were read in search of a closing quote.
+type LinesAhead = VecDeque<(Vec<u8>, RecordEnd)>;
+
+/// Calls `each` with every record below the header of a CSV file.
+pub(crate) fn table(log: &mut impl BufRead, header: &Header, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
+    let mut ahead = LinesAhead::new();
+    let mut bytes = Vec::new();
+    loop {
+        bytes.clear();
+        let mut end = match ahead.pop_front() {
+            Some((line, end)) => {
+                bytes = line;
+                end
+            }
+            None => next_line(log, &mut bytes)?,
+        };
+        if bytes.is_empty() {
+            return Ok(());
+        }
+
+        let mut further = 0;
+        if bytes.contains(&b'"') {
+            further = quoted_lines(log, header, &bytes, &mut ahead)?;
+            for (line, own) in ahead.drain(..further) {
+                bytes.extend(line);
+                end = own;
+            }
+        }
+        each(&bytes, end);
+        (0..further).for_each(|_| each(&[], RecordEnd::Whole));
+    }
+}
+
+/// Counts the further lines over which quoted cells continue a line. That is 0 unless they make one whole record, so a
+/// stray quote harms only its own line.
+fn quoted_lines(log: &mut impl BufRead, header: &Header, first: &[u8], ahead: &mut LinesAhead) -> io::Result<usize> {
+    let Err(Misquoted::Open(mut cells)) = header.count_cells(&String::from_utf8_lossy(first)) else { return Ok(0) };
+    let mut length = first.len();
+    let mut count = 0;
+
+    while cells < header.columns.len() {
+        if count == ahead.len() {
+            let mut line = Vec::new();
+            let end = next_line(log, &mut line)?;
+            ahead.push_back((line, end));
+        }
+        let (bytes, _) = &ahead[count];
+        let line = String::from_utf8_lossy(bytes);
+        length += line.len();
+        count += 1;
+        if line.is_empty() || length > LONGEST || header.is_record(&line) {
+            break;
+        }
+
+        // The line begins inside the open cell, so it is read with a quote before it.
+        match header.count_cells(&format!("\"{line}")) {
+            Err(Misquoted::Open(more)) => cells += more,
+            Ok(more) if cells + more == header.columns.len() => return Ok(count),
+            Ok(_) | Err(Misquoted::Partly(_)) => break,
+        }
+    }
+    Ok(0)
+}
+
+/// Reads up to the end of an array. Unlike a JSON parser, it continues after an invalid element.
+fn elements(log: impl BufRead, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
+    let mut bytes = Vec::new();
+    let mut depth = 0_u64;
+    let mut in_string = false;
+    let mut is_escaped = false;
+    for byte in log.bytes() {
+        let byte = byte?;
+        match byte {
+            _ if is_escaped => is_escaped = false,
+            b'"' => in_string = !in_string,
+            _ if in_string => is_escaped = byte == b'\\',
+            b',' | b']' if depth == 0 => {
+                each(&bytes, if bytes.len() < LONGEST { RecordEnd::Whole } else { RecordEnd::TooLong });
+                if byte == b']' {
+                    return Ok(());
+                }
+                bytes.clear();
+                continue;
+            }
+            b'{' | b'[' => depth += 1,
+            b'}' | b']' => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+        if bytes.len() < LONGEST {
+            bytes.push(byte);
+        }
+    }
+    each(&bytes, RecordEnd::Cut);
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::{Value, json};
+
+    #[test]
+    fn lines_and_arrays_give_the_same_records_with_any_buffer() {
+        for seed in 0..500 {
+            let mut random = fastrand::Rng::with_seed(seed);
+            let count = random.usize(..5);
+            let mut text = || {
+                (0..6)
+                    .filter_map(|_| random.choice(['"', '\\', ',', '[', ']', '{', '}', '\n', 'é']))
+                    .collect::<String>()
+            };
+            let values: Vec<Value> = (0..count).map(|_| json!({ text(): [text(), { text(): [] }] })).collect();
+            let lines: String = values.iter().map(|value| format!("{value}\r\n")).collect();
+            for log in [
+                format!("\u{feff}{lines}"),
+                lines,
+                json!(values).to_string(),
+                format!("\u{feff} {:#}\n", json!(values)),
+            ] {
+                let mut found: Vec<Value> = Vec::new();
+                let log = BufReader::with_capacity(random.usize(1..9), log.as_bytes());
+                read(log, &|_, _| None, &mut |bytes, _| found.extend(serde_json::from_slice(bytes).ok())).unwrap();
+                assert_eq!(found, values, "seed {seed}");
+            }
+        }
+    }
+}

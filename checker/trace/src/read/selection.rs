@@ -1,0 +1,114 @@
+//! The lines that `--where` selects, and the conditions that no line has met.
+
+use super::mapping::Pair;
+use super::members::{Member, Members};
+use super::spelling::{for_shell, is_same_name};
+use std::collections::BTreeSet;
+
+/// The greatest number of values of a column that a message names.
+const MOST_VALUES: usize = 10;
+
+/// An argument of `--where`.
+#[derive(Clone, Debug)]
+pub struct Condition {
+    pub(crate) column: String,
+    /// `None` stands for any value.
+    text: Option<String>,
+    excludes: bool,
+}
+
+impl Condition {
+    /// Reads `COLUMN=TEXT`, `COLUMN!=TEXT` or `COLUMN`.
+    ///
+    /// # Errors
+    /// If it has no column.
+    pub fn parse(argument: &str) -> Result<Self, String> {
+        if !argument.is_empty() && !argument.contains('=') {
+            return Ok(Self { column: argument.to_owned(), text: None, excludes: false });
+        }
+
+        let Pair { name, text } = Pair::parse(argument)?;
+        let column = name.strip_suffix('!').unwrap_or(&name).to_owned();
+        Ok(Self { column, text: Some(text), excludes: name.ends_with('!') })
+    }
+
+    fn matches(&self, member: &Member) -> bool {
+        self.text.as_ref().map_or_else(|| !member.is_null(), |text| member.text() == *text)
+    }
+
+    fn option(&self) -> String {
+        let sign = if self.excludes { "!=" } else { "=" };
+        let test = self.text.as_ref().map(|text| format!("{sign}{text}")).unwrap_or_default();
+        format!("`--where {}`", for_shell(&format!("{}{test}", self.column)))
+    }
+}
+
+pub(crate) struct Selection<'a> {
+    conditions: &'a [Condition],
+    /// For each condition the first values of its column, until one matches.
+    unmatched: Vec<Option<BTreeSet<String>>>,
+    /// The number of lines that were not selected.
+    pub(crate) excluded: u64,
+}
+
+impl<'a> Selection<'a> {
+    pub(crate) fn new(conditions: &'a [Condition]) -> Self {
+        Self { conditions, unmatched: vec![Some(BTreeSet::new()); conditions.len()], excluded: 0 }
+    }
+
+    /// Returns true if a line has one of the wanted values in each column that has some, and no excluded one.
+    /// Fails if only the spelling of a value would leave it out.
+    pub(crate) fn selects(&mut self, members: &Members) -> Result<bool, String> {
+        let mut is_selected = true;
+        let mut doubt = None;
+        for (condition, unmatched) in self.conditions.iter().zip(&mut self.unmatched) {
+            let Some(member) = members.at_path(&condition.column) else {
+                is_selected &= condition.excludes;
+                continue;
+            };
+            let text = member.text();
+            if condition.matches(&member) {
+                *unmatched = None;
+                is_selected &= !condition.excludes;
+                continue;
+            }
+            if let Some(values) = unmatched.as_mut().filter(|values| values.len() < MOST_VALUES) {
+                values.insert(format!("`{:.40}`", text.escape_debug().to_string()));
+            }
+
+            // The conditions that want a value of the same column are alternatives.
+            let mut wanted = self.conditions.iter().filter(|other| !other.excludes && other.column == condition.column);
+            if condition.excludes || wanted.clone().any(|other| other.matches(&member)) {
+                continue;
+            }
+            let is_word = text.contains(char::is_alphabetic);
+            match wanted.find(|other| is_word && other.text.as_ref().is_some_and(|own| is_same_name(own, &text))) {
+                Some(near) => doubt = Some((near, text)),
+                None => is_selected = false,
+            }
+        }
+
+        if is_selected && let Some((near, text)) = doubt {
+            let option = |excludes| Condition { text: Some(text.to_string()), excludes, ..near.clone() }.option();
+            return Err(format!("{} has another spelling: add {} or {}", near.option(), option(false), option(true)));
+        }
+        self.excluded += u64::from(!is_selected);
+        Ok(is_selected)
+    }
+
+    /// Describes each condition that no line has matched.
+    pub(crate) fn idle_conditions(&self) -> Vec<String> {
+        let mut lines = Vec::new();
+        for (condition, values) in self.conditions.iter().zip(&self.unmatched) {
+            let Some(values) = values else { continue };
+            let listed = values.iter().map(String::as_str).collect::<Vec<_>>().join(", ");
+            let found = match values.len() {
+                0 => "there is no such column".to_owned(),
+                MOST_VALUES => format!("its first values are {listed}"),
+                _ => format!("its values are {listed}"),
+            };
+            lines.push(format!("no line has the value of {}: {found}", condition.option()));
+        }
+        lines
+    }
+}

@@ -1,0 +1,193 @@
+//! Recognises names, instants and integers in the spellings that other programs give them.
+
+use jiff::tz::TimeZone;
+use selvedge_spec::ir::Field;
+use serde_json::Value as Json;
+
+/// 2 to the power of 53. From here on, a floating-point number stands for several integers.
+const INEXACT: f64 = 9_007_199_254_740_992.0;
+
+/// The least length of a name in which one wrong letter counts as a slip, and not as another word.
+const SHORTEST_SLIP: usize = 5;
+
+/// The order of day and month in a date that ends with its year.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
+pub enum DateOrder {
+    /// Day, month, year
+    Dmy,
+    /// Month, day, year
+    Mdy,
+}
+
+/// The letters and digits of a name, in lower case.
+pub(crate) fn folded(name: &str) -> impl Iterator<Item = char> {
+    name.chars().filter(|own| !matches!(own, '_' | '-' | ' ')).flat_map(char::to_lowercase)
+}
+
+/// Returns true if two names differ only in case, `_`, `-` and spaces.
+pub(crate) fn is_same_name(one: &str, other: &str) -> bool {
+    // Each line needs many comparisons, and most end at their first letter.
+    let mut left = one.as_bytes();
+    let mut right = other.as_bytes();
+    loop {
+        match (left, right) {
+            ([b'_' | b'-' | b' ', rest @ ..], _) => left = rest,
+            (_, [b'_' | b'-' | b' ', rest @ ..]) => right = rest,
+            ([0x80..=0xff, ..], _) | (_, [0x80..=0xff, ..]) => return folded(one).eq(folded(other)),
+            ([first, own @ ..], [second, rest @ ..]) if first.eq_ignore_ascii_case(second) => {
+                left = own;
+                right = rest;
+            }
+            _ => return left.is_empty() && right.is_empty(),
+        }
+    }
+}
+
+/// Returns true if a key is the name of a field, in the declaration or on the wire.
+pub(crate) fn is_field(key: &str, field: &Field) -> bool {
+    is_same_name(key, &field.wire) || (field.name.text != field.wire && is_same_name(key, field.name.as_str()))
+}
+
+/// Returns true if one letter of a name is missing, added, replaced, or exchanged with the next.
+pub(crate) fn is_slip(found: &str, declared: &str) -> bool {
+    if folded(found).count().abs_diff(folded(declared).count()) > 1 {
+        return false;
+    }
+
+    // `one` and `other` are what remains of the names without their common start and end.
+    let [found, declared] = [found, declared].map(|name| folded(name).collect::<Vec<_>>());
+    let start = found.iter().zip(&declared).take_while(|(one, other)| one == other).count();
+    let end = found[start..].iter().rev().zip(declared[start..].iter().rev()).take_while(|(one, other)| one == other);
+    let end = end.count();
+    let [one, other] = [&found, &declared].map(|name| &name[start..name.len() - end]);
+
+    let is_swap = matches!((one, other), ([a, b], [c, d]) if a == d && b == c);
+    let is_one_edit = one.len().max(other.len()) == 1 || is_swap;
+    declared.len() >= SHORTEST_SLIP && is_one_edit && one.iter().chain(other).all(|own| own.is_alphabetic())
+}
+
+/// Reads an integer that is written like `1.0` or `"1"`.
+pub(crate) fn integer(json: &Json) -> Option<i64> {
+    match json {
+        Json::String(text) => text.strip_suffix(".0").unwrap_or(text).parse().ok(),
+        _ => json.as_f64().filter(|number| number.abs() < INEXACT)?.to_string().parse().ok(),
+    }
+}
+
+/// Reads an array of `PostgreSQL`, such as `{a,"two words"}`, whose elements are no arrays.
+pub(crate) fn array(text: &str) -> Option<Vec<Json>> {
+    let mut rest = text.strip_prefix('{')?.strip_suffix('}')?;
+    let mut elements = Vec::new();
+
+    while !rest.is_empty() {
+        if let Some(quoted) = rest.strip_prefix('"') {
+            let mut characters = quoted.chars();
+            let mut element = String::new();
+            loop {
+                match characters.next()? {
+                    '"' => break,
+                    '\\' => element.push(characters.next()?),
+                    other => element.push(other),
+                }
+            }
+            elements.push(element.into());
+            rest = characters.as_str();
+        } else {
+            let (plain, after) = rest.split_at(rest.find(',').unwrap_or(rest.len()));
+            if plain.is_empty() || plain == "NULL" || plain.contains(['{', '}', '"']) {
+                return None;
+            }
+            elements.push(plain.into());
+            rest = after;
+        }
+
+        if !rest.is_empty() {
+            rest = rest.strip_prefix(',')?;
+        }
+    }
+    Some(elements)
+}
+
+/// Reads an instant: a date and time with an offset or in `zone`, or the time since 1970 as a number.
+///
+/// # Errors
+/// If it is none or is ambiguous, with the value and the cause.
+pub(crate) fn instant(
+    text: &str,
+    zone: Option<&TimeZone>,
+    order: Option<DateOrder>,
+) -> Result<jiff::Timestamp, String> {
+    let shown = || format!("{:.60}", Json::from(text).to_string());
+    if !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {
+        return since_epoch(text).ok_or_else(|| format!("the unit of {text:.60} is unclear: write it in RFC 3339"));
+    }
+    if let Ok(instant) = text.parse() {
+        return Ok(instant);
+    }
+
+    let usual = in_usual_form(text, order).map_err(|problem| format!("{} {problem}", shown()))?;
+    if let Ok(instant) = usual.parse() {
+        return Ok(instant);
+    }
+
+    // A date alone would be read as midnight, and a name in brackets would be ignored.
+    let is_local = usual.contains(':') && !usual.contains('[');
+    match (usual.parse::<jiff::civil::DateTime>(), zone) {
+        (Ok(local), Some(zone)) if is_local => zone.to_ambiguous_timestamp(local).unambiguous().map_err(|_| {
+            format!("{} occurs twice or never in this time zone, because the clocks change: add an offset", shown())
+        }),
+        (Ok(_), None) if is_local => Err(format!("{} has no time zone: name it with `--time-zone`", shown())),
+        _ => Err(format!("{} is not an instant in RFC 3339", shown())),
+    }
+}
+
+/// Writes the date of an instant with the year first, and its time on the 24-hour clock.
+fn in_usual_form(text: &str, order: Option<DateOrder>) -> Result<String, &'static str> {
+    let text = text.replace(" UTC", "Z").replace(" +", "+").replace(" -", "-");
+    let Some((date, time)) = text.split_once([' ', 'T']) else { return Ok(text) };
+    let date = date.trim_end_matches(',');
+
+    let (year, month, day) = match (&date.split(['-', '/', '.']).collect::<Vec<_>>()[..], order) {
+        (&[year, month, day], _) if year.len() == 4 => (year, month, day),
+        (&[month, day, year], Some(DateOrder::Mdy)) if year.len() == 4 => (year, month, day),
+        // Nobody puts the month first in a date with dots.
+        (&[day, month, year], _) if year.len() == 4 && (order.is_some() || date.contains('.')) => (year, month, day),
+        (&[_, _, year], None) if year.len() == 4 => {
+            return Err("may begin with the day or the month: say which with `--date-order dmy` or `--date-order mdy`");
+        }
+        _ => return Ok(text),
+    };
+
+    let Some((hour, rest)) = time.trim_start().split_once(':') else { return Ok(text) };
+    let rest = rest.to_ascii_uppercase();
+    let (hour, rest) = match (hour.parse::<u8>(), rest.split_once("AM"), rest.split_once("PM")) {
+        (Ok(hour @ 1..=12), Some((before, after)), _) => (hour % 12, [before.trim_end(), after].concat()),
+        (Ok(hour @ 1..=12), _, Some((before, after))) => (hour % 12 + 12, [before.trim_end(), after].concat()),
+        (Ok(hour), ..) => (hour, rest.clone()),
+        (Err(_), ..) => return Ok(text),
+    };
+    Ok(format!("{year}-{month:0>2}-{day:0>2}T{hour:02}:{rest}"))
+}
+
+/// From 2001 to 2286, the seconds since 1970 have ten digits. So 13, 16 and 19 digits are the smaller units.
+fn since_epoch(text: &str) -> Option<jiff::Timestamp> {
+    const NANOSECOND_DIGITS: usize = 19;
+
+    let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
+    let has_clear_unit = [10, 13, 16, NANOSECOND_DIGITS].contains(&whole.len()) && !whole.starts_with('0');
+    let is_too_precise = whole.len() + fraction.len() > NANOSECOND_DIGITS;
+    if !has_clear_unit || is_too_precise {
+        return None;
+    }
+
+    let nanoseconds = format!("{whole}{fraction:0<width$}", width = NANOSECOND_DIGITS - whole.len());
+    jiff::Timestamp::from_nanosecond(nanoseconds.parse().ok()?).ok()
+}
+
+/// A word as a POSIX shell reads it.
+pub(crate) fn for_shell(word: &str) -> String {
+    if word.chars().all(|own| own.is_alphanumeric() || "_-=.:/@+,".contains(own)) {
+        return word.to_owned();
+    }
+    format!("'{}'", word.replace('\'', r"'\''"))
+}

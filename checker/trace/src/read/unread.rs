@@ -1,0 +1,66 @@
+//! Finds parts of a record under keys that are not read. To pass over them could hide a fault.
+
+use super::members::{Member, Members};
+use super::spelling::{is_field, is_same_name};
+use selvedge_spec::ir::{Entity, StateId, System};
+use serde_json::Value as Json;
+
+/// The keys under which a feed of changes or a history table has the result of a change.
+pub(crate) const RESULTS: [&str; 8] =
+    ["after", "new", "new_state", "new_status", "next_state", "next_status", "to_state", "to_status"];
+
+/// The key and the text of the first member that is an object with an outcome.
+pub(crate) fn object_with_outcome(members: &Members) -> Option<(String, String)> {
+    members.0.iter().find_map(|(key, member)| {
+        let text = member.object()?;
+        let (inner, _) = Members::of_json(&text).ok()?;
+        inner.get("outcome")?;
+        Some((key.to_string(), text.to_string()))
+    })
+}
+
+/// Refuses members that have a declared outcome under a key `outcome`, at any depth.
+pub(crate) fn refuse_outcome(system: &System, members: &Members) -> Result<(), String> {
+    let has_outcome = |key: &str, member: &Member| match member {
+        Member::Json(raw) => serde_json::from_str(raw.get()).is_ok_and(|json| leads_to_outcome(system, key, &json)),
+        Member::Cell(text, _) => leads_to_outcome(system, key, &Json::from(&**text)),
+    };
+
+    if members.0.iter().any(|(key, member)| has_outcome(key, member)) {
+        return Err("its `outcome` is outside a reply: put the whole reply under `reply`".to_owned());
+    }
+    Ok(())
+}
+
+fn leads_to_outcome(system: &System, key: &str, value: &Json) -> bool {
+    match value {
+        Json::Object(members) => members.iter().any(|(key, value)| leads_to_outcome(system, key, value)),
+        Json::Array(elements) => elements.iter().any(|element| leads_to_outcome(system, key, element)),
+        Json::String(text) if text.starts_with('{') => {
+            serde_json::from_str(text).is_ok_and(|object| leads_to_outcome(system, key, &object))
+        }
+        Json::String(name) if is_same_name(key, "outcome") => {
+            system.commands.iter().flat_map(|command| &command.outcomes).any(|own| is_same_name(name, &own.wire))
+        }
+        _ => false,
+    }
+}
+
+/// Refuses members that have a later state than that of their row, under a key that is no field.
+pub(crate) fn refuse_later_state(entity: &Entity, state: StateId, members: &Members) -> Result<(), String> {
+    let is_result = |key: &str| {
+        RESULTS.iter().any(|result| is_same_name(key, result))
+            && !entity.fields.iter().any(|field| is_field(key, field))
+    };
+
+    for (key, member) in members.0.iter().filter(|(key, _)| is_result(key)) {
+        let name = members.at_path(&format!("{key}.state")).unwrap_or_else(|| member.clone()).text();
+        if entity.state_ids().any(|other| other != state && is_same_name(&name, &entity.state(other).wire)) {
+            let part = if member.object().is_some() { "row" } else { "state" };
+            return Err(format!(
+                "`{key}` has another state than the row: read the row as it is after the change, with `--column {part}={key}`"
+            ));
+        }
+    }
+    Ok(())
+}

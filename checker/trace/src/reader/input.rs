@@ -1,0 +1,82 @@
+//! Hands the records of a log to the reader, the oldest first.
+
+use super::LogReader;
+use crate::follow::LogFinding;
+use crate::read::csv::Header;
+use crate::read::reading::Reading;
+use crate::read::records::{self, RecordEnd};
+use selvedge_engine::progress::Watch;
+use std::io::{self, BufRead, ErrorKind};
+
+/// A record of a log whose newest line comes first. It waits until the older ones are read.
+struct KeptRecord {
+    number: u64,
+    bytes: Box<[u8]>,
+    end: RecordEnd,
+}
+
+impl LogReader<'_> {
+    pub(super) fn read_all(
+        &mut self,
+        log: &mut dyn BufRead,
+        watch: &Watch,
+        notify: &mut dyn FnMut(&LogFinding),
+    ) -> io::Result<()> {
+        let reading = Reading::new(self.setup.system, self.mapping);
+        let reordered = self.setup.options.reordered;
+        let mut last = 0;
+        let mut kept = Vec::new();
+
+        let read = records::read(log, &|line, is_first| Header::of(reading, line, is_first), &mut |bytes, end| {
+            if watch.is_interrupted() {
+                return;
+            }
+
+            last += 1;
+            if end == RecordEnd::Header {
+                // The lines above a header are not read by its columns.
+                self.replay(std::mem::take(&mut kept), watch, notify);
+                self.sample.add(bytes);
+                self.header = Header::of(reading, bytes, self.traced.lines == 0);
+            } else if end == RecordEnd::TooLong || !bytes.trim_ascii().is_empty() {
+                self.sample.add(bytes);
+                if reading.mapping.is_newest_first {
+                    kept.push(KeptRecord { number: last, bytes: Box::from(bytes), end });
+                } else {
+                    self.record(last, bytes, end);
+                }
+            }
+            self.settle(last.saturating_sub(reordered), notify);
+        });
+
+        // The lines that wait may depend on lines that were not read.
+        let mut settled = last.saturating_sub(reordered);
+        if read.is_ok() {
+            settled = self.replay(kept, watch, notify).unwrap_or(settled);
+        }
+
+        match read {
+            // An interruption cuts compressed data, which is no fault of the log.
+            _ if watch.is_interrupted() => self.coverage.stop = Some(format!("interrupted after line {settled}")),
+            Err(error) if error.kind() == ErrorKind::UnexpectedEof && self.traced.read > 0 => {
+                self.coverage.stop = Some(format!("the log is cut after line {settled}"));
+                self.search.findings.push(LogFinding::Unchecked(last + 1, error.to_string()));
+                self.settle(settled, notify);
+            }
+            Err(error) => return Err(error),
+            Ok(()) => self.finish(last, notify),
+        }
+        Ok(())
+    }
+
+    /// Checks records from the last to the first. Returns the number of the one that it has come to.
+    fn replay(&mut self, records: Vec<KeptRecord>, watch: &Watch, notify: &mut dyn FnMut(&LogFinding)) -> Option<u64> {
+        let mut reached = None;
+        for KeptRecord { number, bytes, end } in records.into_iter().rev().take_while(|_| !watch.is_interrupted()) {
+            self.record(number, &bytes, end);
+            self.settle(number, notify);
+            reached = Some(number);
+        }
+        reached
+    }
+}

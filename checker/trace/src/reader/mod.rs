@@ -1,0 +1,389 @@
+//! Reads a log to its end, hands its lines to the searches, and collects their findings.
+//!
+//! `record` decodes a line and adds it, `settle` explains the lines that can no longer be too early, and `finish` does
+//! what needs the whole log. An unreadable line is added too, so that the searches forget what it may have changed.
+
+mod input;
+
+use crate::advice::{Sample, advise};
+use crate::findings::Traced;
+use crate::findings::claims::{Claims, Coverage};
+use crate::findings::summary::Counter;
+use crate::follow::LogFinding;
+use crate::follow::chronology::Chronology;
+use crate::follow::explain::Explainer;
+use crate::follow::index::IndexPlans;
+use crate::follow::judge::Judge;
+use crate::follow::messages::{Messages, has_own_event};
+use crate::follow::search::Search;
+use crate::follow::standing::Doubt;
+use crate::follow::timeline::Timeline;
+use crate::follow::track::{Searched, TraceSetup};
+use crate::follow::why::Deviation;
+use crate::line::{Before, LogLine, LogRecord, RowId};
+use crate::options::TraceOptions;
+use crate::read::csv::Header;
+use crate::read::envelope::{LineReader, LineRecord, Problem};
+use crate::read::mapping::Mapping;
+use crate::read::reading::Reading;
+use crate::read::records::{LONGEST, RecordEnd};
+use crate::read::spelling::for_shell;
+use selvedge_engine::progress::Watch;
+use selvedge_spec::ir::{Effect, System};
+use std::borrow::Cow;
+use std::collections::VecDeque;
+use std::io::{self, BufRead, BufReader, Read};
+use std::rc::Rc;
+
+/// What the user asks of a check.
+#[derive(Clone, Copy)]
+pub struct TraceRequest<'a> {
+    /// What the log may lack.
+    pub options: TraceOptions,
+    /// How its lines are read.
+    pub mapping: &'a Mapping,
+    /// True if a report lists every finding. Then memory grows with their number.
+    pub keeps_findings: bool,
+}
+
+/// The size of the buffer for a log.
+const BUFFER: usize = 1 << 16;
+
+/// Checks a log until it ends or `watch` is interrupted. `print` gets the lines of each finding as soon as it is certain.
+///
+/// # Errors
+/// If the log cannot be read.
+pub fn trace_stream(
+    system: &System,
+    log: Box<dyn Read>,
+    request: TraceRequest,
+    watch: &Watch,
+    print: Option<fn(&str)>,
+) -> io::Result<Traced> {
+    trace_live(system, &mut BufReader::with_capacity(BUFFER, log), request, watch, &mut |finding| {
+        if let Some(print) = print {
+            crate::render::finding(finding).lines().for_each(print);
+        }
+    })
+}
+
+/// Like [`trace`](crate::logs::trace), and calls `notify` with each finding as soon as it is certain. After an interruption of
+/// `watch`, no further line is checked, and the result says so.
+pub(crate) fn trace_live(
+    system: &System,
+    log: &mut dyn BufRead,
+    TraceRequest { options, mapping, keeps_findings }: TraceRequest,
+    watch: &Watch,
+    notify: &mut dyn FnMut(&LogFinding),
+) -> io::Result<Traced> {
+    let claims = Claims::new(system, options);
+    let no_plans = IndexPlans::default();
+    let mut plans = IndexPlans::default();
+    let explainer = Explainer::new(system, &mut plans);
+    let guard_indexes = 0..plans.len();
+    let judge = Judge::new(system, &mut plans);
+
+    // If no command relates rows, the lines of each row are ordered alone. Rules that do need a second search.
+    let setup = |plans, searched| TraceSetup::new(&explainer, &judge, plans, guard_indexes.clone(), options, searched);
+    let is_split = options.reordered > 0 && !explainer.relates_rows();
+    let main = if is_split { setup(&no_plans, Searched::EachRow) } else { setup(&plans, Searched::Everything) };
+    let for_rules =
+        if is_split && judge.relating().next().is_some() { Some(setup(&plans, Searched::ForRules)) } else { None };
+
+    let timeline = Timeline::new(system, options.is_complete(), mapping.tolerance.unwrap_or(0));
+    let are_rows_related = explainer.relates_rows()
+        || judge.relating().next().is_some()
+        || timeline.relates_rows()
+        || system.commands.iter().any(has_own_event);
+    let reading = Reading::new(system, mapping);
+    let mut reader = LogReader {
+        setup: &main,
+        search: Search::new(&main),
+        for_rules: for_rules.as_ref().map(Search::new),
+        mapping,
+        lines: LineReader::new(reading),
+        header: None,
+        sample: Sample::default(),
+        chronology: Chronology::new(system, are_rows_related, options.reordered),
+        timeline,
+        messages: Messages::new(system, options.is_complete() && !options.midway),
+        coverage: Coverage::default(),
+        tally: Counter::new(system, keeps_findings),
+        deleted: VecDeque::new(),
+        traced: Traced::default(),
+    };
+
+    reader.read_all(log, watch, notify)?;
+
+    let LogReader { mut traced, mut coverage, search, mut lines, header, sample, timeline, messages, tally, .. } =
+        reader;
+    let (rows, moves) = search.totals();
+    traced.summary = tally.finish(&rows, &moves);
+    if traced.read > 0 {
+        header.iter().flat_map(Header::unread_columns).for_each(|column| lines.passed_over.key(column));
+    }
+    traced.summary.notes = lines.selection.idle_conditions();
+    let is_export = header.is_some() || lines.has_bare_rows || !mapping.columns.is_empty();
+    if is_export || traced.is_of_another_system() || !traced.unreadable.is_empty() {
+        advise(&sample, reading, options, &mut traced);
+    }
+
+    coverage.unselected = lines.selection.excluded;
+    coverage.lacks_creations = main.lacks_creations.get();
+    let checklist = claims.conclude(&traced, &coverage, &judge.standings, &timeline, &messages);
+    let skipped_world_rules = judge.rules.iter().any(|rule| judge.standings.get(rule.id).was_skipped);
+    let has_overdue_message = !messages.overdue.is_empty();
+    Ok(Traced { has_overdue_message, skipped_world_rules, checklist, passed_over: lines.passed_over, ..traced })
+}
+
+/// The state of a check.
+struct LogReader<'a> {
+    setup: &'a TraceSetup<'a>,
+    search: Search<'a>,
+    /// The search for the rules over several rows, if the other one takes each row alone.
+    for_rules: Option<Search<'a>>,
+    mapping: &'a Mapping,
+    lines: LineReader<'a>,
+    header: Option<Header<'a>>,
+    sample: Sample,
+    chronology: Chronology<'a>,
+    timeline: Timeline<'a>,
+    messages: Messages<'a>,
+    coverage: Coverage,
+    tally: Counter<'a>,
+    /// The lines that leave their row absent, until their findings are counted.
+    deleted: VecDeque<(u64, RowId)>,
+    traced: Traced,
+}
+
+impl LogReader<'_> {
+    fn record(&mut self, number: u64, bytes: &[u8], end: RecordEnd) {
+        let found = match end {
+            RecordEnd::TooLong => Some(Err(format!("it is longer than {LONGEST} bytes").into())),
+            _ => self.read(number, bytes),
+        };
+        let Some(found) = found else { return };
+        self.traced.lines += 1;
+
+        let found = match found {
+            Ok(Some(line)) => self.refuse_count(line).map(Some),
+            other => other,
+        };
+        match found {
+            Ok(Some(mut line)) => {
+                self.count(&line);
+                if !self.timeline.place(&mut line) {
+                    let problem = "it has no `at`, and the declaration reads `now`".to_owned();
+                    self.search.findings.push(LogFinding::Unchecked(number, problem));
+                }
+                self.add(line);
+            }
+            Ok(None) => {
+                self.traced.ordinary += 1;
+                self.coverage.first_ordinary.get_or_insert(number);
+            }
+            Err(Problem { words, row }) => {
+                let cut = if end == RecordEnd::Cut { "the log ends in the middle of a line: " } else { "" };
+                self.search.findings.push(LogFinding::Unchecked(number, format!("{cut}{words}")));
+
+                // A line without its end may have lost the end of its key.
+                let row = if end == RecordEnd::Cut { None } else { row };
+                let hides_all = row.is_none() || !self.setup.loses_only_its_row();
+                self.tally.summary.lines_that_hide_all_rows += u64::from(hides_all && end != RecordEnd::Cut);
+                self.add(LogLine::new(number, LogRecord::Unreadable(row)));
+            }
+        }
+    }
+
+    /// Reads a line. Returns `None` for one that only shapes a table, and counts as empty.
+    fn read(&mut self, number: u64, bytes: &[u8]) -> Option<LineRecord> {
+        // The strict conversion is ten times as fast.
+        let text = str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Cow::Borrowed);
+        let system = self.setup.system;
+        let found = match &self.header {
+            Some(header) => match header.members(&text).transpose()? {
+                Ok(cells) => self.lines.read_cells(number, cells),
+                Err(words) => {
+                    // Without its quotes, a line may still show its row. Then all others stay known.
+                    let plain = text.replace('"', "");
+                    let cells = header.members(&plain).ok().flatten();
+                    Err(Problem {
+                        words,
+                        row: cells.and_then(|cells| row_of(system, self.lines.read_cells(number, cells))),
+                    })
+                }
+            },
+            None => self.lines.read(number, &text),
+        };
+        if matches!(text, Cow::Borrowed(_)) {
+            return Some(found);
+        }
+
+        let row = row_of(system, found);
+        Some(Err(Problem { words: "it is not UTF-8: convert the log, for example with `iconv`".to_owned(), row }))
+    }
+
+    /// Refuses a line that would delete a row which no command can delete, if its number may be a count.
+    fn refuse_count(&self, line: LogLine) -> Result<LogLine, Problem> {
+        let system = self.setup.system;
+        if !line.may_be_count {
+            return Ok(line);
+        }
+        let Some((entity, key)) = line.record.row(system) else { return Ok(line) };
+
+        let is_deletable =
+            system.changes().any(|change| change.entity == entity && matches!(change.effect, Effect::Delete));
+        if is_deletable || self.search.certain().is_none_or(|rows| rows.is_absent(entity, key)) {
+            return Ok(line);
+        }
+
+        let words = "no command deletes such a row: if `deleted` is a count, add `--column deleted=`; if it is a key, `--column deleted=deleted`";
+        Err(Problem { words: words.to_owned(), row: Some((entity, key.clone())) })
+    }
+
+    fn count(&mut self, line: &LogLine) {
+        self.traced.read += 1;
+        self.coverage.changes += u64::from(matches!(line.before, Some(Before::State(_) | Before::Row(_))));
+        let problem = self.chronology.add(line);
+        self.search.findings.extend(problem.map(|problem| LogFinding::Unchecked(line.number, problem)));
+
+        if let LogRecord::Command(exchange) = &line.record {
+            self.coverage.commands += 1;
+            self.coverage.without_reply += u64::from(exchange.reply.is_none() && !exchange.is_uncertain);
+        } else {
+            self.coverage.has_steps_without_command |= self.setup.most_steps(line.number) > 0;
+            if self.coverage.has_steps_without_command {
+                self.messages.lose_track(line.number);
+            }
+        }
+    }
+
+    /// Hands a line to the searches. Delays are checked on the rows before it, and updated from those after it.
+    fn add(&mut self, line: LogLine) {
+        let line = Rc::new(line);
+        let mut overdue = self.timeline.before(&line, self.search.certain());
+        overdue.extend(self.messages.before(&line));
+        self.search.add(&line);
+        overdue.extend(self.messages.after(&line, self.search.certain()));
+        overdue.extend(self.timeline.after(&line, self.search.certain()));
+        self.search.findings.extend(overdue.into_iter().map(LogFinding::Overdue));
+        self.search.findings.extend(self.messages.take_misdelivery().map(LogFinding::Misdelivered));
+        if let Some(search) = &mut self.for_rules {
+            search.add(&line);
+        }
+
+        if self.search.has_rejected(line.number) {
+            self.coverage.rejected += 1;
+            self.coverage.first_rejected.get_or_insert(line.number);
+        }
+        self.count_row(&line);
+    }
+
+    fn count_row(&mut self, line: &LogLine) {
+        let Some((entity, key)) = line.record.row(self.setup.system) else { return };
+        let is_absent = match &line.record {
+            LogRecord::Row(seen) => seen.row.is_none(),
+            _ => {
+                self.setup.options.reordered == 0
+                    && self.search.certain().is_some_and(|rows| rows.is_absent(entity, key))
+            }
+        };
+
+        if is_absent {
+            self.deleted.push_back((line.number, (entity, key.clone())));
+        } else {
+            self.tally.row((entity, key.clone()));
+        }
+    }
+
+    /// Says how the way in which the log is read could be at fault for an unexplained line, and how to settle that.
+    fn doubt_about(&self, deviation: &Deviation) -> Option<String> {
+        if deviation.is_slightly_early && self.mapping.tolerance.is_none() {
+            let help = "if `at` is taken after the step, add `--tolerance 1s`; if not, `--tolerance 0s`";
+            return Some(format!("{}: {help}", deviation.why.found));
+        }
+
+        let doubts = self.lines.doubts.get(&deviation.entity())?;
+        if let Some(other) = &doubts.other_key {
+            let key = &self.setup.system.entity(deviation.entity()).key.name;
+            let option = for_shell(&format!("{key}={other}"));
+            return Some(format!(
+                "it is unexplained if `{key}` is the key: if `{other}` is, add `--column {option}`; if not, `--column {key}={key}`"
+            ));
+        }
+
+        let lacking = deviation.fields.iter().find(|field| doubts.lacking.contains(field));
+        let lacking = lacking.or(doubts.lacking_input.as_ref())?;
+        Some(format!(
+            "it needs `{lacking}`, and the log has no such column: export it, name it with `--column {lacking}=COLUMN`, \
+             or say with `--column {lacking}=` that it is absent"
+        ))
+    }
+
+    /// Explains the waiting lines up to this number, and reports the findings.
+    fn settle(&mut self, last: u64, notify: &mut dyn FnMut(&LogFinding)) {
+        let judge = self.setup.judge;
+        self.search.settle(last);
+        if let Some(search) = &mut self.for_rules {
+            search.settle(last);
+            // The other search judges the lines. But an order in which a line does not fit proves nothing about rules.
+            for finding in search.findings.drain(..) {
+                let LogFinding::Unchecked(line, _) = finding else { continue };
+                judge.relating().for_each(|rule| judge.standings.doubt(rule.id, line, Doubt::TooManyOrders));
+            }
+        }
+        for mut finding in std::mem::take(&mut self.search.findings).into_iter().chain(judge.standings.take_news()) {
+            if let LogFinding::Unexplained(line, deviation) = &finding
+                && let Some(doubt) = self.doubt_about(deviation)
+            {
+                finding = LogFinding::Unchecked(*line, format!("not decided: {doubt}"));
+            }
+            notify(&finding);
+            self.tally.add(&finding);
+            self.traced.add(finding);
+        }
+
+        while let Some((_, row)) = self.deleted.pop_front_if(|(number, _)| *number <= last) {
+            self.tally.forget(&row);
+            self.chronology.forget(row);
+        }
+    }
+
+    fn finish(&mut self, last: u64, notify: &mut dyn FnMut(&LogFinding)) {
+        self.settle(last, notify);
+        if self.traced.read > 0 {
+            let mut missing = self.mapping.missing_columns();
+            if let Some(column) = &self.mapping.before
+                && !self.lines.has_before
+            {
+                missing.push(format!("no line has a state or a row in the column `{column}`: correct `--before`"));
+            }
+            self.search.findings.extend(missing.into_iter().map(|words| LogFinding::Unchecked(last, words)));
+        }
+
+        self.setup.judge.grant_last_budget();
+        // The last rows are those at the latest instant, whichever line was tried last.
+        if self.setup.options.reordered > 0 {
+            self.setup.judge.window.set(self.timeline.until_latest());
+        }
+        self.coverage.ends_within_step = self.setup.options.reordered == 0 && self.search.is_within_step();
+        if let Some(instant) = self.timeline.last_true_instant() {
+            self.search.judge_idle_rows(instant);
+        }
+        self.search.finish();
+        if let Some(search) = &mut self.for_rules {
+            search.finish();
+            if search.is_cut() {
+                search.judge_last_rows(&self.search, last);
+            }
+        }
+        self.settle(last, notify);
+    }
+}
+
+fn row_of(system: &System, found: LineRecord) -> Option<RowId> {
+    match found {
+        Ok(line) => line?.record.row(system).map(|(entity, key)| (entity, key.clone())),
+        Err(problem) => problem.row,
+    }
+}

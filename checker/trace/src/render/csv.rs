@@ -1,0 +1,62 @@
+//! Every finding as a line of CSV, for a spreadsheet.
+
+use super::key_text;
+use crate::findings::Traced;
+use crate::findings::summary::FindingClass;
+use selvedge_engine::checklist::Finding;
+
+/// The findings of the lines, and then the checks that are not established.
+#[must_use]
+pub fn csv(traced: &Traced) -> String {
+    let mut out = String::from("line,finding,entity,key,kind,fields,detail\r\n");
+    let mut add = |cells: [&str; 7]| {
+        out.push_str(&cells.map(cell).join(","));
+        out.push_str("\r\n");
+    };
+
+    for entry in traced.summary.findings.iter().flatten() {
+        let finding = match entry.finding {
+            FindingClass::Unexplained => "unexplained",
+            FindingClass::BrokenRule => "broken_rule",
+            FindingClass::Unchecked => "unchecked",
+        };
+        let entity = entry.entity.as_deref().unwrap_or_default();
+        let key = entry.key.as_ref().map(key_text).unwrap_or_default();
+        add([&entry.line.to_string(), finding, entity, &key, &entry.kind, &entry.fields.join(" "), &entry.detail]);
+    }
+
+    for entry in traced.checklist.entries() {
+        let finding = match entry.finding {
+            Finding::Established { .. } => continue,
+            Finding::Refuted { .. } => "refuted",
+            Finding::LeftOut { .. } => "left_out",
+            Finding::NotExamined { .. } => "not_examined",
+            Finding::Vacuous { .. } => "vacuous",
+        };
+        add(["", finding, "", "", &entry.subject, "", entry.finding.detail()]);
+    }
+    out
+}
+
+/// A text as a cell. An apostrophe keeps a spreadsheet from taking it for a formula.
+fn cell(text: &str) -> String {
+    if text.is_empty() || text.parse::<i64>().is_ok_and(|number| number.to_string() == text) {
+        return text.to_owned();
+    }
+
+    // A spreadsheet that expects another separator begins a cell there, whatever the quotes say.
+    let mut cell = String::from('"');
+    let mut may_begin = true;
+    for own in text.chars() {
+        if may_begin && "=+-@＝＋－＠".contains(own) {
+            cell.push('\'');
+        }
+        may_begin = matches!(own, ';' | '\t' | '\r' | '\n') || (may_begin && (own.is_whitespace() || own == '"'));
+
+        if own == '"' {
+            cell.push('"');
+        }
+        cell.push(own);
+    }
+    cell + "\""
+}
