@@ -81,8 +81,7 @@ instructions() {
         awk -v name="$name" -v built="$built" -v agent="$agent" -v checked="$checked" -v counted="$counted" \
             'BEGIN { printf "| %s | %.2f | %.2f | %.2f | %s |\n", name, built, built / agent, checked, counted }'
     done
-    printf '\nLoomAgent: %s lines declared, %s expanded; the pump: %s declared.\n' \
-        "$(declaration model/src/loom_agent.rs | wc -l)" "$(wc -l <macros/tests/expanded/loom_agent.expanded.rs)" \
-        "$(declaration benches/src/pump.rs | wc -l)"
+    printf '\nLoomAgent: %s lines declared; the pump: %s.\n' \
+        "$(declaration model/src/loom_agent.rs | wc -l)" "$(declaration benches/src/pump.rs | wc -l)"
 } >"$place/published"
 benches/publish.sh downstream "benches/downstream.sh $rounds" <"$place/published"

@@ -1,6 +1,7 @@
-//! The expansions of the example systems, committed in the folder `expanded` for review. Nothing compiles them.
+//! The text of expansions: documentation, labels of errors, and three small snapshots in the folder `expanded`.
 //!
-//! `SELVEDGE_BLESS=1 cargo test -p selvedge-macros` refreshes them.
+//! The snapshots are there to be read, and `SELVEDGE_BLESS=1 cargo test -p selvedge-macros` refreshes them. What the
+//! code does is tested by compiling it, in `checker/tests/random/compiled` and `tests/generated`.
 
 // A procedural macro crate exports only macros, so this test compiles the modules again.
 #[path = "../src/expand/mod.rs"]
@@ -15,24 +16,11 @@ use std::path::Path;
 use std::process::Command;
 use std::{env, fs};
 
-#[test]
-fn loom_agent() {
-    compare("model/src/loom_agent");
-}
+const PARCELS: &str = "tests/src/systems/parcels";
 
 #[test]
-fn several_entities() {
-    compare("tests/src/systems/shop");
-}
-
-#[test]
-fn container() {
-    compare("model/src/container");
-}
-
-#[test]
-fn commands_that_touch_other_rows() {
-    compare("tests/src/systems/checkout");
+fn the_declaration_of_the_manual() {
+    compare_text("parcels", "parcels.rs", &expanded(&declaration(PARCELS)));
 }
 
 #[test]
@@ -43,6 +31,15 @@ fn guards_of_every_form() {
 #[test]
 fn guards_that_ask_whether_there_is_any_row() {
     compare_execute_methods("checker/tests/engine/two_phase");
+}
+
+#[test]
+fn the_documentation_shows_the_guards_of_a_type_and_of_a_method() {
+    let text = expanded(&declaration(PARCELS));
+    for line in ["| `Packed` | `Ship` | `self in {Packed}` | `Shipped` |", "- `shipped`, `self in {Packed}`: `Shipped`"]
+    {
+        assert!(text.contains(line), "{line}");
+    }
 }
 
 /// The compile error for a multi-row command names the entities whose rows it reads and changes.
@@ -85,12 +82,6 @@ fn ten_processes_expand_equally() {
 fn expansion_is_repeatable() {
     let text = declaration("model/src/loom_agent");
     assert!(expanded(&text) == expanded(&text), "two expansions of one text differ");
-}
-
-#[track_caller]
-fn compare(system: &str) {
-    let (_, name) = system.rsplit_once('/').expect("a file in a folder");
-    compare_text(name, &format!("{name}.rs"), &expanded(&declaration(system)));
 }
 
 /// Compares only the store's methods for commands.

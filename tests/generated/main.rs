@@ -8,6 +8,7 @@ mod loom_agent_typed;
 mod loom_agent_wire;
 mod machines;
 mod messages;
+mod owners;
 mod rows;
 mod schema;
 mod several;

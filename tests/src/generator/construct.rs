@@ -72,7 +72,7 @@ constructs! {
     CommandsInFlight;
     /// A command with `reads`.
     Reads;
-    /// `now`, and stored instants.
+    /// `now`, and stored instants or durations.
     Time;
     /// A command with `due`.
     Timers needs Time;

@@ -1,4 +1,4 @@
-//! Time: stored instants, timers with their delays, skew, dates in the past, and searches by `now`.
+//! Time: stored instants and durations, timers with their delays, skew, dates in the past, and searches by `now`.
 //!
 //! No condition compares over more than 5 units, and no instant is set more than 2 units into the past or 3 into the
 //! future. So a search that advances the clock in ticks has few worlds.
@@ -45,6 +45,9 @@ pub(super) fn add(draft: &mut Draft) {
     }
 
     add_instants(draft);
+    if draft.one_in(4) {
+        add_duration(draft);
+    }
     if draft.has(Construct::Timers) {
         add_timers(draft);
     }
@@ -98,6 +101,17 @@ fn add_instants(draft: &mut Draft) {
         grammar.add("timed", &["$.at <op> $.until + <span>"]);
         grammar.add("likely", &["all x in Lamp: x in <states> implies x.at < x.until + <span>"]);
     }
+}
+
+fn add_duration(draft: &mut Draft) {
+    draft.define("Pause", "newtype Pause(Duration in 1<unit>..=2<unit>);");
+    draft.field("Lamp", "pause", "Pause");
+
+    let grammar = &mut draft.grammar;
+    grammar.add("pause", &["1<unit>", "2<unit>", "min(self.pause * 2, 2<unit>)"]);
+    grammar.add("first_pause", &["1<unit>", "{1<unit>, 2<unit>}"]);
+    grammar.add("at", &["now + self.pause"]);
+    grammar.add("row", &["$.pause <op> 2<unit>"]);
 }
 
 fn add_timers(draft: &mut Draft) {

@@ -58,7 +58,7 @@ fn add_boolean(draft: &mut Draft) {
         &["input.n <is_level>", "self.level <op> input.n", "!self.lit", "input.lit && self.level <is_level>"],
     );
     grammar.add("first_lit", &["true", "false", "{true, false}"]);
-    grammar.add("row", &["$.lit", "!$.lit"]);
+    grammar.add("row", &["$.lit", "!$.lit", "$.lit <is> true"]);
     grammar.add("test", &["input.lit", "!input.lit", "self.lit <is> input.lit"]);
     grammar.add("step", &["(before.lit implies after.lit)"]);
 }
