@@ -272,6 +272,8 @@ pub(crate) struct OutcomeDecl {
     pub(crate) effects: Vec<EffectDecl>,
     /// True after `=> impossible`. The parser has made a rejection of it.
     pub(crate) is_impossible: bool,
+    /// True if the translation of a machine has added it.
+    pub(crate) is_implicit: bool,
     /// True if all effects could be parsed.
     pub(crate) whole: bool,
 }

@@ -2,6 +2,7 @@
 
 mod beyond_bounds;
 mod command;
+mod coverage;
 mod derived;
 mod every_step;
 mod impossible;

@@ -28,10 +28,10 @@ pub mod internal {
     pub use crate::ir::command::{declared_paths, key_sources, with_built_key};
     pub use crate::ir::constants::{constants_in, outcome_conditions, rule_conditions};
     pub use crate::ir::known_type::KnownType;
-    pub use crate::ir::lifecycle::initial_names;
+    pub use crate::ir::lifecycle::{entered_state, initial_names};
     pub use crate::ir::origin::{
-        RuleOrigin, StepOrigin, TypeOrigin, certain_existence, every_step_condition, forbids_outcome, impossible_rule,
-        until_name,
+        ExemptionOrigin, RuleOrigin, StepOrigin, TypeOrigin, certain_existence, every_step_condition, forbids_outcome,
+        implicit_refusal, impossible_rule, until_name,
     };
     pub use crate::ir::records::RecordComparison;
     pub use crate::ir::rust_type::{Entering, Legality, RustType};

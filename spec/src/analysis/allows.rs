@@ -44,7 +44,7 @@ fn wrong(allow: &Allow, ran: bool) -> Option<Problem> {
     let is_idle = ran && !allow.used.get();
     let help = match name.as_str() {
         "events_rebuild_rows" => "put it before the context, an event, a command or an outcome",
-        "every_outcome_reached" => "put it before the outcome that never answers",
+        "every_outcome_reached" => "put it before the outcome or the transition that never answers, or before a state",
         ABSENT_IN_OLD_ROWS => "put it before an optional field of an entity",
         _ => "remove the attribute",
     };

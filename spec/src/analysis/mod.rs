@@ -123,7 +123,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     if clean {
         lints::check(context, &system, &by_entity, &scope);
         messages::check_cycles(context, &system, &scope);
-        system.exemptions = exemptions::exemptions(context);
+        system.exemptions = exemptions::exemptions(context, &system);
     }
     allows::check(context, &scope, clean);
     (system, scope.into_references())

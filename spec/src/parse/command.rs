@@ -119,14 +119,23 @@ fn outcome(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<OutcomeDec
 
     if let Some(rejection) = impossible::take(cursor) {
         let effects = vec![rejection];
-        return Ok(OutcomeDecl { attributes, name, guard, guard_at, effects, is_impossible: true, whole: true });
+        return Ok(OutcomeDecl {
+            attributes,
+            name,
+            guard,
+            guard_at,
+            effects,
+            is_impossible: true,
+            is_implicit: false,
+            whole: true,
+        });
     }
 
     let before = parser.problems();
     let row = PathDecl { key: None, names: vec![Name { text: "self".to_owned(), at: name.at }] };
     let effects = parser.parse_each(cursor.split(','), |piece| effect(piece, &row));
     let whole = parser.problems() == before;
-    Ok(OutcomeDecl { attributes, name, guard, guard_at, effects, is_impossible: false, whole })
+    Ok(OutcomeDecl { attributes, name, guard, guard_at, effects, is_impossible: false, is_implicit: false, whole })
 }
 
 /// `when condition =>` or `otherwise =>`. Returns the condition and its location.

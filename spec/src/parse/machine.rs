@@ -38,7 +38,11 @@ pub(super) fn machine(cursor: &mut Cursor<'_>, context: &mut Context) {
     let mut entity = entity::without_members(context.name.clone(), attributes);
     context.name.text = snake(&entity.name.text);
 
-    let Parts { items, members, transitions } = split_parts(cursor, &entity.name);
+    let Parts { mut items, members, transitions } = split_parts(cursor);
+    let initial = members.iter().find_map(|member| initial_state(member.rest()));
+    for item in &mut items {
+        quantify_self(item, &entity.name, initial);
+    }
     outside::all_items(cursor, items, context);
 
     let before = parser.problems();
@@ -77,7 +81,7 @@ struct Parts<'a> {
     transitions: Vec<Cursor<'a>>,
 }
 
-fn split_parts<'a>(cursor: &mut Cursor<'a>, machine: &Name) -> Parts<'a> {
+fn split_parts<'a>(cursor: &mut Cursor<'a>) -> Parts<'a> {
     let mut parts = Parts::default();
     while !cursor.is_empty() {
         let Some(keyword) = item_keyword(after_attributes(cursor.rest())) else {
@@ -90,17 +94,12 @@ fn split_parts<'a>(cursor: &mut Cursor<'a>, machine: &Name) -> Parts<'a> {
             continue;
         };
 
-        let Some(mut item) = cursor.next_item() else { break };
+        let Some(item) = cursor.next_item() else { break };
         if CONTEXT_ONLY.contains(&keyword) {
             let problem = Problem::new(Code::Syntax, item.location(), format!("a machine has no `{keyword}`"));
             let problem = problem.help("declare a `context` with an entity and commands");
             cursor.parser().recover::<()>(&item, Err(problem.into()));
             continue;
-        }
-        match keyword {
-            "always" | "eventually" => quantify_self(&mut item, "all", machine),
-            "never" | "reach" | "hazard" => quantify_self(&mut item, "some", machine),
-            _ => {}
         }
         parts.items.push(item);
     }
@@ -143,8 +142,29 @@ fn is_transition(tokens: &[TokenTree]) -> bool {
     is_parenthesis(second) || has_arrow || has_guard || has_states
 }
 
+/// The name after `initial` in the member `states`. Rules need it, and are parsed before the members.
+fn initial_state(member: &[TokenTree]) -> Option<&Ident> {
+    let words: Vec<&Ident> = member.iter().filter_map(as_word).collect();
+    let (first, states) = words.split_first()?;
+    if *first != "states" {
+        return None;
+    }
+    states.iter().skip_while(|word| **word != "initial").find(|word| **word != "initial" && **word != "final").copied()
+}
+
+fn as_word(token: &TokenTree) -> Option<&Ident> {
+    if let TokenTree::Ident(word) = token { Some(word) } else { None }
+}
+
 /// Rewrites a rule about `self` to one about all machines, or about some: `always name: all it in Radio: ...`.
-fn quantify_self(rule: &mut Cursor<'_>, quantifier: &str, machine: &Name) {
+fn quantify_self(rule: &mut Cursor<'_>, machine: &Name, initial: Option<&Ident>) {
+    let keyword = item_keyword(after_attributes(rule.rest()));
+    let quantifier = match keyword {
+        Some("always" | "eventually") => "all",
+        Some("never" | "reach" | "hazard") => "some",
+        _ => return,
+    };
+
     let mut words = NameSet::default();
     rule.collect_words(&mut words);
     let Some(colon) = rule.rest().iter().position(|token| is_punct(token, ':')) else { return };
@@ -157,11 +177,16 @@ fn quantify_self(rule: &mut Cursor<'_>, quantifier: &str, machine: &Name) {
     while words.contains(&row) {
         row.push('_');
     }
+    let token = |word: &str| TokenTree::from(Ident::new(word, head[colon].span()));
     let mut tokens = head.to_vec();
-    for word in [quantifier, &row, "in", &machine.text] {
-        tokens.push(Ident::new(word, head[colon].span()).into());
-    }
+    tokens.extend([quantifier, &row, "in", &machine.text].map(token));
     tokens.push(Punct::new(':', Spacing::Alone).into());
+
+    // "All machines are done" is true before the first exists. The author means each one, from its start on.
+    let is_plain_goal = keyword == Some("eventually") && !words.contains("leads") && !words.contains("forever");
+    if is_plain_goal && let Some(initial) = initial {
+        tokens.extend([token(&row), token("in"), initial.clone().into(), token("leads"), token("to")]);
+    }
     tokens.extend(with_self_as(&row, body.iter().cloned().collect()));
     rule.replace_rest(tokens);
 }
@@ -242,6 +267,7 @@ fn outcome(name: Name, guard: Option<ConditionDecl>, effects: Vec<EffectDecl>) -
         guard,
         effects,
         is_impossible: false,
+        is_implicit: false,
         whole: true,
     }
 }
@@ -345,7 +371,8 @@ fn add_refusals(machine: &Name, at: SpanId, context: &mut Context) {
     let error = name(format!("{machine}Refused"), at);
     for command in &mut context.commands {
         let reject = EffectDecl::Reject(at, error.clone(), Vec::new());
-        command.outcomes.push(outcome(name(REFUSED, command.name.at), None, vec![reject]));
+        let refusal = outcome(name(REFUSED, command.name.at), None, vec![reject]);
+        command.outcomes.push(OutcomeDecl { is_implicit: true, ..refusal });
     }
 
     let attributes = Attributes::default();

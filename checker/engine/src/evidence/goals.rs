@@ -1,7 +1,7 @@
 //! The goals of runs and of the solver: the coverage, examples and counterexamples that the searches have not found.
 
 use super::Evidence;
-use crate::report::internal::is_exempt_from_coverage;
+use crate::report::internal::Demands;
 use crate::rules::{Builtin, Kind, RuleId};
 use crate::state_graph::Cell;
 use selvedge_spec::internal::searched_condition;
@@ -59,26 +59,26 @@ impl Evidence<'_> {
             return goals;
         }
 
+        let demands = &self.setting.demands;
         for (index, command) in system.commands.iter().enumerate() {
             let id = CommandId(index);
             let entity = system.entity(command.entity);
-            let is_due = |outcome| !is_exempt_from_coverage(system, id, outcome);
-            let mut guards = command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref());
-            let has_sender = command.from.is_some() || !command.reads.is_empty();
-            if has_sender || guards.any(|guard| guard.relates_rows() || guard.reads_elements()) {
-                let missed = command.outcome_ids().filter(|it| is_due(*it) && !self.is_reached((id, *it)));
-                goals.extend(missed.map(|outcome| PathGoal::Outcome(id, outcome)));
-            } else {
-                let states = entity.state_ids().filter(|state| entity.facts[state.0].is_some()).map(Some);
-                for place in states.chain([None]) {
-                    let cells = command.answers.at(place).iter().filter(|it| is_due(**it)).map(|it| (id, place, *it));
-                    goals.extend(cells.filter(|cell| !self.found.cells.contains(cell)).map(PathGoal::Cell));
+            if Demands::has_cells(command) {
+                for place in entity.state_ids().map(Some).chain([None]) {
+                    let cells = command.answers.at(place).iter().map(|outcome| (id, place, *outcome));
+                    let missed = cells.filter(|cell| !self.found.cells.contains(cell) && demands.has_cell(*cell));
+                    goals.extend(missed.map(PathGoal::Cell));
                 }
+            } else {
+                let missed =
+                    command.outcome_ids().filter(|it| !self.is_reached((id, *it)) && demands.has_outcome(id, *it));
+                goals.extend(missed.map(|outcome| PathGoal::Outcome(id, outcome)));
             }
 
             for also in command.outcomes.iter().flat_map(|outcome| &outcome.also) {
                 if let Effect::Move(taken) = also.effect
                     && !self.found.moves.contains(&(also.entity().0, taken))
+                    && demands.has_move(also.entity(), taken)
                     && !goals.contains(&PathGoal::Move(also.entity(), taken))
                 {
                     goals.push(PathGoal::Move(also.entity(), taken));

@@ -2,7 +2,7 @@
 
 use crate::declaration::{CommandError, Declaration};
 use crate::options::Options;
-use crate::report::internal::with_system;
+use crate::report::internal::{Demands, with_system};
 use crate::rules::{RuleId, RuleRef};
 use crate::simulation::{MessageLogs, Run, Simulation};
 use crate::subject::{Interpreted, Opaque};
@@ -42,6 +42,7 @@ pub(crate) struct Setting<'a> {
     pub(crate) logs: &'a MessageLogs,
     /// The worlds in which runs start.
     pub(crate) first: &'a [World],
+    pub(crate) demands: Demands<'a>,
     pub(crate) started: Instant,
     /// True if the declaration has sets or operations on lists. Random runs then take the place of most searches.
     pub(crate) uses_elements: bool,
@@ -89,6 +90,7 @@ pub(super) fn with_setting<T>(
         places,
         logs,
         first,
+        demands: Demands::new(system),
         started: Instant::now(),
         uses_elements: uses_elements(system),
         uses_time: system.uses_time(),

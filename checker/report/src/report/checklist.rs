@@ -6,7 +6,8 @@ use crate::report::phrases::reason;
 use crate::report::{Extent, Report, RuleReport, VerdictScope};
 use crate::rules::{Builtin, Kind, rules_of};
 use crate::verdict::Verdict;
-use selvedge_spec::ir::{Due, ExemptPart, System};
+use selvedge_spec::internal::ExemptionOrigin;
+use selvedge_spec::ir::{ExemptPart, System};
 
 /// The subject of the entry which claims that the search was complete.
 const EXPLORATION: &str = "the exploration";
@@ -114,11 +115,13 @@ impl Report {
 fn exemptions(system: &System) -> Vec<(String, String)> {
     let mut all = Vec::new();
     for exemption in &system.exemptions {
+        match ExemptionOrigin::of(system, exemption) {
+            ExemptionOrigin::Implicit => continue,
+            ExemptionOrigin::Declared => {}
+        }
         let part = match exemption.part {
             ExemptPart::System => system.name.text.clone(),
             ExemptPart::Event(event) => system.events[event.0].name.text.clone(),
-            // The analysis adds this outcome, so the user has left nothing out.
-            ExemptPart::Outcome(command, Due::NOT_DUE) if system.command(command).due.is_some() => continue,
             ExemptPart::Outcome(command, outcome) => {
                 let command = system.command(command);
                 format!("{}.{}", command.name, command.outcome(outcome).name)

@@ -4,6 +4,7 @@ mod bound_values;
 mod cells;
 mod checklist;
 mod coverage;
+mod demands;
 mod first_row;
 mod flow;
 mod format;
@@ -51,7 +52,8 @@ pub use FoundHazard as Finding;
 #[doc(hidden)]
 pub mod internal {
     pub use super::checklist::{finding_of, judged, open_rules};
-    pub use super::coverage::{coverage_within, is_exempt_from_coverage};
+    pub use super::coverage::coverage_within;
+    pub use super::demands::Demands;
     pub use super::flow::{StepFlow, messages_in_flight};
     pub use super::html::sequence_diagram;
     pub use super::messages::siblings;

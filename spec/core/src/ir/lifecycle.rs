@@ -80,6 +80,16 @@ impl Entity {
     }
 }
 
+/// Returns the state into which an effect creates or moves a row.
+#[must_use]
+pub fn entered_state(entity: &Entity, effect: &Effect) -> Option<StateId> {
+    match effect {
+        Effect::Create | Effect::CreateIn(_) => Some(entity.created_in(effect)),
+        Effect::Move(id) => Some(entity.move_(*id).to),
+        Effect::Update | Effect::Keep | Effect::Delete | Effect::Reject { .. } => None,
+    }
+}
+
 /// A state of an entity.
 #[derive(Clone, Debug)]
 pub struct State {

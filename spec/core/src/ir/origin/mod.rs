@@ -10,12 +10,15 @@
 //! | `until` | the rule `reach BOUND.until within BOUND` | no declared name has a dot |
 //! | `impossible` | the rule `never COMMAND.OUTCOME` over steps | the same |
 //! | `every step` | a test of whether `before` and `after` exist | no other rule may have one |
+//! | a machine's `refused` | an exemption from coverage without a reason | `#[allow]` needs a reason |
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
+mod exemptions;
 mod rules;
 mod types;
 
+pub use exemptions::{ExemptionOrigin, implicit_refusal};
 pub use rules::{
     RuleOrigin, StepOrigin, certain_existence, every_step_condition, forbids_outcome, impossible_rule, until_name,
 };

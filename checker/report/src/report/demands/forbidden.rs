@@ -1,0 +1,89 @@
+//! The states and outcomes that a rule about single rows forbids, whatever the rest of the world is.
+//!
+//! The rule is evaluated on what is known of a row: its state, and the constants that an outcome writes into it.
+
+use selvedge_spec::internal::entered_state;
+use selvedge_spec::ir::{
+    Assignment, CommandId, Comparison, EntityId, Expr, Literal, OutcomeId, Root, RuleBody, RuleKind, Slot, StateId,
+    Step, System, ValueExpr,
+};
+
+/// What is known of a row.
+#[derive(Clone, Copy)]
+struct KnownRow<'a> {
+    entity: EntityId,
+    state: Option<StateId>,
+    sets: &'a [Assignment],
+}
+
+/// Returns true if every row in a state breaks a rule.
+pub(super) fn is_forbidden(system: &System, entity: EntityId, state: StateId) -> bool {
+    KnownRow { entity, state: Some(state), sets: &[] }.breaks_rule(system)
+}
+
+/// Returns true if the addressed row always breaks a rule after an outcome.
+pub(super) fn breaks_rule(system: &System, id: CommandId, outcome: OutcomeId) -> bool {
+    let command = system.command(id);
+    let outcome = command.outcome(outcome);
+    let state = entered_state(system.entity(command.entity), &outcome.effect);
+    let is_written = state.is_some() || !outcome.sets.is_empty();
+    is_written && KnownRow { entity: command.entity, state, sets: &outcome.sets }.breaks_rule(system)
+}
+
+impl<'a> KnownRow<'a> {
+    fn breaks_rule(self, system: &System) -> bool {
+        system.rules.iter().filter(|rule| rule.within.is_empty()).any(|rule| {
+            let RuleBody::World(Expr::Quantified { all, entity, body }) = &rule.body else { return false };
+            let claims_each_row = rule.kind == if *all { RuleKind::Always } else { RuleKind::Never };
+            claims_each_row && *entity == self.entity && self.value_of(body) == Some(!all)
+        })
+    }
+
+    /// Evaluates a condition on the row; `None` if the result depends on more.
+    fn value_of(self, condition: &Expr) -> Option<bool> {
+        match condition {
+            Expr::In(Root::Bound(0), states) => Some(states.contains(&self.state?)),
+            Expr::Not(inner) => self.value_of(inner).map(|value| !value),
+            Expr::All(parts) => join(parts.iter().map(|part| self.value_of(part)), false),
+            Expr::Any(parts) => join(parts.iter().map(|part| self.value_of(part)), true),
+            Expr::Implies(premise, conclusion) => {
+                join([self.value_of(premise).map(|value| !value), self.value_of(conclusion)], true)
+            }
+            Expr::Compare(Comparison::Eq, left, right) => Some(self.constant(left)? == self.constant(right)?),
+            Expr::Compare(Comparison::Ne, left, right) => Some(self.constant(left)? != self.constant(right)?),
+            other => Some(*self.constant(other)? == Literal::Bool(true)),
+        }
+    }
+
+    fn constant<'e>(self, operand: &'e Expr) -> Option<&'e Literal>
+    where
+        'a: 'e,
+    {
+        match operand {
+            Expr::Literal(literal) => Some(bare(literal)),
+            Expr::Path(path) if path.root == Root::Bound(0) => {
+                let [Step::Slot(Slot::Field(field))] = path.steps[..] else { return None };
+                let written = self.sets.iter().find(|set| set.field == field)?;
+                if let ValueExpr::Literal(literal) = &written.value { Some(bare(literal)) } else { None }
+            }
+            _ => None,
+        }
+    }
+}
+
+/// Joins the values of a chain, which one part with the `deciding` value decides.
+fn join(values: impl IntoIterator<Item = Option<bool>>, deciding: bool) -> Option<bool> {
+    let mut joined = Some(!deciding);
+    for value in values {
+        if value == Some(deciding) {
+            return value;
+        }
+        joined = joined.and(value);
+    }
+    joined
+}
+
+/// Unwraps the constant of a newtype.
+pub(super) fn bare(literal: &Literal) -> &Literal {
+    if let Literal::Newtype(_, inner) = literal { bare(inner) } else { literal }
+}

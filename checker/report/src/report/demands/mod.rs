@@ -1,0 +1,149 @@
+//! The outcomes, cells, moves and states that some path has to reach: those that the author has written, and wants.
+//!
+//! With `never panics: self in Panicked`, no path has to reach `Panicked`, nor the transitions into it or out of it.
+//! Such items are *waived*. Waiving one cannot hide a fault in a rule: a path that reaches it is judged like any other.
+
+mod forbidden;
+mod overflow;
+
+use crate::rules::Builtin;
+use crate::steps::Cell;
+use forbidden::{breaks_rule, is_forbidden};
+use overflow::guards_against_overflow;
+use selvedge_spec::internal::entered_state;
+use selvedge_spec::ir::{Change, Command, CommandId, Effect, EntityId, EventId, MoveId, OutcomeId, StateId, System};
+use std::collections::BTreeSet;
+
+/// What the coverage of a declaration has to contain.
+#[derive(Debug)]
+pub struct Demands<'a> {
+    system: &'a System,
+    /// The outcomes that are allowed never to answer, or that a rule forbids.
+    excused: BTreeSet<(CommandId, OutcomeId)>,
+    waived_states: BTreeSet<(EntityId, StateId)>,
+}
+
+impl<'a> Demands<'a> {
+    /// Derives the demands of a system as it is declared.
+    #[must_use]
+    pub fn new(system: &'a System) -> Self {
+        let mut demands = Self { system, excused: BTreeSet::new(), waived_states: BTreeSet::new() };
+        for (id, outcome) in outcomes(system) {
+            if system.is_exempt(Builtin::EveryOutcomeReached.name(), id, outcome) || breaks_rule(system, id, outcome) {
+                demands.excused.insert((id, outcome));
+            }
+        }
+
+        // A valid declaration has `#[allow(unreachable_state)]` on a state without facts.
+        for (entity, state) in states(system) {
+            if system.entity(entity).facts[state.0].is_none() || is_forbidden(system, entity, state) {
+                demands.waived_states.insert((entity, state));
+            }
+        }
+
+        // Waiving a state waives the outcomes that need it, and so perhaps the next state.
+        if !demands.excused.is_empty() || !demands.waived_states.is_empty() {
+            while let Some(state) = states(system).find(|(entity, state)| demands.is_cut_off(*entity, *state)) {
+                demands.waived_states.insert(state);
+            }
+        }
+        demands
+    }
+
+    /// Returns true if some row has to be in a state.
+    #[must_use]
+    pub fn has_state(&self, entity: EntityId, state: StateId) -> bool {
+        !self.waived_states.contains(&(entity, state))
+    }
+
+    /// Returns true if some row has to take a move.
+    #[must_use]
+    pub fn has_move(&self, entity: EntityId, id: MoveId) -> bool {
+        let takes_it =
+            |change: &Change<'_>| change.entity == entity && matches!(change.effect, Effect::Move(it) if *it == id);
+        let declared = self.system.entity(entity).move_(id);
+        self.outcomes_with(&takes_it).any(|(command, outcome)| self.is_wanted(command, outcome))
+            && self.has_state(entity, declared.to)
+            && declared.from.iter().any(|state| self.has_state(entity, *state))
+    }
+
+    /// Returns true if an outcome has to answer.
+    #[must_use]
+    pub fn has_outcome(&self, id: CommandId, outcome: OutcomeId) -> bool {
+        let command = self.system.command(id);
+        self.is_wanted(id, outcome)
+            && !is_precaution(self.system, command, outcome)
+            && !guards_against_overflow(self.system, command, outcome)
+    }
+
+    /// Returns true if an outcome has to answer in a state, or without a row.
+    #[must_use]
+    pub fn has_cell(&self, (id, place, outcome): Cell) -> bool {
+        let command = self.system.command(id);
+        Self::has_cells(command)
+            && self.has_outcome(id, outcome)
+            && place.is_none_or(|it| self.has_state(command.entity, it))
+    }
+
+    /// Returns true if the outcomes of a command have to answer in each state in which the analysis expects them.
+    ///
+    /// Where guards read other rows or a list, it expects too many. A command with a sender need not ever meet its row in
+    /// each state.
+    #[must_use]
+    pub fn has_cells(command: &Command) -> bool {
+        let mut guards = command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref());
+        !has_sender(command) && !guards.any(|guard| guard.relates_rows() || guard.reads_elements())
+    }
+
+    /// Returns true unless an outcome is excused, or needs a row in a waived state.
+    fn is_wanted(&self, id: CommandId, outcome: OutcomeId) -> bool {
+        let command = self.system.command(id);
+        let states = self.system.entity(command.entity).state_ids().filter(|it| self.has_state(command.entity, *it));
+        let mut places = states.map(Some).chain([None]);
+        !self.excused.contains(&(id, outcome)) && places.any(|place| command.answers.at(place).contains(&outcome))
+    }
+
+    /// Returns true for a state that is not yet waived, although all outcomes that lead into it are.
+    fn is_cut_off(&self, id: EntityId, state: StateId) -> bool {
+        let entity = self.system.entity(id);
+        let enters = |change: &Change<'_>| change.entity == id && entered_state(entity, change.effect) == Some(state);
+        let mut ways = self.outcomes_with(&enters).peekable();
+        self.has_state(id, state) && ways.peek().is_some() && !ways.any(|(command, it)| self.is_wanted(command, it))
+    }
+
+    fn outcomes_with(&self, is_sought: &dyn Fn(&Change<'_>) -> bool) -> impl Iterator<Item = (CommandId, OutcomeId)> {
+        outcomes(self.system).filter(move |(id, outcome)| {
+            let command = self.system.command(*id);
+            command.outcome(*outcome).changes(command.entity).any(|change| is_sought(&change))
+        })
+    }
+}
+
+fn outcomes(system: &System) -> impl Iterator<Item = (CommandId, OutcomeId)> {
+    let commands = system.commands.iter().enumerate();
+    commands.flat_map(|(index, command)| command.outcome_ids().map(move |outcome| (CommandId(index), outcome)))
+}
+
+fn states(system: &System) -> impl Iterator<Item = (EntityId, StateId)> {
+    let entities = system.entities.iter().enumerate();
+    entities.flat_map(|(index, entity)| entity.state_ids().map(move |state| (EntityId(index), state)))
+}
+
+fn has_sender(command: &Command) -> bool {
+    command.from.is_some() || !command.reads.is_empty()
+}
+
+/// Returns true for an outcome that a command may have only for messages that its sender never sends.
+fn is_precaution(system: &System, command: &Command, outcome: OutcomeId) -> bool {
+    let changes_nothing = !command.outcome(outcome).changes_rows();
+    let needs_absent_row = !command.answers.states.iter().any(|answers| answers.contains(&outcome));
+    if has_sender(command) && needs_absent_row && changes_nothing {
+        return true;
+    }
+
+    // The outbox sends the service neither repeats nor messages out of order. The last outcome has to answer whatever is left.
+    let is_own_event = |event: EventId| system.boundary.is_none_or(|own| event.0 < own.events);
+    let is_routed =
+        !system.is_outside(command.entity) && command.from.iter().filter_map(|from| from.event).any(is_own_event);
+    is_routed && (changes_nothing || outcome.0 + 1 == command.outcomes.len())
+}
