@@ -1,6 +1,7 @@
 //! Tests of generated code: typed calls, stores, views and the wire format.
 
 mod checkout;
+mod computed;
 mod formats;
 mod forum;
 mod generated_api;

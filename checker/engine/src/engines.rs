@@ -1,6 +1,8 @@
 //! The engines as a user chooses them. Each leaves a declaration with time to the zones.
 
 use crate::explored::Explored;
+#[cfg(feature = "stateright")]
+use crate::search::Stateright;
 use crate::search::{BreadthFirst, Engine, Exact};
 use crate::task::Task;
 use crate::zones::{self, Shortcuts};
@@ -22,7 +24,7 @@ impl Engine for Exact {
 }
 
 #[cfg(feature = "stateright")]
-impl Engine for crate::search::Stateright {
+impl Engine for Stateright {
     fn explore(&self, task: &Task) -> Result<Explored, String> {
         if task.system.uses_time() { zones::explore(task, Shortcuts::None) } else { Self::search(task) }
     }

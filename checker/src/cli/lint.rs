@@ -55,8 +55,10 @@ fn warn_of_collisions(declaration: &Declaration) {
         let (line, column) = analysis.spans.position(problem.at);
         let help = problem.help.as_deref().unwrap_or_default();
         output::complain(&format!(
-            "warning: {}:{line}:{column}: {}, so `lifecycle!` refuses this file: {help}",
-            declaration.path, problem.message
+            "warning: {}:{line}:{}: {}, so `lifecycle!` refuses this file: {help}",
+            declaration.path,
+            column + 1,
+            problem.message
         ));
     }
 }

@@ -77,9 +77,13 @@ fn old_values_are_not_assumed_to_fit_a_rust_type() {
 #[test]
 fn lint_warns_of_names_that_only_the_macro_refuses() {
     let scratch = Scratch::new("collision");
-    scratch.file("seat.life", "machine Seat {\n    row: Int = 0;\n    states initial final Free;\n}\n");
+    for (members, warning) in
+        [("row: Int = 0;", "2:5: the field `row`"), ("newtype key(Int); place: key = 0;", "2:13: the type `key`")]
+    {
+        scratch.file("seat.life", &format!("machine Seat {{\n    {members}\n    states initial final Free;\n}}\n"));
 
-    let ran = run_in(scratch.directory(), &["lint", "seat.life"]);
-    assert_eq!(ran.exit, 0, "{}", ran.err);
-    assert!(ran.err.starts_with("warning: seat.life:2:5: the field `row`"), "{}", ran.err);
+        let ran = run_in(scratch.directory(), &["lint", "seat.life"]);
+        assert_eq!(ran.exit, 0, "{}", ran.err);
+        assert!(ran.err.starts_with(&format!("warning: seat.life:{warning}")), "{}", ran.err);
+    }
 }

@@ -28,6 +28,8 @@ fn values_of(system: &System, ty: &Type) -> Vec<Value> {
         Type::Int => (-1..=3).map(Value::Int).collect(),
         Type::Ref(entity) => keys(system, *entity),
         Type::String => vec![Value::text("B"), Value::text("a")],
+        // Only such a list lets a record contain itself.
+        Type::List(item) if contains_own_list(system, item) => vec![Value::List([].into())],
         Type::List(item) | Type::Set(item) => {
             let items = values_of(system, item);
             [&[], &items[..1], &items[1..2], &items[..2]].map(|items| Value::List(items.into())).into()
@@ -46,9 +48,14 @@ fn values_of(system: &System, ty: &Type) -> Vec<Value> {
     }
 }
 
-/// Three numbers, or the records of the bound.
+fn contains_own_list(system: &System, ty: &Type) -> bool {
+    let Some(TypeKind::Record(fields)) = system.underlying_kind(ty) else { return false };
+    fields.iter().any(|field| matches!(&field.ty, Type::List(item) if **item == *ty))
+}
+
+/// Three numbers, or the keys of the bound.
 fn keys(system: &System, entity: EntityId) -> Vec<Value> {
-    match system.underlying_type(system.identity(entity)) {
+    match system.identity(entity) {
         Type::Int => (1..=3).map(Value::Int).collect(),
         _ => system.bounds[0].keys[entity.0].iter().map(Value::from).collect(),
     }

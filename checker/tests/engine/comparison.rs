@@ -21,6 +21,26 @@ fn right_code_passes_although_a_rule_is_false_and_the_outcomes_that_did_not_answ
 }
 
 #[test]
+fn an_outcome_that_needs_no_path_is_named_too() {
+    let allowed =
+        format!("#[allow(every_outcome_reached, reason = \"too far\")]\n{}", &GATES[GATES.find("context").unwrap()..]);
+    assert_eq!(compared(allowed), Ok(vec!["Swipe.worn".to_owned()]));
+}
+
+mod seats {
+    selvedge::lifecycle!(file = "tests/engine/seats.life");
+}
+
+#[test]
+fn computed_keys_are_compared_at_both_ends_of_their_range() {
+    for (compiled, clamped) in [("input.id - 1", "max(input.id - 1, 0)"), ("input.id + 1", "min(input.id + 1, 255)")] {
+        let text = include_str!("seats.life").replace(compiled, clamped).leak();
+        let system = GeneratedSystem::new::<seats::SeatStore>("seats", "seats.life", text, "SeatStore");
+        assert!(catch_unwind(|| system.assert_matches_declaration()).is_err(), "{clamped}");
+    }
+}
+
+#[test]
 fn each_kind_of_difference_fails_with_its_path() {
     for (compiled, declared, rule) in [
         ("input.level > 7", "input.level >= 7", "one_outcome"),

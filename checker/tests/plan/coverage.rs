@@ -55,7 +55,9 @@ fn an_allow_works_on_a_transition_a_state_and_a_machine() {
 fn what_a_rule_forbids_needs_no_path() {
     for rule in ["never jams: self in Jammed;", "always runs: self in {Shut, Open, Mended};"] {
         let text = valve("", "", &[rule]);
-        assert_verdict(&text, Verdict::Holds);
+        let report = planned(&text, &without_solver());
+        assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
+        assert!(shown(&report).contains("break a rule: Jam.jammed"), "{}", shown(&report));
         assert_verdict(&text.replace("left = 2, right = 2", "left = 2"), Verdict::Violated);
     }
 }
@@ -100,6 +102,10 @@ fn only_a_guard_at_the_far_end_of_a_type_needs_no_path() {
     };
     assert_verdict(&counter(u32::MAX), Verdict::Holds);
     assert_verdict(&counter(8), Verdict::Vacuous);
+
+    // This guard is near the end of the type only by chance.
+    let unrelated = counter(255).replace("self.count == 255", "self.count == 7 && input.id == 255");
+    assert_verdict(&unrelated, Verdict::Vacuous);
 }
 
 #[test]

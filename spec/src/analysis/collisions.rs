@@ -9,7 +9,7 @@ use super::scope::GlobalScope;
 use crate::code::Code;
 use crate::diagnostics::Problem;
 use crate::extras::Extras;
-use crate::ir::{CommandId, Entity, Name, SpanId, System};
+use crate::ir::{CommandId, Entity, Name, SpanId, System, TypeKind};
 use crate::name_map::NameMap;
 use crate::spelling::{pascal, snake};
 
@@ -30,6 +30,12 @@ const STORE_METHODS: [&str; 4] = ["new", "execute", "len", "is_empty"];
 
 /// Generated methods of a store for the rows of one entity. With several entities, their name follows after `_`.
 const TABLE_METHODS: [&str; 6] = ["get", "insert", "remove", "iter", "slot", "at"];
+
+/// Variables of every expansion. Rust would take them for patterns if a newtype had their name.
+const VARIABLES: [&str; 20] = [
+    "any", "command", "data", "doc", "entity", "error", "event", "f", "from", "hasher", "input", "key", "name",
+    "other", "outcome", "reply", "row", "state", "typed", "value",
+];
 
 /// A Rust namespace: the origin of each name, and its location if it is declared.
 struct Namespace<'a> {
@@ -81,6 +87,15 @@ pub(super) fn check(system: &System, extras: &Extras, by_entity: &[Vec<CommandId
     }
     store_methods(system, scope);
     outcomes(system, scope);
+    constructors(system, scope);
+}
+
+/// The constructors of newtypes, which share the namespace of variables.
+fn constructors(system: &System, scope: &GlobalScope<'_>) {
+    let mut space = Namespace::new(scope, &VARIABLES, "the expansion's own variable");
+    for def in system.types.iter().filter(|def| matches!(def.kind, TypeKind::Newtype(..))) {
+        space.add(def.name.text.clone(), "type", &def.name);
+    }
 }
 
 /// Items at the top of the module. Modules share their namespace.

@@ -74,7 +74,10 @@ impl<'a> SmtSolver<'a> {
     pub(super) fn start(options: &'a Options, started: Instant) -> Result<Self, String> {
         let program = options.unbounded.solver.as_deref().unwrap_or(Path::new("z3"));
         let fail = |error: String| {
-            format!("cannot run `{}`: {error}. Install Z3, or name the program with `--solver`", program.display())
+            format!(
+                "cannot run `{}`: {error}. Install Z3 (`apt install z3`, `brew install z3`), or name the program with `--solver`",
+                program.display()
+            )
         };
         let spawned =
             Command::new(program).arg("-in").stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn();

@@ -7,10 +7,13 @@ use super::with_runs;
 use crate::declaration::{CommandError, Declaration};
 use crate::evidence::MakeSubject;
 use crate::options::Options;
-use crate::report::Style;
 use crate::report::internal::violation_text;
+use crate::report::{Report, Style};
 use crate::rules::Builtin;
 use crate::verdict::Verdict;
+use selvedge_spec::internal::{ExemptionOrigin, forbids_outcome};
+use selvedge_spec::ir::{CommandId, ExemptPart, OutcomeId, RuleBody, System};
+use std::collections::BTreeSet;
 
 /// The fewest runs. There are more while some outcome has not answered.
 const RUNS: usize = 200;
@@ -51,7 +54,31 @@ pub(crate) fn compare(declaration: &Declaration, make: MakeSubject<'_>) -> Resul
     let first = violated.min_by_key(|rule| rule.path.as_ref().map_or(0, Vec::len));
     let style = Style { colour: false, width: 100, verbose: false };
     let difference = first.map(|rule| violation_text(&report, rule, style));
-    Ok(Comparison { difference, unexecuted: report.coverage.outcomes.missing })
+    Ok(Comparison { difference, unexecuted: unexecuted(&report) })
+}
+
+/// Names the written outcomes that have not answered. Unlike the coverage, it also has those that need no path.
+fn unexecuted(report: &Report) -> Vec<String> {
+    let system = report.declaration.system.as_declared();
+    let answered: BTreeSet<_> = report.coverage.reached.cells.iter().map(|(id, _, outcome)| (*id, *outcome)).collect();
+
+    let mut names = Vec::new();
+    for (index, command) in system.commands.iter().enumerate().filter(|(_, it)| !system.is_outside(it.entity)) {
+        let id = CommandId(index);
+        let missed = command.outcome_ids().filter(|it| !answered.contains(&(id, *it)) && is_written(system, id, *it));
+        names.extend(missed.map(|outcome| format!("{}.{}", command.name, command.outcome(outcome).wire)));
+    }
+    names
+}
+
+/// Returns false for an outcome that is implicit, or declared as impossible.
+fn is_written(system: &System, id: CommandId, outcome: OutcomeId) -> bool {
+    let mut exemptions = system.exemptions.iter().filter(|it| it.part == ExemptPart::Outcome(id, outcome));
+    let is_implicit = exemptions.any(|it| ExemptionOrigin::of(system, it) == ExemptionOrigin::Implicit);
+    let is_impossible = system.rules.iter().filter(|rule| forbids_outcome(rule)).any(
+        |rule| matches!(&rule.body, RuleBody::Step(body) if body.command == Some(id) && body.outcome == Some(outcome)),
+    );
+    !is_implicit && !is_impossible
 }
 
 /// Returns true for the name of a rule that right code satisfies, whatever the design is.

@@ -15,7 +15,7 @@ use selvedge_spec::internal::searched_condition;
 use selvedge_spec::internal::values::nth;
 use selvedge_spec::internal::{Lengths, RustType, constants_in, outcome_conditions};
 use selvedge_spec::interpret::{Input, Row, Value, World, admits};
-use selvedge_spec::ir::{Command, CommandId, EntityId, Field, IntRange, Outcome, System, Type};
+use selvedge_spec::ir::{Command, CommandId, EntityId, Expr, Field, IntRange, Outcome, Path, Root, System, Type};
 use std::collections::BTreeSet;
 
 /// The choices of a style for the number of keys of an entity.
@@ -52,6 +52,10 @@ pub(crate) struct RandomInputs<'a> {
     words: usize,
     /// True if numbers can be large.
     is_wide: bool,
+    /// True if a guard names a row by a computed number, which can leave the range of the key.
+    computes_keys: bool,
+    /// True while a key at the ends of its range is being drawn.
+    is_at_end: bool,
     /// The groups of related entities, if a run has to keep to one of them to get far.
     groups: Vec<BTreeSet<EntityId>>,
     /// The share of steps before which time passes, in sixteenths; `None` without time.
@@ -79,6 +83,8 @@ impl<'a> RandomInputs<'a> {
             commands: Vec::new(),
             words: 1,
             is_wide: false,
+            computes_keys: computes_keys(system),
+            is_at_end: false,
             groups,
             waits,
             deliveries,
@@ -277,6 +283,10 @@ impl<'a> RandomInputs<'a> {
 
     /// Draws a number for a type with this range. The caller clamps it.
     fn number(&mut self, low: i128, high: i128, world: &World) -> i128 {
+        if self.is_at_end {
+            return self.one_of(&[low, high, high - 1]);
+        }
+
         let small = low.max(0) + self.random.i128(0..=self.scale);
         let offset = self.one_of(&[0, 0, 0, 1, -1]);
         let special = match self.random.u8(..16) {
@@ -298,6 +308,17 @@ impl<'a> RandomInputs<'a> {
     }
 }
 
+fn computes_keys(system: &System) -> bool {
+    let mut is_found = false;
+    let mut visit = |path: &Path| {
+        is_found |=
+            matches!(&path.root, Root::Key(_, key) if key.contains(|part| matches!(part, Expr::Arithmetic(..))));
+    };
+    let outcomes = system.commands.iter().flat_map(|command| &command.outcomes);
+    outcomes.flat_map(outcome_conditions).for_each(|condition| condition.visit_paths(&mut visit));
+    is_found
+}
+
 impl<'a> DrawValues<'a> for RandomInputs<'a> {
     fn key(&mut self, system: &'a System, entity: EntityId, world: &World) -> Value {
         let ty = system.identity(entity);
@@ -308,6 +329,12 @@ impl<'a> DrawValues<'a> for RandomInputs<'a> {
                 let scale = std::mem::replace(&mut self.scale, 3);
                 let key = self.value(system, ty, world);
                 self.scale = scale;
+                key
+            }
+            8..11 if self.computes_keys && self.is_wide => {
+                self.is_at_end = true;
+                let key = self.value(system, ty, world);
+                self.is_at_end = false;
                 key
             }
             1..8 if rows > 0 => world.rows(entity).nth(self.random.usize(..rows)).expect("a row").key.clone(),

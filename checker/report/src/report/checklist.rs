@@ -2,6 +2,7 @@
 
 use crate::checklist::{Checklist, Finding};
 use crate::numbers::plural;
+use crate::report::demands::Demands;
 use crate::report::phrases::reason;
 use crate::report::{Extent, Report, RuleReport, VerdictScope};
 use crate::rules::{Builtin, Kind, rules_of};
@@ -41,6 +42,10 @@ impl Report {
         for (subject, cause) in exemptions(system) {
             let entry = list.add(subject);
             list.record(entry, Finding::LeftOut { cause });
+        }
+        for outcome in self.forbidden_outcomes() {
+            let entry = list.add(format!("{} for {outcome}", Builtin::EveryOutcomeReached.name()));
+            list.record(entry, Finding::LeftOut { cause: "it would break a rule".to_owned() });
         }
         for command in self.left_out_commands() {
             let entry = list.add(format!("the command {command}"));
@@ -98,6 +103,14 @@ impl Report {
             _ if self.steps == 0 => Finding::Vacuous { cause: "no command was executed".to_owned() },
             _ => Finding::Established { scope: self.worlds_text() },
         }
+    }
+
+    /// Lists the outcomes that need no path, because they would break a rule. If one has a path, that violation says enough.
+    pub(super) fn forbidden_outcomes(&self) -> Vec<String> {
+        if self.rules.iter().any(|rule| rule.verdict == Verdict::Violated) {
+            return Vec::new();
+        }
+        Demands::forbidden_outcomes(self.declaration.system.as_declared())
     }
 
     /// Returns the finding for a rule that does not apply.

@@ -5,6 +5,7 @@
 
 use super::command_in_state::{CommandInState, error_struct};
 use super::effects::event_type;
+use super::replies::row_member;
 use crate::expand::scope::{Scope, docs, expand_eq, list_names};
 use proc_macro2::TokenStream;
 use quote::quote;
@@ -42,7 +43,7 @@ fn expand_variant(outcome: &Outcome, command: &CommandInState<'_>, scope: &Scope
     let ident = scope.pascal(&outcome.name);
     let variant_docs = docs(&outcome.docs, &format!("`{}`: {}.", outcome.wire, describe_effect(outcome, command)));
     let row = expand_row_type(outcome, command, scope).map(|ty| {
-        let field = scope.snake(&command.entity.name);
+        let field = row_member(command.entity, outcome, scope);
         let docs = docs("", "The row after the command.");
         quote!(#docs #field: #ty,)
     });

@@ -2,9 +2,9 @@
 
 use super::command_in_state::{CommandInState, event_struct};
 use crate::expand::scope::{Scope, docs, order_derives};
-use proc_macro2::{Literal, TokenStream};
-use quote::quote;
-use selvedge_spec::ir::{Command, Outcome};
+use proc_macro2::{Ident, Literal, TokenStream};
+use quote::{format_ident, quote};
+use selvedge_spec::ir::{Command, Entity, Outcome};
 
 /// `pub enum Outcome`: every outcome of every command.
 pub(crate) fn expand_flat_outcome_enum(scope: &Scope<'_>) -> TokenStream {
@@ -93,6 +93,12 @@ pub(super) fn expand_reply_conversion(command: &CommandInState<'_>, scope: &Scop
 /// The field of a typed outcome that has the value of the variable `event`, for a pattern or a literal.
 pub(crate) fn event_member(outcome: &Outcome) -> Option<TokenStream> {
     outcome.emits.as_ref().map(|_| if outcome.more_emits.is_empty() { quote!(event,) } else { quote!(events: event,) })
+}
+
+/// The member of an outcome's variant that holds the row. It has the name of the entity, unless the events have that.
+pub(crate) fn row_member(entity: &Entity, outcome: &Outcome, scope: &Scope<'_>) -> Ident {
+    let name = scope.snake(&entity.name);
+    if name == "events" && !outcome.more_emits.is_empty() { format_ident!("row") } else { name }
 }
 
 /// `Reply::accepted(..)` with the events of the addressed row, which are in the variable `event`.

@@ -5,7 +5,7 @@ use super::describe::outcome_list;
 use super::effects::{effect_method, now_argument};
 use super::machine::{expand_constructors, expand_transition};
 use super::outcome_enums::describe_states;
-use super::replies::event_member;
+use super::replies::{event_member, row_member};
 use super::signatures::expand_keyless_method;
 use super::touched_rows::is_multi_row;
 use crate::expand::expressions::addressed_row::AddressedRow;
@@ -153,7 +153,7 @@ fn expand_method_outcome(outcome: &Outcome, command: &CommandInState<'_>, scope:
     let variant = scope.pascal(&outcome.name);
     let path = quote!(#outcome_enum::#variant);
     let typed_row = scope.ident(&command.entity.name);
-    let field = scope.snake(&command.entity.name);
+    let field = row_member(command.entity, outcome, scope);
     let effect = effect_method(outcome, scope);
     let event = event_member(outcome);
     let now = now_argument(outcome);
@@ -234,7 +234,7 @@ fn expand_function_outcome(outcome: &Outcome, command: &CommandInState<'_>, scop
 
     let outcome_enum = command.outcome_enum(scope);
     let typed_row = scope.ident(&command.entity.name);
-    let field = scope.snake(&command.entity.name);
+    let field = row_member(command.entity, outcome, scope);
     let effect = effect_method(outcome, scope);
     let event = event_member(outcome);
     let now = now_argument(outcome);

@@ -118,8 +118,8 @@ fn expand_comparison<'a>(
         return quote!(#left #operator #right);
     }
     // A constant is compared without its newtypes, so the other operand is unwrapped as many times.
-    // Newtypes have no order, and numbers over rows are plain integers.
-    let is_plain = |side: &Expr| matches!(side, Expr::Count(_) | Expr::Sum(..));
+    // Newtypes have no order, and numbers over rows are plain integers. So is a computation with a constant result.
+    let is_plain = |side: &Expr| matches!(side, Expr::Count(_) | Expr::Sum(..) | Expr::Literal(Literal::Int(_)));
     let is_equality = matches!(comparison, Comparison::Eq | Comparison::Ne) && !is_plain(left) && !is_plain(right);
     let depth = |side| if is_equality { newtype_depth(side) } else { wrapped_depth(side, roots, scope) };
     let depth = depth(left).max(depth(right));

@@ -6,8 +6,8 @@ use super::place::{Form, Place, Roots, expand_path, record_fields};
 use crate::expand::scope::Scope;
 use proc_macro2::{Literal as Token, TokenStream};
 use quote::quote;
-use selvedge_spec::internal::timestamps_of_max;
-use selvedge_spec::ir::{Arithmetic, Expr, Literal, Time, Type};
+use selvedge_spec::internal::{range, timestamps_of_max};
+use selvedge_spec::ir::{Arithmetic, Expr, IntRange, Literal, Time, Type};
 
 /// Returns true if an operand is computed.
 pub(super) fn is_computed(operand: &Expr) -> bool {
@@ -77,15 +77,51 @@ fn expand_timestamp<'a>(operand: &Expr, roots: &Roots<'a>, scope: &Scope<'a>) ->
     }
 }
 
-/// Expands a constant or computed key. The flag is false if the value is an `Option`: a number beyond 64 bits is no
-/// key.
+/// Expands a constant or computed key. The flag is false if the value is an `Option`.
+///
+/// A number beyond the range of its type is no key. Narrowing it would give the key of another row: `Seat[0 - 1]`
+/// would be `Seat[0]`.
 pub(super) fn expand_key<'a>(key: &Expr, ty: &'a Type, roots: &Roots<'a>, scope: &Scope<'a>) -> (TokenStream, bool) {
-    if matches!(key, Expr::Literal(_) | Expr::Record(..)) {
-        return (expand_key_part(key, ty, roots, scope), true);
+    if !matches!(key, Expr::Literal(_) | Expr::Record(..)) {
+        let number = expand_number(key, roots, scope);
+        let fits = expand_range_test(&widen(&quote!(*key)), ty, scope).map(|fits| quote!(.filter(|key| #fits)));
+        let wrapped = wrap(quote!(key), ty, scope);
+        return (quote!(::core::primitive::i64::try_from(#number).ok() #fits .map(|key| #wrapped)), false);
     }
-    let number = expand_number(key, roots, scope);
-    let wrapped = wrap(quote!(key), ty, scope);
-    (quote!(::core::primitive::i64::try_from(#number).ok().map(|key| #wrapped)), false)
+
+    let value = expand_key_part(key, ty, roots, scope);
+    let tests = expand_range_tests(key, ty, roots, scope);
+    if tests.is_empty() {
+        return (value, true);
+    }
+    (quote!(::core::primitive::bool::then(#(#tests)&&*, || #value)), false)
+}
+
+/// Tests each computed number in a key that may lie beyond the range of its type.
+fn expand_range_tests<'a>(part: &Expr, ty: &'a Type, roots: &Roots<'a>, scope: &Scope<'a>) -> Vec<TokenStream> {
+    match part {
+        Expr::Record(_, values) => {
+            let parts = record_fields(ty, scope).iter().zip(values);
+            let present = parts.filter_map(|(field, value)| Some((value.as_ref()?, &field.ty)));
+            present.flat_map(|(value, ty)| expand_range_tests(value, ty, roots, scope)).collect()
+        }
+        Expr::Literal(Literal::Int(_)) | Expr::Count(_) | Expr::Sum(..) => {
+            Vec::from_iter(expand_range_test(&expand_number(part, roots, scope), ty, scope))
+        }
+        _ if is_computed(part) => Vec::from_iter(expand_range_test(&expand_number(part, roots, scope), ty, scope)),
+        // A path or a written constant has the type already.
+        _ => Vec::new(),
+    }
+}
+
+/// Tests if an `i128` is a value of a type; `None` unless the type is a number with a range.
+fn expand_range_test(number: &TokenStream, ty: &Type, scope: &Scope<'_>) -> Option<TokenStream> {
+    let IntRange { low, high } = range(scope.system, ty);
+    if (low, high) == (i64::MIN, i64::MAX) {
+        return None;
+    }
+    let [low, high] = [low, high].map(|end| Token::i128_suffixed(end.into()));
+    Some(quote!((#low..=#high).contains(&#number)))
 }
 
 /// Expands a key that is constant or built of its fields, or one of these. The declaration proves that all it reads is present.

@@ -8,7 +8,7 @@
 
 use super::state_match::{execute_method, expand_state_match};
 use crate::expand::commands::command_in_state::{CommandInState, error_struct};
-use crate::expand::commands::replies::{event_member, expand_accepted};
+use crate::expand::commands::replies::{event_member, expand_accepted, row_member};
 use crate::expand::scope::{Now, Scope};
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
@@ -107,10 +107,10 @@ fn expand_accepting_arms(command: &CommandInState<'_>, takes_row: bool, scope: &
         return None;
     }
     let outcome_enum = command.outcome_enum_path(scope);
-    let field = scope.snake(&command.entity.name);
     let rows = scope.rows_field(command.entity);
     let arms = command.accepting().into_iter().map(|outcome| {
         let variant = scope.pascal(&outcome.name);
+        let field = row_member(command.entity, outcome, scope);
         let (binding, reply) = (event_member(outcome), expand_accepted(command.command, outcome, scope));
         if matches!(outcome.effect, Effect::Delete) {
             quote! {
@@ -190,12 +190,12 @@ fn expand_absent(command: &CommandInState<'_>, scope: &Scope<'_>) -> TokenStream
     }
 
     let function = command.function_path(scope);
-    let field = scope.snake(&command.entity.name);
     let outcome_enum = command.outcome_enum_path(scope);
     let rows = scope.rows_field(command.entity);
 
     let arms = command.accepting().into_iter().map(|outcome| {
         let variant = scope.pascal(&outcome.name);
+        let field = row_member(command.entity, outcome, scope);
         let (binding, reply) = (event_member(outcome), expand_accepted(command.command, outcome, scope));
         if outcome.effect.creates() {
             quote! {

@@ -23,6 +23,9 @@ pub(super) fn add(draft: &mut Draft) {
     search_own_tenant(draft);
     if draft.has(Construct::DistinctKeys) {
         tell_keys_apart(draft);
+        if draft.has(Construct::RelatedRows) && !draft.has(Construct::Tenants) && draft.one_in(3) {
+            add_seats(draft);
+        }
     }
 }
 
@@ -155,6 +158,25 @@ fn add_links(draft: &mut Draft) {
             "(some w in Link: all v in Link: w.id.two <is> v.id.two)",
         ],
     );
+}
+
+/// Adds an entity with keys at the ends of a Rust integer, and a command that looks for a neighbour beyond them.
+fn add_seats(draft: &mut Draft) {
+    let (numbers, step) = draft.one_of(&[([0, 1, 2, 255], "- 1"), ([255, 254, 253, 0], "+ 1")]);
+    let is_record = draft.has(Construct::BuiltKeys);
+    if is_record {
+        draft.define("SeatKey", "record SeatKey { number: u8 }");
+    }
+    let key = |number: &str| if is_record { format!("SeatKey {{ number = {number} }}") } else { number.to_owned() };
+
+    let seat = draft.entity("Seat", &["initial final S0"], &[]);
+    seat.key_type = String::from(if is_record { "SeatKey" } else { "u8" });
+    seat.keys = numbers.map(|number: u8| key(&number.to_string())).into();
+    draft.set_rows("Seat", 2);
+
+    let neighbour = key(&format!("input.id{} {step}", if is_record { ".number" } else { "" }));
+    let beside = format!("beside when Seat[{neighbour}] is some => keep");
+    draft.command("Sit", "Seat", Sender::Client, &[&beside, "sat when absent => create", "kept otherwise => keep"]);
 }
 
 fn tell_keys_apart(draft: &mut Draft) {

@@ -41,7 +41,8 @@ fn widen(draft: &mut Draft) {
     let range = draft.one_of(&["", "", " in -2..=9", " in -1000..=1000"]);
     draft.define("Level", &format!("newtype Level(Int{range});"));
     if range.is_empty() && draft.one_in(2) {
-        draft.grammar.set("level_type", &["Int"]);
+        let plain = draft.one_of(&["Int", "Int", "i8", "i32"]);
+        draft.grammar.set("level_type", &[plain]);
     }
 
     let constants = draft.one_of(&[["0", "0"], ["1", "1"], ["0", "1"], ["0", "1"], ["0", "3"], ["1", "8"]]);
@@ -72,6 +73,9 @@ fn widen(draft: &mut Draft) {
 fn add_arithmetic(draft: &mut Draft) {
     let grammar = &mut draft.grammar;
     grammar.add("plus_one", &["+ 1"]);
+    // The analysis computes these, and their results have no newtype.
+    grammar.add("level", &["2 - 1"]);
+    grammar.add("row", &["$.level <is> 2 - 1"]);
     grammar.add(
         "level",
         &[

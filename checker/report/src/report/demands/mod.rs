@@ -50,6 +50,14 @@ impl<'a> Demands<'a> {
         demands
     }
 
+    /// Lists the outcomes that need no path because a rule forbids them, such as `Fail.panicked`.
+    #[must_use]
+    pub fn forbidden_outcomes(system: &System) -> Vec<String> {
+        let forbidden = outcomes(system).filter(|(id, outcome)| breaks_rule(system, *id, *outcome));
+        let named = forbidden.map(|(id, outcome)| (system.command(id), outcome));
+        named.map(|(command, outcome)| format!("{}.{}", command.name, command.outcome(outcome).name)).collect()
+    }
+
     /// Returns true if some row has to be in a state.
     #[must_use]
     pub fn has_state(&self, entity: EntityId, state: StateId) -> bool {

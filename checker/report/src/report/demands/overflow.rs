@@ -9,10 +9,10 @@ use selvedge_spec::ir::{Command, Expr, Literal, OutcomeId, System, ValueExpr};
 /// The end of a type that is nearer to zero than this is a limit of the design, such as the number of seats.
 const FAR: i128 = i8::MAX as i128;
 
-/// Returns true for an outcome that changes nothing, and answers at the end of the type of a number which its command computes.
+/// Returns true for an outcome that has no effect, and answers at the end of the type of a field which its command computes.
 pub(super) fn guards_against_overflow(system: &System, command: &Command, id: OutcomeId) -> bool {
     let outcome = command.outcome(id);
-    if outcome.changes_rows() {
+    if outcome.changes_rows() || outcome.emits.is_some() {
         return false;
     }
 
@@ -20,28 +20,45 @@ pub(super) fn guards_against_overflow(system: &System, command: &Command, id: Ou
     let deciding = if outcome.guard.is_some() { id.0..id.0 + 1 } else { 0..id.0 };
     let ends = far_ends(system, command);
     let mut guards = command.outcomes[deciding].iter().filter_map(|outcome| outcome.guard.as_ref());
-    guards.any(|guard| guard.contains(|part| compares_with_end(part, &ends)))
+    guards.any(|guard| guard.contains(|part| ends.iter().any(|end| end.is_tested_by(part))))
+}
+
+/// The least or the greatest value of a field, and the number that a command stores there.
+struct FarEnd<'a> {
+    value: i128,
+    stored: &'a Expr,
+}
+
+impl FarEnd<'_> {
+    /// Returns true if a condition compares the end, or a neighbour, with something that the stored number reads.
+    fn is_tested_by(&self, condition: &Expr) -> bool {
+        let Expr::Compare(_, left, right) = condition else { return false };
+        [(left, right), (right, left)].into_iter().any(|(limit, tested)| self.is_near(limit) && self.depends_on(tested))
+    }
+
+    fn is_near(&self, limit: &Expr) -> bool {
+        let Expr::Literal(literal) = limit else { return false };
+        matches!(bare(literal), Literal::Int(number) if self.value.abs_diff(i128::from(*number)) <= 1)
+    }
+
+    fn depends_on(&self, tested: &Expr) -> bool {
+        tested.contains(|part| matches!(part, Expr::Path(_)) && self.stored.contains(|own| own == part))
+    }
 }
 
 /// Lists the far ends of the types of the fields that a command computes.
-fn far_ends(system: &System, command: &Command) -> Vec<i128> {
+fn far_ends<'a>(system: &System, command: &'a Command) -> Vec<FarEnd<'a>> {
     let mut ends = Vec::new();
     for change in command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity)) {
-        for set in change.sets.iter().filter(|set| matches!(set.value, ValueExpr::Number(_))) {
-            if let (ValueSort::Int, (low, high)) = sort_of(system, &system.entity(change.entity).field(set.field).ty) {
-                ends.extend([low, high].into_iter().filter(|end| end.abs() >= FAR));
+        for set in change.sets {
+            if let ValueExpr::Number(stored) = &set.value
+                && let (ValueSort::Int, (low, high)) =
+                    sort_of(system, &system.entity(change.entity).field(set.field).ty)
+            {
+                let far = [low, high].into_iter().filter(|value| value.abs() >= FAR);
+                ends.extend(far.map(|value| FarEnd { value, stored }));
             }
         }
     }
     ends
-}
-
-fn compares_with_end(condition: &Expr, ends: &[i128]) -> bool {
-    let Expr::Compare(_, left, right) = condition else { return false };
-    [left, right].into_iter().any(|operand| match &**operand {
-        Expr::Literal(literal) if let Literal::Int(number) = bare(literal) => {
-            ends.iter().any(|end| end.abs_diff(i128::from(*number)) <= 1)
-        }
-        _ => false,
-    })
 }

@@ -52,6 +52,11 @@ impl Page {
         } else {
             self.count_built_in(report, &built_in);
         }
+
+        let forbidden = report.forbidden_outcomes();
+        if !forbidden.is_empty() {
+            self.line(2, &format!("Needs no path, because it would break a rule: {}", forbidden.join(", ")));
+        }
     }
 
     /// Writes a line for each rule, and the names of those that are not applicable.
