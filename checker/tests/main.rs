@@ -1,6 +1,7 @@
 //! Tests of the model checker and of the command `selvedge`.
 
 mod commands;
+mod corpus;
 mod diff;
 mod engine;
 mod explorer;

@@ -167,7 +167,8 @@ impl GeneratedSystem {
             options.unbounded.enabled = bound == "unbounded" && declaration.bound(Some(bound)).is_err();
             options.unbounded.after_full_room = true;
             options.bound = if options.unbounded.enabled { None } else { Some(bound.to_owned()) };
-            self.check(&declaration, &options)
+            let plan = if options.unbounded.enabled { CheckPlan::new() } else { CheckPlan::restricted() };
+            self.check_with(&declaration, &options, plan)
         });
         assert_passed(checked);
     }

@@ -12,7 +12,7 @@ use crate::sync::Mutex;
 use clap::ValueEnum;
 use selvedge_engine::check::{CheckPlan, PlanProgress};
 use selvedge_engine::declaration::{CommandError, RefusedDeclaration};
-use selvedge_engine::internal::require_rules;
+use selvedge_engine::internal::{require_rules, without_methods};
 use selvedge_engine::limits::{Limits, Stop};
 use selvedge_engine::progress::Watch;
 use selvedge_engine::report::internal::{captioned_overview, proof_path, proof_text, with_proof_file};
@@ -115,7 +115,8 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
         let kept = Mutex::new(None);
         let keeper = |text: &str| *kept.lock().unwrap_or_else(PoisonError::into_inner) = Some(text.to_owned());
         let check = || {
-            let plan = CheckPlan::new().only_rules(&args.rule).observed_by(&observer);
+            let plan =
+                without_methods(CheckPlan::new(), &args.without_method)?.only_rules(&args.rule).observed_by(&observer);
             target.check_with(options, if args.keep_proofs { plan.keeping_proofs(&keeper) } else { plan })
         };
         let report = guarded(options.limits, &options.watch, check, give_up)?;

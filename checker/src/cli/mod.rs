@@ -179,6 +179,9 @@ struct CheckArgs {
     /// The policy of the container agent; `published` if the target is `reconcile`, every policy without a target
     #[arg(long, value_enum)]
     policy: Option<Policy>,
+    /// Switch off a method, to measure what it adds
+    #[arg(long, hide = true, value_name = "NAME")]
+    without_method: Vec<String>,
 }
 
 /// Options of the exact engine.

@@ -22,8 +22,7 @@ fn right_code_passes_although_a_rule_is_false_and_the_outcomes_that_did_not_answ
 
 #[test]
 fn an_outcome_that_needs_no_path_is_named_too() {
-    let allowed =
-        format!("#[allow(every_outcome_reached, reason = \"too far\")]\n{}", &GATES[GATES.find("context").unwrap()..]);
+    let allowed = GATES.replace("context gates", r#"#[allow(every_outcome_reached, reason = "far")] context gates"#);
     assert_eq!(compared(allowed), Ok(vec!["Swipe.worn".to_owned()]));
 }
 

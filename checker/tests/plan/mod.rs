@@ -7,6 +7,7 @@ mod derived;
 mod every_step;
 mod impossible;
 mod laws;
+mod obligations;
 mod until;
 
 use crate::unbounded::support::{declared, rule, shown};

@@ -68,6 +68,11 @@ impl ValueClass {
         matches!(self.usage, ValueUse::Equated | ValueUse::Ordered) && self.constants.binary_search(value).is_err()
     }
 
+    /// Returns true for computed numbers with more values than a proof tries of an input.
+    pub(super) fn counts_far(&self) -> bool {
+        self.usage == ValueUse::Exact && self.sort == ValueSort::Int && self.range.1 - self.range.0 > PROOF_RANGE
+    }
+
     /// Returns the gap in which a symbolic value of an ordered class lies.
     pub(super) fn gap(&self, value: &Value) -> ValueGap {
         self.gap_before(&self.constants, self.constants.partition_point(|constant| constant < value))

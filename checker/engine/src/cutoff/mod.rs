@@ -57,7 +57,8 @@ impl<'e, 'a> Cutoffs<'e, 'a> {
     pub(crate) fn search_postponed(&mut self) {
         for PostponedSearch { mut plan, evidence } in std::mem::take(self.postponed) {
             plan.may_be_postponed = false;
-            plan.builtin = false;
+            // The built-in rules hold for what was tried. Only the demand for proofs, or missing coverage, needs more.
+            plan.builtin &= self.setting.options.unbounded.enabled || !self.evidence.coverage_goals().is_empty();
             plan.rules.retain(|index| {
                 let rule = RuleId::declared(*index);
                 self.evidence.accepts_path(rule) && !self.evidence.rules[rule.0].is_proof()
@@ -68,7 +69,7 @@ impl<'e, 'a> Cutoffs<'e, 'a> {
                 let failed_induction = self.evidence.rules[rule.0].failed_induction.take();
                 self.evidence.rules[rule.0] = RuleEvidence { failed_induction, ..evidence[rule.0].clone() };
             }
-            if !plan.rules.is_empty() {
+            if plan.builtin || !plan.rules.is_empty() {
                 self.search_and_record(&plan);
             }
         }

@@ -25,6 +25,8 @@ pub(super) enum ComputedInputs {
 pub(super) struct SearchPlan {
     /// True if other methods go first when the search is unlikely to finish.
     pub(super) may_be_postponed: bool,
+    /// True if a row stores a computed number with many values, each of which is an arrangement of its own.
+    pub(super) counts_far: bool,
     /// True if the search executes the system under check and decides the built-in rules. Otherwise it uses the
     /// interpreter alone, and only its paths are replayed on the system.
     pub(super) builtin: bool,

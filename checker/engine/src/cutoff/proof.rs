@@ -37,7 +37,7 @@ pub(crate) struct PostponedSearch {
 /// The description of a search that reached no limit of the check.
 struct FinishedSearch {
     text: String,
-    /// True if the search ended at its own limit of steps. It tried samples or too few rows, so it was a test anyway.
+    /// True if the search ended at its own limit of steps, and so was only a test.
     is_cut: bool,
 }
 
@@ -111,8 +111,10 @@ impl Cutoffs<'_, '_> {
         let sampling = SearchPlan { inputs: ComputedInputs::Samples, ..plan.clone() };
         // `search.rs` decides whether to put a search off, and adds it to `postponed`.
         // Until its turn, a search with samples takes the place of one that is put off.
-        let may_be_postponed = plan.may_be_postponed && self.has_fewer_inputs(&sampling, &classes, system);
-        let plan = &SearchPlan { may_be_postponed, ..plan.clone() };
+        let counts_far = is_proof && classes.stores_far_counts(plan);
+        let may_be_postponed =
+            plan.may_be_postponed && (counts_far || self.has_fewer_inputs(&sampling, &classes, system));
+        let plan = &SearchPlan { may_be_postponed, counts_far, ..plan.clone() };
 
         loop {
             let mut search = ArrangementSearch::new(self, plan, system, &classes);
@@ -129,11 +131,15 @@ impl Cutoffs<'_, '_> {
                 {
                     return self.search(&sampling);
                 }
-                Err(SearchBreak::Steps(limit)) if !is_proof => {
+                // The search has still tested the built-in rules, and other methods may decide the declared ones.
+                Err(SearchBreak::Steps(limit)) => {
+                    if is_proof {
+                        self.obstruct(plan, &format!("the search is not complete{}", classes.causes(&reached)));
+                    }
                     let text = format!("searched {} until {limit}", plural(reached.len(), "arrangement"));
                     Ok(FinishedSearch { text, is_cut: true })
                 }
-                Err(SearchBreak::Limit(limit) | SearchBreak::Steps(limit)) => Err(limit + &classes.causes(&reached)),
+                Err(SearchBreak::Limit(limit)) => Err(limit + &classes.causes(&reached)),
                 Err(SearchBreak::Failed(reason) | SearchBreak::Inputs(reason)) => Err(reason),
                 Ok(()) => Ok(FinishedSearch { text: classes.describe(plan, reached.len()), is_cut: false }),
             };
@@ -166,6 +172,11 @@ impl ValueClasses<'_> {
         let owner = |owners: &[PlaceRange]| owners.iter().position(|places| places.contains(place));
         let addressed = owner(&self.places.commands).map(|command| self.places.system.commands[command].entity.0);
         owner(&self.places.entities).or(addressed).is_some_and(|entity| plan.rows[entity] > 0)
+    }
+
+    fn stores_far_counts(&self, plan: &SearchPlan) -> bool {
+        let mut stored = self.places.entities.iter().flat_map(|places| places.iter());
+        stored.any(|place| self.of(place).counts_far() && self.takes_part(plan, place))
     }
 
     /// Describes a complete search.

@@ -29,6 +29,9 @@ use std::sync::Arc;
 /// A search that may be postponed gets this many steps, also if the user's limits allow more.
 const SHORT_SEARCH_STEPS: u128 = PROOF_STEPS / 4;
 
+/// The same if a number is counted up. Such a search mostly ends only with the type of that number.
+const COUNTING_SEARCH_STEPS: u128 = 20_000;
+
 /// An arrangement that the search reached.
 pub(super) struct ReachedArrangement {
     pub(super) rows: Vec<FlatRow>,
@@ -121,7 +124,9 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
                     let evidence = self.evidence.rules.clone();
                     self.postponed.push(PostponedSearch { plan: self.plan.clone(), evidence });
                 }
-                return Err(SearchBreak::Steps(format!("the limit of {} steps was reached", grouped(max_steps))));
+                let limit =
+                    if self.plan.may_be_postponed && self.plan.counts_far { COUNTING_SEARCH_STEPS } else { max_steps };
+                return Err(SearchBreak::Steps(format!("the limit of {} steps was reached", grouped(limit))));
             }
 
             self.expand(next, &rules)?;
@@ -149,6 +154,9 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
     /// A postponed search is repeated if no other method decides its rules, so it need only be long. Any other has to be
     /// far beyond its limit, with a path for each declared rule.
     fn is_hopeless(&self, expanded: usize, steps: u128, max_steps: u128) -> bool {
+        if self.plan.may_be_postponed && self.plan.counts_far && steps > COUNTING_SEARCH_STEPS {
+            return true;
+        }
         if steps <= TRIAL_STEPS {
             return false;
         }

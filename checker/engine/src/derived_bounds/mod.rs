@@ -1,16 +1,19 @@
 //! Bounds that the checker adds to a declaration, and what a search within one shows beyond it.
 
+mod exhaustive;
 mod of_runs;
 
 pub(crate) use of_runs::bounds_of_runs;
 
 use crate::declaration::Declaration;
 use crate::entity_reads::EntityReads;
-use crate::evidence::{Evidence, Setting};
+use crate::evidence::{Evidence, RuleEvidence, Setting};
 use crate::report::internal::with_bound;
 use crate::report::{ChangedRow, Report, RuleReport};
 use crate::rules::{Builtin, RuleId, TimerRule, rules_of};
+use crate::support::numbers::plural;
 use crate::verdict::Verdict;
+use exhaustive::{has_every_run, is_about_any_row};
 use of_runs::has_all_fair_inputs;
 use selvedge_spec::internal::searched_condition;
 use selvedge_spec::interpret::{Value, wire};
@@ -131,6 +134,31 @@ pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, re
             evidence.rules[index].path_origin = Some(FOUND_IN_BOUND);
         } else if rule.verdict == Verdict::Holds && evidence.rules[index].is_inductive {
             evidence.found.rulings[index].exercised += rule.worlds_exercised.min(1);
+        }
+    }
+}
+
+/// Proves the open rules about single rows that have held in a complete search, if its bound has every run of a row.
+pub(crate) fn take_proofs(evidence: &mut Evidence<'_>, derived: &DerivedBound, report: &Report) {
+    let system = evidence.setting.system;
+    let searched = &derived.declaration.system;
+    if report.incomplete.is_some()
+        || searched.clock_start != system.clock_start
+        || !has_every_run(searched, derived.bound())
+    {
+        return;
+    }
+
+    for (index, rule) in system.rules.iter().enumerate() {
+        let holds = report.rules.iter().any(|it| it.name == rule.name.text && it.verdict == Verdict::Holds);
+        if holds && evidence.is_open(index) && is_about_any_row(system, rule) {
+            let id = RuleId::declared(index);
+            let grounds = vec![format!(
+                "visited all {} that one row can reach with any input, which is enough for any number",
+                plural(report.worlds, "world")
+            )];
+            evidence.rules[id.0] = RuleEvidence { grounds, ..RuleEvidence::default() };
+            evidence.found.rulings[id.0].exercised += 1;
         }
     }
 }

@@ -40,7 +40,7 @@ impl Evidence<'_> {
     fn leaves_examples_to_bound(&self) -> bool {
         if self.adds_to_bounds {
             // The worlds on the way to them help to decide an open rule, and a bound must not take that help away.
-            return !self.has_open_rule();
+            return !self.bounds_lack_examples && !self.has_open_rule();
         }
         self.setting.bound.is_some() && self.has_searches
     }

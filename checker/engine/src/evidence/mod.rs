@@ -68,6 +68,8 @@ pub(crate) struct Evidence<'a> {
 
     /// True if the declared bounds have been searched, so that only proofs and counterexamples are of interest.
     pub(crate) adds_to_bounds: bool,
+    /// True if they have missed an outcome or a premise, so that examples are of interest too.
+    bounds_lack_examples: bool,
     seeks_coverage: bool,
     /// The rules whose violation ends the check, if it consists only of runs.
     sought: Option<Vec<RuleId>>,
@@ -121,6 +123,7 @@ impl<'a> Evidence<'a> {
             setting,
             subject: "nothing",
             adds_to_bounds: false,
+            bounds_lack_examples: false,
             seeks_coverage: true,
             sought: None,
             has_report: true,

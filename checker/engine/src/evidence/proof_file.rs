@@ -7,8 +7,12 @@ use crate::report::internal::proof_text;
 
 const HEADER: [&str; 2] = [
     "// Each check proves the entries of this file again. Add your own lemmas as `always name: condition;`.",
-    "// `selvedge check --keep-proofs` rewrites the entries `inferred` and `path`, and keeps all other lines.",
+    "// `selvedge check --keep-proofs` rewrites the entries `proved`, `inferred` and `path`, and keeps all other lines.",
 ];
+
+/// The second line of the header in the files of version 0.1.1.
+const EARLIER_HEADER: &str =
+    "// `selvedge check --keep-proofs` rewrites the entries `inferred` and `path`, and keeps all other lines.";
 
 /// The marks of a merge that a label can follow.
 const MERGE_MARKS: [&str; 3] = ["<<<<<<<", "|||||||", ">>>>>>>"];
@@ -20,6 +24,8 @@ pub(super) type Numbered<T> = (usize, T);
 pub(crate) struct ProofFile {
     /// The lemmas and the inferred invariants, each up to its `;`.
     pub(super) claims: Vec<Numbered<String>>,
+    /// The names of the rules that had a proof when the file was written.
+    pub(crate) proved: Vec<String>,
     /// The steps of each path.
     pub(super) paths: Vec<Vec<Numbered<String>>>,
     pub(super) problems: Vec<Numbered<String>>,
@@ -57,6 +63,10 @@ impl ProofFile {
                 file.claims.push((number, code.to_owned()));
                 file.written.push(code.to_owned());
                 open = OpenEntry::None;
+            } else if let Some(name) = code.strip_prefix("proved:") {
+                file.proved.push(name.trim_end_matches(';').trim().to_owned());
+                file.written.push(code.to_owned());
+                open = OpenEntry::None;
             } else if code.starts_with("path:") {
                 file.paths.push(Vec::new());
                 file.written.push(code.to_owned());
@@ -68,7 +78,7 @@ impl ProofFile {
                 path.push((number, code.to_owned()));
                 *entry += &format!("\n    {code}");
             } else {
-                is_own = !HEADER.contains(&line.trim());
+                is_own = !HEADER.contains(&line.trim()) && line.trim() != EARLIER_HEADER;
             }
 
             if is_own {
@@ -93,7 +103,8 @@ impl ProofFile {
             _ if matches!(word, "always" | "never") => self.claims.push((number, code.to_owned())),
             Some((_, lemma)) if *open == OpenEntry::Lemma => *lemma += &format!(" {code}"),
             _ => {
-                self.problems.push((number, "expected `always`, `never`, `inferred:` or `path:`".to_owned()));
+                self.problems
+                    .push((number, "expected `always`, `never`, `proved:`, `inferred:` or `path:`".to_owned()));
                 return if *open == OpenEntry::Path { OpenEntry::Path } else { OpenEntry::None };
             }
         }
@@ -113,8 +124,15 @@ impl ProofFile {
         }
 
         self.own.dedup_by(|one, other| one.is_empty() && other.is_empty());
-        let (paths, invariants): (Vec<_>, Vec<_>) = distinct.into_iter().partition(|entry| entry.starts_with("path:"));
-        let sections = [HEADER.join("\n"), self.own.join("\n"), invariants.join("\n"), paths.join("\n\n")];
+        let entries_of =
+            |kind: &str| distinct.iter().copied().filter(|entry| entry.starts_with(kind)).collect::<Vec<_>>();
+        let sections = [
+            HEADER.join("\n"),
+            self.own.join("\n"),
+            entries_of("proved:").join("\n"),
+            entries_of("inferred:").join("\n"),
+            entries_of("path:").join("\n\n"),
+        ];
         let sections: Vec<_> =
             sections.iter().map(|section| section.trim_matches('\n')).filter(|section| !section.is_empty()).collect();
         sections.join("\n\n") + "\n"

@@ -49,6 +49,14 @@ impl Evidence<'_> {
     /// Spends no work on what is refuted or proved for all bounds, and on the rules that are left to them.
     pub(crate) fn add_to(&mut self, known: &Report) {
         self.adds_to_bounds = true;
+        self.bounds_lack_examples = known.verdict == Verdict::Vacuous;
+        if self.bounds_lack_examples {
+            let reached = &known.coverage.reached;
+            self.found.cells.extend(&reached.cells);
+            self.found.moves.extend(&reached.moves);
+            self.found.states.extend(&reached.states);
+        }
+
         for (index, info) in rules_of(self.setting.system).iter().enumerate() {
             let is_violated = known.rules.iter().any(|it| it.name == info.name && it.verdict == Verdict::Violated);
             let is_proved = info.kind != Kind::Builtin

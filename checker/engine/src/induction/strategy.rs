@@ -18,8 +18,6 @@ const WIDE: [Breadth; 2] = [Breadth::Wide, Breadth::Long];
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum SolverTask {
     Induction,
-    /// Runs towards the commands at which the induction has failed.
-    AimedRuns,
     /// Asks for the worlds in which the induction fails.
     FailingSteps,
     NarrowInference,
@@ -62,7 +60,6 @@ impl<'a> Prover<'_, 'a> {
         let any = &|_| true;
         match (task, induction) {
             (SolverTask::Induction, induction) => *induction = Some(self.start_with_induction()?),
-            (SolverTask::AimedRuns, Some(state)) => self.aim_at(&state.failures),
             (SolverTask::PathsToOutcomes, _) => self.find_paths(Evidence::coverage_goals)?,
             (SolverTask::PathsForRules, _) => self.find_paths(Evidence::rule_goals)?,
             (SolverTask::FailingSteps, Some(state)) => _ = self.explain(state),
@@ -123,20 +120,6 @@ impl<'a> Prover<'_, 'a> {
         self.evidence.kept.is_examined = true;
         self.report_kept(&proved);
         Ok(InductionState { solver, proved, failures })
-    }
-
-    /// Aims runs at the commands that may break the open rules.
-    fn aim_at(&mut self, failures: &[FailedClaim<'a>]) {
-        let mut short = None;
-        for failure in failures {
-            if let Some(rule) = failure.claim.rule
-                && self.evidence.is_open(rule)
-                && let Some((command, _)) = failure.step
-            {
-                let short = short.get_or_insert_with(|| self.runs().short_runs());
-                self.runs().aim_at_rule(rule, command, short);
-            }
-        }
     }
 
     /// Records why each rule and lemma that is still unproved fails. Returns these rules, with the integers of their steps.

@@ -1,7 +1,7 @@
 //! Searches within bounds that the user has not declared. The choice of such a bound must never cause a violation.
 
 use super::run::{BoundBudget, PlanRun, caches_steps};
-use crate::derived_bounds::{DerivedBound, bounds_of_runs, small_bound, take_paths};
+use crate::derived_bounds::{DerivedBound, bounds_of_runs, small_bound, take_paths, take_proofs};
 use crate::evidence::Evidence;
 use crate::options::{EngineChoice, Options};
 use crate::report::{Report, RuleReport};
@@ -51,6 +51,7 @@ impl PlanRun<'_> {
         options.engine = if caches_steps(system) { EngineChoice::Exact } else { EngineChoice::Walk };
         if let Some(report) = self.search_derived(derived, options) {
             take_paths(evidence, derived, &report);
+            take_proofs(evidence, derived, &report);
         }
     }
 

@@ -6,7 +6,7 @@ use crate::evidence::Evidence;
 #[cfg(feature = "solver")]
 use crate::induction::{Prover, ProverState, SolverTask};
 use crate::progress::Stage;
-use crate::runs::{RandomRuns, RunCorpus, one_sided_rules, small_counters};
+use crate::runs::{RandomRuns, RunCorpus, one_sided_rules};
 
 /// The evidence of one check, and the state of each method. Only the plan knows them all.
 pub(super) struct Methods<'e, 'a> {
@@ -48,15 +48,13 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::Cutoffs | ProofMethod::ShortCutoffs => evidence.has_searches,
             ProofMethod::LongCutoffs => !self.postponed.is_empty() && evidence.stop().is_none(),
             ProofMethod::KeptPaths => !evidence.kept.paths.is_empty(),
-            ProofMethod::VariedRuns => lacks_path && !evidence.has_searches,
+            ProofMethod::GuidedSearch => lacks_path,
             ProofMethod::RandomRuns => lacks_path || evidence.reason_for_runs.is_some(),
-            ProofMethod::RepeatedTimers => lacks_path && evidence.setting.system.has_timers(),
-            ProofMethod::RaisedCounters => lacks_path && !small_counters(evidence.setting.system).is_empty(),
             // Two rows can starve each other, and a search for cycles among three rarely ends within its budget.
             ProofMethod::SmallBound(rows) => {
                 evidence.stop().is_none() && (lacks_path || rows < 3 && evidence.has_open_liveness())
             }
-            ProofMethod::AimedRuns | ProofMethod::NarrowInference => evidence.has_open_rule() && !evidence.has_searches,
+            ProofMethod::NarrowInference => evidence.has_open_rule() && !evidence.has_searches,
             ProofMethod::Induction
             | ProofMethod::FailingSteps
             | ProofMethod::LongerRuns
@@ -78,10 +76,8 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::ShortCutoffs => self.search_arrangements(true),
             ProofMethod::LongCutoffs => self.cutoffs().search_postponed(),
             ProofMethod::KeptPaths => self.runs().follow_kept_paths(),
-            ProofMethod::VariedRuns => self.runs().vary_runs(),
+            ProofMethod::GuidedSearch => self.runs().search_guided(),
             ProofMethod::RandomRuns => self.runs().run_randomly(),
-            ProofMethod::RepeatedTimers => self.runs().repeat_timers(),
-            ProofMethod::RaisedCounters => self.runs().raise_counters(),
             ProofMethod::LongerRuns => self.runs().run_longer(),
             ProofMethod::SkippedSteps => self.runs().try_skipped_steps(),
             _ => self.use_solver(method),
@@ -101,7 +97,6 @@ impl<'e, 'a> Methods<'e, 'a> {
     fn use_solver(&mut self, method: ProofMethod) {
         let task = match method {
             ProofMethod::Induction => SolverTask::Induction,
-            ProofMethod::AimedRuns => SolverTask::AimedRuns,
             ProofMethod::FailingSteps => SolverTask::FailingSteps,
             ProofMethod::NarrowInference => SolverTask::NarrowInference,
             ProofMethod::PlainInference => SolverTask::PlainInference,

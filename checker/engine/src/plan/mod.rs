@@ -18,6 +18,7 @@ mod verdict;
 
 use order::ProofMethod;
 pub use refutation::RefutationPlan;
+use std::collections::BTreeSet;
 
 use crate::declaration::{CommandError, Declaration};
 use crate::evidence::{MakeSubject, interpreter};
@@ -30,7 +31,7 @@ use std::fmt;
 
 /// A check with every method, as `selvedge check` runs it: all declared bounds, random runs, derived bounds and proofs.
 ///
-/// [`Options::bound`] restricts it to one bound, and [`Options::unbounded`] to a check without one.
+/// [`Options::bound`] restricts it to one bound, and [`Options::unbounded`] adds the demand for proofs.
 ///
 /// ```
 /// use selvedge_engine::check::{CheckPlan, Options};
@@ -53,6 +54,8 @@ pub struct CheckPlan<'a> {
     /// Uses either a bound or the proofs, whatever the options say.
     is_restricted: bool,
     keeper: Option<&'a dyn Fn(&str)>,
+    /// The names of the methods that the scoreboard has switched off.
+    omitted_methods: &'a [String],
 }
 
 /// The state of a check before one of its methods.
@@ -141,6 +144,19 @@ impl fmt::Debug for CheckPlan<'_> {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.debug_struct("CheckPlan").field("rules", &self.rules).finish_non_exhaustive()
     }
+}
+
+/// Switches off the methods of these names, to measure what they add.
+///
+/// # Errors
+/// If no method has one of the names.
+pub fn without_methods<'a>(plan: CheckPlan<'a>, names: &'a [String]) -> Result<CheckPlan<'a>, CommandError> {
+    let known: BTreeSet<_> = ProofMethod::in_order(true).map(ProofMethod::name).collect();
+    if let Some(name) = names.iter().find(|name| !known.contains(name.as_str())) {
+        let known = Vec::from_iter(known).join("`, `");
+        return Err(CommandError::usage(format!("no method is called `{name}`; there are `{known}`")));
+    }
+    Ok(CheckPlan { omitted_methods: names, ..plan })
 }
 
 /// Checks a subject for every value and any number of rows.

@@ -16,16 +16,9 @@ pub(super) enum ProofMethod {
     /// The paths of the proof file.
     KeptPaths,
     RandomRuns,
-    /// Variations of the runs that have got furthest.
-    VariedRuns,
-    /// Runs in which one timer fires many times.
-    RepeatedTimers,
-    /// Runs that take a small counter to its end.
-    RaisedCounters,
+    GuidedSearch,
     /// A search with this many rows, and with the values that the analysis derives from the constants.
     SmallBound(usize),
-    /// Runs towards the commands at which the induction has failed.
-    AimedRuns,
     /// Asks for the worlds in which the induction fails.
     FailingSteps,
     NarrowInference,
@@ -42,18 +35,15 @@ pub(super) enum ProofMethod {
 
 impl ProofMethod {
     /// All methods, the cheapest first.
-    const ALL: [Self; 23] = [
+    const ALL: [Self; 20] = [
         Self::Cutoffs,
         Self::ShortCutoffs,
         // It precedes the runs, so that a limit which ends them leaves its proofs.
         Self::Induction,
         Self::KeptPaths,
         Self::RandomRuns,
-        Self::RepeatedTimers,
         Self::SmallBound(1),
-        Self::RaisedCounters,
-        Self::VariedRuns,
-        Self::AimedRuns,
+        Self::GuidedSearch,
         // A limit that ends the inference then leaves something to act on.
         Self::FailingSteps,
         // Most guesses about a service have nothing to do with one rule.
@@ -73,15 +63,11 @@ impl ProofMethod {
         Self::SkippedSteps,
     ];
 
-    /// Lists the methods of the whole plan, or those of `--unbounded`.
+    /// Lists the methods of the whole plan, or those for a caller who has chosen between a bound and the proofs.
     pub(super) fn in_order(is_whole: bool) -> impl Iterator<Item = Self> {
         Self::ALL.into_iter().filter(move |method| match method {
             Self::Cutoffs => !is_whole,
-            Self::ShortCutoffs
-            | Self::LongCutoffs
-            | Self::RepeatedTimers
-            | Self::RaisedCounters
-            | Self::SmallBound(_) => is_whole,
+            Self::ShortCutoffs | Self::LongCutoffs | Self::SmallBound(_) => is_whole,
             _ => true,
         })
     }
@@ -92,13 +78,8 @@ impl ProofMethod {
             Self::Cutoffs | Self::ShortCutoffs | Self::LongCutoffs => "arrangements",
             Self::Induction | Self::FailingSteps => "induction",
             Self::KeptPaths => "kept paths",
-            Self::RandomRuns
-            | Self::VariedRuns
-            | Self::RepeatedTimers
-            | Self::RaisedCounters
-            | Self::AimedRuns
-            | Self::LongerRuns
-            | Self::SkippedSteps => "random runs",
+            Self::RandomRuns | Self::LongerRuns | Self::SkippedSteps => "random runs",
+            Self::GuidedSearch => "guided search",
             Self::SmallBound(_) => "derived bound",
             Self::NarrowInference | Self::PlainInference | Self::WideInference => "inference",
             Self::PathsToOutcomes | Self::PathsForRules => "paths from Z3",

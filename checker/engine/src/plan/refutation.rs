@@ -2,7 +2,6 @@
 //! which a mutant has not passed.
 
 use super::ProofMethod;
-use super::methods::Methods;
 use crate::bounded::check_within_bound;
 use crate::declaration::{CommandError, Declaration};
 use crate::derived_bounds::small_bound;
@@ -10,6 +9,7 @@ use crate::evidence::{interpreter, with_evidence};
 use crate::options::{EngineChoice, Options};
 use crate::report::Report;
 use crate::report::internal::with_system;
+use crate::runs::with_runs;
 use crate::support::numbers::{grouped, plural};
 use crate::verdict::Verdict;
 use selvedge_spec::interpret::command_count;
@@ -23,6 +23,9 @@ const FURTHER_STEPS: u128 = 10_000;
 
 /// The number of random runs.
 const RUNS: usize = 20;
+
+/// The work of the guided search.
+const GUIDED_WORK: usize = 2_000;
 
 /// A search for violations in changed copies of one declaration. As in a check, the options can restrict it to one
 /// bound, or to the methods without any.
@@ -161,16 +164,16 @@ impl RefutationPlan {
 
     fn run(&self, declaration: &Declaration, rules: &[String]) -> Result<Vec<String>, CommandError> {
         let is_sought = |name: &str| rules.iter().any(|rule| rule == name);
-        with_evidence(declaration, &self.options, &interpreter, |evidence| {
-            evidence.select(&is_sought);
-            evidence.seek_only(&is_sought);
+        with_runs(declaration, &self.options, &interpreter, |mut runs| {
+            runs.evidence.select(&is_sought);
+            runs.evidence.seek_only(&is_sought);
 
-            let mut methods = Methods::new(evidence);
-            methods.runs().run_up_to(RUNS);
-            if methods.needs(ProofMethod::RepeatedTimers) {
-                methods.apply(ProofMethod::RepeatedTimers);
+            runs.run_up_to(RUNS);
+            // Chance seldom lets a timer fire often.
+            if declaration.system.has_timers() {
+                runs.search_guided_within(GUIDED_WORK);
             }
-            violated(evidence.report(), rules)
+            violated(runs.evidence.report(), rules)
         })
     }
 }

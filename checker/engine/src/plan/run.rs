@@ -10,10 +10,10 @@ use crate::bounded::check_within_bound;
 use crate::declaration::{CommandError, Declaration};
 use crate::evidence::{Evidence, MakeSubject, ProofFile, with_evidence};
 use crate::limits::Stop;
-use crate::options::{EngineChoice, Options};
-use crate::report::Report;
+use crate::options::{EngineChoice, Options, UnboundedOptions};
 use crate::report::internal::with_rules;
-use crate::rules::Kind;
+use crate::report::{Extent, Report};
+use crate::rules::{Builtin, Kind, RuleInfo, rules_of};
 use crate::verdict::{Exit, Verdict};
 use selvedge_spec::interpret::{command_count, first_worlds};
 use selvedge_spec::ir::{Bound, Inbox, System};
@@ -83,13 +83,14 @@ pub(super) fn check(
     options: &Options,
     make: MakeSubject<'_>,
 ) -> Result<Report, CommandError> {
-    let is_whole = !plan.is_restricted && options.bound.is_none() && !options.unbounded.enabled;
+    let is_whole = !plan.is_restricted && options.bound.is_none();
     let reports = MethodReports::default();
     let mut run =
         PlanRun { plan, declaration, options, make, started: Instant::now(), is_whole, reports, entries: Vec::new() };
 
     if options.unbounded.enabled || declaration.system.bounds.is_empty() {
         run.prove(options.bound.as_deref(), ProofRole::Standalone)?;
+        run.seek_counterexamples_of_bounds()?;
     } else {
         run.search_chosen_bound()?;
         run.search_other_bounds()?;
@@ -102,6 +103,7 @@ pub(super) fn check(
     {
         // A check that has left work undone does not know which of the old entries are needless.
         let is_partial = run.stop().is_some() || !plan.rules.is_empty() || run.reports.proofs.is_empty();
+        run.entries.extend(proved_rules(&report).map(|name| format!("proved: {name};")));
         keeper(&ProofFile::of(declaration).map_err(CommandError::usage)?.rewritten(&run.entries, is_partial));
     }
     Ok(report)
@@ -115,6 +117,37 @@ impl PlanRun<'_> {
         let report = self.search(self.declaration, self.options)?;
         self.reports.overflowing_command = self.overflowing_command(&report);
         self.reports.chosen = Some(report);
+        Ok(())
+    }
+
+    /// Applies the plain check to the rules that a check with the demand for proofs has not decided for all bounds. So that
+    /// demand never loses a counterexample.
+    fn seek_counterexamples_of_bounds(&mut self) -> Result<(), CommandError> {
+        let system = self.declaration.system.as_declared();
+        let (true, Some(first), Some(report)) = (self.is_whole, system.bounds.first(), self.report()) else {
+            return Ok(());
+        };
+
+        // A proof assumes the first rows of the first bound.
+        let has_one_start =
+            system.bounds.iter().all(|bound| first_worlds(system, bound) == first_worlds(system, first));
+        let is_decided = |name: &str| {
+            let extent = report.scope(name).map(|scope| scope.extent);
+            extent == Some(Extent::Example) || (extent == Some(Extent::Unbounded) && has_one_start)
+        };
+        let claims = rules_of(system).into_iter().filter(|rule| can_have_other_counterexample(system, rule));
+        let open: Vec<_> =
+            claims.map(|rule| rule.name).filter(|name| self.plan.selects(name) && !is_decided(name)).collect();
+        if open.is_empty() || self.stop().is_some() {
+            return Ok(());
+        }
+
+        self.announce("declared bounds");
+        let mut options = self.remaining(None);
+        options.unbounded = UnboundedOptions { enabled: false, certificate: false, ..options.unbounded };
+        options.limits.worlds.get_or_insert(FOR_VIOLATIONS.worlds_in(&self.declaration.system, first));
+        let plan = CheckPlan { rules: &open, observer: None, keeper: None, ..self.plan };
+        self.reports.plain = unless_refused(check(plan, self.declaration, &options, self.make))?;
         Ok(())
     }
 
@@ -188,7 +221,7 @@ impl PlanRun<'_> {
 
             let mut methods = Methods::new(evidence);
             for method in ProofMethod::in_order(self.is_whole) {
-                if !methods.needs(method) {
+                if self.plan.omitted_methods.iter().any(|name| name == method.name()) || !methods.needs(method) {
                     continue;
                 }
                 self.announce(method.name());
@@ -289,4 +322,18 @@ fn unless_refused<T>(result: Result<T, CommandError>) -> Result<Option<T>, Comma
         Err(error) if error.exit == Exit::Internal => Err(error),
         result => Ok(result.ok()),
     }
+}
+
+/// Returns true for a rule that a path within some bound may break although no other method has.
+fn can_have_other_counterexample(system: &System, rule: &RuleInfo) -> bool {
+    let is_resettable = system.entities.iter().any(|entity| entity.is_resettable);
+    matches!(rule.kind, Kind::Always | Kind::Never | Kind::Eventually)
+        || (is_resettable && rule.name == Builtin::RowsComeBack.name())
+}
+
+/// Lists the declared safety rules that hold for every value and any number of rows.
+fn proved_rules(report: &Report) -> impl Iterator<Item = &str> {
+    let safety = report.rules.iter().filter(|rule| matches!(rule.kind, Kind::Always | Kind::Never));
+    let names = safety.map(|rule| rule.name.as_str());
+    names.filter(|name| report.scope(name).is_some_and(|scope| scope.extent == Extent::Unbounded))
 }

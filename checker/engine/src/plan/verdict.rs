@@ -4,8 +4,9 @@
 //! counterexamples. Only an executed counterexample can make its verdict worse.
 
 use super::run::PlanRun;
+use crate::evidence::ProofFile;
 use crate::memory::peak_bytes;
-use crate::report::internal::{Omissions, add_coverage, judged};
+use crate::report::internal::{Omissions, add_coverage, judged, open_rules, proof_path};
 use crate::report::{Extent, Report, RuleReport, UnboundedReport, VerdictScope};
 use crate::rules::{Kind, rules_of};
 use crate::support::numbers::grouped;
@@ -22,6 +23,8 @@ pub(super) struct MethodReports {
     pub(super) others: Vec<(String, Option<Report>)>,
     /// The results without a bound, for each set of assumptions. The first has those of the chosen bound.
     pub(super) proofs: Vec<Report>,
+    /// The plain check that has followed one with the demand for proofs.
+    pub(super) plain: Option<Report>,
     /// The *start* of each bound: the index of the first bound that has the same first worlds.
     pub(super) starts: Vec<usize>,
     /// The start that each of the `proofs` assumes.
@@ -54,7 +57,15 @@ impl PlanRun<'_> {
                 reports.name_violations_beyond_bound(&mut report);
             }
         }
+        if let Some(plain) = &reports.plain {
+            add_counterexamples_of(plain, &mut report);
+        }
         self.leave_out_unselected(&mut report);
+        if self.is_whole
+            && let Ok(file) = ProofFile::of(self.declaration)
+        {
+            demand_kept_proofs(file.proved, &mut report);
+        }
 
         if !reports.others.is_empty() || !reports.proofs.is_empty() {
             report.seconds = self.started.elapsed().as_secs_f64();
@@ -63,7 +74,8 @@ impl PlanRun<'_> {
         Some(judged(report))
     }
 
-    /// Adds the coverage of the other bounds in declared order, until nothing is vacuous or a rule is violated.
+    /// Adds the coverage of the other bounds in declared order, until nothing is vacuous or a rule is violated. Then adds
+    /// that of the paths beyond them.
     fn with_joint_coverage(&self, chosen: &Report) -> Report {
         let mut report = chosen.clone();
         for (name, other) in &self.reports.others {
@@ -95,6 +107,13 @@ impl PlanRun<'_> {
                     &format!("; coverage includes an incomplete search of the bound `{name}` ({worlds} worlds)");
             } else if has_added {
                 report.method += &format!("; coverage includes the bound `{name}`");
+            }
+        }
+
+        if self.is_whole && report.verdict == Verdict::Vacuous && report.steps > 0 {
+            let added = self.reports.proofs.iter().filter(|beyond| add_coverage(&mut report, beyond)).count();
+            if added > 0 {
+                report.method += "; coverage includes paths beyond the bounds";
             }
         }
         report
@@ -257,6 +276,29 @@ impl MethodReports {
             note(report, format!("A path leaves the bound `{bound}`. To claim only that bound, {remedy}."));
         }
     }
+}
+
+fn add_counterexamples_of(plain: &Report, report: &mut Report) {
+    for rule in plain.rules.iter().filter(|rule| is_refuted(rule)) {
+        if !is_violated(report, &rule.name) {
+            let scope = plain.scope(&rule.name).cloned().unwrap_or_else(|| within(&plain.bound, String::new()));
+            set_rule(report, rule.clone(), scope);
+        }
+    }
+}
+
+/// Lets a rule that the proof file lists as proved fail the check without a proof.
+fn demand_kept_proofs(proved: Vec<String>, report: &mut Report) {
+    let lost: Vec<_> = open_rules(report).into_iter().filter(|name| proved.iter().any(|it| it == name)).collect();
+    if !lost.is_empty() {
+        let text = format!(
+            "No longer proved, although {} says so: `{}`. To accept that, delete the line, or check with `--keep-proofs`.",
+            proof_path(&report.declaration).display(),
+            lost.join("`, `")
+        );
+        note(report, text);
+    }
+    Omissions::of_mut(report).with_kept_proofs = proved;
 }
 
 /// Gives a rule the scope of its proof, or else that of the bound with the reason why there is no proof.

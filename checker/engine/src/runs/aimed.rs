@@ -20,7 +20,7 @@ const MAX_CELLS: usize = 128;
 
 impl RandomRuns<'_, '_> {
     /// Returns short runs to the cells that were reached last, also with small numbers if these lead there too.
-    pub(crate) fn short_runs(&self) -> Vec<Run> {
+    pub(super) fn short_runs(&self) -> Vec<Run> {
         let mut short = Vec::new();
         for run in self.corpus.beginnings.iter().rev().take(MAX_CELLS).take_while(|_| self.evidence.stop().is_none()) {
             let mut run = run.clone();
@@ -65,37 +65,6 @@ impl RandomRuns<'_, '_> {
             run = with_twins(self.setting.system, run, of_other_tenant, inputs.random.bool());
         }
         Some(run)
-    }
-
-    /// Seeks a path that breaks a declared rule about worlds, by a command for which its induction has failed.
-    #[cfg(feature = "solver")]
-    pub(crate) fn aim_at_rule(&mut self, index: usize, aim: CommandId, short: &[Run]) {
-        use selvedge_spec::interpret::Scope;
-        use selvedge_spec::ir::{Rule, RuleBody, RuleKind};
-
-        /// The aimed runs for each short one.
-        const RUNS: usize = 5;
-
-        let system = self.setting.system;
-        let Some(Rule { body: RuleBody::World(condition), kind, .. }) = system.rules.get(index) else { return };
-        let mut inputs = self.random_inputs();
-
-        for _ in 0..RUNS * short.len() {
-            if !self.evidence.is_open(index) || self.evidence.stop().is_some() {
-                return;
-            }
-            let Some(run) = self.aimed_run(aim, short, &mut inputs) else { return };
-
-            let mut simulation = self.setting.simulation(run.first);
-            let breaks_rule = run.steps.iter().any(|step| {
-                let has_effect = simulation.take(step).is_some_and(|taken| taken.has_effect);
-                let scope = Scope::world(system, &simulation.world).at(simulation.now);
-                has_effect && scope.holds(condition).ok() == Some(*kind == RuleKind::Never)
-            });
-            if breaks_rule {
-                self.evidence.follow(run, super::FOUND_BY_RUN);
-            }
-        }
     }
 }
 

@@ -21,6 +21,9 @@ const RUNS: usize = 200;
 /// Runs keep one in this many of the steps that change nothing. Faulty code may act just where the declaration does not.
 const IDLE_SHARE: u8 = 3;
 
+/// The work of the guided search for the outcomes that those have missed.
+const GUIDED_WORK: usize = 15_000;
+
 /// The result of the runs.
 pub(crate) struct Comparison {
     /// The description of a difference, with the path to it.
@@ -43,9 +46,7 @@ pub(crate) fn compare(declaration: &Declaration, make: MakeSubject<'_>) -> Resul
         runs.follow_kept_paths();
         runs.run_randomly();
         runs.run_up_to(RUNS);
-        if runs.evidence.lacks_path() {
-            runs.vary_runs();
-        }
+        runs.search_guided_within(GUIDED_WORK);
         Ok::<_, CommandError>(runs.evidence.report())
     })??;
 

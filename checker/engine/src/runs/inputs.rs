@@ -41,7 +41,7 @@ const DELIVERIES: [u8; 4] = [1, 3, 6, 12];
 
 pub(crate) struct RandomInputs<'a> {
     system: &'a System,
-    constants: Vec<Value>,
+    pub(super) constants: Vec<Value>,
     text_lengths: TextLengths<'a>,
     pub(super) random: Rng,
     /// For each entity, the number of keys.
@@ -93,7 +93,7 @@ impl<'a> RandomInputs<'a> {
         }
     }
 
-    fn one_of<T: Copy>(&mut self, choices: &[T]) -> T {
+    pub(super) fn one_of<T: Copy>(&mut self, choices: &[T]) -> T {
         choices[self.random.usize(..choices.len())]
     }
 
@@ -167,6 +167,12 @@ impl<'a> RandomInputs<'a> {
         }
         let offset = self.one_of(&[0, 0, 0, 0, 1, -1]);
         Some(RunStep::Wait(self.one_of(&waits).saturating_add(offset)))
+    }
+
+    /// Returns one more than a constant that may limit a count.
+    pub(super) fn count_of_repeats(&mut self) -> Option<usize> {
+        let constant = self.constant_like(&Value::Int(0)).as_ref().and_then(number)?;
+        usize::try_from(constant + 1).ok().filter(|count| *count <= MAX_LENGTH)
     }
 
     /// Returns one of the positive constants, among which are the durations.

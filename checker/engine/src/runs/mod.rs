@@ -4,7 +4,8 @@
 //! | modules | job |
 //! |---|---|
 //! | `inputs`, `text_lengths` | draw commands |
-//! | `aimed`, `deep`, `varied` | runs towards one command, to the end of a counter, and near the longest so far |
+//! | `guided` | makes further paths from those that have shown something new |
+//! | `aimed` | runs towards the command that a mutant has changed |
 //! | `skipped_steps` | try the rules over steps where they do not apply |
 //! | `alone` | the runs without other methods, for `selvedge mutants` and the test vectors |
 //! | `comparison` | the runs as a test of generated code |
@@ -12,13 +13,11 @@
 mod aimed;
 pub(crate) mod alone;
 pub(crate) mod comparison;
-mod deep;
+mod guided;
 mod inputs;
 mod skipped_steps;
 mod text_lengths;
-mod varied;
 
-pub(crate) use deep::small_counters;
 pub(crate) use skipped_steps::one_sided_rules;
 
 use crate::declaration::{CommandError, Declaration};

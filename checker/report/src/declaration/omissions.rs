@@ -13,4 +13,6 @@ pub struct Omissions {
     pub false_where_skipped: BTreeMap<String, String>,
     /// The safety rules that would be proved if their types had no more values than the search.
     pub with_too_few_values: Vec<String>,
+    /// The safety rules that the proof file lists as proved. Without a proof they count as not examined.
+    pub with_kept_proofs: Vec<String>,
 }

@@ -87,9 +87,11 @@ impl Report {
     }
 
     /// Returns true if a safety rule fails the check without a proof. A check with a bound has to establish only that
-    /// bound.
+    /// bound, and the proofs that its proof file lists.
     fn needs_proof(&self, rule: &RuleReport) -> bool {
-        self.has_no_bound() && !self.declaration.omissions.with_too_few_values.contains(&rule.name)
+        let omissions = &self.declaration.omissions;
+        (self.has_no_bound() && !omissions.with_too_few_values.contains(&rule.name))
+            || omissions.with_kept_proofs.contains(&rule.name)
     }
 
     pub(super) fn is_unselected(&self, rule: &str) -> bool {

@@ -4,7 +4,7 @@ use crate::report::bound_values::assumed_values;
 use crate::report::coverage::coverage_within;
 use crate::report::permanent_rows::PermanentRows;
 use crate::report::{CellReport, Report, RuleReport};
-use crate::rules::Builtin;
+use crate::rules::{Builtin, Kind};
 use crate::verdict::Verdict;
 use selvedge_spec::ir::{Bound, CommandId, Expr};
 use selvedge_spec::print::Printer;
@@ -72,7 +72,14 @@ fn is_about_way_back(rule: &RuleReport) -> bool {
     rule.name == Builtin::RowsComeBack.name()
 }
 
-/// Counts what the check within another bound has reached and exercised. Returns true if that adds something.
+/// Returns true if a path has met the premise of a rule. For a safety rule, the search need not be complete for that.
+fn has_met_premise(rule: &RuleReport) -> bool {
+    let is_safety_rule = matches!(rule.kind, Kind::Always | Kind::Never);
+    rule.verdict == Verdict::Holds
+        || (is_safety_rule && rule.verdict == Verdict::Incomplete && rule.worlds_exercised > 0)
+}
+
+/// Counts what the check within another bound, or without one, has reached and exercised. Returns true if that adds something.
 pub fn add_coverage(report: &mut Report, other: &Report) -> bool {
     let system = &report.declaration.system;
     let Some(bound) = report.declared_bound() else { return false };
@@ -93,11 +100,14 @@ pub fn add_coverage(report: &mut Report, other: &Report) -> bool {
     let mut has_added = false;
     for rule in report.rules.iter_mut().filter(|rule| rule.verdict == Verdict::Vacuous) {
         let share = shares.iter().find(|(builtin, _)| builtin.name() == rule.name);
-        let is_exercised = other.rules.iter().any(|it| it.name == rule.name && it.verdict == Verdict::Holds);
+        let is_exercised = other.rules.iter().any(|it| it.name == rule.name && has_met_premise(it));
         let (verdict, detail) = match share.map(|(_, share)| &share.missing[..]) {
             Some([]) => (Verdict::Holds, String::new()),
             Some(missing) => (Verdict::Vacuous, format!("never reached: {}", missing.join(", "))),
             None if is_about_way_back(rule) && other.leaves_out_steps() && rule.worlds_exercised > 0 => continue,
+            None if is_exercised && other.has_no_bound() => {
+                (Verdict::Holds, "exercised only beyond the bounds".to_owned())
+            }
             None if is_exercised => (Verdict::Holds, format!("exercised only within the bound {}", other.bound)),
             None => continue,
         };

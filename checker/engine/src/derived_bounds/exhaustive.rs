@@ -1,0 +1,97 @@
+//! A derived bound in which one row can do all that any row can. A complete search of it is a proof.
+//!
+//! Take a machine whose transitions have only `Bool`s and enums as inputs. It may store a list or a deadline, which no
+//! search of arrangements covers. But if it reaches only 34 worlds, visiting them decides its rules.
+//!
+//! That is sound because a row is changed only by the commands that address it, and these read no other row and no key.
+//! So its part of any run is a run of the one row of the bound, which has every value of every other input.
+
+use crate::rules::premise;
+use crate::search::is_decided_by_single_rows;
+use selvedge_spec::internal::places::{ValueSort, sort_of};
+use selvedge_spec::internal::searched_condition;
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{
+    Bound, Command, Expr, Field, Literal, Path, Root, Rule, RuleBody, RuleKind, Slot, Step, System, ValueExpr,
+};
+use std::collections::BTreeSet;
+
+/// Returns true if the rows of a bound have every run that a row can have.
+pub(super) fn has_every_run(system: &System, bound: &Bound) -> bool {
+    // A proof holds for all delays, and for the skews of all bounds.
+    let assumes_no_timing =
+        bound.delay.iter().all(Option::is_none) && system.bounds.iter().flat_map(|it| &it.skew).all(|skew| *skew == 0);
+    let has_senders = system.command_with_sender().is_some();
+
+    assumes_no_timing
+        && !has_senders
+        && !system.relates_rows()
+        && bound.start.is_empty()
+        && system.commands.iter().zip(&bound.inputs).all(|(command, domains)| has_all_inputs(system, command, domains))
+        && !system.commands.iter().any(reads_key)
+}
+
+/// Returns true for a safety rule that can be broken only by one row, whatever its key is.
+pub(super) fn is_about_any_row(system: &System, rule: &Rule) -> bool {
+    let key_input = match &rule.body {
+        RuleBody::World(body)
+            if is_decided_by_single_rows(rule.kind, body, &premise(body, rule.kind == RuleKind::Always)) =>
+        {
+            None
+        }
+        RuleBody::Step(body) if !body.condition.relates_rows() && !body.reads_basis() => {
+            body.command.map(|id| system.command(id).key_input)
+        }
+        _ => return false,
+    };
+    searched_condition(rule).is_some_and(|condition| !names_key(condition, key_input))
+}
+
+fn has_all_inputs(system: &System, command: &Command, domains: &[Vec<Option<Literal>>]) -> bool {
+    command.inputs.iter().zip(domains).enumerate().all(|(index, (input, domain))| {
+        let values: BTreeSet<_> = domain.iter().map(|value| value.as_ref().map(Value::from)).collect();
+        if index == command.key_input {
+            !values.is_empty()
+        } else {
+            number_of_values(system, input) == Some(values.len())
+        }
+    })
+}
+
+fn number_of_values(system: &System, input: &Field) -> Option<usize> {
+    let (ValueSort::Bool | ValueSort::Enum | ValueSort::Int, (low, high)) = sort_of(system, &input.ty) else {
+        return None;
+    };
+    usize::try_from(high - low + 1 + i128::from(input.optional)).ok()
+}
+
+/// Returns true if the outcome of a command, the row after it or its timer can depend on the key.
+fn reads_key(command: &Command) -> bool {
+    let key_input = Some(command.key_input);
+    let mut conditions = command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref());
+    let mut written = command.outcomes.iter().flat_map(|outcome| &outcome.sets);
+    conditions.any(|guard| names_key(guard, key_input))
+        || written.any(|set| holds_key(&set.value, key_input))
+        || command.due.iter().any(|due| names_key(&due.condition, None) || names_key(&due.instant, None))
+}
+
+fn holds_key(value: &ValueExpr, key_input: Option<usize>) -> bool {
+    match value {
+        ValueExpr::Path(path) => is_key(path, key_input),
+        ValueExpr::Number(number) => names_key(number, key_input),
+        other => other.parts().into_iter().any(|part| holds_key(part, key_input)),
+    }
+}
+
+fn names_key(condition: &Expr, key_input: Option<usize>) -> bool {
+    let mut is_named = false;
+    condition.visit_paths(&mut |path| is_named |= is_key(path, key_input));
+    is_named
+}
+
+fn is_key(path: &Path, key_input: Option<usize>) -> bool {
+    match (&path.root, path.steps.first()) {
+        (Root::Input, Some(Step::Input(index))) => key_input == Some(*index),
+        (_, step) => step == Some(&Step::Slot(Slot::Key)),
+    }
+}

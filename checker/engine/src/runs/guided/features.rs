@@ -1,0 +1,309 @@
+//! What a step shows. A path is worth keeping if it is the first to show a feature, or comes closer to a new one.
+
+use crate::evidence::{Evidence, PathGoal};
+use crate::rules::premise;
+use crate::simulation::{Simulation, TakenStep};
+use crate::support::fast_map::hash;
+use selvedge_spec::interpret::{Input, Row, Scope, Value, World};
+use selvedge_spec::ir::{CommandId, EntityId, Expr, Rows, RuleBody, RuleKind, StepBody, System, Type};
+use std::hash::Hash;
+use std::ops::RangeInclusive;
+
+/// Each number of rows up to this one is a feature. Beyond it, only each doubling is.
+const EXACT_COUNTS: usize = 4;
+
+/// The constants that may limit the length of a list. Random runs reach shorter lists, and longer ones cost too much.
+const LIST_LIMITS: RangeInclusive<i64> = 8..=256;
+
+/// The most times that a path is executed for a rule which it only seems to decide.
+const MAX_FALSE_ALARMS: usize = 3;
+
+/// The kinds of features, which get equal shares of the search.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) enum FeatureKind {
+    /// An outcome answers in a state.
+    Cell,
+    /// A part of a guard has a value.
+    Guard,
+    /// A part of an open rule has a value, or counts a number of rows.
+    Rule,
+    /// A number of rows is in a state, a row in a state refers to one in another, or a list is long.
+    Rows,
+}
+
+impl FeatureKind {
+    pub(super) const COUNT: usize = 4;
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) struct Feature {
+    pub(super) kind: FeatureKind,
+    /// A hash of what it is about. A collision only costs a path.
+    subject: u64,
+    /// The value of a condition; else true.
+    value: bool,
+}
+
+impl Feature {
+    pub(super) fn opposite(self) -> Self {
+        Self { value: !self.value, ..self }
+    }
+}
+
+/// A feature that a step has shown.
+#[derive(Clone, Copy)]
+pub(super) struct Sighting {
+    pub(super) feature: Feature,
+    /// For a comparison of numbers, one more than the difference of its sides; else 0.
+    pub(super) distance: u128,
+}
+
+/// A condition that some path should give a value: that of an open rule, or a premise.
+struct Target<'a> {
+    goal: PathGoal,
+    condition: Expr,
+    sought: bool,
+    /// The steps that the rule is about; `None` if it is about worlds.
+    steps: Option<&'a StepBody>,
+    false_alarms: usize,
+}
+
+impl<'a> Target<'a> {
+    fn new(system: &'a System, goal: PathGoal) -> Option<Self> {
+        let (PathGoal::Decision(index) | PathGoal::Premise(index)) = goal else { return None };
+        let rule = &system.rules[index];
+        let (condition, steps) = match &rule.body {
+            RuleBody::World(condition) => (condition, None),
+            RuleBody::Step(body) if !body.reads_basis() => (&body.condition, Some(body)),
+            _ => return None,
+        };
+
+        let is_claimed = rule.kind == RuleKind::Always;
+        Some(if goal == PathGoal::Premise(index) {
+            Self { goal, condition: premise(condition, is_claimed), sought: true, steps, false_alarms: 0 }
+        } else {
+            Self { goal, condition: condition.clone(), sought: !is_claimed, steps, false_alarms: 0 }
+        })
+    }
+}
+
+/// Collects the features of steps.
+pub(super) struct Observer<'a> {
+    system: &'a System,
+    /// All targets so far. Features name their conditions by address, so a target that is reached stays here.
+    targets: Vec<Target<'a>>,
+    goals: Vec<PathGoal>,
+    /// The greatest constant that may limit the length of a list, also where no condition asks for that length.
+    long_list: Option<usize>,
+    pub(super) sightings: Vec<Sighting>,
+}
+
+impl<'a> Observer<'a> {
+    pub(super) fn new(evidence: &Evidence<'a>, constants: &[Value]) -> Self {
+        let system = evidence.setting.system;
+        let targets = evidence.rule_goals().into_iter().filter_map(|goal| Target::new(system, goal)).collect();
+        let limits = constants.iter().filter_map(|constant| match constant {
+            Value::Int(number) if LIST_LIMITS.contains(number) => usize::try_from(*number).ok(),
+            _ => None,
+        });
+        let mut observer = Self { system, targets, goals: Vec::new(), long_list: limits.max(), sightings: Vec::new() };
+        observer.update(evidence);
+        observer
+    }
+
+    /// Forgets the goals that executed paths have reached.
+    pub(super) fn update(&mut self, evidence: &Evidence<'_>) {
+        self.goals = [evidence.rule_goals(), evidence.coverage_goals()].concat();
+    }
+
+    pub(super) fn has_goals(&self) -> bool {
+        !self.goals.is_empty()
+    }
+
+    pub(super) fn seeks_move(&self) -> bool {
+        self.goals.iter().any(|goal| matches!(goal, PathGoal::Move(..)))
+    }
+
+    /// Observes the guards of a command up to the first that holds, in the world before its step.
+    pub(super) fn before(&mut self, simulation: &Simulation<'_>, id: CommandId, input: &Input) {
+        let command = self.system.command(id);
+        let world = &simulation.world;
+        let row = input.0[command.key_input].as_ref().and_then(|key| world.row(command.entity, key));
+        let state = row.map(|row| row.state);
+
+        let scope = Scope::guard(self.system, world, command, input, row).at(simulation.now);
+        let mut walk = Walk { kind: FeatureKind::Guard, context: hash(state), world, sightings: &mut self.sightings };
+        let mut guards =
+            command.answers.at(state).iter().filter_map(|outcome| command.outcome(*outcome).guard.as_ref());
+        let _ = guards.find(|guard| walk.condition(guard, &scope) != Some(false));
+    }
+
+    /// Observes the result of a step. Returns true if it seems to decide an open rule, or to reach a missing premise.
+    pub(super) fn after(&mut self, before: &World, taken: &TakenStep, after: &Simulation<'_>) -> bool {
+        for cell in &taken.cells {
+            self.sightings.push(plain(FeatureKind::Cell, cell));
+        }
+        if taken.has_effect {
+            self.observe_rows(&after.world);
+        }
+
+        let mut is_hit = false;
+        for target in self.targets.iter_mut().filter(|it| self.goals.contains(&it.goal)) {
+            let scopes = match target.steps {
+                None if taken.has_effect => vec![Scope::world(self.system, &after.world)],
+                None => Vec::new(),
+                Some(body) => step_scopes(self.system, body, before, taken, &after.world),
+            };
+
+            let mut walk =
+                Walk { kind: FeatureKind::Rule, context: 0, world: &after.world, sightings: &mut self.sightings };
+            let mut values = scopes.into_iter().map(|scope| walk.condition(&target.condition, &scope.at(after.now)));
+            if values.any(|value| value == Some(target.sought)) && target.false_alarms < MAX_FALSE_ALARMS {
+                target.false_alarms += 1;
+                is_hit = true;
+            }
+        }
+        is_hit
+    }
+
+    fn observe_rows(&mut self, world: &World) {
+        for (index, entity) in self.system.entities.iter().enumerate() {
+            let mut counts = vec![0; entity.states.len()];
+            for row in world.rows(EntityId(index)) {
+                counts[row.state.0] += 1;
+                for (field, (declared, value)) in entity.fields.iter().zip(&row.fields).enumerate() {
+                    if let (Type::Ref(target), Some(key)) = (&declared.ty, value) {
+                        let other = world.row(*target, key).map(|other| other.state);
+                        self.sightings.push(plain(FeatureKind::Rows, (index, row.state, field, other)));
+                    }
+                    if let (Some(Value::List(elements)), Some(long)) = (value, self.long_list) {
+                        let missing = long.saturating_sub(elements.len());
+                        let feature =
+                            Feature { kind: FeatureKind::Rows, subject: hash((index, field)), value: missing == 0 };
+                        self.sightings.push(Sighting { feature, distance: missing as u128 });
+                    }
+                }
+            }
+            for (state, count) in counts.into_iter().enumerate().filter(|(_, count)| *count > 0) {
+                self.sightings.push(plain(FeatureKind::Rows, (index, state, bucket(count))));
+            }
+        }
+    }
+}
+
+/// Returns the scope of a rule over steps for each row that a step addresses or changes.
+fn step_scopes<'s>(
+    system: &'s System,
+    body: &StepBody,
+    before: &'s World,
+    taken: &'s TakenStep,
+    after: &'s World,
+) -> Vec<Scope<'s>> {
+    let (Some((id, input)), Some((_, _, outcome))) = (taken.commands.first(), taken.cells.first()) else {
+        return Vec::new();
+    };
+    if body.command.is_some_and(|only| only != *id) || body.outcome.is_some_and(|only| only != *outcome) {
+        return Vec::new();
+    }
+
+    let command = system.command(*id);
+    let is_addressed =
+        |row: &Row| command.entity == body.entity && input.0[command.key_input].as_ref() == Some(&row.key);
+    let deleted = before.rows(body.entity).filter(|row| after.row(body.entity, &row.key).is_none());
+
+    let mut scopes = Vec::new();
+    for row in after.rows(body.entity).chain(deleted) {
+        let old = before.row(body.entity, &row.key);
+        let new = after.row(body.entity, &row.key);
+        let is_concerned = is_addressed(row) || (body.command.is_none() && old != new);
+        if is_concerned && ((old.is_some() && new.is_some()) || body.covers_absent_rows()) {
+            scopes.push(Scope::step(system, after, body.entity, old, new).with_command(command, input));
+        }
+    }
+    scopes
+}
+
+fn plain(kind: FeatureKind, subject: impl Hash) -> Sighting {
+    Sighting { feature: Feature { kind, subject: hash(subject), value: true }, distance: 0 }
+}
+
+fn bucket(count: usize) -> usize {
+    if count <= EXACT_COUNTS { count } else { 1 << count.ilog2() }
+}
+
+/// Evaluates a condition as the interpreter does, and records each part that it gets to.
+struct Walk<'w> {
+    kind: FeatureKind,
+    /// Tells apart the evaluations of one condition that have different goals.
+    context: u64,
+    world: &'w World,
+    sightings: &'w mut Vec<Sighting>,
+}
+
+impl<'w> Walk<'w> {
+    /// Returns `None` if the condition has no value.
+    fn condition(&mut self, condition: &Expr, scope: &Scope<'w>) -> Option<bool> {
+        match condition {
+            Expr::Not(inner) => self.condition(inner, scope).map(|value| !value),
+            Expr::All(parts) => self.chain(parts, scope, true),
+            Expr::Any(parts) => self.chain(parts, scope, false),
+            Expr::Implies(premise, conclusion) => {
+                Some(!self.condition(premise, scope)? || self.condition(conclusion, scope)?)
+            }
+            Expr::Quantified { all, entity, body } => {
+                for row in self.world.rows(*entity) {
+                    if self.condition(body, &scope.clone().with_bound_row(*entity, row))? != *all {
+                        return Some(!all);
+                    }
+                }
+                Some(*all)
+            }
+            Expr::Compare(comparison, left, right)
+                if let (Ok(one), Ok(other)) = (scope.exact(left), scope.exact(right)) =>
+            {
+                self.operand(left, scope);
+                self.operand(right, scope);
+                Some(self.record(condition, comparison.holds(one.cmp(&other)), one.abs_diff(other).saturating_add(1)))
+            }
+            _ => {
+                self.operand(condition, scope);
+                Some(self.record(condition, scope.holds(condition).ok()?, 0))
+            }
+        }
+    }
+
+    /// Evaluates `&&` if `neutral` is true, and else `||`.
+    fn chain(&mut self, parts: &[Expr], scope: &Scope<'w>, neutral: bool) -> Option<bool> {
+        for part in parts {
+            if self.condition(part, scope)? != neutral {
+                return Some(!neutral);
+            }
+        }
+        Some(neutral)
+    }
+
+    /// Records the number of rows of each aggregate. A sum often goes wrong only with its second term.
+    fn operand(&mut self, operand: &Expr, scope: &Scope<'w>) {
+        match operand {
+            Expr::Count(Rows { entity, condition })
+            | Expr::Sum(_, Rows { entity, condition })
+            | Expr::Unique(_, Rows { entity, condition }) => {
+                let scopes = self.world.rows(*entity).map(|row| scope.clone().with_bound_row(*entity, row));
+                let count = scopes.filter(|scope| self.condition(condition, scope) == Some(true)).count();
+                self.sightings.push(plain(self.kind, (std::ptr::from_ref(operand), self.context, bucket(count))));
+            }
+            Expr::Arithmetic(_, left, right) => {
+                self.operand(left, scope);
+                self.operand(right, scope);
+            }
+            Expr::Convert(_, inner) => self.operand(inner, scope),
+            _ => {}
+        }
+    }
+
+    fn record(&mut self, condition: &Expr, value: bool, distance: u128) -> bool {
+        let subject = hash((std::ptr::from_ref(condition), self.context));
+        self.sightings.push(Sighting { feature: Feature { kind: self.kind, subject, value }, distance });
+        value
+    }
+}

@@ -1,0 +1,119 @@
+//! The best path to each feature: the closest, and among those the shortest.
+
+use super::features::{Feature, FeatureKind, Sighting};
+use crate::simulation::{Run, RunStep, Simulation};
+use crate::support::fast_map::Map;
+use fastrand::Rng;
+use std::rc::Rc;
+
+/// The most steps that a comparison may need to change its value, at the pace of one step that has brought it closer.
+const MAX_APPROACH: u128 = 20_000;
+
+/// The number of entries of which the least used is chosen.
+const TOURNAMENT: usize = 3;
+
+/// A path with the simulation at its end. Paths share their beginnings, so a copy costs nothing for its length.
+#[derive(Clone)]
+pub(super) struct Path<'a> {
+    /// The index of the first world.
+    pub(super) first: usize,
+    /// The index of the last step in [`Pool::steps`].
+    last: Option<usize>,
+    pub(super) length: usize,
+    pub(super) end: Simulation<'a>,
+}
+
+impl<'a> Path<'a> {
+    pub(super) fn empty(first: usize, start: Simulation<'a>) -> Self {
+        Self { first, last: None, length: 0, end: start }
+    }
+}
+
+/// The path to a feature.
+#[derive(Clone)]
+pub(super) struct KeptPath<'a> {
+    pub(super) path: Rc<Path<'a>>,
+    /// The amount by which a number has to change for a comparison to get its other value; else 0.
+    pub(super) distance: u128,
+    uses: usize,
+}
+
+/// What a sighting adds to the pool. A later variant is worth more.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Gain {
+    Nothing,
+    Shorter,
+    Closer,
+    New,
+}
+
+#[derive(Default)]
+pub(super) struct Pool<'a> {
+    /// The steps of all paths, each with the index of the one before it.
+    steps: Vec<(Option<usize>, RunStep)>,
+    kept: Map<Feature, KeptPath<'a>>,
+    /// The features of each kind, in the order of their first sighting.
+    by_kind: [Vec<Feature>; FeatureKind::COUNT],
+}
+
+impl<'a> Pool<'a> {
+    /// Appends a step that the simulation of the path has taken.
+    pub(super) fn push(&mut self, path: &mut Path<'a>, step: RunStep) {
+        self.steps.push((path.last, step));
+        path.last = Some(self.steps.len() - 1);
+        path.length += 1;
+    }
+
+    /// Returns the last steps of a path, at most `count`.
+    pub(super) fn last_steps(&self, path: &Path<'a>, count: usize) -> Vec<RunStep> {
+        let indices = std::iter::successors(path.last, |index| self.steps[*index].0);
+        let mut steps: Vec<_> = indices.take(count).map(|index| self.steps[index].1.clone()).collect();
+        steps.reverse();
+        steps
+    }
+
+    pub(super) fn run(&self, path: &Path<'a>) -> Run {
+        Run { first: path.first, steps: self.last_steps(path, path.length) }
+    }
+
+    /// Returns the gain of a sighting at the end of a path of some length.
+    pub(super) fn gain(&self, sighting: Sighting, length: usize) -> Gain {
+        let Some(kept) = self.kept.get(&sighting.feature) else { return Gain::New };
+        let distance = self.distance(sighting);
+        let approach = kept.distance.saturating_sub(distance);
+        if approach > 0 && distance > 0 && distance / approach <= MAX_APPROACH {
+            Gain::Closer
+        } else if distance <= kept.distance && length < kept.path.length {
+            Gain::Shorter
+        } else {
+            Gain::Nothing
+        }
+    }
+
+    /// A distance is of no interest once the comparison has had both values.
+    fn distance(&self, sighting: Sighting) -> u128 {
+        if self.kept.contains_key(&sighting.feature.opposite()) { 0 } else { sighting.distance }
+    }
+
+    /// Makes a path the one to the feature of a sighting.
+    pub(super) fn keep(&mut self, sighting: Sighting, gain: Gain, path: &Rc<Path<'a>>) {
+        let Sighting { feature, .. } = sighting;
+        let uses = if gain == Gain::Shorter { self.kept.get(&feature).map_or(0, |kept| kept.uses) } else { 0 };
+        let kept = KeptPath { path: Rc::clone(path), distance: self.distance(sighting), uses };
+        if self.kept.insert(feature, kept).is_none() {
+            self.by_kind[feature.kind as usize].push(feature);
+        }
+    }
+
+    /// Chooses a kind of feature, and then one of its paths that has been used little.
+    pub(super) fn choose(&mut self, random: &mut Rng) -> Option<KeptPath<'a>> {
+        let kinds: Vec<_> = self.by_kind.iter().filter(|features| !features.is_empty()).collect();
+        let features = random.choice(kinds)?;
+        let drawn = std::iter::repeat_with(|| features[random.usize(..features.len())]);
+        let feature = drawn.take(TOURNAMENT).min_by_key(|feature| self.kept[feature].uses)?;
+
+        let kept = self.kept.get_mut(&feature)?;
+        kept.uses += 1;
+        Some(kept.clone())
+    }
+}

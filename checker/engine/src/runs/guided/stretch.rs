@@ -1,0 +1,154 @@
+//! Some consecutive steps of a path, which can be taken again later: for fresh rows, and with shifted instants.
+//!
+//! In `Found(1), Invite(7, team 1), Accept(7)`, the last two steps create the member 7. Taken again, they are
+//! `Invite(8, team 1), Accept(8)`: the team was there before them, so it is shared.
+
+use crate::simulation::{RunStep, Simulation};
+use selvedge_spec::internal::values::nth;
+use selvedge_spec::interpret::{Value, World};
+use selvedge_spec::ir::{EntityId, Field, System, Type, TypeKind};
+
+/// The most values that are tried beyond the number of rows to find an unused key.
+const SPARE_KEYS: usize = 8;
+
+pub(super) struct Stretch<'a> {
+    system: &'a System,
+    steps: Vec<RunStep>,
+    /// The instant before the first step.
+    started: i64,
+    /// The keys that each round replaces.
+    created: Vec<CreatedKey<'a>>,
+}
+
+/// The part that tells the key of a created row from those of similar rows: the last that is no tenant.
+struct CreatedKey<'a> {
+    entity: EntityId,
+    part: &'a Field,
+    value: Value,
+}
+
+/// The field or the input in which a value stands.
+#[derive(Clone, Copy)]
+struct Position<'a> {
+    field: &'a Field,
+    /// The entity, if the value is one of its keys or a part of one.
+    entity: Option<EntityId>,
+}
+
+impl CreatedKey<'_> {
+    /// Returns true if a value probably names the row. A plain number or text also needs its entity or its name.
+    fn is_meant(&self, position: Position<'_>, ty: &Type, value: &Value) -> bool {
+        let is_same_place = match position.entity {
+            Some(entity) => entity == self.entity,
+            None => position.field.name.text == self.part.name.text,
+        };
+        *value == self.value && *ty == self.part.ty && (is_same_place || matches!(ty, Type::Named(_)))
+    }
+}
+
+impl<'a> Stretch<'a> {
+    /// A stretch that addresses the same rows each time. `start` is the simulation before its steps.
+    pub(super) fn new(system: &'a System, start: &Simulation<'_>, steps: &[RunStep]) -> Self {
+        Self { system, steps: steps.to_vec(), started: start.now, created: Vec::new() }
+    }
+
+    /// Replaces in each round the rows that the steps have created between two worlds.
+    pub(super) fn with_fresh_keys(mut self, before: &World, after: &World) -> Self {
+        let system = self.system;
+        for (entity, row) in after.all_rows().filter(|(entity, _)| entity.0 < system.entities.len()) {
+            if before.row(entity, &row.key).is_none()
+                && let Some((part, value)) = own_part(system, &system.entity(entity).key, &row.key)
+            {
+                self.created.push(CreatedKey { entity, part, value: value.clone() });
+            }
+        }
+        self
+    }
+
+    /// Returns the steps of one more round.
+    pub(super) fn steps_after(&self, end: &Simulation<'_>) -> Vec<RunStep> {
+        let round = Round { stretch: self, fresh: self.fresh_values(&end.world), shift: end.now - self.started };
+        let mut steps = self.steps.clone();
+        for step in &mut steps {
+            let RunStep::Command(id, input) = step else { continue };
+            let command = self.system.command(*id);
+            for (index, (field, value)) in command.inputs.iter().zip(&mut input.0).enumerate() {
+                let entity = (index == command.key_input).then_some(command.entity);
+                *value = value.as_ref().map(|value| round.moved(Position { field, entity }, &field.ty, value));
+            }
+        }
+        steps
+    }
+
+    /// Returns an unused value for each created key. Equal keys get equal values, as do an order and its payment.
+    fn fresh_values(&self, world: &World) -> Vec<Value> {
+        if self.created.is_empty() {
+            return Vec::new();
+        }
+
+        let system = self.system;
+        let rows = world.all_rows().filter(|(entity, _)| entity.0 < system.entities.len());
+        let parts = rows.filter_map(|(entity, row)| own_part(system, &system.entity(entity).key, &row.key));
+        let used: Vec<&Value> = parts.map(|(_, value)| value).collect();
+
+        let mut fresh: Vec<Value> = Vec::new();
+        for key in &self.created {
+            let equal =
+                self.created.iter().zip(&fresh).find(|(it, _)| it.value == key.value && it.part.ty == key.part.ty);
+            let candidates =
+                (0..used.len() + fresh.len() + SPARE_KEYS).rev().map(|index| nth(system, &key.part.ty, index));
+            let unused = || candidates.into_iter().find(|value| !used.contains(&value) && !fresh.contains(value));
+            fresh.push(equal.map(|(_, value)| value.clone()).or_else(unused).unwrap_or_else(|| key.value.clone()));
+        }
+        fresh
+    }
+}
+
+/// One repetition of a stretch.
+struct Round<'r, 'a> {
+    stretch: &'r Stretch<'a>,
+    /// The replacement of each created key.
+    fresh: Vec<Value>,
+    /// The milliseconds since the original steps.
+    shift: i64,
+}
+
+impl Round<'_, '_> {
+    fn moved(&self, position: Position<'_>, ty: &Type, value: &Value) -> Value {
+        let Stretch { system, created, .. } = self.stretch;
+        match (value, ty, system.underlying_kind(ty)) {
+            (_, Type::Ref(entity), _) => {
+                let key = &system.entity(*entity).key;
+                self.moved(Position { field: key, entity: Some(*entity) }, &key.ty, value)
+            }
+            (Value::Record(values), _, Some(TypeKind::Record(fields))) => {
+                let parts = fields.iter().zip(values.iter());
+                let moved =
+                    parts.map(|(field, it)| Some(self.moved(Position { field, ..position }, &field.ty, it.as_ref()?)));
+                Value::Record(moved.collect())
+            }
+            (Value::Timestamp(_), ..)
+                if self.shift != 0
+                    && let Some(millis) = value.millis() =>
+            {
+                Value::instant(i128::from(millis) + i128::from(self.shift))
+            }
+            _ => match created.iter().position(|key| key.is_meant(position, ty, value)) {
+                Some(index) => self.fresh[index].clone(),
+                None => value.clone(),
+            },
+        }
+    }
+}
+
+/// Returns the last part of a key that is no tenant, with its field.
+fn own_part<'a, 'v>(system: &'a System, field: &'a Field, value: &'v Value) -> Option<(&'a Field, &'v Value)> {
+    match (value, system.underlying_kind(&field.ty)) {
+        _ if system.is_tenant(&field.ty) => None,
+        (Value::Record(values), Some(TypeKind::Record(fields))) => {
+            let mut parts = fields.iter().zip(values.iter()).rev();
+            parts.find_map(|(field, value)| own_part(system, field, value.as_ref()?))
+        }
+        _ => Some((field, value)),
+    }
+}

@@ -1,0 +1,137 @@
+//! Executes the steps of a new path, and offers each of its beginnings to the pool.
+
+use super::GuidedSearch;
+use super::features::FeatureKind;
+use super::pool::{Gain, Path};
+use crate::runs::FOUND_BY_RUN;
+use crate::simulation::{Run, RunStep, Simulation};
+use selvedge_spec::interpret::due_at;
+use std::rc::Rc;
+use std::sync::Arc;
+
+/// A step costs one more unit of work for this many rows and messages.
+const SIZE_PER_WORK: usize = 8;
+
+/// The number of replayed steps that cost one unit of work, because nothing observes them.
+const REPLAYS_PER_WORK: usize = 3;
+
+/// The result of a step that was possible.
+#[derive(Clone, Copy)]
+pub(super) struct StepGain {
+    pub(super) has_effect: bool,
+    pub(super) gain: Gain,
+}
+
+impl<'a> GuidedSearch<'_, '_, 'a> {
+    /// Offers all beginnings of a run to the pool.
+    pub(super) fn try_run(&mut self, run: &Run) {
+        let mut path = Path::empty(run.first, self.runs.setting.simulation(run.first));
+        for step in &run.steps {
+            self.take(&mut path, step.clone());
+        }
+    }
+
+    /// Returns the path of some steps that the pool has seen.
+    pub(super) fn replayed(&mut self, first: usize, steps: &[RunStep]) -> Path<'a> {
+        let mut path = Path::empty(first, self.runs.setting.simulation(first));
+        for step in steps {
+            if path.end.take(step).is_some() {
+                self.pool.push(&mut path, step.clone());
+            }
+        }
+        self.work += steps.len() / REPLAYS_PER_WORK;
+        path
+    }
+
+    /// Takes a step that comes from another path, as nearly as this one allows: a timer waits until it is due, and a
+    /// delivery takes another message that is owed to its command.
+    pub(super) fn take_alike(&mut self, path: &mut Path<'a>, step: RunStep) -> Option<StepGain> {
+        let RunStep::Command(id, _) = step else { return self.take(path, step) };
+        if let Some(wait) = self.wait_for_timer(&path.end, &step) {
+            self.take(path, wait);
+        }
+
+        self.take(path, step).or_else(|| {
+            let mut deliveries = path.end.deliveries().into_iter();
+            let other = deliveries.find(|delivery| delivery.command == id && delivery.is_owed)?;
+            self.take(path, other.into_step())
+        })
+    }
+
+    fn wait_for_timer(&self, simulation: &Simulation<'_>, step: &RunStep) -> Option<RunStep> {
+        let RunStep::Command(id, input) = step else { return None };
+        let system = self.runs.setting.system;
+        let command = system.command(*id);
+        let row = simulation.world.row(command.entity, input.0[command.key_input].as_ref()?)?;
+        let due = due_at(system, *id, row).ok()??;
+        if due > simulation.now { Some(RunStep::Wait(due - simulation.now)) } else { None }
+    }
+
+    /// Takes a step, and appends it to the path if it changes or shows anything. Returns `None` if it is not possible.
+    pub(super) fn take(&mut self, path: &mut Path<'a>, step: RunStep) -> Option<StepGain> {
+        self.work += 1 + path.end.size() / SIZE_PER_WORK;
+        if path.length >= self.runs.setting.max_depth() {
+            return None;
+        }
+
+        self.observer.sightings.clear();
+        if let RunStep::Command(id, input) = &step {
+            self.observer.before(&path.end, *id, input);
+        }
+        let before = path.end.world.clone();
+        let taken = path.end.take(&step)?;
+        let is_hit = self.observer.after(&before, &taken, &path.end);
+        let has_new_cell = self.runs.corpus.add_cells(&taken.cells);
+
+        let length = path.length + 1;
+        let gain = self.observer.sightings.iter().map(|it| self.pool.gain(*it, length)).max().unwrap_or(Gain::Nothing);
+        if !taken.has_effect && !is_hit && gain == Gain::Nothing {
+            return Some(StepGain { has_effect: false, gain });
+        }
+
+        // A step that changes nothing ends the path to what it shows, and is no part of the longer ones.
+        let mut only_shown;
+        let path = if taken.has_effect {
+            path
+        } else {
+            only_shown = path.clone();
+            &mut only_shown
+        };
+        self.pool.push(path, step);
+
+        let has_new_rows = gain > Gain::Nothing && self.keep(path);
+        if has_new_cell {
+            self.runs.corpus.beginnings.push(self.pool.run(path));
+        }
+        // Only the execution tells which moves an `also` has taken.
+        if is_hit || has_new_cell || (has_new_rows && self.observer.seeks_move()) {
+            self.runs.evidence.follow(self.pool.run(path), FOUND_BY_RUN);
+            self.observer.update(self.runs.evidence);
+        }
+        Some(StepGain { has_effect: taken.has_effect, gain })
+    }
+
+    /// Keeps a path for each feature of its last step for which it is the best. Returns true if its rows are of a new kind.
+    fn keep(&mut self, path: &Path<'a>) -> bool {
+        let shared = Rc::new(path.clone());
+        let mut best = Gain::Nothing;
+        let mut has_new_rows = false;
+        for sighting in &self.observer.sightings {
+            let gain = self.pool.gain(*sighting, path.length);
+            if gain > Gain::Nothing {
+                self.pool.keep(*sighting, gain, &shared);
+            }
+            best = best.max(gain);
+            has_new_rows |= gain == Gain::New && sighting.feature.kind == FeatureKind::Rows;
+        }
+
+        if best >= Gain::Closer {
+            self.last_progress = self.work;
+        }
+        // A world of a new kind refutes the guesses of invariants that hold only because no run got there.
+        if best == Gain::New {
+            self.runs.evidence.seen_worlds.push((Arc::new(path.end.world.clone()), path.end.now));
+        }
+        has_new_rows
+    }
+}

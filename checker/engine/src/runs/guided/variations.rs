@@ -1,0 +1,164 @@
+//! The ways in which a new path is made from a kept one.
+
+use super::GuidedSearch;
+use super::pool::{Gain, KeptPath, Path};
+use super::stretch::Stretch;
+use crate::simulation::RunStep;
+use selvedge_spec::internal::places::{ValueSort, number, sort_of};
+use selvedge_spec::interpret::Value;
+
+/// The choices for the number of random steps that extend a path.
+const EXTENSIONS: [usize; 6] = [1, 2, 3, 5, 8, 16];
+
+/// The commands that an extension tries to find one that changes something.
+const TRIES: usize = 4;
+
+/// The most steps of a path that is executed again from its start. A longer one only repeats a stretch.
+const MAX_REPLAYED: usize = 200;
+
+/// The choices for the number of rounds that a stretch gets without bringing anything closer.
+const IDLE_ROUNDS: [usize; 8] = [1, 1, 1, 2, 2, 3, 5, 12];
+
+impl<'a> GuidedSearch<'_, '_, 'a> {
+    pub(super) fn vary(&mut self, kept: &KeptPath<'a>) {
+        let is_short = kept.path.length <= MAX_REPLAYED;
+        match self.inputs.random.u8(..10) {
+            0..3 if is_short => self.edit(kept),
+            3 | 4 if is_short => self.repeat_own_stretch(&kept.path),
+            5 if is_short => self.splice(&kept.path),
+            _ => self.extend_and_retry(&kept.path),
+        }
+    }
+
+    /// Adds random steps, and then takes the last step of the path once more, which may now have another outcome.
+    fn extend_and_retry(&mut self, kept: &Path<'a>) {
+        let mut path = kept.clone();
+        self.extend(&mut path);
+        for step in self.pool.last_steps(kept, 1) {
+            self.take_alike(&mut path, step);
+        }
+    }
+
+    fn extend(&mut self, path: &mut Path<'a>) {
+        for _ in 0..self.inputs.one_of(&EXTENSIONS) {
+            if let Some(wait) = self.inputs.wait(&path.end) {
+                self.take(path, wait);
+            }
+            for _ in 0..TRIES {
+                let Some(step) = self.inputs.command(&path.end) else { return };
+                if self.take(path, step).is_some_and(|taken| taken.has_effect) {
+                    break;
+                }
+            }
+        }
+    }
+
+    /// Inserts steps, drops one or gives one another input, and takes the rest again.
+    fn edit(&mut self, kept: &KeptPath<'a>) {
+        let mut run = self.pool.run(&kept.path);
+        let position =
+            if self.inputs.one_in(3) { run.steps.len() - 1 } else { self.inputs.random.usize(..run.steps.len()) };
+        let mut rest = run.steps.split_off(position);
+        let mut path = self.replayed(run.first, &run.steps);
+
+        match self.inputs.random.u8(..8) {
+            0 => self.extend(&mut path),
+            1 => rest.splice(..0, self.inputs.command(&path.end)).for_each(drop),
+            2 => rest.splice(..0, self.inputs.varied(&run.steps, &path.end)).for_each(drop),
+            3 if rest.len() > 1 => _ = rest.remove(0),
+            4 | 5 if kept.distance > 0 => self.shift_number(&mut rest[0], kept.distance),
+            _ => rest[0] = self.inputs.varied(&rest[..1], &path.end).unwrap_or_else(|| rest[0].clone()),
+        }
+        for step in rest {
+            self.take_alike(&mut path, step);
+        }
+    }
+
+    /// Changes a number of a step by about the distance of a comparison, which may depend on it.
+    fn shift_number(&mut self, step: &mut RunStep, distance: u128) {
+        let Ok(distance) = i64::try_from(distance) else { return };
+        let shift = self.inputs.one_of(&[distance, distance - 1]) * self.inputs.one_of(&[1, -1]);
+        let (id, input) = match step {
+            RunStep::Wait(time) => return *time = time.saturating_add(shift),
+            RunStep::Command(id, input) => (*id, input),
+        };
+
+        let system = self.runs.setting.system;
+        let command = system.command(id);
+        let index = self.inputs.random.usize(..input.0.len());
+        if index == command.key_input {
+            return;
+        }
+
+        let Some(value) = input.0[index].as_mut() else { return };
+        match sort_of(system, &command.inputs[index].ty) {
+            (ValueSort::Int, (low, high)) if let Some(old) = number(value) => {
+                *value = ValueSort::Int.value((old + i128::from(shift)).clamp(low, high));
+            }
+            (ValueSort::Instant, _) if let Some(old) = value.millis() => {
+                *value = Value::instant(i128::from(old) + i128::from(shift));
+            }
+            _ => {}
+        }
+    }
+
+    /// Repeats the end of a path, or a part of it, for new rows or for the same.
+    fn repeat_own_stretch(&mut self, kept: &Path<'a>) {
+        let run = self.pool.run(kept);
+        let length = run.steps.len();
+        let from = if self.inputs.random.bool() {
+            length - self.inputs.random.usize(1..=length.min(3))
+        } else {
+            self.inputs.random.usize(..length)
+        };
+        let to = if self.inputs.one_in(4) { self.inputs.random.usize(from + 1..=length) } else { length };
+
+        let start = self.replayed(run.first, &run.steps[..from]);
+        let mut path = if to == length { kept.clone() } else { self.replayed(run.first, &run.steps[..to]) };
+        let stretch = self.stretch(&start, &run.steps[from..to], &path);
+        self.repeat(&mut path, &stretch);
+        for step in &run.steps[to..] {
+            self.take_alike(&mut path, step.clone());
+        }
+    }
+
+    /// Appends the steps of another path. The rows that it creates early are shared, and the later ones are new.
+    fn splice(&mut self, kept: &Path<'a>) {
+        let Some(other) = self.pool.choose(&mut self.inputs.random).filter(|it| it.path.length <= MAX_REPLAYED) else {
+            return;
+        };
+        let run = self.pool.run(&other.path);
+        let from = self.inputs.random.usize(..run.steps.len());
+        let start = self.replayed(run.first, &run.steps[..from]);
+        let stretch = self.stretch(&start, &run.steps[from..], &other.path);
+
+        let mut path = kept.clone();
+        for step in &run.steps[..from] {
+            self.take_alike(&mut path, step.clone());
+        }
+        self.repeat(&mut path, &stretch);
+    }
+
+    fn stretch(&mut self, start: &Path<'a>, steps: &[RunStep], end: &Path<'a>) -> Stretch<'a> {
+        let stretch = Stretch::new(self.runs.setting.system, &start.end, steps);
+        if self.inputs.one_in(4) { stretch } else { stretch.with_fresh_keys(&start.end.world, &end.end.world) }
+    }
+
+    /// Takes a stretch a few times, and again as long as that brings something closer.
+    fn repeat(&mut self, path: &mut Path<'a>, stretch: &Stretch<'a>) {
+        let mut rounds = self.inputs.one_of(&IDLE_ROUNDS);
+        if self.inputs.one_in(16) {
+            rounds = self.inputs.count_of_repeats().unwrap_or(rounds);
+        }
+
+        let mut idle = 0;
+        while idle < rounds && self.has_budget() && self.observer.has_goals() {
+            let steps = stretch.steps_after(&path.end);
+            let taken: Vec<_> = steps.into_iter().filter_map(|step| self.take_alike(path, step)).collect();
+            if !taken.iter().any(|step| step.has_effect) {
+                return;
+            }
+            idle = if taken.iter().any(|step| step.gain >= Gain::Closer) { 0 } else { idle + 1 };
+        }
+    }
+}

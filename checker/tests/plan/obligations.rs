@@ -1,0 +1,82 @@
+//! Every method adds to one verdict: no option, bound or proof file loses what another method has found.
+
+use super::{HOTEL, PRIVATE, planned, with_items, without_solver};
+use crate::commands::support::{Scratch, run_in};
+use crate::unbounded::support::{is_proved, rule, shown};
+use selvedge_engine::verdict::Verdict;
+
+/// No search of arrangements covers a list, but this one has only seven values.
+const STACK: &str = "machine Stack {
+    bits: List<Bool> = [];
+    states initial final Ready;
+    push(bit: Bool): Ready when len(self.bits) < 2 => set { bits = append(self.bits, input.bit) };
+    reset(): Ready => set { bits = [] };
+    always short: len(self.bits) <= 2;
+    ITEMS
+}";
+
+#[test]
+fn a_machine_with_few_values_is_proved_by_visiting_them() {
+    let report = planned(&with_items(STACK, &[]), &without_solver());
+    assert!(report.verdict == Verdict::Holds && is_proved(&report, "short"), "{}", shown(&report));
+}
+
+/// Each of these rules is false, but holds in a search of one row with a few keys and numbers.
+#[test]
+fn a_visit_proves_nothing_about_keys_numbers_or_rows_that_it_lacks() {
+    let overfill = "=> set { bits = [true, true, true] };";
+    for (name, items) in [
+        ("short", format!("force(code: u32): Ready when input.code % 10007 * 3 == 30012 {overfill}")),
+        ("short", format!("key id: Int; force(): Ready when self.id % 10007 * 3 == 30012 {overfill}")),
+        ("rare", "key id: Int; never rare: len(self.bits) == 2 && self.id % 10007 * 3 == 30012;".to_owned()),
+        ("few", "always few: count(s in Stack: len(s.bits) == 2) * 3 < 3000;".to_owned()),
+    ] {
+        let report = planned(&with_items(STACK, &[&items]), &without_solver());
+        assert!(!is_proved(&report, name), "{items}\n{}", shown(&report));
+    }
+}
+
+#[test]
+fn a_limit_beyond_all_small_bounds_is_found() {
+    let limited = HOTEL.replace("came when absent", "came when absent && count(g in Guest) <= 30");
+    let report = planned(&with_items(&limited, &["always fits: count(g in Guest) <= 30;"]), &without_solver());
+    assert_eq!(rule(&report, "fits").verdict, Verdict::Violated, "{}", shown(&report));
+}
+
+#[test]
+fn a_path_beyond_the_bound_counts_for_coverage() {
+    let suite = HOTEL.replace("came when absent", "suite when absent && input.room == 9 => keep; came when absent");
+    let report = planned(&with_items(&suite, &["bound low { room: {1}; }"]), &without_solver());
+    assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
+}
+
+#[test]
+fn the_demand_for_proofs_loses_no_counterexample_of_another_bound() {
+    let scratch = Scratch::new("obligations");
+    let rule = PRIVATE.replace("private:", "private within two:");
+    scratch.file("a.life", with_items(HOTEL, &[&rule, "bound one { Guest: 1; }", "bound two { Guest: 2; }"]));
+    for options in [&[][..], &["--unbounded"]] {
+        let ran = run_in(scratch.directory(), &[&["check", "a.life", "--solver", "./no-solver"], options].concat());
+        assert_eq!(ran.exit, 1, "{options:?}: {}", ran.out);
+    }
+}
+
+#[test]
+fn a_lost_proof_fails_if_the_proof_file_lists_it() {
+    let scratch = Scratch::new("lost-proof");
+    let check = |options: &[&str]| {
+        run_in(scratch.directory(), &[&["check", "-q", "a.life", "--solver", "./no-solver"], options].concat())
+    };
+    let guarded = HOTEL.replace("came when absent", "came when absent && input.room > 0");
+    let text = with_items(&guarded, &["always upstairs: all g in Guest: g.room > 0;", "bound one { room: {0, 1}; }"]);
+    scratch.file("a.life", &text);
+    assert_eq!(check(&["--keep-proofs"]).exit, 0);
+
+    // Only Z3 could prove the rule of a computed number.
+    scratch.file("a.life", text.replace("set { room }", "set { room = input.room / 2 + 1 }"));
+    let lost = check(&[]);
+    assert!(lost.exit == 4 && lost.out.contains("No longer proved"), "{}", lost.out);
+
+    scratch.file("a.proof", "");
+    assert_eq!(check(&[]).exit, 0);
+}
