@@ -1,7 +1,7 @@
 //! Items for the other crates of Selvedge. They may change in any release.
 
 pub use crate::plan::{RefutationPlan, require_rules, without_methods};
-pub use crate::random_testing::driven_store::{Contents, DrivenStore, ExecutedStore};
+pub use crate::random_testing::driven_store::{DrivenStore, ExecutedStore, StoreContents};
 pub use crate::random_testing::driver::drive_store;
 pub use crate::random_values::DrawValues;
 

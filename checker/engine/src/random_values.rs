@@ -14,6 +14,9 @@ pub trait DrawValues<'a> {
     /// Draws the length of a list.
     fn length(&mut self) -> usize;
 
+    /// Returns the element types of the lists that are being drawn, the outermost first.
+    fn open_lists(&mut self) -> &mut Vec<&'a Type>;
+
     /// Draws a value that is no reference and has no parts.
     fn scalar(&mut self, system: &System, ty: &Type, world: &World) -> Value;
 
@@ -24,11 +27,23 @@ pub trait DrawValues<'a> {
             (_, Some(TypeKind::Record(fields))) => {
                 Value::Record(fields.iter().map(|field| self.field(system, field, world)).collect())
             }
-            (list @ (Type::List(item) | Type::Set(item)), _) => {
-                list_of(list, (0..self.length()).map(|_| self.value(system, item, world)).collect())
-            }
+            (list @ (Type::List(item) | Type::Set(item)), _) => list_of(list, self.elements(system, item, world)),
             _ => self.scalar(system, ty, world),
         }
+    }
+
+    /// Draws the elements of a list. In a record that contains itself, the lists get shorter at each level, and so end.
+    fn elements(&mut self, system: &'a System, item: &'a Type, world: &World) -> Vec<Value> {
+        let longest = match self.open_lists().iter().filter(|open| **open == item).count() {
+            0 => usize::MAX,
+            1 => 2,
+            _ => 0,
+        };
+
+        self.open_lists().push(item);
+        let elements = (0..self.length().min(longest)).map(|_| self.value(system, item, world)).collect();
+        self.open_lists().pop();
+        elements
     }
 }
 

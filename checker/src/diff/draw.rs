@@ -46,6 +46,7 @@ pub(super) struct Habits<'a> {
     repeats: u8,
     /// The last value of each field, by its name.
     last: BTreeMap<&'a str, Option<Value>>,
+    open_lists: Vec<&'a Type>,
 }
 
 impl<'a> Habits<'a> {
@@ -64,7 +65,7 @@ impl<'a> Habits<'a> {
         let ids = (0..leader.commands.len()).map(CommandId);
         let mut commands: Vec<_> = ids.clone().filter(|_| random.u8(..16) < share).collect();
         commands.extend(random.choice(ids));
-        Self { random, length, commands, insists, constants, hints, keys, repeats, last }
+        Self { random, length, commands, insists, constants, hints, keys, repeats, last, open_lists: Vec::new() }
     }
 
     fn chance(&mut self, in_sixteen: u8) -> bool {
@@ -164,6 +165,10 @@ impl<'a> DrawValues<'a> for Habits<'a> {
 
     fn length(&mut self) -> usize {
         if self.chance(15) { self.random.usize(..4) } else { self.random.usize(..40) }
+    }
+
+    fn open_lists(&mut self) -> &mut Vec<&'a Type> {
+        &mut self.open_lists
     }
 
     fn scalar(&mut self, system: &System, ty: &Type, world: &World) -> Value {

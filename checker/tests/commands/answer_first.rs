@@ -55,7 +55,7 @@ fn a_cell_that_is_never_reached_names_the_attribute_that_allows_it() {
              bound b {{ Job: 1; hard: {{false}}; }} }}"
         );
         scratch.file("a.life", text);
-        run_in(scratch.directory(), &["check", "a.life"])
+        run_in(scratch.directory(), &["check", "a.life", "--bound", "b"])
     };
     let remedy = "#[allow(every_outcome_reached,";
     let vacuous = check("");

@@ -80,7 +80,7 @@ fn lint_warns_of_names_that_only_the_macro_refuses() {
     for (members, warning) in
         [("row: Int = 0;", "2:5: the field `row`"), ("newtype key(Int); place: key = 0;", "2:13: the type `key`")]
     {
-        scratch.file("seat.life", &format!("machine Seat {{\n    {members}\n    states initial final Free;\n}}\n"));
+        scratch.file("seat.life", format!("machine Seat {{\n    {members}\n    states initial final Free;\n}}\n"));
 
         let ran = run_in(scratch.directory(), &["lint", "seat.life"]);
         assert_eq!(ran.exit, 0, "{}", ran.err);

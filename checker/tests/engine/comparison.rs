@@ -27,14 +27,14 @@ fn an_outcome_that_needs_no_path_is_named_too() {
 }
 
 mod seats {
-    selvedge::lifecycle!(file = "tests/engine/seats.life");
+    selvedge::lifecycle!(file = "tests/engine/neighbours.life");
 }
 
 #[test]
 fn computed_keys_are_compared_at_both_ends_of_their_range() {
     for (compiled, clamped) in [("input.id - 1", "max(input.id - 1, 0)"), ("input.id + 1", "min(input.id + 1, 255)")] {
-        let text = include_str!("seats.life").replace(compiled, clamped).leak();
-        let system = GeneratedSystem::new::<seats::SeatStore>("seats", "seats.life", text, "SeatStore");
+        let text = include_str!("neighbours.life").replace(compiled, clamped).leak();
+        let system = GeneratedSystem::new::<seats::SeatStore>("seats", "neighbours.life", text, "SeatStore");
         assert!(catch_unwind(|| system.assert_matches_declaration()).is_err(), "{clamped}");
     }
 }

@@ -33,7 +33,7 @@ fn a_bound_that_nobody_asked_for_establishes_no_safety_rule() {
         .replace("Rider: 2;", "Rider: {Pass { number = 1 }};");
     let pairs = [
         (with_record_keys.replace('7', "90"), with_record_keys.replace('7', "80")),
-        (BUS.replace('7', "90"), BUS.replace("< 7", "< 91").replace('7', "90")),
+        (BUS.replace('7', "900000"), BUS.replace("< 7", "< 900001").replace('7', "900000")),
     ];
     for (old, new) in pairs {
         let new = next(&new, &[]);

@@ -61,17 +61,26 @@ fn a_counterexample_starts_with_the_first_rows_of_some_bound() {
 }
 
 /// A rule of the alarm that only induction proves.
+/// The alarm with a text. No search has all texts, so only Z3 can prove a rule about it.
+fn labelled_alarm(items: &[&str]) -> String {
+    let labelled = ALARM
+        .replace("next: Timestamp;", "next: Timestamp; label: String;")
+        .replace("Set(id: Int)", "Set(id: Int, label: String)")
+        .replace("{ rings = 0,", "{ label, rings = 0,");
+    with_items(&labelled, items)
+}
+
 const PATIENT: [&str; 2] = ["always patient: all a in Alarm: a in Off implies a.rings >= 30;", "bound one {}"];
 
 #[test]
 fn a_rule_is_proved_beyond_its_bound() {
     need!(Z3);
-    assert!(is_proved(&planned(&with_items(ALARM, &PATIENT), &Options::default()), "patient"));
+    assert!(is_proved(&planned(&labelled_alarm(&PATIENT), &Options::default()), "patient"));
 }
 
 #[test]
 fn a_missing_proof_and_an_unfinished_bound_show_in_the_headline_and_pass() {
-    let text = with_items(ALARM, &PATIENT);
+    let text = labelled_alarm(&PATIENT);
     assert!(shown(&planned(&text, &without_solver())).starts_with("alarm, bound one: holds (1 not proved)\n"));
 
     let mut options = without_solver();
@@ -81,9 +90,12 @@ fn a_missing_proof_and_an_unfinished_bound_show_in_the_headline_and_pass() {
 }
 
 #[test]
-fn a_proof_does_not_excuse_a_bound_that_is_too_small_or_was_cut_short() {
+fn a_proof_excuses_neither_a_premise_that_no_path_meets_nor_a_bound_that_was_cut_short() {
     let text = with_items(HOTEL, &["always high: all g in Guest: g.room > 5 implies g.room > 3;", TWO]);
-    assert_eq!(assert_rule(&text, "high", Vacuous).verdict, Vacuous);
+    assert_eq!(assert_rule(&text, "high", Holds).verdict, Holds);
+
+    let low = text.replace("came when absent", "came when absent && input.room < 4");
+    assert_eq!(assert_rule(&low, "high", Vacuous).verdict, Vacuous);
 
     let mut options = without_solver();
     options.limits.depth = Some(1);
@@ -126,7 +138,7 @@ fn an_observer_sees_a_violation_before_the_later_methods_and_fail_fast_skips_the
             let mut options = without_solver();
             options.limits.fail_fast = fail_fast;
 
-            let declaration = declared(&with_items(ALARM, &[rules, bound]));
+            let declaration = declared(&labelled_alarm(&[rules, bound]));
             let report = CheckPlan::new().observed_by(&observer).check_interpreted(&declaration, &options);
             assert_eq!(report.expect("it can be checked").verdict, Violated);
 
@@ -143,7 +155,7 @@ fn an_observer_sees_a_violation_before_the_later_methods_and_fail_fast_skips_the
 fn an_interruption_keeps_the_verdicts_and_the_failing_steps_so_far() {
     need!(Z3);
     let rules = "always few: all a in Alarm: a.rings < 31; never odd: some a in Alarm: a.rings == 7;";
-    let text = with_items(ALARM, &[rules]).replace("self.rings + 1", "self.rings + 2").replace("< 30", "< 29");
+    let text = labelled_alarm(&[rules]).replace("self.rings + 1", "self.rings + 2").replace("< 30", "< 29");
 
     let options = Options::default();
     let observer = |state: &PlanProgress<'_>| {

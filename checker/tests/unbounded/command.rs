@@ -56,7 +56,7 @@ fn wrong_requests_name_their_remedy() {
 fn reports_for_people_give_each_rule_its_scope_and_its_grounds() {
     let scratch = Scratch::new("scopes");
     let short = "fields a: Int;\nmake(a: Int) when input.a > 0 => set { a }\nbound b { E: 2; a: 0..=1; }
-        always proved: all x in E: x.a > 0;\nalways few: count(x in E) < 50;\nalways wrong: all x in E: x.a != 42;";
+        always proved: all x in E: x.a > 0;\nalways few: count(x in E) < 500000;\nalways wrong: all x in E: x.a != 42;";
     for format in ["text", "markdown", "html"] {
         let (_, text) =
             run(&scratch, short, &format!("check short.life --unbounded --solver ./missing -v --format {format}"));

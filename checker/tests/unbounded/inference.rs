@@ -163,7 +163,7 @@ fn invariants_about_durations_can_be_pasted() {
 #[test]
 fn an_open_rule_without_a_small_world_says_so() {
     need!(Z3);
-    let short = "make() when count(y in E) < 100\nalways r: count(x in E) + 1 <= 100;";
+    let short = "make() when count(y in E) < 500000\nalways r: count(x in E) + 1 <= 500000;";
     let report = checked(&declared(&expanded(short)), &with_short_searches());
     assert!(shown(&report).contains("found no world with up to 3 rows"), "{}", shown(&report));
 }

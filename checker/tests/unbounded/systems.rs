@@ -163,7 +163,7 @@ fn liveness_without_any_bound_is_checked_in_a_derived_one() {
 fn a_safety_rule_that_holds_only_within_the_bound_does_not_pass() {
     need!(Z3);
     let report =
-        checked(&declared(&expanded("make()\nbound b { E: 2; }\nalways r: count(x in E) < 50;")), &unbounded());
+        checked(&declared(&expanded("make()\nbound b { E: 2; }\nalways r: count(x in E) < 500000;")), &unbounded());
     assert_eq!((report.verdict, rule(&report, "r").verdict), (Verdict::Incomplete, Verdict::Holds));
     assert_eq!(report.scope("r").map(|scope| scope.extent), Some(Extent::Bound));
 }

@@ -23,7 +23,7 @@ pub trait DrivenStore {
     fn execute(&mut self, command: &str, now: Timestamp) -> Result<Result<Value, WireError>, WireError>;
 
     /// Returns all that the store shows at the instant of the last command.
-    fn contents(&self) -> Contents;
+    fn contents(&self) -> StoreContents;
 
     /// Reads a page of a view.
     ///
@@ -34,9 +34,9 @@ pub trait DrivenStore {
 
 /// The rows, views and timers of a store, each as a line of text.
 #[derive(Debug, Default)]
-pub struct Contents(Vec<String>);
+pub struct StoreContents(Vec<String>);
 
-impl Contents {
+impl StoreContents {
     /// Reads a store whose clock is set.
     pub fn of<S: Store>(store: &S) -> Self {
         let mut contents = Self::default();
@@ -94,8 +94,8 @@ impl<S: Store, F: Fn(&mut S, S::Command, Timestamp) -> S::Reply> DrivenStore for
         Ok(wire::to_value(&reply))
     }
 
-    fn contents(&self) -> Contents {
-        Contents::of(&self.store)
+    fn contents(&self) -> StoreContents {
+        StoreContents::of(&self.store)
     }
 
     fn page(&self, view: &str, parameters: &Value, limit: usize, cursor: Option<&str>) -> Result<Page<Value>, String> {

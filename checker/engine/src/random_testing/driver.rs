@@ -1,7 +1,7 @@
 //! Executes the commands of a random test with a store and with the interpreter, and compares the results.
 
 use super::draw::Draw;
-use super::driven_store::{Contents, DrivenStore};
+use super::driven_store::{DrivenStore, StoreContents};
 use super::{Difference, Drive, Driven};
 use selvedge::Timestamp;
 use selvedge_spec::interpret::wire::{self as oracle, Reply};
@@ -121,9 +121,9 @@ impl<'s> ComparedStore<'s> {
         self.timers().iter().map(|(at, ..)| at - self.now).filter(|wait| *wait > 0).min()
     }
 
-    fn declared_contents(&self) -> Contents {
+    fn declared_contents(&self) -> StoreContents {
         let system = self.system;
-        let mut contents = Contents::default();
+        let mut contents = StoreContents::default();
         for (entity, row) in self.world.all_rows() {
             contents.add_row(system.entity(entity).name.as_str(), &oracle::encode_row(system, entity, row));
         }

@@ -66,6 +66,7 @@ pub(crate) struct RandomInputs<'a> {
     now: i64,
     /// The largest small number of the input that is being drawn.
     scale: i128,
+    open_lists: Vec<&'a Type>,
 }
 
 impl<'a> RandomInputs<'a> {
@@ -90,6 +91,7 @@ impl<'a> RandomInputs<'a> {
             deliveries,
             now: system.clock_start,
             scale: 1,
+            open_lists: Vec::new(),
         }
     }
 
@@ -350,6 +352,10 @@ impl<'a> DrawValues<'a> for RandomInputs<'a> {
 
     fn field(&mut self, system: &'a System, field: &'a Field, world: &World) -> Option<Value> {
         if field.optional && self.one_in(4) { None } else { Some(self.value(system, &field.ty, world)) }
+    }
+
+    fn open_lists(&mut self) -> &mut Vec<&'a Type> {
+        &mut self.open_lists
     }
 
     fn scalar(&mut self, system: &System, ty: &Type, world: &World) -> Value {

@@ -26,9 +26,11 @@ use crate::options::Options;
 use crate::simulation::{Run, RunStep, Simulation};
 use crate::state_graph::Cell;
 use inputs::{RandomInputs, constants_of};
+#[cfg(feature = "solver")]
 use selvedge_spec::interpret::World;
 use selvedge_spec::ir::ValueExpr;
 use std::collections::BTreeSet;
+#[cfg(feature = "solver")]
 use std::sync::Arc;
 
 /// The number of runs at first.

@@ -15,11 +15,11 @@ use std::cell::Cell;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Way {
     /// An owned row whose type has its state; for an absent row, the function in `absent` or the constructor.
-    InItsState,
+    Typed,
     /// An owned row in any state.
-    InAnyState,
+    AnyState,
     /// A row that is borrowed from the store, with `execute`.
-    InPlace,
+    Borrowed,
 }
 
 /// What a typed call tells about the reply.
@@ -66,7 +66,7 @@ pub(crate) fn compare<S: Persistent>(seed: u64, text: &str, call: TypedCall<S>, 
                 observe(store, &command, &reply);
             }
             1..6 => {
-                let ways = [Way::InItsState, Way::InItsState, Way::InItsState, Way::InAnyState, Way::InPlace];
+                let ways = [Way::Typed, Way::Typed, Way::Typed, Way::AnyState, Way::Borrowed];
                 let way = ways[fastrand::usize(..ways.len())];
                 if let Some([typed, dispatched]) = call(&mut before, command.clone(), now, way, &reply) {
                     assert_eq!((typed, before.rows()), (dispatched, store.rows()), "{way:?}, {command:?}");

@@ -201,7 +201,7 @@ impl<'a> Calls<'a> {
             )
         };
         let variant = format!("Any{}::{}", self.entity.name, self.entity.state(state).name);
-        format!("Some({variant}(row)) if way == Way::InItsState => {{ {body} }}\n")
+        format!("Some({variant}(row)) if way == Way::Typed => {{ {body} }}\n")
     }
 
     /// Takes the typed `outcome` of a context apart.
@@ -255,7 +255,7 @@ impl<'a> Calls<'a> {
         let now = if system.reads_clock() { "now" } else { "" };
         let key = &command.inputs[command.key_input].name;
         format!(
-            "Some(any) if way == Way::InPlace => {{
+            "Some(any) if way == Way::Borrowed => {{
                 put_any_{lower}(store, any);
                 let mut borrowed = store.get{suffix}_mut(&input.{key}).unwrap();
                 let reply = borrowed.execute(command, {now}).unwrap();

@@ -26,7 +26,7 @@ const RUNS: usize = 2;
 
 /// The number of logs of each test.
 fn wanted() -> usize {
-    scaled(500)
+    scaled(1000)
 }
 
 fn traced(system: &System, lines: &[Line], options: TraceOptions) -> (Traced, String) {

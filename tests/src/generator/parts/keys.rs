@@ -176,7 +176,7 @@ fn add_seats(draft: &mut Draft) {
 
     let neighbour = key(&format!("input.id{} {step}", if is_record { ".number" } else { "" }));
     let beside = format!("beside when Seat[{neighbour}] is some => keep");
-    draft.command("Sit", "Seat", Sender::Client, &[&beside, "sat when absent => create", "kept otherwise => keep"]);
+    draft.command("Sit", "Seat", Sender::Client, &["sat when absent => create", &beside, "kept otherwise => keep"]);
 }
 
 fn tell_keys_apart(draft: &mut Draft) {

@@ -29,7 +29,7 @@ struct CreatedKey<'a> {
 
 /// The field or the input in which a value stands.
 #[derive(Clone, Copy)]
-struct Position<'a> {
+struct ValueSite<'a> {
     field: &'a Field,
     /// The entity, if the value is one of its keys or a part of one.
     entity: Option<EntityId>,
@@ -37,10 +37,10 @@ struct Position<'a> {
 
 impl CreatedKey<'_> {
     /// Returns true if a value probably names the row. A plain number or text also needs its entity or its name.
-    fn is_meant(&self, position: Position<'_>, ty: &Type, value: &Value) -> bool {
-        let is_same_place = match position.entity {
+    fn is_meant(&self, site: ValueSite<'_>, ty: &Type, value: &Value) -> bool {
+        let is_same_place = match site.entity {
             Some(entity) => entity == self.entity,
-            None => position.field.name.text == self.part.name.text,
+            None => site.field.name.text == self.part.name.text,
         };
         *value == self.value && *ty == self.part.ty && (is_same_place || matches!(ty, Type::Named(_)))
     }
@@ -67,14 +67,14 @@ impl<'a> Stretch<'a> {
 
     /// Returns the steps of one more round.
     pub(super) fn steps_after(&self, end: &Simulation<'_>) -> Vec<RunStep> {
-        let round = Round { stretch: self, fresh: self.fresh_values(&end.world), shift: end.now - self.started };
+        let round = Repetition { stretch: self, fresh: self.fresh_values(&end.world), shift: end.now - self.started };
         let mut steps = self.steps.clone();
         for step in &mut steps {
             let RunStep::Command(id, input) = step else { continue };
             let command = self.system.command(*id);
             for (index, (field, value)) in command.inputs.iter().zip(&mut input.0).enumerate() {
                 let entity = (index == command.key_input).then_some(command.entity);
-                *value = value.as_ref().map(|value| round.moved(Position { field, entity }, &field.ty, value));
+                *value = value.as_ref().map(|value| round.moved(ValueSite { field, entity }, &field.ty, value));
             }
         }
         steps
@@ -105,7 +105,7 @@ impl<'a> Stretch<'a> {
 }
 
 /// One repetition of a stretch.
-struct Round<'r, 'a> {
+struct Repetition<'r, 'a> {
     stretch: &'r Stretch<'a>,
     /// The replacement of each created key.
     fresh: Vec<Value>,
@@ -113,18 +113,18 @@ struct Round<'r, 'a> {
     shift: i64,
 }
 
-impl Round<'_, '_> {
-    fn moved(&self, position: Position<'_>, ty: &Type, value: &Value) -> Value {
+impl Repetition<'_, '_> {
+    fn moved(&self, site: ValueSite<'_>, ty: &Type, value: &Value) -> Value {
         let Stretch { system, created, .. } = self.stretch;
         match (value, ty, system.underlying_kind(ty)) {
             (_, Type::Ref(entity), _) => {
                 let key = &system.entity(*entity).key;
-                self.moved(Position { field: key, entity: Some(*entity) }, &key.ty, value)
+                self.moved(ValueSite { field: key, entity: Some(*entity) }, &key.ty, value)
             }
             (Value::Record(values), _, Some(TypeKind::Record(fields))) => {
                 let parts = fields.iter().zip(values.iter());
                 let moved =
-                    parts.map(|(field, it)| Some(self.moved(Position { field, ..position }, &field.ty, it.as_ref()?)));
+                    parts.map(|(field, it)| Some(self.moved(ValueSite { field, ..site }, &field.ty, it.as_ref()?)));
                 Value::Record(moved.collect())
             }
             (Value::Timestamp(_), ..)
@@ -133,7 +133,7 @@ impl Round<'_, '_> {
             {
                 Value::instant(i128::from(millis) + i128::from(self.shift))
             }
-            _ => match created.iter().position(|key| key.is_meant(position, ty, value)) {
+            _ => match created.iter().position(|key| key.is_meant(site, ty, value)) {
                 Some(index) => self.fresh[index].clone(),
                 None => value.clone(),
             },

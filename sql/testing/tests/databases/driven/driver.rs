@@ -4,7 +4,7 @@ use selvedge::query::{Page, PageRequest};
 use selvedge::storage::Persistent;
 use selvedge::wire::{self, Decode, WireError};
 use selvedge::{Store, Timestamp};
-use selvedge_engine::internal::{Contents, DrivenStore, drive_store};
+use selvedge_engine::internal::{DrivenStore, StoreContents, drive_store};
 use selvedge_engine::random_testing::Drive;
 use selvedge_sql::{Backend, Database};
 use serde_json::Value;
@@ -101,10 +101,10 @@ impl<S: Persistent<Reply: Decode>, B: Backend> DrivenStore for DrivenDatabase<'_
         })
     }
 
-    fn contents(&self) -> Contents {
+    fn contents(&self) -> StoreContents {
         let mut snapshot = self.runtime.block_on(self.database.snapshot()).expect("the rows can be read");
         Store::set_clock(&mut snapshot, Timestamp::from_millis(self.clock.load(Ordering::Relaxed)));
-        Contents::of(&snapshot)
+        StoreContents::of(&snapshot)
     }
 
     fn page(&self, view: &str, parameters: &Value, limit: usize, cursor: Option<&str>) -> Result<Page<Value>, String> {

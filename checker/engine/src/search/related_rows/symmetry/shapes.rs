@@ -128,6 +128,8 @@ struct PlaceData {
 #[derive(Default)]
 pub(super) struct Sorts {
     places: Vec<PlaceData>,
+    /// The types whose places are being added. A record that contains itself is [`ValueShape::Fixed`] there.
+    open: Vec<Type>,
 }
 
 /// Everything in the declaration that tells values of one sort apart.
@@ -145,20 +147,24 @@ impl Sorts {
 
     fn add(&mut self, system: &System, ty: &Type) -> ValueShape {
         let place = self.places.len();
-        if place >= MAX_PLACES {
+        if place >= MAX_PLACES || self.open.contains(ty) {
             return ValueShape::Fixed;
         }
         // A record or a Boolean takes a place too, so that it counts for the limit.
         let data = PlaceData { earlier: place, ty: ty.clone(), facts: vec![], fixed_by: None, constants: vec![] };
         self.places.push(data);
-        match (system.underlying_type(ty), system.underlying_kind(ty)) {
+
+        self.open.push(ty.clone());
+        let shape = match (system.underlying_type(ty), system.underlying_kind(ty)) {
             (_, Some(TypeKind::Record(fields))) => self.add_record(system, fields),
             (Type::List(element), _) => ValueShape::List(Arc::new(self.add(system, element))),
             (Type::Set(element), _) => ValueShape::Set(Arc::new(self.add(system, element))),
             (Type::Int | Type::String | Type::Timestamp | Type::Json, _)
             | (_, Some(TypeKind::Enum(_) | TypeKind::External(_))) => ValueShape::Scalar(place),
             _ => ValueShape::Fixed,
-        }
+        };
+        self.open.pop();
+        shape
     }
 
     /// Returns the sort of a place.
