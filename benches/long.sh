@@ -39,7 +39,8 @@ tests() {
     SELVEDGE_SCALE=$factor cargo test --quiet --workspace --test "$1" -- --include-ignored --nocapture "${@:2}"
 }
 
-databases() { "$target/debug/selvedge-sql-testing" compiled "$factor"; }
+# The program starts Cargo. Without the variable, rustup would choose the compiler of each dependency by that crate's own files.
+databases() { RUSTC=$(rustc --print sysroot)/bin/rustc "$target/debug/selvedge-sql-testing" compiled "$factor"; }
 
 kills() {
     local program=$target/debug/selvedge-sql-testing count=$((5 * factor))
