@@ -145,7 +145,8 @@ impl PlanRun<'_> {
         self.announce("declared bounds");
         let mut options = self.remaining(None);
         options.unbounded = UnboundedOptions { enabled: false, certificate: false, ..options.unbounded };
-        options.limits.worlds.get_or_insert(FOR_VIOLATIONS.worlds_in(&self.declaration.system, first));
+        let searched = &self.declaration.system;
+        options.limits.worlds.get_or_insert(FOR_VIOLATIONS.worlds_in(searched, &searched.bounds[0]));
         let plan = CheckPlan { rules: &open, observer: None, keeper: None, ..self.plan };
         self.reports.plain = unless_refused(check(plan, self.declaration, &options, self.make))?;
         Ok(())
