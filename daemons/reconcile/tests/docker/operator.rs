@@ -79,7 +79,8 @@ fn sighup_begins_a_round_and_the_log_begins_with_the_policy_and_its_cost() {
     scenario.wait_for_goal();
     let rounds = scenario.checked().rounds;
     agent.signal("HUP");
-    scenario.wait_for_rounds(1);
+    // The round may be over before `wait_for_rounds` would begin to count.
+    scenario.wait_for("a round", |scenario| Some(scenario.checked()).filter(|checked| checked.rounds > rounds));
     assert_eq!(scenario.checked().rounds, rounds + 1);
     let log = scenario.log();
     let first = log.lines().next().unwrap_or_default();
