@@ -16,8 +16,14 @@ fn random_modules_agree_with_the_interpreter() {
 
     let kinds: [&[Construct]; 5] =
         [&[Tenants, Timers], &[BuiltKeys, Construct::ConditionalAlso], &[Time, Arithmetic], &[Tenants, Messages], &[]];
-    let generator =
-        Generator::all().without(Reads, "the exports refuse it").without(CommandsInFlight, "the exports refuse them");
+    let generator = Generator::all()
+        .without(Reads, "the exports refuse it")
+        .without(CommandsInFlight, "the exports refuse them")
+        .without_both(
+            Construct::ComputedKeys,
+            Timers,
+            "the interpreter also sends timers to keys outside the bound, so the numbers of steps differ",
+        );
     let wanted = scaled(2);
 
     for kind in kinds {
