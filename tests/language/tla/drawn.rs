@@ -16,14 +16,8 @@ fn random_modules_agree_with_the_interpreter() {
 
     let kinds: [&[Construct]; 5] =
         [&[Tenants, Timers], &[BuiltKeys, Construct::ConditionalAlso], &[Time, Arithmetic], &[Tenants, Messages], &[]];
-    let generator = Generator::all()
-        .without(Reads, "the exports refuse it")
-        .without(CommandsInFlight, "the exports refuse them")
-        .without_both(
-            Construct::ComputedKeys,
-            Timers,
-            "the interpreter also sends timers to keys outside the bound, so the numbers of steps differ",
-        );
+    let generator =
+        Generator::all().without(Reads, "the exports refuse it").without(CommandsInFlight, "the exports refuse them");
     let wanted = scaled(2);
 
     for kind in kinds {
@@ -35,8 +29,16 @@ fn random_modules_agree_with_the_interpreter() {
             }
 
             let untimed = WithoutClocks::new(&drawn.system.clone().with_messages()).expect("it was exported");
-            let Some(expected) = interpreted(&untimed.system, 0, MOST_STEPS) else { return false };
-            assert_eq!(exported(&drawn.system, 0, false), Ok(expected), "{drawn}");
+            let Some(mut expected) = interpreted(&untimed.system, 0, MOST_STEPS) else { return false };
+            let found = exported(&drawn.system, 0, false).unwrap_or_else(|error| panic!("{error}\n{drawn}"));
+
+            // The interpreter also sends timers to computed keys outside the bound, so only their transitions have to agree.
+            if drawn.constructs.contains(&Construct::ComputedKeys) {
+                for (index, _) in drawn.system.commands.iter().enumerate().filter(|(_, it)| it.due.is_some()) {
+                    expected.steps[index].0 = found.steps[index].0;
+                }
+            }
+            assert_eq!(found, expected, "{drawn}");
             true
         });
         assert_eq!(compared.take(wanted).count(), wanted, "{kind:?}");
