@@ -19,12 +19,12 @@ mod hall {
 
             command Sit(id: u8) on Seat[id] {
                 sat when absent => create;
-                beside when Seat[input.id - 1] is some || Seat[input.id + 1] is some || Seat[255 + 1] is some => keep;
+                adjacent when Seat[input.id - 1] is some || Seat[input.id + 1] is some || Seat[255 + 1] is some => keep;
                 alone otherwise => keep;
             }
             command Work(id: Place) on Desk[id] {
                 sat when absent => create;
-                beside when Desk[Place { line = input.id.line - 1, number = input.id.number }] is some
+                adjacent when Desk[Place { line = input.id.line - 1, number = input.id.number }] is some
                     || Desk[Place { line = input.id.line, number = input.id.number + 1 }] is some => keep;
                 alone otherwise => keep;
             }
@@ -54,7 +54,7 @@ fn a_key_beyond_its_range_names_no_row() {
     ] {
         let [end, next] = [end, next].map(|id| json!({"id": id}));
         assert_eq!(last_outcome(command, &[end.clone(), end.clone()]), "alone", "{end}");
-        assert_eq!(last_outcome(command, &[end, next.clone(), next]), "beside");
+        assert_eq!(last_outcome(command, &[end, next.clone(), next]), "adjacent");
     }
 }
 

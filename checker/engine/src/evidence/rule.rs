@@ -1,4 +1,4 @@
-//! What is known about one rule.
+//! The evidence for one rule.
 //!
 //! A rule is proved if it has grounds, no obstacle, no stop and enough values.
 

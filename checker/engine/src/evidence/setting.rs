@@ -1,4 +1,4 @@
-//! What is fixed for a check without a bound: the system, its first worlds, and the options.
+//! The fixed parts of a check without a bound: the system, its first worlds, and the options.
 
 use crate::declaration::{CommandError, Declaration};
 use crate::options::Options;

@@ -34,7 +34,7 @@ use crate::runs::{RandomRuns, RunCorpus};
 use selvedge_spec::ir::Expr;
 use strategy::InductionState;
 
-/// What the tasks of the solver leave to later ones.
+/// The state that the tasks of the solver share.
 #[derive(Default)]
 pub(crate) struct ProverState<'a> {
     induction: Option<InductionState<'a>>,

@@ -4,6 +4,7 @@
 //! All draws come from one seeded generator. Adding, removing or moving a draw changes all later runs, and with them
 //! the paths in reports.
 
+use super::boundaries::computes_keys;
 use super::text_lengths::TextLengths;
 use crate::entity_reads::related_groups;
 use crate::random_values::DrawValues;
@@ -11,11 +12,10 @@ use crate::simulation::tenants::edit_tenants;
 use crate::simulation::{RunStep, Simulation};
 use fastrand::Rng;
 use selvedge_spec::internal::places::{ValueSort, number, sort_of};
-use selvedge_spec::internal::searched_condition;
 use selvedge_spec::internal::values::nth;
-use selvedge_spec::internal::{Lengths, RustType, constants_in, outcome_conditions};
+use selvedge_spec::internal::{Lengths, RustType};
 use selvedge_spec::interpret::{Input, Row, Value, World, admits};
-use selvedge_spec::ir::{Command, CommandId, EntityId, Expr, Field, IntRange, Outcome, Path, Root, System, Type};
+use selvedge_spec::ir::{Command, CommandId, EntityId, Field, IntRange, System, Type};
 use std::collections::BTreeSet;
 
 /// The choices of a style for the number of keys of an entity.
@@ -316,17 +316,6 @@ impl<'a> RandomInputs<'a> {
     }
 }
 
-fn computes_keys(system: &System) -> bool {
-    let mut is_found = false;
-    let mut visit = |path: &Path| {
-        is_found |=
-            matches!(&path.root, Root::Key(_, key) if key.contains(|part| matches!(part, Expr::Arithmetic(..))));
-    };
-    let outcomes = system.commands.iter().flat_map(|command| &command.outcomes);
-    outcomes.flat_map(outcome_conditions).for_each(|condition| condition.visit_paths(&mut visit));
-    is_found
-}
-
 impl<'a> DrawValues<'a> for RandomInputs<'a> {
     fn key(&mut self, system: &'a System, entity: EntityId, world: &World) -> Value {
         let ty = system.identity(entity);
@@ -404,16 +393,4 @@ fn collect_texts<'v>(value: &'v Value, texts: &mut Vec<&'v Value>) {
         Value::Record(fields) => fields.iter().flatten().for_each(|field| collect_texts(field, texts)),
         _ => {}
     }
-}
-
-/// Lists the constants of the guards, effects, rules and bounds.
-pub(super) fn constants_of(system: &System) -> Vec<Value> {
-    let outcomes = || system.commands.iter().flat_map(|command| &command.outcomes);
-    let rules = system.rules.iter().filter_map(searched_condition);
-    let conditions: Vec<_> = outcomes().flat_map(outcome_conditions).chain(rules).collect();
-    let values: Vec<_> = outcomes().filter(|outcome| !outcome.is_rejection()).flat_map(Outcome::sources).collect();
-    let bounded = system.bounds.iter().flat_map(|bound| bound.inputs.iter().flatten().flatten().flatten());
-
-    let constants: BTreeSet<_> = constants_in(&conditions, &values).iter().chain(bounded).map(Value::from).collect();
-    constants.into_iter().collect()
 }

@@ -3,7 +3,7 @@
 //!
 //! | modules | job |
 //! |---|---|
-//! | `inputs`, `text_lengths` | draw commands |
+//! | `inputs`, `boundaries`, `text_lengths` | draw commands |
 //! | `guided` | makes further paths from those that have shown something new |
 //! | `aimed` | runs towards the command that a mutant has changed |
 //! | `skipped_steps` | try the rules over steps where they do not apply |
@@ -12,6 +12,7 @@
 
 mod aimed;
 pub(crate) mod alone;
+mod boundaries;
 pub(crate) mod comparison;
 mod guided;
 mod inputs;
@@ -25,7 +26,8 @@ use crate::evidence::{Evidence, MakeSubject, PathGoal, Setting, with_evidence};
 use crate::options::Options;
 use crate::simulation::{Run, RunStep, Simulation};
 use crate::state_graph::Cell;
-use inputs::{RandomInputs, constants_of};
+use boundaries::constants_of;
+use inputs::RandomInputs;
 #[cfg(feature = "solver")]
 use selvedge_spec::interpret::World;
 use selvedge_spec::ir::ValueExpr;
@@ -69,7 +71,7 @@ const FOUND_IN_FILE: &str = "the path is part of one in the proof file, so a sho
 /// The grounds of a path from a run.
 const FOUND_BY_RUN: &str = "a random run found the path, so a shorter one may exist";
 
-/// What the runs so far leave to later ones.
+/// The results of the runs so far, on which later ones build.
 #[derive(Default)]
 pub(crate) struct RunCorpus {
     /// Replaces [`IDLE_SHARE`].

@@ -1,4 +1,4 @@
-//! What a check has left out.
+//! The parts that a check has left out.
 
 use std::collections::BTreeMap;
 

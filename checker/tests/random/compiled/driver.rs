@@ -22,14 +22,14 @@ pub(crate) enum Way {
     Borrowed,
 }
 
-/// What a typed call tells about the reply.
+/// The part of the reply that a typed call shows.
 #[derive(Debug, PartialEq)]
 pub(crate) enum Answer {
     /// The whole reply.
     Reply(Value),
     /// The text of its error.
     Error(String),
-    /// Whether a machine has taken the transition.
+    /// True if a machine has taken the transition.
     Taken(bool),
 }
 

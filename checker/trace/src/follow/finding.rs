@@ -1,4 +1,4 @@
-//! What following a log finds at one line.
+//! The findings at one line of a log.
 
 use super::why::Deviation;
 use crate::line::RowId;

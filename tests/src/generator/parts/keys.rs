@@ -175,8 +175,8 @@ fn add_seats(draft: &mut Draft) {
     draft.set_rows("Seat", 2);
 
     let neighbour = key(&format!("input.id{} {step}", if is_record { ".number" } else { "" }));
-    let beside = format!("beside when Seat[{neighbour}] is some => keep");
-    draft.command("Sit", "Seat", Sender::Client, &["sat when absent => create", &beside, "kept otherwise => keep"]);
+    let adjacent = format!("adjacent when Seat[{neighbour}] is some => keep");
+    draft.command("Sit", "Seat", Sender::Client, &["sat when absent => create", &adjacent, "kept otherwise => keep"]);
 }
 
 fn tell_keys_apart(draft: &mut Draft) {

@@ -1,4 +1,4 @@
-//! What a step shows. A path is worth keeping if it is the first to show a feature, or comes closer to a new one.
+//! The features of a step. A path is worth keeping if it is the first to show a feature, or comes closer to a new one.
 
 use crate::evidence::{Evidence, PathGoal};
 use crate::rules::premise;

@@ -38,7 +38,7 @@ pub(super) struct KeptPath<'a> {
     uses: usize,
 }
 
-/// What a sighting adds to the pool. A later variant is worth more.
+/// The value of a sighting for the pool. A later variant is worth more.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Gain {
     Nothing,

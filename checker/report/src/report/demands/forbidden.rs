@@ -8,7 +8,7 @@ use selvedge_spec::ir::{
     Step, System, ValueExpr,
 };
 
-/// What is known of a row.
+/// The known parts of a row.
 #[derive(Clone, Copy)]
 struct KnownRow<'a> {
     entity: EntityId,

@@ -14,7 +14,7 @@ use selvedge_spec::internal::entered_state;
 use selvedge_spec::ir::{Change, Command, CommandId, Effect, EntityId, EventId, MoveId, OutcomeId, StateId, System};
 use std::collections::BTreeSet;
 
-/// What the coverage of a declaration has to contain.
+/// The required coverage of a declaration.
 #[derive(Debug)]
 pub struct Demands<'a> {
     system: &'a System,
