@@ -9,6 +9,7 @@ mod loom_agent_typed;
 mod loom_agent_wire;
 mod machines;
 mod messages;
+mod odd;
 mod owners;
 mod rows;
 mod schema;

@@ -50,7 +50,7 @@ macro_rules! __selvedge_record {
 macro_rules! __selvedge_unit_enum {
     ($ident:ident { $($variant:ident $name:literal,)* }) => {
         impl $ident {
-            const NAMES: &'static [(&'static ::core::primitive::str, Self)] = &[$(($name, Self::$variant)),*];
+            const __NAMES: &'static [(&'static ::core::primitive::str, Self)] = &[$(($name, Self::$variant)),*];
 
             /// Returns the name on the wire. That is the declared name, unless a state has a wire name.
             #[must_use]
@@ -82,11 +82,11 @@ macro_rules! __selvedge_unit_enum {
         #[automatically_derived]
         impl $crate::wire::Decode for $ident {
             fn decode(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
-                $crate::wire::decode_unit_enum(doc, Self::NAMES)
+                $crate::wire::decode_unit_enum(doc, Self::__NAMES)
             }
 
             fn read(from: &mut $crate::wire::Reader<'_>) -> ::core::result::Result<Self, $crate::wire::NotCanonical> {
-                $crate::wire::read_unit_enum(from, Self::NAMES)
+                $crate::wire::read_unit_enum(from, Self::__NAMES)
             }
 
             #[inline]

@@ -23,7 +23,7 @@ const STATE_ITEMS: [&str; 2] = ["State", "MayBecome"];
 const MODULES: [&str; 3] = ["absent", "__sealed", "__illegal"];
 
 /// Generated methods of typed rows, of row structs and of the enum over all states.
-const ROW_METHODS: [&str; 4] = ["of", "row", "into_row", "satisfies"];
+const ROW_METHODS: [&str; 5] = ["of", "row", "into_row", "into_any", "satisfies"];
 
 /// Generated methods of a store.
 const STORE_METHODS: [&str; 4] = ["new", "execute", "len", "is_empty"];
@@ -90,10 +90,10 @@ pub(super) fn check(system: &System, extras: &Extras, by_entity: &[Vec<CommandId
     constructors(system, scope);
 }
 
-/// The constructors of newtypes, which share the namespace of variables.
+/// The constructors of newtypes and of the wrappers of other types, which share the namespace of variables.
 fn constructors(system: &System, scope: &GlobalScope<'_>) {
     let mut space = Namespace::new(scope, &VARIABLES, "the expansion's own variable");
-    for def in system.types.iter().filter(|def| matches!(def.kind, TypeKind::Newtype(..))) {
+    for def in system.types.iter().filter(|def| matches!(def.kind, TypeKind::Newtype(..) | TypeKind::External(_))) {
         space.add(def.name.text.clone(), "type", &def.name);
     }
 }

@@ -25,6 +25,9 @@ const PAUSES: [i64; 10] = [1, 1, 1, 2, 2, 3, 1_000, 3_600_000, 86_400_000, 31 * 
 /// The longest pause, a century. A deadline at the end of time would stop the clock.
 const LONGEST_PAUSE: i64 = 100 * 365 * 86_400_000;
 
+/// The index of the first value that few bounds have as a key.
+const FIRST_SPARE_KEY: usize = 4;
+
 /// A seeded random generator: the same seed gives the same commands.
 pub(super) struct Draw(fastrand::Rng);
 
@@ -57,11 +60,19 @@ impl Draw {
 
     /// One of the given commands, or any command of the system.
     pub(super) fn command(&mut self, system: &System, known: &[(CommandId, Input)]) -> (CommandId, Input) {
-        if !known.is_empty() && self.below(8) > 0 {
-            known[self.below(known.len())].clone()
-        } else {
-            self.any_command(system)
+        if known.is_empty() || self.below(8) == 0 {
+            return self.any_command(system);
         }
+
+        let mut drawn = known[self.below(known.len())].clone();
+        // The rows of a bound soon exist, so a command would hardly ever find its own absent and the others present.
+        let (id, input) = &mut drawn;
+        let command = system.command(*id);
+        if self.below(16) == 0 && system.creates_rows(command.entity) {
+            let ty = &command.inputs[command.key_input].ty;
+            input.0[command.key_input] = Some(values::nth(system, ty, FIRST_SPARE_KEY + self.below(2)));
+        }
+        drawn
     }
 
     fn any_command(&mut self, system: &System) -> (CommandId, Input) {

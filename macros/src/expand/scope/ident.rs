@@ -13,8 +13,15 @@ const KEYWORDS: [&str; 53] = [
 
 /// Makes an identifier. A keyword becomes a raw identifier, or gets a `_` where Rust has no raw form.
 pub(crate) fn identifier(text: &str, span: Span) -> Ident {
+    if text.is_empty() {
+        return Ident::new("__", span);
+    }
     if matches!(text, "self" | "Self" | "super" | "crate" | "_") {
         return Ident::new(&format!("{text}_"), span);
+    }
+    // A change of case drops the `_` of a name such as `_2FA`.
+    if text.starts_with(char::is_numeric) {
+        return Ident::new(&format!("_{text}"), span);
     }
     // A raw identifier is valid in every edition, so the list need not be kept by edition. No keyword is longer than
     // `abstract`.

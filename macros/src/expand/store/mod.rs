@@ -35,6 +35,8 @@ pub(crate) fn expand_store(scope: &Scope<'_>) -> TokenStream {
     let docs = docs("", &description);
     let fields: Vec<_> = entities.iter().map(|entity| scope.rows_field(entity)).collect();
     let rows = entities.iter().map(|entity| scope.row_type(entity));
+    let len = if fields.is_empty() { quote!(0) } else { quote!(#(self.#fields.len())+*) };
+    let is_empty = if fields.is_empty() { quote!(true) } else { quote!(#(self.#fields.is_empty())&&*) };
     let dispatcher = dispatch::expand_dispatcher(scope);
     let views =
         views::view_methods(scope).into_iter().map(|(view, method)| views::expand_view_method(view, &method, scope));
@@ -71,13 +73,13 @@ pub(crate) fn expand_store(scope: &Scope<'_>) -> TokenStream {
             /// Returns the number of rows.
             #[must_use]
             pub fn len(&self) -> ::core::primitive::usize {
-                #(self.#fields.len())+*
+                #len
             }
 
             /// Returns `true` if the store has no rows.
             #[must_use]
             pub fn is_empty(&self) -> ::core::primitive::bool {
-                #(self.#fields.is_empty())&&*
+                #is_empty
             }
         }
 

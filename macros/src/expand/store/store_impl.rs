@@ -87,6 +87,7 @@ fn expand_typed_access(scope: &Scope<'_>) -> TokenStream {
         let now = expand_view_instant(view);
         quote!(for row in self.#method(#now) { visitor.visit(#name, &row); })
     });
+    let insert = if fields.is_empty() { quote!(false) } else { quote!(#(self.#fields.insert_any(row))||*) };
     quote! {
         fn visit_typed(&self, visitor: &mut impl #private::RowVisitor) -> ::core::primitive::bool {
             #(for row in self.#fields.values() { visitor.visit(#entity_names, row); })*
@@ -96,7 +97,7 @@ fn expand_typed_access(scope: &Scope<'_>) -> TokenStream {
 
         #[inline]
         fn insert_typed(&mut self, row: &dyn ::core::any::Any) -> ::core::primitive::bool {
-            #(self.#fields.insert_any(row))||*
+            #insert
         }
     }
 }

@@ -198,7 +198,10 @@ impl Writer<'_> {
     }
 
     fn condition(&mut self, row: Row) -> String {
-        let condition = self.draft.expand_at("<condition>", &self.place_of(row));
+        // Within a longer condition, a test of the row is mostly outweighed by a part that needs the row too.
+        let is_bare = row == Row::Either && self.draft.one_in(3);
+        let form = if is_bare { self.draft.one_of(&["present", "absent"]) } else { "<condition>" };
+        let condition = self.draft.expand_at(form, &self.place_of(row));
         self.maybe_bind(condition)
     }
 
