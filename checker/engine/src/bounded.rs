@@ -1,6 +1,7 @@
 //! Checks within a bound.
 
 use crate::declaration::{CommandError, Declaration};
+use crate::entity_reads::related_groups;
 use crate::explored::Explored;
 use crate::limits::{Limits, MAX_COMMANDS, Stop};
 use crate::options::{EngineChoice, Options, all_threads};
@@ -12,7 +13,7 @@ use crate::task::Task;
 use crate::verdict::{Exit, Verdict};
 use selvedge_report::slicing::Slicing;
 use selvedge_spec::interpret::{self, Input};
-use selvedge_spec::ir::{CommandId, System};
+use selvedge_spec::ir::{Command, CommandId, System};
 use std::sync::Arc;
 use std::time::Instant;
 
@@ -92,12 +93,28 @@ pub(crate) fn check_with_engine(
             symmetry: options.symmetry,
             took: started.elapsed(),
         };
-        excuse_missing_way_back(run.report(explored))
+        let report = run.report(explored);
+        if may_lack_way_back(system, bound_index) { excuse_missing_way_back(report) } else { report }
     };
     run_engine(engine, &task, report).map_err(|fault| CommandError {
         message: format!("error: internal error of the checker, please report it: {fault}"),
         exit: Exit::Internal,
     })
+}
+
+/// Returns true if a bound leaves out steps that a resettable row may need to come back: those after its `until`, or those of
+/// a command that has an effect on the rows which are related to it.
+fn may_lack_way_back(system: &System, bound: usize) -> bool {
+    let system = system.as_declared();
+    let mut groups = related_groups(system);
+    groups.retain(|group| group.iter().any(|entity| system.entity(*entity).is_resettable));
+
+    let may_help = |(index, command): (usize, &Command)| {
+        system.bounds[bound].leaves_out(system, CommandId(index))
+            && command.outcomes.iter().any(|outcome| outcome.changes_rows() || outcome.emissions().next().is_some())
+            && groups.iter().any(|group| group.contains(&command.entity))
+    };
+    system.end_of_runs(bound).is_some() || system.commands.iter().enumerate().any(may_help)
 }
 
 /// Explores a task, and returns its report. With [`Limits::fail_fast`], that is complete or has a violation, unless

@@ -127,7 +127,8 @@ impl GeneratedSystem {
     #[expect(clippy::must_use_candidate, reason = "the outcomes are printed too")]
     pub fn assert_matches_declaration(&self) -> Vec<String> {
         let compared = self.declaration(false).and_then(|declaration| compare(&declaration, &self.make_subject));
-        let Comparison { difference, unexecuted } = compared.unwrap_or_else(|error| panic!("{}", error.message));
+        let Comparison { difference, unexecuted, proof_file_problems } =
+            compared.unwrap_or_else(|error| panic!("{}", error.message));
         if let Some(difference) = difference {
             panic!(
                 "`{}` does not do what `{}` declares, so no proof applies to it:\n{difference}\
@@ -136,10 +137,13 @@ impl GeneratedSystem {
             );
         }
 
+        let mut notes = proof_file_problems;
         if !unexecuted.is_empty() {
-            let line = format!("note: no run of `{}` has executed `{}`\n", self.name, unexecuted.join("`, `"));
+            notes.push(format!("no run of `{}` has executed `{}`", self.name, unexecuted.join("`, `")));
+        }
+        for note in notes {
             // Cargo would hide the output of `eprintln`. The result does not depend on whether anybody can read this.
-            let _ = std::io::stderr().write_all(line.as_bytes());
+            let _ = std::io::stderr().write_all(format!("note: {note}\n").as_bytes());
         }
         unexecuted
     }

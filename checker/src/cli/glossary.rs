@@ -87,7 +87,7 @@ pub(super) const TERMS: &[(&[&str], &str)] = &[
     (&["not examined"], "A check that was not done, or not in full. It never counts as passed."),
     (
         &["not proved", "not finished"],
-        "Work beyond the first bound that gave no answer, or a search with too few examples of a Rust type. It does not change the exit code.",
+        "Work beyond the first bound that gave no answer, a search with too few examples of a Rust type, or an `eventually` rule that has held only in a bound. It does not change the exit code.",
     ),
     (
         &["left out"],

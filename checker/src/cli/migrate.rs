@@ -9,6 +9,7 @@ use crate::migrate::{MigrateOptions, judge_migration};
 use clap::{Args, ValueEnum};
 use selvedge_engine::check::Options;
 use selvedge_engine::declaration::CommandError;
+use selvedge_engine::internal::proof_file_problems;
 use selvedge_engine::limits::{Limits, Stop};
 use selvedge_engine::unbounded::UnboundedOptions;
 use selvedge_engine::verdict::Exit;
@@ -92,6 +93,10 @@ impl From<DialectChoice> for Dialect {
 /// Judges a migration and writes its steps.
 pub(super) fn migrate(args: MigrateArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
     let (old, new) = (read_declaration(&args.old, targets)?, read_declaration(&args.new, targets)?);
+    for problem in [&old, &new].into_iter().flat_map(proof_file_problems) {
+        output::complain(&format!("note: {problem}"));
+    }
+
     let signals = CaughtSignals::new()?;
     let limits = Limits {
         time: args.timeout.map(Duration::from_secs),

@@ -3,19 +3,51 @@
 //! `benches/scoreboard.sh` checks all of them, and measures the cost.
 
 use crate::commands::support::run_in;
-use selvedge_tests::need;
-use std::path::Path;
+use crate::plan::laws::{assert_laws_of_options, assert_nothing_lost, with_kept_proofs};
+use crate::plan::planned;
+use crate::unbounded::support::shown;
+use selvedge_engine::check::Options;
+use selvedge_engine::declaration::Declaration;
+use selvedge_engine::verdict::Verdict;
+use selvedge_tests::{need, scaled};
+use std::path::{Path, PathBuf};
 
 /// The right designs that the check leaves incomplete.
-const UNDECIDED: [&str; 6] = ["auction", "filter", "paused", "rentals", "ring_election", "warehouse"];
+const UNDECIDED: [&str; 4] = ["ip_fragmenter", "ring_election", "utf8_decoder", "warehouse"];
+
+/// The same among the faulty ones.
+const UNDECIDED_FAULTY: [&str; 1] = ["nic_queue"];
 
 /// The designs that take more than about a second.
-const SLOW_RIGHT: [&str; 10] =
-    ["abort", "client_server", "gaps", "jobs", "lock_async", "owing", "quota", "relink", "ticket_lock", "waitlist"];
-const SLOW_FAULTY: [&str; 5] = ["filter", "rentals", "rentals_bounded", "ring_election", "toy_consensus"];
+const SLOW_RIGHT: [&str; 19] = [
+    "abort",
+    "auction",
+    "ci_runners",
+    "client_server",
+    "filter",
+    "gaps",
+    "h2_window",
+    "jobs",
+    "lock_async",
+    "log_batcher",
+    "owing",
+    "parcel_locker",
+    "payouts",
+    "quota",
+    "relink",
+    "rentals",
+    "ticket_lock",
+    "vm_quota",
+    "waitlist",
+];
+const SLOW_FAULTY: [&str; 5] = ["rentals", "rentals_bounded", "ring_election", "toy_consensus", "uart_ring"];
+
+fn corpus() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/corpus")
+}
 
 fn assert_exit(folder: &str, left_out: &[&str], expected: i32) {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/corpus").join(folder);
+    let folder = corpus().join(folder);
     let mut checked = 0;
     for entry in std::fs::read_dir(&folder).expect("the folder is there") {
         let file = entry.expect("it can be read").file_name().into_string().expect("a plain name");
@@ -37,5 +69,55 @@ fn right_designs_pass() {
 #[test]
 fn faulty_designs_fail() {
     need!(Z3);
-    assert_exit("faulty", &SLOW_FAULTY, 1);
+    assert_exit("faulty", &[UNDECIDED_FAULTY.as_slice(), &SLOW_FAULTY].concat(), 1);
+}
+
+/// Lists the names of the right designs, the quick ones first.
+fn right_designs() -> Vec<String> {
+    let files = std::fs::read_dir(corpus().join("right")).expect("the folder is there");
+    let stems =
+        files.map(|entry| entry.expect("it can be read").path().file_stem().expect("a name").display().to_string());
+    let mut names: Vec<_> = stems.filter(|name| !UNDECIDED.contains(&name.as_str())).collect();
+    names.sort_by_key(|name| (SLOW_RIGHT.contains(&name.as_str()), name.clone()));
+    names
+}
+
+/// Adds a bound whose values the analysis derives.
+fn with_empty_bound(text: &str) -> String {
+    let (body, _) = text.rsplit_once('}').expect("a declaration ends with a brace");
+    format!("{body} bound added {{}} }}")
+}
+
+/// Gives each Rust integer, and each range that ends in a zero, more values. Returns `None` if that is not valid.
+fn widened(text: &str) -> Option<String> {
+    let mut wider = text.replace("u32", "i64").replace("u16", "u32").replace("u8", "u16");
+    for line in text.lines().filter(|line| line.contains("newtype") && line.contains("Int in")) {
+        wider = wider.replace(line, &line.replace("0);", "000);"));
+    }
+    if wider == text { None } else { Declaration::parse("wider.life", &wider, false).ok().and(Some(wider)) }
+}
+
+#[test]
+#[ignore = "slow: checks each pair nine times"]
+fn nothing_that_is_added_to_a_design_loses_a_result() {
+    need!(Z3);
+    let options = Options { threads: Some(1), ..Options::default() };
+    // An empty bound need not have an end.
+    let mut limited = options.clone();
+    limited.limits.worlds = Some(2_000);
+
+    for name in right_designs().into_iter().take(scaled(3)) {
+        let read = |folder: &str| std::fs::read_to_string(corpus().join(format!("{folder}/{name}.life"))).ok();
+        let text = read("right").expect("it was listed");
+        let (right, proof_file) = with_kept_proofs(&text, &options);
+        if let Some(wider) = widened(&text).map(|wider| planned(&wider, &options)) {
+            assert_ne!(wider.verdict, Verdict::Incomplete, "{}", shown(&wider));
+        }
+
+        // The twin gets the proofs of the right design, as after a faulty edit.
+        for plain in [right].into_iter().chain(read("faulty").map(|text| planned(&text, &options))) {
+            assert_laws_of_options(&plain, &proof_file, &options);
+            assert_nothing_lost("a bound", &plain, &planned(&with_empty_bound(&plain.declaration.text), &limited));
+        }
+    }
 }

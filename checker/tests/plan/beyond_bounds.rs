@@ -32,14 +32,41 @@ fn every_bound_is_searched() {
 }
 
 #[test]
-fn a_missing_example_in_a_further_bound_is_named_and_fails_only_if_its_rule_is_selected() {
-    let text = with_items(HOTEL, &["reach pair within one: count(g in Guest) == 2;", TWO, ONE]);
-    let report = planned(&text, &without_solver());
-    assert!(report.verdict == Holds && shown(&report).contains("see `--bound one`"), "{}", shown(&report));
+fn a_rule_is_judged_in_each_bound_that_it_names_wherever_that_stands() {
+    for (rule, verdict) in [
+        ("reach pair within one: count(g in Guest) == 2;", Violated),
+        ("reach pair within one, two: count(g in Guest) == 2;", Violated),
+        ("reach pair within two: count(g in Guest) == 2;", Holds),
+        ("always high within two: all g in Guest: g.room > 5 implies g.id > 0;", Vacuous),
+        ("always high within one, two: all g in Guest: g.id > 1 implies g.room > 0;", Holds),
+    ] {
+        for bounds in [[ONE, TWO], [TWO, ONE]] {
+            let report = planned(&with_items(HOTEL, &[rule, &bounds.concat()]), &without_solver());
+            assert_eq!(report.verdict, verdict, "{rule}\n{}", shown(&report));
+        }
+    }
+}
 
-    let rules = ["pair".to_owned()];
-    let selected = CheckPlan::new().only_rules(&rules).check_interpreted(&declared(&text), &without_solver());
-    assert_eq!(selected.expect("the rule exists").verdict, Violated);
+#[test]
+fn an_example_counts_wherever_it_is_found() {
+    let mut fast = without_solver();
+    fast.limits.fail_fast = true;
+    for options in [without_solver(), fast] {
+        for (guests, verdict) in [("== 2", Holds), ("== 3", Holds), ("< count(h in Guest)", Violated)] {
+            let rule = format!("reach some_guests: count(g in Guest) {guests};");
+            let report = planned(&with_items(HOTEL, &[&rule, ONE, TWO]), &options);
+            assert_eq!(report.verdict, verdict, "{rule}\n{}", shown(&report));
+        }
+    }
+}
+
+#[test]
+fn the_advice_to_name_a_bound_says_if_that_costs_a_constraint() {
+    let costs_constraint = |name: &str, rule: &str| {
+        shown(&assert_rule(&with_items(HOTEL, &[rule, ONE]), name, Violated)).contains("SQL schema has no constraint")
+    };
+    assert!(costs_constraint("low", "always low: all g in Guest: g.room < 5;"));
+    assert!(!costs_constraint("private", PRIVATE));
 }
 
 #[test]

@@ -1,17 +1,19 @@
-//! Three laws of the plain check, on random declarations.
+//! Laws of the plain check, on random declarations. The corpus has its own test of those that need only a text.
 
 use super::planned;
-use crate::unbounded::support::shown;
-use selvedge_engine::check::Options;
+use crate::unbounded::support::{declared, shown};
+use selvedge_engine::check::{CheckPlan, Options};
+use selvedge_engine::report::internal::with_proof_text;
 use selvedge_engine::report::{Extent, Report};
 use selvedge_engine::rules::Kind;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::generator::outline::{Command, Sender};
 use selvedge_tests::generator::{Construct, Drawn, Generator, Outline};
 use selvedge_tests::{need, scaled};
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 
-fn options() -> Options {
+pub(crate) fn options() -> Options {
     let mut options = Options { threads: Some(1), ..Options::default() };
     options.limits.worlds = Some(2_000);
     options
@@ -32,6 +34,52 @@ fn is_unbounded(report: &Report, rule: &str) -> bool {
     report.scope(rule).is_some_and(|scope| scope.extent == Extent::Unbounded)
 }
 
+/// Lists the rules about coverage that hold.
+fn covered(report: &Report) -> BTreeSet<&str> {
+    let holding = report.rules.iter().filter(|rule| rule.kind == Kind::Builtin && rule.verdict == Verdict::Holds);
+    holding.map(|rule| rule.name.as_str()).filter(|name| name.ends_with("_reached")).collect()
+}
+
+/// Asserts that a check with something added has each violation of a plain one, and its coverage unless it has a violation.
+#[track_caller]
+pub(crate) fn assert_nothing_lost(added: &str, plain: &Report, other: &Report) {
+    let keeps_coverage = other.verdict == Verdict::Violated || covered(plain).is_subset(&covered(other));
+    let text = &plain.declaration.text;
+    let is_kept = refuted(plain).is_subset(&refuted(other)) && keeps_coverage;
+    assert!(is_kept, "{added} loses something: {text}\n{}\n{}", shown(plain), shown(other));
+}
+
+/// Checks a text, and returns the report with the proof file that the check writes.
+pub(crate) fn with_kept_proofs(text: &str, options: &Options) -> (Report, String) {
+    let kept = RefCell::new(String::new());
+    let keeper = |text: &str| text.clone_into(&mut kept.borrow_mut());
+    let report = CheckPlan::new().keeping_proofs(&keeper).check_interpreted(&declared(text), options);
+    (report.expect("it can be checked"), kept.take())
+}
+
+/// Asserts the laws for `--unbounded` and for a proof file. Returns the report of the former.
+pub(crate) fn assert_laws_of_options(plain: &Report, proof_file: &str, options: &Options) -> Report {
+    let text = &plain.declaration.text;
+    if !proof_file.is_empty() {
+        let report = CheckPlan::new().check_interpreted(&with_proof_text(declared(text), proof_file), options);
+        assert_nothing_lost("a proof file", plain, &report.expect("it can be checked"));
+    }
+
+    let mut demanding = options.clone();
+    demanding.unbounded.enabled = true;
+    let unbounded = planned(text, &demanding);
+    assert_nothing_lost("`--unbounded`", plain, &unbounded);
+    unbounded
+}
+
+/// Adds a copy of the bound with one row of each entity, before or after it.
+fn add_smaller_bound(outline: &mut Outline, position: usize) {
+    let mut smaller = outline.bounds[0].clone();
+    "smaller".clone_into(&mut smaller.name);
+    smaller.rows.iter_mut().for_each(|(_, rows)| *rows = 1);
+    outline.bounds.insert(position, smaller);
+}
+
 fn reverse(outline: &mut Outline) {
     outline.entities.reverse();
     outline.events.reverse();
@@ -44,15 +92,13 @@ fn reverse(outline: &mut Outline) {
     outline.commands = receivers.into_iter().chain(others.into_iter().rev()).collect();
 }
 
-fn assert_laws(drawn: &Drawn, plain: &Report) {
+fn assert_laws(drawn: &Drawn, plain: &Report, proof_file: &str) {
     let require = |holds: bool, law: &str, one: &Report, other: &Report| {
         assert!(holds, "it is false that {law}: {drawn}\n{}\n{}", shown(one), shown(other));
     };
 
-    let mut unbounded = options();
-    unbounded.unbounded.enabled = true;
-    for single in [Options { bound: Some("drawn".to_owned()), ..options() }, unbounded] {
-        let single = planned(&drawn.text, &single);
+    let in_bound = planned(&drawn.text, &Options { bound: Some("drawn".to_owned()), ..options() });
+    for single in [in_bound, assert_laws_of_options(plain, proof_file, &options())] {
         require(refuted(&single).is_subset(&refuted(plain)), "no method refutes more", &single, plain);
         require(proved(&single).is_disjoint(&refuted(plain)), "no proved rule is refuted", &single, plain);
     }
@@ -61,11 +107,25 @@ fn assert_laws(drawn: &Drawn, plain: &Report) {
     let other = reordered(drawn);
     require(other.verdict == plain.verdict, "the order of items does not matter", &other, plain);
 
+    // Only the first bound has to be finished.
+    if let [Some(first), Some(second)] =
+        [0, 1].map(|position| drawn.edited(|outline| add_smaller_bound(outline, position)))
+    {
+        let [first, second] = [first, second].map(|edited| planned(&edited.text, &options()));
+        let are_finished = first.incomplete.is_none() && second.incomplete.is_none();
+        require(
+            !are_finished || first.verdict == second.verdict,
+            "the order of bounds does not matter",
+            &first,
+            &second,
+        );
+    }
+
     let has_delay = drawn.system.bounds[0].delay.iter().any(Option::is_some);
     if !(has_delay || drawn.has(Construct::FirstRows) || drawn.has(Construct::Skew)) {
         let without = drawn.edited(|outline| outline.bounds.clear()).expect("a bound is optional");
         let bare = planned(&without.text, &options());
-        require(refuted(&bare).is_subset(&refuted(plain)), "a bound loses no violation", &bare, plain);
+        assert_nothing_lost("a bound", &bare, plain);
         require(proved(&bare).iter().all(|rule| is_unbounded(plain, rule)), "a bound loses no proof", &bare, plain);
 
         let other = reordered(&without);
@@ -74,7 +134,7 @@ fn assert_laws(drawn: &Drawn, plain: &Report) {
 }
 
 #[test]
-#[ignore = "slow: checks each declaration six times"]
+#[ignore = "slow: checks each declaration nine times"]
 fn no_method_no_bound_and_no_order_of_items_says_more_than_the_plain_check() {
     need!(Z3);
     let sets: [&[Construct]; 3] =
@@ -84,10 +144,10 @@ fn no_method_no_bound_and_no_order_of_items_says_more_than_the_plain_check() {
     let mut proofs = 0;
     let mut violations = 0;
     for drawn in declarations.take(scaled(3)) {
-        let plain = planned(&drawn.text, &options());
+        let (plain, proof_file) = with_kept_proofs(&drawn.text, &options());
         proofs += proved(&plain).len();
         violations += refuted(&plain).len();
-        assert_laws(&drawn, &plain);
+        assert_laws(&drawn, &plain, &proof_file);
     }
 
     println!("plain checks: {proofs} proofs, {violations} violations");

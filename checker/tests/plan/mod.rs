@@ -6,7 +6,9 @@ mod coverage;
 mod derived;
 mod every_step;
 mod impossible;
-mod laws;
+pub(crate) mod laws;
+mod liveness;
+mod next_step;
 mod obligations;
 mod until;
 
@@ -47,7 +49,7 @@ fn without_solver() -> Options {
 }
 
 #[track_caller]
-fn planned(text: &str, options: &Options) -> Report {
+pub(crate) fn planned(text: &str, options: &Options) -> Report {
     CheckPlan::new()
         .check_interpreted(&declared(text), options)
         .unwrap_or_else(|error| panic!("{}\n{text}", error.message))

@@ -1,6 +1,6 @@
 //! Every method adds to one verdict: no option, bound or proof file loses what another method has found.
 
-use super::{HOTEL, PRIVATE, planned, with_items, without_solver};
+use super::{ALARM, HOTEL, PRIVATE, planned, with_items, without_solver};
 use crate::commands::support::{Scratch, run_in};
 use crate::unbounded::support::{is_proved, rule, shown};
 use selvedge_engine::verdict::Verdict;
@@ -79,4 +79,40 @@ fn a_lost_proof_fails_if_the_proof_file_lists_it() {
 
     scratch.file("a.proof", "");
     assert_eq!(check(&[]).exit, 0);
+}
+
+#[test]
+fn the_demand_for_proofs_loses_no_coverage_of_another_bound() {
+    let rare = HOTEL
+        .replace("came when", "rare when absent && input.room % 1000003 * 7919 % 1000003 == 1234 => keep; came when");
+    let mut options = without_solver();
+    options.unbounded.enabled = true;
+    for (bound, verdict) in [("", Verdict::Incomplete), ("bound rare { room: {797578}; }", Verdict::Holds)] {
+        let report = planned(&with_items(&rare, &["bound low { room: {1}; }", bound]), &options);
+        assert_eq!(report.verdict, verdict, "{}", shown(&report));
+    }
+}
+
+#[test]
+fn a_repeated_stretch_of_a_path_is_printed_once() {
+    let scratch = Scratch::new("folded");
+    scratch.file("a.life", with_items(ALARM, &["never ends: some a in Alarm: a in Off;"]));
+    let check = |options: &[&str]| {
+        run_in(scratch.directory(), &[&["check", "-q", "a.life", "--solver", "./no-solver"], options].concat()).out
+    };
+
+    let brief = check(&[]);
+    assert!(brief.contains("more times.") && brief.matches("Ring(id").count() <= 4, "{brief}");
+    assert_eq!(check(&["--verbose"]).matches("Ring(id").count(), 31);
+}
+
+#[test]
+fn a_damaged_proof_file_is_named_by_check_and_by_migrate() {
+    let scratch = Scratch::new("damaged-proof");
+    scratch.file("a.life", with_items(HOTEL, &[]));
+    scratch.file("a.proof", "inferred: all g in Ghost: true;\n");
+    for arguments in [&["check", "a.life"][..], &["migrate", "a.life", "a.life"]] {
+        let ran = run_in(scratch.directory(), &[arguments, &["--solver", "./no-solver"]].concat());
+        assert!(ran.text().contains("a.proof:1 is left out"), "{}", ran.text());
+    }
 }

@@ -1,6 +1,6 @@
 //! Bounds that end their runs or leave out steps.
 
-use super::{assert_rule, planned, with_items, without_solver};
+use super::{ALARM, assert_rule, planned, with_items, without_solver};
 use crate::commands::support::{Scratch, run_in};
 use crate::unbounded::support::{declared, rule, shown};
 use selvedge_engine::check::{CheckPlan, Options};
@@ -109,4 +109,25 @@ fn a_rule_for_shorter_runs_says_nothing_about_longer_ones() {
         scratch.file(name, scratch.read(name).replace(" within b", ""));
     }
     assert_eq!(exit("diff new.life old.life"), 0);
+}
+
+#[test]
+fn no_time_passes_after_the_end() {
+    let rule = "always soon within b: all a in Alarm: now < a.next + 30min;";
+    for (end, verdict) in [("until some a in Alarm: a.rings == 2;", Holds), ("", Violated)] {
+        let text = with_items(ALARM, &[rule, &format!("bound b {{ Ring.delay: 1min; {end} }}")]);
+        assert_rule(&text, "soon", verdict);
+    }
+}
+
+#[test]
+fn a_command_that_cannot_help_a_row_to_come_back_excuses_nothing() {
+    let stuck = COUNTER.replace("ok when in Busy", "ok when in Busy && self.count < 3");
+    for other in [
+        "command Other(id: Int) on Dial[id] { seen otherwise => keep; }",
+        "entity Note { key id: Int; states initial final Made; }
+         command Other(id: Int) on Note[id] { made when absent => create; kept otherwise => keep; }",
+    ] {
+        assert_rule(&with_items(&stuck, &[other, "bound part { without Other; }"]), "rows_come_back", Violated);
+    }
 }

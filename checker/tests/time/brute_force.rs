@@ -175,12 +175,11 @@ impl<'a> BruteForce<'a> {
         let mut moves = Vec::new();
         let mut enabled = BTreeSet::new();
         let mut later = Ticked { now: world.now + 1, ..world.clone() };
-        let mut may_tick = true;
         let has_ended =
             system.end_of_runs(0).is_some_and(|end| Scope::world(system, &world.rows).holds(end) == Ok(true));
+        let mut may_tick = !has_ended;
         for sent in self.commands_in(&world.rows) {
             let skew = system.command(sent.0).actor.map_or(0, |actor| bound.skew[actor.0]);
-            // After the end no command comes, and time passes as far as the delays let it.
             let mut steps = Vec::new();
             if !has_ended {
                 steps.extend((-skew..=skew).map(|ahead| self.step(world, &sent, world.now + ahead)));

@@ -2,7 +2,8 @@
 
 use crate::unbounded::support::{checked, declared, is_proved, rule, shown, unbounded, with_rules};
 use selvedge_checker::mutants::{self, Case, MutantResult};
-use selvedge_engine::check::Options;
+use selvedge_engine::check::{CheckPlan, Options};
+use selvedge_engine::internal::without_methods;
 use selvedge_engine::report::{Extent, Format, Report, Style};
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::{need, scaled};
@@ -173,10 +174,16 @@ fn a_path_waits_as_long_as_the_delays_allow() {
 }
 
 #[test]
-fn the_solver_finds_a_path_with_an_instant_that_no_run_tries() {
+fn the_solver_and_the_guided_search_each_find_an_instant_that_no_run_tries() {
     need!(Z3);
-    let report = check(&edited(OFFERS, &[("now > o.ends + 5s", "(now - o.ends) * 3 == 9021ms")]));
-    assert!(report.verdict == Verdict::Violated && shown(&report).contains("Z3 found"), "{}", shown(&report));
+    let declaration = declared(&edited(OFFERS, &[("now > o.ends + 5s", "(now - o.ends) * 3 == 9021ms")]));
+    let others = ["guided search", "derived bound"].map(str::to_owned);
+    for (omitted, finder) in [(&others[..], "Z3 found"), (&[], "a random run found")] {
+        let plan = without_methods(CheckPlan::new(), omitted).expect("there is such a method");
+        let report = plan.check_interpreted(&declaration, &Options::default()).expect("it can be checked");
+        let steps = rule(&report, "late").path.as_ref().map_or(usize::MAX, Vec::len);
+        assert!(steps <= 4 && shown(&report).contains(finder), "{}", shown(&report));
+    }
 }
 
 #[test]

@@ -1,31 +1,65 @@
 //! Bounds that the checker adds to a declaration, and what a search within one shows beyond it.
 
+mod counters;
+mod domains;
 mod exhaustive;
+mod fairness;
 mod of_runs;
 
-pub(crate) use of_runs::bounds_of_runs;
+pub(crate) use of_runs::{RuleBounds, bounds_of_rule, joint_bounds};
 
 use crate::declaration::Declaration;
 use crate::entity_reads::EntityReads;
 use crate::evidence::{Evidence, RuleEvidence, Setting};
-use crate::report::internal::with_bound;
-use crate::report::{ChangedRow, Report, RuleReport};
+use crate::report::Report;
+use crate::report::internal::{with_bound, with_system};
 use crate::rules::{Builtin, RuleId, TimerRule, rules_of};
 use crate::support::numbers::plural;
 use crate::verdict::Verdict;
 use exhaustive::{has_every_run, is_about_any_row};
-use of_runs::has_all_fair_inputs;
-use selvedge_spec::internal::searched_condition;
-use selvedge_spec::interpret::{Value, wire};
-use selvedge_spec::ir::{Bound, EntityId, Fairness, RuleBody, Type};
+use selvedge_spec::internal::{searched_condition, until_name};
+use selvedge_spec::ir::{Bound, EntityId, Expr, Name, Rule, RuleBody, RuleKind, Type};
+use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
 
 /// The grounds of a path from a derived bound.
 const FOUND_IN_BOUND: &str = "a search within a derived bound found the path, so a shorter one may exist";
 
+/// The most rows of an entity in a bound whose values the analysis derives.
+pub(crate) const MAX_SMALL_ROWS: usize = 3;
+
+/// A bound that has not been analysed yet, which takes about as long as reading the declaration.
+#[derive(PartialEq)]
+pub(crate) struct BoundSketch {
+    entries: String,
+    /// The condition at which clients stop sending the commands that are not fair.
+    last_world: Option<Expr>,
+}
+
+impl BoundSketch {
+    pub(crate) fn bound(&self, setting: &Setting<'_>) -> Option<DerivedBound> {
+        let mut derived = with_entries(setting, &self.entries)?;
+        let Some(end) = &self.last_world else { return Some(derived) };
+
+        let mut system = derived.declaration.system.as_declared().clone();
+        derived.clients_stop = Some(Printer::new(&system).expr(end));
+        system.rules.push(Rule {
+            name: Name { text: until_name(&derived.bound().name), at: system.name.at },
+            docs: String::new(),
+            kind: RuleKind::Reach,
+            within: vec![system.bounds.len() - 1],
+            body: RuleBody::World(end.clone()),
+        });
+        derived.declaration = with_system(&derived.declaration, system.with_messages());
+        Some(derived)
+    }
+}
+
 /// A bound as text, and the declaration that has it as its last.
 pub(crate) struct DerivedBound {
     pub(crate) text: String,
+    /// The condition at which clients stop, which the language has no words for.
+    pub(crate) clients_stop: Option<String>,
     pub(crate) declaration: Declaration,
 }
 
@@ -34,23 +68,9 @@ impl DerivedBound {
         self.declaration.system.bounds.last().expect("one was added")
     }
 
-    /// Returns true if a run that breaks a liveness rule stays fair when clients can send every input. That needs all
-    /// values of the fair commands, and the key of each row of their entities that the run has.
-    pub(crate) fn is_fair_beyond(&self, rule: &RuleReport) -> bool {
-        let system = self.declaration.system.as_declared();
-        let declared = system.rules.iter().find(|declared| declared.name.text == rule.name);
-        let Some(RuleBody::Run(body)) = declared.map(|declared| &declared.body) else { return false };
-
-        // A command addresses only keys of the bound, so only an `also` can create a row with another.
-        let has_all_keys = |id: EntityId| {
-            let entity = system.entity(id);
-            let text = |key| wire::encode_value(system, &entity.key.ty, &Value::from(key)).to_string();
-            let is_known = |row: &ChangedRow| self.bound().keys[id.0].iter().any(|key| text(key) == row.row);
-            let changed = rule.path.iter().flatten().flat_map(|step| &step.others);
-            changed.filter(|row| row.entity == entity.name.text).all(is_known)
-        };
-        let mut fair = body.fair.iter().flat_map(Fairness::commands);
-        has_all_fair_inputs(system, body) && fair.all(|(id, _)| has_all_keys(system.command(id).entity))
+    /// Returns true if a complete search of the bound proves the rules about single rows.
+    pub(crate) fn has_every_run(&self) -> bool {
+        has_every_run(&self.declaration.system, self.bound())
     }
 }
 
@@ -66,7 +86,7 @@ fn with_entries(setting: &Setting<'_>, entries: &str) -> Option<DerivedBound> {
         name.push('_');
     }
     let text = format!("bound {name} {{ {entries} }}");
-    Some(DerivedBound { declaration: with_bound(setting.declaration, &text, setting.bound)?, text })
+    Some(DerivedBound { declaration: with_bound(setting.declaration, &text, setting.bound)?, text, clients_stop: None })
 }
 
 /// Returns a bound with this many rows of the entities that matter to the open rules. The analysis derives the rest.
@@ -142,10 +162,7 @@ pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, re
 pub(crate) fn take_proofs(evidence: &mut Evidence<'_>, derived: &DerivedBound, report: &Report) {
     let system = evidence.setting.system;
     let searched = &derived.declaration.system;
-    if report.incomplete.is_some()
-        || searched.clock_start != system.clock_start
-        || !has_every_run(searched, derived.bound())
-    {
+    if report.incomplete.is_some() || searched.clock_start != system.clock_start || !derived.has_every_run() {
         return;
     }
 

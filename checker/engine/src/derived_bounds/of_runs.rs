@@ -1,23 +1,29 @@
-//! A small bound in which the liveness rules can be checked.
+//! Small bounds in which the liveness rules can be checked.
 //!
-//! A bound with arbitrary values would rarely reach the premise of a rule. So this one has the keys and the values of
-//! a short run to each premise and on to its goal, and one value for every other input. That is mostly one row of each
-//! entity, so a wider one has a second row, which can get in the way of the first.
+//! A bound with arbitrary values would rarely reach the premise of a rule. So these have the keys and the values of
+//! a short run to the premise and on to the goal, and one value for every other input.
+//!
+//! Take `r in Paid leads to r in Shipped`, and the run `Place, Pay, Ship`. The smallest bound for that rule has only these
+//! commands, besides timers and messages. The next adds `Cancel`, which changes the same entity, and the next all others.
 
-use super::{DerivedBound, with_entries};
+use super::counters::counter_beyond;
+use super::domains::Domains;
+use super::{BoundSketch, DerivedBound};
+use crate::entity_reads::EntityReads;
+use crate::rules::compiled::sent_for_certain;
 use crate::runs::RandomRuns;
 use crate::simulation::{Run, RunStep};
 use fastrand::Rng;
 use selvedge_spec::internal::not;
-use selvedge_spec::internal::places::sort_of;
-use selvedge_spec::internal::values::nth;
-use selvedge_spec::interpret::{Input, Scope, Value, World};
-use selvedge_spec::ir::{CommandId, EntityId, Expr, Fairness, Field, RuleBody, RunBody, System, Type, TypeKind};
-use selvedge_spec::print::{Printer, duration};
+use selvedge_spec::interpret::{Scope, World};
+use selvedge_spec::ir::{CommandId, Expr, Fairness, RuleBody, RunBody, System};
 use std::collections::BTreeSet;
 
 /// The number of runs that seek the goal after a premise.
 const RUNS_TO_GOAL: usize = 20;
+
+/// The most steps of a run whose numbers are good enough for a bound.
+const LONG_RUN: usize = 40;
 
 /// The number of runs that seek the keys which messages and `also` need.
 const RUNS_FOR_KEYS: usize = 100;
@@ -25,40 +31,104 @@ const RUNS_FOR_KEYS: usize = 100;
 /// The random steps of each of these runs.
 const STEPS_FOR_KEYS: usize = 100;
 
-/// The most keys of an entity that these runs add up to. A declaration can number its rows without end.
-const MAX_KEYS: usize = 4;
-
-/// The keys of each entity, and the values of each input.
-struct Domains<'a> {
-    system: &'a System,
-    keys: Vec<BTreeSet<Value>>,
-    inputs: Vec<Vec<BTreeSet<Option<Value>>>>,
+/// The bounds for one rule.
+pub(crate) struct RuleBounds {
+    /// Each has every run of the one before it.
+    pub(crate) growing: Vec<BoundSketch>,
+    /// The first of them with a second row, which can get in the way of the first.
+    pub(crate) with_second_row: Option<BoundSketch>,
 }
 
-/// Derives a narrow bound and a wider one; none if their values cannot be written.
-pub(crate) fn bounds_of_runs(runs: &mut RandomRuns<'_, '_>) -> Vec<DerivedBound> {
+/// Short runs through the premises and the goals of some rules, with their keys and values.
+struct Samples<'a> {
+    rules: Vec<&'a RunBody>,
+    runs: Vec<Run>,
+    /// The worlds of the runs.
+    worlds: Vec<World>,
+    domains: Domains<'a>,
+}
+
+impl<'a> Samples<'a> {
+    fn new(runs: &mut RandomRuns<'_, 'a>, rules: Vec<&'a RunBody>) -> Self {
+        let mut found = vec![Run { first: 0, steps: Vec::new() }];
+        found.extend(rules.iter().filter_map(|rule| run_through(runs, rule)));
+
+        let mut domains = Domains::new(runs.setting.system);
+        let worlds = found.iter().flat_map(|run| add_values(runs, run, &mut domains)).collect();
+        add_fair_inputs(runs, &rules, &mut domains);
+        domains.fill_gaps();
+        add_reached_keys(runs, &found, &mut domains);
+        Self { rules, runs: found, worlds, domains }
+    }
+
+    fn add_second_rows(&mut self, runs: &RandomRuns<'_, '_>) {
+        self.domains.add_second_keys(&self.rules);
+        add_reached_keys(runs, &self.runs, &mut self.domains);
+    }
+
+    fn with_all_commands(&self) -> BoundSketch {
+        BoundSketch { entries: self.domains.text(), last_world: None }
+    }
+
+    /// Describes the bound that has only some commands, and in which clients do not count far beyond the runs.
+    fn with_commands(&self, system: &System, commands: &BTreeSet<CommandId>) -> BoundSketch {
+        let left_out = all_commands(system).filter(|id| !commands.contains(id));
+        let left_out: Vec<_> = left_out.map(|id| system.command(id).name.as_str()).collect();
+        let mut entries = self.domains.text();
+        if !left_out.is_empty() {
+            entries += &format!(" without {};", left_out.join(", "));
+        }
+
+        let of_clients = commands - &sent_for_certain(system);
+        BoundSketch { entries, last_world: counter_beyond(system, &of_clients, &self.worlds) }
+    }
+}
+
+/// Derives a bound for all liveness rules, and one with second rows; none if their values cannot be written.
+pub(crate) fn joint_bounds(runs: &mut RandomRuns<'_, '_>) -> Vec<DerivedBound> {
+    let bodies = runs.setting.system.rules.iter().map(|rule| &rule.body);
+    let rules = bodies.filter_map(|body| if let RuleBody::Run(body) = body { Some(body) } else { None });
+
+    let mut samples = Samples::new(runs, rules.collect());
+    let mut sketches = vec![samples.with_all_commands()];
+    samples.add_second_rows(runs);
+    sketches.push(samples.with_all_commands());
+    sketches.dedup();
+    sketches.iter().map_while(|sketch| sketch.bound(runs.setting)).collect()
+}
+
+pub(crate) fn bounds_of_rule<'a>(runs: &mut RandomRuns<'_, 'a>, rule: &'a RunBody) -> RuleBounds {
     let system = runs.setting.system;
-    let mut domains = Domains::new(system);
-    let mut found = vec![Run { first: 0, steps: Vec::new() }];
-    for rule in &system.rules {
-        if let RuleBody::Run(body) = &rule.body {
-            found.extend(run_through(runs, body));
+    let mut samples = Samples::new(runs, vec![rule]);
+
+    let mut needed = sent_for_certain(system);
+    for step in samples.runs.iter().flat_map(|run| &run.steps) {
+        if let RunStep::Command(id, _) = step {
+            needed.insert(*id);
         }
     }
+    let near = &needed | &commands_on_rows_of(system, rule);
+    let all = all_commands(system).collect();
 
-    for run in &found {
-        add_values(runs, run, &mut domains);
-    }
-    domains.fill_gaps();
-    add_reached_keys(runs, &found, &mut domains);
-    let mut texts = vec![domains.text()];
+    let mut growing = Vec::from([&needed, &near, &all].map(|commands| samples.with_commands(system, commands)));
+    growing.push(samples.with_all_commands());
+    growing.dedup();
 
-    domains.add_second_keys();
-    add_reached_keys(runs, &found, &mut domains);
-    texts.push(domains.text());
-    texts.dedup();
+    samples.add_second_rows(runs);
+    let wider = samples.with_commands(system, &needed);
+    RuleBounds { with_second_row: if wider == growing[0] { None } else { Some(wider) }, growing }
+}
 
-    texts.iter().map_while(|entries| with_entries(runs.setting, entries)).collect()
+fn all_commands(system: &System) -> impl Iterator<Item = CommandId> + use<> {
+    (0..system.commands.len()).map(CommandId)
+}
+
+/// Lists the commands that address the entities which a rule reads.
+fn commands_on_rows_of(system: &System, rule: &RunBody) -> BTreeSet<CommandId> {
+    let mut reads = EntityReads::default();
+    reads.0.extend(rule.entity);
+    rule.conditions().for_each(|condition| reads.expr(condition));
+    all_commands(system).filter(|id| reads.0.contains(&system.command(*id).entity)).collect()
 }
 
 /// Returns a short run that reaches the premise of a rule, and if possible its goal afterwards.
@@ -72,8 +142,9 @@ fn run_through(runs: &mut RandomRuns<'_, '_>, rule: &RunBody) -> Option<Run> {
     let first_stage = &stages[..1];
 
     runs.run_at_least_once();
-    let reaching = runs.beginnings().iter().filter_map(|run| up_to(runs, run, first_stage));
-    let to_premise = shortened(runs, reaching.min_by_key(|run| run.steps.len())?, first_stage);
+    let reaching = runs.runs_to_cells().filter_map(|run| up_to(runs, run, first_stage));
+    let to_premise = with_smaller_numbers(runs, reaching.min_by_key(|run| run.steps.len())?, first_stage);
+    let to_premise = shortened(runs, to_premise, first_stage);
 
     let mut inputs = runs.random_inputs();
     let longer: Vec<_> = (0..RUNS_TO_GOAL).map(|_| runs.extended(to_premise.clone(), &mut inputs)).collect();
@@ -98,16 +169,53 @@ fn up_to(runs: &RandomRuns<'_, '_>, run: &Run, stages: &[Expr]) -> Option<Run> {
     None
 }
 
+/// Shortens a long run by lowering a number at its beginning to a constant of the guards. A download of the largest size
+/// needs thousands of chunks, and a bound with that size has as many worlds.
+fn with_smaller_numbers(runs: &RandomRuns<'_, '_>, run: Run, stages: &[Expr]) -> Run {
+    if run.steps.len() <= LONG_RUN {
+        return run;
+    }
+
+    let variants = runs.with_lower_numbers(&run).into_iter().filter_map(|variant| up_to(runs, &variant, stages));
+    let effective = variants.map(|variant| runs.without_idle_steps(variant));
+    effective.min_by_key(|variant| variant.steps.len()).unwrap_or(run)
+}
+
 fn shortened(runs: &RandomRuns<'_, '_>, run: Run, stages: &[Expr]) -> Run {
     run.shortened(|shorter| runs.evidence.stop().is_none() && up_to(runs, shorter, stages).is_some())
 }
 
-fn add_values(runs: &RandomRuns<'_, '_>, run: &Run, domains: &mut Domains<'_>) {
+/// Adds the keys and the inputs of a run, and returns its worlds.
+fn add_values(runs: &RandomRuns<'_, '_>, run: &Run, domains: &mut Domains<'_>) -> Vec<World> {
     let mut simulation = runs.setting.simulation(run.first);
+    let mut worlds = Vec::new();
     for step in &run.steps {
         let commands = simulation.take(step).map(|taken| taken.commands).unwrap_or_default();
         commands.iter().for_each(|(id, input)| domains.add_command(*id, input));
         domains.add_rows(&simulation.world);
+        worlds.push(simulation.world.clone());
+    }
+    worlds
+}
+
+/// Adds numbers with which a fair command has an effect, one for each outcome. Without them it could not make progress, and
+/// with only the best it would never be seen to get stuck.
+fn add_fair_inputs(runs: &RandomRuns<'_, '_>, rules: &[&RunBody], domains: &mut Domains<'_>) {
+    let fair: BTreeSet<_> =
+        rules.iter().flat_map(|rule| &rule.fair).flat_map(Fairness::commands).map(|(id, _)| id).collect();
+
+    let mut outcomes = BTreeSet::new();
+    for run in runs.runs_to_cells() {
+        let Some((last @ RunStep::Command(id, input), earlier)) = run.steps.split_last() else { continue };
+        if !fair.contains(id) {
+            continue;
+        }
+        let mut simulation = runs.setting.end_of(&Run { first: run.first, steps: earlier.to_vec() });
+        if let Some(taken) = simulation.take(last).filter(|taken| taken.has_effect)
+            && taken.cells.first().is_some_and(|(_, _, outcome)| outcomes.insert((*id, *outcome)))
+        {
+            domains.add_numbers(*id, input);
+        }
     }
 }
 
@@ -132,189 +240,5 @@ fn add_reached_keys(runs: &RandomRuns<'_, '_>, found: &[Run], domains: &mut Doma
                 domains.add_rows(&simulation.world);
             }
         }
-    }
-}
-
-/// Returns true if a bound has every input that matters to the commands which a rule assumes to be fair. If it lacks one,
-/// the rule may fail only because no client can send what would help.
-pub(super) fn has_all_fair_inputs(system: &System, rule: &RunBody) -> bool {
-    rule.fair.iter().flat_map(Fairness::commands).all(|(id, fair_outcome)| {
-        let command = system.command(id);
-
-        // A key that the bound lacks has no row, so it matters only if the command can act without one.
-        let mut without_row = command.answers.absent.iter().filter(|it| fair_outcome.is_none_or(|fair| fair == **it));
-        let needs_row = without_row.all(|id| {
-            let outcome = command.outcome(*id);
-            !outcome.effect.creates() && outcome.also.is_empty() && outcome.emissions().next().is_none()
-        });
-
-        let mut inputs = command.inputs.iter().enumerate();
-        inputs.all(|(index, input)| (index == command.key_input && needs_row) || has_few_values(system, input))
-    })
-}
-
-/// Returns true for an input of which a bound has all values, unless an entry names it.
-fn has_few_values(system: &System, input: &Field) -> bool {
-    matches!(&input.ty, Type::Named(id) if matches!(system.type_def(*id).kind, TypeKind::Enum(_)))
-        || input.ty == Type::Bool
-}
-
-impl<'a> Domains<'a> {
-    fn new(system: &'a System) -> Self {
-        let inputs = system.commands.iter().map(|command| vec![BTreeSet::new(); command.inputs.len()]).collect();
-        Self { system, keys: vec![BTreeSet::new(); system.entities.len()], inputs }
-    }
-
-    fn add_key(&mut self, entity: EntityId, key: Option<&Value>) {
-        if self.keys[entity.0].len() < MAX_KEYS {
-            self.keys[entity.0].extend(key.cloned());
-        }
-    }
-
-    fn add_rows(&mut self, world: &World) {
-        for (entity, row) in world.all_rows().filter(|(entity, _)| entity.0 < self.system.entities.len()) {
-            self.add_key(entity, Some(&row.key));
-        }
-    }
-
-    fn add_command(&mut self, id: CommandId, input: &Input) {
-        let command = self.system.command(id);
-        self.add_key(command.entity, input.0[command.key_input].as_ref());
-        for (values, value) in self.inputs[id.0].iter_mut().zip(&input.0) {
-            values.insert(value.clone());
-        }
-    }
-
-    /// Gives each entity a key, and each input a value: one that the runs have used for the same name or type if possible.
-    fn fill_gaps(&mut self) {
-        let system = self.system;
-        let fields = system.commands.iter().flat_map(|command| &command.inputs);
-        let mut used: Vec<(&Field, Value)> = Vec::new();
-        for (field, values) in fields.zip(self.inputs.iter().flatten()) {
-            if let Some(value) = values.iter().flatten().next() {
-                used.push((field, value.clone()));
-            }
-        }
-
-        let value_for = |field: &Field| {
-            let of_type = used.iter().filter(|(other, _)| system.are_interchangeable(&other.ty, &field.ty));
-            let best = of_type.min_by_key(|(other, _)| other.name.text != field.name.text);
-            best.map_or_else(|| nth(system, &field.ty, 0), |(_, value)| value.clone())
-        };
-
-        for (entity, keys) in system.entities.iter().zip(&mut self.keys) {
-            if keys.is_empty() {
-                keys.insert(value_for(&entity.key));
-            }
-        }
-        for (command, inputs) in system.commands.iter().zip(&mut self.inputs) {
-            for (input, values) in command.inputs.iter().zip(inputs).filter(|(_, values)| values.is_empty()) {
-                let key = if let Type::Ref(entity) = input.ty { self.keys[entity.0].first().cloned() } else { None };
-                values.insert(key.or_else(|| Some(value_for(input))));
-            }
-        }
-    }
-
-    /// Gives a second key to the entities of the rules about runs and of their fair commands.
-    fn add_second_keys(&mut self) {
-        let system = self.system;
-        let mut read = BTreeSet::new();
-        for rule in &system.rules {
-            let RuleBody::Run(body) = &rule.body else { continue };
-            read.extend(body.entity);
-            read.extend(body.fair.iter().flat_map(Fairness::commands).map(|(id, _)| system.command(id).entity));
-        }
-
-        for entity in read {
-            let keys = &mut self.keys[entity.0];
-            if keys.len() == 1
-                && let Some(first) = keys.first()
-            {
-                keys.insert(other_value(system, &system.entity(entity).key.ty, first));
-            }
-        }
-    }
-
-    /// Draws a command of the bound that a client or a timer sends.
-    fn draw(&self, random: &mut Rng) -> Option<RunStep> {
-        let (index, command) = random.choice(self.system.commands.iter().enumerate())?;
-        if command.from.is_some() {
-            return None;
-        }
-
-        let mut values = Vec::new();
-        for (position, input) in command.inputs.iter().enumerate() {
-            let (sort, (low, high)) = sort_of(self.system, &input.ty);
-            values.push(if position == command.key_input {
-                random.choice(&self.keys[command.entity.0]).cloned()
-            } else if has_few_values(self.system, input) {
-                Some(sort.value(random.i128(low..=high)))
-            } else {
-                random.choice(&self.inputs[index][position])?.clone()
-            });
-        }
-        Some(RunStep::Command(CommandId(index), Input(values)))
-    }
-
-    /// Writes the entries of the bound.
-    fn text(&self) -> String {
-        let system = self.system;
-        let mut entries = Vec::new();
-        for (entity, keys) in system.entities.iter().zip(&self.keys) {
-            let keys: Vec<_> = keys.iter().map(|key| value_text(system, &entity.key.ty, key)).collect();
-            entries.push(format!("{}: {{{}}};", entity.name, keys.join(", ")));
-        }
-
-        entries.extend(Printer::new(system).input_entries(&|id, index| {
-            let command = system.command(id);
-            let input = &command.inputs[index];
-            let text = |value: &Option<Value>| match value {
-                Some(value) => value_text(system, &input.ty, value),
-                None => "none".to_owned(),
-            };
-            if command.from.is_some() || has_few_values(system, input) {
-                return None;
-            }
-            Some(self.inputs[id.0][index].iter().map(text).collect::<Vec<_>>().join(", "))
-        }));
-        entries.join(" ")
-    }
-}
-
-/// Returns a value that differs from a given one, if its type has two. A record keeps its tenant, so that both rows can
-/// meet.
-fn other_value(system: &System, ty: &Type, value: &Value) -> Value {
-    if let (Value::Record(values), Some(TypeKind::Record(fields))) = (value, system.underlying_kind(ty)) {
-        let mut values = values.to_vec();
-        if let Some(index) = fields.iter().rposition(|field| !system.is_tenant(&field.ty)) {
-            values[index] = values[index].as_ref().map(|part| other_value(system, &fields[index].ty, part));
-        }
-        return Value::Record(values.into());
-    }
-
-    let mut examples = (0..2).map(|seed| nth(system, ty, seed));
-    examples.find(|other| other != value).unwrap_or_else(|| value.clone())
-}
-
-/// Writes a value as a constant of a bound.
-fn value_text(system: &System, ty: &Type, value: &Value) -> String {
-    match (value, system.underlying_type(ty), system.underlying_kind(ty)) {
-        (Value::Int(millis), ..) if system.is_duration(ty) => duration(*millis),
-        (Value::Variant(index), _, Some(TypeKind::Enum(variants))) => variants[*index].0.text.clone(),
-        (Value::Record(values), Type::Named(id), Some(TypeKind::Record(fields))) => {
-            let present = fields.iter().zip(values.iter()).filter_map(|(field, value)| Some((field, value.as_ref()?)));
-            let parts =
-                present.map(|(field, value)| format!("{} = {}", field.name, value_text(system, &field.ty, value)));
-            format!("{} {{ {} }}", system.type_def(*id).name, parts.collect::<Vec<_>>().join(", "))
-        }
-        (Value::List(items), Type::List(item) | Type::Set(item), _) => {
-            format!("[{}]", items.iter().map(|value| value_text(system, item, value)).collect::<Vec<_>>().join(", "))
-        }
-        (Value::Bool(value), ..) => value.to_string(),
-        (Value::Int(value), ..) => value.to_string(),
-        (Value::Text(text), ..) => format!("{text:?}"),
-        (Value::Timestamp(instant), ..) => format!("\"{instant}\""),
-        (Value::Json(text), ..) => text.to_string(),
-        (Value::Variant(_) | Value::Record(_) | Value::List(_), ..) => unreachable!("a value has its type"),
     }
 }

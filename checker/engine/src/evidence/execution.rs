@@ -202,11 +202,16 @@ impl Evidence<'_> {
             inserted(settled.filter_map(|(at, world)| Some((executed.worlds.get(*at)?, world))));
         let distance = distinct.len().div_ceil(MAX_KEPT).max(1);
 
-        for (index, (world, now)) in distinct.into_values().rev().step_by(distance).enumerate() {
-            // The induction lets a world last for any time, so every fourth one gets the last instant.
-            let instant = if self.setting.uses_time && index % 4 == 3 { CLOCK_END } else { *now };
-            self.seen_worlds.push((Arc::clone(world), instant));
+        for (world, now) in distinct.into_values().rev().step_by(distance) {
+            self.keep_world(Arc::clone(world), *now);
         }
+    }
+
+    /// Keeps a world that a run has reached at an instant.
+    pub(crate) fn keep_world(&mut self, world: Arc<World>, now: i64) {
+        // The induction lets a world last for any time, so every fourth one gets the last instant.
+        let is_late = self.setting.uses_time && self.seen_worlds.len() % 4 == 3;
+        self.seen_worlds.push((world, if is_late { CLOCK_END } else { now }));
     }
 
     /// Records a run that decides a rule, without the steps that it does not need.

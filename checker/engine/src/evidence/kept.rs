@@ -2,10 +2,12 @@
 //!
 //! Nothing in the file is trusted. Its invariants are further claims of the induction, and its paths are further runs.
 
-use super::Evidence;
 use super::executed_path::ExecutedPath;
 use super::goals::PathGoal;
 use super::proof_file::{Numbered, ProofFile};
+use super::{Evidence, interpreter, with_evidence};
+use crate::declaration::Declaration;
+use crate::options::Options;
 use crate::report::internal::{lemma_parser, proof_path};
 use crate::rules::{Kind, RuleId};
 use crate::simulation::tenants::has_several_tenants;
@@ -57,6 +59,16 @@ impl KeptProofs {
     pub(crate) fn lemma(&self, name: &str) -> Option<usize> {
         self.invariants.iter().position(|kept| kept.is_lemma && kept.name == name)
     }
+}
+
+/// Describes each part of a declaration's proof file that cannot be read, for a caller that prints no report of a check.
+#[must_use]
+pub fn proof_file_problems(declaration: &Declaration) -> Vec<String> {
+    let read = |evidence: &mut Evidence<'_>| {
+        evidence.read_proof_file();
+        [evidence.report.notes.clone(), evidence.notes_on_proof_file()].concat()
+    };
+    with_evidence(declaration, &Options::default(), &interpreter, read).unwrap_or_default()
 }
 
 impl Evidence<'_> {

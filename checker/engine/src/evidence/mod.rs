@@ -35,8 +35,10 @@ mod summary;
 mod verdicts;
 
 pub(crate) use goals::PathGoal;
+pub use kept::proof_file_problems;
 pub(crate) use proof_file::ProofFile;
 pub(crate) use rule::RuleEvidence;
+pub(crate) use selection::COVERAGE;
 pub(crate) use setting::Setting;
 pub use setting::{MakeSubject, interpreter};
 
@@ -98,6 +100,8 @@ pub(crate) struct Evidence<'a> {
     pub(crate) false_where_skipped: BTreeMap<String, String>,
     /// The most rows that the proofs assume of some entities, so that sums over them are exact.
     pub(crate) row_limits: BTreeMap<EntityId, u128>,
+    /// The remark that there is no solver, if a method has asked for it.
+    missing_solver: Option<String>,
     pub(crate) kept: KeptProofs,
     /// The notes, the inferred invariants and the certificate.
     pub(crate) report: UnboundedReport,
@@ -138,6 +142,7 @@ impl<'a> Evidence<'a> {
             bounded: None,
             false_where_skipped: BTreeMap::new(),
             row_limits: BTreeMap::new(),
+            missing_solver: None,
             kept: KeptProofs::default(),
             report: UnboundedReport::default(),
         }

@@ -13,6 +13,12 @@ impl Evidence<'_> {
         }
     }
 
+    /// Adds the remark that there is no solver, which a report puts first.
+    pub(crate) fn note_missing_solver(&mut self, text: String) {
+        self.missing_solver = Some(text.clone());
+        self.note(text);
+    }
+
     /// Lists the remarks that later methods can still change.
     pub(super) fn notes_on_proofs(&self) -> Vec<String> {
         let mut notes = Vec::new();

@@ -2,12 +2,13 @@
 
 use super::{Evidence, TIME_OR_MESSAGES};
 use crate::declaration::CommandError;
-use crate::report::{Extent, Report};
+use crate::report::internal::{has_final_violation, lacks_example};
+use crate::report::{Extent, Report, RuleReport};
 use crate::rules::{Builtin, Kind, RuleId, RuleRef, rules_of};
 use crate::verdict::Verdict;
 
 /// The built-in rules that share the goals of the first.
-const COVERAGE: [Builtin; 4] =
+pub(crate) const COVERAGE: [Builtin; 4] =
     [Builtin::EveryOutcomeReached, Builtin::EveryMoveReached, Builtin::EveryStateReached, Builtin::EveryCellReached];
 
 impl Evidence<'_> {
@@ -49,7 +50,8 @@ impl Evidence<'_> {
     /// Spends no work on what is refuted or proved for all bounds, and on the rules that are left to them.
     pub(crate) fn add_to(&mut self, known: &Report) {
         self.adds_to_bounds = true;
-        self.bounds_lack_examples = known.verdict == Verdict::Vacuous;
+        let lacks_path = |rule: &RuleReport| rule.verdict == Verdict::Vacuous || lacks_example(known, rule);
+        self.bounds_lack_examples = known.rules.iter().any(lacks_path) && !has_final_violation(known);
         if self.bounds_lack_examples {
             let reached = &known.coverage.reached;
             self.found.cells.extend(&reached.cells);
@@ -58,6 +60,10 @@ impl Evidence<'_> {
         }
 
         for (index, info) in rules_of(self.setting.system).iter().enumerate() {
+            if known.rules.iter().any(|it| it.name == info.name && lacks_example(known, it)) {
+                continue;
+            }
+
             let is_violated = known.rules.iter().any(|it| it.name == info.name && it.verdict == Verdict::Violated);
             let is_proved = info.kind != Kind::Builtin
                 && known.scope(&info.name).is_some_and(|it| it.extent == Extent::Unbounded)

@@ -139,6 +139,11 @@ impl<'a> InductiveClaim<'a> {
         matches!(&self.body, ClaimBody::World(condition, value) if brings_rows(condition, *value))
     }
 
+    /// Returns true if the claim asks for a row that no key names.
+    pub(super) fn needs_witness(&self) -> bool {
+        matches!(&self.body, ClaimBody::World(condition, value) if asks_for_row(condition, *value))
+    }
+
     /// Tests the base case of the induction.
     pub(super) fn holds_at_first(&self, setting: &Setting<'_>) -> bool {
         let system = setting.places.system;
@@ -220,12 +225,17 @@ impl<'a> InductiveClaim<'a> {
 
 /// Returns true if a condition can have a value only through a count, a sum, or the existence of some row.
 pub(super) fn brings_rows(condition: &Expr, value: bool) -> bool {
+    asks_for_row(condition, value) || condition.contains(Aggregate::is_number)
+}
+
+/// Returns true if a condition can have a value only through the existence of some row.
+pub(super) fn asks_for_row(condition: &Expr, value: bool) -> bool {
     match condition {
-        Expr::Not(inner) => brings_rows(inner, !value),
-        Expr::All(parts) | Expr::Any(parts) => parts.iter().any(|part| brings_rows(part, value)),
-        Expr::Implies(premise, conclusion) => brings_rows(premise, !value) || brings_rows(conclusion, value),
-        Expr::Quantified { all, body, .. } => *all != value || brings_rows(body, value),
-        other => other.contains(Aggregate::is_number),
+        Expr::Not(inner) => asks_for_row(inner, !value),
+        Expr::All(parts) | Expr::Any(parts) => parts.iter().any(|part| asks_for_row(part, value)),
+        Expr::Implies(premise, conclusion) => asks_for_row(premise, !value) || asks_for_row(conclusion, value),
+        Expr::Quantified { all, body, .. } => *all != value || asks_for_row(body, value),
+        _ => false,
     }
 }
 

@@ -32,6 +32,9 @@ const QUESTION_WORK: u64 = 500_000;
 /// The work for all questions about one claim.
 const CLAIM_WORK: u64 = 3_000_000;
 
+/// The most elements of a list that are printed.
+const MAX_SHOWN: usize = 16;
+
 const NANOS_PER_MILLI: i128 = 1_000_000;
 
 /// A step that breaks a rule, from a world that may be unreachable.
@@ -190,6 +193,11 @@ impl<'a> Prover<'_, 'a> {
             && let Some(columns) = row.as_object_mut()
         {
             columns.retain(|name, _| entity.fields.iter().any(|field| field.wire == *name));
+        }
+        for value in row.as_object_mut().into_iter().flat_map(|columns| columns.values_mut()) {
+            if let Some(length) = value.as_array().map(Vec::len).filter(|length| *length > MAX_SHOWN) {
+                *value = format!("a list of {length}").into();
+            }
         }
         first_rows_text(&[FirstRowReport { entity: entity.name.text.clone(), row }])
     }

@@ -4,17 +4,22 @@
 //! no value, or one that cannot be converted.
 
 use super::solver::SmtSolver;
+use crate::runs::constants_of;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::lists::ListTerm;
 use selvedge_smt::encoding::script::{RowFunction, SmtScript};
 use selvedge_spec::internal::RustType;
-use selvedge_spec::internal::places::{FlatValues, PRESENT, PlaceId, PlaceRange, ValueSort, sort_of};
+use selvedge_spec::internal::places::{FlatValues, PRESENT, PlaceId, PlaceRange, ValueSort, number, sort_of};
 use selvedge_spec::internal::values::nth;
 use selvedge_spec::interpret::{Input, Value, World, admits};
 use selvedge_spec::ir::{CommandId, EntityId, StateId, System, Type};
 
-/// The most times that one value occurs in a list that is read from a model.
+/// The most times that one value occurs in a list that is read from a model, unless the declaration has a larger constant. Z3
+/// chooses thousands where nothing depends on the number. Fewer do no harm, since such a world only suggests something.
 const MAX_OCCURRENCES: usize = 100;
+
+/// The largest such constant.
+const MAX_LENGTH: usize = 5_000;
 
 /// The solver's values for a script with finitely many rows.
 pub(super) struct SolverModel<'m, 's, 'p> {
@@ -126,7 +131,10 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
     fn list(&mut self, element_type: &Type, list: &ListTerm) -> Option<Value> {
         let mut items = Vec::new();
         for element in self.script.elements.clone() {
-            let count = self.index(&list.count(&element)).filter(|count| *count <= MAX_OCCURRENCES)?;
+            let mut count = self.index(&list.count(&element))?;
+            if count > MAX_OCCURRENCES {
+                count = count.min(max_occurrences(self.system()));
+            }
             if count > 0 {
                 let number = self.solver.evaluate(&element)?;
                 items.extend(std::iter::repeat_n(self.value(element_type, number)?, count));
@@ -165,6 +173,12 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
         let examples = (0..=index + strings.len()).map(|seed| nth(system, ty, seed));
         examples.filter(|value| !strings.contains(value)).nth(index)
     }
+}
+
+/// Returns a number of elements that exceeds each limit of a declaration.
+fn max_occurrences(system: &System) -> usize {
+    let numbers = constants_of(system).into_iter().filter_map(|constant| usize::try_from(number(&constant)?).ok());
+    numbers.filter(|limit| *limit <= MAX_LENGTH).map(|limit| limit + 1).fold(MAX_OCCURRENCES, usize::max)
 }
 
 /// The terms for the value at one place.

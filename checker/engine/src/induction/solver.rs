@@ -24,6 +24,9 @@ const MIN_MEBIBYTES: u64 = 128;
 /// The time between two looks at the limits while Z3 works.
 const PAUSE: Duration = Duration::from_millis(50);
 
+/// The beginning of the error for a solver that is not installed.
+pub(super) const CANNOT_RUN: &str = "cannot run";
+
 /// The line that follows each answer.
 const END: &str = "end of answer";
 
@@ -75,7 +78,7 @@ impl<'a> SmtSolver<'a> {
         let program = options.unbounded.solver.as_deref().unwrap_or(Path::new("z3"));
         let fail = |error: String| {
             format!(
-                "cannot run `{}`: {error}. Install Z3 (`apt install z3`, `brew install z3`), or name the program with `--solver`",
+                "{CANNOT_RUN} `{}`: {error}. Install Z3 (`apt install z3`, `brew install z3`), or name the program with `--solver`",
                 program.display()
             )
         };

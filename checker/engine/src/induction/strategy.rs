@@ -5,7 +5,7 @@ use super::alone::{Inference, ProofTask};
 use super::claims::InductiveClaim;
 use super::proof::FailedClaim;
 use super::session::SmtSession;
-use super::solver::SmtSolver;
+use super::solver::{CANNOT_RUN, SmtSolver};
 use crate::evidence::Evidence;
 use crate::rules::RuleId;
 use selvedge_smt::guesses::candidates::Breadth;
@@ -45,10 +45,13 @@ impl<'a> Prover<'_, 'a> {
         if let Err(reason) = self.ask_solver(task, &mut induction) {
             self.state.has_ended = true;
             self.evidence.kept.is_cut_short = true;
-            self.evidence.note(match task {
-                SolverTask::Induction => format!("Induction proved nothing: {reason}."),
-                _ => format!("The search for invariants and paths ended early: {reason}."),
-            });
+            match task {
+                SolverTask::Induction if reason.starts_with(CANNOT_RUN) => {
+                    self.evidence.note_missing_solver(format!("Induction proved nothing: {reason}."));
+                }
+                SolverTask::Induction => self.evidence.note(format!("Induction proved nothing: {reason}.")),
+                _ => self.evidence.note(format!("The search for invariants and paths ended early: {reason}.")),
+            }
         }
         if let Some(Err(reason)) = induction.as_ref().map(|it| it.solver.check_time()) {
             self.evidence.note(format!("{reason}."));
@@ -90,7 +93,7 @@ impl<'a> Prover<'_, 'a> {
         let is_goal = &|rule: usize| (task.is_goal)(&rules[rule]);
         if task.inference != Inference::None && state.failures.iter().filter_map(|it| it.claim.rule).any(is_goal) {
             self.runs().follow_kept_paths();
-            self.runs().run_randomly();
+            self.runs().explore();
             if !self.evidence.has_searches {
                 self.infer_invariants(&[Breadth::Narrow], state, is_goal)?;
             }

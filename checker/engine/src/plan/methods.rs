@@ -11,6 +11,8 @@ use crate::runs::{RandomRuns, RunCorpus, one_sided_rules};
 /// The evidence of one check, and the state of each method. Only the plan knows them all.
 pub(super) struct Methods<'e, 'a> {
     pub(super) evidence: &'e mut Evidence<'a>,
+    /// True if the derived bound with one row has been searched to its end.
+    pub(super) is_one_row_visited: bool,
     corpus: RunCorpus,
     postponed: Vec<PostponedSearch>,
     #[cfg(feature = "solver")]
@@ -21,6 +23,7 @@ impl<'e, 'a> Methods<'e, 'a> {
     pub(super) fn new(evidence: &'e mut Evidence<'a>) -> Self {
         Self {
             evidence,
+            is_one_row_visited: false,
             corpus: RunCorpus::default(),
             postponed: Vec::new(),
             #[cfg(feature = "solver")]
@@ -48,16 +51,13 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::Cutoffs | ProofMethod::ShortCutoffs => evidence.has_searches,
             ProofMethod::LongCutoffs => !self.postponed.is_empty() && evidence.stop().is_none(),
             ProofMethod::KeptPaths => !evidence.kept.paths.is_empty(),
-            ProofMethod::GuidedSearch => lacks_path,
+            ProofMethod::GuidedSearch | ProofMethod::LongerSearch => lacks_path,
             ProofMethod::RandomRuns => lacks_path || evidence.reason_for_runs.is_some(),
-            // Two rows can starve each other, and a search for cycles among three rarely ends within its budget.
-            ProofMethod::SmallBound(rows) => {
-                evidence.stop().is_none() && (lacks_path || rows < 3 && evidence.has_open_liveness())
-            }
+            ProofMethod::SmallBounds => lacks_path || evidence.has_open_liveness(),
+            ProofMethod::OneRow => evidence.has_open_rule() && !self.is_one_row_visited,
             ProofMethod::NarrowInference => evidence.has_open_rule() && !evidence.has_searches,
             ProofMethod::Induction
             | ProofMethod::FailingSteps
-            | ProofMethod::LongerRuns
             | ProofMethod::PlainInference
             | ProofMethod::WideInference => evidence.has_open_rule(),
             ProofMethod::PathsToOutcomes => !evidence.coverage_goals().is_empty(),
@@ -77,8 +77,8 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::LongCutoffs => self.cutoffs().search_postponed(),
             ProofMethod::KeptPaths => self.runs().follow_kept_paths(),
             ProofMethod::GuidedSearch => self.runs().search_guided(),
+            ProofMethod::LongerSearch => self.runs().search_guided_longer(),
             ProofMethod::RandomRuns => self.runs().run_randomly(),
-            ProofMethod::LongerRuns => self.runs().run_longer(),
             ProofMethod::SkippedSteps => self.runs().try_skipped_steps(),
             _ => self.use_solver(method),
         }
@@ -111,7 +111,8 @@ impl<'e, 'a> Methods<'e, 'a> {
     #[cfg(not(feature = "solver"))]
     fn use_solver(&mut self, method: ProofMethod) {
         if method == ProofMethod::FailingSteps {
-            self.evidence.note("Induction was not tried: enable the feature `solver` of `selvedge-engine`.".to_owned());
+            let text = "Induction was not tried: enable the feature `solver` of `selvedge-engine`.";
+            self.evidence.note_missing_solver(text.to_owned());
         }
     }
 }

@@ -4,16 +4,24 @@
 //! |---|---|
 //! | `order` | lists the methods, the cheapest first |
 //! | `methods` | says when each method without a bound is needed, and holds their state |
-//! | `run` | applies all methods, and collects their reports |
-//! | `derived` | searches bounds that the user has not declared |
+//! | `run`, `budget` | apply all methods, each with its share of work |
+//! | `derived`, `liveness` | search bounds that the user has not declared |
 //! | `refutation` | applies the cheapest methods to many variants of a declaration |
-//! | `verdict` | joins these into one report |
+//! | `sources` | keeps the report of each method |
+//! | `obligations`, `coverage` | the table of all that the check owes, and what these reports show for each row |
+//! | `verdict`, `next_step` | write the one report that follows from it |
 
+mod budget;
+mod coverage;
 mod derived;
+mod liveness;
 mod methods;
+mod next_step;
+mod obligations;
 mod order;
 mod refutation;
 mod run;
+mod sources;
 mod verdict;
 
 use order::ProofMethod;

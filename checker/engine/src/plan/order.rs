@@ -1,7 +1,6 @@
 //! The methods of a check, in their order. Each runs only for what the earlier ones have left open.
 //!
-//! The declared bounds come before all of these. Their paths are the shortest, and a time limit must not be used up by
-//! work that the user has not asked for.
+//! The declared bounds come before all of these, because their paths are the shortest.
 
 /// A source of evidence that needs no declared bound.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,12 +16,15 @@ pub(super) enum ProofMethod {
     KeptPaths,
     RandomRuns,
     GuidedSearch,
-    /// A search with this many rows, and with the values that the analysis derives from the constants.
-    SmallBound(usize),
+    /// The same once more, without the rules that have been proved since.
+    LongerSearch,
+    /// Searches with one row and more, and with the values that the analysis derives from the constants.
+    SmallBounds,
+    /// A longer search with one row, if that is a proof.
+    OneRow,
     /// Asks for the worlds in which the induction fails.
     FailingSteps,
     NarrowInference,
-    LongerRuns,
     PathsToOutcomes,
     PlainInference,
     PathsForRules,
@@ -35,26 +37,25 @@ pub(super) enum ProofMethod {
 
 impl ProofMethod {
     /// All methods, the cheapest first.
-    const ALL: [Self; 20] = [
+    const ALL: [Self; 19] = [
         Self::Cutoffs,
         Self::ShortCutoffs,
         // It precedes the runs, so that a limit which ends them leaves its proofs.
         Self::Induction,
         Self::KeptPaths,
         Self::RandomRuns,
-        Self::SmallBound(1),
         Self::GuidedSearch,
+        Self::SmallBounds,
         // A limit that ends the inference then leaves something to act on.
         Self::FailingSteps,
         // Most guesses about a service have nothing to do with one rule.
         Self::NarrowInference,
-        // The solver needs far longer to give up on a false rule than these three to break it.
-        Self::LongerRuns,
-        Self::SmallBound(2),
-        Self::SmallBound(3),
         // The worlds of these paths refute the guesses that hold only because no run got there.
         Self::PathsToOutcomes,
         Self::PlainInference,
+        Self::OneRow,
+        // The solver needs far longer to give up on a false rule than this to break it.
+        Self::LongerSearch,
         Self::PathsForRules,
         Self::WideInference,
         Self::LongCutoffs,
@@ -67,7 +68,7 @@ impl ProofMethod {
     pub(super) fn in_order(is_whole: bool) -> impl Iterator<Item = Self> {
         Self::ALL.into_iter().filter(move |method| match method {
             Self::Cutoffs => !is_whole,
-            Self::ShortCutoffs | Self::LongCutoffs | Self::SmallBound(_) => is_whole,
+            Self::ShortCutoffs | Self::LongCutoffs | Self::SmallBounds | Self::OneRow => is_whole,
             _ => true,
         })
     }
@@ -78,9 +79,9 @@ impl ProofMethod {
             Self::Cutoffs | Self::ShortCutoffs | Self::LongCutoffs => "arrangements",
             Self::Induction | Self::FailingSteps => "induction",
             Self::KeptPaths => "kept paths",
-            Self::RandomRuns | Self::LongerRuns | Self::SkippedSteps => "random runs",
-            Self::GuidedSearch => "guided search",
-            Self::SmallBound(_) => "derived bound",
+            Self::RandomRuns | Self::SkippedSteps => "random runs",
+            Self::GuidedSearch | Self::LongerSearch => "guided search",
+            Self::SmallBounds | Self::OneRow => "derived bound",
             Self::NarrowInference | Self::PlainInference | Self::WideInference => "inference",
             Self::PathsToOutcomes | Self::PathsForRules => "paths from Z3",
             Self::RemainingInBound => "search within a bound",

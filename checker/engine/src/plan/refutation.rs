@@ -1,10 +1,9 @@
 //! The plan with a budget that suits hundreds of mutants. It seeks no proofs, because those rest on the static analysis,
 //! which a mutant has not passed.
 
-use super::ProofMethod;
 use crate::bounded::check_within_bound;
 use crate::declaration::{CommandError, Declaration};
-use crate::derived_bounds::small_bound;
+use crate::derived_bounds::{MAX_SMALL_ROWS, small_bound};
 use crate::evidence::{interpreter, with_evidence};
 use crate::options::{EngineChoice, Options};
 use crate::report::Report;
@@ -63,12 +62,8 @@ impl RefutationPlan {
         plan.chosen = system.bounds.first().cloned();
         plan.others.extend(system.bounds.iter().skip(1).cloned());
         with_evidence(declaration, &plan.options, &interpreter, |evidence| {
-            let is_whole_plan = true;
-            for method in ProofMethod::in_order(is_whole_plan) {
-                if let ProofMethod::SmallBound(rows) = method {
-                    plan.derived.extend(small_bound(evidence, rows).map(|derived| derived.bound().clone()));
-                }
-            }
+            let bounds = (1..=MAX_SMALL_ROWS).filter_map(|rows| small_bound(evidence, rows));
+            plan.derived.extend(bounds.map(|derived| derived.bound().clone()));
         })?;
 
         // A search executes every command at least once.

@@ -1,57 +1,36 @@
 //! Applies the methods of a plan, and collects their evidence.
 //!
-//! The order is: the *chosen* bound (the first, unless the options name one), the other bounds, and the methods that need
-//! none. All share one time limit, so each method after the first takes its options from [`PlanRun::remaining`].
+//! The order is: the *chosen* bound (the first, unless the options name one), a short search of the other bounds, the methods
+//! that need none, and a long search of the other bounds.
+//! All share one time limit, so each method after the first takes its options from [`PlanRun::remaining`].
 
+use super::budget::{FOR_COVERAGE, FOR_VIOLATIONS, SHORT};
+use super::coverage::{is_about_coverage, lacks_coverage};
 use super::methods::Methods;
-use super::verdict::MethodReports;
+use super::next_step::add_next_step;
+use super::sources::MethodReports;
 use super::{CheckPlan, PlanProgress, ProofMethod};
 use crate::bounded::check_within_bound;
 use crate::declaration::{CommandError, Declaration};
 use crate::evidence::{Evidence, MakeSubject, ProofFile, with_evidence};
 use crate::limits::Stop;
 use crate::options::{EngineChoice, Options, UnboundedOptions};
-use crate::report::internal::with_rules;
+use crate::report::internal::{has_final_violation, with_rules};
 use crate::report::{Extent, Report};
 use crate::rules::{Builtin, Kind, RuleInfo, rules_of};
 use crate::verdict::{Exit, Verdict};
-use selvedge_spec::interpret::{command_count, first_worlds};
-use selvedge_spec::ir::{Bound, Inbox, System};
+use selvedge_spec::interpret::first_worlds;
+use selvedge_spec::ir::Inbox;
 use std::time::Instant;
-
-/// The work for a search that the user has not chosen, unless `--max-worlds` is given. A check within a small bound must
-/// not turn into one within the largest.
-#[derive(Clone, Copy)]
-pub(super) struct BoundBudget {
-    pub(super) worlds_with_time: usize,
-    pub(super) worlds: usize,
-    pub(super) steps: u128,
-}
-
-/// The budget of a further bound without whose coverage the check is vacuous.
-const FOR_COVERAGE: BoundBudget = BoundBudget { worlds_with_time: 50_000, worlds: 1_000_000, steps: u128::MAX };
-
-/// The budget of any other further bound.
-const FOR_VIOLATIONS: BoundBudget = BoundBudget { worlds_with_time: 50_000, worlds: 200_000, steps: 10_000_000 };
 
 /// The most worlds of a search within the bound that only adds to the runs as a test of the built-in rules.
 const TESTED_WORLDS: usize = 5_000;
 
-/// The cost of a step that is executed, in steps that come from a cache.
-const UNCACHED_COST: u128 = 10;
-
-/// Returns true if the exact engine reuses the results of steps.
-pub(super) fn caches_steps(system: &System) -> bool {
-    system.relates_rows() || system.uses_time()
-}
-
-impl BoundBudget {
-    pub(super) fn worlds_in(self, system: &System, bound: &Bound) -> usize {
-        let worlds = if system.uses_time() { self.worlds_with_time } else { self.worlds };
-        let steps = if caches_steps(system) { self.steps } else { self.steps / UNCACHED_COST };
-        let affordable = steps / command_count(system, bound).max(1);
-        worlds.min(affordable.try_into().unwrap_or(usize::MAX))
-    }
+/// The turn of a further bound. The short search comes before the other methods, since most bounds are small.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Effort {
+    Short,
+    Long,
 }
 
 /// The part that the methods without a bound have in a check.
@@ -90,14 +69,20 @@ pub(super) fn check(
 
     if options.unbounded.enabled || declaration.system.bounds.is_empty() {
         run.prove(options.bound.as_deref(), ProofRole::Standalone)?;
-        run.seek_counterexamples_of_bounds()?;
+        run.add_plain_check()?;
     } else {
         run.search_chosen_bound()?;
-        run.search_other_bounds()?;
+        // A time limit must not be used up by work that the user has not asked for.
+        let effort = if is_whole && options.limits.time.is_none() { Effort::Short } else { Effort::Long };
+        run.search_other_bounds(effort)?;
         run.prove_beyond_bounds()?;
+        if effort == Effort::Short {
+            run.search_other_bounds(Effort::Long)?;
+        }
     }
 
-    let report = run.report().expect("the first method has left a report");
+    let mut report = run.report().expect("the first method has left a report");
+    add_next_step(&mut report, options, run.reports.is_empty_bound_small);
     if let Some(keeper) = plan.keeper
         && report.verdict != Verdict::Violated
     {
@@ -121,8 +106,8 @@ impl PlanRun<'_> {
     }
 
     /// Applies the plain check to the rules that a check with the demand for proofs has not decided for all bounds. So that
-    /// demand never loses a counterexample.
-    fn seek_counterexamples_of_bounds(&mut self) -> Result<(), CommandError> {
+    /// demand loses no counterexample and no coverage.
+    fn add_plain_check(&mut self) -> Result<(), CommandError> {
         let system = self.declaration.system.as_declared();
         let (true, Some(first), Some(report)) = (self.is_whole, system.bounds.first(), self.report()) else {
             return Ok(());
@@ -131,13 +116,8 @@ impl PlanRun<'_> {
         // A proof assumes the first rows of the first bound.
         let has_one_start =
             system.bounds.iter().all(|bound| first_worlds(system, bound) == first_worlds(system, first));
-        let is_decided = |name: &str| {
-            let extent = report.scope(name).map(|scope| scope.extent);
-            extent == Some(Extent::Example) || (extent == Some(Extent::Unbounded) && has_one_start)
-        };
-        let claims = rules_of(system).into_iter().filter(|rule| can_have_other_counterexample(system, rule));
-        let open: Vec<_> =
-            claims.map(|rule| rule.name).filter(|name| self.plan.selects(name) && !is_decided(name)).collect();
+        let is_open = |rule: &RuleInfo| self.plan.selects(&rule.name) && bounds_can_add(&report, rule, has_one_start);
+        let open: Vec<_> = rules_of(system).into_iter().filter(is_open).map(|rule| rule.name).collect();
         if open.is_empty() || self.stop().is_some() {
             return Ok(());
         }
@@ -152,7 +132,8 @@ impl PlanRun<'_> {
         Ok(())
     }
 
-    fn search_other_bounds(&mut self) -> Result<(), CommandError> {
+    /// Searches the bounds other than the chosen one, unless an earlier search has reached their end.
+    fn search_other_bounds(&mut self, effort: Effort) -> Result<(), CommandError> {
         let system = &self.declaration.system;
         let (chosen, _) = self.declaration.bound(self.options.bound.as_deref())?;
 
@@ -162,13 +143,19 @@ impl PlanRun<'_> {
             if !is_wanted || self.stop().is_some() {
                 break;
             }
+            if self.reports.has_reached_end_of(bound.name.as_str()) {
+                continue;
+            }
             self.announce(&format!("bound {}", bound.name));
 
-            let budget = if needs_coverage { FOR_COVERAGE } else { FOR_VIOLATIONS };
             let mut options = self.remaining(Some(bound.name.as_str()));
-            options.limits.worlds.get_or_insert(budget.worlds_in(system, bound));
+            let budget = if needs_coverage { FOR_COVERAGE } else { FOR_VIOLATIONS };
+            let worlds = options.limits.worlds.get_or_insert(budget.worlds_in(system, bound));
+            if effort == Effort::Short {
+                *worlds = SHORT.worlds_in(system, bound).clamp(1, (*worlds).max(1));
+            }
             let report = unless_refused(self.search(self.declaration, &options))?;
-            self.reports.others.push((bound.name.text.clone(), report));
+            self.reports.set_other(bound.name.as_str(), report);
         }
         Ok(())
     }
@@ -227,9 +214,10 @@ impl PlanRun<'_> {
                 }
                 self.announce(method.name());
                 match method {
-                    ProofMethod::SmallBound(rows) => self.search_small_bound(methods.evidence, rows),
+                    ProofMethod::SmallBounds => self.search_small_bounds(&mut methods),
+                    ProofMethod::OneRow => self.visit_one_row(methods.evidence),
                     ProofMethod::RemainingInBound if is_supplement || self.declaration.system.bounds.is_empty() => {
-                        self.search_bounds_of_runs(&mut methods.runs());
+                        self.check_liveness(&mut methods.runs());
                     }
                     ProofMethod::RemainingInBound => self.search_remaining(methods.evidence)?,
                     _ => methods.apply(method),
@@ -238,6 +226,7 @@ impl PlanRun<'_> {
                     self.reports.set_proof(index, methods.evidence.report());
                 }
             }
+            self.reports.is_empty_bound_small = methods.is_one_row_visited;
             self.reports.set_proof(index, evidence.report());
             if self.plan.keeper.is_some() {
                 self.entries.extend(evidence.entries_to_keep());
@@ -276,7 +265,7 @@ impl PlanRun<'_> {
 
     /// Returns the reason to start no further method, if there is one.
     fn stop(&self) -> Option<Stop> {
-        if self.options.limits.fail_fast && self.report().is_some_and(|it| it.verdict == Verdict::Violated) {
+        if self.options.limits.fail_fast && self.report().as_ref().is_some_and(has_final_violation) {
             return Some(Stop::Violation);
         }
         self.options.limits.over(self.started, &self.options.watch)
@@ -284,10 +273,9 @@ impl PlanRun<'_> {
 
     /// Returns true if the check is vacuous so far, and a further bound could change that.
     fn needs_coverage(&self) -> bool {
-        let is_vacuous = |report: &Report| report.verdict == Verdict::Vacuous && report.steps > 0;
-        self.reports.chosen.as_ref().is_some_and(is_vacuous)
-            && self.reports.other_reports().all(|other| other.verdict != Verdict::Violated)
-            && self.report().as_ref().is_some_and(is_vacuous)
+        self.reports.chosen.as_ref().is_some_and(lacks_coverage)
+            && !self.reports.other_reports().any(has_final_violation)
+            && self.report().as_ref().is_some_and(lacks_coverage)
     }
 
     fn announce(&self, method: &str) {
@@ -325,11 +313,18 @@ fn unless_refused<T>(result: Result<T, CommandError>) -> Result<Option<T>, Comma
     }
 }
 
-/// Returns true for a rule that a path within some bound may break although no other method has.
-fn can_have_other_counterexample(system: &System, rule: &RuleInfo) -> bool {
-    let is_resettable = system.entities.iter().any(|entity| entity.is_resettable);
-    matches!(rule.kind, Kind::Always | Kind::Never | Kind::Eventually)
-        || (is_resettable && rule.name == Builtin::RowsComeBack.name())
+/// Returns true if the declared bounds may say more about a rule than a check with the demand for proofs has.
+fn bounds_can_add(report: &Report, rule: &RuleInfo, has_one_start: bool) -> bool {
+    let extent = report.scope(&rule.name).map(|scope| scope.extent);
+    let holds = report.rules.iter().any(|it| it.name == rule.name && it.verdict == Verdict::Holds);
+    let is_resettable = report.declaration.system.entities.iter().any(|entity| entity.is_resettable);
+    match rule.kind {
+        Kind::Builtin if rule.name == Builtin::RowsComeBack.name() => is_resettable,
+        Kind::Builtin => is_about_coverage(&rule.name) && extent == Some(Extent::Tried),
+        _ if extent == Some(Extent::Example) => false,
+        // A proved rule that does not hold lacks its premise.
+        _ => extent != Some(Extent::Unbounded) || !has_one_start || !holds,
+    }
 }
 
 /// Lists the declared safety rules that hold for every value and any number of rows.

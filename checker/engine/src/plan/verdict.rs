@@ -1,35 +1,15 @@
-//! Turns the evidence of all methods into one report.
-//!
-//! With bounds, the report is that on the chosen one. Other methods widen the scopes of its rules, and add coverage and
-//! counterexamples. Only an executed counterexample can make its verdict worse.
+//! Writes the report of a plan: the main one, with the answer that the table of obligations has for each rule.
 
+use super::coverage::take_coverage_of;
+use super::obligations::{MethodResult, Source, table};
 use super::run::PlanRun;
+use super::sources::find;
 use crate::evidence::ProofFile;
 use crate::memory::peak_bytes;
-use crate::report::internal::{Omissions, add_coverage, judged, open_rules, proof_path};
-use crate::report::{Extent, Report, RuleReport, UnboundedReport, VerdictScope};
+use crate::report::internal::{Omissions, judged, open_rules, proof_path};
+use crate::report::{Extent, FoundHazard, Report, RuleReport, UnboundedReport, VerdictScope};
 use crate::rules::{Kind, rules_of};
-use crate::support::numbers::grouped;
 use crate::verdict::Verdict;
-
-/// The results of the methods so far.
-#[derive(Default)]
-pub(super) struct MethodReports {
-    /// The search within the chosen bound, which is the first by default.
-    pub(super) chosen: Option<Report>,
-    /// A command for whose messages that bound has too few slots.
-    pub(super) overflowing_command: Option<String>,
-    /// The names of further bounds with their searches; `None` if one is too large to begin.
-    pub(super) others: Vec<(String, Option<Report>)>,
-    /// The results without a bound, for each set of assumptions. The first has those of the chosen bound.
-    pub(super) proofs: Vec<Report>,
-    /// The plain check that has followed one with the demand for proofs.
-    pub(super) plain: Option<Report>,
-    /// The *start* of each bound: the index of the first bound that has the same first worlds.
-    pub(super) starts: Vec<usize>,
-    /// The start that each of the `proofs` assumes.
-    starts_of_proofs: Vec<usize>,
-}
 
 impl PlanRun<'_> {
     /// Reports on the evidence so far; `None` before the first method has ended.
@@ -40,25 +20,15 @@ impl PlanRun<'_> {
             Some(chosen) => reports.proof_in_place_of(chosen).unwrap_or_else(|| self.with_joint_coverage(chosen)),
         };
         report.declaration = self.declaration.clone();
-        let false_where_skipped =
-            reports.proofs.iter().flat_map(|it| Omissions::of(it).false_where_skipped.clone()).collect();
-        let with_too_few_values =
-            reports.proofs.iter().flat_map(|it| Omissions::of(it).with_too_few_values.clone()).collect();
-        *Omissions::of_mut(&mut report) =
-            Omissions { false_where_skipped, with_too_few_values, ..Omissions::default() };
+        *Omissions::of_mut(&mut report) = self.omissions();
 
-        if reports.chosen.is_some() {
-            if self.is_whole {
-                reports.widen_scopes(&mut report);
-                reports.add_other_bounds(&mut report, self.plan.rules);
-                reports.add_counterexamples_of_bounds(&mut report);
-                reports.add_counterexamples_beyond_bounds(&mut report);
-            } else {
-                reports.name_violations_beyond_bound(&mut report);
-            }
+        if self.is_whole {
+            self.write_answers(&mut report);
+        } else if reports.chosen.is_some() {
+            self.name_violations_beyond_bound(&mut report);
         }
         if let Some(plain) = &reports.plain {
-            add_counterexamples_of(plain, &mut report);
+            take_coverage_of(plain, &mut report);
         }
         self.leave_out_unselected(&mut report);
         if self.is_whole
@@ -74,49 +44,38 @@ impl PlanRun<'_> {
         Some(judged(report))
     }
 
-    /// Adds the coverage of the other bounds in declared order, until nothing is vacuous or a rule is violated. Then adds
-    /// that of the paths beyond them.
-    fn with_joint_coverage(&self, chosen: &Report) -> Report {
-        let mut report = chosen.clone();
-        for (name, other) in &self.reports.others {
-            if report.verdict != Verdict::Vacuous || report.steps == 0 {
-                break;
-            }
-            let Some(other) = other else {
-                report.method += &format!("; the bound `{name}` adds no coverage, because it cannot be checked");
-                continue;
-            };
-
-            // A check that has seen a violation must not pass. Whoever has chosen a bound gets the report on that one.
-            if other.verdict == Verdict::Violated {
-                if self.options.bound.is_some() {
-                    report.method +=
-                        &format!("; the bound `{name}` adds no coverage, because a rule is violated in it");
-                } else {
-                    report = other.clone();
-                    report.method +=
-                        &format!("; searched because the bound `{}` does not reach everything", chosen.bound);
-                }
-                break;
-            }
-
-            let has_added = add_coverage(&mut report, other);
-            if other.incomplete.is_some() {
-                let worlds = grouped(other.worlds);
-                report.method +=
-                    &format!("; coverage includes an incomplete search of the bound `{name}` ({worlds} worlds)");
-            } else if has_added {
-                report.method += &format!("; coverage includes the bound `{name}`");
-            }
+    /// Collects the work that the methods have left undone.
+    fn omissions(&self) -> Omissions {
+        let mut all = Omissions::default();
+        for own in self.reports.proofs.iter().map(Omissions::of) {
+            all.false_where_skipped.extend(own.false_where_skipped.clone());
+            all.with_too_few_values.extend(own.with_too_few_values.clone());
+            all.missing_solver = all.missing_solver.or_else(|| own.missing_solver.clone());
         }
 
-        if self.is_whole && report.verdict == Verdict::Vacuous && report.steps > 0 {
-            let added = self.reports.proofs.iter().filter(|beyond| add_coverage(&mut report, beyond)).count();
-            if added > 0 {
-                report.method += "; coverage includes paths beyond the bounds";
+        if self.is_whole && self.reports.chosen.is_some() {
+            let further = self.declaration.system.bounds[1..].iter().map(|bound| bound.name.text.clone());
+            all.unfinished_bounds = further.filter(|name| !self.reports.has_reached_end_of(name)).collect();
+        }
+        all
+    }
+
+    fn write_answers(&self, report: &mut Report) {
+        let main = report.clone();
+        if report.unbounded.is_none() {
+            let beyond = self.reports.proofs.first().and_then(|proof| proof.unbounded.clone()).unwrap_or_default();
+            report.unbounded = Some(UnboundedReport { scopes: Vec::new(), ..beyond });
+        }
+
+        for rule in table(&main, &self.reports, self.plan.rules) {
+            let Some(answer) = rule.answer() else { continue };
+            if answer.source != Source::Main && answer.is_counterexample() && !rule.names_bounds() {
+                self.advise_on_bound(report, &answer.result);
+            }
+            if answer.source != Source::Main || main.unbounded.is_none() && states_scope(&answer) {
+                set_rule(report, answer.result, answer.scope);
             }
         }
-        report
     }
 
     fn leave_out_unselected(&self, report: &mut Report) {
@@ -138,153 +97,32 @@ impl PlanRun<'_> {
             Omissions::of_mut(report).unselected_rules.push(info.name);
         }
     }
-}
-
-impl MethodReports {
-    /// Notes the start of the next proof, and forgets that of an attempt which has left no report.
-    pub(super) fn begin_proof(&mut self, start: usize) {
-        self.starts_of_proofs.truncate(self.proofs.len());
-        self.starts_of_proofs.push(start);
-    }
-
-    /// Stores the report of the latest proof, in place of an earlier version of it.
-    pub(super) fn set_proof(&mut self, index: usize, report: Report) {
-        self.proofs.truncate(index);
-        self.proofs.push(report);
-    }
-
-    pub(super) fn other_reports(&self) -> impl Iterator<Item = &Report> {
-        self.others.iter().filter_map(|(_, report)| report.as_ref())
-    }
-
-    /// Returns the proof if it holds where the search has run out of slots. It covers every run of the bound.
-    fn proof_in_place_of(&self, chosen: &Report) -> Option<Report> {
-        let command = self.overflowing_command.as_ref()?;
-        let mut proof = self.proofs.first()?.clone();
-        if proof.verdict != Verdict::Holds {
-            return None;
-        }
-
-        proof.bound_says += &format!(
-            " The bound `{}` has no room for all messages to `{command}`, so the check went on without a bound.",
-            chosen.bound
-        );
-        Some(proof)
-    }
-
-    /// Says how far each rule holds.
-    fn widen_scopes(&self, report: &mut Report) {
-        if report.unbounded.is_none() {
-            let beyond = self.proofs.first().and_then(|proof| proof.unbounded.clone()).unwrap_or_default();
-            report.unbounded = Some(UnboundedReport { scopes: Vec::new(), ..beyond });
-            for rule in report.rules.clone() {
-                let proof = self.weakest_proof(&rule);
-                widen_scope(report, rule, proof);
-            }
-        }
-    }
-
-    /// Returns a result that proves a rule, provided that there is one for every start. Otherwise it returns the failed
-    /// attempt, if any. One for each start is enough, because a proof holds for all delays and for the greatest skews.
-    fn weakest_proof(&self, rule: &RuleReport) -> Option<&Report> {
-        let mut first = None;
-        for start in &self.starts {
-            let proofs = self.proofs.iter().zip(&self.starts_of_proofs);
-            let mut attempts = proofs.filter(|(_, assumed)| *assumed == start).map(|(proof, _)| proof);
-            let Some(proof) = attempts.clone().find(|proof| proves(proof, rule)) else { return attempts.next() };
-            first.get_or_insert(proof);
-        }
-        first
-    }
-
-    /// Adds the rules that name other bounds: those that hold there, and those that the user has `asked` for by name. The
-    /// latter hold only if they do in each bound that they name.
-    fn add_other_bounds(&self, report: &mut Report, asked: &[String]) {
-        for other in self.chosen.iter().chain(self.other_reports()) {
-            for rule in other.rules.iter().filter(|rule| names_bounds(other, &rule.name)) {
-                let is_asked = asked.contains(&rule.name);
-                let counts = match find(report, &rule.name) {
-                    None => rule.verdict == Verdict::Holds || is_asked,
-                    Some(known) => is_asked && known.verdict == Verdict::Holds && rule.verdict == Verdict::Incomplete,
-                };
-                if counts {
-                    report.findings.extend(other.findings.iter().filter(|it| it.name == rule.name).cloned());
-                    set_rule(report, rule.clone(), within(&other.bound, String::new()));
-                }
-            }
-        }
-
-        let system = report.declaration.system.clone();
-        for bound in &system.bounds[1..] {
-            let is_complete = |other: &Report| other.bound == bound.name.text && other.incomplete.is_none();
-            if !self.other_reports().any(is_complete) {
-                Omissions::of_mut(report).unfinished_bounds.push(bound.name.text.clone());
-            }
-        }
-    }
-
-    fn add_counterexamples_of_bounds(&self, report: &mut Report) {
-        for other in self.other_reports() {
-            for rule in other.rules.iter().filter(|rule| rule.verdict == Verdict::Violated) {
-                if is_violated(report, &rule.name) {
-                    continue;
-                }
-
-                // A missing example may be due to the size of a bound.
-                if is_refuted(rule) {
-                    set_rule(report, rule.clone(), within(&other.bound, String::new()));
-                    if !names_bounds(report, &rule.name) {
-                        self.advise_on_bound(report);
-                    }
-                } else {
-                    note(
-                        report,
-                        format!("`{}` lacks a path within the bound `{1}`: see `--bound {1}`.", rule.name, other.bound),
-                    );
-                }
-            }
-        }
-    }
-
-    /// Adds the paths that keep the first rows and delays of some bound, but not its keys and values.
-    fn add_counterexamples_beyond_bounds(&self, report: &mut Report) {
-        for proof in &self.proofs {
-            for rule in proof.rules.iter().filter(|rule| is_refuted(rule)) {
-                if !is_violated(report, &rule.name)
-                    && !names_bounds(report, &rule.name)
-                    && let Some(scope) = proof.scope(&rule.name)
-                {
-                    set_rule(report, rule.clone(), scope.clone());
-                    self.advise_on_bound(report);
-                }
-            }
-        }
-    }
 
     /// Names what a failed proof has refuted, for a caller who has asked about one bound. Its paths may leave that bound.
     fn name_violations_beyond_bound(&self, report: &mut Report) {
         let Some(reason) = &mut report.incomplete else { return };
-        for rule in self.proofs.iter().flat_map(|proof| &proof.rules).filter(|rule| is_refuted(rule)) {
+        for rule in self.reports.proofs.iter().flat_map(|proof| &proof.rules).filter(|rule| is_refuted(rule)) {
             *reason += &format!("; `--unbounded` shows a path that breaks `{}`", rule.name);
         }
     }
 
     /// Tells those who meant only the chosen bound how to say so.
-    fn advise_on_bound(&self, report: &mut Report) {
-        if let Some(Report { bound, incomplete: None, .. }) = &self.chosen {
-            let remedy = format!("write `within {bound}` after the rule's name, or use `--bound {bound}`");
-            note(report, format!("A path leaves the bound `{bound}`. To claim only that bound, {remedy}."));
+    fn advise_on_bound(&self, report: &mut Report, rule: &RuleReport) {
+        let Some(Report { bound, incomplete: None, .. }) = &self.reports.chosen else { return };
+        let remedy = format!("write `within {bound}` after the rule's name, or use `--bound {bound}`");
+        note(report, format!("A path leaves the bound `{bound}`. To claim only that bound, {remedy}."));
+
+        let mut declared = self.declaration.system.as_declared().rules.iter();
+        if declared.any(|it| it.name.text == rule.name && it.row_constraint().is_some()) {
+            note(report, format!("With `within`, the SQL schema has no constraint for `{}`.", rule.name));
         }
     }
 }
 
-fn add_counterexamples_of(plain: &Report, report: &mut Report) {
-    for rule in plain.rules.iter().filter(|rule| is_refuted(rule)) {
-        if !is_violated(report, &rule.name) {
-            let scope = plain.scope(&rule.name).cloned().unwrap_or_else(|| within(&plain.bound, String::new()));
-            set_rule(report, rule.clone(), scope);
-        }
-    }
+/// Returns true if the line of a rule says how far it holds. That of any other rule of the main bound counts its worlds.
+fn states_scope(MethodResult { result, scope, .. }: &MethodResult) -> bool {
+    let is_declared_claim = result.kind != Kind::Builtin && !result.kind.is_search();
+    scope.extent == Extent::Unbounded || result.verdict == Verdict::Holds && is_declared_claim
 }
 
 /// Lets a rule that the proof file lists as proved fail the check without a proof.
@@ -301,45 +139,17 @@ fn demand_kept_proofs(proved: Vec<String>, report: &mut Report) {
     Omissions::of_mut(report).with_kept_proofs = proved;
 }
 
-/// Gives a rule the scope of its proof, or else that of the bound with the reason why there is no proof.
-fn widen_scope(report: &mut Report, mut rule: RuleReport, proof: Option<&Report>) {
-    if rule.verdict == Verdict::Violated || rule.kind.is_search() {
-        return;
-    }
-    let verdict = proof.and_then(|proof| find(proof, &rule.name)).map(|rule| rule.verdict);
-    let scope = proof.and_then(|proof| proof.scope(&rule.name));
-
-    if let Some(scope) = scope
-        && proof.is_some_and(|proof| proves(proof, &rule))
-    {
-        if rule.verdict == Verdict::Vacuous {
-            "no step breaks the rule, but no bound reaches its premise".clone_into(&mut rule.detail);
-        } else if rule.verdict == Verdict::Incomplete && verdict == Some(Verdict::Holds) {
-            rule.verdict = Verdict::Holds;
-            rule.detail.clear();
-        }
-        set_rule(report, rule, scope.clone());
-    } else if rule.verdict == Verdict::Holds && rule.kind != Kind::Builtin {
-        let reason = scope.map(|scope| scope.reason.clone()).unwrap_or_default();
-        let scope = within(&report.bound, reason);
-        set_rule(report, rule, scope);
-    }
-}
-
-fn proves(proof: &Report, rule: &RuleReport) -> bool {
-    let verdict = find(proof, &rule.name).map(|rule| rule.verdict);
-    // This extent also marks a proof that something is never reached, which a built-in rule would report as vacuous.
-    let is_unbroken =
-        if rule.kind == Kind::Builtin { verdict == Some(Verdict::Holds) } else { verdict != Some(Verdict::Violated) };
-    is_unbroken && proof.scope(&rule.name).is_some_and(|scope| scope.extent == Extent::Unbounded)
-}
-
 /// Replaces the verdict and the scope of a rule, or adds them in the order of the rules.
 fn set_rule(report: &mut Report, rule: RuleReport, scope: VerdictScope) {
     let scopes = &mut report.unbounded.get_or_insert_default().scopes;
     scopes.retain(|(name, _)| *name != rule.name);
     scopes.push((rule.name.clone(), scope));
     report.not_applicable.retain(|name| *name != rule.name);
+
+    report.findings.retain(|hazard| hazard.name != rule.name);
+    if rule.kind == Kind::Hazard && rule.verdict == Verdict::Holds {
+        report.findings.push(FoundHazard::of(&rule));
+    }
 
     if let Some(known) = report.rules.iter_mut().find(|known| known.name == rule.name) {
         *known = rule;
@@ -357,24 +167,7 @@ fn note(report: &mut Report, text: String) {
     }
 }
 
-fn within(bound: &str, reason: String) -> VerdictScope {
-    VerdictScope { extent: Extent::Bound, bound: Some(bound.to_owned()), reason }
-}
-
-fn find<'r>(report: &'r Report, name: &str) -> Option<&'r RuleReport> {
-    report.rules.iter().find(|rule| rule.name == name)
-}
-
-fn is_violated(report: &Report, name: &str) -> bool {
-    find(report, name).is_some_and(|rule| rule.verdict == Verdict::Violated)
-}
-
 /// Returns true if a rule has a counterexample.
 fn is_refuted(rule: &RuleReport) -> bool {
     rule.verdict == Verdict::Violated && rule.path.is_some()
-}
-
-/// Returns true if the rule of this name has a `within`.
-fn names_bounds(report: &Report, name: &str) -> bool {
-    report.declaration.system.rules.iter().any(|rule| rule.name.text == name && !rule.within.is_empty())
 }

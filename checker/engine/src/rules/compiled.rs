@@ -4,7 +4,9 @@
 use crate::rules::time_assumptions::TimeAssumptions;
 use crate::rules::{Kind, RuleId, RuleRef, premise, rules_of};
 use crate::state_graph::{StateGraph, Witness};
-use selvedge_spec::ir::{EntityId, Expr, Literal, Path, Root, Rule, RuleBody, RuleKind, Slot, Step, System};
+use selvedge_spec::ir::{
+    CommandId, EntityId, Expr, Fairness, Literal, Path, Root, Rule, RuleBody, RuleKind, Slot, Step, System,
+};
 use std::collections::BTreeSet;
 
 /// The rules of a system, prepared for evaluation.
@@ -18,6 +20,9 @@ pub(crate) struct CompiledRules {
     pub(crate) covers_absent_rows: Vec<bool>,
     /// The condition after the `until` of the bound.
     pub(crate) end_of_runs: Option<Expr>,
+    /// The commands that go on after that; `None` if the run ends. Only a derived bound has both an `until` and a liveness
+    /// rule. Its clients stop, which real ones may do at any time, so each of its endless runs is a real one.
+    pub(crate) sent_after_end: Option<BTreeSet<CommandId>>,
     /// The indices of the declared rules that the evaluator applies to each new world.
     pub(crate) over_worlds: Vec<usize>,
     /// For each entity, the columns that views read; `None` if it has no view.
@@ -30,6 +35,11 @@ pub(crate) struct CompiledRules {
 }
 
 impl CompiledRules {
+    /// Returns true if a command is still sent after the `until` of the bound.
+    pub(crate) fn goes_on(&self, command: CommandId) -> bool {
+        self.sent_after_end.as_ref().is_some_and(|sent| sent.contains(&command))
+    }
+
     /// Prepares the rules for a check within the bound with this index.
     pub(crate) fn compile(system: &System, bound: usize) -> Self {
         let premises = system.rules.iter().map(|rule| match &rule.body {
@@ -40,6 +50,7 @@ impl CompiledRules {
             }
         });
         let is_about_runs = |rule: &Rule| matches!(rule.body, RuleBody::Run(_)) && rule.is_decided_within(bound);
+        let has_liveness = system.rules.iter().any(is_about_runs);
         let is_over_worlds = |index: &usize| matches!(system.rules[*index].body, RuleBody::World(_));
         let is_over_every_step = |rule: &Rule| matches!(&rule.body, RuleBody::Step(body) if body.covers_absent_rows());
         let kind_in_bound = |rule: &Rule| if rule.is_decided_within(bound) { Some(rule.kind.into()) } else { None };
@@ -49,10 +60,10 @@ impl CompiledRules {
             premises: premises.collect(),
             covers_absent_rows: system.rules.iter().map(is_over_every_step).collect(),
             end_of_runs: system.end_of_runs(bound).cloned(),
+            sent_after_end: if has_liveness { Some(sent_for_certain(system)) } else { None },
             over_worlds: (0..system.rules.len()).filter(is_over_worlds).collect(),
             view_columns: (0..system.entities.len()).map(|index| view_columns(system, EntityId(index))).collect(),
-            needs_edges: system.rules.iter().any(is_about_runs)
-                || system.entities.iter().any(|entity| entity.is_resettable),
+            needs_edges: has_liveness || system.entities.iter().any(|entity| entity.is_resettable),
             time: TimeAssumptions::new(system, bound),
             kinds: system.rules.iter().map(kind_in_bound).collect(),
         }
@@ -101,4 +112,20 @@ fn column(path: &Path) -> Option<Slot> {
         (Root::Row, Some(Step::Slot(slot))) => Some(*slot),
         _ => None,
     }
+}
+
+/// Lists the commands that no fair run can leave out: those of timers and messages, and the fair ones.
+pub(crate) fn sent_for_certain(system: &System) -> BTreeSet<CommandId> {
+    let mut commands = BTreeSet::new();
+    for (index, command) in system.commands.iter().enumerate() {
+        if command.from.is_some() || command.due.is_some() {
+            commands.insert(CommandId(index));
+        }
+    }
+    for rule in &system.rules {
+        if let RuleBody::Run(body) = &rule.body {
+            commands.extend(body.fair.iter().flat_map(Fairness::commands).map(|(id, _)| id));
+        }
+    }
+    commands
 }

@@ -55,7 +55,7 @@ pub fn seek_violation(
 ) -> Result<Report, CommandError> {
     with_runs(declaration, options, make, |mut runs| {
         runs.evidence.seek_only(is_sought);
-        runs.run_randomly();
+        runs.explore();
         if effort == RunEffort::Longest {
             runs.run_longest();
         }
@@ -85,7 +85,7 @@ pub fn seek_violations_together(
 
     with_runs(declaration, options, &interpreter, |mut runs| {
         runs.evidence.seek_only(is_sought);
-        runs.run_randomly();
+        runs.explore();
         let short = runs.short_runs();
         let mut inputs = runs.random_inputs();
         let mut open: BTreeSet<_> = (0..mutants.len()).collect();
@@ -120,7 +120,7 @@ pub fn example_steps(system: &System) -> Vec<(World, CommandId, Input)> {
     let declaration = without_text(system.as_declared().clone());
     let collect = |mut runs: RandomRuns<'_, '_>| {
         runs.evidence.seek_only(&|_| false);
-        runs.run_randomly();
+        runs.explore();
 
         let mut steps = BTreeSet::new();
         let mut ends = Vec::new();

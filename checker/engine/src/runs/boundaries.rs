@@ -1,12 +1,13 @@
 //! The boundary values of a declaration, near which random inputs are drawn.
 
+use selvedge_spec::internal::places::{ValueSort, number, sort_of};
 use selvedge_spec::internal::{constants_in, outcome_conditions, searched_condition};
-use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Expr, Outcome, Path, Root, System};
+use selvedge_spec::interpret::{Input, Value};
+use selvedge_spec::ir::{Command, Expr, Outcome, Path, Root, System};
 use std::collections::BTreeSet;
 
 /// Lists the constants of the guards, effects, rules and bounds.
-pub(super) fn constants_of(system: &System) -> Vec<Value> {
+pub(crate) fn constants_of(system: &System) -> Vec<Value> {
     let outcomes = || system.commands.iter().flat_map(|command| &command.outcomes);
     let rules = system.rules.iter().filter_map(searched_condition);
     let conditions: Vec<_> = outcomes().flat_map(outcome_conditions).chain(rules).collect();
@@ -27,4 +28,29 @@ pub(super) fn computes_keys(system: &System) -> bool {
     let outcomes = system.commands.iter().flat_map(|command| &command.outcomes);
     outcomes.flat_map(outcome_conditions).for_each(|condition| condition.visit_paths(&mut visit));
     is_found
+}
+
+/// Lists, for each command, the numbers in its guards.
+pub(super) fn numbers_in_guards(system: &System) -> Vec<Vec<i128>> {
+    let numbers = |command: &Command| {
+        let guards: Vec<_> = command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref()).collect();
+        let constants = constants_in(&guards, &[]);
+        let values = constants.iter().map(Value::from).filter(|value| matches!(value, Value::Int(_)));
+        values.filter_map(|value| number(&value)).collect()
+    };
+    system.commands.iter().map(numbers).collect()
+}
+
+/// Lists the inputs of a command that are numbers, but not its key.
+pub(super) fn number_inputs<'i>(command: &Command, input: &'i Input) -> impl Iterator<Item = (usize, i64)> + use<'i> {
+    let key = command.key_input;
+    let others = input.0.iter().enumerate().filter(move |(index, _)| *index != key);
+    others.filter_map(|(index, value)| if let Some(Value::Int(number)) = value { Some((index, *number)) } else { None })
+}
+
+/// Stores a number in an input, or else the nearest that its type has.
+pub(super) fn set_number(system: &System, command: &Command, input: &mut Input, index: usize, number: i128) {
+    if let (ValueSort::Int, (low, high)) = sort_of(system, &command.inputs[index].ty) {
+        input.0[index] = Some(ValueSort::Int.value(number.clamp(low, high)));
+    }
 }

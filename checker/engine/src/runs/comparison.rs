@@ -5,7 +5,7 @@
 
 use super::with_runs;
 use crate::declaration::{CommandError, Declaration};
-use crate::evidence::MakeSubject;
+use crate::evidence::{MakeSubject, proof_file_problems};
 use crate::options::Options;
 use crate::report::internal::violation_text;
 use crate::report::{Report, Style};
@@ -15,14 +15,11 @@ use selvedge_spec::internal::{ExemptionOrigin, forbids_outcome};
 use selvedge_spec::ir::{CommandId, ExemptPart, OutcomeId, RuleBody, System};
 use std::collections::BTreeSet;
 
-/// The fewest runs. There are more while some outcome has not answered.
+/// The number of random runs. A guided search follows for the outcomes that these have missed.
 const RUNS: usize = 200;
 
 /// Runs keep one in this many of the steps that change nothing. Faulty code may act just where the declaration does not.
 const IDLE_SHARE: u8 = 3;
-
-/// The work of the guided search for the outcomes that those have missed.
-const GUIDED_WORK: usize = 15_000;
 
 /// The result of the runs.
 pub(crate) struct Comparison {
@@ -30,6 +27,8 @@ pub(crate) struct Comparison {
     pub(crate) difference: Option<String>,
     /// The names of the outcomes that have not answered.
     pub(crate) unexecuted: Vec<String>,
+    /// The parts of the proof file that could not be read. The runs follow its paths.
+    pub(crate) proof_file_problems: Vec<String>,
 }
 
 /// Executes the runs, until one shows a difference.
@@ -44,9 +43,8 @@ pub(crate) fn compare(declaration: &Declaration, make: MakeSubject<'_>) -> Resul
         runs.corpus.idle_share = Some(IDLE_SHARE);
 
         runs.follow_kept_paths();
-        runs.run_randomly();
         runs.run_up_to(RUNS);
-        runs.search_guided_within(GUIDED_WORK);
+        runs.search_guided_briefly();
         Ok::<_, CommandError>(runs.evidence.report())
     })??;
 
@@ -55,7 +53,11 @@ pub(crate) fn compare(declaration: &Declaration, make: MakeSubject<'_>) -> Resul
     let first = violated.min_by_key(|rule| rule.path.as_ref().map_or(0, Vec::len));
     let style = Style { colour: false, width: 100, verbose: false };
     let difference = first.map(|rule| violation_text(&report, rule, style));
-    Ok(Comparison { difference, unexecuted: unexecuted(&report) })
+    Ok(Comparison {
+        difference,
+        unexecuted: unexecuted(&report),
+        proof_file_problems: proof_file_problems(declaration),
+    })
 }
 
 /// Names the written outcomes that have not answered. Unlike the coverage, it also has those that need no path.

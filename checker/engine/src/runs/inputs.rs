@@ -5,6 +5,7 @@
 //! the paths in reports.
 
 use super::boundaries::computes_keys;
+use super::stored::{collect_texts, stored_instants, stored_numbers};
 use super::text_lengths::TextLengths;
 use crate::entity_reads::related_groups;
 use crate::random_values::DrawValues;
@@ -184,8 +185,7 @@ impl<'a> RandomInputs<'a> {
     }
 
     fn stored_instant(&mut self, world: &World) -> Option<Value> {
-        let values = world.all_rows().flat_map(|(_, row)| row.fields.iter().flatten());
-        self.random.choice(values.filter(|value| matches!(value, Value::Timestamp(_))).collect::<Vec<_>>()).cloned()
+        self.random.choice(stored_instants(world)).cloned()
     }
 
     /// Returns a delivery, or a command with an input that its types admit; `None` if the style has no command.
@@ -311,8 +311,7 @@ impl<'a> RandomInputs<'a> {
     }
 
     fn stored_number(&mut self, world: &World) -> Option<i128> {
-        let values = world.all_rows().flat_map(|(_, row)| row.fields.iter().flatten());
-        self.random.choice(values.filter(|value| matches!(value, Value::Int(_))).collect::<Vec<_>>()).and_then(number)
+        self.random.choice(stored_numbers(world)).and_then(number)
     }
 }
 
@@ -384,13 +383,5 @@ impl<'a> DrawValues<'a> for RandomInputs<'a> {
             Some(Ok(constant)) if constant < MAX_LENGTH => constant + 1,
             _ => short,
         }
-    }
-}
-
-fn collect_texts<'v>(value: &'v Value, texts: &mut Vec<&'v Value>) {
-    match value {
-        Value::Text(_) => texts.push(value),
-        Value::Record(fields) => fields.iter().flatten().for_each(|field| collect_texts(field, texts)),
-        _ => {}
     }
 }

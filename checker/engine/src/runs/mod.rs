@@ -3,9 +3,10 @@
 //!
 //! | modules | job |
 //! |---|---|
-//! | `inputs`, `boundaries`, `text_lengths` | draw commands |
+//! | `inputs`, `boundaries`, `stored`, `text_lengths` | draw commands |
 //! | `guided` | makes further paths from those that have shown something new |
 //! | `aimed` | runs towards the command that a mutant has changed |
+//! | `shrinking` | makes a long run shorter by other numbers |
 //! | `skipped_steps` | try the rules over steps where they do not apply |
 //! | `alone` | the runs without other methods, for `selvedge mutants` and the test vectors |
 //! | `comparison` | the runs as a test of generated code |
@@ -16,30 +17,30 @@ mod boundaries;
 pub(crate) mod comparison;
 mod guided;
 mod inputs;
+mod shrinking;
 mod skipped_steps;
+mod stored;
 mod text_lengths;
 
+pub(crate) use boundaries::constants_of;
 pub(crate) use skipped_steps::one_sided_rules;
 
 use crate::declaration::{CommandError, Declaration};
-use crate::evidence::{Evidence, MakeSubject, PathGoal, Setting, with_evidence};
+use crate::evidence::{Evidence, MakeSubject, Setting, with_evidence};
 use crate::options::Options;
-use crate::simulation::{Run, RunStep, Simulation};
+#[cfg(feature = "solver")]
+use crate::simulation::Simulation;
+use crate::simulation::{Run, RunStep};
 use crate::state_graph::Cell;
-use boundaries::constants_of;
 use inputs::RandomInputs;
 #[cfg(feature = "solver")]
 use selvedge_spec::interpret::World;
-use selvedge_spec::ir::ValueExpr;
 use std::collections::BTreeSet;
 #[cfg(feature = "solver")]
 use std::sync::Arc;
 
 /// The number of runs at first.
 const RUNS: usize = 100;
-
-/// The most runs that are added while they reach new cells.
-const MAX_RUNS: usize = 2_000;
 
 /// The steps that every run gets.
 const BASE_STEPS: usize = 24;
@@ -56,15 +57,6 @@ const TRIES: usize = 10;
 /// A run usually keeps one in this many of the steps that change nothing.
 const IDLE_SHARE: u8 = 32;
 
-/// The most times that a run repeats one command to reach the limit of a counter.
-const MAX_REPEATS: usize = 20_000;
-
-/// The number of detours that are tried before a command of which an outcome has not answered.
-const DETOURS: usize = 100;
-
-/// The most steps of a detour.
-const MAX_DETOUR_STEPS: usize = 6;
-
 /// The grounds of a path from the proof file.
 const FOUND_IN_FILE: &str = "the path is part of one in the proof file, so a shorter one may exist";
 
@@ -76,10 +68,14 @@ const FOUND_BY_RUN: &str = "a random run found the path, so a shorter one may ex
 pub(crate) struct RunCorpus {
     /// Replaces [`IDLE_SHARE`].
     idle_share: Option<u8>,
+    /// The number of guided searches so far. Each has its own seed.
+    searches: usize,
     /// The cells that the interpreter has reached.
     cells: BTreeSet<Cell>,
     /// The runs up to each step that reached a cell first. Half of the later runs continue one of them.
     beginnings: Vec<Run>,
+    /// The shortest run to each cell that the last guided search has.
+    shortest: Vec<Run>,
 }
 
 impl RunCorpus {
@@ -103,9 +99,9 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         Self { setting: evidence.setting, evidence, corpus }
     }
 
-    /// The runs up to each step that reached a cell first.
-    pub(crate) fn beginnings(&self) -> &[Run] {
-        &self.corpus.beginnings
+    /// Lists runs whose last steps together reach every cell that any run has.
+    pub(crate) fn runs_to_cells(&self) -> impl Iterator<Item = &Run> {
+        self.corpus.shortest.iter().chain(&self.corpus.beginnings)
     }
 
     /// Executes the first runs, unless that has happened or nothing needs them.
@@ -117,23 +113,12 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         let mut inputs = self.random_inputs();
         self.run_while(RUNS, &mut inputs, &is_needed);
         self.evidence.runs_stop = self.evidence.stop();
+    }
 
-        // Without searches, only runs reach the outcomes, and a large declaration needs many.
-        while !self.evidence.has_searches && self.evidence.run_count < MAX_RUNS {
-            let known = self.corpus.cells.len();
-            self.take_detours(&mut inputs);
-            self.run_while(self.evidence.run_count + RUNS, &mut inputs, &|evidence| {
-                !evidence.coverage_goals().is_empty()
-            });
-            if self.corpus.cells.len() == known {
-                break;
-            }
-        }
-        for run in self.corpus.beginnings.clone() {
-            if !self.evidence.coverage_goals().is_empty() && self.evidence.stop().is_none() {
-                self.repeat_last_command(run, &mut inputs);
-            }
-        }
+    /// Executes the first runs and a short guided search, for a caller that has no plan.
+    pub(crate) fn explore(&mut self) {
+        self.run_randomly();
+        self.search_guided_briefly();
     }
 
     /// Executes the first runs, even if no rule needs them.
@@ -146,39 +131,6 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         self.run_while(count, &mut self.random_inputs(), &|_| true);
     }
 
-    /// Seeks the outcomes that have not answered. A run that got one answer from their command has passed most of its
-    /// guards, so this takes a few other steps before that command, and sends it again.
-    fn take_detours(&mut self, inputs: &mut RandomInputs<'_>) {
-        for mut run in self.corpus.beginnings.clone().into_iter().rev() {
-            let Some(last @ RunStep::Command(id, _)) = run.steps.pop() else { continue };
-            let lacks_outcome = |goal: &PathGoal| matches!(goal, PathGoal::Outcome(command, _) if *command == id);
-            if self.evidence.stop().is_some() || !self.evidence.coverage_goals().iter().any(lacks_outcome) {
-                continue;
-            }
-
-            let start = self.setting.end_of(&run);
-            let needed = self.needed_for(run.clone(), &last).steps;
-            for _ in 0..DETOURS {
-                inputs.change_style();
-                let mut simulation = start.clone();
-                let mut detour = Vec::new();
-                for _ in 0..inputs.random.usize(1..=MAX_DETOUR_STEPS) {
-                    let is_varied = inputs.random.bool();
-                    let step =
-                        if is_varied { inputs.varied(&needed, &simulation) } else { inputs.command(&simulation) };
-                    simulation.take_and_record(step, &mut detour);
-                }
-
-                let cells = simulation.take(&last).map(|taken| taken.cells).unwrap_or_default();
-                if self.corpus.add_cells(&cells) {
-                    let steps = [&run.steps[..], &detour, std::slice::from_ref(&last)].concat();
-                    self.corpus.beginnings.push(Run { steps: steps.clone(), ..run });
-                    self.evidence.follow(Run { steps, ..run }, FOUND_BY_RUN);
-                }
-            }
-        }
-    }
-
     /// Drops the steps of a run without which a further step gets the same answer.
     fn needed_for(&self, run: Run, next: &RunStep) -> Run {
         let answers = |run: &Run| self.setting.end_of(run).take(next).map(|taken| taken.cells);
@@ -187,6 +139,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
     }
 
     /// Adds more runs while a rule is open.
+    #[cfg(feature = "solver")]
     pub(crate) fn run_longer(&mut self) {
         self.run_while(4 * RUNS, &mut self.random_inputs(), &|evidence| evidence.has_open_rule());
     }
@@ -209,7 +162,8 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
     }
 
     pub(crate) fn random_inputs(&self) -> RandomInputs<'a> {
-        RandomInputs::new(self.setting.system, constants_of(self.setting.system), self.evidence.run_count as u64)
+        let seed = self.evidence.run_count + self.corpus.searches;
+        RandomInputs::new(self.setting.system, constants_of(self.setting.system), seed as u64)
     }
 
     /// Adds random steps to a run, and executes it on the system under check.
@@ -243,55 +197,6 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
             }
         }
         run
-    }
-
-    /// Repeats a command that computes a field, until another outcome answers.
-    fn repeat_last_command(&mut self, mut run: Run, inputs: &mut RandomInputs<'_>) {
-        let Some(step) = run.steps.pop() else { return };
-        let mut simulation = self.setting.end_of(&run);
-        let mut repeated = None;
-
-        for _ in 0..MAX_REPEATS {
-            let before = simulation.clone();
-            let Some(taken) = simulation.take(&step) else { return };
-            let [(id, _, outcome)] = taken.cells[..] else { return };
-            if *repeated.get_or_insert(outcome) != outcome {
-                return self.follow_if_new(run, &before, step, inputs);
-            }
-            run.steps.push(step.clone());
-
-            let command = self.setting.system.command(id);
-            let counts = command.outcome(outcome).changes(command.entity).any(|change| {
-                !change.effect.creates() && change.sets.iter().any(|set| matches!(set.value, ValueExpr::Number(_)))
-            });
-            // A list, a table or an outbox that grows with each step would make the time quadratic.
-            let grows = self.setting.uses_elements || simulation.size() > before.size();
-            if !counts || !taken.has_effect || grows {
-                return;
-            }
-        }
-    }
-
-    /// Executes a long run only if one more command, the given one or a random one, reaches a new cell after it.
-    fn follow_if_new(&mut self, mut run: Run, end: &Simulation<'_>, next: RunStep, inputs: &mut RandomInputs<'_>) {
-        if run.steps.len() >= self.setting.max_depth() {
-            return;
-        }
-
-        let mut steps = vec![next];
-        for _ in 0..TRIES {
-            inputs.change_style();
-            steps.extend((0..TRIES).filter_map(|_| inputs.command(end)));
-        }
-
-        for step in steps {
-            let cells = end.clone().take(&step).map(|taken| taken.cells).unwrap_or_default();
-            if cells.iter().any(|cell| !self.evidence.found.cells.contains(cell)) && self.evidence.stop().is_none() {
-                run.steps.push(step);
-                self.evidence.follow(run.clone(), FOUND_BY_RUN);
-                run.steps.pop();
-            }
-        }
     }
 
     /// Executes the paths of the file. Random runs can then continue them.

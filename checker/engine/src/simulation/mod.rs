@@ -16,7 +16,7 @@ use selvedge_spec::interpret::{self, Input, StepResult, Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, EventId, System};
 
 /// A step of a run.
-#[derive(Clone)]
+#[derive(Clone, PartialEq)]
 pub(crate) enum RunStep {
     /// A client or a timer sends a command, or a message with these inputs is delivered to it.
     Command(CommandId, Input),
@@ -102,6 +102,11 @@ impl<'a> Simulation<'a> {
         {
             steps.push(step);
         }
+    }
+
+    /// Returns the number of rows, without those in the logs of messages.
+    pub(crate) fn declared_rows(&self) -> usize {
+        (0..self.system.entities.len()).map(|entity| self.world.rows(EntityId(entity)).len()).sum()
     }
 
     /// Returns the number of rows and messages.

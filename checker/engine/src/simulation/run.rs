@@ -18,34 +18,41 @@ impl Run {
     ///
     /// Each pass tries to drop blocks of steps, large ones first and from the end. Passes repeat until one drops nothing.
     pub(crate) fn shortened(mut self, mut is_enough: impl FnMut(&Self) -> bool) -> Self {
+        if self.steps.len() > MAX_SHORTENED {
+            self = self.with_joined_waits(&mut is_enough);
+        }
+
         let mut length = usize::MAX;
         while self.steps.len() < length && self.steps.len() <= MAX_SHORTENED {
             length = self.steps.len();
             for size in [length / 4, length / 8, 2, 1].into_iter().filter(|size| *size > 0) {
                 let mut end = self.steps.len();
+                // Among equal steps, it is the same which ones are dropped.
+                let mut refused = None;
                 while end >= size {
                     let shorter = Self { steps: [&self.steps[..end - size], &self.steps[end..]].concat(), ..self };
-                    if is_enough(&shorter) {
+                    if refused.as_ref() != Some(&shorter.steps) && is_enough(&shorter) {
                         self = shorter;
                         end -= size;
                     } else {
+                        refused = Some(shorter.steps);
                         end -= if size > 2 { size } else { 1 };
                     }
                 }
             }
         }
 
-        let mut joined = self.clone();
-        joined.join_waits();
-        if joined.steps.len() < self.steps.len() && is_enough(&joined) { joined } else { self }
+        self.with_joined_waits(&mut is_enough)
     }
 
-    /// Replaces each sequence of waits by one.
-    fn join_waits(&mut self) {
-        self.steps.dedup_by(|later, earlier| {
+    /// Replaces each sequence of waits by one, if the result `is_enough`.
+    fn with_joined_waits(self, is_enough: &mut impl FnMut(&Self) -> bool) -> Self {
+        let mut joined = self.clone();
+        joined.steps.dedup_by(|later, earlier| {
             let (RunStep::Wait(later), RunStep::Wait(earlier)) = (later, earlier) else { return false };
             *earlier = earlier.saturating_add(*later);
             true
         });
+        if joined.steps.len() < self.steps.len() && is_enough(&joined) { joined } else { self }
     }
 }

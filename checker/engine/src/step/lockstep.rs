@@ -127,7 +127,7 @@ impl Lockstep {
         if let Some((end, observed)) = self.rules.end_of_runs.as_ref().zip(observed)
             && interpret::Scope::world(&self.system, &observed.rows).holds(end).is_ok_and(|holds| holds)
         {
-            actions.clear();
+            actions.retain(|action| self.rules.goes_on(self.commands[action.command as usize].0));
         }
         if self.subject.lags() {
             let at_once = actions.partition_point(|action| action.way == Delivery::AtOnce);

@@ -44,6 +44,8 @@ pub(super) struct Location {
     pub(super) shape: Rc<Shape>,
     /// True if runs can start here.
     pub(super) is_first: bool,
+    /// False if runs end here.
+    pub(super) lets_time_pass: bool,
     /// The place of each variable.
     pub(super) places: Vec<TimePlace>,
     /// The constraints by which the assumed delays keep time from passing.
@@ -160,8 +162,9 @@ impl<'a> TimedModel<'a> {
                 places.push(*self.places.entry(key).or_insert(next));
             }
 
+            let lets_time_pass = self.input.rules.sent_after_end.is_some() || !has_ended(self.input, &shape);
             // The shapes of the first worlds were numbered first.
-            Rc::new(Location { shape, is_first: id < self.first.len(), places, limits })
+            Rc::new(Location { shape, is_first: id < self.first.len(), lets_time_pass, places, limits })
         });
         Rc::clone(location)
     }
@@ -190,15 +193,15 @@ impl<'a> TimedModel<'a> {
             branches.extend(self.numbered(item, Delivery::AtOnce, cases));
         }
 
-        if has_ended(input, shape, &at) {
-            return Rc::clone(self.branches.entry(id).or_insert(branches.into()));
-        }
-
-        for index in input.commands.iter().filter(|index| reads_placeholder(input, shape, **index)) {
+        let has_ended = has_ended(input, shape);
+        let is_sent = |index: usize| !has_ended || input.rules.goes_on(input.task.commands[index].0);
+        for index in input.commands.iter().filter(|index| is_sent(**index) && reads_placeholder(input, shape, **index))
+        {
             let reason = NoValue::Undecidable("it `reads` a value that depends on the clock");
             branches.extend(self.numbered(BranchOf::Command(*index), Delivery::Issued, Err(reason)));
         }
-        for action in self.lockstep.command_actions(Some(&shape.rows), &shape.flights, input.commands) {
+        let actions = self.lockstep.command_actions(Some(&shape.rows), &shape.flights, input.commands);
+        for action in actions.into_iter().filter(|action| is_sent(action.command as usize)) {
             if self.branch_count >= self.uncached && action.way == Delivery::AtOnce && shape.flights.is_empty() {
                 self.add_cached_branches(&mut branches, id, action);
             } else {
@@ -305,8 +308,9 @@ impl<'a> TimedModel<'a> {
 }
 
 /// Returns true if the `until` of the bound holds, whatever values the slots have.
-fn has_ended(input: &ModelInput<'_>, shape: &Shape, at: &Surroundings<'_>) -> bool {
+fn has_ended(input: &ModelInput<'_>, shape: &Shape) -> bool {
     let Some(end) = &input.rules.end_of_runs else { return false };
+    let at = &Surroundings { scope: Scope::world(&input.task.system, &shape.rows), rows: &shape.rows };
     let cases = all_cases(shape.size(), |case| Symbolic::new(&input.task.system, shape, case).holds(end, at));
     cases.is_ok_and(|cases| cases.iter().all(|(_, holds)| *holds == Ok(true)))
 }

@@ -297,7 +297,9 @@ impl ZoneSearch {
         }
 
         let mut zone = part.image(&arrival.values);
-        zone.pass_time();
+        if location.lets_time_pass {
+            zone.pass_time();
+        }
         let Some(zone) = zone.within(&location.limits) else { return };
         if largest.iter().any(|known| self.nodes[*known].zone.includes(&zone)) {
             return;
@@ -326,7 +328,11 @@ impl ZoneSearch {
         let mut legs: Vec<Leg> = site.last.iter().rev().cloned().map(Leg::Take).collect();
         let mut node = &self.nodes[site.node];
         loop {
-            legs.extend([Leg::Require(model.location(node.shape).limits.clone()), Leg::Wait]);
+            let location = model.location(node.shape);
+            legs.push(Leg::Require(location.limits.clone()));
+            if location.lets_time_pass {
+                legs.push(Leg::Wait);
+            }
             match &node.origin {
                 NodeOrigin::First(first) => {
                     legs.reverse();

@@ -268,6 +268,7 @@ impl SymbolicStep<'_, '_, '_> {
         let input = self.input;
         let at = Surroundings { scope: Scope::world(&input.task.system, after), rows: after };
         if let Some(end) = &input.rules.end_of_runs
+            && input.rules.sent_after_end.is_none()
             && self.symbolic.holds(end, &at)?
         {
             return Ok(None);

@@ -15,4 +15,8 @@ pub struct Omissions {
     pub with_too_few_values: Vec<String>,
     /// The safety rules that the proof file lists as proved. Without a proof they count as not examined.
     pub with_kept_proofs: Vec<String>,
+    /// The note that there is no solver, if a method has asked for it.
+    pub missing_solver: Option<String>,
+    /// The thing to do after an incomplete or vacuous check.
+    pub next_step: Option<String>,
 }

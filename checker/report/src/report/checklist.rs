@@ -63,7 +63,11 @@ impl Report {
     pub(super) fn gaps(&self) -> Option<String> {
         let mut gaps = Vec::from_iter(self.checklist().gaps());
 
-        let unproved = self.rules.iter().filter(|rule| self.lacks_proof(rule) && !self.needs_proof(rule)).count();
+        // Without this, the word "unbounded" in the headline would seem to cover the liveness rules.
+        let is_sampled =
+            |rule: &RuleReport| self.has_no_bound() && rule.kind == Kind::Eventually && rule.verdict == Verdict::Holds;
+        let is_unproved = |rule: &&RuleReport| self.lacks_proof(rule) && !self.needs_proof(rule) || is_sampled(rule);
+        let unproved = self.rules.iter().filter(is_unproved).count();
         if unproved > 0 {
             gaps.push(format!("{unproved} not proved"));
         }
@@ -167,6 +171,21 @@ pub fn open_rules(report: &Report) -> Vec<&str> {
     let declared = report.rules.iter().filter(|rule| rule.kind != Kind::Builtin);
     let open = declared.filter(|rule| rule.verdict == Verdict::Incomplete || report.lacks_proof(rule));
     open.map(|rule| rule.name.as_str()).collect()
+}
+
+/// Returns true for a `reach` or a `hazard` that a search has found no example of, although one may lie beyond its bound.
+#[must_use]
+pub fn lacks_example(report: &Report, rule: &RuleReport) -> bool {
+    rule.kind.is_search()
+        && rule.verdict == Verdict::Violated
+        && rule.path.is_none()
+        && report.declared(rule).is_some_and(|declared| declared.within.is_empty())
+}
+
+/// Returns true if a rule is violated, and no further evidence can change that.
+#[must_use]
+pub fn has_final_violation(report: &Report) -> bool {
+    report.rules.iter().any(|rule| rule.verdict == Verdict::Violated && !lacks_example(report, rule))
 }
 
 /// Returns the finding for a rule of the report.

@@ -2,6 +2,7 @@
 
 use crate::numbers::{grouped, plural};
 use crate::report::phrases::{field_change, on_one_line, reason, short_step, sizes, step_result, undecided_reason};
+use crate::report::repeats::{self, PathPart};
 use crate::report::scope::{INVARIANTS, NumberedGrounds};
 use crate::report::{Report, RuleReport, Share, StepReport, code_spans};
 use crate::rules::Kind;
@@ -68,6 +69,9 @@ fn system(out: &mut String, report: &Report) {
     let how = how.map(|(name, value)| format!("- {name}: {value}\n"));
     let _ = writeln!(out, "{}", how.concat());
     failures(out, report);
+    if let Some(step) = &report.declaration.omissions.next_step {
+        let _ = writeln!(out, "**Next:** {}.\n", prose(step));
+    }
 }
 
 fn details(out: &mut String, report: &Report) {
@@ -112,8 +116,15 @@ fn prose(text: &str) -> String {
 }
 
 fn steps(out: &mut String, path: &[StepReport]) {
-    for (index, step) in path.iter().enumerate() {
-        let _ = writeln!(out, "{}. {} → {}", index + 1, code(&step.command), prose(&step_result(step)));
+    for part in repeats::folded(path) {
+        let (number, step) = match part {
+            PathPart::Step(number, step) => (number, step),
+            PathPart::Repeats(text) => {
+                let _ = writeln!(out, "\n{text}\n");
+                continue;
+            }
+        };
+        let _ = writeln!(out, "{number}. {} → {}", code(&step.command), prose(&step_result(step)));
         for change in &step.all_changes() {
             let _ = writeln!(out, "   - {}", code(&field_change(change)));
         }

@@ -20,6 +20,7 @@ mod path;
 mod permanent_rows;
 mod phrases;
 mod refused;
+mod repeats;
 mod repository;
 mod sarif;
 mod scope;
@@ -51,7 +52,7 @@ pub use FoundHazard as Finding;
 /// Items for the other crates of Selvedge. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use super::checklist::{finding_of, judged, open_rules};
+    pub use super::checklist::{finding_of, has_final_violation, judged, lacks_example, open_rules};
     pub use super::coverage::coverage_within;
     pub use super::demands::Demands;
     pub use super::flow::{StepFlow, messages_in_flight};

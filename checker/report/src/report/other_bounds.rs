@@ -53,13 +53,11 @@ impl Report {
     }
 }
 
-/// Leaves `rows_come_back` to another bound if it fails in one that may have left out the way back.
+/// Leaves `rows_come_back` to another bound if it fails in this one, which may have left out the way back.
 #[must_use]
 pub fn excuse_missing_way_back(mut report: Report) -> Report {
     let is_missing = |rule: &&mut RuleReport| is_about_way_back(rule) && rule.verdict == Verdict::Violated;
-    if report.leaves_out_steps()
-        && let Some(rule) = report.rules.iter_mut().find(is_missing)
-    {
+    if let Some(rule) = report.rules.iter_mut().find(is_missing) {
         rule.verdict = Verdict::Vacuous;
         rule.path = None;
         rule.detail += ", but only a bound that has neither `without` nor `until` can decide that";

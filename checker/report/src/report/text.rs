@@ -1,14 +1,15 @@
 //! The report as text for people. The answer comes first: the verdict, and the rules that do not hold.
 
 mod brief;
+mod paths;
 mod rules;
 
 pub use brief::{Caption, captioned_overview};
 
 use crate::numbers::{grouped, plural};
-use crate::report::phrases::{complete, describe_start, field_change, short_step, step_result};
+use crate::report::phrases::complete;
 use crate::report::scope::{INVARIANTS, NumberedGrounds};
-use crate::report::{FoundHazard, Report, RuleReport, Share, StepReport};
+use crate::report::{FoundHazard, Report, RuleReport, Share, code_spans};
 use crate::rules::Kind;
 use crate::verdict::Verdict;
 use std::fmt::Write as _;
@@ -118,6 +119,12 @@ impl Page {
 
     fn report(mut self, report: &Report) -> String {
         self.head(report);
+        let missing_solver = report.declaration.omissions.missing_solver.as_ref();
+        if !self.style.verbose
+            && let Some(note) = missing_solver
+        {
+            self.line(2, &self.inked(Ink::Warn, note));
+        }
         self.rules(report);
         if self.style.verbose {
             self.grounds(report);
@@ -126,8 +133,12 @@ impl Page {
             self.method(report);
         } else {
             self.assumptions(&report.needed_assumptions());
-            report.notes().iter().for_each(|note| self.line(2, note));
+            let notes = report.notes();
+            notes.iter().filter(|note| Some(*note) != missing_solver).for_each(|note| self.line(2, note));
             self.hazards(report);
+        }
+        if let Some(step) = &report.declaration.omissions.next_step {
+            self.line(2, &format!("{} {}.", self.inked(Ink::Strong, "Next:"), unbroken_code(step)));
         }
         self.out
     }
@@ -298,48 +309,6 @@ impl Page {
         }
         self.out
     }
-
-    fn path(&mut self, indent: usize, path: &[StepReport]) {
-        for (index, step) in path.iter().enumerate() {
-            let command = self.inked(Ink::Strong, &step.command);
-            let by = step.by.as_ref().map_or(String::new(), |by| format!("{by}: "));
-            self.line(indent, &format!("{}. {by}{command}", index + 1));
-            let inner = indent + 3;
-            self.line(inner, &step_result(step));
-            for change in &step.all_changes() {
-                self.line(inner, &field_change(change));
-            }
-            if !step.line.is_empty() {
-                let source = self.inked(Ink::Faint, &format!("{}  {}", step.line, step.source));
-                self.line(inner, &source);
-            }
-        }
-    }
-
-    fn path_to_hazard(&mut self, indent: usize, hazard: &FoundHazard) {
-        if !hazard.start.is_empty() {
-            self.line(indent, &describe_start(&hazard.start));
-        }
-        self.path(indent, &hazard.path);
-    }
-
-    fn hazards(&mut self, report: &Report) {
-        if report.findings.is_empty() {
-            return;
-        }
-        self.title("Hazards: dangers that the declaration permits");
-        for finding in &report.findings {
-            let name = self.inked(Ink::Warn, &finding.name);
-            self.line(INDENT, &format!("{name}, {}", plural(finding.path.len(), "step")));
-            self.line(INDENT + 4, &finding.says.replace('\n', " "));
-            if self.style.verbose {
-                self.path_to_hazard(INDENT + 4, finding);
-            } else {
-                let short: Vec<String> = finding.path.iter().map(short_step).collect();
-                self.line(INDENT + 4, &short.join(" → "));
-            }
-        }
-    }
 }
 
 /// The name of a system and its bound.
@@ -353,6 +322,14 @@ fn kind_and_name(rule: &RuleReport) -> String {
         Kind::Builtin => rule.name.clone(),
         kind => format!("{} {}", kind.word(), rule.name),
     }
+}
+
+/// Keeps each piece of code in a text on one line, so that it can be pasted.
+fn unbroken_code(text: &str) -> String {
+    let part = |(is_code, part): (bool, &str)| {
+        if is_code { format!("`{}`", part.replace(' ', &NO_BREAK.to_string())) } else { part.to_owned() }
+    };
+    code_spans(text).into_iter().map(part).collect()
 }
 
 /// The width of a word, without colour codes.

@@ -125,7 +125,8 @@ impl SmtScript<'_> {
         }
     }
 
-    /// States what is true of every real list: no count is negative or exceeds the length, and in a set none exceeds 1.
+    /// States what is true of every real list: no count is negative or exceeds the length, in a set none exceeds 1, and one is
+    /// positive if the length is.
     /// If `is_typed`, each element is also within the range of its type.
     fn list_laws(&self, place: PlaceId, list: &ListTerm, is_typed: bool) -> String {
         let system = self.places.system;
@@ -148,7 +149,8 @@ impl SmtScript<'_> {
             parts.push(format!("(= {} {})", list.length, apply("+", "0", &counts)));
             return and(&parts);
         }
-        and(&[between(&list.length, (0, i64::MAX.into())), format!("(forall ((any Int)) {})", law("any"))])
+        let has_element = format!("(or (= {} 0) (exists ((any Int)) {}))", list.length, list.contains("any"));
+        and(&[between(&list.length, (0, i64::MAX.into())), format!("(forall ((any Int)) {})", law("any")), has_element])
     }
 
     /// Asserts the pigeonhole principle for a sum over an entity, and the lists of its keys in named rows. A length is the

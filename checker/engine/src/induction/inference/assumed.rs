@@ -61,7 +61,7 @@ impl Prover<'_, '_> {
         let mut session = SmtSession::start(self.setting.options, self.setting.started, ROUND_WORK)?;
 
         // Observed rows refute most guesses cheaply, so runs are made even if no rule needs them.
-        self.runs().run_randomly();
+        self.runs().explore();
         self.runs().run_at_least_once();
         let mut candidates =
             Candidates::new(self.evidence, &ValueFlow::new(self.setting.places), Breadth::Plain, None).all();

@@ -6,7 +6,7 @@
 use super::focus::Focus;
 use super::table::{Clause, ClauseTable, NO_PREMISES, Premises, TimedWorld, has_rows, spread};
 use crate::evidence::Evidence;
-use crate::induction::claims::{InductiveClaim, brings_rows};
+use crate::induction::claims::{InductiveClaim, asks_for_row, brings_rows};
 use selvedge_smt::guesses::candidates::{Breadth, Candidate, CandidateRows};
 use selvedge_smt::guesses::clauses::{ClauseSpace, NO_ROWS};
 use selvedge_smt::guesses::equations;
@@ -28,6 +28,10 @@ const MAX_WORLDS_BEFORE_PROOF: usize = 4_000;
 
 /// The increase in the rank of a clause for each of its entities that the question does not read.
 const UNREAD_PENALTY: usize = 4;
+
+/// The increase in the rank of a clause that asks for no row, if the claim does. A row that has to exist after a step mostly
+/// existed before it, in an earlier state, and only such a clause says so.
+const NO_WITNESS_PENALTY: usize = 9;
 
 /// The fewest rows that satisfy the premises of a likely clause. With fewer, nearly every conclusion would hold.
 const MIN_SUPPORT: usize = 4;
@@ -157,11 +161,13 @@ impl<'f, 'a> Candidates<'f, 'a> {
     }
 
     /// Lists the clauses that exclude a world, the best first. A question reads some places, and rows of some entities.
+    /// It `needs_witness` if its claim says that some row exists.
     pub(super) fn excluding(
         &mut self,
         world: &TimedWorld,
         places: &BTreeSet<PlaceId>,
         is_read: &[bool],
+        needs_witness: bool,
     ) -> Vec<RankedClause> {
         let flow = self.flow;
         let (rows, _) = world;
@@ -171,8 +177,12 @@ impl<'f, 'a> Candidates<'f, 'a> {
                 let table = self.table(index);
                 for clause in table.excluding(world) {
                     let unread = table.space.entities.iter().filter(|entity| !is_read[entity.0]).count();
-                    let rank = rank(flow, table, &clause, places) + UNREAD_PENALTY * unread;
-                    let is_costly = brings_rows(&table.space.conclusions[clause.conclusion], true);
+                    let conclusion = &table.space.conclusions[clause.conclusion];
+                    let lacks_witness = needs_witness && !asks_for_row(conclusion, true);
+                    let rank = rank(flow, table, &clause, places)
+                        + UNREAD_PENALTY * unread
+                        + NO_WITNESS_PENALTY * usize::from(lacks_witness);
+                    let is_costly = brings_rows(conclusion, true);
                     ranked.push(RankedClause { rank, is_costly, table: index, clause });
                 }
             }

@@ -164,7 +164,8 @@ impl<'a> Selection<'_, 'a> {
         let batch = found.len() + BATCH_LIMIT.max(question.guesses.len());
         let mut best = None;
         let mut costly = 0;
-        for clause in self.candidates.excluding(world, &question.read, &question.script.is_read) {
+        let needs_witness = self.claims[question.claim].needs_witness();
+        for clause in self.candidates.excluding(world, &question.read, &question.script.is_read, needs_witness) {
             if found.len() >= batch || best.is_some_and(|best| clause.rank > best + RANK_RANGE) {
                 break;
             }

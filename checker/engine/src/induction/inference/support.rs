@@ -70,7 +70,12 @@ impl<'a> Selection<'_, 'a> {
         // The step may need many rows, as after a guard `count(...) > 40`.
         // This search only adds guesses to the question. However it ends, the last attempt follows.
         self.exclude_worlds(evidence, session, &mut question, WorldSize::Crowd)?;
-        self.try_blindly(session, &question, &costly_guesses)
+        let used = self.try_blindly(session, &question, &costly_guesses)?;
+
+        // No world has shown a need for a guess, so the solver may only have given up. A rule has nothing to lose by leaving
+        // the step to the induction, which has a stronger tactic.
+        let is_left_to_induction = used.is_none() && claim < self.given && question.guesses.is_empty();
+        Ok(if is_left_to_induction { Some(question.free.into_iter().collect()) } else { used })
     }
 
     /// Collects guesses from ever larger worlds, and tries a proof after each size.

@@ -3,6 +3,7 @@
 use crate::evidence::{Evidence, PathGoal};
 use crate::rules::premise;
 use crate::simulation::{Simulation, TakenStep};
+use crate::state_graph::Cell;
 use crate::support::fast_map::hash;
 use selvedge_spec::interpret::{Input, Row, Scope, Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, Expr, Rows, RuleBody, RuleKind, StepBody, System, Type};
@@ -21,18 +22,33 @@ const MAX_FALSE_ALARMS: usize = 3;
 /// The kinds of features, which get equal shares of the search.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum FeatureKind {
-    /// An outcome answers in a state.
+    /// An outcome answers in a state, or right after another of its command.
     Cell,
     /// A part of a guard has a value.
     Guard,
+    /// The same for a command that has an outcome without a path.
+    Goal(CommandId),
     /// A part of an open rule has a value, or counts a number of rows.
     Rule,
     /// A number of rows is in a state, a row in a state refers to one in another, or a list is long.
     Rows,
+    /// A row in a state has a positive number in a field.
+    Number,
 }
 
 impl FeatureKind {
-    pub(super) const COUNT: usize = 4;
+    pub(super) const COUNT: usize = 6;
+
+    pub(super) fn index(self) -> usize {
+        match self {
+            Self::Cell => 0,
+            Self::Guard => 1,
+            Self::Goal(_) => 2,
+            Self::Rule => 3,
+            Self::Rows => 4,
+            Self::Number => 5,
+        }
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
@@ -120,6 +136,12 @@ impl<'a> Observer<'a> {
         !self.goals.is_empty()
     }
 
+    pub(super) fn seeks_outcome_of(&self, id: CommandId) -> bool {
+        self.goals
+            .iter()
+            .any(|goal| matches!(goal, PathGoal::Outcome(own, _) | PathGoal::Cell((own, ..)) if *own == id))
+    }
+
     pub(super) fn seeks_move(&self) -> bool {
         self.goals.iter().any(|goal| matches!(goal, PathGoal::Move(..)))
     }
@@ -132,7 +154,8 @@ impl<'a> Observer<'a> {
         let state = row.map(|row| row.state);
 
         let scope = Scope::guard(self.system, world, command, input, row).at(simulation.now);
-        let mut walk = Walk { kind: FeatureKind::Guard, context: hash(state), world, sightings: &mut self.sightings };
+        let kind = if self.seeks_outcome_of(id) { FeatureKind::Goal(id) } else { FeatureKind::Guard };
+        let mut walk = Walk { kind, context: hash(state), world, sightings: &mut self.sightings };
         let mut guards =
             command.answers.at(state).iter().filter_map(|outcome| command.outcome(*outcome).guard.as_ref());
         let _ = guards.find(|guard| walk.condition(guard, &scope) != Some(false));
@@ -166,6 +189,14 @@ impl<'a> Observer<'a> {
         is_hit
     }
 
+    /// Observes two answers of one command in a row. A parser has one command, and its depth shows only in their order.
+    pub(super) fn observe_order(&mut self, earlier: Cell, later: Cell) {
+        let [(one, _, first), (other, _, second)] = [earlier, later];
+        if one == other {
+            self.sightings.push(plain(FeatureKind::Cell, ("order", one, first, second)));
+        }
+    }
+
     fn observe_rows(&mut self, world: &World) {
         for (index, entity) in self.system.entities.iter().enumerate() {
             let mut counts = vec![0; entity.states.len()];
@@ -175,6 +206,10 @@ impl<'a> Observer<'a> {
                     if let (Type::Ref(target), Some(key)) = (&declared.ty, value) {
                         let other = world.row(*target, key).map(|other| other.state);
                         self.sightings.push(plain(FeatureKind::Rows, (index, row.state, field, other)));
+                    }
+                    // A fee that is 0 in every run makes many a false invariant look true.
+                    if let Some(Value::Int(1..)) = value {
+                        self.sightings.push(plain(FeatureKind::Number, (index, row.state, field)));
                     }
                     if let (Some(Value::List(elements)), Some(long)) = (value, self.long_list) {
                         let missing = long.saturating_sub(elements.len());
@@ -252,7 +287,7 @@ impl<'w> Walk<'w> {
             }
             Expr::Quantified { all, entity, body } => {
                 for row in self.world.rows(*entity) {
-                    if self.condition(body, &scope.clone().with_bound_row(*entity, row))? != *all {
+                    if self.of_row(row, body, &scope.clone().with_bound_row(*entity, row))? != *all {
                         return Some(!all);
                     }
                 }
@@ -270,6 +305,18 @@ impl<'w> Walk<'w> {
                 Some(self.record(condition, scope.holds(condition).ok()?, 0))
             }
         }
+    }
+
+    /// Evaluates the body of a quantifier. A rule comes close in each state on its own: a buffer that is full just before a step
+    /// which appends is nearer to a fault than one that is only full.
+    fn of_row(&mut self, row: &Row, body: &Expr, scope: &Scope<'w>) -> Option<bool> {
+        let outer = self.context;
+        if self.kind == FeatureKind::Rule {
+            self.context = hash(row.state);
+        }
+        let value = self.condition(body, scope);
+        self.context = outer;
+        value
     }
 
     /// Evaluates `&&` if `neutral` is true, and else `||`.

@@ -10,48 +10,77 @@
 //! | `features` | what a step shows: its outcome, the values of conditions, how close comparisons are, numbers of rows |
 //! | `pool` | the best path to each feature |
 //! | `trial` | executes the steps of a new path on the interpreter, and offers it to the pool |
-//! | `variations`, `stretch` | make a new path from kept ones |
+//! | `variations`, `stretch` | make a new path from kept ones, at random |
+//! | `milestones` | does so for each path that has got somewhere new, in turn |
 //!
 //! The search only proposes paths. One counts after [`Evidence::follow`](crate::evidence::Evidence::follow) has executed it.
 
 mod features;
+mod milestones;
 mod pool;
 mod stretch;
 mod trial;
 mod variations;
 
 use super::RandomRuns;
+use super::boundaries::numbers_in_guards;
 use super::inputs::RandomInputs;
-use features::Observer;
+use features::{FeatureKind, Observer};
+use milestones::Milestones;
 use pool::Pool;
 
-/// The work after which the search ends, in steps on a small world.
-const MAX_WORK: usize = 150_000;
+/// The work of a search, in steps on a small world.
+const BASE_WORK: usize = 100_000;
 
-/// The work without progress after which it gives up.
-const PATIENCE: usize = 2_000;
+/// The further work for each cell that runs have reached, because a large declaration has more to try.
+const WORK_PER_CELL: usize = 4_000;
 
-/// The further such work for each cell that runs have reached, because a large declaration has more to try.
+/// The work of a search that is one of many.
+const BRIEF_WORK: usize = 20_000;
+
+/// A search gives up after one in this many parts of its work without progress.
+const PATIENCE_SHARE: usize = 8;
+
+/// It waits this much longer for each cell.
 const PATIENCE_PER_CELL: usize = 300;
 
 struct GuidedSearch<'s, 'e, 'a> {
     runs: &'s mut RandomRuns<'e, 'a>,
     inputs: RandomInputs<'a>,
+    /// The numbers in the guards of each command.
+    guard_numbers: Vec<Vec<i128>>,
     observer: Observer<'a>,
     pool: Pool<'a>,
+    milestones: Milestones,
     work: usize,
     max_work: usize,
     /// The work at the last new or closer feature.
     last_progress: usize,
+    /// The number of steps that have changed something.
+    effective_steps: usize,
 }
 
 impl RandomRuns<'_, '_> {
     /// Seeks the outcomes, premises, examples and counterexamples that are still missing.
     pub(crate) fn search_guided(&mut self) {
-        self.search_guided_within(MAX_WORK);
+        self.search_guided_within(self.usual_work());
     }
 
-    /// Does the same with less work.
+    /// Does the same with twice the work, for what the other methods have left open.
+    pub(crate) fn search_guided_longer(&mut self) {
+        self.search_guided_within(2 * self.usual_work());
+    }
+
+    /// Does the same with little work.
+    pub(super) fn search_guided_briefly(&mut self) {
+        self.search_guided_within(BRIEF_WORK);
+    }
+
+    fn usual_work(&self) -> usize {
+        BASE_WORK + WORK_PER_CELL * self.corpus.cells.len()
+    }
+
+    /// Does the same with at most this work.
     pub(crate) fn search_guided_within(&mut self, max_work: usize) {
         if !self.evidence.lacks_path() {
             return;
@@ -59,17 +88,33 @@ impl RandomRuns<'_, '_> {
 
         let seeds = self.short_runs();
         let inputs = self.random_inputs();
+        self.corpus.searches += 1;
         let observer = Observer::new(self.evidence, &inputs.constants);
-        let mut search =
-            GuidedSearch { runs: self, inputs, observer, pool: Pool::default(), work: 0, max_work, last_progress: 0 };
+        let mut search = GuidedSearch {
+            guard_numbers: numbers_in_guards(self.setting.system),
+            runs: self,
+            inputs,
+            observer,
+            pool: Pool::default(),
+            milestones: Milestones::default(),
+            work: 0,
+            max_work,
+            last_progress: 0,
+            effective_steps: 0,
+        };
+        search.inputs.change_style();
         seeds.iter().for_each(|run| search.try_run(run));
         search.run();
+        search.keep_shortest_paths();
     }
 }
 
 impl GuidedSearch<'_, '_, '_> {
     fn run(&mut self) {
         while self.has_budget() && self.observer.has_goals() {
+            if self.milestones.work < self.work / 2 && self.vary_milestone() {
+                continue;
+            }
             let Some(kept) = self.pool.choose(&mut self.inputs.random) else { return };
             self.inputs.change_style();
             self.vary(&kept);
@@ -78,8 +123,14 @@ impl GuidedSearch<'_, '_, '_> {
         }
     }
 
+    /// Hands the shortest path to each outcome on to later methods. The first that was found may be thousands of steps long.
+    fn keep_shortest_paths(&mut self) {
+        let shortest = self.pool.paths_of(FeatureKind::Cell).map(|path| self.pool.run(path));
+        self.runs.corpus.shortest = shortest.collect();
+    }
+
     fn has_budget(&self) -> bool {
-        let patience = PATIENCE + PATIENCE_PER_CELL * self.runs.corpus.cells.len();
+        let patience = self.max_work / PATIENCE_SHARE + PATIENCE_PER_CELL * self.runs.corpus.cells.len();
         self.work < self.max_work.min(self.last_progress + patience) && self.runs.evidence.stop().is_none()
     }
 }

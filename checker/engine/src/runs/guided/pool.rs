@@ -1,13 +1,17 @@
 //! The best path to each feature: the closest, and among those the shortest.
 
-use super::features::{Feature, FeatureKind, Sighting};
+use super::features::{Feature, FeatureKind, Observer, Sighting};
 use crate::simulation::{Run, RunStep, Simulation};
+use crate::state_graph::Cell;
 use crate::support::fast_map::Map;
 use fastrand::Rng;
 use std::rc::Rc;
 
 /// The most steps that a comparison may need to change its value, at the pace of one step that has brought it closer.
 const MAX_APPROACH: u128 = 20_000;
+
+/// The same in the guards of a command that has no outcome left to reach, such as one against an overflow.
+const MAX_IDLE_APPROACH: u128 = 100;
 
 /// The number of entries of which the least used is chosen.
 const TOURNAMENT: usize = 3;
@@ -21,11 +25,13 @@ pub(super) struct Path<'a> {
     last: Option<usize>,
     pub(super) length: usize,
     pub(super) end: Simulation<'a>,
+    /// The answer to the last command that had an effect, if the search has observed it.
+    pub(super) last_cell: Option<Cell>,
 }
 
 impl<'a> Path<'a> {
     pub(super) fn empty(first: usize, start: Simulation<'a>) -> Self {
-        Self { first, last: None, length: 0, end: start }
+        Self { first, last: None, length: 0, end: start, last_cell: None }
     }
 }
 
@@ -81,7 +87,8 @@ impl<'a> Pool<'a> {
         let Some(kept) = self.kept.get(&sighting.feature) else { return Gain::New };
         let distance = self.distance(sighting);
         let approach = kept.distance.saturating_sub(distance);
-        if approach > 0 && distance > 0 && distance / approach <= MAX_APPROACH {
+        let most = if sighting.feature.kind == FeatureKind::Guard { MAX_IDLE_APPROACH } else { MAX_APPROACH };
+        if approach > 0 && distance > 0 && distance / approach <= most {
             Gain::Closer
         } else if distance <= kept.distance && length < kept.path.length {
             Gain::Shorter
@@ -101,8 +108,23 @@ impl<'a> Pool<'a> {
         let uses = if gain == Gain::Shorter { self.kept.get(&feature).map_or(0, |kept| kept.uses) } else { 0 };
         let kept = KeptPath { path: Rc::clone(path), distance: self.distance(sighting), uses };
         if self.kept.insert(feature, kept).is_none() {
-            self.by_kind[feature.kind as usize].push(feature);
+            self.by_kind[feature.kind.index()].push(feature);
         }
+    }
+
+    /// No longer chooses the paths that were kept for the outcomes of a command, once it has answered with all.
+    pub(super) fn drop_reached_goals(&mut self, observer: &Observer<'_>) {
+        let is_reached =
+            |feature: &Feature| matches!(feature.kind, FeatureKind::Goal(id) if !observer.seeks_outcome_of(id));
+        self.by_kind.iter_mut().for_each(|features| features.retain(|feature| !is_reached(feature)));
+    }
+
+    pub(super) fn paths_of(&self, kind: FeatureKind) -> impl Iterator<Item = &Rc<Path<'a>>> {
+        self.by_kind[kind.index()].iter().map(|feature| self.path_to(*feature))
+    }
+
+    pub(super) fn path_to(&self, feature: Feature) -> &Rc<Path<'a>> {
+        &self.kept[&feature].path
     }
 
     /// Chooses a kind of feature, and then one of its paths that has been used little.

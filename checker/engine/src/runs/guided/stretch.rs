@@ -3,6 +3,8 @@
 //! In `Found(1), Invite(7, team 1), Accept(7)`, the last two steps create the member 7. Taken again, they are
 //! `Invite(8, team 1), Accept(8)`: the team was there before them, so it is shared.
 
+use crate::runs::boundaries::{number_inputs, set_number};
+use crate::runs::stored::own_numbers;
 use crate::simulation::{RunStep, Simulation};
 use selvedge_spec::internal::values::nth;
 use selvedge_spec::interpret::{Value, World};
@@ -18,12 +20,25 @@ pub(super) struct Stretch<'a> {
     started: i64,
     /// The keys that each round replaces.
     created: Vec<CreatedKey<'a>>,
+    echoes: Vec<Echo>,
+}
+
+/// An input that was equal to a field of the addressed row, or one more, as an acknowledgement or a sequence number is. It is
+/// of use in a later round only if it follows that field.
+struct Echo {
+    /// The index of the step.
+    position: usize,
+    input: usize,
+    field: usize,
+    offset: i64,
 }
 
 /// The part that tells the key of a created row from those of similar rows: the last that is no tenant.
 struct CreatedKey<'a> {
     entity: EntityId,
     part: &'a Field,
+    /// True if the key is a record.
+    is_in_record: bool,
     value: Value,
 }
 
@@ -33,11 +48,17 @@ struct ValueSite<'a> {
     field: &'a Field,
     /// The entity, if the value is one of its keys or a part of one.
     entity: Option<EntityId>,
+    is_in_record: bool,
 }
 
 impl CreatedKey<'_> {
     /// Returns true if a value probably names the row. A plain number or text also needs its entity or its name.
     fn is_meant(&self, site: ValueSite<'_>, ty: &Type, value: &Value) -> bool {
+        // The plate of a car may be of the same type as the name of a booking, and even have the same value.
+        if site.is_in_record && self.is_in_record {
+            return std::ptr::eq(site.field, self.part) && *value == self.value;
+        }
+
         let is_same_place = match site.entity {
             Some(entity) => entity == self.entity,
             None => site.field.name.text == self.part.name.text,
@@ -49,7 +70,7 @@ impl CreatedKey<'_> {
 impl<'a> Stretch<'a> {
     /// A stretch that addresses the same rows each time. `start` is the simulation before its steps.
     pub(super) fn new(system: &'a System, start: &Simulation<'_>, steps: &[RunStep]) -> Self {
-        Self { system, steps: steps.to_vec(), started: start.now, created: Vec::new() }
+        Self { system, steps: steps.to_vec(), started: start.now, created: Vec::new(), echoes: Vec::new() }
     }
 
     /// Replaces in each round the rows that the steps have created between two worlds.
@@ -59,10 +80,43 @@ impl<'a> Stretch<'a> {
             if before.row(entity, &row.key).is_none()
                 && let Some((part, value)) = own_part(system, &system.entity(entity).key, &row.key)
             {
-                self.created.push(CreatedKey { entity, part, value: value.clone() });
+                let is_in_record = matches!(row.key, Value::Record(_));
+                self.created.push(CreatedKey { entity, part, is_in_record, value: value.clone() });
             }
         }
         self
+    }
+
+    /// Lets the inputs follow the fields that they were equal to.
+    pub(super) fn with_echoes(mut self, start: &Simulation<'_>) -> Self {
+        let mut simulation = start.clone();
+        for (position, step) in self.steps.iter().enumerate() {
+            if let RunStep::Command(id, values) = step
+                && let command = self.system.command(*id)
+                && command.from.is_none()
+            {
+                for (input, sent) in number_inputs(command, values) {
+                    let fields = own_numbers(command, values, &simulation.world);
+                    let offsets = fields.filter_map(|(field, stored)| Some((sent.checked_sub(stored)?, field)));
+                    if let Some((offset, field)) = offsets.filter(|(offset, _)| (0..=1).contains(offset)).min() {
+                        self.echoes.push(Echo { position, input, field, offset });
+                    }
+                }
+            }
+            simulation.take(step);
+        }
+        self
+    }
+
+    /// Gives the step at a position the numbers that it echoes in a world.
+    pub(super) fn echo(&self, position: usize, step: &mut RunStep, world: &World) {
+        let RunStep::Command(id, values) = step else { return };
+        let command = self.system.command(*id);
+        for echo in self.echoes.iter().filter(|echo| echo.position == position) {
+            if let Some((_, stored)) = own_numbers(command, values, world).find(|(field, _)| *field == echo.field) {
+                set_number(self.system, command, values, echo.input, i128::from(stored) + i128::from(echo.offset));
+            }
+        }
     }
 
     /// Returns the steps of one more round.
@@ -74,7 +128,9 @@ impl<'a> Stretch<'a> {
             let command = self.system.command(*id);
             for (index, (field, value)) in command.inputs.iter().zip(&mut input.0).enumerate() {
                 let entity = (index == command.key_input).then_some(command.entity);
-                *value = value.as_ref().map(|value| round.moved(ValueSite { field, entity }, &field.ty, value));
+                *value = value
+                    .as_ref()
+                    .map(|value| round.moved(ValueSite { field, entity, is_in_record: false }, &field.ty, value));
             }
         }
         steps
@@ -119,12 +175,13 @@ impl Repetition<'_, '_> {
         match (value, ty, system.underlying_kind(ty)) {
             (_, Type::Ref(entity), _) => {
                 let key = &system.entity(*entity).key;
-                self.moved(ValueSite { field: key, entity: Some(*entity) }, &key.ty, value)
+                self.moved(ValueSite { field: key, entity: Some(*entity), is_in_record: false }, &key.ty, value)
             }
             (Value::Record(values), _, Some(TypeKind::Record(fields))) => {
                 let parts = fields.iter().zip(values.iter());
-                let moved =
-                    parts.map(|(field, it)| Some(self.moved(ValueSite { field, ..site }, &field.ty, it.as_ref()?)));
+                let moved = parts.map(|(field, it)| {
+                    Some(self.moved(ValueSite { field, is_in_record: true, ..site }, &field.ty, it.as_ref()?))
+                });
                 Value::Record(moved.collect())
             }
             (Value::Timestamp(_), ..)

@@ -12,8 +12,17 @@ use std::sync::Arc;
 /// A step costs one more unit of work for this many rows and messages.
 const SIZE_PER_WORK: usize = 8;
 
+/// It costs another for this many features. A rule about pairs of rows has them for each pair.
+const SIGHTINGS_PER_WORK: usize = 32;
+
 /// The number of replayed steps that cost one unit of work, because nothing observes them.
 const REPLAYS_PER_WORK: usize = 3;
+
+/// The inference gets one in this many worlds, besides those with a new feature.
+const STEPS_PER_SAMPLE: usize = 4;
+
+/// The most rows and messages of such a world. Testing a guess about pairs in a larger one costs too much.
+const MAX_SAMPLE_SIZE: usize = 40;
 
 /// The result of a step that was possible.
 #[derive(Clone, Copy)]
@@ -81,6 +90,13 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let before = path.end.world.clone();
         let taken = path.end.take(&step)?;
         let is_hit = self.observer.after(&before, &taken, &path.end);
+        if taken.has_effect
+            && let Some(cell) = taken.cells.first()
+            && let Some(earlier) = path.last_cell.replace(*cell)
+        {
+            self.observer.observe_order(earlier, *cell);
+        }
+        self.work += self.observer.sightings.len() / SIGHTINGS_PER_WORK;
         let has_new_cell = self.runs.corpus.add_cells(&taken.cells);
 
         let length = path.length + 1;
@@ -99,7 +115,14 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         };
         self.pool.push(path, step);
 
-        let has_new_rows = gain > Gain::Nothing && self.keep(path);
+        self.effective_steps += usize::from(taken.has_effect);
+        let is_sample = taken.has_effect && self.effective_steps.is_multiple_of(STEPS_PER_SAMPLE);
+        // Such worlds refute the guesses of invariants that hold only because no random run got there.
+        if gain == Gain::New || is_sample && path.end.size() <= MAX_SAMPLE_SIZE {
+            self.runs.evidence.keep_world(Arc::new(path.end.world.clone()), path.end.now);
+        }
+
+        let has_new_rows = gain > Gain::Nothing && self.keep(path, taken.has_effect);
         if has_new_cell {
             self.runs.corpus.beginnings.push(self.pool.run(path));
         }
@@ -107,12 +130,13 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         if is_hit || has_new_cell || (has_new_rows && self.observer.seeks_move()) {
             self.runs.evidence.follow(self.pool.run(path), FOUND_BY_RUN);
             self.observer.update(self.runs.evidence);
+            self.pool.drop_reached_goals(&self.observer);
         }
         Some(StepGain { has_effect: taken.has_effect, gain })
     }
 
     /// Keeps a path for each feature of its last step for which it is the best. Returns true if its rows are of a new kind.
-    fn keep(&mut self, path: &Path<'a>) -> bool {
+    fn keep(&mut self, path: &Path<'a>, has_effect: bool) -> bool {
         let shared = Rc::new(path.clone());
         let mut best = Gain::Nothing;
         let mut has_new_rows = false;
@@ -121,16 +145,13 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             if gain > Gain::Nothing {
                 self.pool.keep(*sighting, gain, &shared);
             }
+            self.milestones.add(*sighting, gain, has_effect);
             best = best.max(gain);
             has_new_rows |= gain == Gain::New && sighting.feature.kind == FeatureKind::Rows;
         }
 
         if best >= Gain::Closer {
             self.last_progress = self.work;
-        }
-        // A world of a new kind refutes the guesses of invariants that hold only because no run got there.
-        if best == Gain::New {
-            self.runs.evidence.seen_worlds.push((Arc::new(path.end.world.clone()), path.end.now));
         }
         has_new_rows
     }

@@ -3,7 +3,10 @@
 use super::GuidedSearch;
 use super::pool::{Gain, KeptPath, Path};
 use super::stretch::Stretch;
-use crate::simulation::RunStep;
+use super::trial::StepGain;
+use crate::runs::boundaries::{number_inputs, set_number};
+use crate::runs::stored::own_numbers;
+use crate::simulation::{RunStep, Simulation};
 use selvedge_spec::internal::places::{ValueSort, number, sort_of};
 use selvedge_spec::interpret::Value;
 
@@ -45,12 +48,31 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
                 self.take(path, wait);
             }
             for _ in 0..TRIES {
-                let Some(step) = self.inputs.command(&path.end) else { return };
+                let Some(step) = self.next_command(&path.end) else { return };
                 if self.take(path, step).is_some_and(|taken| taken.has_effect) {
                     break;
                 }
             }
         }
+    }
+
+    /// Draws a command. Half of the time, one of its numbers is next to one of its guards or its row, however large that is.
+    pub(super) fn next_command(&mut self, simulation: &Simulation<'_>) -> Option<RunStep> {
+        let mut step = self.inputs.command(simulation)?;
+        let system = self.runs.setting.system;
+        if let RunStep::Command(id, input) = &mut step
+            && let command = system.command(*id)
+            && command.from.is_none()
+            && self.inputs.random.bool()
+            && let Some((index, _)) = self.inputs.random.choice(number_inputs(command, input).collect::<Vec<_>>())
+        {
+            let stored = own_numbers(command, input, &simulation.world).map(|(_, number)| number.into());
+            let numbers: Vec<i128> = self.guard_numbers[id.0].iter().copied().chain(stored).collect();
+            if let Some(number) = self.inputs.random.choice(numbers) {
+                set_number(system, command, input, index, number + self.inputs.one_of(&[0, 0, 0, 0, 1, -1]));
+            }
+        }
+        Some(step)
     }
 
     /// Inserts steps, drops one or gives one another input, and takes the rest again.
@@ -63,7 +85,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
         match self.inputs.random.u8(..8) {
             0 => self.extend(&mut path),
-            1 => rest.splice(..0, self.inputs.command(&path.end)).for_each(drop),
+            1 => rest.splice(..0, self.next_command(&path.end)).for_each(drop),
             2 => rest.splice(..0, self.inputs.varied(&run.steps, &path.end)).for_each(drop),
             3 if rest.len() > 1 => _ = rest.remove(0),
             4 | 5 if kept.distance > 0 => self.shift_number(&mut rest[0], kept.distance),
@@ -116,7 +138,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let start = self.replayed(run.first, &run.steps[..from]);
         let mut path = if to == length { kept.clone() } else { self.replayed(run.first, &run.steps[..to]) };
         let stretch = self.stretch(&start, &run.steps[from..to], &path);
-        self.repeat(&mut path, &stretch);
+        self.repeat_often(&mut path, &stretch);
         for step in &run.steps[to..] {
             self.take_alike(&mut path, step.clone());
         }
@@ -136,29 +158,45 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         for step in &run.steps[..from] {
             self.take_alike(&mut path, step.clone());
         }
-        self.repeat(&mut path, &stretch);
+        self.repeat_often(&mut path, &stretch);
     }
 
     fn stretch(&mut self, start: &Path<'a>, steps: &[RunStep], end: &Path<'a>) -> Stretch<'a> {
-        let stretch = Stretch::new(self.runs.setting.system, &start.end, steps);
+        let mut stretch = Stretch::new(self.runs.setting.system, &start.end, steps);
+        if self.inputs.random.bool() {
+            stretch = stretch.with_echoes(&start.end);
+        }
         if self.inputs.one_in(4) { stretch } else { stretch.with_fresh_keys(&start.end.world, &end.end.world) }
     }
 
     /// Takes a stretch a few times, and again as long as that brings something closer.
-    fn repeat(&mut self, path: &mut Path<'a>, stretch: &Stretch<'a>) {
+    fn repeat_often(&mut self, path: &mut Path<'a>, stretch: &Stretch<'a>) {
         let mut rounds = self.inputs.one_of(&IDLE_ROUNDS);
         if self.inputs.one_in(16) {
             rounds = self.inputs.count_of_repeats().unwrap_or(rounds);
         }
+        self.repeat(path, stretch, rounds);
+    }
 
+    /// Takes a stretch until so many rounds in a row have brought nothing closer.
+    pub(super) fn repeat(&mut self, path: &mut Path<'a>, stretch: &Stretch<'a>, rounds: usize) {
         let mut idle = 0;
         while idle < rounds && self.has_budget() && self.observer.has_goals() {
-            let steps = stretch.steps_after(&path.end);
-            let taken: Vec<_> = steps.into_iter().filter_map(|step| self.take_alike(path, step)).collect();
+            let taken = self.take_round(path, stretch);
             if !taken.iter().any(|step| step.has_effect) {
                 return;
             }
             idle = if taken.iter().any(|step| step.gain >= Gain::Closer) { 0 } else { idle + 1 };
         }
+    }
+
+    /// Takes a stretch once, and returns the results of the steps that were possible.
+    pub(super) fn take_round(&mut self, path: &mut Path<'a>, stretch: &Stretch<'a>) -> Vec<StepGain> {
+        let mut taken = Vec::new();
+        for (position, mut step) in stretch.steps_after(&path.end).into_iter().enumerate() {
+            stretch.echo(position, &mut step, &path.end.world);
+            taken.extend(self.take_alike(path, step));
+        }
+        taken
     }
 }

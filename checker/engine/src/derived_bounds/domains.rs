@@ -1,0 +1,205 @@
+//! The keys and the values of a derived bound, and their text.
+
+use crate::simulation::RunStep;
+use fastrand::Rng;
+use selvedge_spec::internal::places::sort_of;
+use selvedge_spec::internal::values::nth;
+use selvedge_spec::interpret::{Input, Value, World};
+use selvedge_spec::ir::{CommandId, EntityId, Expr, Fairness, Field, RunBody, System, Type, TypeKind};
+use selvedge_spec::print::{Printer, duration};
+use std::collections::BTreeSet;
+
+/// The most keys of an entity that runs add up to. A declaration can number its rows without end.
+const MAX_KEYS: usize = 4;
+
+/// The keys of each entity, and the values of each input.
+pub(super) struct Domains<'a> {
+    system: &'a System,
+    keys: Vec<BTreeSet<Value>>,
+    inputs: Vec<Vec<BTreeSet<Option<Value>>>>,
+}
+
+/// Returns true for an input of which a bound has all values, unless an entry names it.
+pub(super) fn has_few_values(system: &System, input: &Field) -> bool {
+    matches!(&input.ty, Type::Named(id) if matches!(system.type_def(*id).kind, TypeKind::Enum(_)))
+        || input.ty == Type::Bool
+}
+
+impl<'a> Domains<'a> {
+    pub(super) fn new(system: &'a System) -> Self {
+        let inputs = system.commands.iter().map(|command| vec![BTreeSet::new(); command.inputs.len()]).collect();
+        Self { system, keys: vec![BTreeSet::new(); system.entities.len()], inputs }
+    }
+
+    pub(super) fn add_key(&mut self, entity: EntityId, key: Option<&Value>) {
+        if self.keys[entity.0].len() < MAX_KEYS {
+            self.keys[entity.0].extend(key.cloned());
+        }
+    }
+
+    pub(super) fn add_rows(&mut self, world: &World) {
+        for (entity, row) in world.all_rows().filter(|(entity, _)| entity.0 < self.system.entities.len()) {
+            self.add_key(entity, Some(&row.key));
+        }
+    }
+
+    pub(super) fn add_command(&mut self, id: CommandId, input: &Input) {
+        let command = self.system.command(id);
+        self.add_key(command.entity, input.0[command.key_input].as_ref());
+        for (values, value) in self.inputs[id.0].iter_mut().zip(&input.0) {
+            values.insert(value.clone());
+        }
+    }
+
+    /// Adds those inputs of a command that are numbers, and name no row.
+    pub(super) fn add_numbers(&mut self, id: CommandId, input: &Input) {
+        let command = self.system.command(id);
+        for (index, value) in input.0.iter().enumerate() {
+            let names_row = index == command.key_input || matches!(command.inputs[index].ty, Type::Ref(_));
+            if matches!(value, Some(Value::Int(_))) && !names_row {
+                self.inputs[id.0][index].insert(value.clone());
+            }
+        }
+    }
+
+    /// Gives each entity a key, and each input a value: one that the runs have used for the same name or type if possible.
+    pub(super) fn fill_gaps(&mut self) {
+        let system = self.system;
+        let fields = system.commands.iter().flat_map(|command| &command.inputs);
+        let mut used: Vec<(&Field, Value)> = Vec::new();
+        for (field, values) in fields.zip(self.inputs.iter().flatten()) {
+            if let Some(value) = values.iter().flatten().next() {
+                used.push((field, value.clone()));
+            }
+        }
+
+        let value_for = |field: &Field| {
+            let of_type = used.iter().filter(|(other, _)| system.are_interchangeable(&other.ty, &field.ty));
+            let best = of_type.min_by_key(|(other, _)| other.name.text != field.name.text);
+            best.map_or_else(|| nth(system, &field.ty, 0), |(_, value)| value.clone())
+        };
+
+        for (entity, keys) in system.entities.iter().zip(&mut self.keys) {
+            if keys.is_empty() {
+                keys.insert(value_for(&entity.key));
+            }
+        }
+        for (command, inputs) in system.commands.iter().zip(&mut self.inputs) {
+            for (input, values) in command.inputs.iter().zip(inputs).filter(|(_, values)| values.is_empty()) {
+                let key = if let Type::Ref(entity) = input.ty { self.keys[entity.0].first().cloned() } else { None };
+                values.insert(key.or_else(|| Some(value_for(input))));
+            }
+        }
+    }
+
+    /// Gives a second key to the entities of some rules about runs, and to those of their fair commands.
+    pub(super) fn add_second_keys(&mut self, rules: &[&RunBody]) {
+        let system = self.system;
+        let mut read = BTreeSet::new();
+        for body in rules.iter().filter(|body| !is_about_one_row(system, body)) {
+            read.extend(body.entity);
+            read.extend(body.fair.iter().flat_map(Fairness::commands).map(|(id, _)| system.command(id).entity));
+        }
+
+        for entity in read {
+            let keys = &mut self.keys[entity.0];
+            if keys.len() == 1
+                && let Some(first) = keys.first()
+            {
+                keys.insert(other_value(system, &system.entity(entity).key.ty, first));
+            }
+        }
+    }
+
+    /// Draws a command of the bound that a client or a timer sends.
+    pub(super) fn draw(&self, random: &mut Rng) -> Option<RunStep> {
+        let (index, command) = random.choice(self.system.commands.iter().enumerate())?;
+        if command.from.is_some() {
+            return None;
+        }
+
+        let mut values = Vec::new();
+        for (position, input) in command.inputs.iter().enumerate() {
+            let (sort, (low, high)) = sort_of(self.system, &input.ty);
+            values.push(if position == command.key_input {
+                random.choice(&self.keys[command.entity.0]).cloned()
+            } else if has_few_values(self.system, input) {
+                Some(sort.value(random.i128(low..=high)))
+            } else {
+                random.choice(&self.inputs[index][position])?.clone()
+            });
+        }
+        Some(RunStep::Command(CommandId(index), Input(values)))
+    }
+
+    /// Writes the entries of the bound.
+    pub(super) fn text(&self) -> String {
+        let system = self.system;
+        let mut entries = Vec::new();
+        for (entity, keys) in system.entities.iter().zip(&self.keys) {
+            let keys: Vec<_> = keys.iter().map(|key| value_text(system, &entity.key.ty, key)).collect();
+            entries.push(format!("{}: {{{}}};", entity.name, keys.join(", ")));
+        }
+
+        entries.extend(Printer::new(system).input_entries(&|id, index| {
+            let command = system.command(id);
+            let input = &command.inputs[index];
+            let text = |value: &Option<Value>| match value {
+                Some(value) => value_text(system, &input.ty, value),
+                None => "none".to_owned(),
+            };
+            if command.from.is_some() || has_few_values(system, input) {
+                return None;
+            }
+            Some(self.inputs[id.0][index].iter().map(text).collect::<Vec<_>>().join(", "))
+        }));
+        entries.join(" ")
+    }
+}
+
+/// Returns true if no other row can get in the way of a rule.
+fn is_about_one_row(system: &System, rule: &RunBody) -> bool {
+    rule.entity.is_some()
+        && !system.relates_rows()
+        && system.command_with_sender().is_none()
+        && !rule.conditions().any(Expr::relates_rows)
+        && !rule.fair.iter().any(|fair| fair.any_row)
+}
+
+/// Returns a value that differs from a given one, if its type has two. A record keeps its tenant, so that both rows can
+/// meet.
+fn other_value(system: &System, ty: &Type, value: &Value) -> Value {
+    if let (Value::Record(values), Some(TypeKind::Record(fields))) = (value, system.underlying_kind(ty)) {
+        let mut values = values.to_vec();
+        if let Some(index) = fields.iter().rposition(|field| !system.is_tenant(&field.ty)) {
+            values[index] = values[index].as_ref().map(|part| other_value(system, &fields[index].ty, part));
+        }
+        return Value::Record(values.into());
+    }
+
+    let mut examples = (0..2).map(|seed| nth(system, ty, seed));
+    examples.find(|other| other != value).unwrap_or_else(|| value.clone())
+}
+
+/// Writes a value as a constant of a bound.
+fn value_text(system: &System, ty: &Type, value: &Value) -> String {
+    match (value, system.underlying_type(ty), system.underlying_kind(ty)) {
+        (Value::Int(millis), ..) if system.is_duration(ty) => duration(*millis),
+        (Value::Variant(index), _, Some(TypeKind::Enum(variants))) => variants[*index].0.text.clone(),
+        (Value::Record(values), Type::Named(id), Some(TypeKind::Record(fields))) => {
+            let present = fields.iter().zip(values.iter()).filter_map(|(field, value)| Some((field, value.as_ref()?)));
+            let parts =
+                present.map(|(field, value)| format!("{} = {}", field.name, value_text(system, &field.ty, value)));
+            format!("{} {{ {} }}", system.type_def(*id).name, parts.collect::<Vec<_>>().join(", "))
+        }
+        (Value::List(items), Type::List(item) | Type::Set(item), _) => {
+            format!("[{}]", items.iter().map(|value| value_text(system, item, value)).collect::<Vec<_>>().join(", "))
+        }
+        (Value::Bool(value), ..) => value.to_string(),
+        (Value::Int(value), ..) => value.to_string(),
+        (Value::Text(text), ..) => format!("{text:?}"),
+        (Value::Timestamp(instant), ..) => format!("\"{instant}\""),
+        (Value::Json(text), ..) => text.to_string(),
+        (Value::Variant(_) | Value::Record(_) | Value::List(_), ..) => unreachable!("a value has its type"),
+    }
+}

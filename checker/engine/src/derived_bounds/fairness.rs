@@ -1,0 +1,73 @@
+//! Tells whether a run that is fair within a derived bound is fair in the real system too.
+//!
+//! Take `under fair Pay`, and a bound whose only amount is too small. A run that never pays is fair there, but a real client
+//! has the right amount. If the run ends in `Cancelled`, where `Pay` changes nothing whatever it gets, it is fair anyway.
+
+use super::DerivedBound;
+use super::domains::has_few_values;
+use crate::report::{ChangedRow, RuleReport, StepReport};
+use selvedge_spec::interpret::{Value, wire};
+use selvedge_spec::ir::{Command, EntityId, Fairness, OutcomeId, RuleBody, StateId, System};
+use std::collections::{BTreeMap, BTreeSet};
+
+impl DerivedBound {
+    /// Returns true if a run that breaks a liveness rule stays fair when clients can send every input.
+    pub(crate) fn is_fair_beyond(&self, rule: &RuleReport) -> bool {
+        let system = self.declaration.system.as_declared();
+        let declared = system.rules.iter().find(|declared| declared.name.text == rule.name);
+        let Some(RuleBody::Run(body)) = declared.map(|declared| &declared.body) else { return false };
+        let path = rule.path.as_deref().unwrap_or_default();
+        let lasting = states_in_cycle(path, rule.loop_from.unwrap_or(0));
+
+        body.fair.iter().flat_map(Fairness::commands).all(|(id, outcome)| {
+            let command = system.command(id);
+            let entity = system.entity(command.entity);
+            let is_lasting =
+                |state: &StateId| lasting.contains(&(entity.name.as_str(), entity.state(*state).name.as_str()));
+            let acts_without_row = can_act(command, None, outcome);
+            let acts_on_row = entity.state_ids().filter(is_lasting).any(|state| can_act(command, Some(state), outcome));
+
+            // A key that the bound lacks has no row, so it matters only if the command can act without one.
+            let has_values = |index: usize| {
+                has_few_values(system, &command.inputs[index]) || index == command.key_input && !acts_without_row
+            };
+            let has_all_inputs = (0..command.inputs.len()).all(has_values);
+            !acts_without_row && !acts_on_row || has_all_inputs && self.has_all_keys(system, command.entity, path)
+        })
+    }
+
+    /// Returns true if the bound has the key of each row of an entity that a path has. A command addresses only keys of the
+    /// bound, so only an `also` can create a row with another.
+    fn has_all_keys(&self, system: &System, id: EntityId, path: &[StepReport]) -> bool {
+        let entity = system.entity(id);
+        let text = |key| wire::encode_value(system, &entity.key.ty, &Value::from(key)).to_string();
+        let is_known = |row: &ChangedRow| self.bound().keys[id.0].iter().any(|key| text(key) == row.row);
+        let changed = path.iter().flat_map(|step| &step.others);
+        changed.filter(|row| row.entity == entity.name.text).all(is_known)
+    }
+}
+
+/// Returns true if an outcome that counts as fair, and has an effect, can answer in a state or without a row.
+fn can_act(command: &Command, state: Option<StateId>, fair_outcome: Option<OutcomeId>) -> bool {
+    let answers = command.answers.at(state).iter().filter(|it| fair_outcome.is_none_or(|fair| fair == **it));
+    answers.map(|id| command.outcome(*id)).any(|outcome| outcome.changes_rows() || outcome.emissions().next().is_some())
+}
+
+/// Lists each entity with each state that one of its rows has once a path has come to its cycle. A derived bound has no
+/// first rows, so the path names every row.
+fn states_in_cycle(path: &[StepReport], loop_from: usize) -> BTreeSet<(&str, &str)> {
+    let mut at_start = BTreeMap::new();
+    let mut later = BTreeSet::new();
+    for (index, step) in path.iter().enumerate() {
+        let others = step.others.iter().map(|other| (&other.entity, &other.row, &other.to));
+        for (entity, row, state) in others.chain([(&step.entity, &step.row, &step.to)]) {
+            if index < loop_from {
+                at_start.insert((entity.as_str(), row), state.as_str());
+            } else {
+                later.insert((entity.as_str(), state.as_str()));
+            }
+        }
+    }
+    later.extend(at_start.into_iter().map(|((entity, _), state)| (entity, state)));
+    later
+}

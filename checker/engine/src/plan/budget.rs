@@ -1,0 +1,55 @@
+//! The work for a search that the user has not chosen, unless `--max-worlds` is given. A check within a small bound must
+//! not turn into one within the largest.
+
+use selvedge_spec::interpret::command_count;
+use selvedge_spec::ir::{Bound, System};
+
+/// The most worlds and steps of a search.
+#[derive(Clone, Copy)]
+pub(super) struct BoundBudget {
+    worlds_with_time: usize,
+    worlds: usize,
+    steps: u128,
+}
+
+/// The budget of a search that comes before cheaper methods, or has several sizes to try.
+pub(super) const SHORT: BoundBudget = BoundBudget { worlds_with_time: 500, worlds: 2_000, steps: 100_000 };
+
+/// The budget of a further bound without whose coverage the check is vacuous.
+pub(super) const FOR_COVERAGE: BoundBudget =
+    BoundBudget { worlds_with_time: 50_000, worlds: 1_000_000, steps: u128::MAX };
+
+/// The budget of any other further bound.
+pub(super) const FOR_VIOLATIONS: BoundBudget =
+    BoundBudget { worlds_with_time: 50_000, worlds: 200_000, steps: 10_000_000 };
+
+/// The budget of a derived bound that only adds paths, or a proof.
+pub(super) const FOR_PATHS: BoundBudget = BoundBudget { worlds_with_time: 5_000, worlds: 20_000, steps: 1_000_000 };
+
+/// The budget of a derived bound without which a liveness rule stays undecided.
+pub(super) const FOR_LIVENESS: BoundBudget =
+    BoundBudget { worlds_with_time: 10_000, worlds: 200_000, steps: u128::MAX };
+
+/// The budget of a derived bound for liveness if a smaller one can take its place.
+pub(super) const FOR_GROWTH: BoundBudget = BoundBudget { worlds_with_time: 2_000, worlds: 10_000, steps: 300_000 };
+
+/// The cost of a step that is executed, in steps that come from a cache.
+const UNCACHED_COST: u128 = 10;
+
+/// Returns true if the exact engine reuses the results of steps.
+pub(super) fn caches_steps(system: &System) -> bool {
+    system.relates_rows() || system.uses_time()
+}
+
+impl BoundBudget {
+    pub(super) fn min(self, other: Self) -> Self {
+        if self.steps <= other.steps { self } else { other }
+    }
+
+    pub(super) fn worlds_in(self, system: &System, bound: &Bound) -> usize {
+        let worlds = if system.uses_time() { self.worlds_with_time } else { self.worlds };
+        let steps = if caches_steps(system) { self.steps } else { self.steps / UNCACHED_COST };
+        let affordable = steps / command_count(system, bound).max(1);
+        worlds.min(affordable.try_into().unwrap_or(usize::MAX))
+    }
+}

@@ -1,0 +1,93 @@
+//! The obligations to reach something: each outcome, move and state, and the premise of each rule. Any executed path counts
+//! for them, whichever method has found it.
+
+use super::run::PlanRun;
+use super::sources::find;
+use crate::checklist::Finding;
+use crate::evidence::COVERAGE;
+use crate::report::internal::{add_coverage, finding_of, has_final_violation};
+use crate::report::{Extent, Report, RuleReport};
+use crate::support::numbers::grouped;
+use crate::verdict::Verdict;
+
+/// Returns true if a complete search has left something unreached, and nothing else has made the check fail for good.
+pub(super) fn lacks_coverage(report: &Report) -> bool {
+    report.rules.iter().any(|rule| rule.verdict == Verdict::Vacuous)
+        && report.verdict != Verdict::Incomplete
+        && report.steps > 0
+        && !has_final_violation(report)
+}
+
+pub(super) fn is_about_coverage(rule: &str) -> bool {
+    COVERAGE.iter().any(|builtin| builtin.name() == rule)
+}
+
+impl PlanRun<'_> {
+    /// Adds the coverage of the other bounds in declared order, until nothing is vacuous or a rule is violated. Then adds
+    /// that of the paths beyond them.
+    pub(super) fn with_joint_coverage(&self, chosen: &Report) -> Report {
+        let mut report = chosen.clone();
+        for (name, other) in &self.reports.others {
+            if !lacks_coverage(&report) {
+                break;
+            }
+            let Some(other) = other else {
+                report.method += &format!("; the bound `{name}` adds no coverage, because it cannot be checked");
+                continue;
+            };
+
+            // A check that has seen a violation must not pass. Whoever has chosen a bound gets the report on that one.
+            if has_final_violation(other) {
+                if self.options.bound.is_some() {
+                    report.method +=
+                        &format!("; the bound `{name}` adds no coverage, because a rule is violated in it");
+                } else {
+                    report = other.clone();
+                    report.method +=
+                        &format!("; searched because the bound `{}` does not reach everything", chosen.bound);
+                }
+                break;
+            }
+
+            let has_added = add_coverage(&mut report, other);
+            if other.incomplete.is_some() {
+                let worlds = grouped(other.worlds);
+                report.method +=
+                    &format!("; coverage includes an incomplete search of the bound `{name}` ({worlds} worlds)");
+            } else if has_added {
+                report.method += &format!("; coverage includes the bound `{name}`");
+            }
+        }
+
+        if self.is_whole && lacks_coverage(&report) {
+            let added = self.reports.proofs.iter().filter(|beyond| add_coverage(&mut report, beyond)).count();
+            if added > 0 {
+                report.method += "; coverage includes paths beyond the bounds";
+            }
+        }
+        report
+    }
+}
+
+/// Lets a check without a bound take the outcomes and premises that only the declared bounds have reached.
+pub(super) fn take_coverage_of(plain: &Report, report: &mut Report) {
+    let is_proved = |rule: &RuleReport| report.scope(&rule.name).is_some_and(|it| it.extent == Extent::Unbounded);
+    let is_reached = |rule: &&RuleReport| {
+        rule.verdict == Verdict::Incomplete
+            && (is_about_coverage(&rule.name) || is_proved(rule))
+            && find(plain, &rule.name).is_some_and(|other| other.verdict == Verdict::Holds)
+    };
+    let reached: Vec<_> = report.rules.iter().filter(is_reached).map(|rule| rule.name.clone()).collect();
+
+    for rule in report.rules.iter_mut().filter(|rule| reached.contains(&rule.name)) {
+        rule.verdict = Verdict::Holds;
+        rule.detail.clear();
+    }
+    if reached.iter().any(|name| is_about_coverage(name)) {
+        report.coverage.clone_from(&plain.coverage);
+        report.cells.clone_from(&plain.cells);
+    }
+    if !report.rules.iter().any(|rule| matches!(finding_of(report, rule), Finding::NotExamined { .. })) {
+        report.incomplete = None;
+    }
+}

@@ -1,0 +1,169 @@
+//! Checks the liveness rules within derived bounds.
+//!
+//! A small declaration gets one bound for all rules. If that is too large, each rule gets the smallest that concerns it,
+//! which grows while the budget lasts. With declared bounds these searches only add counterexamples.
+
+use super::budget::{BoundBudget, FOR_GROWTH, FOR_LIVENESS, FOR_PATHS};
+use super::derived::{MAY_LACK_INPUT, limited_engine};
+use super::run::PlanRun;
+use crate::derived_bounds::{BoundSketch, DerivedBound, RuleBounds, bounds_of_rule, joint_bounds, take_paths};
+use crate::evidence::Evidence;
+use crate::report::internal::with_rules;
+use crate::report::{Report, RuleReport};
+use crate::rules::Kind;
+use crate::runs::RandomRuns;
+use crate::verdict::Verdict;
+use selvedge_spec::ir::{Rule, RuleBody};
+
+/// A bound with second rows is tried only if the budget leaves room for this many times the worlds of the one without.
+const WIDER_FACTOR: usize = 100;
+
+/// A derived bound, and the report on it.
+struct SearchedBound {
+    bound: DerivedBound,
+    report: Report,
+}
+
+impl SearchedBound {
+    fn results(&self) -> impl Iterator<Item = &RuleReport> {
+        self.report.rules.iter().filter(|rule| rule.kind == Kind::Eventually)
+    }
+
+    fn count(&self, verdict: Verdict) -> usize {
+        self.results().filter(|rule| rule.verdict == verdict).count()
+    }
+
+    fn is_complete(&self) -> bool {
+        self.report.incomplete.is_none()
+    }
+
+    /// Describes the bound after a title.
+    fn note(&self, title: &str) -> String {
+        match &self.bound.clients_stop {
+            None => format!("{title}, ready to paste: {}", self.bound.text),
+            Some(end) => format!("{title}, whose clients stop once `{end}`: {}", self.bound.text),
+        }
+    }
+}
+
+/// Returns true if a search has seen a run that breaks a rule. No smaller bound may then make the rule pass.
+fn has_failed(rule: &RuleReport) -> bool {
+    rule.verdict == Verdict::Violated || rule.detail == MAY_LACK_INPUT
+}
+
+impl PlanRun<'_> {
+    pub(super) fn check_liveness(&self, runs: &mut RandomRuns<'_, '_>) {
+        let Some(joint) = self.search_joint_bounds(runs) else { return };
+        let mut report = joint.report.clone();
+        let mut notes = Vec::new();
+
+        for (index, rule) in runs.setting.system.rules.iter().enumerate() {
+            let Some(result) = report.rules.iter_mut().find(|it| it.name == rule.name.text) else { continue };
+            if joint.is_complete() || has_failed(result) || !runs.evidence.is_open_liveness(index) {
+                continue;
+            }
+            if let Some(own) = self.search_growing_bounds(runs, rule)
+                && let Some(own_result) = own.results().next()
+            {
+                result.clone_from(own_result);
+                notes.push(own.note(&format!("The derived bound for `{}`", rule.name)));
+            }
+        }
+
+        if self.decides_in_derived_bounds() {
+            if notes.len() < joint.results().count() {
+                notes.insert(0, joint.note("The derived bound"));
+            }
+            notes.into_iter().for_each(|note| runs.evidence.note(note));
+            runs.evidence.fall_back_on(report);
+        }
+    }
+
+    fn decides_in_derived_bounds(&self) -> bool {
+        self.declaration.system.bounds.is_empty()
+    }
+
+    /// Searches the bound for all rules. Returns the search with second rows in its place, if that decides as much.
+    fn search_joint_bounds(&self, runs: &mut RandomRuns<'_, '_>) -> Option<SearchedBound> {
+        let mut bounds = joint_bounds(runs).into_iter();
+        let narrow = self.search_for_cycles(runs.evidence, bounds.next()?, FOR_GROWTH)?;
+
+        let room = FOR_LIVENESS.worlds_in(&narrow.bound.declaration.system, narrow.bound.bound());
+        let can_afford_wider = narrow.report.worlds <= self.options.limits.worlds.unwrap_or(room) / WIDER_FACTOR;
+        if narrow.count(Verdict::Violated) > 0 || !narrow.is_complete() || !can_afford_wider {
+            return Some(narrow);
+        }
+
+        let wider = bounds.next().and_then(|bound| self.search_for_cycles(runs.evidence, bound, FOR_LIVENESS));
+        let is_no_worse = |wider: &SearchedBound| {
+            wider.count(Verdict::Violated) > 0
+                || wider.is_complete() && wider.count(Verdict::Incomplete) <= narrow.count(Verdict::Incomplete)
+        };
+        Some(wider.filter(is_no_worse).unwrap_or(narrow))
+    }
+
+    /// Returns the search that shows a rule to fail, or else the largest that is complete, or else the first.
+    fn search_growing_bounds<'a>(&self, runs: &mut RandomRuns<'_, 'a>, rule: &'a Rule) -> Option<SearchedBound> {
+        let RuleBody::Run(body) = &rule.body else { return None };
+        let RuleBounds { growing, with_second_row } = bounds_of_rule(runs, body);
+        let holds = |best: &Option<SearchedBound>| best.as_ref().is_some_and(|it| it.count(Verdict::Holds) > 0);
+
+        let mut best = None;
+        for sketch in &growing {
+            let budget = if holds(&best) { FOR_GROWTH } else { FOR_LIVENESS };
+            let Some(searched) = self.search_for_rule(runs.evidence, sketch, rule, budget) else { continue };
+            let is_last = !searched.is_complete() || searched.count(Verdict::Violated) > 0;
+            if searched.is_complete() || searched.results().any(has_failed) || best.is_none() {
+                best = Some(searched);
+            }
+            if is_last {
+                break;
+            }
+        }
+
+        if holds(&best)
+            && let Some(sketch) = &with_second_row
+            && let Some(wider) = self.search_for_rule(runs.evidence, sketch, rule, FOR_GROWTH)
+            && wider.count(Verdict::Violated) > 0
+        {
+            return Some(wider);
+        }
+        best
+    }
+
+    fn search_for_rule(
+        &self,
+        evidence: &mut Evidence<'_>,
+        sketch: &BoundSketch,
+        rule: &Rule,
+        budget: BoundBudget,
+    ) -> Option<SearchedBound> {
+        let mut bound = sketch.bound(evidence.setting)?;
+        let is_kept = |other: &Rule| other.name.text == rule.name.text || other.end_of_runs().is_some();
+        bound.declaration = with_rules(&bound.declaration, &is_kept);
+        self.search_for_cycles(evidence, bound, budget)
+    }
+
+    fn search_for_cycles(
+        &self,
+        evidence: &mut Evidence<'_>,
+        bound: DerivedBound,
+        budget: BoundBudget,
+    ) -> Option<SearchedBound> {
+        let system = &bound.declaration.system;
+        let options = if self.decides_in_derived_bounds() {
+            let mut options = self.remaining(Some(bound.bound().name.as_str()));
+            options.limits.worlds.get_or_insert(budget.worlds_in(system, bound.bound()));
+            options.engine = limited_engine(system);
+            options
+        } else {
+            self.options_for_paths(&bound, budget.min(FOR_PATHS))?
+        };
+
+        let report = self.search_derived(&bound, options)?;
+        if self.is_whole {
+            take_paths(evidence, &bound, &report);
+        }
+        Some(SearchedBound { bound, report })
+    }
+}

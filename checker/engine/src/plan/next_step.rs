@@ -1,0 +1,145 @@
+//! The one thing to do after a check that is neither passed nor failed for good. The first cause that applies gives it.
+
+use crate::limits::{Limits, Stop};
+use crate::options::Options;
+use crate::report::internal::{Omissions, open_rules, proof_path};
+use crate::report::{Extent, Report, RuleReport};
+use crate::rules::{Builtin, Kind};
+use crate::verdict::Verdict;
+use selvedge_spec::ir::Inbox;
+
+/// Adds the next step to a report that is incomplete or vacuous.
+pub(super) fn add_next_step(report: &mut Report, options: &Options, is_empty_bound_small: bool) {
+    if matches!(report.verdict, Verdict::Holds | Verdict::Violated) {
+        return;
+    }
+
+    Omissions::of_mut(report).next_step = raise_limit(report, options.limits)
+        .or_else(|| raise_capacity(report))
+        .or_else(|| install_solver(report))
+        .or_else(|| do_without_proof(report, options, is_empty_bound_small))
+        .or_else(|| allow_outcome(report))
+        .or_else(|| decide_rule(report))
+        .or_else(|| Some("check again with `--verbose`, which has the grounds of each verdict".to_owned()));
+}
+
+fn raise_limit(report: &Report, limits: Limits) -> Option<String> {
+    let undecided = report.rules.iter().filter(|rule| rule.verdict == Verdict::Incomplete);
+    let reasons: Vec<_> = report.incomplete.iter().chain(undecided.map(|rule| &rule.detail)).collect();
+    let has = |stop: Stop| reasons.iter().any(|reason| reason.contains(stop.reason()));
+
+    let option = match limits {
+        _ if has(Stop::Interrupted) => return Some("check again, and let it finish".to_owned()),
+        Limits { time: Some(time), .. } if has(Stop::Time) => format!("--timeout {}", 10 * time.as_secs().max(1)),
+        Limits { depth: Some(_), .. } if has(Stop::Depth) => return Some(without("--max-depth")),
+        Limits { worlds: Some(_), .. } if has(Stop::Worlds) => return Some(without("--max-worlds")),
+        Limits { bytes: Some(_), .. } if has(Stop::Memory) => return Some(without("--memory")),
+        _ if has(Stop::Memory) => format!("--memory {}", 4 * (limits.max_bytes() >> 20)),
+        _ => return None,
+    };
+    Some(format!("check again with `{option}`"))
+}
+
+fn without(option: &str) -> String {
+    format!("check again without `{option}`")
+}
+
+/// Doubles the room for the messages that did not fit into the bound.
+fn raise_capacity(report: &Report) -> Option<String> {
+    let system = &report.declaration.system;
+    let bound = system.bounds.iter().find(|bound| bound.name.text == report.bound)?;
+    let states = &report.coverage.reached.states;
+    let is_full = |inbox: &Inbox| [Inbox::FULL, Inbox::MERGED].iter().any(|it| states.contains(&(inbox.keys.0, *it)));
+
+    let mut capacities = system.commands.iter().zip(&bound.messages);
+    let (command, capacity) = capacities.find(|(command, _)| command.inbox.as_ref().is_some_and(is_full))?;
+    let entry = format!("{}.messages: {};", command.name, 2 * capacity);
+    if report.verdict == Verdict::Incomplete {
+        Some(format!("write `{entry}` in the bound `{}`", bound.name))
+    } else {
+        None
+    }
+}
+
+fn install_solver(report: &Report) -> Option<String> {
+    Omissions::of(report).missing_solver.as_ref()?;
+    unproved_rule(report)?;
+    let step = if cfg!(feature = "solver") {
+        "install Z3 with `apt install z3` or `brew install z3`"
+    } else {
+        "write `features = [\"solver\"]` at the dependency `selvedge-engine`"
+    };
+    Some(step.to_owned())
+}
+
+/// Returns a safety rule that has neither a proof nor a counterexample.
+fn unproved_rule(report: &Report) -> Option<&RuleReport> {
+    let open = open_rules(report);
+    report.rules.iter().find(|rule| {
+        matches!(rule.kind, Kind::Always | Kind::Never)
+            && open.contains(&rule.name.as_str())
+            && report.scope(&rule.name).is_some_and(|scope| scope.extent != Extent::Unbounded)
+    })
+}
+
+/// Only the author can find a lemma, so the step that can be pasted is to ask for less.
+fn do_without_proof(report: &Report, options: &Options, is_empty_bound_small: bool) -> Option<String> {
+    let rule = &unproved_rule(report)?.name;
+    let has_bounds = !report.declaration.system.bounds.is_empty();
+    let file = proof_path(&report.declaration);
+    let lemma = format!(
+        "look for a run that breaks `{rule}`, and if there is none, prove it with a lemma in {}",
+        file.display()
+    );
+
+    let otherwise = if Omissions::of(report).with_kept_proofs.contains(rule) {
+        "check once with `--keep-proofs`".to_owned()
+    } else if options.unbounded.enabled && has_bounds {
+        without("--unbounded")
+    } else if has_bounds {
+        return None;
+    } else if is_empty_bound_small && !options.unbounded.enabled {
+        "write `bound small {}` in the declaration".to_owned()
+    } else {
+        return Some(lemma);
+    };
+    Some(format!("{lemma}; or, to go on without that proof, {otherwise}"))
+}
+
+fn allow_outcome(report: &Report) -> Option<String> {
+    let coverage = &report.coverage;
+    let is_unmet =
+        |builtin: Builtin| report.rules.iter().any(|it| it.name == builtin.name() && it.verdict != Verdict::Holds);
+    let missing = if is_unmet(Builtin::EveryOutcomeReached) {
+        coverage.outcomes.missing.first()?
+    } else if is_unmet(Builtin::EveryCellReached) {
+        coverage.cells.missing.first()?
+    } else {
+        return None;
+    };
+
+    let allow = "#[allow(every_outcome_reached, reason = \"...\")]";
+    Some(format!(
+        "see whether the guards let `{missing}` occur. If it need not, or only after very many steps, write `{allow}` before that outcome"
+    ))
+}
+
+/// Advises on a declared rule whose premise no path has reached, or that no bound has decided.
+fn decide_rule(report: &Report) -> Option<String> {
+    let rule = report.rules.iter().find(|rule| rule.kind != Kind::Builtin && rule.verdict != Verdict::Holds)?;
+    let name = &rule.name;
+    Some(match rule.kind {
+        Kind::Eventually if rule.detail.contains(Stop::Worlds.reason()) => {
+            format!("paste the derived bound, with values that get to the premise of `{name}` in fewer steps")
+        }
+        Kind::Eventually if report.declaration.system.bounds.is_empty() => {
+            format!(
+                "paste the derived bound, with inputs that get to the premise of `{name}`, and that its fair commands accept"
+            )
+        }
+        _ if rule.verdict == Verdict::Vacuous || rule.kind.is_search() || rule.detail.contains("vacuous") => {
+            format!("write a bound with the values that get to `{name}`; if there are none, delete that rule")
+        }
+        _ => return None,
+    })
+}

@@ -1,0 +1,167 @@
+//! The table of what a check owes for its rules, with the evidence of all methods in each row.
+//!
+//! | the rule | its rows | a row is decided by |
+//! |---|---|---|
+//! | `always r: ...` | one | a counterexample from anywhere; else a proof; else the main search |
+//! | `reach r: ...` | one | an example from anywhere; else the main search |
+//! | `always r within a, b: ...` | one for `a`, and one for `b` | the search of that bound |
+//!
+//! The *main* report is that on the chosen bound, or the one without a bound if proofs are demanded. Apart from it, the order of
+//! the evidence only decides which of several paths is shown.
+
+use super::sources::{MethodReports, find, proves};
+use crate::report::{Extent, Report, RuleReport, VerdictScope};
+use crate::rules::{Kind, rules_of};
+use crate::verdict::Verdict;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Source {
+    Main,
+    /// A further bound, or the plain check.
+    OtherBound,
+    /// The methods without a bound.
+    Beyond,
+}
+
+/// The result of one method for one rule.
+#[derive(Clone)]
+pub(super) struct MethodResult {
+    pub(super) result: RuleReport,
+    pub(super) scope: VerdictScope,
+    pub(super) source: Source,
+}
+
+impl MethodResult {
+    fn is(&self, verdict: Verdict) -> bool {
+        self.result.verdict == verdict
+    }
+
+    pub(super) fn is_counterexample(&self) -> bool {
+        self.is(Verdict::Violated) && self.result.path.is_some()
+    }
+
+    fn is_example(&self) -> bool {
+        self.is(Verdict::Holds) && self.result.kind.is_search()
+    }
+}
+
+/// A row of the table.
+struct Obligation<'r> {
+    /// The bound after `within`; `None` if the rule claims every world.
+    bound: Option<&'r str>,
+    /// The entry of the main report comes first.
+    entries: Vec<MethodResult>,
+}
+
+/// The rows of one rule.
+pub(super) struct RuleObligations<'r> {
+    rows: Vec<Obligation<'r>>,
+    /// The attempt at a proof that counts.
+    proof: Option<&'r Report>,
+    /// True if the user has asked for the rule by its name.
+    is_asked: bool,
+}
+
+/// Lists the obligations of each rule.
+pub(super) fn table<'r>(main: &'r Report, reports: &'r MethodReports, asked: &[String]) -> Vec<RuleObligations<'r>> {
+    // A report without a bound has the results of its own proofs.
+    let adds_proofs = main.unbounded.is_none();
+    let mut sources = vec![(main, Source::Main)];
+    let of_bounds = reports.chosen.iter().chain(reports.other_reports()).chain(&reports.plain);
+    sources.extend(of_bounds.map(|report| (report, Source::OtherBound)));
+    sources.extend(reports.proofs.iter().map(|report| (report, Source::Beyond)));
+
+    let system = &main.declaration.system;
+    let mut table = Vec::new();
+    for name in rules_of(system).into_iter().map(|rule| rule.name) {
+        let entries: Vec<_> = sources.iter().filter_map(|(report, source)| entry(report, &name, *source)).collect();
+        let within = system.rules.iter().filter(|rule| rule.name.text == name).flat_map(|rule| &rule.within);
+        let mut rows: Vec<_> = within.map(|bound| row_within(system.bounds[*bound].name.as_str(), &entries)).collect();
+        if rows.is_empty() {
+            rows.push(Obligation { bound: None, entries });
+        }
+
+        let proof = if adds_proofs { find(main, &name).and_then(|rule| reports.weakest_proof(rule)) } else { None };
+        table.push(RuleObligations { rows, proof, is_asked: asked.contains(&name) });
+    }
+    table
+}
+
+fn entry(report: &Report, rule: &str, source: Source) -> Option<MethodResult> {
+    let result = find(report, rule)?.clone();
+    let within = || VerdictScope { extent: Extent::Bound, bound: Some(report.bound.clone()), reason: String::new() };
+    Some(MethodResult { result, scope: report.scope(rule).cloned().unwrap_or_else(within), source })
+}
+
+fn row_within<'r>(bound: &'r str, entries: &[MethodResult]) -> Obligation<'r> {
+    let belongs = |entry: &&MethodResult| match &entry.scope.bound {
+        Some(name) => name == bound && entry.source != Source::Beyond,
+        None => entry.source == Source::Main,
+    };
+    Obligation { bound: Some(bound), entries: entries.iter().filter(belongs).cloned().collect() }
+}
+
+impl Obligation<'_> {
+    /// Returns the entry that decides the row; `None` if no method has one that counts.
+    fn decisive(&self) -> Option<&MethodResult> {
+        let mut entries = self.entries.iter();
+        let with_path = entries.clone().find(|it| it.is_counterexample());
+        let with_path = with_path.or_else(|| entries.clone().find(|it| it.is_example()));
+        with_path.or_else(|| entries.find(|it| self.bound.is_some() || it.source == Source::Main))
+    }
+}
+
+impl RuleObligations<'_> {
+    pub(super) fn names_bounds(&self) -> bool {
+        self.rows.iter().any(|row| row.bound.is_some())
+    }
+
+    /// Returns the result of the rule: that of its worst row, with the scope of its proof.
+    pub(super) fn answer(&self) -> Option<MethodResult> {
+        let decided: Vec<_> = self.rows.iter().filter_map(Obligation::decisive).collect();
+        // Earlier releases pass a check whose further bound is not finished, so only the headline tells of it.
+        let counts =
+            |entry: &&MethodResult| entry.source == Source::Main || self.is_asked || !entry.is(Verdict::Incomplete);
+        let entry =
+            decided.into_iter().filter(counts).min_by_key(|entry| (rank(entry), entry.source != Source::Main))?;
+
+        let mut entry = entry.clone();
+        if entry.source == Source::Main {
+            self.add_proof(&mut entry);
+        }
+        Some(entry)
+    }
+
+    /// Gives an entry the scope of its proof, or else the reason why there is none.
+    fn add_proof(&self, MethodResult { result, scope, .. }: &mut MethodResult) {
+        let Some(proof) = self.proof else { return };
+        let Some(attempt) = proof.scope(&result.name) else { return };
+        if result.verdict == Verdict::Violated || result.kind.is_search() {
+            return;
+        }
+
+        if proves(proof, result) {
+            let holds = find(proof, &result.name).is_some_and(|rule| rule.verdict == Verdict::Holds);
+            if result.verdict == Verdict::Vacuous {
+                "no step breaks the rule, but no bound reaches its premise".clone_into(&mut result.detail);
+            } else if result.verdict == Verdict::Incomplete && holds {
+                result.verdict = Verdict::Holds;
+                result.detail.clear();
+            }
+            scope.clone_from(attempt);
+        } else if result.verdict == Verdict::Holds && result.kind != Kind::Builtin {
+            scope.reason.clone_from(&attempt.reason);
+        }
+    }
+}
+
+/// Orders the rows of a rule, the worst first. A premise has to hold in only one of its bounds.
+fn rank(entry: &MethodResult) -> u8 {
+    match entry.result.verdict {
+        Verdict::Violated if entry.is_counterexample() => 0,
+        Verdict::Violated => 1,
+        Verdict::Incomplete => 2,
+        Verdict::Holds => 3,
+        Verdict::Vacuous => 4,
+    }
+}

@@ -1,0 +1,227 @@
+//! Tries the likeliest variations of each path that has got somewhere new, since chance seldom picks them: other inputs for
+//! its last step, one more step, and the same way for a second row. A path that has brought a comparison closer also gets
+//! each of its numbers at the boundaries of the guards, and its last steps again.
+//!
+//! Take the path `OpenAccount, Reserve, PickUp, Settle`. From `Reserve` on, it settles a second rental of the same account.
+//! That shows `balance = share` to be a fault, which the first rental cannot tell from `balance = balance + share`.
+
+use super::GuidedSearch;
+use super::features::{Feature, FeatureKind, Sighting};
+use super::pool::{Gain, Path, Pool};
+use super::stretch::Stretch;
+use crate::runs::boundaries::{number_inputs, set_number};
+use crate::runs::stored::wait_for_last_instant;
+use crate::simulation::{PossibleDelivery, Run, RunStep, Simulation};
+use selvedge_spec::interpret::{Input, due_at};
+use selvedge_spec::ir::CommandId;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// The most steps of a path that is executed again from its start.
+const MAX_STEPS: usize = 40;
+
+/// The number of other inputs for the last step.
+const OTHER_INPUTS: usize = 8;
+
+/// The number of inputs with which each command is tried as the next step.
+const DRAWS: usize = 4;
+
+/// The most messages and timers that are let happen after a path.
+const MAX_PENDING: usize = 8;
+
+/// The last steps of a path that are repeated, and whose numbers are taken to the boundaries.
+const LAST_STEPS: usize = 8;
+
+/// The features whose paths have not had their turn.
+#[derive(Default)]
+pub(super) struct Milestones {
+    waiting: Vec<Feature>,
+    /// The work that these turns have taken.
+    pub(super) work: usize,
+}
+
+impl Milestones {
+    /// Adds a new outcome or number of a step with an effect, and a comparison of a goal that has come closer.
+    pub(super) fn add(&mut self, Sighting { feature, distance }: Sighting, gain: Gain, has_effect: bool) {
+        let is_milestone = match feature.kind {
+            FeatureKind::Cell | FeatureKind::Number => gain == Gain::New && has_effect,
+            FeatureKind::Goal(_) | FeatureKind::Rule => gain >= Gain::Closer && distance > 0,
+            FeatureKind::Guard | FeatureKind::Rows => false,
+        };
+        if is_milestone && !self.waiting.contains(&feature) {
+            self.waiting.push(feature);
+        }
+    }
+
+    /// Takes an outcome before anything else, and then the longest path: random runs are the least likely to have gone that way.
+    fn take<'a>(&mut self, pool: &Pool<'a>) -> Option<(FeatureKind, Rc<Path<'a>>)> {
+        let priority = |feature: &&Feature| (feature.kind == FeatureKind::Cell, pool.path_to(**feature).length);
+        let next = *self.waiting.iter().max_by_key(priority)?;
+        let path = pool.path_to(next);
+        self.waiting.retain(|feature| feature.kind != next.kind || !Rc::ptr_eq(pool.path_to(*feature), path));
+        Some((next.kind, Rc::clone(path)))
+    }
+}
+
+impl<'a> GuidedSearch<'_, '_, 'a> {
+    /// Gives one milestone its turn. Returns false if there is none left.
+    pub(super) fn vary_milestone(&mut self) -> bool {
+        let Some((kind, kept)) = self.milestones.take(&self.pool) else { return false };
+        let work_before = self.work;
+        self.try_next_steps(&kept);
+        if kept.length <= MAX_STEPS {
+            let run = self.pool.run(&kept);
+            if matches!(kind, FeatureKind::Cell | FeatureKind::Number) {
+                self.try_other_inputs(&run);
+                self.try_second_rows(&run, &kept);
+            } else {
+                self.try_boundaries(&run);
+                self.try_last_steps_again(&run, &kept);
+            }
+        }
+
+        self.milestones.work += self.work - work_before;
+        self.last_progress = self.work;
+        true
+    }
+
+    fn try_other_inputs(&mut self, run: &Run) {
+        let (earlier, last) = run.steps.split_at(run.steps.len() - 1);
+        let before = self.replayed(run.first, earlier);
+        for _ in 0..OTHER_INPUTS {
+            if let Some(step) = self.inputs.varied(last, &before.end) {
+                self.take(&mut before.clone(), step);
+            }
+        }
+    }
+
+    fn try_next_steps(&mut self, kept: &Path<'a>) {
+        for id in (0..self.runs.setting.system.commands.len()).map(CommandId) {
+            self.inputs.keep_to([id].into_iter());
+            let mut has_boundaries = false;
+            for _ in 0..DRAWS {
+                let Some(step) = self.next_command(&kept.end) else { continue };
+                self.take_alike(&mut kept.clone(), step.clone());
+
+                if let RunStep::Command(id, input) = step
+                    && !has_boundaries
+                    && self.addresses_row(&kept.end, id, &input)
+                {
+                    has_boundaries = true;
+                    for changed in self.at_boundaries(kept, id, &input) {
+                        self.take(&mut kept.clone(), RunStep::Command(id, changed));
+                    }
+                }
+            }
+        }
+        self.let_pending_happen(&mut kept.clone());
+    }
+
+    /// Delivers the messages that are owed, and else fires the next timer. That takes whatever is special about a row into the
+    /// later states of its lifecycle.
+    fn let_pending_happen(&mut self, path: &mut Path<'a>) {
+        for _ in 0..MAX_PENDING {
+            let owed = path.end.deliveries().into_iter().find(|delivery| delivery.is_owed);
+            let Some(step) = owed.map(PossibleDelivery::into_step).or_else(|| self.next_timer(&path.end)) else {
+                return;
+            };
+            if !self.take_alike(path, step).is_some_and(|taken| taken.has_effect) {
+                return;
+            }
+        }
+    }
+
+    fn next_timer(&self, simulation: &Simulation<'_>) -> Option<RunStep> {
+        let system = self.runs.setting.system;
+        let (id, due) = simulation.timers().min_by_key(|(_, due)| *due)?;
+        let command = system.command(id);
+        let row = simulation.world.rows(command.entity).find(|row| due_at(system, id, row).ok() == Some(Some(due)))?;
+        if command.inputs.len() == 1 { Some(RunStep::Command(id, Input(vec![Some(row.key.clone())]))) } else { None }
+    }
+
+    fn addresses_row(&self, simulation: &Simulation<'_>, id: CommandId, input: &Input) -> bool {
+        let command = self.runs.setting.system.command(id);
+        input.0[command.key_input].as_ref().is_some_and(|key| simulation.world.row(command.entity, key).is_some())
+    }
+
+    /// Repeats the last step, then the last two and so on, as long as that brings something closer.
+    fn try_last_steps_again(&mut self, run: &Run, kept: &Path<'a>) {
+        for from in (0..run.steps.len()).rev().take(LAST_STEPS) {
+            let start = self.replayed(run.first, &run.steps[..from]).end;
+            let stretch = Stretch::new(self.runs.setting.system, &start, &run.steps[from..]).with_echoes(&start);
+            self.repeat(&mut kept.clone(), &stretch.with_fresh_keys(&start.world, &kept.end.world), 1);
+        }
+    }
+
+    /// Changes each number of the last steps by the distance of each comparison in its guards, and takes the rest again.
+    fn try_boundaries(&mut self, run: &Run) {
+        let system = self.runs.setting.system;
+        for (position, step) in run.steps.iter().enumerate().rev().take(LAST_STEPS) {
+            let RunStep::Command(id, input) = step else { continue };
+            let command = system.command(*id);
+            if command.from.is_some() || number_inputs(command, input).next().is_none() {
+                continue;
+            }
+
+            let before = self.replayed(run.first, &run.steps[..position]);
+            let mut after = before.end.clone();
+            after.take(step);
+            let rest = Stretch::new(system, &after, &run.steps[position + 1..]).with_echoes(&after);
+
+            for changed in self.at_boundaries(&before, *id, input) {
+                let mut path = before.clone();
+                if self.take(&mut path, RunStep::Command(*id, changed)).is_some_and(|taken| taken.has_effect) {
+                    self.take_round(&mut path, &rest);
+                }
+            }
+        }
+    }
+
+    /// Lists the inputs in which one number has moved so far that the sides of a comparison may be equal.
+    fn at_boundaries(&mut self, before: &Path<'a>, id: CommandId, input: &Input) -> BTreeSet<Input> {
+        let system = self.runs.setting.system;
+        let command = system.command(id);
+        self.observer.sightings.clear();
+        self.observer.before(&before.end, id, input);
+
+        let mut inputs = BTreeSet::new();
+        for difference in
+            self.observer.sightings.iter().filter_map(|it| i64::try_from(it.distance.checked_sub(1)?).ok())
+        {
+            for (index, number) in number_inputs(command, input) {
+                for shift in [difference, -difference] {
+                    let mut changed = input.clone();
+                    set_number(system, command, &mut changed, index, i128::from(number) + i128::from(shift));
+                    inputs.insert(changed);
+                }
+            }
+        }
+        inputs.remove(input);
+        inputs
+    }
+
+    /// Repeats a path from each step that creates a row.
+    fn try_second_rows(&mut self, run: &Run, kept: &Path<'a>) {
+        let mut simulation = self.runs.setting.simulation(run.first);
+        for (from, step) in run.steps.iter().enumerate() {
+            let start = simulation.clone();
+            simulation.take(step);
+            if simulation.declared_rows() <= start.declared_rows() {
+                continue;
+            }
+
+            let stretch = Stretch::new(self.runs.setting.system, &start, &run.steps[from..]);
+            let stretch = stretch.with_fresh_keys(&start.world, &kept.end.world);
+            self.take_round(&mut kept.clone(), &stretch);
+
+            // A second booking is often refused until the first is over.
+            let mut later = kept.clone();
+            if self.runs.setting.uses_time
+                && let Some(wait) = wait_for_last_instant(&later.end)
+                && self.take(&mut later, wait).is_some()
+            {
+                self.take_round(&mut later, &stretch);
+            }
+        }
+    }
+}

@@ -1,0 +1,43 @@
+//! The values that rows hold. Inputs near them get past guards that no constant would.
+
+use crate::simulation::{RunStep, Simulation};
+use selvedge_spec::interpret::{Input, Value, World};
+use selvedge_spec::ir::Command;
+
+fn field_values(world: &World) -> impl Iterator<Item = &Value> {
+    world.all_rows().flat_map(|(_, row)| row.fields.iter().flatten())
+}
+
+pub(super) fn stored_numbers(world: &World) -> Vec<&Value> {
+    field_values(world).filter(|value| matches!(value, Value::Int(_))).collect()
+}
+
+pub(super) fn stored_instants(world: &World) -> Vec<&Value> {
+    field_values(world).filter(|value| matches!(value, Value::Timestamp(_))).collect()
+}
+
+/// Returns a wait until the last stored instant, if that lies in the future.
+pub(super) fn wait_for_last_instant(simulation: &Simulation<'_>) -> Option<RunStep> {
+    let last = stored_instants(&simulation.world).into_iter().filter_map(Value::millis).max()?;
+    if last > simulation.now { Some(RunStep::Wait(last - simulation.now)) } else { None }
+}
+
+/// Adds a text, or those in the fields of a record.
+pub(super) fn collect_texts<'v>(value: &'v Value, texts: &mut Vec<&'v Value>) {
+    match value {
+        Value::Text(_) => texts.push(value),
+        Value::Record(fields) => fields.iter().flatten().for_each(|field| collect_texts(field, texts)),
+        _ => {}
+    }
+}
+
+/// Lists the numbers of the row that a command addresses, each with the index of its field.
+pub(super) fn own_numbers<'w>(
+    command: &Command,
+    input: &Input,
+    world: &'w World,
+) -> impl Iterator<Item = (usize, i64)> + use<'w> {
+    let row = input.0[command.key_input].as_ref().and_then(|key| world.row(command.entity, key));
+    let fields = row.into_iter().flat_map(|row| row.fields.iter().enumerate());
+    fields.filter_map(|(index, value)| if let Some(Value::Int(number)) = value { Some((index, *number)) } else { None })
+}

@@ -1,0 +1,56 @@
+//! Each liveness rule gets a bound that is small enough to finish, and no smaller bound hides what a larger one shows.
+
+use super::{assert_rule, planned, with_items, without_solver};
+use crate::unbounded::support::{rule, shown};
+use selvedge_engine::verdict::Verdict::{Holds, Violated};
+
+/// Clients can raise `polls` for ever, so no bound with all their commands has an end.
+const REQUEST: &str = "machine Request {
+    polls: u32 = 0;
+    is_muted: Bool = false;
+    states initial Sent, final Done;
+    poll: Sent => set { polls = min(self.polls + 1, 4000000000) };
+    answer: Sent -> Done when !self.is_muted;
+    eventually ends under fair Answer: self in Done;
+    ITEMS
+}";
+
+#[test]
+fn a_counter_of_clients_does_not_leave_a_rule_undecided() {
+    let report = assert_rule(&with_items(REQUEST, &[]), "ends", Holds);
+    assert!(shown(&report).contains("holds (1 not proved)"), "{}", shown(&report));
+    assert!(shown(&report).contains("whose clients stop once"), "{}", shown(&report));
+}
+
+#[test]
+fn the_bound_of_a_rule_grows_by_commands_and_by_counting() {
+    for guard in ["", "when self.polls == 2", "when self.polls == 200"] {
+        let mute = format!("mute: Sent {guard} => set {{ is_muted = true }};");
+        assert_rule(&with_items(REQUEST, &[&mute]), "ends", Violated);
+    }
+}
+
+#[test]
+fn a_counter_of_a_fair_command_is_not_cut_off() {
+    let text = with_items(REQUEST, &[]).replace("fair Answer", "fair Poll").replace("4000000000", "50");
+    assert_rule(&text, "ends", Violated);
+}
+
+#[test]
+fn the_inputs_of_a_fair_command_matter_only_in_the_states_of_the_cycle() {
+    let text = "machine Pairing {
+        matches: Bool = false;
+        states initial Asked, Compared, final Paired;
+        compare(shown: Int, typed: Int): Asked -> Compared => set { matches = input.shown == input.typed };
+        pair: Compared -> Paired when self.matches;
+        eventually ends under fair Compare, fair Pair: self in Paired;
+        ITEMS
+    }";
+    assert_rule(&with_items(text, &[]), "ends", Violated);
+
+    // Now some input would help, and the bound may only lack it.
+    let again =
+        "compare(shown: Int, typed: Int): Compared -> Paired when input.shown % 1000003 * 7919 % 1000003 == 1234;";
+    let report = planned(&with_items(text, &[again]), &without_solver());
+    assert_ne!(rule(&report, "ends").verdict, Violated, "{}", shown(&report));
+}

@@ -1,0 +1,103 @@
+//! A check that neither holds nor is violated ends with a step, and taking it makes the check pass.
+
+use super::{HOTEL, with_items};
+use crate::commands::support::{Ran, Scratch, run_in};
+use selvedge_tests::need;
+
+const NO_SOLVER: [&str; 2] = ["--solver", "./no-solver"];
+
+/// Only Z3 proves this of a computed number.
+const UPSTAIRS: &str = "always upstairs: all g in Guest: g.room > 0;";
+
+fn computed_hotel(items: &[&str]) -> String {
+    let guarded = HOTEL.replace("came when absent", "came when absent && input.room > 0");
+    with_items(&guarded.replace("set { room }", "set { room = input.room / 2 + 1 }"), items)
+}
+
+fn check(text: &str, options: &[&str]) -> Ran {
+    let scratch = Scratch::new("next-step");
+    scratch.file("a.life", text);
+    run_in(scratch.directory(), &[&["check", "-q", "a.life"], options].concat())
+}
+
+/// Returns the pieces of code in the next step of a check that has not passed.
+#[track_caller]
+fn proposed(text: &str, options: &[&str]) -> Vec<String> {
+    let ran = check(text, options);
+    let (_, step) = ran.out.split_once("  Next: ").unwrap_or_else(|| panic!("there is no step: {}", ran.text()));
+    assert!([4, 5].contains(&ran.exit), "{}", ran.text());
+
+    let (step, _) = step.split_once("\n\n").expect("the hint follows");
+    step.split('`').skip(1).step_by(2).map(str::to_owned).collect()
+}
+
+#[track_caller]
+fn assert_passes(text: &str, options: &[&str]) {
+    let ran = check(text, options);
+    assert!(ran.exit == 0 && !ran.out.contains("Next:"), "{}", ran.text());
+}
+
+#[test]
+fn a_limit_is_dropped() {
+    let text = with_items(HOTEL, &["bound b { Guest: 3; }"]);
+    for option in ["--max-worlds", "--max-depth"] {
+        assert_eq!(proposed(&text, &[&NO_SOLVER[..], &[option, "1"]].concat()), [option]);
+    }
+    assert_passes(&text, &NO_SOLVER);
+}
+
+#[test]
+fn a_missing_solver_is_said_first_and_installed() {
+    let text = computed_hotel(&[UPSTAIRS]);
+    assert_eq!(proposed(&text, &NO_SOLVER)[0], "apt install z3");
+
+    let out = check(&text, &NO_SOLVER).out;
+    let position = |part: &str| out.find(part).unwrap_or_else(|| panic!("{part}: {out}"));
+    assert!(position("cannot run") < position("always upstairs"), "{out}");
+}
+
+#[test]
+fn a_rule_without_a_proof_gets_a_bound() {
+    need!(Z3);
+    let text = "context pairs {
+        newtype Socks(Int in 0..=1000);
+        entity Drawer { key id: Int; socks: Socks; spare: Socks; states initial final Open; }
+        command Refill(id: Int, pairs: Socks) on Drawer[id] {
+            built when absent => create, set { socks = 0, spare = input.pairs % 50 * 2 };
+            refilled otherwise => set { socks = self.spare };
+        }
+        never odd: some d in Drawer: d.socks == 77;
+        ITEMS
+    }";
+    let bound = proposed(&with_items(text, &[]), &[]).pop().expect("a bound");
+    assert_passes(&with_items(text, &[&bound]), &[]);
+    assert_eq!(proposed(&with_items(text, &[&bound]), &["--unbounded"]), ["odd", "--unbounded"]);
+}
+
+#[test]
+fn an_outcome_that_cannot_occur_is_allowed() {
+    let text = with_items(HOTEL, &[])
+        .replace("came when", "ALLOW odd when present && self.room != self.room * 1 => keep; came when");
+    let step = proposed(&text.replace("ALLOW", ""), &NO_SOLVER);
+    assert_eq!(step[0], "Enter.odd");
+    assert_passes(&text.replace("ALLOW", &step[1]), &NO_SOLVER);
+}
+
+#[test]
+fn messages_get_more_room() {
+    let text = "context post {
+        newtype Count(Int in 0..=6);
+        entity Line { key id: Int; sent: Count; got: Count; states initial final Up; }
+        event Sent { id: Int, number: Count }
+        command Send(id: Int) on Line[id] {
+            made when absent => create, set { sent = 0, got = 0 };
+            sent when self.sent < 6 => set { sent = self.sent + 1 }, emit Sent { number = self.sent + 1 };
+            done otherwise => keep;
+        }
+        command Get(id: Int, number: Count) on Line[id] from Sent { got when present => set { got = input.number }; lost otherwise => keep; }
+        eventually arrives: all l in Line: l.sent == 6 leads to l.got == 6;
+        bound b { ITEMS }
+    }";
+    let entry = proposed(&with_items(text, &[]), &NO_SOLVER).remove(0);
+    assert_passes(&with_items(text, &[&entry]), &NO_SOLVER);
+}
