@@ -54,31 +54,34 @@ impl Milestones {
     }
 
     /// Takes an outcome before anything else, and then the longest path: random runs are the least likely to have gone that way.
-    fn take<'a>(&mut self, pool: &Pool<'a>) -> Option<(FeatureKind, Rc<Path<'a>>)> {
+    fn take<'a>(&mut self, pool: &Pool<'a>) -> Option<(Feature, Rc<Path<'a>>)> {
         let priority = |feature: &&Feature| (feature.kind == FeatureKind::Cell, pool.path_to(**feature).length);
         let next = *self.waiting.iter().max_by_key(priority)?;
         let path = pool.path_to(next);
         self.waiting.retain(|feature| feature.kind != next.kind || !Rc::ptr_eq(pool.path_to(*feature), path));
-        Some((next.kind, Rc::clone(path)))
+        Some((next, Rc::clone(path)))
     }
 }
 
 impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Gives one milestone its turn. Returns false if there is none left.
     pub(super) fn vary_milestone(&mut self) -> bool {
-        let Some((kind, kept)) = self.milestones.take(&self.pool) else { return false };
+        let Some((feature, kept)) = self.milestones.take(&self.pool) else { return false };
         let work_before = self.work;
-        self.try_next_steps(&kept);
         if kept.length <= MAX_STEPS {
             let run = self.pool.run(&kept);
-            if matches!(kind, FeatureKind::Cell | FeatureKind::Number) {
+            if matches!(feature.kind, FeatureKind::Cell | FeatureKind::Number) {
                 self.try_other_inputs(&run);
                 self.try_second_rows(&run, &kept);
             } else {
                 self.try_boundaries(&run);
-                self.try_last_steps_again(&run, &kept);
+                // A better path has its own turn, and may need far fewer repeats.
+                if Rc::ptr_eq(self.pool.path_to(feature), &kept) {
+                    self.try_last_steps_again(&run, &kept);
+                }
             }
         }
+        self.try_next_steps(&kept);
 
         self.milestones.work += self.work - work_before;
         self.last_progress = self.work;
@@ -99,8 +102,11 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         for id in (0..self.runs.setting.system.commands.len()).map(CommandId) {
             self.inputs.keep_to([id].into_iter());
             let mut has_boundaries = false;
-            for _ in 0..DRAWS {
-                let Some(step) = self.next_command(&kept.end) else { continue };
+            for draw in 0..DRAWS {
+                let Some(mut step) = self.next_command(&kept.end) else { continue };
+                if draw == 0 {
+                    self.address_last_row(&mut step, kept);
+                }
                 self.take_alike(&mut kept.clone(), step.clone());
 
                 if let RunStep::Command(id, input) = step
@@ -137,6 +143,21 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let command = system.command(id);
         let row = simulation.world.rows(command.entity).find(|row| due_at(system, id, row).ok() == Some(Some(due)))?;
         if command.inputs.len() == 1 { Some(RunStep::Command(id, Input(vec![Some(row.key.clone())]))) } else { None }
+    }
+
+    /// Sends a client's command to the row that a path has addressed last, if that is of its entity. With tenants, the
+    /// other inputs could then be of another one.
+    fn address_last_row(&self, step: &mut RunStep, path: &Path<'a>) {
+        let system = self.runs.setting.system;
+        if let RunStep::Command(id, input) = step
+            && let [RunStep::Command(last_id, last_input)] = &self.pool.last_steps(path, 1)[..]
+            && let [command, last] = [*id, *last_id].map(|id| system.command(id))
+            && command.from.is_none()
+            && command.entity == last.entity
+            && system.tenant().is_none()
+        {
+            input.0[command.key_input].clone_from(&last_input.0[last.key_input]);
+        }
     }
 
     fn addresses_row(&self, simulation: &Simulation<'_>, id: CommandId, input: &Input) -> bool {

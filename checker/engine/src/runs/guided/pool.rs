@@ -13,6 +13,9 @@ const MAX_APPROACH: u128 = 20_000;
 /// The same in the guards of a command that has no outcome left to reach, such as one against an overflow.
 const MAX_IDLE_APPROACH: u128 = 100;
 
+/// The number of times that a slower approach counts all the same. Larger inputs may speed it up.
+const SLOW_APPROACHES: usize = 8;
+
 /// The number of entries of which the least used is chosen.
 const TOURNAMENT: usize = 3;
 
@@ -42,6 +45,8 @@ pub(super) struct KeptPath<'a> {
     /// The amount by which a number has to change for a comparison to get its other value; else 0.
     pub(super) distance: u128,
     uses: usize,
+    /// The number of times that the feature has come closer.
+    approaches: usize,
 }
 
 /// The value of a sighting for the pool. A later variant is worth more.
@@ -88,7 +93,8 @@ impl<'a> Pool<'a> {
         let distance = self.distance(sighting);
         let approach = kept.distance.saturating_sub(distance);
         let most = if sighting.feature.kind == FeatureKind::Guard { MAX_IDLE_APPROACH } else { MAX_APPROACH };
-        if approach > 0 && distance > 0 && distance / approach <= most {
+        let may_be_slow = sighting.feature.kind != FeatureKind::Guard && kept.approaches < SLOW_APPROACHES;
+        if approach > 0 && distance > 0 && (may_be_slow || distance / approach <= most) {
             Gain::Closer
         } else if distance <= kept.distance && length < kept.path.length {
             Gain::Shorter
@@ -105,8 +111,10 @@ impl<'a> Pool<'a> {
     /// Makes a path the one to the feature of a sighting.
     pub(super) fn keep(&mut self, sighting: Sighting, gain: Gain, path: &Rc<Path<'a>>) {
         let Sighting { feature, .. } = sighting;
-        let uses = if gain == Gain::Shorter { self.kept.get(&feature).map_or(0, |kept| kept.uses) } else { 0 };
-        let kept = KeptPath { path: Rc::clone(path), distance: self.distance(sighting), uses };
+        let earlier = self.kept.get(&feature);
+        let uses = if gain == Gain::Shorter { earlier.map_or(0, |kept| kept.uses) } else { 0 };
+        let approaches = earlier.map_or(0, |kept| kept.approaches) + usize::from(gain == Gain::Closer);
+        let kept = KeptPath { path: Rc::clone(path), distance: self.distance(sighting), uses, approaches };
         if self.kept.insert(feature, kept).is_none() {
             self.by_kind[feature.kind.index()].push(feature);
         }
