@@ -3,31 +3,43 @@
 use super::RandomRuns;
 use super::boundaries::{number_inputs, numbers_in_guards, set_number};
 use crate::simulation::{Run, RunStep};
+use selvedge_spec::interpret::Input;
+use selvedge_spec::ir::{CommandId, System};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The most variants of one run.
-const MAX_VARIANTS: usize = 32;
+const MAX_VARIANTS: usize = 16;
 
 impl RandomRuns<'_, '_> {
-    /// Lists the runs in which one input is lowered to a number in the guards of its command, earlier steps first.
+    /// Lists runs in which one input is lowered to a number in the guards of its command.
     pub(crate) fn with_lower_numbers(&self, run: &Run) -> Vec<Run> {
+        let run = self.without_idle_steps(run.clone());
+        let regular = with_largest_strides(self.setting.system, run.clone());
+        [run, regular].iter().flat_map(|run| self.lowered(run)).collect()
+    }
+
+    /// Lowers the numbers of the first different steps, one at a time, wherever that step stands.
+    fn lowered(&self, run: &Run) -> Vec<Run> {
         let system = self.setting.system;
         let constants = numbers_in_guards(system);
-        let run = self.without_idle_steps(run.clone());
+        let mut seen = BTreeSet::new();
 
         let mut variants = Vec::new();
-        for (position, step) in run.steps.iter().enumerate() {
+        for step in &run.steps {
             let RunStep::Command(id, input) = step else { continue };
+            if variants.len() >= MAX_VARIANTS || !seen.insert((id, input)) {
+                continue;
+            }
             for (index, number) in number_inputs(system.command(*id), input) {
                 for lower in constants[id.0].iter().filter(|constant| **constant < number.into()) {
                     let mut changed = input.clone();
                     set_number(system, system.command(*id), &mut changed, index, *lower);
                     let mut variant = run.clone();
-                    variant.steps[position] = RunStep::Command(*id, changed);
+                    for same in variant.steps.iter_mut().filter(|other| *other == step) {
+                        *same = RunStep::Command(*id, changed.clone());
+                    }
                     variants.push(variant);
                 }
-            }
-            if variants.len() >= MAX_VARIANTS {
-                break;
             }
         }
         variants
@@ -39,4 +51,26 @@ impl RandomRuns<'_, '_> {
         run.steps.retain(|step| simulation.take(step).is_some_and(|taken| taken.has_effect));
         run
     }
+}
+
+/// Gives each step the largest input that its command has for the same row. With strides of several sizes, a run would hardly
+/// meet a lower goal exactly.
+fn with_largest_strides(system: &System, mut run: Run) -> Run {
+    let row_of = |id: CommandId, input: &Input| (id, input.0[system.command(id).key_input].clone());
+    let mut largest: BTreeMap<_, Input> = BTreeMap::new();
+    for step in &run.steps {
+        if let RunStep::Command(id, input) = step {
+            let known = largest.entry(row_of(*id, input)).or_insert_with(|| input.clone());
+            if *input > *known {
+                known.clone_from(input);
+            }
+        }
+    }
+
+    for step in &mut run.steps {
+        if let RunStep::Command(id, input) = step {
+            *input = largest[&row_of(*id, input)].clone();
+        }
+    }
+    run
 }
