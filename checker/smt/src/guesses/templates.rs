@@ -237,7 +237,10 @@ impl<'s> Vocabulary<'s> {
             return guesses.add([condition.clone(), not(condition.clone())]);
         };
         let term = |side: &Expr| self.terms.iter().find(|term| term.expr == *side);
-        let is_computed = |side: &Expr| is_aggregate(side) || matches!(side, Expr::Arithmetic(..) | Expr::Convert(..));
+        let is_computed = |side: &Expr| {
+            is_aggregate(side)
+                || matches!(side, Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(Time::Instant(_)))
+        };
         match (term(left), term(right), &**right) {
             // The comparisons of two values are guessed anyway.
             (Some(_), Some(_), _)
