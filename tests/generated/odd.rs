@@ -17,6 +17,29 @@ mod names {
     }
 }
 
+/// Each type has the name of a variable of the expansion.
+#[allow(non_camel_case_types)]
+mod variables {
+    selvedge::lifecycle! {
+        context variables {
+            #[derive(Default)]
+            newtype left(Int);
+            newtype right(Int in 0..=9);
+            newtype inner(String in 1..=9);
+            newtype value(String);
+            newtype row0(Int);
+            newtype now(Duration in 1s..=9s);
+            type address = std::net::Ipv4Addr like "10.0.0.1", "10.0.0.2";
+            entity Pair { key id: value; left: left; right: right; inner: inner?; row0: row0?; now: now?; at: address?; states initial final Made; }
+            command Make(id: value, left: left, right: right, inner: inner, at: address) on Pair[id] {
+                made when absent && (all p in Pair: p.right != input.right) => create, set { left, right, inner, at, now = 2s };
+                more when in Made && self.right < 9 => set { right = self.right + 1, left = 3, row0 = 4 };
+                refused otherwise => keep;
+            }
+        }
+    }
+}
+
 mod nothing {
     selvedge::lifecycle! { context nothing {} }
 }
@@ -44,6 +67,19 @@ fn a_name_can_have_a_digit_after_its_underscore() {
     let (_, row) = &store.rows()[0];
     assert_eq!([&row["state"], &row["column"]], ["_2FA", "NAMES"]);
     assert_eq!(wire::from_str::<names::Column>("\"NAMES\"").expect("a variant"), names::Column::NAMES);
+}
+
+#[test]
+fn a_newtype_can_have_the_name_of_a_variable() {
+    let command = r#"{"Make":{"id":"a","left":1,"right":2,"inner":"b","at":"10.0.0.1"}}"#;
+    let mut store = variables::PairStore::new();
+    for _ in 0..2 {
+        let _ = store.execute(wire::from_str(command).expect("a command"));
+    }
+
+    let (_, row) = &store.rows()[0];
+    assert_eq!([&row["left"], &row["right"], &row["row0"]], [3, 3, 4]);
+    assert_eq!(format!("{:?}", variables::left::default()), "left(0)");
 }
 
 #[test]

@@ -78,12 +78,28 @@ fn old_values_are_not_assumed_to_fit_a_rust_type() {
 fn lint_warns_of_names_that_only_the_macro_refuses() {
     let scratch = Scratch::new("collision");
     for (members, warning) in
-        [("row: Int = 0;", "2:5: the field `row`"), ("newtype key(Int); place: key = 0;", "2:13: the type `key`")]
+        [("row: Int = 0;", "2:5: the field `row`"), ("newtype other(Int); place: other = 0;", "2:13: the type `other`")]
     {
         scratch.file("seat.life", format!("machine Seat {{\n    {members}\n    states initial final Free;\n}}\n"));
 
         let ran = run_in(scratch.directory(), &["lint", "seat.life"]);
         assert_eq!(ran.exit, 0, "{}", ran.err);
         assert!(ran.err.starts_with(&format!("warning: seat.life:{warning}")), "{}", ran.err);
+    }
+}
+
+#[test]
+fn lint_refuses_to_derive_default_for_an_enum() {
+    let scratch = Scratch::new("default");
+    let states = "states initial final Free;";
+    for text in [
+        format!("#[derive(Default)] machine Seat {{ {states} }}"),
+        format!("machine Seat {{ #[derive(Default)] enum Side {{ Left }} {states} }}"),
+        format!("context hall {{ #[derive(core::default::Default)] entity Seat {{ key id: Int; {states} }} }}"),
+    ] {
+        scratch.file("seat.life", &text);
+
+        let ran = run_in(scratch.directory(), &["lint", "seat.life"]);
+        assert!(ran.err.starts_with("error: `Default` cannot be derived for an enum"), "{text}\n{}", ran.err);
     }
 }

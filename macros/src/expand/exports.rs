@@ -5,6 +5,7 @@
 
 use crate::expand::scope::Scope;
 use crate::expand::types::rust_type::expand_aliases;
+use crate::expand::types::tuple_struct::OWN_MODULE;
 use proc_macro2::{Ident, TokenStream, TokenTree};
 use quote::{format_ident, quote};
 
@@ -17,21 +18,27 @@ pub(super) struct Module {
     unreserved: TokenStream,
     /// The items in the module of a machine's states.
     of_states: Vec<Ident>,
+    /// The paths of the newtypes that have a module of their own.
+    of_own_modules: Vec<TokenStream>,
 }
 
 impl Module {
     pub(super) fn new(items: TokenStream) -> Self {
         let mut names = Vec::new();
         let mut of_states = Vec::new();
+        let mut of_own_modules = Vec::new();
         for (name, body) in public_items(items.clone()) {
             match body {
                 Some(body) if name == "__states" => {
                     of_states.extend(public_items(body).into_iter().filter(|it| it.1.is_none()).map(|it| it.0));
                 }
+                Some(body) if name.to_string().starts_with(OWN_MODULE) => {
+                    of_own_modules.extend(public_items(body).into_iter().map(|(item, _)| quote!(#name::#item)));
+                }
                 _ => names.push(name),
             }
         }
-        Self { items, names, unreserved: TokenStream::new(), of_states }
+        Self { items, names, unreserved: TokenStream::new(), of_states, of_own_modules }
     }
 
     /// Exports an item that a macro of the runtime defines.
@@ -48,7 +55,7 @@ impl Module {
 
     /// `mod __lifecycle { items }` and `pub use self::__lifecycle::{...};`
     pub(super) fn expand(self, scope: &Scope<'_>) -> TokenStream {
-        let Self { items, mut names, mut unreserved, of_states } = self;
+        let Self { items, mut names, mut unreserved, of_states, of_own_modules } = self;
         let mut states = TokenStream::new();
         if scope.is_machine() && !of_states.is_empty() {
             let inputs: Vec<_> = scope.system.commands.iter().map(|command| scope.ident(&command.name)).collect();
@@ -79,7 +86,7 @@ impl Module {
             }
 
             #[allow(unused_imports, unreachable_pub)]
-            pub use self::__lifecycle::{#states __unreserved::*, #(#names),*};
+            pub use self::__lifecycle::{#states __unreserved::*, #(#of_own_modules,)* #(#names),*};
         }
     }
 }

@@ -31,11 +31,8 @@ const STORE_METHODS: [&str; 4] = ["new", "execute", "len", "is_empty"];
 /// Generated methods of a store for the rows of one entity. With several entities, their name follows after `_`.
 const TABLE_METHODS: [&str; 6] = ["get", "insert", "remove", "iter", "slot", "at"];
 
-/// Variables of every expansion. Rust would take them for patterns if a newtype had their name.
-const VARIABLES: [&str; 20] = [
-    "any", "command", "data", "doc", "entity", "error", "event", "f", "from", "hasher", "input", "key", "name",
-    "other", "outcome", "reply", "row", "state", "typed", "value",
-];
+/// Variables of the derived traits. Rust would take them for patterns if a newtype had their name.
+const VARIABLES: [&str; 3] = ["f", "other", "state"];
 
 /// A Rust namespace: the origin of each name, and its location if it is declared.
 struct Namespace<'a> {

@@ -26,6 +26,15 @@ impl RustAttributes {
         }
     }
 
+    /// Reports `Default` for an enum. Its derive needs a `#[default]`, which does not pass through.
+    pub(super) fn refuse_default(&mut self, cursor: &Cursor<'_>) {
+        let is_default = |path: &mut Name| path.text == "Default" || path.text.ends_with("::default::Default");
+        for path in self.derives.extract_if(.., is_default) {
+            let problem = Problem::new(Code::Syntax, path.at, "`Default` cannot be derived for an enum");
+            cursor.parser().sink.add(problem.help("remove it here, and write `impl Default` after the declaration"));
+        }
+    }
+
     /// Reports the attributes that are left.
     pub(super) fn refuse(self, cursor: &Cursor<'_>) {
         if let Some(at) = self.no_bare_moves {

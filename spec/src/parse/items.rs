@@ -115,7 +115,11 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
         }
     }
 
-    if let Some(name) = derivable_type(meant.unwrap_or(&word), context) {
+    let keyword = meant.unwrap_or(&word);
+    if matches!(keyword, "enum" | "entity") {
+        rust.refuse_default(cursor);
+    }
+    if let Some(name) = derivable_type(keyword, context) {
         rust.derive_for(&name, &mut context.extras);
     }
     rust.refuse(cursor);

@@ -1,6 +1,6 @@
 //! Constants of the declaration as Rust expressions, and the types that newtypes wrap.
 
-use crate::expand::scope::Scope;
+use crate::expand::scope::{Scope, could_be_variable};
 use proc_macro2::{Literal as Token, TokenStream};
 use quote::quote;
 use selvedge_spec::ir::{Literal, Type, TypeId, TypeKind};
@@ -51,7 +51,11 @@ pub(super) fn expand_wrapping(id: TypeId, value: &TokenStream, scope: &Scope<'_>
     if scope.is_rust_integer(id) {
         return quote!(<::core::primitive::#ident as #private::Integer>::from_int(#value));
     }
-    if def.is_built_in() { quote!(#private::time::duration(#value)) } else { quote!(#ident(#value)) }
+    if def.is_built_in() {
+        return quote!(#private::time::duration(#value));
+    }
+    // The constructor of such a type is not in scope.
+    if could_be_variable(&ident) { quote!({ #ident { 0: #value } }) } else { quote!(#ident(#value)) }
 }
 
 /// The tokens after a value of a newtype that unwrap it.

@@ -9,6 +9,7 @@ mod rust_names;
 
 pub(crate) use clock::Now;
 pub(crate) use docs::{Docs, code, docs, docs_or, list_names};
+pub(crate) use ident::could_be_variable;
 
 use ident::identifier;
 use ordered_types::ordered_types;

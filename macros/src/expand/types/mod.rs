@@ -5,6 +5,7 @@ pub(crate) mod payloads;
 mod ranged_int;
 pub(crate) mod rust_type;
 pub(crate) mod struct_field;
+pub(crate) mod tuple_struct;
 pub(crate) mod wire_form;
 
 use crate::expand::scope::{Docs, Scope, docs, docs_or, order_derives};
@@ -13,6 +14,7 @@ use quote::{ToTokens, quote};
 use selvedge_spec::internal::RustType;
 use selvedge_spec::ir::{Field, IntRange, Name, Type, TypeDef, TypeId, TypeKind};
 use struct_field::StructField;
+use tuple_struct::{FieldAccess, expand_tuple_struct};
 
 /// Expands every declared type.
 pub(crate) fn expand_types(scope: &Scope<'_>) -> TokenStream {
@@ -48,11 +50,10 @@ fn expand_newtype(id: TypeId, def: &TypeDef, base: &Type, scope: &Scope<'_>) -> 
     let display = has_display(base, scope).then(|| expand_newtype_display(&ident));
     let wire_form = wire_form::expand_newtype_form(&ident, &ty, scope);
     let declared = scope.declared_derives(&ident, scope.is_copy(base), scope.is_ordered(id));
+    let attributes = quote!(#docs #[derive(#derives, #copy #order)] #declared);
+    let item = expand_tuple_struct(&attributes, &ident, FieldAccess::Caller, &ty);
     quote! {
-        #docs
-        #[derive(#derives, #copy #order)]
-        #declared
-        pub struct #ident(pub(super) #ty);
+        #item
 
         impl #ident { #methods }
 
@@ -71,11 +72,10 @@ fn expand_limited_text(id: TypeId, def: &TypeDef, length: IntRange, scope: &Scop
     let order = scope.is_ordered(id).then(order_derives);
     let display = expand_newtype_display(&ident);
     let [low, high] = [length.low, length.high].map(Literal::i64_unsuffixed);
+    let item = expand_tuple_struct(&quote!(#docs #[derive(#derives, #order)]), &ident, FieldAccess::Expansion, &ty);
 
     quote! {
-        #docs
-        #[derive(#derives, #order)]
-        pub struct #ident(#ty);
+        #item
 
         #display
         #private::limited_text! { #ident(#ty), #low, #high }
@@ -223,14 +223,7 @@ fn expand_external_type(def: &TypeDef, path: &str, scope: &Scope<'_>) -> TokenSt
     let derives = scope.derives();
     let docs = docs(&def.docs, &format!("`{path}` of another context, as any JSON value."));
     let wire_form = wire_form::expand_newtype_form(&ident, &scope.ty(&Type::Json), scope);
-    quote! {
-        #docs
-        #[derive(#derives)]
-        pub struct #ident(
-            /// The value.
-            pub #krate::Json,
-        );
-
-        #wire_form
-    }
+    let item =
+        expand_tuple_struct(&quote!(#docs #[derive(#derives)]), &ident, FieldAccess::Public, &quote!(#krate::Json));
+    quote!(#item #wire_form)
 }

@@ -1,5 +1,6 @@
 //! Newtypes of integers and durations with a declared range.
 
+use super::tuple_struct::{FieldAccess, expand_tuple_struct};
 use crate::expand::scope::{Scope, docs, order_derives};
 use proc_macro2::{Literal, TokenStream};
 use quote::quote;
@@ -14,10 +15,10 @@ pub(super) fn expand_ranged_int(id: TypeId, def: &TypeDef, range: IntRange, scop
     let derives = scope.derives();
     let order = scope.is_ordered(id).then(order_derives);
     let methods = expand_methods(def, range, scope);
+    let attributes = quote!(#docs #[derive(#derives, ::core::marker::Copy, #order)]);
+    let item = expand_tuple_struct(&attributes, &ident, FieldAccess::Expansion, &quote!(::core::primitive::i64));
     quote! {
-        #docs
-        #[derive(#derives, ::core::marker::Copy, #order)]
-        pub struct #ident(::core::primitive::i64);
+        #item
 
         impl #ident { #methods }
 
@@ -33,10 +34,10 @@ pub(super) fn expand_ranged_duration(def: &TypeDef, range: IntRange, scope: &Sco
     let derives = scope.derives();
     let order = order_derives();
     let [low, high] = [range.low, range.high].map(Literal::i64_unsuffixed);
+    let attributes = quote!(#docs #[derive(#derives, ::core::marker::Copy, #order)]);
+    let item = expand_tuple_struct(&attributes, &ident, FieldAccess::Expansion, &quote!(::core::primitive::i64));
     quote! {
-        #docs
-        #[derive(#derives, ::core::marker::Copy, #order)]
-        pub struct #ident(::core::primitive::i64);
+        #item
 
         #private::ranged_duration! { #ident, #low, #high }
     }

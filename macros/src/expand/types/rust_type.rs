@@ -1,5 +1,6 @@
 //! The Rust types of a declaration.
 
+use super::tuple_struct::{FieldAccess, expand_tuple_struct};
 use crate::expand::scope::{Scope, docs};
 use proc_macro2::{Ident, TokenStream};
 use quote::{quote, quote_spanned};
@@ -33,10 +34,11 @@ pub(super) fn expand_wrapper(def: &TypeDef, rust: &RustType<'_>, scope: &Scope<'
     let ty = quote_spanned!(alias.span()=> super::#alias);
     let docs = docs(&def.docs, "Two values are equal if their JSON is.");
     let is_text = rust.is_comparable();
+    let stored = quote!(#private::rust_value::Stored<#ty>);
+    let item = expand_tuple_struct(&quote!(#docs), &ident, FieldAccess::Expansion, &stored);
 
     let mut tokens = quote! {
-        #docs
-        pub struct #ident(#private::rust_value::Stored<#ty>);
+        #item
 
         impl #ident {
             const FUNCTIONS: #private::rust_value::Functions<#ty> = <#ty as #private::rust_value::FieldType>::FUNCTIONS;
