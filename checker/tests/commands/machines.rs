@@ -100,6 +100,6 @@ fn lint_refuses_to_derive_default_for_an_enum() {
         scratch.file("seat.life", &text);
 
         let ran = run_in(scratch.directory(), &["lint", "seat.life"]);
-        assert!(ran.err.starts_with("error: `Default` cannot be derived for an enum"), "{text}\n{}", ran.err);
+        assert!(ran.err.starts_with("error[syntax]: `Default` cannot be derived for an enum"), "{text}\n{}", ran.err);
     }
 }
