@@ -15,6 +15,7 @@ mod migrations;
 mod mutants;
 mod outside;
 mod plan;
+mod progress;
 mod random;
 mod reports;
 mod repository;

@@ -29,6 +29,7 @@ fn each_example_is_proved_and_a_fault_in_it_is_found() {
         ("radio", "Standby => clear { channel }", "Standby"),
         ("stream", "length <= self.window", "length <= 4_000_000_000"),
         ("order", " when input.payer == self.buyer", ""),
+        ("uart", "Busy => set { rx_flag = false }", "Busy => set { rx_flag = false, tx_flag = false }"),
     ];
     for (name, right, wrong) in faults {
         let scratch = Scratch::new("machines");

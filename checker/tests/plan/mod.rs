@@ -42,7 +42,7 @@ fn with_items(text: &str, items: &[&str]) -> String {
     text.replace("ITEMS", &items.join("\n"))
 }
 
-fn without_solver() -> Options {
+pub(crate) fn without_solver() -> Options {
     let mut options = Options::default();
     options.unbounded.solver = Some("./no-solver".into());
     options

@@ -25,7 +25,7 @@ pub mod internal {
     pub use crate::ir::aggregate::Aggregate;
     pub use crate::ir::binders::{Binder, PathRoots};
     pub use crate::ir::build::{all, any, compare, compute, implies, not};
-    pub use crate::ir::command::{declared_paths, key_sources, with_built_key};
+    pub use crate::ir::command::{declared_paths, key_sources, sends_message, with_built_key};
     pub use crate::ir::constants::{constants_in, outcome_conditions, rule_conditions};
     pub use crate::ir::known_type::KnownType;
     pub use crate::ir::lifecycle::{entered_state, initial_names};

@@ -147,7 +147,10 @@ impl Cutoffs<'_, '_> {
             self.evidence.found.worlds += reached.len() as u64;
             self.evidence.found.depth = self.evidence.found.depth.max(reached.last().map_or(0, |last| last.depth));
             #[cfg(feature = "solver")]
-            if is_proof && result.is_ok() && self.setting.options.unbounded.certificate {
+            if is_proof
+                && result.as_ref().is_ok_and(|search| !search.is_cut)
+                && self.setting.options.unbounded.certificate
+            {
                 self.certify(plan, &classes, &reached);
             }
             return result;

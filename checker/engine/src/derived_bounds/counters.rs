@@ -3,12 +3,16 @@
 //! Take `edited otherwise => set { generation = self.generation + 1 }`, and a run in which `generation` is 1. The clients of
 //! the bound stop once `generation > 2`, so they can still edit twice.
 
+use crate::rules::compiled::sent_for_certain;
 use selvedge_spec::internal::places::{ValueSort, number, sort_of};
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{
-    CommandId, Comparison, Elements, EntityId, Expr, FieldId, Literal, Path, Root, Slot, Step, System, ValueExpr,
+    CommandId, Comparison, Elements, EntityId, Expr, Field, FieldId, Literal, Path, Root, Slot, Step, System, ValueExpr,
 };
 use std::collections::BTreeSet;
+
+/// A counter with fewer values is not the reason why a search has no end.
+const MANY_VALUES: i128 = 255;
 
 /// Returns the condition that a counter of some commands is more than one beyond its values in some worlds; `None` if there
 /// is no such counter.
@@ -17,6 +21,20 @@ pub(super) fn counter_beyond(system: &System, commands: &BTreeSet<CommandId>, wo
     let conditions: Vec<_> =
         counters.filter_map(|(entity, field)| field_beyond(system, entity, field, worlds)).collect();
     any_of(conditions)
+}
+
+/// Names the counters with many values of the commands that a bound cannot stop: the fair ones, timers and messages.
+pub(crate) fn endless_counters(system: &System) -> Vec<String> {
+    let counters = counters_of(system, &sent_for_certain(system)).into_iter();
+    let fields = counters.map(|(entity, field)| (system.entity(entity), system.entity(entity).field(field)));
+    let is_wide = |field: &Field| match sort_of(system, &field.ty) {
+        (ValueSort::Int, (low, high)) => high - low >= MANY_VALUES,
+        (sort, _) => sort == ValueSort::Unordered,
+    };
+    fields
+        .filter(|(_, field)| is_wide(field))
+        .map(|(entity, field)| format!("`{}.{}`", entity.name, field.name))
+        .collect()
 }
 
 /// Lists the fields of existing rows in which some commands store the result of a computation, or an edited list.

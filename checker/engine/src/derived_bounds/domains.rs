@@ -16,6 +16,7 @@ const MAX_KEYS: usize = 4;
 pub(super) struct Domains<'a> {
     system: &'a System,
     keys: Vec<BTreeSet<Value>>,
+    max_keys: usize,
     inputs: Vec<Vec<BTreeSet<Option<Value>>>>,
 }
 
@@ -26,13 +27,14 @@ pub(super) fn has_few_values(system: &System, input: &Field) -> bool {
 }
 
 impl<'a> Domains<'a> {
-    pub(super) fn new(system: &'a System) -> Self {
+    pub(super) fn new(system: &'a System, rules: &[&RunBody]) -> Self {
+        let max_keys = if rules.iter().all(|rule| is_about_one_row(system, rule)) { 1 } else { MAX_KEYS };
         let inputs = system.commands.iter().map(|command| vec![BTreeSet::new(); command.inputs.len()]).collect();
-        Self { system, keys: vec![BTreeSet::new(); system.entities.len()], inputs }
+        Self { system, keys: vec![BTreeSet::new(); system.entities.len()], max_keys, inputs }
     }
 
     pub(super) fn add_key(&mut self, entity: EntityId, key: Option<&Value>) {
-        if self.keys[entity.0].len() < MAX_KEYS {
+        if self.keys[entity.0].len() < self.max_keys {
             self.keys[entity.0].extend(key.cloned());
         }
     }

@@ -6,6 +6,7 @@ mod exhaustive;
 mod fairness;
 mod of_runs;
 
+pub(crate) use counters::endless_counters;
 pub(crate) use of_runs::{RuleBounds, bounds_of_rule, joint_bounds};
 
 use crate::declaration::Declaration;
@@ -58,6 +59,8 @@ impl BoundSketch {
 /// A bound as text, and the declaration that has it as its last.
 pub(crate) struct DerivedBound {
     pub(crate) text: String,
+    /// The part of it between the braces.
+    pub(crate) entries: String,
     /// The condition at which clients stop, which the language has no words for.
     pub(crate) clients_stop: Option<String>,
     pub(crate) declaration: Declaration,
@@ -86,7 +89,12 @@ fn with_entries(setting: &Setting<'_>, entries: &str) -> Option<DerivedBound> {
         name.push('_');
     }
     let text = format!("bound {name} {{ {entries} }}");
-    Some(DerivedBound { declaration: with_bound(setting.declaration, &text, setting.bound)?, text, clients_stop: None })
+    Some(DerivedBound {
+        declaration: with_bound(setting.declaration, &text, setting.bound)?,
+        text,
+        entries: entries.to_owned(),
+        clients_stop: None,
+    })
 }
 
 /// Returns a bound with this many rows of the entities that matter to the open rules. The analysis derives the rest.

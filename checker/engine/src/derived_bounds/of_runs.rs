@@ -15,7 +15,7 @@ use crate::runs::RandomRuns;
 use crate::simulation::{Run, RunStep};
 use fastrand::Rng;
 use selvedge_spec::internal::not;
-use selvedge_spec::interpret::{Scope, World};
+use selvedge_spec::interpret::World;
 use selvedge_spec::ir::{CommandId, Expr, Fairness, RuleBody, RunBody, System};
 use std::collections::BTreeSet;
 
@@ -53,7 +53,7 @@ impl<'a> Samples<'a> {
         let mut found = vec![Run { first: 0, steps: Vec::new() }];
         found.extend(rules.iter().filter_map(|rule| run_through(runs, rule)));
 
-        let mut domains = Domains::new(runs.setting.system);
+        let mut domains = Domains::new(runs.setting.system, &rules);
         let worlds = found.iter().flat_map(|run| add_values(runs, run, &mut domains)).collect();
         add_fair_inputs(runs, &rules, &mut domains);
         domains.fill_gaps();
@@ -142,31 +142,14 @@ fn run_through(runs: &mut RandomRuns<'_, '_>, rule: &RunBody) -> Option<Run> {
     let first_stage = &stages[..1];
 
     runs.run_at_least_once();
-    let reaching = runs.runs_to_cells().filter_map(|run| up_to(runs, run, first_stage));
+    let reaching = runs.runs_to_cells().filter_map(|run| runs.setting.up_to(run, first_stage));
     let to_premise = with_smaller_numbers(runs, reaching.min_by_key(|run| run.steps.len())?, first_stage);
     let to_premise = shortened(runs, to_premise, first_stage);
 
     let mut inputs = runs.random_inputs();
     let longer: Vec<_> = (0..RUNS_TO_GOAL).map(|_| runs.extended(to_premise.clone(), &mut inputs)).collect();
-    let to_goal = longer.iter().filter_map(|run| up_to(runs, run, &stages)).min_by_key(|run| run.steps.len());
+    let to_goal = longer.iter().filter_map(|run| runs.setting.up_to(run, &stages)).min_by_key(|run| run.steps.len());
     Some(to_goal.map_or(to_premise, |run| shortened(runs, run, &stages)))
-}
-
-/// Returns the beginning of a run in which some conditions hold one after another.
-fn up_to(runs: &RandomRuns<'_, '_>, run: &Run, stages: &[Expr]) -> Option<Run> {
-    let mut simulation = runs.setting.simulation(run.first);
-    let mut open = stages;
-    for length in 0..=run.steps.len() {
-        let scope = Scope::world(runs.setting.system, &simulation.world).at(simulation.now);
-        if scope.holds(&open[0]).unwrap_or(false) {
-            open = &open[1..];
-        }
-        if open.is_empty() {
-            return Some(Run { first: run.first, steps: run.steps[..length].to_vec() });
-        }
-        simulation.take(run.steps.get(length)?);
-    }
-    None
 }
 
 /// Shortens a long run by lowering a number at its beginning to a constant of the guards. A download of the largest size
@@ -176,13 +159,13 @@ fn with_smaller_numbers(runs: &RandomRuns<'_, '_>, run: Run, stages: &[Expr]) ->
         return run;
     }
 
-    let variants = runs.with_lower_numbers(&run).into_iter().filter_map(|variant| up_to(runs, &variant, stages));
+    let variants = runs.with_lower_numbers(&run).into_iter().filter_map(|variant| runs.setting.up_to(&variant, stages));
     let effective = variants.map(|variant| runs.without_idle_steps(variant));
     effective.min_by_key(|variant| variant.steps.len()).unwrap_or(run)
 }
 
 fn shortened(runs: &RandomRuns<'_, '_>, run: Run, stages: &[Expr]) -> Run {
-    run.shortened(|shorter| runs.evidence.stop().is_none() && up_to(runs, shorter, stages).is_some())
+    run.shortened(|shorter| runs.evidence.stop().is_none() && runs.setting.up_to(shorter, stages).is_some())
 }
 
 /// Adds the keys and the inputs of a run, and returns its worlds.

@@ -73,6 +73,15 @@ impl ExecutedPath {
         Some(steps.collect())
     }
 
+    /// Returns all steps; `None` if one has failed.
+    pub(super) fn all_steps(&self) -> Option<Vec<PathStep>> {
+        let rows = |index: usize| self.graph.rows(*self.worlds.get(index)?);
+        let step = |(index, act): (usize, &Action)| {
+            Some(PathStep { before: rows(index)?, act: *act, after: Some(rows(index + 1)?) })
+        };
+        self.path.actions.iter().enumerate().map(step).collect()
+    }
+
     /// Returns the number of actions after which a witness shows; `None` if it never does.
     fn length_to(&self, system: &System, rule: RuleId, witness: Witness) -> Option<usize> {
         if let Some(action) = witness.act {

@@ -9,7 +9,7 @@ use crate::limits::Limits;
 use crate::report::RuleReport;
 use crate::rules::{Builtin, RuleId, Ruling, TimerRule};
 use crate::simulation::{Run, RunStep};
-use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, SystemState};
+use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, PathStep, SystemState};
 use crate::step::Lockstep;
 use crate::subject::{Interpreted, Opaque};
 use crate::task::Task;
@@ -96,14 +96,7 @@ impl Evidence<'_> {
     fn record(&mut self, rule: RuleId, executed: &ExecutedPath) -> bool {
         let system = self.setting.system;
         let record = executed.graph.record(rule);
-        let steps = |witness| {
-            let mut steps = executed.steps_to(system, rule, witness)?;
-            for step in &mut steps {
-                let command = CommandIndex::new(self.commands.len() + step.act.command_index().get());
-                step.act = Action::send(command, step.act.way);
-            }
-            Some(steps)
-        };
+        let steps = |witness| Some(self.with_kept_commands(executed.steps_to(system, rule, witness)?));
         let decided = record.decided.and_then(steps);
         let meaningless = record.meaningless.and_then(steps);
         if decided.is_none() && meaningless.is_none() {
@@ -120,6 +113,15 @@ impl Evidence<'_> {
         };
         self.commands.extend_from_slice(&executed.path.commands);
         true
+    }
+
+    /// Lets steps refer to the places that their commands get when they are appended to those of the earlier paths.
+    pub(super) fn with_kept_commands(&self, mut steps: Vec<PathStep>) -> Vec<PathStep> {
+        for step in &mut steps {
+            let command = CommandIndex::new(self.commands.len() + step.act.command_index().get());
+            step.act = Action::send(command, step.act.way);
+        }
+        steps
     }
 
     fn execute(&mut self, first: &World, path: PlannedPath) -> Option<ExecutedPath> {
@@ -181,6 +183,9 @@ impl Evidence<'_> {
         self.found.event_faults.extend(graph.event_faults.iter().cloned());
         self.keep_worlds(&executed);
         self.keep_if_new(&run, &executed);
+        if is_complete {
+            self.keep_runs_to_premises(&run);
+        }
 
         let system = self.setting.system;
         let searched = system.rules.iter().enumerate().filter(|(_, rule)| searched_condition(rule).is_some());

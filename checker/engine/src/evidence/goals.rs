@@ -2,6 +2,7 @@
 
 use super::Evidence;
 use crate::report::internal::Demands;
+use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{Builtin, Kind, RuleId};
 use crate::state_graph::Cell;
 use selvedge_spec::internal::searched_condition;
@@ -22,7 +23,7 @@ pub(crate) enum PathGoal {
     Decision(usize),
 }
 
-impl Evidence<'_> {
+impl<'a> Evidence<'a> {
     /// Returns true if a path from outside the searches may decide a rule. A search that tries every value and enough
     /// rows finds the shortest path, so a rule of such a search waits for it, even if a limit has ended it.
     pub(crate) fn accepts_path(&self, rule: RuleId) -> bool {
@@ -90,7 +91,7 @@ impl Evidence<'_> {
     }
 
     /// Lists the paths that declared rules lack: a counterexample of each open rule, and without a bound also the
-    /// examples for `reach` and `hazard`, and for the premises of rules that induction proved.
+    /// examples for `reach` and `hazard`, and for the premises of rules that induction or a rank may prove.
     pub(crate) fn rule_goals(&self) -> Vec<PathGoal> {
         let mut goals = Vec::new();
         for (index, rule) in self.setting.system.rules.iter().enumerate() {
@@ -109,6 +110,9 @@ impl Evidence<'_> {
                 goals.push(PathGoal::Premise(index));
             }
         }
+        if !self.leaves_examples_to_bound() {
+            goals.extend(self.liveness_without_premise().iter().map(|rule| PathGoal::Premise(rule.index)));
+        }
         goals
     }
 
@@ -116,10 +120,18 @@ impl Evidence<'_> {
         self.found.cells.iter().any(|&(command, _, outcome)| (command, outcome) == step)
     }
 
-    /// Returns true for a liveness rule that a derived bound could still refute.
+    /// Returns true for a liveness rule that is neither proved nor refuted.
     pub(crate) fn is_open_liveness(&self, index: usize) -> bool {
         let rule = &self.setting.system.rules[index];
-        rule.kind == RuleKind::Eventually && rule.within.is_empty() && self.accepts_path(RuleId::declared(index))
+        let id = RuleId::declared(index);
+        let is_proved = self.rules[id.0].rank.is_some() && self.found.rulings[id.0].exercised > 0;
+        rule.kind == RuleKind::Eventually && rule.within.is_empty() && self.accepts_path(id) && !is_proved
+    }
+
+    /// Lists the open liveness rules that are about one row.
+    pub(crate) fn open_row_liveness(&self) -> Vec<RowLiveness<'a>> {
+        let open = (0..self.setting.system.rules.len()).filter(|index| self.is_open_liveness(*index));
+        open.filter_map(|index| RowLiveness::of(self.setting.system, index)).collect()
     }
 
     pub(crate) fn has_open_liveness(&self) -> bool {

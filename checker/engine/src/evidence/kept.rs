@@ -14,8 +14,8 @@ use crate::simulation::tenants::has_several_tenants;
 use crate::simulation::{Run, RunStep};
 use selvedge_spec::internal::{not, searched_condition};
 use selvedge_spec::interpret::{Scope, wire};
-use selvedge_spec::ir::{EntityId, Expr};
-use std::collections::BTreeSet;
+use selvedge_spec::ir::{EntityId, Expr, Rule, RuleKind};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The most problems of the file that get a note each.
 const MAX_NOTES: usize = 5;
@@ -27,6 +27,8 @@ const MAX_STEPS: usize = 1_000;
 pub(crate) struct KeptProofs {
     pub(crate) invariants: Vec<KeptInvariant>,
     pub(crate) paths: Vec<Run>,
+    /// The line and the measures of the rank for the declared rule with an index.
+    ranks: BTreeMap<usize, Numbered<Vec<String>>>,
     problems: Vec<Numbered<String>>,
     /// True once the induction has tried the invariants.
     pub(crate) is_examined: bool,
@@ -59,6 +61,12 @@ impl KeptProofs {
     pub(crate) fn lemma(&self, name: &str) -> Option<usize> {
         self.invariants.iter().position(|kept| kept.is_lemma && kept.name == name)
     }
+
+    /// Returns the measures that the file has for the declared rule with an index. A proof tries them first.
+    #[cfg(feature = "solver")]
+    pub(crate) fn rank(&self, rule: usize) -> &[String] {
+        self.ranks.get(&rule).map_or(&[], |(_, measures)| measures)
+    }
 }
 
 /// Describes each part of a declaration's proof file that cannot be read, for a caller that prints no report of a check.
@@ -85,6 +93,13 @@ impl Evidence<'_> {
                     Ok(invariant) => self.kept.invariants.push(invariant),
                     Err(problem) => file.problems.push((*line, problem)),
                 }
+            }
+        }
+
+        for (line, text) in &file.ranks {
+            match self.read_rank(text) {
+                Ok((rule, measures)) => _ = self.kept.ranks.insert(rule, (*line, measures)),
+                Err(problem) => file.problems.push((*line, problem)),
             }
         }
 
@@ -126,6 +141,16 @@ impl Evidence<'_> {
             return Err(format!("{name} is there twice"));
         }
         Ok(KeptInvariant { line, name, condition, is_lemma, is_proved: false, obstacle: None })
+    }
+
+    /// Reads ` name: state, measure, ...;`.
+    fn read_rank(&self, text: &str) -> Result<(usize, Vec<String>), String> {
+        let expected = "expected `rank name: state, measure, ...;`";
+        let (name, measures) = text.strip_suffix(';').and_then(|text| text.split_once(':')).ok_or(expected)?;
+        let is_named = |rule: &Rule| rule.name.text == name.trim() && rule.kind == RuleKind::Eventually;
+        let rule = self.setting.system.rules.iter().position(is_named);
+        let rule = rule.ok_or_else(|| format!("no `eventually` rule is called `{}`", name.trim()))?;
+        Ok((rule, measures.split(',').map(str::trim).filter(|it| *it != "state").map(str::to_owned).collect()))
     }
 
     fn read_step(&self, text: &str, run: &mut Run) -> Result<(), String> {
@@ -189,6 +214,16 @@ impl Evidence<'_> {
         if let Some(stale) = unproved.clone().find(|kept| !kept.is_lemma) {
             notes.push(format!("{path}:{} is no longer proved: `--keep-proofs` renews the file.", stale.line));
         }
+        for (rule, (line, measures)) in &self.kept.ranks {
+            let evidence = &self.rules[RuleId::declared(*rule).0];
+            let has_other_rank =
+                evidence.rank.as_ref().is_some_and(|rank| rank.iter().any(|it| !measures.contains(it)));
+            if has_other_rank || evidence.failed_induction.is_some() {
+                notes.push(format!(
+                    "{path}:{line}: this rank does not prove its rule: `--keep-proofs` renews the file."
+                ));
+            }
+        }
         notes
     }
 
@@ -235,6 +270,12 @@ impl Evidence<'_> {
             entries = old.written;
         }
         entries.extend(self.kept.inferred.iter().map(|condition| format!("inferred: {condition};")));
+        for (index, rule) in self.setting.system.rules.iter().enumerate() {
+            if let Some(rank) = &self.rules[RuleId::declared(index).0].rank {
+                let measures: String = rank.iter().map(|measure| format!(", {measure}")).collect();
+                entries.push(format!("rank {}: state{measures};", rule.name));
+            }
+        }
 
         // A late run has often passed through what the early ones reached.
         let mut covered = BTreeSet::new();

@@ -16,7 +16,7 @@
 //! | `setting` | what is fixed for a check |
 //! | `selection`, `goals` | the rules that are asked for, and the paths that are still missing |
 //! | `rule` | what is known about one rule |
-//! | `execution`, `executed_path` | execute a proposed path, and record what it shows |
+//! | `execution`, `executed_path`, `hang` | execute a proposed path, and record what it shows |
 //! | `proof_file`, `kept` | read and write the lemmas, invariants and paths that are kept between checks |
 //! | `verdicts`, `summary`, `notes` | the scope of each verdict, and the report |
 //!
@@ -25,6 +25,7 @@
 mod executed_path;
 mod execution;
 mod goals;
+mod hang;
 mod kept;
 mod notes;
 mod proof_file;
@@ -35,6 +36,7 @@ mod summary;
 mod verdicts;
 
 pub(crate) use goals::PathGoal;
+pub(crate) use hang::{Hang, HangEnd};
 pub use kept::proof_file_problems;
 pub(crate) use proof_file::ProofFile;
 pub(crate) use rule::RuleEvidence;
@@ -48,6 +50,7 @@ use crate::limits::Stop;
 use crate::options::Options;
 use crate::report::{Report, UnboundedReport};
 use crate::rules::{Kind, RuleId, Ruling, rules_of};
+use crate::simulation::Run;
 use execution::NO_PATH;
 use kept::KeptProofs;
 use selvedge_spec::interpret::{Input, World};
@@ -90,6 +93,8 @@ pub(crate) struct Evidence<'a> {
     commands: Vec<(CommandId, Input)>,
     /// Some of the worlds that executed runs have reached, each with an instant at which it existed.
     pub(crate) seen_worlds: Vec<(Arc<World>, i64)>,
+    /// For the liveness rule about one row with an index, the first run that has ended in its premise.
+    pub(crate) runs_to_premises: BTreeMap<usize, Run>,
     /// The number of random runs.
     pub(crate) run_count: usize,
     /// The limit that ended the first random runs early.
@@ -137,6 +142,7 @@ impl<'a> Evidence<'a> {
             found: nothing_explored(rules),
             commands: Vec::new(),
             seen_worlds: Vec::new(),
+            runs_to_premises: BTreeMap::new(),
             run_count: 0,
             runs_stop: None,
             bounded: None,

@@ -7,12 +7,11 @@ use crate::report::internal::proof_text;
 
 const HEADER: [&str; 2] = [
     "// Each check proves the entries of this file again. Add your own lemmas as `always name: condition;`.",
-    "// `selvedge check --keep-proofs` rewrites the entries `proved`, `inferred` and `path`, and keeps all other lines.",
+    "// `selvedge check --keep-proofs` rewrites the entries `proved`, `rank`, `inferred` and `path`, and keeps all other lines.",
 ];
 
-/// The second line of the header in the files of version 0.1.1.
-const EARLIER_HEADER: &str =
-    "// `selvedge check --keep-proofs` rewrites the entries `inferred` and `path`, and keeps all other lines.";
+/// The beginning of the second line of the header, which earlier versions have written too.
+const ANY_HEADER: &str = "// `selvedge check --keep-proofs` rewrites the entries";
 
 /// The marks of a merge that a label can follow.
 const MERGE_MARKS: [&str; 3] = ["<<<<<<<", "|||||||", ">>>>>>>"];
@@ -26,6 +25,8 @@ pub(crate) struct ProofFile {
     pub(super) claims: Vec<Numbered<String>>,
     /// The names of the rules that had a proof when the file was written.
     pub(crate) proved: Vec<String>,
+    /// The text after `rank`.
+    pub(super) ranks: Vec<Numbered<String>>,
     /// The steps of each path.
     pub(super) paths: Vec<Vec<Numbered<String>>>,
     pub(super) problems: Vec<Numbered<String>>,
@@ -67,6 +68,10 @@ impl ProofFile {
                 file.proved.push(name.trim_end_matches(';').trim().to_owned());
                 file.written.push(code.to_owned());
                 open = OpenEntry::None;
+            } else if word == "rank" && open != OpenEntry::Lemma && code.contains(':') && !code.contains('{') {
+                file.ranks.push((number, code[word.len()..].to_owned()));
+                file.written.push(code.to_owned());
+                open = OpenEntry::None;
             } else if code.starts_with("path:") {
                 file.paths.push(Vec::new());
                 file.written.push(code.to_owned());
@@ -78,7 +83,7 @@ impl ProofFile {
                 path.push((number, code.to_owned()));
                 *entry += &format!("\n    {code}");
             } else {
-                is_own = !HEADER.contains(&line.trim()) && line.trim() != EARLIER_HEADER;
+                is_own = !HEADER.contains(&line.trim()) && !line.trim().starts_with(ANY_HEADER);
             }
 
             if is_own {
@@ -104,7 +109,7 @@ impl ProofFile {
             Some((_, lemma)) if *open == OpenEntry::Lemma => *lemma += &format!(" {code}"),
             _ => {
                 self.problems
-                    .push((number, "expected `always`, `never`, `proved:`, `inferred:` or `path:`".to_owned()));
+                    .push((number, "expected `always`, `never`, `proved:`, `rank`, `inferred:` or `path:`".to_owned()));
                 return if *open == OpenEntry::Path { OpenEntry::Path } else { OpenEntry::None };
             }
         }
@@ -130,6 +135,7 @@ impl ProofFile {
             HEADER.join("\n"),
             self.own.join("\n"),
             entries_of("proved:").join("\n"),
+            entries_of("rank ").join("\n"),
             entries_of("inferred:").join("\n"),
             entries_of("path:").join("\n\n"),
         ];

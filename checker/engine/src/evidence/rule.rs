@@ -17,6 +17,8 @@ pub(crate) struct RuleEvidence {
     pub(crate) stop: Option<String>,
     /// True if induction proved the rule, which does not show whether its premise ever holds.
     pub(crate) is_inductive: bool,
+    /// The measures of the rank that has proved a liveness rule, apart from the state.
+    pub(crate) rank: Option<Vec<String>>,
     /// The reason why induction did not prove the rule.
     pub(crate) failed_induction: Option<String>,
     /// True if the inference for the rule has reached a budget.

@@ -3,12 +3,15 @@
 use crate::declaration::{CommandError, Declaration};
 use crate::options::Options;
 use crate::report::internal::{Demands, with_system};
+use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{RuleId, RuleRef};
 use crate::simulation::{MessageLogs, Run, Simulation};
 use crate::subject::{Interpreted, Opaque};
 use selvedge_spec::internal::has_list_operations;
 use selvedge_spec::internal::places::{MAX_PLACES, ValuePlaces};
+use selvedge_spec::interpret::Scope;
 use selvedge_spec::interpret::{self, Input, World};
+use selvedge_spec::ir::Expr;
 use selvedge_spec::ir::{Bound, CommandId, EntityId, Rule, System, Type, TypeKind};
 use std::sync::Arc;
 use std::time::Instant;
@@ -102,6 +105,31 @@ impl<'a> Setting<'a> {
         match id.rule() {
             RuleRef::Builtin(_) => None,
             RuleRef::Declared(index) => self.system.rules.get(index),
+        }
+    }
+
+    /// Returns the beginning of a run in which some conditions hold one after another.
+    pub(crate) fn up_to(&self, run: &Run, stages: &[Expr]) -> Option<Run> {
+        let mut simulation = self.simulation(run.first);
+        let mut open = stages;
+        for length in 0..=run.steps.len() {
+            let scope = Scope::world(self.system, &simulation.world).at(simulation.now);
+            if scope.holds(&open[0]).unwrap_or(false) {
+                open = &open[1..];
+            }
+            if open.is_empty() {
+                return Some(Run { first: run.first, steps: run.steps[..length].to_vec() });
+            }
+            simulation.take(run.steps.get(length)?);
+        }
+        None
+    }
+
+    /// Returns a rule if it is about the liveness of one row.
+    pub(crate) fn row_liveness(&self, id: RuleId) -> Option<RowLiveness<'a>> {
+        match id.rule() {
+            RuleRef::Declared(index) if index < self.system.rules.len() => RowLiveness::of(self.system, index),
+            RuleRef::Declared(_) | RuleRef::Builtin(_) => None,
         }
     }
 

@@ -6,6 +6,7 @@ use crate::limits::Stop;
 use crate::report::internal::finding_of;
 use crate::report::{Extent, Report, RuleReport};
 use crate::rules::{Kind, RuleId, rules_of};
+use crate::support::numbers::plural;
 use crate::verdict::Verdict;
 
 impl Evidence<'_> {
@@ -68,5 +69,24 @@ impl Evidence<'_> {
             _ => String::new(),
         };
         format!("{rules} for every value and any number of rows{start}.")
+    }
+
+    /// Says how far the liveness rules reach that hold, in sentences that follow the summary.
+    pub(super) fn summary_of_liveness(&self, report: &Report) -> String {
+        let holding =
+            report.rules.iter().filter(|rule| rule.kind == Kind::Eventually && rule.verdict == Verdict::Holds);
+        let (proved, sampled): (Vec<_>, Vec<_>) =
+            holding.partition(|rule| report.scope(&rule.name).is_some_and(|scope| scope.extent == Extent::Unbounded));
+
+        let mut text = String::new();
+        if !proved.is_empty() {
+            let verb = if proved.len() == 1 { "is" } else { "are" };
+            text += &format!(" {} {verb} proved for every value.", plural(proved.len(), "liveness rule"));
+        }
+        if !sampled.is_empty() && self.setting.bound.is_none() {
+            let subject = if proved.is_empty() { "Liveness is" } else { "The others are" };
+            text += &format!(" {subject} checked only within a small derived bound.");
+        }
+        text
     }
 }

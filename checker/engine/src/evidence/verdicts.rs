@@ -33,6 +33,8 @@ enum RuleForm {
     Safety,
     /// An example, or a proof that there is none.
     Reachability,
+    /// The rank or the hang that a liveness rule has.
+    Progress,
     /// A check within a bound, for this reason.
     Bounded(&'static str),
 }
@@ -72,9 +74,10 @@ impl Evidence<'_> {
     }
 
     fn form(&self, rule: RuleId) -> RuleForm {
-        let liveness = RuleForm::Bounded("liveness needs a bound, because a run can use up the values of a type");
         let declared = match rule.rule() {
-            RuleRef::Builtin(Builtin::RowsComeBack) => return liveness,
+            RuleRef::Builtin(Builtin::RowsComeBack) => {
+                return RuleForm::Bounded("liveness needs a bound, because a run can use up the values of a type");
+            }
             RuleRef::Builtin(
                 Builtin::EveryOutcomeReached
                 | Builtin::EveryMoveReached
@@ -89,7 +92,8 @@ impl Evidence<'_> {
         };
         let is_found = searched_condition(declared).is_some() && self.has_path(rule);
         match declared.kind {
-            RuleKind::Eventually => liveness,
+            RuleKind::Eventually if self.rules[rule.0].rank.is_some() || self.has_path(rule) => RuleForm::Progress,
+            RuleKind::Eventually => RuleForm::Bounded("a rank proves only `P leads to Q` about one row, and needs Z3"),
             _ if !declared.within.is_empty() && !is_found => RuleForm::Bounded("the rule names its bounds"),
             RuleKind::Always | RuleKind::Never => RuleForm::Safety,
             RuleKind::Reach | RuleKind::Hazard => RuleForm::Reachability,
@@ -195,9 +199,7 @@ impl Evidence<'_> {
         report.unbounded = Some(beyond);
         report.incomplete = self.incomplete(&report);
         report.bound_says = self.summary(&report);
-        if self.setting.bound.is_none() && liveness_rules(&report).any(|rule| rule.verdict == Verdict::Holds) {
-            report.bound_says += " Liveness is checked only within a small derived bound.";
-        }
+        report.bound_says += &self.summary_of_liveness(&report);
         report.seconds = self.setting.started.elapsed().as_secs_f64();
         judged(report)
     }
@@ -209,6 +211,10 @@ impl Evidence<'_> {
         }
         if TimerRule::of(self.setting.system, id) == Some(TimerRule::TimePasses) {
             return self.setting.bound.is_some_and(|bound| bound.delay.contains(&Some(0)));
+        }
+        if self.form(id) == RuleForm::Progress {
+            // A proof does not show that the premise ever holds.
+            return self.found.rulings[id.0].exercised == 0;
         }
         if self.setting.bound.is_none() {
             return self.setting.declared_rule(id).is_some_and(|rule| matches!(rule.body, RuleBody::Run(_)));
@@ -299,7 +305,8 @@ impl Evidence<'_> {
         {
             rule.verdict = Verdict::Incomplete;
             extent = Extent::Tried;
-            why.clone_into(&mut reason);
+            reason =
+                evidence.failed_induction.clone().filter(|_| rule.kind == Kind::Eventually).unwrap_or(why.to_owned());
         } else if rule.path.is_some() || form == RuleForm::Reachability && rule.verdict == Verdict::Holds {
             extent = Extent::Example;
             evidence.path_origin.unwrap_or_default().clone_into(&mut reason);
@@ -325,10 +332,6 @@ impl Evidence<'_> {
     }
 }
 
-fn liveness_rules(report: &Report) -> impl Iterator<Item = &RuleReport> {
-    report.rules.iter().filter(|rule| rule.kind == Kind::Eventually)
-}
-
 /// Replaces an open verdict by the one within the bound, where that says more.
 fn use_bound(
     form: RuleForm,
@@ -345,8 +348,8 @@ fn use_bound(
         _ if !holds => return,
         RuleForm::Reachability => Extent::Example,
         // The bound only had to show that the premise of a proved rule occurs.
-        RuleForm::Safety if scope.extent == Extent::Unbounded => Extent::Unbounded,
-        RuleForm::Safety => Extent::Bound,
+        RuleForm::Safety | RuleForm::Progress if scope.extent == Extent::Unbounded => Extent::Unbounded,
+        RuleForm::Safety | RuleForm::Progress => Extent::Bound,
     };
     match scope.extent {
         Extent::Example => scope.reason.clear(),

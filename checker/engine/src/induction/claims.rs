@@ -10,6 +10,7 @@ use crate::evidence::Setting;
 use crate::rules::facts::{contradiction, outside_type};
 use crate::rules::{RuleId, TimerRule};
 use selvedge_smt::encoding::formula::{Moment, TermScope};
+use selvedge_smt::encoding::row_step::RowStep;
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_spec::internal::places::ValuePlaces;
 use selvedge_spec::internal::{Aggregate, not};
@@ -79,6 +80,21 @@ impl<'a> InductiveClaim<'a> {
             ClaimBody::Types(entity) => Some(script.types(*entity, moment)),
             ClaimBody::Facts(entity) => Some(script.facts(*entity, true, moment)),
             ClaimBody::Step(_) | ClaimBody::TimersAdvance => None,
+        }
+    }
+
+    /// States what the claim says of one row by itself, before a step; `None` if that is nothing.
+    pub(super) fn assumption_for_row(&self, script: &mut SmtScript<'_>, row: &RowStep) -> Option<String> {
+        if self.subject() != Some(row.entity) {
+            return None;
+        }
+        match &self.body {
+            ClaimBody::World(Expr::Quantified { body, .. }, value) if !body.relates_rows() && !body.reads_clock() => {
+                Some(script.condition(body, *value, &row.scope(Moment::Before)))
+            }
+            ClaimBody::Types(entity) => Some(script.types_of_row(*entity, &row.key, Moment::Before)),
+            ClaimBody::Facts(entity) => Some(script.facts_of_row(*entity, &row.key, Moment::Before)),
+            ClaimBody::World(..) | ClaimBody::Step(_) | ClaimBody::TimersAdvance => None,
         }
     }
 

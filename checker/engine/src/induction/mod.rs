@@ -1,4 +1,4 @@
-//! Proves safety rules by induction with an SMT solver, and asks it for paths.
+//! Proves rules with an SMT solver, safety by induction and liveness by ranks, and asks it for paths.
 //!
 //! Take `always covered: all a in Account: a.balance >= 0`. For each outcome that changes an account, the solver is asked
 //! for a world that satisfies the rule, and a step from it that breaks the rule. If there is none, the rule is proved. If
@@ -10,6 +10,7 @@
 //! | `claims`, `proof` | the statements of an induction, and their proof |
 //! | `inference` | finds the invariants that a rule needs |
 //! | `counterexample` | shows the step at which an induction fails |
+//! | `ranks` | decides the liveness rules about one row |
 //! | `paths` | asks for short paths |
 //! | `solver`, `session`, `model` | talk to the solver; `selvedge_smt::encoding` writes the formulas |
 //! | `alone`, `condition` | the induction and single questions, for `selvedge migrate` and `selvedge diff` |
@@ -22,6 +23,7 @@ mod inference;
 mod model;
 mod paths;
 mod proof;
+mod ranks;
 mod session;
 mod solver;
 mod strategy;

@@ -7,6 +7,7 @@ use super::model::SolverModel;
 use super::session::SmtSession;
 use crate::evidence::{Evidence, PathGoal};
 use crate::rules::premise;
+use crate::rules::row_liveness::RowLiveness;
 use crate::simulation::{Run, RunStep};
 use selvedge_smt::encoding::formula::{Moment, TermScope};
 use selvedge_smt::encoding::paths::{AnyStep, MAX_ROWS};
@@ -14,10 +15,13 @@ use selvedge_smt::encoding::script::SmtScript;
 use selvedge_smt::encoding::{and, or};
 use selvedge_spec::internal::places::ValuePlaces;
 use selvedge_spec::internal::searched_condition;
-use selvedge_spec::ir::{CommandId, Effect, Expr, OutcomeId, Root, Rule, RuleBody, RuleKind, Target};
+use selvedge_spec::ir::{CommandId, Effect, Expr, OutcomeId, Root, Rule, RuleBody, RuleKind, System, Target};
 
 /// The most steps of a path.
 const MAX_STEPS: usize = 12;
+
+/// The most steps of a path with one row.
+const MAX_STEPS_OF_ROW: usize = 6;
 
 /// The most first worlds from which a path can start.
 const MAX_FIRST_WORLDS: usize = 16;
@@ -99,6 +103,31 @@ impl<'a> Prover<'_, 'a> {
         }
         Ok(())
     }
+
+    /// Looks for a short path with one row of each entity to a world that satisfies a condition.
+    pub(super) fn path_of_one_row(&self, condition: &Expr) -> Result<Option<Run>, String> {
+        let first = &self.setting.first[..1];
+        let mut script = SmtScript::small(self.setting.places, 1, first);
+        let mut session = SmtSession::start(self.setting.options, self.setting.started, QUESTION_WORK)?;
+        let start = script.start_in(first);
+
+        let mut steps = Vec::new();
+        while steps.len() < MAX_STEPS_OF_ROW && !session.is_exhausted() {
+            steps.push(script.any_step());
+            let formula = script.condition(condition, true, &TermScope::world(Moment::After));
+            let is_reached = script.implying(&formula);
+            script.advance(first);
+            if script.unsupported.is_some() {
+                break;
+            }
+
+            session.add(&mut script)?;
+            if session.check(&[is_reached], QUESTION_WORK)? == Some(true) {
+                return Ok(SolverModel::new(&mut session.solver, &mut script).run(&start, &steps));
+            }
+        }
+        Ok(None)
+    }
 }
 
 /// Returns a number of rows, up to `most`, for which the script stays small: each quantifier multiplies its size by it.
@@ -142,7 +171,7 @@ fn reaches(script: &mut SmtScript<'_>, goal: PathGoal, step: &AnyStep) -> String
     let system = script.places.system;
     let rule = match goal {
         PathGoal::Decision(rule) => Some(system.rules[rule].clone()),
-        PathGoal::Premise(rule) => Some(premise_as_rule(&system.rules[rule])),
+        PathGoal::Premise(rule) => Some(premise_as_rule(system, rule)),
         PathGoal::Outcome(..) | PathGoal::Cell(_) | PathGoal::Move(..) => None,
     };
     if let Some(Rule { body: RuleBody::World(condition), kind, .. }) = &rule {
@@ -189,9 +218,14 @@ fn covers(
     Some(script.condition(&condition, true, scope))
 }
 
-/// Returns the rule that asks for an example of a safety rule's premise.
-fn premise_as_rule(rule: &Rule) -> Rule {
+/// Returns the rule that asks for an example of the premise of the one with an index.
+fn premise_as_rule(system: &System, index: usize) -> Rule {
+    let rule = &system.rules[index];
     let mut example = Rule { kind: RuleKind::Reach, ..rule.clone() };
+    if let Some(liveness) = RowLiveness::of(system, index) {
+        return Rule { body: RuleBody::World(liveness.premise_of_some_row()), ..example };
+    }
+
     let holds = rule.kind == RuleKind::Always;
     match &mut example.body {
         RuleBody::World(condition) => *condition = premise(condition, holds),

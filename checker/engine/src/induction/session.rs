@@ -47,10 +47,7 @@ impl<'a> SmtSession<'a> {
 
     /// Sends commands that have no answer.
     pub(super) fn execute(&mut self, commands: &str) -> Result<(), String> {
-        match self.solver.send(commands)?.first() {
-            Some(answer) => Err(format!("the solver answered `{answer}`")),
-            None => Ok(()),
-        }
+        self.solver.execute(commands)
     }
 
     /// Sends what a script has gained since the last time.

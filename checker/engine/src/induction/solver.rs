@@ -187,6 +187,14 @@ impl<'a> SmtSolver<'a> {
         if lines.len() == terms.len() { lines.iter().map(number).collect() } else { None }
     }
 
+    /// Sends commands that have no answer.
+    pub(super) fn execute(&mut self, commands: &str) -> Result<(), String> {
+        match self.send(commands)?.first() {
+            Some(answer) => Err(format!("the solver answered `{answer}`")),
+            None => Ok(()),
+        }
+    }
+
     /// Sends commands, and returns the lines that the solver prints for them.
     pub(super) fn send(&mut self, commands: &str) -> Result<Vec<String>, String> {
         self.check_limits()?;

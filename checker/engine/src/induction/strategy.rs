@@ -25,6 +25,8 @@ pub(crate) enum SolverTask {
     WideInference,
     PathsToOutcomes,
     PathsForRules,
+    /// Proves the liveness rules about one row, or seeks their hangs.
+    Ranks,
 }
 
 /// An induction that has run, and to which inference can add.
@@ -49,6 +51,10 @@ impl<'a> Prover<'_, 'a> {
                 SolverTask::Induction if reason.starts_with(CANNOT_RUN) => {
                     self.evidence.note_missing_solver(format!("Induction proved nothing: {reason}."));
                 }
+                SolverTask::Ranks if reason.starts_with(CANNOT_RUN) => {
+                    self.evidence.note_missing_solver(format!("No liveness rule was proved: {reason}."));
+                }
+                SolverTask::Ranks => self.evidence.note(format!("The proofs of liveness ended early: {reason}.")),
                 SolverTask::Induction => self.evidence.note(format!("Induction proved nothing: {reason}.")),
                 _ => self.evidence.note(format!("The search for invariants and paths ended early: {reason}.")),
             }
@@ -63,6 +69,17 @@ impl<'a> Prover<'_, 'a> {
         let any = &|_| true;
         match (task, induction) {
             (SolverTask::Induction, induction) => *induction = Some(self.start_with_induction()?),
+            (SolverTask::Ranks, induction) => {
+                let state = match induction {
+                    Some(state) => state,
+                    None => induction.insert(self.start_with_induction()?),
+                };
+                for rule in self.evidence.open_row_liveness() {
+                    if !self.evidence.fails_fast() {
+                        self.decide_liveness(rule, &state.proved)?;
+                    }
+                }
+            }
             (SolverTask::PathsToOutcomes, _) => self.find_paths(Evidence::coverage_goals)?,
             (SolverTask::PathsForRules, _) => self.find_paths(Evidence::rule_goals)?,
             (SolverTask::FailingSteps, Some(state)) => _ = self.explain(state),

@@ -8,9 +8,10 @@
 use crate::liveness::components::Components;
 use crate::liveness::graph::{GraphStep, ProductGraph};
 use crate::liveness::obligations::Recurrence;
+use crate::rules::row_liveness::covers;
 use selvedge_spec::interpret::internal::{has_transactions, is_in_transaction};
 use selvedge_spec::interpret::{Input, Value, is_repeat};
-use selvedge_spec::ir::{Command, CommandId, EntityId, Fairness, OutcomeId, System};
+use selvedge_spec::ir::{Command, CommandId, EntityId, Fairness, System};
 use std::collections::BTreeMap;
 
 /// The fairness constraints of one rule: one for each declared assumption and each row.
@@ -111,11 +112,6 @@ impl<'a> FairnessConstraints<'a> {
         enabled.extend(self.recurrences.iter().map(|pair| pair[world as usize].is_request));
         enabled
     }
-}
-
-/// Returns true if an assumption names a command, either with this outcome or with none.
-fn covers(assumption: &Fairness, command: CommandId, outcome: OutcomeId) -> bool {
-    assumption.commands().any(|(fair, named)| fair == command && (named.is_none() || named == Some(outcome)))
 }
 
 /// The status of one constraint on a cycle. More worlds and steps can only raise it.

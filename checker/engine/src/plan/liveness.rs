@@ -6,8 +6,11 @@
 use super::budget::{BoundBudget, FOR_GROWTH, FOR_LIVENESS, FOR_PATHS};
 use super::derived::{MAY_LACK_INPUT, limited_engine};
 use super::run::PlanRun;
-use crate::derived_bounds::{BoundSketch, DerivedBound, RuleBounds, bounds_of_rule, joint_bounds, take_paths};
+use crate::derived_bounds::{
+    BoundSketch, DerivedBound, RuleBounds, bounds_of_rule, endless_counters, joint_bounds, take_paths,
+};
 use crate::evidence::Evidence;
+use crate::limits::Stop;
 use crate::report::internal::with_rules;
 use crate::report::{Report, RuleReport};
 use crate::rules::Kind;
@@ -17,6 +20,9 @@ use selvedge_spec::ir::{Rule, RuleBody};
 
 /// A bound with second rows is tried only if the budget leaves room for this many times the worlds of the one without.
 const WIDER_FACTOR: usize = 100;
+
+/// The words before the counters in the reason for an undecided rule.
+pub(super) const KEPT_GROWING: &str = ", since the fair commands keep changing ";
 
 /// A derived bound, and the report on it.
 struct SearchedBound {
@@ -35,6 +41,19 @@ impl SearchedBound {
 
     fn is_complete(&self) -> bool {
         self.report.incomplete.is_none()
+    }
+
+    /// Adds to the result of a rule the values for which it has held, or the counters that have kept it undecided.
+    fn explained(&self, rule: &RuleReport) -> RuleReport {
+        let counters = endless_counters(self.bound.declaration.system.as_declared());
+        let detail = match rule.verdict {
+            Verdict::Holds => format!("checked only for `{}`", self.bound.entries),
+            Verdict::Incomplete if rule.detail.contains(Stop::Worlds.reason()) && !counters.is_empty() => {
+                format!("{}{KEPT_GROWING}{}", rule.detail, counters.join(" or "))
+            }
+            _ => return rule.clone(),
+        };
+        RuleReport { detail, ..rule.clone() }
     }
 
     /// Describes the bound after a title.
@@ -59,13 +78,18 @@ impl PlanRun<'_> {
 
         for (index, rule) in runs.setting.system.rules.iter().enumerate() {
             let Some(result) = report.rules.iter_mut().find(|it| it.name == rule.name.text) else { continue };
-            if joint.is_complete() || has_failed(result) || !runs.evidence.is_open_liveness(index) {
+            if !runs.evidence.is_open_liveness(index) {
+                continue;
+            }
+            let is_settled = joint.is_complete() || has_failed(result);
+            *result = joint.explained(result);
+            if is_settled {
                 continue;
             }
             if let Some(own) = self.search_growing_bounds(runs, rule)
                 && let Some(own_result) = own.results().next()
             {
-                result.clone_from(own_result);
+                *result = own.explained(own_result);
                 notes.push(own.note(&format!("The derived bound for `{}`", rule.name)));
             }
         }

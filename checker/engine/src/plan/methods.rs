@@ -6,6 +6,7 @@ use crate::evidence::Evidence;
 #[cfg(feature = "solver")]
 use crate::induction::{Prover, ProverState, SolverTask};
 use crate::progress::Stage;
+use crate::rules::RuleId;
 use crate::runs::{RandomRuns, RunCorpus, one_sided_rules};
 
 /// The evidence of one check, and the state of each method. Only the plan knows them all.
@@ -53,6 +54,7 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::KeptPaths => !evidence.kept.paths.is_empty(),
             ProofMethod::GuidedSearch | ProofMethod::LongerSearch => lacks_path,
             ProofMethod::RandomRuns => lacks_path || evidence.reason_for_runs.is_some(),
+            ProofMethod::Progress => !evidence.open_row_liveness().is_empty(),
             ProofMethod::SmallBounds => lacks_path || evidence.has_open_liveness(),
             ProofMethod::OneRow => evidence.has_open_rule() && !self.is_one_row_visited,
             ProofMethod::NarrowInference => evidence.has_open_rule() && !evidence.has_searches,
@@ -80,7 +82,20 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::LongerSearch => self.runs().search_guided_longer(),
             ProofMethod::RandomRuns => self.runs().run_randomly(),
             ProofMethod::SkippedSteps => self.runs().try_skipped_steps(),
+            ProofMethod::Progress => self.decide_liveness(),
             _ => self.use_solver(method),
+        }
+    }
+
+    fn decide_liveness(&mut self) {
+        self.use_solver(ProofMethod::Progress);
+
+        // The search for hangs finds most without the solver's help.
+        for rule in self.evidence.open_row_liveness() {
+            let evidence = &self.evidence.rules[RuleId::declared(rule.index).0];
+            if evidence.rank.is_none() && evidence.failed_induction.is_none() {
+                self.runs().seek_hang(rule, None, &[]);
+            }
         }
     }
 
@@ -103,6 +118,7 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::WideInference => SolverTask::WideInference,
             ProofMethod::PathsToOutcomes => SolverTask::PathsToOutcomes,
             ProofMethod::PathsForRules => SolverTask::PathsForRules,
+            ProofMethod::Progress => SolverTask::Ranks,
             _ => return,
         };
         Prover::new(self.evidence, &mut self.corpus, &mut self.prover).carry_out(task);

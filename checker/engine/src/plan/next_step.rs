@@ -1,9 +1,11 @@
 //! The one thing to do after a check that is neither passed nor failed for good. The first cause that applies gives it.
 
+use super::liveness::KEPT_GROWING;
 use crate::limits::{Limits, Stop};
 use crate::options::Options;
 use crate::report::internal::{Omissions, open_rules, proof_path};
 use crate::report::{Extent, Report, RuleReport};
+use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{Builtin, Kind};
 use crate::verdict::Verdict;
 use selvedge_spec::ir::Inbox;
@@ -18,6 +20,7 @@ pub(super) fn add_next_step(report: &mut Report, options: &Options, is_empty_bou
         .or_else(|| raise_capacity(report))
         .or_else(|| install_solver(report))
         .or_else(|| do_without_proof(report, options, is_empty_bound_small))
+        .or_else(|| give_up_rank(report))
         .or_else(|| allow_outcome(report))
         .or_else(|| decide_rule(report))
         .or_else(|| Some("check again with `--verbose`, which has the grounds of each verdict".to_owned()));
@@ -63,13 +66,24 @@ fn raise_capacity(report: &Report) -> Option<String> {
 
 fn install_solver(report: &Report) -> Option<String> {
     Omissions::of(report).missing_solver.as_ref()?;
-    unproved_rule(report)?;
+    if unproved_rule(report).is_none() && !report.rules.iter().any(|rule| lacks_rank(report, rule)) {
+        return None;
+    }
     let step = if cfg!(feature = "solver") {
         "install Z3 with `apt install z3` or `brew install z3`"
     } else {
         "write `features = [\"solver\"]` at the dependency `selvedge-engine`"
     };
     Some(step.to_owned())
+}
+
+/// Returns true for a liveness rule that a rank might prove, and that keeps the check from passing.
+fn lacks_rank(report: &Report, rule: &RuleReport) -> bool {
+    let system = report.declaration.system.as_declared();
+    let index = system.rules.iter().position(|declared| declared.name.text == rule.name);
+    let is_demanded =
+        rule.verdict == Verdict::Incomplete || Omissions::of(report).with_kept_proofs.contains(&rule.name);
+    is_demanded && index.is_some_and(|index| RowLiveness::of(system, index).is_some())
 }
 
 /// Returns a safety rule that has neither a proof nor a counterexample.
@@ -106,6 +120,18 @@ fn do_without_proof(report: &Report, options: &Options, is_empty_bound_small: bo
     Some(format!("{lemma}; or, to go on without that proof, {otherwise}"))
 }
 
+/// Advises on a liveness rule that the proof file lists as proved, and that now holds only within a bound.
+fn give_up_rank(report: &Report) -> Option<String> {
+    let open = open_rules(report);
+    let has_lost_rank = |rule: &&RuleReport| {
+        rule.verdict == Verdict::Holds && open.contains(&rule.name.as_str()) && lacks_rank(report, rule)
+    };
+    let name = &report.rules.iter().find(has_lost_rank)?.name;
+    Some(format!(
+        "look for a run that breaks `{name}`; or, to go on without that proof, check once with `--keep-proofs`"
+    ))
+}
+
 fn allow_outcome(report: &Report) -> Option<String> {
     let coverage = &report.coverage;
     let is_unmet =
@@ -127,6 +153,12 @@ fn allow_outcome(report: &Report) -> Option<String> {
 /// Advises on a declared rule whose premise no path has reached, or that no bound has decided.
 fn decide_rule(report: &Report) -> Option<String> {
     let rule = report.rules.iter().find(|rule| rule.kind != Kind::Builtin && rule.verdict != Verdict::Holds)?;
+    if let Some((_, counters)) = rule.detail.split_once(KEPT_GROWING) {
+        return Some(format!(
+            "give {counters} a type with few values, such as `newtype Few(Int in 0..=15);`, and lower its limits"
+        ));
+    }
+
     let name = &rule.name;
     Some(match rule.kind {
         Kind::Eventually if rule.detail.contains(Stop::Worlds.reason()) => {

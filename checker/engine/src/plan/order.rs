@@ -18,6 +18,8 @@ pub(super) enum ProofMethod {
     GuidedSearch,
     /// The same once more, without the rules that have been proved since.
     LongerSearch,
+    /// A rank or a hang for each liveness rule about one row.
+    Progress,
     /// Searches with one row and more, and with the values that the analysis derives from the constants.
     SmallBounds,
     /// A longer search with one row, if that is a proof.
@@ -37,7 +39,7 @@ pub(super) enum ProofMethod {
 
 impl ProofMethod {
     /// All methods, the cheapest first.
-    const ALL: [Self; 19] = [
+    const ALL: [Self; 20] = [
         Self::Cutoffs,
         Self::ShortCutoffs,
         // It precedes the runs, so that a limit which ends them leaves its proofs.
@@ -45,6 +47,7 @@ impl ProofMethod {
         Self::KeptPaths,
         Self::RandomRuns,
         Self::GuidedSearch,
+        Self::Progress,
         Self::SmallBounds,
         // A limit that ends the inference then leaves something to act on.
         Self::FailingSteps,
@@ -81,6 +84,7 @@ impl ProofMethod {
             Self::KeptPaths => "kept paths",
             Self::RandomRuns | Self::SkippedSteps => "random runs",
             Self::GuidedSearch | Self::LongerSearch => "guided search",
+            Self::Progress => "ranks and hangs",
             Self::SmallBounds | Self::OneRow => "derived bound",
             Self::NarrowInference | Self::PlainInference | Self::WideInference => "inference",
             Self::PathsToOutcomes | Self::PathsForRules => "paths from Z3",

@@ -327,9 +327,9 @@ fn bounds_can_add(report: &Report, rule: &RuleInfo, has_one_start: bool) -> bool
     }
 }
 
-/// Lists the declared safety rules that hold for every value and any number of rows.
+/// Lists the declared rules that hold for every value and any number of rows.
 fn proved_rules(report: &Report) -> impl Iterator<Item = &str> {
-    let safety = report.rules.iter().filter(|rule| matches!(rule.kind, Kind::Always | Kind::Never));
-    let names = safety.map(|rule| rule.name.as_str());
+    let claims = report.rules.iter().filter(|rule| matches!(rule.kind, Kind::Always | Kind::Never | Kind::Eventually));
+    let names = claims.map(|rule| rule.name.as_str());
     names.filter(|name| report.scope(name).is_some_and(|scope| scope.extent == Extent::Unbounded))
 }

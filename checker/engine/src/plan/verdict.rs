@@ -34,7 +34,7 @@ impl PlanRun<'_> {
         if self.is_whole
             && let Ok(file) = ProofFile::of(self.declaration)
         {
-            demand_kept_proofs(file.proved, &mut report);
+            demand_kept_proofs(&file.proved, &mut report);
         }
 
         if !reports.others.is_empty() || !reports.proofs.is_empty() {
@@ -126,7 +126,8 @@ fn states_scope(MethodResult { result, scope, .. }: &MethodResult) -> bool {
 }
 
 /// Lets a rule that the proof file lists as proved fail the check without a proof.
-fn demand_kept_proofs(proved: Vec<String>, report: &mut Report) {
+fn demand_kept_proofs(proved: &[String], report: &mut Report) {
+    Omissions::of_mut(report).with_kept_proofs = proved.to_vec();
     let lost: Vec<_> = open_rules(report).into_iter().filter(|name| proved.iter().any(|it| it == name)).collect();
     if !lost.is_empty() {
         let text = format!(
@@ -136,7 +137,6 @@ fn demand_kept_proofs(proved: Vec<String>, report: &mut Report) {
         );
         note(report, text);
     }
-    Omissions::of_mut(report).with_kept_proofs = proved;
 }
 
 /// Replaces the verdict and the scope of a rule, or adds them in the order of the rules.

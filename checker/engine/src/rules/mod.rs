@@ -6,6 +6,7 @@ pub mod facts;
 mod observed_step;
 mod premise;
 mod rebuild;
+pub(crate) mod row_liveness;
 mod ruling;
 mod step_rules;
 pub(crate) mod time_assumptions;

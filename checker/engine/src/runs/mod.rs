@@ -5,6 +5,7 @@
 //! |---|---|
 //! | `inputs`, `boundaries`, `stored`, `text_lengths` | draw commands |
 //! | `guided` | makes further paths from those that have shown something new |
+//! | `hangs` | seeks a fair run in which one row waits forever |
 //! | `aimed` | runs towards the command that a mutant has changed |
 //! | `shrinking` | makes a long run shorter by other numbers |
 //! | `skipped_steps` | try the rules over steps where they do not apply |
@@ -16,6 +17,7 @@ pub(crate) mod alone;
 mod boundaries;
 pub(crate) mod comparison;
 mod guided;
+mod hangs;
 mod inputs;
 mod shrinking;
 mod skipped_steps;
@@ -23,6 +25,8 @@ mod stored;
 mod text_lengths;
 
 pub(crate) use boundaries::constants_of;
+#[cfg(feature = "solver")]
+pub(crate) use hangs::HangSolver;
 pub(crate) use skipped_steps::one_sided_rules;
 
 use crate::declaration::{CommandError, Declaration};
@@ -99,9 +103,9 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         Self { setting: evidence.setting, evidence, corpus }
     }
 
-    /// Lists runs whose last steps together reach every cell that any run has.
+    /// Lists runs whose last steps together reach every cell, and every premise of liveness, that any run has.
     pub(crate) fn runs_to_cells(&self) -> impl Iterator<Item = &Run> {
-        self.corpus.shortest.iter().chain(&self.corpus.beginnings)
+        self.corpus.shortest.iter().chain(&self.corpus.beginnings).chain(self.evidence.runs_to_premises.values())
     }
 
     /// Executes the first runs, unless that has happened or nothing needs them.

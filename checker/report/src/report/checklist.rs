@@ -63,10 +63,7 @@ impl Report {
     pub(super) fn gaps(&self) -> Option<String> {
         let mut gaps = Vec::from_iter(self.checklist().gaps());
 
-        // Without this, the word "unbounded" in the headline would seem to cover the liveness rules.
-        let is_sampled =
-            |rule: &RuleReport| self.has_no_bound() && rule.kind == Kind::Eventually && rule.verdict == Verdict::Holds;
-        let is_unproved = |rule: &&RuleReport| self.lacks_proof(rule) && !self.needs_proof(rule) || is_sampled(rule);
+        let is_unproved = |rule: &&RuleReport| self.lacks_proof(rule) && !self.needs_proof(rule);
         let unproved = self.rules.iter().filter(is_unproved).count();
         if unproved > 0 {
             gaps.push(format!("{unproved} not proved"));
@@ -82,20 +79,29 @@ impl Report {
         if gaps.is_empty() { None } else { Some(gaps.join(", ")) }
     }
 
-    /// Returns true for a safety rule that claims all worlds, and has held only in some.
+    /// Returns true for a rule that claims all worlds, and has held only in some. Most forms of liveness have no proofs, so a
+    /// declared bound is enough for them, unless the proof file says otherwise.
     pub(super) fn lacks_proof(&self, rule: &RuleReport) -> bool {
-        matches!(rule.kind, Kind::Always | Kind::Never)
-            && rule.verdict != Verdict::Violated
+        let could_have_proof = match rule.kind {
+            Kind::Always | Kind::Never => rule.verdict != Verdict::Violated,
+            Kind::Eventually => rule.verdict == Verdict::Holds && (self.has_no_bound() || self.had_proof(rule)),
+            _ => false,
+        };
+        could_have_proof
             && self.declared(rule).is_some_and(|declared| declared.within.is_empty())
             && self.scope(&rule.name).is_some_and(|scope| matches!(scope.extent, Extent::Bound | Extent::Tried))
     }
 
-    /// Returns true if a safety rule fails the check without a proof. A check with a bound has to establish only that
-    /// bound, and the proofs that its proof file lists.
+    /// Returns true if a rule fails the check without a proof. Of liveness, and in a check with a bound, only the proofs that
+    /// the proof file lists are demanded.
     fn needs_proof(&self, rule: &RuleReport) -> bool {
-        let omissions = &self.declaration.omissions;
-        (self.has_no_bound() && !omissions.with_too_few_values.contains(&rule.name))
-            || omissions.with_kept_proofs.contains(&rule.name)
+        let is_excused =
+            rule.kind == Kind::Eventually || self.declaration.omissions.with_too_few_values.contains(&rule.name);
+        (self.has_no_bound() && !is_excused) || self.had_proof(rule)
+    }
+
+    fn had_proof(&self, rule: &RuleReport) -> bool {
+        self.declaration.omissions.with_kept_proofs.contains(&rule.name)
     }
 
     pub(super) fn is_unselected(&self, rule: &str) -> bool {

@@ -10,6 +10,7 @@ pub mod formula;
 pub mod lists;
 pub mod paths;
 pub mod records;
+pub mod row_step;
 pub mod rows;
 pub mod script;
 pub mod step;

@@ -23,16 +23,19 @@ impl SmtScript<'_> {
     ///
     /// This restricts absent values too. It excludes no real world: nothing reads them, and no range is empty.
     pub fn types(&mut self, entity: EntityId, moment: Moment) -> String {
-        self.quantify(entity, Quantifier::All, moment, &|script, key| {
-            let row = RowTerm { entity, key, moment };
-            let states = script.places.system.entity(entity).states.len() as i128;
-            let mut parts = vec![between(&script.of_row(row, RowFunction::State), (0, states - 1))];
-            for place in script.places.entities[entity.0].iter() {
-                let value = script.of_row(row, RowFunction::At(place));
-                parts.push(script.typed(place, &value));
-            }
-            and(&parts)
-        })
+        self.quantify(entity, Quantifier::All, moment, &|script, key| script.types_of_row(entity, key, moment))
+    }
+
+    /// States the same of one row.
+    pub fn types_of_row(&mut self, entity: EntityId, key: &str, moment: Moment) -> String {
+        let row = RowTerm { entity, key, moment };
+        let states = self.places.system.entity(entity).states.len() as i128;
+        let mut parts = vec![between(&self.of_row(row, RowFunction::State), (0, states - 1))];
+        for place in self.places.entities[entity.0].iter() {
+            let value = self.of_row(row, RowFunction::At(place));
+            parts.push(self.typed(place, &value));
+        }
+        and(&parts)
     }
 
     /// States that after the step some row has a key or a value outside its type. A state is always a declared one,
@@ -58,18 +61,23 @@ impl SmtScript<'_> {
 
     /// States that all rows of an entity satisfy the facts of their states, or that one does not.
     pub fn facts(&mut self, entity: EntityId, value: bool, moment: Moment) -> String {
-        let first = self.places.field(entity, FieldId(0));
         self.quantify(entity, Quantifier::of_universal(value), moment, &|script, key| {
-            let row = RowTerm { entity, key, moment };
-            let state = script.of_row(row, RowFunction::State);
-            let mut cases = Vec::new();
-            for (index, facts) in script.places.system.entity(entity).facts.iter().enumerate() {
-                if let Some(facts) = facts {
-                    cases.push(and(&[format!("(= {state} {index})"), script.fields(row, first, &facts.fields)]));
-                }
-            }
-            has_value(or(&cases), value)
+            has_value(script.facts_of_row(entity, key, moment), value)
         })
+    }
+
+    /// States that one row satisfies the facts of its state.
+    pub fn facts_of_row(&mut self, entity: EntityId, key: &str, moment: Moment) -> String {
+        let first = self.places.field(entity, FieldId(0));
+        let row = RowTerm { entity, key, moment };
+        let state = self.of_row(row, RowFunction::State);
+        let mut cases = Vec::new();
+        for (index, facts) in self.places.system.entity(entity).facts.iter().enumerate() {
+            if let Some(facts) = facts {
+                cases.push(and(&[format!("(= {state} {index})"), self.fields(row, first, &facts.fields)]));
+            }
+        }
+        or(&cases)
     }
 
     fn fields(&mut self, row: RowTerm<'_>, first: PlaceId, facts: &[Fact]) -> String {

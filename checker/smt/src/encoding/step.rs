@@ -16,7 +16,7 @@ use selvedge_spec::ir::{
 pub(crate) struct EncodedChange {
     answer: (CommandId, OutcomeId),
     pub entity: EntityId,
-    selects: String,
+    pub selects: String,
     /// True if it changes one row, whose key is named.
     pub is_named: bool,
     pub writes: Vec<(RowFunction, String)>,

@@ -1,4 +1,4 @@
-//! Finds the linear equations that some numbers satisfy in all observed worlds.
+//! Finds the linear equations and the congruences that some numbers satisfy in all observed worlds.
 //!
 //! Each observation is a vector of these numbers, and the equations are the null space of the vectors. So no template
 //! limits their factors or the number of their terms.
@@ -10,6 +10,7 @@ use super::terms::{Aggregate, RowValue, add_new, compare, flags_of, int, is_aggr
 use selvedge_spec::internal::{compute, sort_by_key};
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, Root, System};
+use std::collections::BTreeSet;
 
 /// The most numbers among which one search looks for equations.
 const MAX_COLUMNS: usize = 48;
@@ -78,6 +79,34 @@ pub fn guess_for_rows(
             guesses.add(equations(own, columns, states));
         }
     }
+
+    for term in own.numbers().filter(|term| is_wanted(&term.expr)) {
+        let values = |scopes: &[Scope<'_>]| -> BTreeSet<_> {
+            scopes.iter().filter_map(|it| it.number(&term.expr).ok()).collect()
+        };
+        let groups: Vec<_> = states.iter().map(|scopes| values(scopes)).collect();
+        let all = groups.iter().flatten().copied().collect();
+        guesses.add([&all].into_iter().chain(&groups).filter_map(|values| congruence(&term.expr, values)));
+    }
+}
+
+/// Guesses that a number keeps the remainder that its values share: 0, 256 and 768 suggest `a.offset % 256 == 0`.
+pub(crate) fn congruence(number: &Expr, values: &BTreeSet<i64>) -> Option<Expr> {
+    let first = *values.first()?;
+    let distances = values.iter().map(|value| i128::from(*value) - i128::from(first));
+    let modulus = i64::try_from(distances.fold(0, greatest_common_divisor)).ok()?;
+    // Any two values share a remainder.
+    if values.len() < 3 || !(2..=MAX_FACTOR).contains(&modulus) {
+        return None;
+    }
+
+    let remainder = compute(Arithmetic::Rem, number.clone(), int(modulus));
+    Some(compare(Comparison::Eq, &remainder, &int(first.rem_euclid(modulus))))
+}
+
+/// Neither number may be negative.
+fn greatest_common_divisor(one: i128, other: i128) -> i128 {
+    if other == 0 { one } else { greatest_common_divisor(other, one % other) }
 }
 
 /// Guesses equations between the counts and sums over whole entities.
@@ -157,10 +186,7 @@ fn combine(one: &[i128], a: i128, other: &[i128], b: i128) -> Option<Vec<i128>> 
     let entries: Vec<i128> = entries.collect::<Option<_>>()?;
     let mut divisor = 0;
     for entry in &entries {
-        let mut rest = entry.checked_abs()?;
-        while rest != 0 {
-            (divisor, rest) = (rest, divisor % rest);
-        }
+        divisor = greatest_common_divisor(divisor, entry.checked_abs()?);
     }
     Some(entries.iter().map(|entry| entry / divisor.max(1)).collect())
 }

@@ -96,6 +96,7 @@ impl Restatement {
                 }
             }
         }
+        viewpoints.extend(Viewpoint::after_copies(command.entity, &outcome.sets));
         for guard in guarded.iter().filter_map(|outcome| outcome.guard.as_ref()) {
             self.condition(guard, &viewpoints, 0);
         }
@@ -210,6 +211,17 @@ impl Viewpoint {
         }
         known.retain(|(value, _)| value.root != root);
         Self { entity, root, known }
+    }
+
+    /// Reads each field of the addressed row where an outcome copies it to; `None` if it copies none.
+    /// `self.used + self.asked <= 100` with `set { granted = self.asked }` suggests `a.used + a.granted <= 100`.
+    fn after_copies(entity: EntityId, sets: &[Assignment]) -> Option<Self> {
+        let mut known = Vec::new();
+        for set in sets {
+            add_copies(&set.value, column(ROW, Slot::Field(set.field)), &mut known);
+        }
+        let copies_field = known.iter().any(|(value, _)| value.root == Root::Row);
+        copies_field.then_some(Self { entity, root: Root::Row, known })
     }
 
     /// Rewrites an expression that stands inside `depth` quantifiers. Returns `None` if it needs more than this row leads

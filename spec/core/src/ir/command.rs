@@ -373,3 +373,10 @@ pub fn with_built_key<T>(
     }
     values
 }
+
+/// Returns true if some command receives an event of an outcome.
+#[must_use]
+pub fn sends_message(system: &super::System, outcome: &Outcome) -> bool {
+    let receivers = &system.as_declared().commands;
+    outcome.emissions().any(|emission| receivers.iter().any(|command| command.comes_from(emission.event)))
+}

@@ -2,6 +2,7 @@
 
 use crate::evidence::{Evidence, PathGoal};
 use crate::rules::premise;
+use crate::rules::row_liveness::RowLiveness;
 use crate::simulation::{Simulation, TakenStep};
 use crate::state_graph::Cell;
 use crate::support::fast_map::hash;
@@ -87,6 +88,15 @@ struct Target<'a> {
 impl<'a> Target<'a> {
     fn new(system: &'a System, goal: PathGoal) -> Option<Self> {
         let (PathGoal::Decision(index) | PathGoal::Premise(index)) = goal else { return None };
+        if let Some(rule) = RowLiveness::of(system, index) {
+            return Some(Self {
+                goal,
+                condition: rule.premise_of_some_row(),
+                sought: true,
+                steps: None,
+                false_alarms: 0,
+            });
+        }
         let rule = &system.rules[index];
         let (condition, steps) = match &rule.body {
             RuleBody::World(condition) => (condition, None),

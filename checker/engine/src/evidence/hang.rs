@@ -1,0 +1,106 @@
+//! The paths of a liveness rule about one row: the example of its premise, and its counterexample with the words for it.
+
+use super::Evidence;
+use crate::rules::row_liveness::RowLiveness;
+use crate::rules::{RuleId, Ruling};
+use crate::simulation::Run;
+use crate::support::numbers::plural;
+use selvedge_spec::ir::{FieldId, StateId};
+use std::collections::BTreeSet;
+
+/// The grounds of such a path.
+const FOUND_BY_SEARCH: &str = "a search for hangs found the path, so a shorter one may exist";
+
+/// The beginning of a fair run in which a row waits forever.
+pub(crate) struct Hang {
+    /// Each of its steps changes the row or the time.
+    pub(crate) run: Run,
+    /// The number of steps before the cycle.
+    pub(crate) stem: usize,
+    pub(crate) end: HangEnd,
+}
+
+/// The reason why the run can go on like that.
+pub(crate) enum HangEnd {
+    /// The steps after the stem lead back to the same row.
+    Cycle,
+    /// They do so apart from these fields, on which neither they nor the fair commands depend.
+    CycleApartFrom(BTreeSet<FieldId>),
+    /// The row is among waiting rows in these states, which no fair command and no timer leaves.
+    Trap(BTreeSet<StateId>),
+}
+
+impl<'a> Evidence<'a> {
+    /// Lists the open rules whose premise no run has reached.
+    pub(super) fn liveness_without_premise(&self) -> Vec<RowLiveness<'a>> {
+        let mut rules = self.open_row_liveness();
+        rules.retain(|rule| !self.runs_to_premises.contains_key(&rule.index));
+        rules
+    }
+
+    /// Keeps the beginning of an executed run for each of those premises that it reaches.
+    pub(super) fn keep_runs_to_premises(&mut self, run: &Run) {
+        for rule in self.liveness_without_premise() {
+            if let Some(beginning) = self.setting.up_to(run, &[rule.premise_of_some_row()]) {
+                self.found.rulings[RuleId::declared(rule.index).0].exercised += 1;
+                self.runs_to_premises.insert(rule.index, beginning);
+            }
+        }
+    }
+
+    /// Executes a hang on the system under check, and records it for a rule if no step fails.
+    pub(crate) fn record_hang(&mut self, id: RuleId, hang: &Hang) {
+        self.follow(hang.run.clone(), FOUND_BY_SEARCH);
+        let Some(executed) = self.execute_run(&hang.run) else { return };
+        let Some(steps) = executed.all_steps() else { return };
+        let Some(rule) = self.setting.row_liveness(id) else { return };
+
+        self.found.rulings[id.0] = Ruling {
+            exercised: 1,
+            decided: Some(self.with_kept_commands(steps)),
+            first: executed.graph.rows(0),
+            again: matches!(hang.end, HangEnd::Cycle).then_some(hang.stem),
+            meaningless: None,
+            detail: describe(rule, hang),
+        };
+        self.commands.extend_from_slice(&executed.path.commands);
+        self.rules[id.0].path_origin = Some(FOUND_BY_SEARCH);
+    }
+}
+
+/// Says how a run goes on. Every format has its own words for an exact cycle.
+fn describe(rule: RowLiveness<'_>, hang: &Hang) -> String {
+    let entity = rule.system.entity(rule.entity);
+    let after = format!("A fair run never satisfies the rule: after {}", plural(hang.stem, "step"));
+    match &hang.end {
+        HangEnd::Cycle => String::new(),
+        HangEnd::CycleApartFrom(fields) => {
+            let fields = listed(fields.iter().map(|field| entity.field(*field).name.as_str()), "and");
+            match hang.run.steps.len() - hang.stem {
+                0 => format!("{after}, the fair commands change nothing but {fields}."),
+                1 => format!("{after}, step {} repeats forever, and only {fields} can differ.", hang.stem + 1),
+                _ => format!(
+                    "{after}, steps {} to {} repeat forever, and only {fields} can differ.",
+                    hang.stem + 1,
+                    hang.run.steps.len()
+                ),
+            }
+        }
+        HangEnd::Trap(states) => {
+            let commands = &rule.fair_commands() | &rule.timers().collect();
+            let (leave, reach) = if commands.len() == 1 { ("leaves", "reaches") } else { ("leave", "reach") };
+            let commands = listed(commands.iter().map(|id| rule.system.command(*id).name.as_str()), "and");
+            let states = listed(states.iter().map(|state| entity.state(*state).name.as_str()), "or");
+            format!("{after}, {commands} never {leave} {states}, and never {reach} the goal. Z3 proved that.")
+        }
+    }
+}
+
+/// Joins names as in "`a`, `b` and `c`".
+fn listed<'n>(names: impl Iterator<Item = &'n str>, conjunction: &str) -> String {
+    let names: Vec<_> = names.map(|name| format!("`{name}`")).collect();
+    match &names[..] {
+        [others @ .., last] if !others.is_empty() => format!("{} {conjunction} {last}", others.join(", ")),
+        _ => names.concat(),
+    }
+}

@@ -1,0 +1,253 @@
+//! Shows that no fair run keeps a row among the waiting ones.
+//!
+//! Assume such a run. From some world on, its row stays in one strongly connected component of nodes. Each of two rules
+//! adds something that is true of the run from a still later world on, until no row is left that satisfies it all.
+//!
+//! - **Rank.** If no step in the component raises a measure, and none lowers it without end, then it stays constant.
+//! - **Fairness.** If a fair command has no step in the component, it is no longer executed. So it is disabled, provided that
+//!   it is strongly fair, or that no step disables it again.
+//!
+//! Take `tick`, which counts `waited` up to 500 and then ends the wait. The first rule fixes `-waited`, which leaves no step of
+//! `tick`. The second says that `tick` is disabled, and there is no such row.
+
+use super::questions::{Abort, RowQuestions};
+use super::regions::{Node, Regions};
+use crate::rules::row_liveness::{RowLiveness, covers};
+use selvedge_smt::encoding::formula::Moment;
+use selvedge_smt::encoding::{and, or};
+use selvedge_smt::guesses::enabling::Enabling;
+use selvedge_smt::guesses::progress::Measure;
+use selvedge_spec::ir::{Due, Expr};
+use std::collections::BTreeSet;
+
+/// No measure that a proof uses is lowered below this. A sum of two fields of 64 bits never is.
+const LOWEST_RANK: &str = "(- 100000000000000000000)";
+
+/// The most components without a proof that are reported.
+const MAX_STUCK: usize = 3;
+
+/// An assumption of fairness about the row. A timer is a weak one.
+pub(super) struct Assumption {
+    is_strong: bool,
+    /// States that the step is one of its commands.
+    executes: String,
+    enabling: Enabling,
+}
+
+impl Assumption {
+    /// Lists those of a rule. Leaving one out only admits more runs.
+    pub(super) fn all(rule: RowLiveness<'_>, questions: &RowQuestions<'_>) -> Vec<Self> {
+        let system = rule.system;
+        let mut all = Vec::new();
+        // Steps on other rows can satisfy an assumption about any row.
+        for fair in rule.fair.iter().filter(|fair| !fair.any_row && system.command(fair.command).entity == rule.entity)
+        {
+            let enabling = Enabling::of_assumption(system, fair);
+            let executes = questions.step.is_answered_by(|command, outcome| covers(fair, command, outcome));
+            all.push(Self { is_strong: fair.strong && enabling.deadlines.is_empty(), executes, enabling });
+        }
+        for timer in rule.timers() {
+            let executes =
+                questions.step.is_answered_by(|command, outcome| command == timer && outcome != Due::NOT_DUE);
+            let enabling = Enabling::of_timer(system.command(timer));
+            all.extend(enabling.map(|enabling| Self { is_strong: false, executes, enabling }));
+        }
+        all
+    }
+}
+
+/// What is true of the run from some world on.
+#[derive(Clone, Default)]
+struct Eventually {
+    /// The indices of the assumptions whose commands are disabled.
+    disabled: BTreeSet<usize>,
+    /// Formulas that say that a step keeps a measure.
+    constant: Vec<String>,
+}
+
+/// Formulas about the rows and the steps that the run can still have.
+struct Remainder {
+    row: String,
+    step: String,
+}
+
+pub(super) struct Elimination<'p, 'a> {
+    pub(super) rule: RowLiveness<'a>,
+    pub(super) questions: &'p mut RowQuestions<'a>,
+    /// The waiting rows.
+    pub(super) waiting: &'p Regions<'a>,
+    /// A formula that is true of every reachable row.
+    pub(super) reachable: String,
+    pub(super) assumptions: &'p [Assumption],
+    /// The measures to try, one group after the other.
+    pub(super) measures: &'p [Vec<Measure>],
+    /// The measures that the proof has used so far, in that order.
+    pub(super) rank: Vec<&'p Measure>,
+}
+
+impl<'p> Elimination<'p, '_> {
+    /// Returns some components to which neither rule applies. If there are none, the rule is proved.
+    pub(super) fn run(&mut self) -> Result<Vec<Vec<Node>>, Abort> {
+        let mut stuck = Vec::new();
+        self.eliminate(&self.waiting.nodes(), &Eventually::default(), &mut stuck)?;
+        Ok(stuck)
+    }
+
+    fn eliminate(&mut self, nodes: &[Node], known: &Eventually, stuck: &mut Vec<Vec<Node>>) -> Result<(), Abort> {
+        for component in self.components(nodes, known)? {
+            let remainder = self.remainder(&component, known);
+            if stuck.len() == MAX_STUCK || !self.questions.is_possible(std::slice::from_ref(&remainder.row))? {
+                continue;
+            }
+
+            let mut more = known.clone();
+            if self.apply_fairness(&remainder, &mut more)? || self.apply_rank(&remainder, &mut more)? {
+                self.eliminate(&component, &more, stuck)?;
+            } else {
+                stuck.push(component);
+            }
+        }
+        Ok(())
+    }
+
+    fn remainder(&mut self, nodes: &[Node], known: &Eventually) -> Remainder {
+        let [mut before, mut after] = [Moment::Before, Moment::After].map(|moment| {
+            let mut parts =
+                vec![self.questions.exists(true, moment), self.questions.condition(self.rule.goal, false, moment)];
+            for index in &known.disabled {
+                parts.push(self.questions.condition(&self.assumptions[*index].enabling.condition, false, moment));
+            }
+            parts
+        });
+        before.extend([self.reachable.clone(), self.waiting.contains(self.questions, nodes)]);
+        let row = and(&before);
+
+        let targets: Vec<_> =
+            nodes.iter().map(|it| self.waiting.is_in_node(self.questions, it, Moment::After)).collect();
+        after.extend([row.clone(), self.questions.step.has_effect.clone(), or(&targets), and(&known.constant)]);
+        Remainder { row, step: and(&after) }
+    }
+
+    /// Divides some nodes into the strongly connected components of the steps that are left.
+    fn components(&mut self, nodes: &[Node], known: &Eventually) -> Result<Vec<Vec<Node>>, Abort> {
+        if nodes.len() < 2 {
+            return Ok(nodes.iter().map(|node| vec![node.clone()]).collect());
+        }
+
+        let [from, to] = [Moment::Before, Moment::After].map(|moment| self.waiting.node_terms(self.questions, moment));
+        let differs: Vec<_> = from.iter().zip(&to).map(|(from, to)| format!("(distinct {from} {to})")).collect();
+        let mut parts = vec![self.remainder(nodes, known).step, or(&differs)];
+        let terms = [from, to].concat();
+
+        let mut edges = BTreeSet::new();
+        while let Some(values) = self.questions.example(&parts, &terms)? {
+            let (from, to) = values.split_at(values.len() / 2);
+            let [Some(from), Some(to)] = [from, to].map(|end| nodes.iter().position(|node| node == end)) else {
+                return Err(Abort::GaveUp);
+            };
+            if !edges.insert((from, to)) {
+                return Err(Abort::GaveUp);
+            }
+            let source = self.waiting.is_in_node(self.questions, &nodes[from], Moment::Before);
+            let target = self.waiting.is_in_node(self.questions, &nodes[to], Moment::After);
+            parts.push(format!("(not (and {source} {target}))"));
+        }
+        Ok(components(nodes, &edges))
+    }
+
+    /// Notes that the commands of one more assumption are disabled. Returns false if that follows for none.
+    fn apply_fairness(&mut self, remainder: &Remainder, known: &mut Eventually) -> Result<bool, Abort> {
+        for (index, assumption) in self.assumptions.iter().enumerate() {
+            let step = remainder.step.clone();
+            if known.disabled.contains(&index)
+                || self.questions.is_possible(&[step.clone(), assumption.executes.clone()])?
+            {
+                continue;
+            }
+            let disables = self.disables(&assumption.enabling);
+            if assumption.is_strong || !self.questions.is_possible(&[step, disables])? {
+                known.disabled.insert(index);
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    /// States that the step disables a command, or changes one of its deadlines.
+    fn disables(&mut self, enabling: &Enabling) -> String {
+        let mut cases = vec![self.questions.condition(&enabling.condition, false, Moment::After)];
+        for deadline in &enabling.deadlines {
+            let [before, after] = self.values_of(&Expr::Path(deadline.clone()));
+            cases.push(format!("(distinct {before} {after})"));
+        }
+        and(&[self.questions.condition(&enabling.condition, true, Moment::Before), or(&cases)])
+    }
+
+    /// Notes that one more measure is constant. Returns false if no step lowers a measure that none raises.
+    fn apply_rank(&mut self, remainder: &Remainder, known: &mut Eventually) -> Result<bool, Abort> {
+        for group in self.measures {
+            for measure in self.never_raised(remainder, group)? {
+                let [before, after] = self.values_of(&measure.number);
+                if self.questions.is_possible(&[remainder.step.clone(), format!("(< {after} {before})")])? {
+                    let is_kept = format!("(= {after} {before})");
+                    // The solver has only failed to see that no step is left that lowers it.
+                    if known.constant.contains(&is_kept) {
+                        continue;
+                    }
+                    known.constant.push(is_kept);
+                    if !self.rank.contains(&measure) {
+                        self.rank.push(measure);
+                    }
+                    return Ok(true);
+                }
+            }
+        }
+        Ok(false)
+    }
+
+    /// Returns those of some measures that no step raises, or lowers below [`LOWEST_RANK`].
+    fn never_raised(&mut self, remainder: &Remainder, measures: &'p [Measure]) -> Result<Vec<&'p Measure>, Abort> {
+        let mut left: Vec<_> = measures.iter().collect();
+        while !left.is_empty() {
+            let values = left.iter().map(|measure| self.values_of(&measure.number));
+            let faults: Vec<_> = values
+                .map(|[before, after]| {
+                    format!("(let ((a {before}) (b {after})) (or (> b a) (and (< b a) (< b {LOWEST_RANK}))))")
+                })
+                .collect();
+            let Some(has_fault) = self.questions.example(&[remainder.step.clone(), or(&faults)], &faults)? else {
+                break;
+            };
+
+            // The question was too hard.
+            if !has_fault.contains(&1) {
+                return Ok(Vec::new());
+            }
+            left = left.into_iter().zip(has_fault).filter(|(_, has_fault)| *has_fault == 0).map(|(it, _)| it).collect();
+        }
+        Ok(left)
+    }
+
+    /// Returns the terms for a number before and after the step.
+    fn values_of(&mut self, number: &Expr) -> [String; 2] {
+        [Moment::Before, Moment::After].map(|moment| self.questions.number(number, moment))
+    }
+}
+
+/// Groups the nodes that lead to each other. There are few, so the transitive closure is fast enough.
+fn components(nodes: &[Node], edges: &BTreeSet<(usize, usize)>) -> Vec<Vec<Node>> {
+    let all = 0..nodes.len();
+    let mut leads: Vec<Vec<_>> =
+        all.clone().map(|from| all.clone().map(|to| from == to || edges.contains(&(from, to))).collect()).collect();
+    for over in all.clone() {
+        for from in all.clone() {
+            for to in all.clone() {
+                leads[from][to] |= leads[from][over] && leads[over][to];
+            }
+        }
+    }
+
+    let component = |one: usize| all.clone().filter(|other| leads[one][*other] && leads[*other][one]).collect();
+    let components: BTreeSet<Vec<_>> = all.clone().map(component).collect();
+    components.iter().map(|members| members.iter().map(|member| nodes[*member].clone()).collect()).collect()
+}

@@ -1,0 +1,125 @@
+//! Tells whether a run that repeats a cycle is fair.
+//!
+//! A step counts only if it changes the cone. That is sound although fairness asks about the whole row: wherever a fair
+//! command can change just the other fields, the run can execute it and stay in its cycle.
+
+use super::HangSearch;
+use super::cone::Cone;
+use crate::rules::row_liveness::covers;
+use crate::simulation::RunStep;
+use crate::state_graph::Cell;
+use selvedge_spec::interpret::{self, Row, World, due_at};
+use selvedge_spec::ir::Fairness;
+
+/// The most rows of a cycle about which the solver is asked.
+const MAX_ASKED_ROWS: usize = 8;
+
+/// Rows of which the first and the last have the same cone, and the answers between them.
+#[derive(Clone, Copy)]
+pub(super) struct Cycle<'c> {
+    pub(super) rows: &'c [Row],
+    pub(super) cells: &'c [Option<Cell>],
+}
+
+pub(super) enum CycleFairness {
+    Fair,
+    /// A fair run has to take this step at some time.
+    Owes(RunStep),
+    Unknown,
+}
+
+/// The status of a fair command for one row.
+enum Enabledness {
+    Disabled,
+    EnabledBy(RunStep),
+    Unknown,
+}
+
+impl HangSearch<'_, '_, '_> {
+    pub(super) fn fairness_of(&mut self, cycle: Cycle<'_>, cone: &Cone) -> CycleFairness {
+        let system = self.rule.system;
+        let has_timer = |row: &Row| self.rule.timers().any(|timer| due_at(system, timer, row).ok() != Some(None));
+        if cycle.rows.iter().any(has_timer) {
+            return CycleFairness::Unknown;
+        }
+
+        for fair in self.rule.fair {
+            match self.meets(fair, cycle, cone) {
+                CycleFairness::Fair => {}
+                other => return other,
+            }
+        }
+        CycleFairness::Fair
+    }
+
+    /// Tells whether a cycle satisfies one assumption.
+    fn meets(&mut self, fair: &Fairness, cycle: Cycle<'_>, cone: &Cone) -> CycleFairness {
+        let executes = |(rows, cell): (&[Row], &Option<Cell>)| {
+            cell.is_some_and(|(command, _, outcome)| covers(fair, command, outcome))
+                && cone.part_of(&rows[0]) != cone.part_of(&rows[1])
+        };
+        if cycle.rows.windows(2).zip(cycle.cells).any(executes) {
+            return CycleFairness::Fair;
+        }
+
+        let mut owed = None;
+        let mut unknown = Vec::new();
+        for row in cycle.rows {
+            match self.enabledness(fair, row, cone) {
+                Enabledness::Disabled if !fair.strong => return CycleFairness::Fair,
+                Enabledness::Disabled => {}
+                Enabledness::EnabledBy(step) if fair.strong => return CycleFairness::Owes(step),
+                Enabledness::EnabledBy(step) => owed = owed.or(Some(step)),
+                Enabledness::Unknown => unknown.push(row),
+            }
+        }
+        unknown.dedup();
+
+        let is_disabled =
+            |row: &&Row| self.solver.as_mut().is_some_and(|solver| solver.is_disabled(fair, row, &cone.fields));
+        let is_met = if fair.strong {
+            unknown.len() <= MAX_ASKED_ROWS && unknown.iter().all(is_disabled)
+        } else {
+            unknown.iter().take(MAX_ASKED_ROWS).any(is_disabled)
+        };
+        if is_met { CycleFairness::Fair } else { owed.map_or(CycleFairness::Unknown, CycleFairness::Owes) }
+    }
+
+    /// Tries the listed inputs of the commands of an assumption.
+    fn enabledness(&mut self, fair: &Fairness, row: &Row, cone: &Cone) -> Enabledness {
+        let system = self.rule.system;
+        let mut world = World::empty(system);
+        world.put(self.rule.entity, row.clone());
+
+        let mut result = Enabledness::Disabled;
+        for (id, named) in fair.commands() {
+            let command = system.command(id);
+            if command.entity != self.rule.entity || !cone.is_affected_by(command, row.state) {
+                continue;
+            }
+
+            let listed = &self.values.of_fair[&id];
+            if !listed.is_complete {
+                result = Enabledness::Unknown;
+            }
+            for input in &listed.inputs {
+                self.work += 1;
+                let mut input = input.clone();
+                input.0[command.key_input] = Some(row.key.clone());
+
+                // A cone exists only if the time does not matter.
+                let Ok(step) = interpret::step_at(system, &world, id, &input, system.clock_start) else {
+                    return Enabledness::Unknown;
+                };
+                let mut after = world.clone();
+                interpret::apply(&mut after, &step);
+                let is_changed =
+                    after.row(command.entity, &row.key).map(|it| cone.part_of(it)) != Some(cone.part_of(row));
+                if is_changed && named.is_none_or(|named| named == step.outcome) {
+                    return Enabledness::EnabledBy(RunStep::Command(id, input));
+                }
+            }
+        }
+        result
+    }
+}

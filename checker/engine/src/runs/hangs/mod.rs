@@ -1,0 +1,109 @@
+//! Seeks a fair run in which one row waits forever.
+//!
+//! Take a copy loop whose `block` does nothing once less than 512 bytes are left. The runs have found `start(7), block`.
+//! This search replaces the 7 by values that hurt, such as 513, and then repeats the fair commands until the row repeats.
+//!
+//! | module | job |
+//! |---|---|
+//! | `walk` | a run with one row, and the commands that it may use |
+//! | `stems` | runs that end while the row waits |
+//! | `values` | the inputs to try |
+//! | `rounds` | repeats a few commands after a stem, and tells how that ends |
+//! | `cycle`, `cone` | tell whether a cycle is fair, and which fields it may ignore |
+//!
+//! The world has one row, and no command relates it to another. So that row's commands are all that fairness can ask for.
+
+mod cone;
+mod cycle;
+mod rounds;
+mod stems;
+mod values;
+mod walk;
+
+use super::RandomRuns;
+use super::inputs::RandomInputs;
+use crate::rules::RuleId;
+use crate::rules::row_liveness::RowLiveness;
+use crate::simulation::Run;
+use crate::state_graph::Cell;
+use selvedge_spec::interpret::Row;
+use selvedge_spec::ir::{CommandId, Fairness, FieldId, StateId};
+use std::collections::{BTreeMap, BTreeSet};
+use values::Values;
+
+/// The steps that a search may execute.
+const MAX_WORK: usize = 120_000;
+
+/// The questions about all values that only a solver can answer. It answers no if it cannot tell.
+pub(crate) trait HangSolver {
+    /// Returns true if no input lets the commands of an assumption change a row with the same state and the same `fields`.
+    fn is_disabled(&mut self, fair: &Fairness, row: &Row, fields: &BTreeSet<FieldId>) -> bool;
+
+    /// Returns the states of a *trap* with these rows: a set of waiting rows that no fair command and no timer leaves.
+    fn trap(&mut self, rows: &[Row]) -> Option<BTreeSet<StateId>>;
+}
+
+struct HangSearch<'s, 'e, 'a> {
+    runs: &'s mut RandomRuns<'e, 'a>,
+    rule: RowLiveness<'a>,
+    solver: Option<&'s mut dyn HangSolver>,
+    /// The commands that a walk may use.
+    commands: BTreeSet<CommandId>,
+    values: Values,
+    inputs: RandomInputs<'a>,
+    work: usize,
+    budget: usize,
+    /// For the answers in the last round of a run, the number of times that the solver has found no trap.
+    failed_traps: BTreeMap<BTreeSet<Cell>, usize>,
+}
+
+impl<'a> RandomRuns<'_, 'a> {
+    /// Records a hang as the counterexample of a rule, if it finds one. It begins with the ends of the `suspects`.
+    pub(crate) fn seek_hang(&mut self, rule: RowLiveness<'a>, solver: Option<&mut dyn HangSolver>, suspects: &[Run]) {
+        self.search_for_hang(rule, solver, suspects, MAX_WORK);
+    }
+
+    /// Does so with little work. Returns true if it has found one.
+    #[cfg(feature = "solver")]
+    pub(crate) fn seek_hang_briefly(&mut self, rule: RowLiveness<'a>, solver: &mut dyn HangSolver) -> bool {
+        self.search_for_hang(rule, Some(solver), &[], MAX_WORK / 8)
+    }
+
+    fn search_for_hang(
+        &mut self,
+        rule: RowLiveness<'a>,
+        solver: Option<&mut dyn HangSolver>,
+        suspects: &[Run],
+        budget: usize,
+    ) -> bool {
+        let Some(commands) = walk::usable_commands(self.setting, rule) else { return false };
+        self.run_at_least_once();
+
+        let inputs = self.random_inputs();
+        let values = Values::new(rule, &inputs.constants);
+        let solver = solver.map(|solver| solver as &mut dyn HangSolver);
+        let mut search = HangSearch {
+            runs: self,
+            rule,
+            solver,
+            commands,
+            values,
+            inputs,
+            work: 0,
+            budget,
+            failed_traps: BTreeMap::new(),
+        };
+
+        let stems = search.first_stems(suspects);
+        let Some(hang) = search.try_each_value(&stems).or_else(|| search.try_at_random(stems)) else { return false };
+        let id = RuleId::declared(rule.index);
+        self.evidence.record_hang(id, &hang);
+        self.evidence.has_path(id)
+    }
+}
+
+impl HangSearch<'_, '_, '_> {
+    fn has_budget(&self, most: usize) -> bool {
+        self.work < most && self.runs.evidence.stop().is_none()
+    }
+}

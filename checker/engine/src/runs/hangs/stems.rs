@@ -1,0 +1,191 @@
+//! Makes *stems*: walks after which a hang may begin. First it tries each value in the walks that the runs have found, and
+//! then it varies and extends them at random.
+
+use super::HangSearch;
+use super::walk::Walk;
+use crate::evidence::Hang;
+use crate::runs::boundaries::{number_inputs, set_number};
+use crate::simulation::{Run, RunStep};
+use selvedge_spec::internal::values::nth;
+use selvedge_spec::ir::{FieldId, System};
+use std::collections::BTreeSet;
+
+/// The most steps of a stem in which each value is tried.
+const MAX_VARIED_STEPS: usize = 4;
+
+/// The most random commands that extend a stem at once.
+const MAX_ADDED: usize = 6;
+
+/// The most commands that a round has besides those that fairness asks for.
+const MAX_UNFAIR: usize = 3;
+
+impl<'a> HangSearch<'_, '_, 'a> {
+    /// Lists the part that concerns one row of some runs, and then of each run to an outcome, the shortest first.
+    pub(super) fn first_stems(&mut self, suspects: &[Run]) -> Vec<Walk<'a>> {
+        let system = self.rule.system;
+        let runs: Vec<_> = self.runs.runs_to_cells().map(|run| steps_of_last_row(system, run)).collect();
+        let mut stems: Vec<_> = runs.iter().map(|steps| self.walk(steps)).collect();
+        stems.sort_by_key(|stem| stem.steps.len());
+
+        let mut seen = BTreeSet::new();
+        stems.retain(|stem| seen.insert((stem.last_cell, stem.row().map(|row| row.state), stem.waits)));
+        for run in suspects {
+            stems.insert(0, self.with_plain_key(&steps_of_last_row(system, run)));
+        }
+        // The length of the runs was not this search's choice.
+        self.work = 0;
+        stems
+    }
+
+    /// Returns the walk of some steps, with an example in place of the solver's key unless the row then differs.
+    fn with_plain_key(&mut self, steps: &[RunStep]) -> Walk<'a> {
+        let system = self.rule.system;
+        let mut renamed = steps.to_vec();
+        for step in &mut renamed {
+            if let RunStep::Command(id, input) = step {
+                let command = system.command(*id);
+                input.0[command.key_input] = Some(nth(system, &system.entity(command.entity).key.ty, 0));
+            }
+        }
+
+        let [walk, plain] = [steps, &renamed].map(|steps| self.walk(steps));
+        let content = |walk: &Walk<'_>| walk.row().map(|row| (row.state, row.fields.clone()));
+        if content(&plain) == content(&walk) { plain } else { walk }
+    }
+
+    /// Tries the stems as they are, and then with one number replaced.
+    pub(super) fn try_each_value(&mut self, stems: &[Walk<'a>]) -> Option<Hang> {
+        let mut variants: Vec<_> = stems.iter().map(|stem| stem.steps.clone()).collect();
+        let mut seen = BTreeSet::new();
+        for stem in [None].into_iter().chain(stems.iter().map(Some)) {
+            if let Some(stem) = stem {
+                variants = self.with_each_number(&stem.steps);
+            }
+            for steps in std::mem::take(&mut variants) {
+                if !self.has_budget(self.budget / 2) {
+                    return None;
+                }
+                let walk = self.walk(&steps);
+                if walk.waits
+                    && seen.insert(walk.row().cloned())
+                    && let Some(hang) = self.hang_after(&walk, Vec::new(), &BTreeSet::new())
+                {
+                    return Some(hang);
+                }
+            }
+        }
+        None
+    }
+
+    fn with_each_number(&self, steps: &[RunStep]) -> Vec<Vec<RunStep>> {
+        let system = self.rule.system;
+        let mut variants = Vec::new();
+        let mut varied = BTreeSet::new();
+        for (position, step) in steps.iter().enumerate().rev() {
+            let RunStep::Command(id, input) = step else { continue };
+            let command = system.command(*id);
+            if number_inputs(command, input).next().is_none() || varied.len() >= MAX_VARIED_STEPS || !varied.insert(id)
+            {
+                continue;
+            }
+
+            for (index, _) in number_inputs(command, input) {
+                for number in self.values.numbers_for(system, command, index) {
+                    let mut changed = input.clone();
+                    set_number(system, command, &mut changed, index, number);
+                    let mut variant = steps.to_vec();
+                    variant[position] = RunStep::Command(*id, changed);
+                    variants.push(variant);
+                }
+            }
+        }
+        variants
+    }
+
+    /// Keeps each stem that ends with a new pair of answers, and tries it with random rounds.
+    pub(super) fn try_at_random(&mut self, mut stems: Vec<Walk<'a>>) -> Option<Hang> {
+        let system = self.rule.system;
+        stems.push(self.walk(&[]));
+        let mut seen = BTreeSet::new();
+        while self.has_budget(self.budget) {
+            self.inputs.keep_to(self.commands.iter().copied());
+            let mut stem = self.inputs.random.choice(&stems)?.clone();
+            self.work += 1 + stem.steps.len() / 8;
+            if self.inputs.one_in(3) {
+                stem = self.with_one_number_changed(stem.steps);
+            }
+
+            for _ in 0..self.inputs.random.usize(..=MAX_ADDED) {
+                let earlier = stem.last_cell;
+                self.extend(&mut stem);
+                if seen.insert((earlier, stem.last_cell, stem.waits)) {
+                    stems.push(stem.clone());
+                }
+            }
+
+            let count = self.inputs.random.usize(..=MAX_UNFAIR);
+            let round = (0..count).filter_map(|_| self.random_command(&stem)).collect();
+            // A fair command can be served by a step that changes only a field outside the cone.
+            let fields = if self.inputs.one_in(4) { system.entity(self.rule.entity).fields.len() } else { 0 };
+            if stem.waits
+                && let Some(hang) = self.hang_after(&stem, round, &(0..fields).map(FieldId).collect())
+            {
+                return Some(hang);
+            }
+        }
+        None
+    }
+
+    fn with_one_number_changed(&mut self, mut steps: Vec<RunStep>) -> Walk<'a> {
+        if let Some(position) = self.inputs.random.choice(0..steps.len()) {
+            self.change_number(&mut steps[position]);
+        }
+        self.walk(&steps)
+    }
+
+    /// Adds a random command, sometimes after a wait, and sometimes as often as a constant says.
+    fn extend(&mut self, stem: &mut Walk<'a>) {
+        if let Some(wait) = self.inputs.wait(&stem.end) {
+            self.take(stem, &wait);
+        }
+        let Some(step) = self.random_command(stem) else { return };
+        let count = if self.inputs.one_in(8) { self.inputs.count_of_repeats() } else { None };
+        let count = count.map_or(1, |count| count.saturating_sub(self.inputs.random.usize(..3)));
+        for _ in 0..count {
+            if !self.take(stem, &step) {
+                break;
+            }
+        }
+    }
+
+    fn random_command(&mut self, stem: &Walk<'a>) -> Option<RunStep> {
+        let mut step = self.inputs.command(&stem.end)?;
+        if self.inputs.random.bool() {
+            self.change_number(&mut step);
+        }
+        Some(step)
+    }
+
+    fn change_number(&mut self, step: &mut RunStep) {
+        let RunStep::Command(id, input) = step else { return };
+        let system = self.rule.system;
+        let command = system.command(*id);
+        if let Some((index, _)) = self.inputs.random.choice(number_inputs(command, input).collect::<Vec<_>>())
+            && let Some(number) = self.inputs.random.choice(self.values.numbers_for(system, command, index))
+        {
+            set_number(system, command, input, index, number);
+        }
+    }
+}
+
+/// Returns the waits of a run, and the commands to the row that its last command addresses.
+fn steps_of_last_row(system: &System, run: &Run) -> Vec<RunStep> {
+    let addressed = |step: &RunStep| match step {
+        RunStep::Command(id, input) => {
+            Some((system.command(*id).entity, input.0[system.command(*id).key_input].clone()))
+        }
+        RunStep::Wait(_) => None,
+    };
+    let last = run.steps.iter().rev().find_map(addressed);
+    run.steps.iter().filter(|step| addressed(step).is_none() || addressed(step) == last).cloned().collect()
+}

@@ -1,0 +1,107 @@
+//! The inputs with which a search for hangs tries a command.
+
+use crate::rules::row_liveness::{RowLiveness, operands};
+use selvedge_spec::internal::places::{ValueSort, number, sort_of};
+use selvedge_spec::internal::values::nth;
+use selvedge_spec::interpret::{Input, Value};
+use selvedge_spec::ir::{Command, CommandId, Expr, Root, Step, System};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The most inputs of a command that are listed.
+const MAX_INPUTS: usize = 512;
+
+pub(super) struct Values {
+    /// The numbers that often hurt, the most promising first.
+    numbers: Vec<i128>,
+    /// The inputs of each fair command and timer.
+    pub(super) of_fair: BTreeMap<CommandId, ListedInputs>,
+}
+
+/// Some inputs of a command. Their key is arbitrary.
+pub(super) struct ListedInputs {
+    pub(super) inputs: Vec<Input>,
+    /// True if each other input changes a row as one of these does.
+    pub(super) is_complete: bool,
+}
+
+impl Values {
+    /// Takes the constants with their first multiples, and the ends of the fields' types; each also one more and one less.
+    pub(super) fn new(rule: RowLiveness<'_>, constants: &[Value]) -> Self {
+        let system = rule.system;
+        let constants = constants.iter().filter(|it| matches!(it, Value::Int(_))).filter_map(number);
+        let mut centres: BTreeSet<_> = constants.flat_map(|constant| [constant, 2 * constant, 3 * constant]).collect();
+        centres.insert(1);
+        for field in &system.entity(rule.entity).fields {
+            if let (ValueSort::Int, (low, high)) = sort_of(system, &field.ty) {
+                centres.extend([low, high]);
+            }
+        }
+
+        let mut numbers: Vec<_> = centres.iter().flat_map(|centre| [centre - 1, *centre, centre + 1]).collect();
+        numbers.sort_by_key(|number| number.unsigned_abs());
+
+        let mut values = Self { numbers, of_fair: BTreeMap::new() };
+        for id in rule.timers().chain(rule.fair_commands()) {
+            values.of_fair.insert(id, values.list_inputs(system, system.command(id)));
+        }
+        values
+    }
+
+    /// Lists the numbers for an input.
+    pub(super) fn numbers_for(&self, system: &System, command: &Command, index: usize) -> Vec<i128> {
+        let (ValueSort::Int, (low, high)) = sort_of(system, &command.inputs[index].ty) else { return Vec::new() };
+        let mut seen = BTreeSet::new();
+        let all = self.numbers.iter().copied().chain([high, high - 1, low]);
+        all.filter(|number| (low..=high).contains(number) && seen.insert(*number)).collect()
+    }
+
+    fn list_inputs(&self, system: &System, command: &Command) -> ListedInputs {
+        let mut listed = ListedInputs { inputs: vec![Input(Vec::new())], is_complete: true };
+        for (index, input) in command.inputs.iter().enumerate() {
+            let (sort, (low, high)) = sort_of(system, &input.ty);
+            let room = MAX_INPUTS / listed.inputs.len();
+            let is_small =
+                matches!(sort, ValueSort::Bool | ValueSort::Enum | ValueSort::Int) && high - low < room as i128;
+
+            let mut values: Vec<_> = if index == command.key_input || !affects_row(command, index) {
+                vec![Some(nth(system, &input.ty, 0))]
+            } else if is_small {
+                (low..=high).map(|number| Some(sort.value(number))).collect()
+            } else {
+                listed.is_complete = false;
+                let numbers = self.numbers_for(system, command, index).into_iter().map(|number| sort.value(number));
+                numbers.chain((0..2).map(|seed| nth(system, &input.ty, seed))).take(room.max(2)).map(Some).collect()
+            };
+            if input.optional && affects_row(command, index) {
+                values.push(None);
+            }
+
+            let longer = |Input(first): &Input| -> Vec<_> {
+                values.iter().map(|value| Input([first.as_slice(), std::slice::from_ref(value)].concat())).collect()
+            };
+            listed.inputs = listed.inputs.iter().flat_map(longer).collect();
+            listed.is_complete &= listed.inputs.len() <= MAX_INPUTS;
+            listed.inputs.truncate(MAX_INPUTS);
+        }
+        listed
+    }
+}
+
+/// Returns true if a guard or an assignment reads an input.
+fn affects_row(command: &Command, index: usize) -> bool {
+    command.outcomes.iter().any(|outcome| {
+        let stored = outcome.sets.iter().flat_map(|set| operands(&set.value));
+        stored.chain(outcome.guard.clone()).any(|expr| inputs_of(&expr).contains(&index))
+    })
+}
+
+/// Lists the inputs that an expression reads.
+fn inputs_of(expr: &Expr) -> BTreeSet<usize> {
+    let mut inputs = BTreeSet::new();
+    expr.visit_paths(&mut |path| {
+        if let (Root::Input, Some(Step::Input(index))) = (&path.root, path.steps.first()) {
+            inputs.insert(*index);
+        }
+    });
+    inputs
+}

@@ -1,0 +1,86 @@
+//! A run with one row, which knows whether that row waits.
+
+use super::HangSearch;
+use crate::evidence::Setting;
+use crate::rules::row_liveness::RowLiveness;
+use crate::simulation::tenants::has_several_tenants;
+use crate::simulation::{RunStep, Simulation};
+use crate::state_graph::Cell;
+use selvedge_spec::internal::sends_message;
+use selvedge_spec::interpret::Row;
+use selvedge_spec::ir::{Command, CommandId, Fairness, Outcome, System};
+use std::collections::BTreeSet;
+
+#[derive(Clone)]
+pub(super) struct Walk<'a> {
+    /// The steps that have changed the row or the time.
+    pub(super) steps: Vec<RunStep>,
+    pub(super) end: Simulation<'a>,
+    pub(super) waits: bool,
+    /// The answer to the last of these steps, unless it is a wait.
+    pub(super) last_cell: Option<Cell>,
+}
+
+impl Walk<'_> {
+    pub(super) fn row(&self) -> Option<&Row> {
+        self.end.world.all_rows().next().map(|(_, row)| row)
+    }
+}
+
+/// Lists the commands that concern only the row that they address. Returns `None` if a run with one row and these
+/// commands need not be fair.
+pub(super) fn usable_commands(setting: &Setting<'_>, rule: RowLiveness<'_>) -> Option<BTreeSet<CommandId>> {
+    let system = rule.system;
+    let own = system.commands_on(rule.entity).filter(|(_, command)| is_isolated(system, command));
+    let commands: BTreeSet<_> = own.map(|(id, _)| id).collect();
+
+    let starts_empty = setting.first[0].all_rows().next().is_none();
+    let has_all_owed = rule.timers().chain(rule.fair_commands()).all(|id| commands.contains(&id));
+    // Fairness would ask for such a command at every other key.
+    let acts_without_row = rule.fair.iter().flat_map(Fairness::commands).any(|(id, named)| {
+        let command = system.command(id);
+        let answers = command.answers.at(None).iter().filter(|outcome| named.is_none_or(|named| named == **outcome));
+        answers.map(|outcome| command.outcome(*outcome)).any(|it| it.changes_rows() || sends_message(system, it))
+    });
+    (starts_empty && has_all_owed && !acts_without_row).then_some(commands)
+}
+
+fn is_isolated(system: &System, command: &Command) -> bool {
+    let reaches_others = |outcome: &Outcome| outcome.relates_rows() || sends_message(system, outcome);
+    command.from.is_none() && command.reads.is_empty() && !command.outcomes.iter().any(reaches_others)
+}
+
+impl<'a> HangSearch<'_, '_, 'a> {
+    /// Returns the walk that takes those of some steps that change anything.
+    pub(super) fn walk(&mut self, steps: &[RunStep]) -> Walk<'a> {
+        let mut walk = Walk { steps: Vec::new(), end: self.runs.setting.simulation(0), waits: false, last_cell: None };
+        for step in steps {
+            self.take(&mut walk, step);
+        }
+        walk
+    }
+
+    /// Sends a command to the row of a walk, whatever key it names. Returns true if the step changes anything.
+    pub(super) fn take(&mut self, walk: &mut Walk<'a>, step: &RunStep) -> bool {
+        self.work += 1;
+        let mut step = step.clone();
+        if let RunStep::Command(id, input) = &mut step {
+            let system = self.rule.system;
+            if let Some(row) = walk.row() {
+                input.0[system.command(*id).key_input] = Some(row.key.clone());
+            }
+            if !self.commands.contains(id) || has_several_tenants(system, *id, input) {
+                return false;
+            }
+        }
+        if walk.steps.len() >= self.runs.setting.max_depth() {
+            return false;
+        }
+
+        let Some(taken) = walk.end.take(&step).filter(|taken| taken.has_effect) else { return false };
+        walk.steps.push(step);
+        walk.last_cell = taken.cells.first().copied();
+        walk.waits = walk.row().is_some_and(|row| self.rule.waits(&walk.end.world, row, walk.waits));
+        true
+    }
+}

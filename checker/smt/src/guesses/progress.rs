@@ -1,0 +1,229 @@
+//! Guesses for a proof that one row makes progress: the numbers that may serve as a rank, and facts about the row.
+
+use super::candidates::{Breadth, implication};
+use super::equations::{congruence, guess_for_rows};
+use super::flow::ValueFlow;
+use super::templates::{Guesses, Vocabulary};
+use super::terms::{BoundRow, ROW, add_new, column, compare, int};
+use selvedge_spec::internal::places::{ValueSort, number, sort_of};
+use selvedge_spec::internal::{compute, has_list_operations, outcome_conditions};
+use selvedge_spec::interpret::{Row, Scope, Value};
+use selvedge_spec::ir::{
+    Arithmetic, Comparison, Elements, EntityId, Expr, FieldId, ListQuery, Path, Root, Slot, Step, System, Type,
+    ValueExpr,
+};
+use std::collections::BTreeSet;
+
+/// The most numbers of a row that are combined in pairs.
+const MAX_PAIRED: usize = 12;
+
+/// The most combinations of the values of flags.
+const MAX_FLAG_VALUES: i128 = 64;
+
+/// A number that is computed from a row.
+#[derive(Clone, PartialEq)]
+pub struct Measure {
+    /// Its name in reports and in the proof file.
+    pub text: String,
+    pub number: Expr,
+}
+
+impl Measure {
+    fn negated(&self) -> Self {
+        let number = match &self.number {
+            Expr::Is(path, is_some) => Expr::Is(path.clone(), !is_some),
+            number => compute(Arithmetic::Sub, int(0), number.clone()),
+        };
+        Self { text: format!("-{}", self.text), number }
+    }
+
+    fn combined(&self, operation: Arithmetic, other: &Self) -> Self {
+        let text = format!("{} {} {}", self.text, operation.symbol(), other.text);
+        Self { text, number: compute(operation, self.number.clone(), other.number.clone()) }
+    }
+
+    fn absolute(&self) -> Self {
+        let number = compute(Arithmetic::Max, self.number.clone(), self.negated().number);
+        Self { text: format!("|{}|", self.text), number }
+    }
+
+    fn modulo(&self, modulus: i64) -> Self {
+        let number = compute(Arithmetic::Rem, self.number.clone(), int(modulus));
+        Self { text: format!("({}) % {modulus}", self.text), number }
+    }
+}
+
+/// Lists the measures of an entity in the order in which a proof should try them: the fields that conditions read, their
+/// distances and sums, and the other fields.
+///
+/// No instant is among them. A deadline that is put off again and again does reach the end of its type, but that is no progress.
+pub fn measures(system: &System, entity: EntityId, read: &BTreeSet<FieldId>) -> [Vec<Measure>; 3] {
+    let [mut singles, mut pairs, mut unread] = [const { Vec::new() }; 3];
+    let mut numbers = Vec::new();
+    for field in (0..system.entity(entity).fields.len()).map(FieldId) {
+        let Some((measure, sort)) = measure_of(system, entity, field) else { continue };
+        let tier = if read.contains(&field) { &mut singles } else { &mut unread };
+        tier.extend([measure.clone(), measure.negated()]);
+        if read.contains(&field) && sort == ValueSort::Int && numbers.len() < MAX_PAIRED {
+            numbers.push(measure);
+        }
+    }
+
+    let moduli = moduli(system, entity);
+    for (index, one) in numbers.iter().enumerate() {
+        for other in &numbers[index + 1..] {
+            let differences = [one.combined(Arithmetic::Sub, other), other.combined(Arithmetic::Sub, one)];
+            pairs.extend(differences.clone());
+            pairs.extend([differences[0].absolute(), one.combined(Arithmetic::Add, other)]);
+            pairs.push(one.negated().combined(Arithmetic::Sub, other));
+            pairs.extend(moduli.iter().flat_map(|modulus| differences.iter().map(|it| it.modulo(*modulus))));
+        }
+    }
+    [singles, pairs, unread]
+}
+
+fn measure_of(system: &System, entity: EntityId, field: FieldId) -> Option<(Measure, ValueSort)> {
+    let declared = system.entity(entity).field(field);
+    let path = column(ROW, Slot::Field(field));
+    let name = &declared.name.text;
+    let (text, number, sort) = match (sort_of(system, &declared.ty).0, system.underlying_type(&declared.ty)) {
+        _ if declared.optional => (format!("({name} is some)"), Expr::Is(path, true), ValueSort::Bool),
+        (_, Type::List(_) | Type::Set(_)) if has_list_operations(system) => {
+            (format!("len({name})"), Elements::length(path).into(), ValueSort::Int)
+        }
+        (sort @ (ValueSort::Bool | ValueSort::Enum | ValueSort::Int), _) => (name.clone(), Expr::Path(path), sort),
+        _ => return None,
+    };
+    Some((Measure { text, number }, sort))
+}
+
+/// Lists the constants after `%` in the commands of an entity, at which an index may wrap around.
+fn moduli(system: &System, entity: EntityId) -> BTreeSet<i64> {
+    let mut moduli = BTreeSet::new();
+    let outcomes = system.commands_on(entity).flat_map(|(_, command)| &command.outcomes);
+    for outcome in outcomes {
+        let computed = outcome.sources().filter_map(|value| match value {
+            ValueExpr::Number(number) => Some(&**number),
+            _ => None,
+        });
+        for expr in outcome_conditions(outcome).chain(computed) {
+            expr.visit(&mut |part| {
+                if let Expr::Arithmetic(Arithmetic::Rem, _, divisor) = part
+                    && let Expr::Literal(literal) = &**divisor
+                {
+                    moduli.extend(number(&literal.into()).and_then(|it| i64::try_from(it).ok()).filter(|it| *it > 1));
+                }
+            });
+        }
+    }
+    moduli
+}
+
+/// Lists expressions with few values that may decide what a row does next: those of some fields that are small or optional,
+/// and then some conditions.
+pub fn flags(system: &System, entity: EntityId, read: &BTreeSet<FieldId>, conditions: Vec<Expr>) -> Vec<Expr> {
+    let mut candidates = Vec::new();
+    for field in read {
+        let declared = system.entity(entity).field(*field);
+        let path = column(ROW, Slot::Field(*field));
+        match sort_of(system, &declared.ty) {
+            _ if declared.optional => candidates.push((Expr::Is(path, true), 2)),
+            (ValueSort::Bool | ValueSort::Enum, (low, high)) => candidates.push((Expr::Path(path), high - low + 1)),
+            _ => {}
+        }
+    }
+    candidates.extend(conditions.into_iter().map(|condition| (condition, 2)));
+
+    let mut flags = Vec::new();
+    let mut combinations = 1;
+    for (flag, values) in candidates {
+        if combinations * values <= MAX_FLAG_VALUES {
+            combinations *= values;
+            flags.push(flag);
+        }
+    }
+    flags
+}
+
+/// Lists the comparisons in guards that have a value in each row, whatever stands before them.
+pub fn guard_comparisons(system: &System, entity: EntityId) -> Vec<Expr> {
+    let is_plain_number = |path: &Path| match (&path.root, &path.steps[..]) {
+        (Root::Row, [Step::Slot(Slot::Field(field))]) => {
+            let declared = system.entity(entity).field(*field);
+            !declared.optional && sort_of(system, &declared.ty).0 == ValueSort::Int
+        }
+        _ => false,
+    };
+    let is_partial = |part: &Expr| match part {
+        Expr::Path(path) => !is_plain_number(path),
+        Expr::Arithmetic(Arithmetic::Div | Arithmetic::Rem, _, divisor) => !matches!(**divisor, Expr::Literal(_)),
+        other => !matches!(other, Expr::Compare(..) | Expr::Arithmetic(..) | Expr::Literal(_)),
+    };
+
+    let mut comparisons = Vec::new();
+    let outcomes = system.commands_on(entity).flat_map(|(_, command)| &command.outcomes);
+    for guard in outcomes.filter_map(|outcome| outcome.guard.as_ref()) {
+        guard.visit(&mut |part| {
+            if matches!(part, Expr::Compare(..)) && !part.contains(is_partial) {
+                add_new(&mut comparisons, with_root(part, ROW));
+            }
+        });
+    }
+    comparisons
+}
+
+/// Lets each path of an expression begin at one root.
+fn with_root(expr: &Expr, root: Root) -> Expr {
+    match expr {
+        Expr::Path(path) => Expr::Path(Path { root, steps: path.steps.clone() }),
+        _ => expr.map_children(|child, _| with_root(child, root.clone())),
+    }
+}
+
+/// Guesses facts about one row that read only some fields. `states` has the observed rows of each state.
+pub fn facts(flow: &ValueFlow<'_>, entity: EntityId, read: &BTreeSet<FieldId>, states: &[Vec<Scope<'_>>]) -> Vec<Expr> {
+    let system = flow.places.system;
+    let vocabularies = Vocabulary::all(flow);
+    let own = &vocabularies[entity.0];
+    let is_wanted = |guess: &Expr| is_plain_fact(guess, read);
+
+    let mut guesses = Guesses::default();
+    own.guess(&vocabularies, Breadth::Wide, &mut guesses);
+    guess_for_rows(own, &vocabularies, states, &is_wanted, &mut guesses);
+
+    let row = BoundRow { system, entity, depth: 0 };
+    let all_states = system.entity(entity).state_ids().collect();
+    let wanted = guesses.list.iter().filter(|guess| is_wanted(guess));
+    wanted.map(|guess| implication(row.selection(&all_states, &[], Some(guess)), guess)).collect()
+}
+
+/// Returns true if a condition reads only these fields of the row, and of a list only its length.
+fn is_plain_fact(condition: &Expr, read: &BTreeSet<FieldId>) -> bool {
+    let mut is_read = true;
+    condition.visit_paths(&mut |path| {
+        let first = path.steps.first();
+        is_read &= matches!(first, Some(Step::Slot(Slot::Field(field))) if read.contains(field));
+    });
+    let looks_into_list = |part: &Expr| matches!(part, Expr::Elements(it) if it.query != ListQuery::Count || it.condition != Expr::All(Vec::new()));
+    is_read && !condition.relates_rows() && !condition.uses_time() && !condition.contains(looks_into_list)
+}
+
+/// Guesses that each number stays within the values that it has in some rows, and keeps their remainder.
+pub fn facts_of_rows(system: &System, entity: EntityId, read: &BTreeSet<FieldId>, rows: &[Row]) -> Vec<Expr> {
+    let mut facts = Vec::new();
+    for field in read.iter().filter(|field| !system.entity(entity).field(**field).optional) {
+        let Some((measure, _)) = measure_of(system, entity, *field) else { continue };
+        let values: BTreeSet<_> = rows.iter().filter_map(|row| magnitude(row.fields[field.0].as_ref()?)).collect();
+        let limits = [(Comparison::Ge, values.first()), (Comparison::Le, values.last())];
+        facts.extend(
+            limits.into_iter().filter_map(|(order, limit)| Some(compare(order, &measure.number, &int(*limit?)))),
+        );
+        facts.extend(congruence(&measure.number, &values));
+    }
+    facts
+}
+
+/// Returns a value as a number, or the length of a list.
+fn magnitude(value: &Value) -> Option<i64> {
+    if let Value::List(items) = value { items.len().try_into().ok() } else { number(value)?.try_into().ok() }
+}

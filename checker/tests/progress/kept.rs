@@ -1,0 +1,55 @@
+//! A rank in the proof file saves the search for one, and is checked like any other.
+
+use super::{COPY, options};
+use crate::plan::laws::with_kept_proofs;
+use crate::plan::without_solver;
+use crate::unbounded::support::{declared, is_proved, shown};
+use selvedge_engine::check::{CheckPlan, Options};
+use selvedge_engine::report::Report;
+use selvedge_engine::report::internal::with_proof_text;
+use selvedge_engine::verdict::Verdict;
+use selvedge_tests::need;
+
+fn with_file(text: &str, proof_file: &str, options: &Options) -> Report {
+    CheckPlan::new()
+        .check_interpreted(&with_proof_text(declared(text), proof_file), options)
+        .expect("it can be checked")
+}
+
+#[test]
+fn a_rank_is_kept_and_its_loss_fails_the_check() {
+    need!(Z3);
+    let (_, file) = with_kept_proofs(COPY[0], &options());
+    assert!(file.contains("proved: ends;") && file.contains("rank ends: state, |size - done|;"), "{file}");
+
+    let again = with_file(COPY[0], &file, &options());
+    assert!(is_proved(&again, "ends") && !shown(&again).contains("--keep-proofs"), "{}", shown(&again));
+    assert_eq!(with_file(COPY[1], &file, &options()).verdict, Verdict::Violated);
+
+    let unproved = with_file(COPY[0], &file, &without_solver());
+    assert_eq!(unproved.verdict, Verdict::Incomplete, "{}", shown(&unproved));
+    assert!(shown(&unproved).contains("Next: install Z3"), "{}", shown(&unproved));
+}
+
+#[test]
+fn a_false_rank_proves_nothing() {
+    need!(Z3);
+    for rank in ["state", "state, done", "state, size - done", "state, nonsense"] {
+        let file = format!("rank ends: {rank};");
+        assert_eq!(with_file(COPY[1], &file, &options()).verdict, Verdict::Violated, "{rank}");
+    }
+
+    let report = with_file(COPY[0], "rank ends: state, done;", &options());
+    assert!(is_proved(&report, "ends"), "{}", shown(&report));
+    assert!(shown(&report).contains(":1: this rank does not prove its rule"), "{}", shown(&report));
+}
+
+#[test]
+fn a_damaged_rank_is_named() {
+    for (file, problem) in
+        [("rank other: state;", "no `eventually` rule is called `other`"), ("rank ends: state", "expected `rank name:")]
+    {
+        let report = with_file(COPY[0], file, &without_solver());
+        assert!(shown(&report).contains(problem), "{}", shown(&report));
+    }
+}

@@ -1,0 +1,122 @@
+//! Liveness rules about one row: a rank proves them for every value, and a hang refutes them.
+
+mod counters;
+mod kept;
+mod random;
+
+use crate::plan::{planned, without_solver};
+use crate::unbounded::support::{certificate, confirm, is_proved, pairs, rule, shown};
+use selvedge_engine::check::Options;
+use selvedge_engine::report::Report;
+use selvedge_engine::rules::Kind;
+use selvedge_engine::verdict::Verdict;
+use selvedge_tests::need;
+
+/// The right design and the faulty one with a name in the corpus.
+macro_rules! corpus_pair {
+    ($name:literal) => {
+        [
+            include_str!(concat!("../corpus/right/", $name, ".life")),
+            include_str!(concat!("../corpus/faulty/", $name, ".life")),
+        ]
+    };
+}
+
+const COPY: [&str; 2] = corpus_pair!("copy");
+const DIAL: [&str; 2] = corpus_pair!("dial");
+const FLASH: [&str; 2] = corpus_pair!("flash");
+const REQUEST: [&str; 2] = corpus_pair!("request");
+
+fn options() -> Options {
+    Options { threads: Some(1), ..Options::default() }
+}
+
+/// Returns the name of the only liveness rule.
+fn liveness_rule(report: &Report) -> &str {
+    &report.rules.iter().find(|rule| rule.kind == Kind::Eventually).expect("there is one").name
+}
+
+#[test]
+fn each_condition_of_the_proof_decides_a_pair() {
+    need!(Z3);
+    let mut wrong = Vec::new();
+    for (title, [right, faulty]) in pairs(include_str!("pairs.txt")) {
+        let [right, faulty] = [right, faulty].map(|text| planned(&text, &options()));
+        if !is_proved(&right, "ends") {
+            wrong.push(format!("{title}: no proof\n{}", shown(&right)));
+        }
+        if rule(&faulty, "ends").verdict != Verdict::Violated {
+            wrong.push(format!("{title}: no counterexample\n{}", shown(&faulty)));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn z3_confirms_the_certificate_of_a_rank() {
+    need!(Z3);
+    let mut options = options();
+    options.unbounded.certificate = true;
+    for [right, _] in [COPY, DIAL, FLASH, REQUEST] {
+        let report = planned(right, &options);
+        let name = liveness_rule(&report);
+        assert!(is_proved(&report, name), "{}", shown(&report));
+        assert!(certificate(&report).contains(&format!("of the rank for {name}")));
+        confirm(certificate(&report)).expect("Z3 agrees");
+    }
+}
+
+#[test]
+fn a_hang_says_how_it_goes_on() {
+    need!(Z3);
+    let read = FLASH[1].replace(
+        "    tick: Erasing ->",
+        "    tick: Writing -> Idle when self.waited_ms % 2 == 1;
+    tick: Erasing ->",
+    );
+    let read = read.replace("min(self.waited_ms + 1, 4_294_967_295)", "(self.waited_ms + 2) % 4_294_967_296");
+    for (text, words) in [
+        (COPY[1], "after 3 steps, nothing changes any more"),
+        (FLASH[1], "the fair commands change nothing but `waited_ms`"),
+        (&read, "`Tick` never leaves `Writing`"),
+    ] {
+        let report = planned(text, &options());
+        assert!(shown(&report).contains(words), "{}", shown(&report));
+    }
+}
+
+#[test]
+fn without_z3_hangs_are_found_and_nothing_counts_as_proved() {
+    for [right, faulty] in [COPY, DIAL, FLASH, REQUEST] {
+        let report = planned(faulty, &without_solver());
+        assert_eq!(report.verdict, Verdict::Violated, "{}", shown(&report));
+
+        let report = planned(right, &without_solver());
+        assert!(shown(&report).contains("holds (1 not proved)"), "{}", shown(&report));
+    }
+}
+
+#[test]
+fn the_line_of_a_rule_without_a_proof_names_its_values() {
+    let report = planned(COPY[0], &without_solver());
+    assert!(rule(&report, "ends").detail.contains("size: {"), "{}", shown(&report));
+}
+
+#[test]
+fn an_undecided_rule_names_its_counter() {
+    let text = FLASH[0].replace("500", "4_000_000_000");
+    let mut options = without_solver();
+    options.limits.worlds = Some(500);
+    let report = planned(&text, &options);
+    assert!(rule(&report, "free_again").detail.contains("`Flash.waited_ms`"), "{}", shown(&report));
+}
+
+#[test]
+fn a_premise_is_sought_even_if_no_outcome_needs_it() {
+    need!(Z3);
+    let text =
+        COPY[0].replace("self in Copying leads", "self in Copying && self.size == 3 * 41_152_263 + self.done leads");
+    assert_ne!(text, COPY[0]);
+    let report = planned(&text, &options());
+    assert!(is_proved(&report, "ends"), "{}", shown(&report));
+}
