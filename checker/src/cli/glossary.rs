@@ -104,6 +104,11 @@ pub(super) const TERMS: &[(&[&str], &str)] = &[
     (&["eventually"], "A rule that every fair run must satisfy at some point (liveness)."),
     (&["run"], "A sequence of steps from an initial world. It may be endless."),
     (&["fair"], "A fair run is endless, and does not forever ignore a command declared `fair`."),
+    (&["hang"], "A fair run in which a row waits for ever. It refutes an `eventually` rule."),
+    (
+        &["rank"],
+        "Numbers of a row that fall while it waits, and cannot do so for ever. A rank proves an `eventually` rule.",
+    ),
     (&["safety rule", "safety"], "An `always` or `never` rule."),
     (
         &["hazard"],
@@ -153,7 +158,10 @@ pub(super) const TERMS: &[(&[&str], &str)] = &[
     (&["premise"], "The `p` of `p implies q`, or of `never p && q`."),
     (&["cutoff"], "A number of rows that suffices to decide a rule for any number."),
     (&["lemma"], "An invariant that you state to help proofs. It is proved before it counts."),
-    (&["proof file"], "The invariants, paths and lemmas that `--keep-proofs` saves. Later checks verify them again."),
+    (
+        &["proof file"],
+        "The invariants, ranks, paths and lemmas that `--keep-proofs` saves. Later checks verify them again.",
+    ),
     (&["mutant"], "A copy of the system with one planted fault."),
     (&["policy"], "The variant of the example container agent that `selvedge check reconcile` checks."),
     (&["explained", "unexplained"], "A line of a log is explained if some run of the declaration produces it."),

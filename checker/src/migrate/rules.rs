@@ -199,6 +199,27 @@ impl<'a> RuleClaims<'a> {
             let is_due = |it: &RuleClaim<'_>| it.bound == Some(index) && it.searched_bound() != Some(bound);
             self.search(engine, SearchExtent { bound, worlds: None, numbers: &[] }, &is_due);
         }
+        if self.options.check.bound.is_none() {
+            self.search_further_bounds(engine);
+        }
+    }
+
+    /// Seeks counterexamples in the other bounds that apply to a rule. As in a check, these need not be finished.
+    fn search_further_bounds(&mut self, engine: &Engine<'_>) {
+        let obstacles: Vec<_> = self.all.iter().map(|claim| claim.obstacle.clone()).collect();
+        let searched: Vec<_> = self.all.iter().map(|claim| claim.searched.clone()).collect();
+        for index in 0..self.new.system.bounds.len() {
+            let is_due = |it: &RuleClaim<'_>| {
+                it.bound != Some(index)
+                    && matches!(it.subject, ClaimSubject::Rule(rule) if rule.is_decided_within(index))
+            };
+            let bound = BoundChoice::Declared(index);
+            self.search(engine, SearchExtent { bound, worlds: Some(SMALL_WORLDS), numbers: &[] }, &is_due);
+        }
+
+        for ((claim, obstacle), searched) in self.all.iter_mut().zip(obstacles).zip(searched) {
+            (claim.obstacle, claim.searched) = (obstacle, searched);
+        }
     }
 
     /// Establishes the claims that the migration cannot affect.

@@ -5,9 +5,11 @@
 use crate::commands::support::run_in;
 use crate::plan::laws::{assert_laws_of_options, assert_nothing_lost, with_kept_proofs};
 use crate::plan::planned;
-use crate::unbounded::support::shown;
-use selvedge_engine::check::Options;
+use crate::unbounded::support::{declared, shown};
+use selvedge_engine::check::{CheckPlan, Options};
 use selvedge_engine::declaration::Declaration;
+use selvedge_engine::internal::without_methods;
+use selvedge_engine::report::internal::with_proof_text;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::{need, scaled};
 use std::path::{Path, PathBuf};
@@ -19,7 +21,7 @@ const UNDECIDED: [&str; 4] = ["ip_fragmenter", "ring_election", "utf8_decoder", 
 const UNDECIDED_FAULTY: [&str; 1] = ["nic_queue"];
 
 /// The designs that take more than about a second.
-const SLOW_RIGHT: [&str; 19] = [
+const SLOW_RIGHT: [&str; 20] = [
     "abort",
     "auction",
     "ci_runners",
@@ -37,6 +39,7 @@ const SLOW_RIGHT: [&str; 19] = [
     "relink",
     "rentals",
     "ticket_lock",
+    "vending_change",
     "vm_quota",
     "waitlist",
 ];
@@ -119,5 +122,23 @@ fn nothing_that_is_added_to_a_design_loses_a_result() {
             assert_laws_of_options(&plain, &proof_file, &options);
             assert_nothing_lost("a bound", &plain, &planned(&with_empty_bound(&plain.declaration.text), &limited));
         }
+    }
+}
+
+#[test]
+fn the_invariants_from_spacer_can_be_kept() {
+    need!(Z3);
+    let options = Options { threads: Some(1), ..Options::default() };
+    let without_inference = ["inference".to_owned()];
+    let plan = without_methods(CheckPlan::new(), &without_inference).expect("the method exists");
+    for text in [include_str!("right/darts_leg.life"), include_str!("right/blackjack_dealer.life")] {
+        let (_, proof_file) = with_kept_proofs(text, &options);
+        let report = plan.check_interpreted(&with_proof_text(declared(text), &proof_file), &options);
+        let report = report.expect("it can be checked");
+        assert!(
+            report.verdict == Verdict::Holds && !shown(&report).contains(".proof:"),
+            "{proof_file}\n{}",
+            shown(&report)
+        );
     }
 }

@@ -41,6 +41,28 @@ fn a_written_transition_that_never_fires_fails() {
 }
 
 #[test]
+fn a_transition_has_to_fire_only_in_the_states_that_it_lists() {
+    // In `Shut`, both levels are equal.
+    let text = "machine Valve {
+        left: u8 = 0;
+        right: u8 = 0;
+        states initial Shut, Open, Idle;
+        group Live: {Shut, Open};
+        open(is_even: Bool): Shut -> Open when input.is_even => set { left = 1, right = 1 };
+        open(is_even: Bool): Shut -> Open => set { left = 1, right = 2 };
+        shut: Open -> Shut => set { left = 2, right = 2 };
+        tilt: Open -> Shut => set { left = 1, right = 1 };
+        stop: SOURCE -> Idle when self.left < self.right;
+        start: Idle -> Shut => set { left = 0, right = 0 };
+    }";
+    for (source, verdict) in
+        [("any", Verdict::Holds), ("Live", Verdict::Holds), ("{Shut, Idle, Open}", Verdict::Vacuous)]
+    {
+        assert_verdict(&text.replace("SOURCE", source), verdict);
+    }
+}
+
+#[test]
 fn an_allow_works_on_a_transition_a_state_and_a_machine() {
     for place in ["ON_TRANSITION", "ON_STATE", "ON_MACHINE"] {
         assert_verdict(&valve(place, ALLOW, &[]), Verdict::Holds);

@@ -62,9 +62,10 @@ fn a_rule_without_a_proof_gets_a_bound() {
     let text = "context pairs {
         newtype Socks(Int in 0..=1000);
         entity Drawer { key id: Int; socks: Socks; spare: Socks; states initial final Open; }
-        command Refill(id: Int, pairs: Socks) on Drawer[id] {
-            built when absent => create, set { socks = 0, spare = input.pairs % 50 * 2 };
-            refilled otherwise => set { socks = self.spare };
+        command Refill(id: Int, pairs: Socks, other: ref Drawer) on Drawer[id] {
+            built when absent => create, set { socks = 0, spare = min(input.pairs % 50 * 2, 91) };
+            refilled when Drawer[input.other] is some => set { socks = Drawer[input.other].spare };
+            lost otherwise => keep;
         }
         never odd: some d in Drawer: d.socks == 77;
         ITEMS

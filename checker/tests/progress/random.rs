@@ -67,12 +67,14 @@ const FEATURES: &[&str] = &[
     "now >=",
     "also",
     "input.n >",
+    "append",
 ];
 
 /// Writes one declaration.
 struct Writer {
     random: Rng,
     has_time: bool,
+    has_log: bool,
     has_second_row: bool,
 }
 
@@ -111,6 +113,9 @@ impl Writer {
         }
         if self.has_time && self.one_in(3) {
             updates.insert(None, "at = now + 1s".to_owned());
+        }
+        if self.has_log && self.random.bool() {
+            updates.insert(Some('l'), "LOG_ENTRY".to_owned());
         }
         format!("set {{ {} }}", Vec::from_iter(updates.into_values()).join(", "))
     }
@@ -192,17 +197,21 @@ impl Writer {
     }
 
     /// Returns the declaration without a bound, and with one that has all values.
+    ///
+    /// Some updates are logged. The log has no limit, and no search could finish with it. So in the bounded
+    /// text it is a flag, which also changes with each entry, and which nothing reads either.
     fn declarations(&mut self) -> [String; 2] {
         let (field, start) = if self.has_time { ("at: Timestamp;", ", at = now + 1s") } else { ("", "") };
+        let (log_field, first_log) = if self.has_log { ("LOG_FIELD", ", FIRST_LOG") } else { ("", "") };
         let first = self.pick(&["a = input.n, b = 0", "a = 0, b = input.n", "a = 2, b = 1"]);
         let mut text = format!(
             "context drawn {{
             newtype Small(Int in 0..=3);
             error Refused {{}}
-            entity Job {{ key id: Int; a: Small; b: Small; flag: Bool; mark: Small?; {field} states initial A, B, Done;
+            entity Job {{ key id: Int; a: Small; b: Small; flag: Bool; mark: Small?; {field} {log_field} states initial A, B, Done;
                 move to_a: any -> A; move to_b: any -> B; move to_done: any -> Done; }}
             command Make(id: Int, n: Small) on Job[id] {{
-                made when absent => create, set {{ {first}, flag = false{start} }}; known otherwise => keep; }}
+                made when absent => create, set {{ {first}, flag = false{start}{first_log} }}; known otherwise => keep; }}
             command Again(id: Int) on Job[id] {{
                 first when in Done && self.flag => move to_a; second when in Done && self.a > 1 => move to_b;
                 ended when in {{A, B}} && self.b > 2 => move to_done; idle otherwise => keep; }}\n"
@@ -226,14 +235,20 @@ impl Writer {
         text += &self.rule(commands);
 
         let rows = if self.has_second_row { 2 } else { 1 };
-        [format!("{text}\n}}"), format!("{text}\nbound whole {{ Job: {rows}; n: {{0, 1, 2, 3}}; }}\n}}")]
+        let logging = |field: &str, first: &str, entry: &str| {
+            text.replace("LOG_FIELD", field).replace("FIRST_LOG", first).replace("LOG_ENTRY", entry)
+        };
+        let endless = logging("log: List<Bool>;", "log = []", "log = append(self.log, true)");
+        let finite = logging("log: Bool;", "log = false", "log = !self.log");
+        [format!("{endless}\n}}"), format!("{finite}\nbound whole {{ Job: {rows}; n: {{0, 1, 2, 3}}; }}\n}}")]
     }
 }
 
 fn valid_declarations() -> impl Iterator<Item = [String; 2]> {
     let drawn = (first_seed()..).map(|seed| {
         let mut random = Rng::with_seed(seed);
-        Writer { has_time: random.u8(..4) == 0, has_second_row: false, random }.declarations()
+        Writer { has_time: random.u8(..4) == 0, has_log: random.u8(..5) == 0, has_second_row: false, random }
+            .declarations()
     });
     drawn.filter(|[_, bounded]| Declaration::parse("drawn.life", bounded, false).is_ok())
 }

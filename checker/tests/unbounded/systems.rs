@@ -73,7 +73,9 @@ fn code_that_differs_from_its_declaration_at_one_number_is_found() {
 
 #[test]
 fn ten_names_hold_like_one() {
-    let options = Options { bound: Some("xl".to_owned()), ..unbounded() };
+    let mut options = Options { bound: Some("xl".to_owned()), ..unbounded() };
+    // A rank would spare the search of the bound.
+    options.unbounded.solver = Some("./no-solver".into());
     let text = example("loom_agent").text.replace("LoomAgent: 4;", "LoomAgent: 10;");
     let report = checked(&Declaration::parse("ten.rs", &text, false).expect("it is valid"), &options);
     assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
@@ -130,13 +132,13 @@ fn too_many_arrangements_are_incomplete_and_name_their_fields() {
 #[test]
 fn a_failed_induction_shows_the_smallest_world_before_the_step() {
     need!(Z3);
-    let short = "fields a: Int; b: Int;\nmake(a: Int) => set { a = 0, b = input.a % 50 * 2 }
-        step() => set { a = self.b }\nalways r: all x in E: x.a != 77;";
+    let short = "fields a: Int; b: Int;\nmake(a: Int) => set { a = 0, b = min(input.a % 50 * 2, 91) }
+        step(other: ref E) when E[input.other] is some => set { a = E[input.other].b }\nalways r: all x in E: x.a != 77;";
     let report = checked(&declared(&expanded(short)), &unbounded());
     let reason = &report.scope("r").expect("a scope").reason;
     assert!(reason.starts_with("induction fails"), "{reason}");
     assert!(reason.matches("E(").count() == 1 && reason.contains("b: 77") && reason.contains("C2("), "{reason}");
-    let helped = format!("{short}\nalways even: all x in E: x.b % 2 == 0;");
+    let helped = format!("{short}\nalways even: all x in E: x.b % 2 == 0 || x.b == 91;");
     assert!(is_proved(&checked(&declared(&expanded(&helped)), &unbounded()), "r"));
 }
 

@@ -71,7 +71,7 @@ impl<'a> Evidence<'a> {
 /// Says how a run goes on. Every format has its own words for an exact cycle.
 fn describe(rule: RowLiveness<'_>, hang: &Hang) -> String {
     let entity = rule.system.entity(rule.entity);
-    let after = format!("A fair run never satisfies the rule: after {}", plural(hang.stem, "step"));
+    let after = format!("This fair run never satisfies the rule: after {}", plural(hang.stem, "step"));
     match &hang.end {
         HangEnd::Cycle => String::new(),
         HangEnd::CycleApartFrom(fields) => {

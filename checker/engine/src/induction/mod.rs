@@ -44,6 +44,8 @@ pub(crate) struct ProverState<'a> {
     has_ended: bool,
     /// The conditions about worlds that the inductions have assumed and proved.
     invariants: Vec<Expr>,
+    /// The number of proved claims when ranks were last sought.
+    claims_for_ranks: Option<usize>,
 }
 
 /// The solver, at work on the evidence of a check.

@@ -74,8 +74,13 @@ impl<'a> Prover<'_, 'a> {
                     Some(state) => state,
                     None => induction.insert(self.start_with_induction()?),
                 };
+                let has_new_claims =
+                    self.state.claims_for_ranks.replace(state.proved.len()) != Some(state.proved.len());
                 for rule in self.evidence.open_row_liveness() {
-                    if !self.evidence.fails_fast() {
+                    if has_new_claims
+                        && self.evidence.rules[RuleId::declared(rule.index).0].rank.is_none()
+                        && !self.evidence.fails_fast()
+                    {
                         self.decide_liveness(rule, &state.proved)?;
                     }
                 }
@@ -84,7 +89,10 @@ impl<'a> Prover<'_, 'a> {
             (SolverTask::PathsForRules, _) => self.find_paths(Evidence::rule_goals)?,
             (SolverTask::FailingSteps, Some(state)) => _ = self.explain(state),
             (SolverTask::NarrowInference, Some(state)) => self.infer_invariants(&[Breadth::Narrow], state, any)?,
-            (SolverTask::PlainInference, Some(state)) => self.infer_invariants(&PLAIN, state, any)?,
+            (SolverTask::PlainInference, Some(state)) => {
+                self.infer_invariants(&PLAIN, state, any)?;
+                self.infer_for_single_rows(state)?;
+            }
             (SolverTask::WideInference, Some(state)) => {
                 let goals = self.evidence.rule_goals();
                 self.infer_invariants(&WIDE, state, any)?;

@@ -14,6 +14,7 @@ pub(super) struct Methods<'e, 'a> {
     pub(super) evidence: &'e mut Evidence<'a>,
     /// True if the derived bound with one row has been searched to its end.
     pub(super) is_one_row_visited: bool,
+    has_sought_hangs: bool,
     corpus: RunCorpus,
     postponed: Vec<PostponedSearch>,
     #[cfg(feature = "solver")]
@@ -25,6 +26,7 @@ impl<'e, 'a> Methods<'e, 'a> {
         Self {
             evidence,
             is_one_row_visited: false,
+            has_sought_hangs: false,
             corpus: RunCorpus::default(),
             postponed: Vec::new(),
             #[cfg(feature = "solver")]
@@ -91,6 +93,9 @@ impl<'e, 'a> Methods<'e, 'a> {
         self.use_solver(ProofMethod::Progress);
 
         // The search for hangs finds most without the solver's help.
+        if std::mem::replace(&mut self.has_sought_hangs, true) {
+            return;
+        }
         for rule in self.evidence.open_row_liveness() {
             let evidence = &self.evidence.rules[RuleId::declared(rule.index).0];
             if evidence.rank.is_none() && evidence.failed_induction.is_none() {

@@ -39,7 +39,7 @@ pub(super) enum ProofMethod {
 
 impl ProofMethod {
     /// All methods, the cheapest first.
-    const ALL: [Self; 20] = [
+    const ALL: [Self; 21] = [
         Self::Cutoffs,
         Self::ShortCutoffs,
         // It precedes the runs, so that a limit which ends them leaves its proofs.
@@ -61,6 +61,8 @@ impl ProofMethod {
         Self::LongerSearch,
         Self::PathsForRules,
         Self::WideInference,
+        // A rank may need what the inference has proved.
+        Self::Progress,
         Self::LongCutoffs,
         Self::FailingSteps,
         Self::RemainingInBound,

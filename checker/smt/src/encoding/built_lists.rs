@@ -1,4 +1,4 @@
-//! The law of literal lists and of `append`: the answer to a question about such a list follows from its parts.
+//! The law of literal lists and of edits: the answer to a question about such a list follows from its parts.
 //!
 //! A list has a number of the solver's choice, and a question that reads only its elements is a function of that number.
 
@@ -7,7 +7,7 @@
 use super::formula::TermScope;
 use super::script::SmtScript;
 use super::{INT, and, apply, between, clamped, integer, or};
-use selvedge_spec::internal::places::PlaceId;
+use selvedge_spec::internal::places::{PlaceId, ValueSort, sort_of};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Elements, Expr, ListEdit, ListQuery, Path, Step, Type, ValueExpr};
 
@@ -20,13 +20,15 @@ pub(crate) struct ListFunction {
     condition: Expr,
 }
 
-/// A list that an outcome makes by appending elements to another.
+/// A list that an outcome makes by editing another.
 #[derive(Clone)]
 pub(crate) struct BuiltList {
     place: PlaceId,
     number: String,
     base: String,
-    appended: Vec<ValueExpr>,
+    /// Each element with the change of the length by its edit: 1, 0 or -1.
+    edits: Vec<(ValueExpr, String)>,
+    only_appends: bool,
     scope: TermScope,
     /// The condition under which the outcome answers.
     taken: String,
@@ -41,9 +43,14 @@ impl SmtScript<'_> {
         edits: &[(ListEdit, ValueExpr)],
         scope: &TermScope,
     ) -> String {
-        let only_appends = self.depth == 0 && edits.iter().all(|(edit, _)| *edit == ListEdit::Append);
+        let only_appends = edits.iter().all(|(edit, _)| *edit == ListEdit::Append);
+        let changes = if only_appends {
+            Some(vec![integer(1); edits.len()])
+        } else {
+            self.changes_of_length(place, base, edits, scope)
+        };
+        let Some(changes) = changes.filter(|_| self.depth == 0) else { return self.any_for_each_row(place) };
         let base = match base {
-            _ if !only_appends => return self.any_for_each_row(place),
             ValueExpr::Literal(literal) => self.literal(&literal.into()),
             ValueExpr::Path(path) => self.path(path, 0, scope).1,
             ValueExpr::List(..) | ValueExpr::Record(..) | ValueExpr::Number(_) | ValueExpr::Absent => {
@@ -52,18 +59,40 @@ impl SmtScript<'_> {
         };
 
         let number = self.constant();
-        let appended = edits.iter().map(|(_, element)| element.clone()).collect();
+        let edits = edits.iter().map(|(_, element)| element.clone()).zip(changes).collect();
         let list = BuiltList {
             place,
             number: number.clone(),
             base,
-            appended,
+            edits,
+            only_appends,
             scope: scope.clone(),
             taken: self.taken.clone(),
         };
         (0..self.list_queries.len()).for_each(|function| self.assert_answer(function, &list));
         self.built_lists.push(list);
         number
+    }
+
+    /// Returns the term for the change of the length by each edit; `None` if the solver cannot compare the elements.
+    fn changes_of_length(
+        &mut self,
+        place: PlaceId,
+        base: &ValueExpr,
+        edits: &[(ListEdit, ValueExpr)],
+        scope: &TermScope,
+    ) -> Option<Vec<String>> {
+        let element = self.places.element_type(place).filter(|_| self.is_list(place) && self.depth == 0)?;
+        if sort_of(self.places.system, element).0 != ValueSort::Int {
+            return None;
+        }
+
+        let mut lengths = Vec::new();
+        for count in 0..=edits.len() {
+            let list = ValueExpr::List(base.clone().into(), edits[..count].to_vec());
+            lengths.push(self.assigned_list(place, &list, scope).length);
+        }
+        Some(lengths.windows(2).map(|pair| format!("(- {} {})", pair[1], pair[0])).collect())
     }
 
     /// Returns the index of the function for a question, and declares it if it is new.
@@ -100,7 +129,7 @@ impl SmtScript<'_> {
 
         let mut tests = Vec::new();
         let mut terms = Vec::new();
-        for value in &list.appended {
+        for (value, change) in &list.edits {
             // The condition has no quantifier, so its formula is false exactly if it is.
             let test = self.condition(&with_element(&condition, value)?, true, &list.scope);
             let term = if let ListQuery::Sum(path) = &query {
@@ -108,13 +137,19 @@ impl SmtScript<'_> {
             } else {
                 integer(1)
             };
-            terms.push(format!("(ite {test} {term} 0)"));
+            let signed = if list.only_appends {
+                term
+            } else {
+                format!("(ite (= {change} 0) 0 (ite (> {change} 0) {term} (- {term})))")
+            };
+            terms.push(format!("(ite {test} {signed} 0)"));
             tests.push(test);
         }
 
         let [before, after] = [&list.base, &list.number].map(|number| format!("(query{function} {number})"));
         tests.push(format!("(= 1 {before})"));
         match query {
+            ListQuery::All | ListQuery::Some if !list.only_appends => None,
             ListQuery::All => Some(format!("(= (= 1 {after}) {})", and(&tests))),
             ListQuery::Some => Some(format!("(= (= 1 {after}) {})", or(&tests))),
             ListQuery::First => None,

@@ -3,7 +3,7 @@
 //! That decides `v in list`, `len`, `all` and `some`, and each edit. The order, the fields of elements and most sums
 //! are not encoded: such a part gets a value that the solver is free to choose, of which the real one is a choice.
 //! If the part reads nothing but the elements, it has the same value for every copy of a list, and
-//! the module `built_lists` follows it through `append`.
+//! the module `built_lists` follows it through edits.
 //!
 //! A list is a pair of SMT-LIB terms, a [`ListTerm`]. Its `occurrences` has [`ELEMENT`] as a free variable, which
 //! [`ListTerm::count`] binds. In a script with finitely many rows, only the named elements occur, and a quantifier over

@@ -149,7 +149,7 @@ fn differs(system: &System, field: &Field, set: &Assignment) -> Option<Expr> {
             let condition = (**condition).clone();
             any([all([stored.clone(), not(condition.clone())]), all([not(stored), condition])])
         }
-        ValueExpr::Literal(Literal::List(items)) if items.is_empty() && has_list_operations(system) => {
+        value if is_empty_list(value) && has_list_operations(system) => {
             compare(Comparison::Gt, &Elements::length(path.clone()).into(), &int(0))
         }
         ValueExpr::List(base, edits) if **base == ValueExpr::Path(path.clone()) => edit_changes(&path, edits)?,
@@ -157,6 +157,14 @@ fn differs(system: &System, field: &Field, set: &Assignment) -> Option<Expr> {
         _ => return None,
     };
     Some(if field.optional { any([Expr::Is(path, false), differs]) } else { differs })
+}
+
+fn is_empty_list(value: &ValueExpr) -> bool {
+    match value {
+        ValueExpr::Literal(Literal::List(items)) => items.is_empty(),
+        ValueExpr::List(base, edits) => edits.is_empty() && is_empty_list(base),
+        _ => false,
+    }
 }
 
 fn edit_changes(list: &Path, edits: &[(ListEdit, ValueExpr)]) -> Option<Expr> {

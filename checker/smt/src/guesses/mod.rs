@@ -7,6 +7,7 @@
 //! | `restated`, `templates`, `lists`, `equations` | guess conditions: from the declaration's own, from templates, and from worlds |
 //! | `clauses` | the premises and conclusions from which the engine builds invariants over one to three rows |
 //! | `candidates`, `merging` | the invariants over one row that a migration tests, joined into few |
+//! | `horn` | the invariants over one row that Spacer derives |
 //! | `progress`, `enabling` | the ranks and facts for a proof of liveness, and when a fair command is enabled |
 //! | `units` | make them valid text where they read a duration |
 
@@ -15,6 +16,7 @@ pub mod clauses;
 pub mod enabling;
 pub mod equations;
 pub mod flow;
+pub mod horn;
 mod links;
 mod lists;
 pub mod merging;

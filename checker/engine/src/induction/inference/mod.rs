@@ -9,6 +9,7 @@
 //! | `selection` | keeps track of the invariants that a rule needs |
 //! | `support` | finds those for one step, by excluding one counterexample after the other |
 //! | `question`, `small_worlds` | ask the solver for it: about any number of rows, and about a few |
+//! | `spacer` | takes the guesses for a rule about one row from Z3 |
 //! | `assumed`, `screening` | find the invariants that a migration has to test |
 //!
 //! A *guess* is a condition that may be an invariant. Most are *clauses*: rows in certain states that satisfy some
@@ -25,6 +26,7 @@ mod question;
 mod screening;
 mod selection;
 mod small_worlds;
+mod spacer;
 mod support;
 mod table;
 

@@ -20,8 +20,8 @@ use selvedge_smt::guesses::progress::Measure;
 use selvedge_spec::ir::{Due, Expr};
 use std::collections::BTreeSet;
 
-/// No measure that a proof uses is lowered below this. A sum of two fields of 64 bits never is.
-const LOWEST_RANK: &str = "(- 100000000000000000000)";
+/// A list that can grow beyond this length counts as endless. Every other part of a measure has a finite type.
+const ENDLESS_LENGTH: i64 = 1 << 62;
 
 /// The most components without a proof that are reported.
 const MAX_STUCK: usize = 3;
@@ -205,16 +205,11 @@ impl<'p> Elimination<'p, '_> {
         Ok(false)
     }
 
-    /// Returns those of some measures that no step raises, or lowers below [`LOWEST_RANK`].
+    /// Returns those of some measures that no step raises, and that cannot fall without end.
     fn never_raised(&mut self, remainder: &Remainder, measures: &'p [Measure]) -> Result<Vec<&'p Measure>, Abort> {
         let mut left: Vec<_> = measures.iter().collect();
         while !left.is_empty() {
-            let values = left.iter().map(|measure| self.values_of(&measure.number));
-            let faults: Vec<_> = values
-                .map(|[before, after]| {
-                    format!("(let ((a {before}) (b {after})) (or (> b a) (and (< b a) (< b {LOWEST_RANK}))))")
-                })
-                .collect();
+            let faults: Vec<_> = left.iter().map(|measure| self.spoils(measure)).collect();
             let Some(has_fault) = self.questions.example(&[remainder.step.clone(), or(&faults)], &faults)? else {
                 break;
             };
@@ -226,6 +221,19 @@ impl<'p> Elimination<'p, '_> {
             left = left.into_iter().zip(has_fault).filter(|(_, has_fault)| *has_fault == 0).map(|(it, _)| it).collect();
         }
         Ok(left)
+    }
+
+    /// States that the step raises a measure, or lets one of its lists grow without end.
+    fn spoils(&mut self, measure: &Measure) -> String {
+        let [before, after] = self.values_of(&measure.number);
+        let mut cases = vec![format!("(> {after} {before})")];
+        measure.number.visit(&mut |part| {
+            if matches!(part, Expr::Elements(_)) {
+                let [before, after] = self.values_of(part);
+                cases.push(format!("(and (> {after} {before}) (> {after} {ENDLESS_LENGTH}))"));
+            }
+        });
+        or(&cases)
     }
 
     /// Returns the terms for a number before and after the step.

@@ -1,6 +1,6 @@
 //! Tells whether a run that repeats a cycle is fair.
 //!
-//! A step counts only if it changes the cone. That is sound although fairness asks about the whole row: wherever a fair
+//! A step counts only if it changes the cone, or lengthens a list. That is sound although fairness asks about the whole row: wherever a fair
 //! command can change just the other fields, the run can execute it and stay in its cycle.
 
 use super::HangSearch;
@@ -9,7 +9,7 @@ use crate::rules::row_liveness::covers;
 use crate::simulation::RunStep;
 use crate::state_graph::Cell;
 use selvedge_spec::interpret::{self, Row, World, due_at};
-use selvedge_spec::ir::Fairness;
+use selvedge_spec::ir::{Assignment, Fairness, ListEdit, Outcome, Path, Root, Slot, Step, ValueExpr};
 
 /// The most rows of a cycle about which the solver is asked.
 const MAX_ASKED_ROWS: usize = 8;
@@ -55,8 +55,11 @@ impl HangSearch<'_, '_, '_> {
     /// Tells whether a cycle satisfies one assumption.
     fn meets(&mut self, fair: &Fairness, cycle: Cycle<'_>, cone: &Cone) -> CycleFairness {
         let executes = |(rows, cell): (&[Row], &Option<Cell>)| {
-            cell.is_some_and(|(command, _, outcome)| covers(fair, command, outcome))
-                && cone.part_of(&rows[0]) != cone.part_of(&rows[1])
+            let Some((id, _, outcome)) = *cell else { return false };
+            let command = self.rule.system.command(id);
+            // The guards of a command that affects the cone are in it, so that outcome answers in every round.
+            let always_appends = cone.is_affected_by(command, rows[0].state) && appends(command.outcome(outcome));
+            covers(fair, id, outcome) && (always_appends || cone.part_of(&rows[0]) != cone.part_of(&rows[1]))
         };
         if cycle.rows.windows(2).zip(cycle.cells).any(executes) {
             return CycleFairness::Fair;
@@ -122,4 +125,15 @@ impl HangSearch<'_, '_, '_> {
         }
         result
     }
+}
+
+/// Returns true if an outcome makes a list of its row longer.
+fn appends(outcome: &Outcome) -> bool {
+    outcome.sets.iter().any(|Assignment { field, value, .. }| {
+        let ValueExpr::List(base, edits) = value else { return false };
+        let stored = Path { root: Root::Row, steps: vec![Step::Slot(Slot::Field(*field))] };
+        **base == ValueExpr::Path(stored)
+            && !edits.is_empty()
+            && edits.iter().all(|(edit, _)| *edit == ListEdit::Append)
+    })
 }

@@ -6,7 +6,7 @@
 use super::HangSearch;
 use super::cone::Cone;
 use super::cycle::{Cycle, CycleFairness};
-use super::walk::Walk;
+use super::walk::RowWalk;
 use crate::evidence::{Hang, HangEnd};
 use crate::simulation::{Run, RunStep};
 use crate::state_graph::Cell;
@@ -32,7 +32,7 @@ const MAX_TRAPS: usize = 16;
 
 /// The part of a walk after its stem.
 struct Tail<'a> {
-    walk: Walk<'a>,
+    walk: RowWalk<'a>,
     /// The row at the end of the stem, and after each later step.
     rows: Vec<Row>,
     cells: Vec<Option<Cell>>,
@@ -50,7 +50,7 @@ impl Tail<'_> {
 }
 
 /// The end of some rounds.
-enum Repetition {
+enum RoundsEnd {
     StopsWaiting,
     /// The last row has the same cone as the one with this index.
     Cycle(usize, Cone),
@@ -63,7 +63,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
     /// Its cone has at least the `fields`.
     pub(super) fn hang_after(
         &mut self,
-        stem: &Walk<'a>,
+        stem: &RowWalk<'a>,
         mut round: Vec<RunStep>,
         fields: &BTreeSet<FieldId>,
     ) -> Option<Hang> {
@@ -72,9 +72,9 @@ impl<'a> HangSearch<'_, '_, 'a> {
 
         for _ in 0..MAX_OWED {
             let (start, cone) = match self.repeat(&mut tail, &round, fields) {
-                Repetition::StopsWaiting => return None,
-                Repetition::Cycle(start, cone) => (start, cone),
-                Repetition::Open => break,
+                RoundsEnd::StopsWaiting => return None,
+                RoundsEnd::Cycle(start, cone) => (start, cone),
+                RoundsEnd::Open => break,
             };
             match self.fairness_of(tail.cycle_from(start), &cone) {
                 CycleFairness::Fair => return Some(self.hang_with_cycle(&tail, start, &round, cone)),
@@ -101,7 +101,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
         Some(())
     }
 
-    fn repeat(&mut self, tail: &mut Tail<'a>, round: &[RunStep], fields: &BTreeSet<FieldId>) -> Repetition {
+    fn repeat(&mut self, tail: &mut Tail<'a>, round: &[RunStep], fields: &BTreeSet<FieldId>) -> RoundsEnd {
         let mut states = BTreeSet::new();
         let mut cone = None;
         let mut seen = BTreeMap::new();
@@ -122,16 +122,16 @@ impl<'a> HangSearch<'_, '_, 'a> {
             if let Some(start) = seen.insert(current.part_of(row), round_start) {
                 // A field outside the cone often has its last value after one cycle, and the next is then exact.
                 if has_repeated || tail.rows[start] == *row {
-                    return cone.map_or(Repetition::Open, |cone| Repetition::Cycle(start, cone));
+                    return cone.map_or(RoundsEnd::Open, |cone| RoundsEnd::Cycle(start, cone));
                 }
                 has_repeated = true;
                 seen.retain(|_, index| *index == round_start);
             }
             if round.iter().try_for_each(|step| self.take_in_tail(tail, step)).is_none() {
-                return Repetition::StopsWaiting;
+                return RoundsEnd::StopsWaiting;
             }
         }
-        Repetition::Open
+        RoundsEnd::Open
     }
 
     fn cone(&self, round: &[RunStep], states: &BTreeSet<StateId>, fields: BTreeSet<FieldId>) -> Option<Cone> {

@@ -2,7 +2,7 @@
 //! then it varies and extends them at random.
 
 use super::HangSearch;
-use super::walk::Walk;
+use super::walk::RowWalk;
 use crate::evidence::Hang;
 use crate::runs::boundaries::{number_inputs, set_number};
 use crate::simulation::{Run, RunStep};
@@ -21,7 +21,7 @@ const MAX_UNFAIR: usize = 3;
 
 impl<'a> HangSearch<'_, '_, 'a> {
     /// Lists the part that concerns one row of some runs, and then of each run to an outcome, the shortest first.
-    pub(super) fn first_stems(&mut self, suspects: &[Run]) -> Vec<Walk<'a>> {
+    pub(super) fn first_stems(&mut self, suspects: &[Run]) -> Vec<RowWalk<'a>> {
         let system = self.rule.system;
         let runs: Vec<_> = self.runs.runs_to_cells().map(|run| steps_of_last_row(system, run)).collect();
         let mut stems: Vec<_> = runs.iter().map(|steps| self.walk(steps)).collect();
@@ -38,7 +38,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
     }
 
     /// Returns the walk of some steps, with an example in place of the solver's key unless the row then differs.
-    fn with_plain_key(&mut self, steps: &[RunStep]) -> Walk<'a> {
+    fn with_plain_key(&mut self, steps: &[RunStep]) -> RowWalk<'a> {
         let system = self.rule.system;
         let mut renamed = steps.to_vec();
         for step in &mut renamed {
@@ -49,12 +49,12 @@ impl<'a> HangSearch<'_, '_, 'a> {
         }
 
         let [walk, plain] = [steps, &renamed].map(|steps| self.walk(steps));
-        let content = |walk: &Walk<'_>| walk.row().map(|row| (row.state, row.fields.clone()));
+        let content = |walk: &RowWalk<'_>| walk.row().map(|row| (row.state, row.fields.clone()));
         if content(&plain) == content(&walk) { plain } else { walk }
     }
 
     /// Tries the stems as they are, and then with one number replaced.
-    pub(super) fn try_each_value(&mut self, stems: &[Walk<'a>]) -> Option<Hang> {
+    pub(super) fn try_each_value(&mut self, stems: &[RowWalk<'a>]) -> Option<Hang> {
         let mut variants: Vec<_> = stems.iter().map(|stem| stem.steps.clone()).collect();
         let mut seen = BTreeSet::new();
         for stem in [None].into_iter().chain(stems.iter().map(Some)) {
@@ -103,7 +103,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
     }
 
     /// Keeps each stem that ends with a new pair of answers, and tries it with random rounds.
-    pub(super) fn try_at_random(&mut self, mut stems: Vec<Walk<'a>>) -> Option<Hang> {
+    pub(super) fn try_at_random(&mut self, mut stems: Vec<RowWalk<'a>>) -> Option<Hang> {
         let system = self.rule.system;
         stems.push(self.walk(&[]));
         let mut seen = BTreeSet::new();
@@ -136,7 +136,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
         None
     }
 
-    fn with_one_number_changed(&mut self, mut steps: Vec<RunStep>) -> Walk<'a> {
+    fn with_one_number_changed(&mut self, mut steps: Vec<RunStep>) -> RowWalk<'a> {
         if let Some(position) = self.inputs.random.choice(0..steps.len()) {
             self.change_number(&mut steps[position]);
         }
@@ -144,7 +144,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
     }
 
     /// Adds a random command, sometimes after a wait, and sometimes as often as a constant says.
-    fn extend(&mut self, stem: &mut Walk<'a>) {
+    fn extend(&mut self, stem: &mut RowWalk<'a>) {
         if let Some(wait) = self.inputs.wait(&stem.end) {
             self.take(stem, &wait);
         }
@@ -158,7 +158,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
         }
     }
 
-    fn random_command(&mut self, stem: &Walk<'a>) -> Option<RunStep> {
+    fn random_command(&mut self, stem: &RowWalk<'a>) -> Option<RunStep> {
         let mut step = self.inputs.command(&stem.end)?;
         if self.inputs.random.bool() {
             self.change_number(&mut step);

@@ -12,7 +12,7 @@ use selvedge_spec::ir::{Command, CommandId, Fairness, Outcome, System};
 use std::collections::BTreeSet;
 
 #[derive(Clone)]
-pub(super) struct Walk<'a> {
+pub(super) struct RowWalk<'a> {
     /// The steps that have changed the row or the time.
     pub(super) steps: Vec<RunStep>,
     pub(super) end: Simulation<'a>,
@@ -21,7 +21,7 @@ pub(super) struct Walk<'a> {
     pub(super) last_cell: Option<Cell>,
 }
 
-impl Walk<'_> {
+impl RowWalk<'_> {
     pub(super) fn row(&self) -> Option<&Row> {
         self.end.world.all_rows().next().map(|(_, row)| row)
     }
@@ -52,8 +52,9 @@ fn is_isolated(system: &System, command: &Command) -> bool {
 
 impl<'a> HangSearch<'_, '_, 'a> {
     /// Returns the walk that takes those of some steps that change anything.
-    pub(super) fn walk(&mut self, steps: &[RunStep]) -> Walk<'a> {
-        let mut walk = Walk { steps: Vec::new(), end: self.runs.setting.simulation(0), waits: false, last_cell: None };
+    pub(super) fn walk(&mut self, steps: &[RunStep]) -> RowWalk<'a> {
+        let mut walk =
+            RowWalk { steps: Vec::new(), end: self.runs.setting.simulation(0), waits: false, last_cell: None };
         for step in steps {
             self.take(&mut walk, step);
         }
@@ -61,7 +62,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
     }
 
     /// Sends a command to the row of a walk, whatever key it names. Returns true if the step changes anything.
-    pub(super) fn take(&mut self, walk: &mut Walk<'a>, step: &RunStep) -> bool {
+    pub(super) fn take(&mut self, walk: &mut RowWalk<'a>, step: &RunStep) -> bool {
         self.work += 1;
         let mut step = step.clone();
         if let RunStep::Command(id, input) = &mut step {

@@ -10,8 +10,11 @@ use crate::rules::Builtin;
 use crate::steps::Cell;
 use forbidden::{breaks_rule, is_forbidden};
 use overflow::guards_against_overflow;
-use selvedge_spec::internal::entered_state;
-use selvedge_spec::ir::{Change, Command, CommandId, Effect, EntityId, EventId, MoveId, OutcomeId, StateId, System};
+use selvedge_spec::internal::{ExemptionOrigin, entered_state};
+use selvedge_spec::ir::{
+    Change, Command, CommandId, Effect, EntityId, EventId, ExemptPart, Exemption, Expr, MoveId, OutcomeId, Root,
+    StateId, System,
+};
 use std::collections::BTreeSet;
 
 /// The required coverage of a declaration.
@@ -91,6 +94,7 @@ impl<'a> Demands<'a> {
         Self::has_cells(command)
             && self.has_outcome(id, outcome)
             && place.is_none_or(|it| self.has_state(command.entity, it))
+            && !starts_from_group(self.system, id, outcome)
     }
 
     /// Returns true if the outcomes of a command have to answer in each state in which the analysis expects them.
@@ -135,6 +139,31 @@ fn outcomes(system: &System) -> impl Iterator<Item = (CommandId, OutcomeId)> {
 fn states(system: &System) -> impl Iterator<Item = (EntityId, StateId)> {
     let entities = system.entities.iter().enumerate();
     entities.flat_map(|(index, entity)| entity.state_ids().map(move |state| (EntityId(index), state)))
+}
+
+/// Returns true for a machine's transition from `any` or from a group. Its author has not written each of these states.
+fn starts_from_group(system: &System, id: CommandId, outcome: OutcomeId) -> bool {
+    let command = system.command(id);
+    let is_refusal = |exemption: &Exemption| {
+        matches!(exemption.part, ExemptPart::Outcome(of, _) if of == id)
+            && ExemptionOrigin::of(system, exemption) == ExemptionOrigin::Implicit
+    };
+    if command.due.is_some() || !system.exemptions.iter().any(is_refusal) {
+        return false;
+    }
+
+    let entity = system.entity(command.entity);
+    let is_group = |states: &BTreeSet<StateId>| states.len() > 1 && entity.groups.iter().any(|it| it.states == *states);
+    command.outcome(outcome).guard.as_ref().and_then(source_states).is_none_or(is_group)
+}
+
+/// Returns the states with which the guard of a transition begins; `None` for `any`.
+fn source_states(guard: &Expr) -> Option<&BTreeSet<StateId>> {
+    match guard {
+        Expr::In(Root::Row, states) => Some(states),
+        Expr::All(parts) => source_states(parts.first()?),
+        _ => None,
+    }
 }
 
 fn has_sender(command: &Command) -> bool {
