@@ -117,7 +117,7 @@ impl Writer {
         if self.has_log && self.random.bool() {
             updates.insert(Some('l'), "LOG_ENTRY".to_owned());
         }
-        format!("set {{ {} }}", Vec::from_iter(updates.into_values()).join(", "))
+        format!("set {{ {} }}", updates.into_values().collect::<Vec<_>>().join(", "))
     }
 
     fn effects(&mut self, has_input: bool) -> String {

@@ -218,10 +218,11 @@ fn too_many_fields_end_with_the_budget_and_do_not_pass() {
     need!(Z3);
     let each = |form: &dyn Fn(usize) -> String| (0..50).map(form).collect::<Vec<_>>();
     let fields = each(&|index| format!("f{index}: N;")).concat();
-    let sets = each(&|index| format!("f{index} = (input.p * {}) % 1000", 2 * index + 2)).join(", ");
+    let sets = each(&|index| format!("f{index} = min((input.p * {}) % 1000, 901)", 2 * index + 2)).join(", ");
     let short = format!(
         "newtype N(Int in 0..=1000);\nfields {fields}\nmake(p: N) => set {{ {sets} }}
-        step() => set {{ f0 = self.f1 }}\nalways r: all x in E: x.f0 * 3 != 999;"
+        step(other: ref E) when E[input.other] is some => set {{ f0 = E[input.other].f1 }}
+        always r: all x in E: x.f0 * 3 != 999;"
     );
     let report = checked(&declared(&expanded(&short)), &with_short_searches());
     assert_eq!(rule(&report, "r").verdict, Verdict::Incomplete, "{}", shown(&report));

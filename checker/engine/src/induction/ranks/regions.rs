@@ -75,7 +75,11 @@ impl<'a> Regions<'a> {
     /// Returns the condition that a row is in one of some nodes.
     pub(super) fn condition_of(&self, nodes: &[Node]) -> Expr {
         let has_value = |(flag, value): (&Expr, &i128)| match flag {
-            Expr::Path(_) => compare(Comparison::Eq, flag.clone(), Expr::Literal(Literal::Int(*value as i64))),
+            Expr::Path(_) => compare(
+                Comparison::Eq,
+                flag.clone(),
+                Expr::Literal(Literal::Int((*value).try_into().expect("a flag is small"))),
+            ),
             condition if *value == 0 => not(condition.clone()),
             condition => condition.clone(),
         };

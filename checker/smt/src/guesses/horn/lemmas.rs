@@ -165,9 +165,9 @@ impl RowTuple<'_> {
                 for (mut values, mut state, mut flags) in cases.iter().cloned() {
                     values.insert(*name, Linear::of_constant(value.try_into().ok()?));
                     if index == 0 {
-                        state = Some(StateId(value))
+                        state = Some(StateId(value));
                     } else {
-                        flags.push(condition.clone())
+                        flags.push(condition.clone());
                     }
                     longer.push((values, state, flags));
                 }

@@ -92,7 +92,10 @@ impl<'s> RowTuple<'s> {
             }
             (ValueSort::Enum, Type::Named(ty)) if range.1 < MAX_VARIANTS => {
                 let is = |index| compare(Comparison::Eq, &value, &Expr::Literal(Literal::Variant(*ty, index)));
-                vec![Variable::with_cases(RowPart::Value(id), (0..=range.1 as usize).map(is).collect())]
+                vec![Variable::with_cases(
+                    RowPart::Value(id),
+                    (0..=range.1).zip(0..).map(|(_, index)| is(index)).collect(),
+                )]
             }
             (ValueSort::Int, _) if !matches!(field.ty, Type::Ref(_)) && !system.is_duration(&field.ty) => {
                 vec![Variable::number(RowPart::Value(id), range, as_int(value, &field.ty))]
