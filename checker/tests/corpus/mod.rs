@@ -17,9 +17,6 @@ use std::path::{Path, PathBuf};
 /// The right designs that the check leaves incomplete.
 const UNDECIDED: [&str; 4] = ["ip_fragmenter", "ring_election", "utf8_decoder", "warehouse"];
 
-/// The same among the faulty ones.
-const UNDECIDED_FAULTY: [&str; 1] = ["nic_queue"];
-
 /// The designs that take more than about a second.
 const SLOW_RIGHT: [&str; 20] = [
     "abort",
@@ -72,7 +69,7 @@ fn right_designs_pass() {
 #[test]
 fn faulty_designs_fail() {
     need!(Z3);
-    assert_exit("faulty", &[UNDECIDED_FAULTY.as_slice(), &SLOW_FAULTY].concat(), 1);
+    assert_exit("faulty", &SLOW_FAULTY, 1);
 }
 
 /// Lists the names of the right designs, the quick ones first.

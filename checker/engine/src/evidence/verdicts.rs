@@ -93,7 +93,9 @@ impl Evidence<'_> {
         let is_found = searched_condition(declared).is_some() && self.has_path(rule);
         match declared.kind {
             RuleKind::Eventually if self.rules[rule.0].rank.is_some() || self.has_path(rule) => RuleForm::Progress,
-            RuleKind::Eventually => RuleForm::Bounded("a rank proves only `P leads to Q` about one row, and needs Z3"),
+            RuleKind::Eventually => {
+                RuleForm::Bounded("a rank needs Z3, and `P leads to Q` about one row with a fair command or a timer")
+            }
             _ if !declared.within.is_empty() && !is_found => RuleForm::Bounded("the rule names its bounds"),
             RuleKind::Always | RuleKind::Never => RuleForm::Safety,
             RuleKind::Reach | RuleKind::Hazard => RuleForm::Reachability,

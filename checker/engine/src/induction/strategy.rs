@@ -69,22 +69,7 @@ impl<'a> Prover<'_, 'a> {
         let any = &|_| true;
         match (task, induction) {
             (SolverTask::Induction, induction) => *induction = Some(self.start_with_induction()?),
-            (SolverTask::Ranks, induction) => {
-                let state = match induction {
-                    Some(state) => state,
-                    None => induction.insert(self.start_with_induction()?),
-                };
-                let has_new_claims =
-                    self.state.claims_for_ranks.replace(state.proved.len()) != Some(state.proved.len());
-                for rule in self.evidence.open_row_liveness() {
-                    if has_new_claims
-                        && self.evidence.rules[RuleId::declared(rule.index).0].rank.is_none()
-                        && !self.evidence.fails_fast()
-                    {
-                        self.decide_liveness(rule, &state.proved)?;
-                    }
-                }
-            }
+            (SolverTask::Ranks, induction) => self.seek_ranks(induction)?,
             (SolverTask::PathsToOutcomes, _) => self.find_paths(Evidence::coverage_goals)?,
             (SolverTask::PathsForRules, _) => self.find_paths(Evidence::rule_goals)?,
             (SolverTask::FailingSteps, Some(state)) => _ = self.explain(state),
@@ -102,6 +87,29 @@ impl<'a> Prover<'_, 'a> {
                 }
             }
             _ => {}
+        }
+        Ok(())
+    }
+
+    /// Tries to decide the liveness rules about one row, unless it has done so with the same proved claims.
+    fn seek_ranks(&mut self, induction: &mut Option<InductionState<'a>>) -> Result<(), String> {
+        let mut rules = self.evidence.open_row_liveness();
+        rules.retain(|rule| rule.has_fairness() && self.evidence.rules[RuleId::declared(rule.index).0].rank.is_none());
+        if rules.is_empty() {
+            return Ok(());
+        }
+
+        let state = match induction {
+            Some(state) => state,
+            None => induction.insert(self.start_with_induction()?),
+        };
+        if self.state.claims_for_ranks.replace(state.proved.len()) == Some(state.proved.len()) {
+            return Ok(());
+        }
+        for rule in rules {
+            if !self.evidence.fails_fast() {
+                self.decide_liveness(rule, &state.proved)?;
+            }
         }
         Ok(())
     }

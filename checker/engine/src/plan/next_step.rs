@@ -83,7 +83,7 @@ fn lacks_rank(report: &Report, rule: &RuleReport) -> bool {
     let index = system.rules.iter().position(|declared| declared.name.text == rule.name);
     let is_demanded =
         rule.verdict == Verdict::Incomplete || Omissions::of(report).with_kept_proofs.contains(&rule.name);
-    is_demanded && index.is_some_and(|index| RowLiveness::of(system, index).is_some())
+    is_demanded && index.is_some_and(|index| RowLiveness::of(system, index).is_some_and(|it| it.has_fairness()))
 }
 
 /// Returns a safety rule that has neither a proof nor a counterexample.

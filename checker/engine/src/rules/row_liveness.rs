@@ -62,6 +62,11 @@ impl<'a> RowLiveness<'a> {
         commands.filter(|id| self.system.command(*id).entity == self.entity).collect()
     }
 
+    /// Returns true if the row has a fair command or a timer. Without one, no rank can show progress.
+    pub(crate) fn has_fairness(&self) -> bool {
+        !self.fair_commands().is_empty() || self.timers().next().is_some()
+    }
+
     /// Lists the fields that the rule, a guard or a timer reads, and those from which they are computed.
     #[cfg(feature = "solver")]
     pub(crate) fn read_fields(&self) -> BTreeSet<FieldId> {
