@@ -124,3 +124,10 @@ pub(crate) fn join(groups: &mut Vec<BTreeSet<EntityId>>, mut group: BTreeSet<Ent
     }
     groups.push(group);
 }
+
+/// Returns the deepest nesting of quantifiers, counts and sums over rows.
+pub(crate) fn quantifier_depth(expr: &Expr) -> u32 {
+    let mut deepest = 0;
+    expr.for_each_child(|child, role| deepest = deepest.max(quantifier_depth(child) + u32::from(role.bound.is_some())));
+    deepest
+}

@@ -116,3 +116,19 @@ fn a_damaged_proof_file_is_named_by_check_and_by_migrate() {
         assert!(ran.text().contains("a.proof:1 is left out"), "{}", ran.text());
     }
 }
+
+/// Each further row brings the search closer to `crowded`, and the cost of `Look` grows with the third power of their number.
+#[test]
+fn the_guided_search_ends_although_a_key_nests_quantifiers() {
+    let text = "context hall {
+        entity Seat { key id: Int; is_seen: Bool; states initial final Taken; }
+        command Look(id: Int) on Seat[id] {
+            let last = Seat[count(a in Seat: count(b in Seat: b.is_seen) >= 0)];
+            seen when absent => create, set { is_seen = false }, also last when last is some && last.id != input.id { set { is_seen = true } };
+            known otherwise => keep;
+        }
+        never crowded: count(s in Seat) > 5000;
+    }";
+    let report = planned(text, &without_solver());
+    assert_eq!(report.verdict, Verdict::Incomplete, "{}", shown(&report));
+}

@@ -5,6 +5,7 @@
 use super::Prover;
 use super::model::SolverModel;
 use super::session::SmtSession;
+use crate::entity_reads::quantifier_depth;
 use crate::evidence::{Evidence, PathGoal};
 use crate::rules::premise;
 use crate::rules::row_liveness::RowLiveness;
@@ -132,15 +133,10 @@ impl<'a> Prover<'_, 'a> {
 
 /// Returns a number of rows, up to `most`, for which the script stays small: each quantifier multiplies its size by it.
 pub(super) fn rows_for(places: &ValuePlaces<'_>, most: usize) -> usize {
-    fn nesting(condition: &Expr) -> u32 {
-        let mut deepest = 0;
-        condition.for_each_child(|child, role| deepest = deepest.max(nesting(child) + u32::from(role.bound.is_some())));
-        deepest
-    }
     let system = places.system;
     let guards = system.commands.iter().flat_map(|it| &it.outcomes).filter_map(|outcome| outcome.guard.as_ref());
     let rules = system.rules.iter().filter_map(searched_condition);
-    let depth = guards.chain(rules).map(nesting).max().unwrap_or(0);
+    let depth = guards.chain(rules).map(quantifier_depth).max().unwrap_or(0);
     let fits =
         |rows: &usize| rows * system.entities.len() <= 4 * MAX_ROWS && rows.saturating_pow(depth) <= MAX_COMBINATIONS;
     (1..=most).rev().find(fits).unwrap_or(1)

@@ -54,6 +54,8 @@ struct GuidedSearch<'s, 'e, 'a> {
     milestones: Milestones,
     work: usize,
     max_work: usize,
+    /// The deepest nesting of quantifiers in a step.
+    nesting: u32,
     /// The work at the last new or closer feature.
     last_progress: usize,
     /// The number of steps that have changed something.
@@ -90,6 +92,7 @@ impl RandomRuns<'_, '_> {
         let inputs = self.random_inputs();
         self.corpus.searches += 1;
         let observer = Observer::new(self.evidence, &inputs.constants);
+        let nesting = trial::nesting_of(self.setting.system);
         let mut search = GuidedSearch {
             guard_numbers: numbers_in_guards(self.setting.system),
             runs: self,
@@ -99,6 +102,7 @@ impl RandomRuns<'_, '_> {
             milestones: Milestones::default(),
             work: 0,
             max_work,
+            nesting,
             last_progress: 0,
             effective_steps: 0,
         };

@@ -3,16 +3,23 @@
 use super::GuidedSearch;
 use super::features::FeatureKind;
 use super::pool::{Gain, Path};
+use crate::entity_reads::quantifier_depth;
+use crate::rules::row_liveness::operands;
 use crate::runs::FOUND_BY_RUN;
 use crate::simulation::{Run, RunStep, Simulation};
+use selvedge_spec::internal::searched_condition;
 use selvedge_spec::interpret::due_at;
+use selvedge_spec::ir::{Expr, Outcome, System, Target};
 use std::rc::Rc;
 use std::sync::Arc;
 
 /// A step costs one more unit of work for this many rows and messages.
 const SIZE_PER_WORK: usize = 8;
 
-/// It costs another for this many features. A rule about pairs of rows has them for each pair.
+/// Nested quantifiers cost another for this many combinations of rows.
+const EVALUATIONS_PER_WORK: usize = 64;
+
+/// A step costs another for this many features. A rule about pairs of rows has them for each pair.
 const SIGHTINGS_PER_WORK: usize = 32;
 
 /// The number of replayed steps that cost one unit of work, because nothing observes them.
@@ -32,6 +39,12 @@ pub(super) struct StepGain {
 }
 
 impl<'a> GuidedSearch<'_, '_, 'a> {
+    /// Returns the further work of a step if quantifiers are nested. Each level multiplies it by the number of rows.
+    fn nested_work(&self, simulation: &Simulation<'_>) -> usize {
+        let evaluations = if self.nesting < 2 { 0 } else { simulation.size().saturating_pow(self.nesting) };
+        (evaluations / EVALUATIONS_PER_WORK).min(self.max_work)
+    }
+
     /// Offers all beginnings of a run to the pool.
     pub(super) fn try_run(&mut self, run: &Run) {
         let mut path = Path::empty(run.first, self.runs.setting.simulation(run.first));
@@ -44,6 +57,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     pub(super) fn replayed(&mut self, first: usize, steps: &[RunStep]) -> Path<'a> {
         let mut path = Path::empty(first, self.runs.setting.simulation(first));
         for step in steps {
+            self.work += self.nested_work(&path.end);
             if path.end.take(step).is_some() {
                 self.pool.push(&mut path, step.clone());
             }
@@ -78,7 +92,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Takes a step, and appends it to the path if it changes or shows anything. Returns `None` if it is not possible.
     pub(super) fn take(&mut self, path: &mut Path<'a>, step: RunStep) -> Option<StepGain> {
-        self.work += 1 + path.end.size() / SIZE_PER_WORK;
+        self.work += 1 + path.end.size() / SIZE_PER_WORK + self.nested_work(&path.end);
         if path.length >= self.runs.setting.max_depth() {
             return None;
         }
@@ -155,4 +169,27 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
         has_new_rows
     }
+}
+
+/// Returns the deepest nesting of quantifiers in a step. One level of a rule is paid for by its features.
+pub(super) fn nesting_of(system: &System) -> u32 {
+    let outcomes = system.commands.iter().flat_map(|command| &command.outcomes);
+    let rules = system.rules.iter().filter_map(searched_condition).map(|it| depth_with_keys(it).saturating_sub(1));
+    outcomes.map(nesting_in).chain(rules).max().unwrap_or(0)
+}
+
+fn nesting_in(outcome: &Outcome) -> u32 {
+    let values = outcome.sources().flat_map(operands).chain(outcome.guard.clone()).map(|it| depth_with_keys(&it));
+    let targets = outcome.also.iter().map(|also| match &also.target {
+        Target::One(lookup) => depth_with_keys(&Expr::Path(lookup.key.clone())),
+        Target::Each { condition, .. } => 1 + depth_with_keys(condition),
+    });
+    values.chain(targets).max().unwrap_or(0)
+}
+
+/// Takes each computed key to stand within the innermost quantifier.
+fn depth_with_keys(expr: &Expr) -> u32 {
+    let mut of_keys = 0;
+    expr.visit_paths(&mut |path| of_keys = of_keys.max(path.root.computed_key().map_or(0, quantifier_depth)));
+    quantifier_depth(expr) + of_keys
 }
