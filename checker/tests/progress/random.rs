@@ -182,7 +182,8 @@ impl Writer {
     }
 
     fn rule(&mut self, commands: usize) -> String {
-        let fair: Vec<_> = (0..commands).filter(|_| !self.one_in(5)).collect();
+        let mut fair: Vec<_> = (0..commands).collect();
+        fair.retain(|_| !self.one_in(5));
         let fair: Vec<_> = fair.into_iter().map(|command| self.assumption(command, commands)).collect();
         let under = if fair.is_empty() { String::new() } else { format!(" under {}", fair.join(", ")) };
 

@@ -307,8 +307,10 @@ impl Evidence<'_> {
         {
             rule.verdict = Verdict::Incomplete;
             extent = Extent::Tried;
-            reason =
-                evidence.failed_induction.clone().filter(|_| rule.kind == Kind::Eventually).unwrap_or(why.to_owned());
+            reason = match &evidence.failed_induction {
+                Some(failure) if rule.kind == Kind::Eventually => failure.clone(),
+                _ => why.to_owned(),
+            };
         } else if rule.path.is_some() || form == RuleForm::Reachability && rule.verdict == Verdict::Holds {
             extent = Extent::Example;
             evidence.path_origin.unwrap_or_default().clone_into(&mut reason);

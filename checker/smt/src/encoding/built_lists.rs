@@ -43,13 +43,16 @@ impl SmtScript<'_> {
         edits: &[(ListEdit, ValueExpr)],
         scope: &TermScope,
     ) -> String {
+        if self.depth > 0 {
+            return self.any_for_each_row(place);
+        }
         let only_appends = edits.iter().all(|(edit, _)| *edit == ListEdit::Append);
         let changes = if only_appends {
             Some(vec![integer(1); edits.len()])
         } else {
             self.changes_of_length(place, base, edits, scope)
         };
-        let Some(changes) = changes.filter(|_| self.depth == 0) else { return self.any_for_each_row(place) };
+        let Some(changes) = changes else { return self.any_for_each_row(place) };
         let base = match base {
             ValueExpr::Literal(literal) => self.literal(&literal.into()),
             ValueExpr::Path(path) => self.path(path, 0, scope).1,
@@ -82,8 +85,8 @@ impl SmtScript<'_> {
         edits: &[(ListEdit, ValueExpr)],
         scope: &TermScope,
     ) -> Option<Vec<String>> {
-        let element = self.places.element_type(place).filter(|_| self.is_list(place) && self.depth == 0)?;
-        if sort_of(self.places.system, element).0 != ValueSort::Int {
+        let element = self.places.element_type(place)?;
+        if !self.is_list(place) || sort_of(self.places.system, element).0 != ValueSort::Int {
             return None;
         }
 

@@ -95,7 +95,10 @@ impl<'a> HangSearch<'_, '_, 'a> {
     /// Takes a step. Returns `None` if the row no longer waits.
     fn take_in_tail(&mut self, tail: &mut Tail<'a>, step: &RunStep) -> Option<()> {
         if self.take(&mut tail.walk, step) {
-            tail.rows.push(tail.walk.row().filter(|_| tail.walk.waits)?.clone());
+            if !tail.walk.waits {
+                return None;
+            }
+            tail.rows.push(tail.walk.row()?.clone());
             tail.cells.push(tail.walk.last_cell);
         }
         Some(())

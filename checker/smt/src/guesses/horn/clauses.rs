@@ -155,7 +155,8 @@ impl<'t> HornClause<'t> {
     /// Returns the variable for a part of the field that a path names.
     fn variable(&self, path: &Path, part: fn(FieldId) -> RowPart) -> Option<String> {
         let [Step::Slot(Slot::Field(field))] = path.steps[..] else { return None };
-        self.tuple.index_of(part(field)).filter(|_| self.is_row(&path.root)).map(|index| format!("v{index}"))
+        let index = self.tuple.index_of(part(field))?;
+        if self.is_row(&path.root) { Some(format!("v{index}")) } else { None }
     }
 
     fn condition(&mut self, condition: &Expr) -> String {

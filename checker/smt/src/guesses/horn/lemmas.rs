@@ -50,7 +50,7 @@ impl Linear {
     fn side(&self, sign: i64) -> Expr {
         let terms = self.factors.iter().filter(|(_, factor)| factor.signum() == sign);
         let terms = terms.map(|(number, factor)| times(factor.saturating_abs(), number.clone()));
-        let constant = (self.constant.signum() == sign).then(|| int(self.constant.saturating_abs()));
+        let constant = if self.constant.signum() == sign { Some(int(self.constant.saturating_abs())) } else { None };
         terms.chain(constant).reduce(|sum, term| compute(Arithmetic::Add, sum, term)).unwrap_or(int(0))
     }
 
