@@ -262,10 +262,14 @@ fn no_rank_and_no_hang_contradicts_the_complete_search() {
     let rules = ["ends".to_owned()];
     let plan = without_methods(CheckPlan::new().only_rules(&rules), &others).expect("the methods exist");
 
+    // Two rows with timers can have millions of zones.
+    let mut in_bound = Options { bound: Some("whole".to_owned()), ..options() };
+    in_bound.limits.worlds = Some(20_000);
+
     let mut counts: BTreeMap<_, usize> = BTreeMap::new();
     let total = scaled(20);
     for [text, bounded] in valid_declarations().take(total) {
-        let search = planned(&bounded, &Options { bound: Some("whole".to_owned()), ..options() });
+        let search = planned(&bounded, &in_bound);
         let truth = rule(&search, "ends").verdict;
         let report = plan.check_interpreted(&declared(&text), &options()).expect("it can be checked");
 
