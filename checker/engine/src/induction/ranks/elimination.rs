@@ -56,7 +56,7 @@ impl Assumption {
     }
 }
 
-/// What is true of the run from some world on.
+/// The facts that hold in the run from some world on.
 #[derive(Clone, Default)]
 struct Eventually {
     /// The indices of the assumptions whose commands are disabled.

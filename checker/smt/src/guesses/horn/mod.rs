@@ -10,7 +10,7 @@
 //! | `terms` | reads Spacer's answer |
 //! | `lemmas` | turns it into conditions |
 //!
-//! What the clauses cannot express gets any value. They need not be right, since the induction proves each guess.
+//! A part without an encoding gets any value. The clauses need not be right, since the induction proves each guess.
 
 mod clauses;
 mod lemmas;
