@@ -10,11 +10,13 @@
 //!
 //! A constraint establishes nothing: a command that would break it fails, and its message then holds back its row.
 
+mod searches;
+
 use super::MigrateOptions;
 use super::backfill;
 use super::bounds::BoundChoice;
-use super::claim::{ClaimSubject, RESETTABLE, RuleClaim, read, refuted};
-use super::engine::{Engine, SearchExtent};
+use super::claim::{ClaimSubject, RESETTABLE, RuleClaim, refuted};
+use super::engine::Engine;
 use super::evidence::{Conclusion, Evidence};
 use super::influence::{Cone, changed_commands};
 use super::namesakes::namesake;
@@ -32,15 +34,6 @@ use selvedge_spec::ir::{Rule, RuleBody, RuleKind};
 use selvedge_sql_schema::Migration;
 use std::cell::LazyCell;
 use std::time::Instant;
-
-const NEEDS_DELAY: &str = "it breaks if a timer is late, and no `delay` is assumed across a migration";
-
-/// The worlds of the first search, which only looks for short paths.
-const FIRST_WORLDS: usize = 2_000;
-/// The worlds of a search in a small bound.
-const SMALL_WORLDS: usize = 50_000;
-/// The most rows of each entity in a small bound.
-const MOST_ROWS: usize = 4;
 
 /// The entries of a checklist that need both versions as one system.
 pub(super) struct RuleClaims<'a> {
@@ -62,9 +55,10 @@ impl<'a> RuleClaims<'a> {
         options: &'a MigrateOptions,
         checklist: &mut Checklist,
     ) -> Result<Self, CommandError> {
-        let (system, chosen) = (&new.system, options.check.bound.as_deref());
-        let default_bound =
-            (chosen.is_some() || !system.bounds.is_empty()).then(|| new.bound(chosen)).transpose()?.map(|it| it.0);
+        let system = &new.system;
+        let chosen = options.check.bound.as_deref();
+        let has_bound = chosen.is_some() || !system.bounds.is_empty();
+        let default_bound = if has_bound { Some(new.bound(chosen)?.0) } else { None };
         let (all, undecided_rows, premises) = Default::default();
         let mut own = Self { new, options, default_bound, all, undecided_rows, premises };
         for rule in &system.as_declared().rules {
@@ -135,7 +129,9 @@ impl<'a> RuleClaims<'a> {
                 let engine =
                     Engine { union: &union, new: self.new, options: &self.options.check, started: Instant::now() };
                 self.decide(&engine, whole.as_ref());
-                if let Some(whole) = whole.as_ref().filter(|_| !self.has_refuted_claim()) {
+                if let Some(whole) = &whole
+                    && !self.has_refuted_claim()
+                {
                     MessageJudge { engine: &engine, whole, premises: &mut self.premises }.judge(&mut self.all);
                 }
                 self.search_new_version(&engine, whole.as_ref());
@@ -176,50 +172,13 @@ impl<'a> RuleClaims<'a> {
                 ClaimSubject::Resettable | ClaimSubject::LegalRows => None,
             };
         }
-        let first = self.default_bound.map_or(BoundChoice::Small(2), BoundChoice::Declared);
-        let default_bound = self.default_bound;
-        self.search(engine, SearchExtent { bound: first, worlds: Some(FIRST_WORLDS), numbers: &[] }, &|it| {
-            it.bound == default_bound
-        });
+        self.search_briefly(engine);
         if let Some(whole) = whole {
             self.keep_unaffected(whole);
         }
         let numbers = self.prove(engine);
-        // The declared values are often the only ones with which a run makes progress, so other values judge only safety.
-        let is_sampled = |it: &RuleClaim<'_>| it.wants_proof() || it.bound.is_none();
-        let small =
-            |rows| SearchExtent { bound: BoundChoice::Small(rows), worlds: Some(SMALL_WORLDS), numbers: &numbers };
-        // Each further row multiplies the orders of the instants.
-        for rows in 2..=if engine.union.uses_time() { 2 } else { MOST_ROWS } {
-            self.search(engine, small(rows), &|it| is_sampled(it) && (rows == 2 || it.is_search_complete));
-        }
-        self.search(engine, small(1), &|it| is_sampled(it) && it.searched.is_none() && !it.is_search_complete);
-        for index in 0..self.new.system.bounds.len() {
-            let bound = BoundChoice::Declared(index);
-            let is_due = |it: &RuleClaim<'_>| it.bound == Some(index) && it.searched_bound() != Some(bound);
-            self.search(engine, SearchExtent { bound, worlds: None, numbers: &[] }, &is_due);
-        }
-        if self.options.check.bound.is_none() {
-            self.search_further_bounds(engine);
-        }
-    }
-
-    /// Seeks counterexamples in the other bounds that apply to a rule. As in a check, these need not be finished.
-    fn search_further_bounds(&mut self, engine: &Engine<'_>) {
-        let obstacles: Vec<_> = self.all.iter().map(|claim| claim.obstacle.clone()).collect();
-        let searched: Vec<_> = self.all.iter().map(|claim| claim.searched.clone()).collect();
-        for index in 0..self.new.system.bounds.len() {
-            let is_due = |it: &RuleClaim<'_>| {
-                it.bound != Some(index)
-                    && matches!(it.subject, ClaimSubject::Rule(rule) if rule.is_decided_within(index))
-            };
-            let bound = BoundChoice::Declared(index);
-            self.search(engine, SearchExtent { bound, worlds: Some(SMALL_WORLDS), numbers: &[] }, &is_due);
-        }
-
-        for ((claim, obstacle), searched) in self.all.iter_mut().zip(obstacles).zip(searched) {
-            (claim.obstacle, claim.searched) = (obstacle, searched);
-        }
+        self.search_small_bounds(engine, &numbers);
+        self.search_declared_bounds(engine);
     }
 
     /// Establishes the claims that the migration cannot affect.
@@ -304,44 +263,6 @@ impl<'a> RuleClaims<'a> {
         hints.dedup();
         hints.truncate(2);
         hints
-    }
-
-    /// Searches for paths that refute some open claims.
-    fn search(&mut self, engine: &Engine<'_>, search: SearchExtent<'_>, is_due: &dyn Fn(&RuleClaim<'_>) -> bool) {
-        for purpose in [Purpose::Safety, Purpose::Runs] {
-            let due = self
-                .all
-                .iter_mut()
-                .filter(|it| it.can_be_searched(engine.union) && it.purpose() == purpose && is_due(it));
-            let due: Vec<_> = due.collect();
-            if due.is_empty() {
-                continue;
-            }
-
-            let cone = cone_of(engine.union, &due.iter().map(|claim| &**claim).collect::<Vec<_>>());
-            let run = |phases: Phases<'_>| match engine.stop() {
-                Some(stop) => Err(stop.reason().to_owned()),
-                None => engine.search(&phases, due.iter().filter_map(|it| it.phased(&phases)).collect(), &cone, search),
-            };
-            let report = run(Phases::new(engine.union, purpose));
-
-            // A violation may need a timer that is later than its `delay`. So it counts only if a search without late
-            // timers finds one too. Only safety rules get that second search.
-            let has_delays = !engine.union.delays(search.bound).is_empty();
-            let may_be_late = |it: &RuleClaim<'_>| has_delays && report.iter().any(|all| it.violation(all).is_some());
-            let is_repeated = purpose == Purpose::Safety && due.iter().any(|claim| may_be_late(claim));
-            let punctual = is_repeated.then(|| run(Phases::punctual(engine.union, search.bound))).and_then(Result::ok);
-
-            for claim in due {
-                claim.is_search_complete = report.as_ref().is_ok_and(|it| it.incomplete.is_none());
-                let own = if may_be_late(claim) {
-                    punctual.as_ref().filter(|it| claim.violation(it).is_some()).ok_or_else(|| NEEDS_DELAY.to_owned())
-                } else {
-                    report.as_ref().map_err(String::clone)
-                };
-                claim.obstacle = own.and_then(|it| read(claim, it, engine, search.bound)).err();
-            }
-        }
     }
 
     /// The complete search that establishes a claim that has no other finding.
