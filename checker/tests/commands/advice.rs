@@ -36,7 +36,7 @@ fn an_implication_that_is_awaited_is_told_of_leads_to() {
     let check = |word: &str| {
         let rule = format!("eventually opens under fair Push: all d in Door: d in Shut {word} d in Open;");
         scratch.file("door.life", DOOR.replace("MORE", &rule));
-        run_in(scratch.directory(), &["check", "door.life"]).text()
+        run_in(scratch.directory(), &["check", "door.life", "--solver", "./no-solver"]).text()
     };
 
     let guessed = check("implies");

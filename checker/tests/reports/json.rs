@@ -29,6 +29,7 @@ fn every_report_satisfies_the_schema() {
 fn a_report_without_a_bound_satisfies_the_schema() {
     let mut options = CheckOptions::default();
     options.unbounded.enabled = true;
+    options.unbounded.solver = Some("./no-solver".into());
     let report = to_json(check_interpreted(&examples::loom_agent().declaration, &options).expect("it can be checked"));
     assert_eq!(report.pointer("/systems/0/rules/0/scope/extent"), Some(&object!("unbounded")));
     assert_eq!(schema::faults(&published(), &report), Vec::<String>::new());

@@ -16,6 +16,12 @@ fn example(name: &str) -> &'static GeneratedSystem {
     NamedSystem::named(name).expect("an example")
 }
 
+fn without_solver() -> Options {
+    let mut options = unbounded();
+    options.unbounded.solver = Some("./no-solver".into());
+    options
+}
+
 /// Checks the generated code of an example against its declaration, with one part of that replaced.
 fn generated(name: &str, from: &str, to: &str, options: &Options) -> Report {
     let system = example(name);
@@ -31,7 +37,7 @@ fn order() -> Report {
 
 #[test]
 fn every_safety_rule_of_the_independent_examples_is_proved() {
-    let check = |name| generated(name, "", "", &unbounded());
+    let check = |name| generated(name, "", "", &without_solver());
     for (report, arrangements, hazards) in
         [(check("loom_agent"), 154, 11), (check("container"), 65, 4), (order(), 7, 0)]
     {
@@ -65,17 +71,20 @@ fn z3_misses_each_arrangement_that_a_certificate_leaves_out() {
 
 #[test]
 fn code_that_differs_from_its_declaration_at_one_number_is_found() {
-    let report =
-        generated("loom_agent", "input.exit_code == 0", "input.exit_code == 0 || input.exit_code == 42", &unbounded());
+    let report = generated(
+        "loom_agent",
+        "input.exit_code == 0",
+        "input.exit_code == 0 || input.exit_code == 42",
+        &without_solver(),
+    );
     let path = rule(&report, "one_outcome").path.as_ref().expect("a counterexample");
     assert!(path.len() == 2 && path[1].command.contains("exit_code: 42"), "{}", shown(&report));
 }
 
 #[test]
 fn ten_names_hold_like_one() {
-    let mut options = Options { bound: Some("xl".to_owned()), ..unbounded() };
     // A rank would spare the search of the bound.
-    options.unbounded.solver = Some("./no-solver".into());
+    let options = Options { bound: Some("xl".to_owned()), ..without_solver() };
     let text = example("loom_agent").text.replace("LoomAgent: 4;", "LoomAgent: 10;");
     let report = checked(&Declaration::parse("ten.rs", &text, false).expect("it is valid"), &options);
     assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
