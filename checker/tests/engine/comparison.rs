@@ -56,3 +56,36 @@ fn each_kind_of_difference_fails_with_its_path() {
         assert!(!failure.contains("never_open"), "{failure}");
     }
 }
+
+mod freight {
+    selvedge::lifecycle!(file = "tests/engine/freight.life");
+}
+
+#[test]
+fn a_limit_on_a_computed_number_is_compared_on_both_sides() {
+    let matches = |text: String| {
+        let system = GeneratedSystem::new::<freight::FreightStore>("freight", "freight.life", text.leak(), "");
+        catch_unwind(|| system.assert_matches_declaration()).is_ok()
+    };
+    let compiled = include_str!("freight.life");
+    assert!(matches(compiled.to_owned()));
+
+    for limit in [7_013, 31_337, 52_361, 90_001] {
+        for other in [limit - 1, limit + 1] {
+            assert!(!matches(compiled.replace(&limit.to_string(), &other.to_string())), "{other} for {limit}");
+        }
+    }
+}
+
+mod kiln {
+    selvedge::lifecycle!(file = "tests/engine/kiln.life");
+}
+
+#[test]
+fn each_part_of_a_guard_is_compared_where_it_is_false() {
+    for limit in ["39", "41"] {
+        let text = include_str!("kiln.life").replace("40", limit).leak();
+        let system = GeneratedSystem::new::<kiln::KilnStore>("kiln", "kiln.life", text, "KilnStore");
+        assert!(catch_unwind(|| system.assert_matches_declaration()).is_err(), "{limit}");
+    }
+}

@@ -15,7 +15,7 @@ use selvedge_spec::internal::{ExemptionOrigin, forbids_outcome};
 use selvedge_spec::ir::{CommandId, ExemptPart, OutcomeId, RuleBody, System};
 use std::collections::BTreeSet;
 
-/// The number of random runs. A guided search follows for the outcomes that these have missed.
+/// The number of random runs. A guided search follows for the outcomes and the parts of guards that these have missed.
 const RUNS: usize = 200;
 
 /// Runs keep one in this many of the steps that change nothing. Faulty code may act just where the declaration does not.
@@ -44,7 +44,8 @@ pub(crate) fn compare(declaration: &Declaration, make: MakeSubject<'_>) -> Resul
 
         runs.follow_kept_paths();
         runs.run_up_to(RUNS);
-        runs.search_guided_briefly();
+        runs.cover_guards();
+        runs.run_at_edges();
         Ok::<_, CommandError>(runs.evidence.report())
     })??;
 

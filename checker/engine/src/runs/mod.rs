@@ -10,12 +10,13 @@
 //! | `shrinking` | makes a long run shorter by other numbers |
 //! | `skipped_steps` | try the rules over steps where they do not apply |
 //! | `alone` | the runs without other methods, for `selvedge mutants` and the test vectors |
-//! | `comparison` | the runs as a test of generated code |
+//! | `comparison`, `edges` | the runs as a test of generated code |
 
 mod aimed;
 pub(crate) mod alone;
 mod boundaries;
 pub(crate) mod comparison;
+mod edges;
 mod guided;
 mod hangs;
 mod inputs;
@@ -83,6 +84,10 @@ pub(crate) struct RunCorpus {
 }
 
 impl RunCorpus {
+    pub(crate) fn cell_count(&self) -> usize {
+        self.cells.len()
+    }
+
     /// Records that some cells were reached. Returns true if any of them is new.
     fn add_cells(&mut self, cells: &[Cell]) -> bool {
         let known = self.cells.len();

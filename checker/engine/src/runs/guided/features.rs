@@ -119,6 +119,8 @@ pub(super) struct Observer<'a> {
     /// All targets so far. Features name their conditions by address, so a target that is reached stays here.
     targets: Vec<Target<'a>>,
     goals: Vec<PathGoal>,
+    /// True if the values of the parts of guards are worth a search by themselves.
+    pub(super) seeks_guards: bool,
     /// The greatest constant that may limit the length of a list, also where no condition asks for that length.
     long_list: Option<usize>,
     pub(super) sightings: Vec<Sighting>,
@@ -132,7 +134,14 @@ impl<'a> Observer<'a> {
             Value::Int(number) if LIST_LIMITS.contains(number) => usize::try_from(*number).ok(),
             _ => None,
         });
-        let mut observer = Self { system, targets, goals: Vec::new(), long_list: limits.max(), sightings: Vec::new() };
+        let mut observer = Self {
+            system,
+            targets,
+            goals: Vec::new(),
+            seeks_guards: false,
+            long_list: limits.max(),
+            sightings: Vec::new(),
+        };
         observer.update(evidence);
         observer
     }
@@ -143,7 +152,7 @@ impl<'a> Observer<'a> {
     }
 
     pub(super) fn has_goals(&self) -> bool {
-        !self.goals.is_empty()
+        self.seeks_guards || !self.goals.is_empty()
     }
 
     pub(super) fn seeks_outcome_of(&self, id: CommandId) -> bool {

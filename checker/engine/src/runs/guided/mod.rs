@@ -22,9 +22,9 @@ mod stretch;
 mod trial;
 mod variations;
 
-use super::RandomRuns;
 use super::boundaries::numbers_in_guards;
 use super::inputs::RandomInputs;
+use super::{FOUND_BY_RUN, RandomRuns};
 use features::{FeatureKind, Observer};
 use milestones::Milestones;
 use pool::Pool;
@@ -62,7 +62,7 @@ struct GuidedSearch<'s, 'e, 'a> {
     effective_steps: usize,
 }
 
-impl RandomRuns<'_, '_> {
+impl<'e, 'a> RandomRuns<'e, 'a> {
     /// Seeks the outcomes, premises, examples and counterexamples that are still missing.
     pub(crate) fn search_guided(&mut self) {
         self.search_guided_within(self.usual_work());
@@ -88,6 +88,26 @@ impl RandomRuns<'_, '_> {
             return;
         }
 
+        let mut search = self.begin_search(max_work);
+        search.run();
+        search.keep_shortest_paths();
+    }
+
+    /// Seeks the missing outcomes with little work, and executes a path to each value of each part of a guard. Code with
+    /// another limit in `is_open && len(parts) < 3` differs only where that part is false.
+    pub(super) fn cover_guards(&mut self) {
+        let mut search = self.begin_search(BRIEF_WORK);
+        search.observer.seeks_guards = true;
+        search.run();
+
+        let runs: Vec<_> = search.pool.paths_to_guards().map(|path| search.pool.run(path)).collect();
+        for run in runs {
+            self.evidence.follow(run, FOUND_BY_RUN);
+        }
+    }
+
+    /// Returns a search that has tried the runs to all known cells.
+    fn begin_search(&mut self, max_work: usize) -> GuidedSearch<'_, 'e, 'a> {
         let seeds = self.short_runs();
         let inputs = self.random_inputs();
         self.corpus.searches += 1;
@@ -108,8 +128,7 @@ impl RandomRuns<'_, '_> {
         };
         search.inputs.change_style();
         seeds.iter().for_each(|run| search.try_run(run));
-        search.run();
-        search.keep_shortest_paths();
+        search
     }
 }
 

@@ -131,6 +131,12 @@ impl<'a> Pool<'a> {
         self.by_kind[kind.index()].iter().map(|feature| self.path_to(*feature))
     }
 
+    /// Lists the paths to the values of the parts of guards, whether or not their commands have a goal.
+    pub(super) fn paths_to_guards(&self) -> impl Iterator<Item = &Rc<Path<'a>>> {
+        let features = self.by_kind.iter().flatten();
+        features.filter(|it| matches!(it.kind, FeatureKind::Guard | FeatureKind::Goal(_))).map(|it| self.path_to(*it))
+    }
+
     pub(super) fn path_to(&self, feature: Feature) -> &Rc<Path<'a>> {
         &self.kept[&feature].path
     }
