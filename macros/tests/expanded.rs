@@ -42,6 +42,49 @@ fn the_documentation_shows_the_guards_of_a_type_and_of_a_method() {
     }
 }
 
+const LOCKS: &str = "context locks {
+    error Jammed {}
+    entity Key { key id: Int; states initial final Cut; }
+    entity Lock { key id: Int; keys: Int; at: Timestamp; states initial Shut, Open, final Broken;
+        move open: Shut -> Open; move shut: Open -> Shut; move force: Shut -> Broken; }
+    event Made { id: Int }
+    command Grind(id: Int) on Key[id] { cut when absent => create, emit Made; known otherwise => keep; }
+    command Fit(id: Int) on Lock[id] { fitted when absent => create, set { keys = 0, at = now }; known otherwise => keep; }
+    command Survey(id: Int) on Lock[id] { counted when present => set { keys = count(k in Key) }; lost otherwise => keep; }
+    command Try(id: Int) on Lock[id] from Made { opened when in Shut => move open; idle otherwise => keep; }
+    command Close(id: Int) on Lock[id] { closed when in Open => move shut; idle otherwise => keep; }
+    command Force(id: Int, is_hard: Bool) on Lock[id] { broke when in Shut && input.is_hard => move force; held otherwise => reject Jammed; }
+}";
+
+fn expanded_locks() -> String {
+    prettyplease::unparse(&expansion(source::tokens(LOCKS).expect("the declaration is made of tokens")))
+}
+
+#[test]
+fn the_documentation_has_the_effect_of_each_outcome_and_errors_only_for_rejections() {
+    let text = expanded_locks();
+    assert!(text.contains("moves to `Broken` (`force`)") && text.contains("creates the `Lock`"));
+
+    let has_errors = |command: &str| {
+        let (_, rest) = text.split_once(&format!("Executes `{command}` in ")).expect(command);
+        rest.split_once("pub fn ").expect("the method follows").0.contains("# Errors")
+    };
+    assert!(has_errors("Force") && !has_errors("Close"));
+}
+
+/// A message is sent only after its event, so no check has taken its move at any other time.
+#[test]
+fn a_bare_move_is_deprecated_unless_a_client_can_always_take_it() {
+    let text = expanded_locks();
+    let is_deprecated = |command: &str| text.contains(&format!("without its command: use `{command}`"));
+    assert_eq!(["Try", "Force", "Close"].map(is_deprecated), [true, true, false]);
+}
+
+#[test]
+fn a_command_that_counts_in_a_value_is_said_to_read_those_rows() {
+    assert!(expanded_locks().contains("`Survey` reads rows of `Key`"));
+}
+
 /// The compile error for a multi-row command names the entities whose rows it reads and changes.
 #[test]
 fn errors_for_multi_row_commands_name_the_touched_rows() {

@@ -36,4 +36,6 @@ pub struct ShortForm {
     pub declares_key: bool,
     /// The names of the transitions as written. Those of their commands are in Pascal case.
     pub transitions: Vec<String>,
+    /// The names of the `eventually` rules without a written premise, which start when a machine is created.
+    pub(crate) rules_from_creation: Vec<String>,
 }

@@ -63,3 +63,21 @@ fn a_computed_constant_is_compared_with_a_newtype() {
     assert_eq!(last_outcome("Log", &[json!({"id": 1, "paid": 100})]), "logged");
     assert_eq!(last_outcome("Log", &[json!({"id": 1, "paid": 50})]), "skipped");
 }
+
+mod quota {
+    selvedge::lifecycle! {
+        machine Quota {
+            const GIB = 1073741824;
+            const KEEP = 30d;
+            is_long: Bool = false;
+            states initial Asked, final Granted;
+            grant(is_paid: Bool): Asked -> Granted when input.is_paid && 4 * GIB > 1000 => set { is_long = KEEP + 1d > 7d };
+        }
+    }
+}
+
+#[test]
+fn two_computed_constants_are_compared_beyond_32_bits() {
+    let granted = quota::Quota::new().grant(true).expect("the guard holds");
+    assert!(granted.is_long());
+}

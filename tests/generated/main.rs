@@ -2,6 +2,7 @@
 
 mod checkout;
 mod computed;
+mod facts;
 mod formats;
 mod forum;
 mod generated_api;

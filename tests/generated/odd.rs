@@ -97,3 +97,23 @@ fn a_key_can_be_built_of_a_boolean_constant() {
     }
     assert_eq!(store.len(), 1);
 }
+
+mod cast {
+    selvedge::lifecycle! {
+        context cast {
+            actor director;
+            #[derive(Default, Default)]
+            record Actor { age: Int }
+            entity Part { key id: Int; player: Actor; states initial final Given; }
+            command Give(id: Int, player: Actor) on Part[id] by director {
+                given when absent => create, set { player };
+                known otherwise => keep;
+            }
+        }
+    }
+}
+
+#[test]
+fn a_derive_applies_once_and_only_to_the_declared_type_of_its_name() {
+    assert_eq!(cast::Actor::default().age, 0);
+}

@@ -28,7 +28,7 @@ pub(super) fn lint(args: &LintArgs, targets: Targets<'_>) -> Result<Exit, Comman
     for target in targets.all(&args.targets) {
         match target {
             Ok(target) => {
-                warn_of_collisions(&target.declaration);
+                warn_of_macro_errors(&target.declaration);
                 summary.push_str(&contents(&target.declaration));
             }
             Err(refused) => {
@@ -48,10 +48,11 @@ pub(super) fn lint(args: &LintArgs, targets: Targets<'_>) -> Result<Exit, Comman
 }
 
 /// Names what the macro would refuse in a `.life` file. That is no error, because the file need not become Rust.
-fn warn_of_collisions(declaration: &Declaration) {
+fn warn_of_macro_errors(declaration: &Declaration) {
     let Ok(tokens) = source::tokens(&declaration.text) else { return };
     let Examined { analysis, problems, .. } = examine(tokens, true);
-    for problem in problems.iter().filter(|problem| problem.code == Code::NameCollision.into()) {
+    let codes = [Code::NameCollision.into(), Code::TypeMismatch.into()];
+    for problem in problems.iter().filter(|problem| codes.contains(&problem.code)) {
         let (line, column) = analysis.spans.position(problem.at);
         let help = problem.help.as_deref().unwrap_or_default();
         output::complain(&format!(

@@ -78,9 +78,13 @@ fn old_values_are_not_assumed_to_fit_a_rust_type() {
 #[test]
 fn lint_warns_of_names_that_only_the_macro_refuses() {
     let scratch = Scratch::new("collision");
-    for (members, warning) in
-        [("row: Int = 0;", "2:5: the field `row`"), ("newtype other(Int); place: other = 0;", "2:13: the type `other`")]
-    {
+    for (members, warning) in [
+        ("row: Int = 0;", "2:5: the field `row`"),
+        ("newtype other(Int); place: other = 0;", "2:13: the type `other`"),
+        ("crate_: Int; Crate(): Free;", "2:18: the command `Crate`"),
+        ("key id: Json;", "2:9: the key of `Seat` contains `Json`"),
+        ("key id: Place; record Place { tags: List<Json> }", "2:9: the key of `Seat` contains `Json`"),
+    ] {
         scratch.file("seat.life", format!("machine Seat {{\n    {members}\n    states initial final Free;\n}}\n"));
 
         let ran = run_in(scratch.directory(), &["lint", "seat.life"]);
@@ -90,17 +94,18 @@ fn lint_warns_of_names_that_only_the_macro_refuses() {
 }
 
 #[test]
-fn lint_refuses_to_derive_default_for_an_enum() {
+fn lint_warns_of_a_derived_default_for_an_enum() {
     let scratch = Scratch::new("default");
     let states = "states initial final Free;";
+    let add = "command Add(id: Int) on Seat[id] { added when absent => create; known otherwise => keep; }";
     for text in [
         format!("#[derive(Default)] machine Seat {{ {states} }}"),
-        format!("machine Seat {{ #[derive(Default)] enum Side {{ Left }} {states} }}"),
-        format!("context hall {{ #[derive(core::default::Default)] entity Seat {{ key id: Int; {states} }} }}"),
+        format!("machine Seat {{ #[derive(Default)] enum Side {{ Left }} side: Side; {states} }}"),
+        format!("context hall {{ #[derive(core::default::Default)] entity Seat {{ key id: Int; {states} }} {add} }}"),
     ] {
         scratch.file("seat.life", &text);
 
         let ran = run_in(scratch.directory(), &["lint", "seat.life"]);
-        assert!(ran.err.starts_with("error[syntax]: `Default` cannot be derived for an enum"), "{text}\n{}", ran.err);
+        assert!(ran.exit == 0 && ran.err.contains("`Default` cannot be derived for an enum"), "{text}\n{}", ran.err);
     }
 }

@@ -57,6 +57,7 @@ impl<'a> Namespace<'a> {
 
     /// Adds an item that is generated from a declared name, and reports a collision.
     fn add(&mut self, rust: String, what: &str, name: &Name) {
+        let rust = escaped(rust);
         let what = format!("the {what} `{name}`");
         let Some((other, at)) = self.names.get(&rust) else {
             self.names.insert(rust, (what, Some(name.at)));
@@ -73,6 +74,15 @@ impl<'a> Namespace<'a> {
             None if rust == "Error" => problem.help("rename the declared one, for example to `Failed`"),
             None => problem.help("rename the declared one"),
         });
+    }
+}
+
+/// Adds the `_` with which the macro makes an identifier of a name that has no raw form.
+fn escaped(name: String) -> String {
+    match name.as_str() {
+        "self" | "Self" | "super" | "crate" => name + "_",
+        _ if name.starts_with(char::is_numeric) => format!("_{name}"),
+        _ => name,
     }
 }
 

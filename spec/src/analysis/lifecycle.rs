@@ -2,13 +2,13 @@
 
 use super::scope::GlobalScope;
 use super::state_names::StateNames;
-use super::types::field;
+use super::types::{contained_types, field};
 use super::wire_names::{WireStyle, WireStyles, check_distinct_fields, check_distinct_wire_names};
 use crate::ast::{Context, EntityDecl, FromStates, MoveDecl, StateDecl};
 use crate::code::Code;
 use crate::diagnostics::Problem;
 use crate::internal::initial_names;
-use crate::ir::{Entity, Field, Move, Name, State, StateId, System, Type, TypeKind};
+use crate::ir::{Entity, Field, Move, Name, State, StateId, System, Type};
 use std::collections::BTreeSet;
 
 /// The entities, in declared order.
@@ -118,7 +118,7 @@ fn key(decl: &EntityDecl, scope: &GlobalScope<'_>, style: WireStyle) -> Field {
 pub(super) fn keys_without_references(system: &mut System, scope: &GlobalScope<'_>) {
     for index in 0..system.entities.len() {
         let entity = &system.entities[index];
-        if !refers(system, &entity.key.ty) {
+        if !contained_types(system, &entity.key.ty).iter().any(|ty| matches!(ty, Type::Ref(_))) {
             continue;
         }
         let message = format!("the key of `{}` refers to rows", entity.name);
@@ -127,25 +127,6 @@ pub(super) fn keys_without_references(system: &mut System, scope: &GlobalScope<'
         scope.poison_entity(&entity.name);
         system.entities[index].key.ty = Type::String;
     }
-}
-
-/// Returns true if values of the type contain references.
-fn refers(system: &System, ty: &Type) -> bool {
-    let mut seen = BTreeSet::new();
-    let mut open = vec![ty];
-    while let Some(ty) = open.pop() {
-        match ty {
-            Type::Ref(_) => return true,
-            Type::List(item) | Type::Set(item) => open.push(item),
-            Type::Named(id) if seen.insert(id.0) => {
-                if let TypeKind::Record(fields) = &system.type_def(*id).kind {
-                    open.extend(fields.iter().map(|field| &field.ty));
-                }
-            }
-            _ => {}
-        }
-    }
-    false
 }
 
 fn initial_states(decl: &EntityDecl, scope: &GlobalScope<'_>) -> Vec<StateId> {

@@ -32,6 +32,7 @@ mod scope;
 mod state_names;
 mod supplied;
 mod tables;
+mod traits;
 mod types;
 mod value_exprs;
 mod views;
@@ -102,6 +103,11 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     let (bounds, earliest_in_bounds) = bounds::bounds(context, &scope, &system, &members);
     system.bounds = bounds;
     system.rules = rules::rules(context, &scope, &system, &members);
+    if let Some(short) = &context.extras.machine
+        && sink.count() == 0
+    {
+        machine::start_at_creation(short, &mut system);
+    }
     boundary::draw(context, &mut system, &scope);
     if sink.count() == 0 {
         bounds::complete(context, &scope, &mut system, &members, earliest_in_bounds);
@@ -117,6 +123,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     if is_expanded && (system.boundary.is_none() || sink.count() == 0) {
         let service = system.service();
         collisions::check(&service, &context.extras, &commands_by_entity(&service), &scope);
+        traits::check(&service, &context.extras, &scope);
     }
     // Unused declarations can only be determined if there are no errors.
     let clean = sink.count() == 0;

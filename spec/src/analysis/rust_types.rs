@@ -1,6 +1,7 @@
 //! The places where a Rust type that can only be copied must not stand.
 
 use super::scope::GlobalScope;
+use super::types::contained_types;
 use crate::code::Code;
 use crate::diagnostics::Problem;
 use crate::internal::RustType;
@@ -36,24 +37,8 @@ fn is_only_copied(def: &TypeDef) -> bool {
 }
 
 fn find_only_copied<'a>(system: &'a System, ty: &'a Type) -> Option<&'a TypeDef> {
-    let mut seen = vec![false; system.types.len()];
-    let mut open = vec![ty];
-    while let Some(ty) = open.pop() {
-        if let Type::List(item) | Type::Set(item) = ty {
-            open.push(item);
-        }
-        let Type::Named(id) = ty else { continue };
-
-        let def = system.type_def(*id);
-        if is_only_copied(def) {
-            return Some(def);
-        }
-        if let TypeKind::Record(fields) = &def.kind
-            && !seen[id.0]
-        {
-            seen[id.0] = true;
-            open.extend(fields.iter().map(|field| &field.ty));
-        }
-    }
-    None
+    contained_types(system, ty).into_iter().find_map(|ty| match ty {
+        Type::Named(id) if is_only_copied(system.type_def(*id)) => Some(system.type_def(*id)),
+        _ => None,
+    })
 }

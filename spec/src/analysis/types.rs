@@ -336,3 +336,24 @@ fn parts(def: &TypeDef) -> Vec<usize> {
     });
     named.collect()
 }
+
+/// Lists a type, and the types of the elements and fields within it at any depth.
+pub(super) fn contained_types<'a>(system: &'a System, ty: &'a Type) -> Vec<&'a Type> {
+    let mut is_seen = vec![false; system.types.len()];
+    let mut found = Vec::new();
+    let mut open = vec![ty];
+    while let Some(ty) = open.pop() {
+        found.push(ty);
+        match ty {
+            Type::List(item) | Type::Set(item) => open.push(item),
+            Type::Named(id) if !is_seen[id.0] => {
+                is_seen[id.0] = true;
+                if let TypeKind::Record(fields) = &system.type_def(*id).kind {
+                    open.extend(fields.iter().map(|field| &field.ty));
+                }
+            }
+            _ => {}
+        }
+    }
+    found
+}

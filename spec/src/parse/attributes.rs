@@ -19,19 +19,12 @@ pub(super) struct RustAttributes {
 }
 
 impl RustAttributes {
-    /// Gives the derives to the generated type of this name.
+    /// Gives the derives to the generated type of this name, each once.
     pub(super) fn derive_for(&mut self, name: &str, extras: &mut Extras) {
         for path in std::mem::take(&mut self.derives) {
-            extras.derives.push((name.to_owned(), path));
-        }
-    }
-
-    /// Reports `Default` for an enum. Its derive needs a `#[default]`, which does not pass through.
-    pub(super) fn refuse_default(&mut self, cursor: &Cursor<'_>) {
-        let is_default = |path: &mut Name| path.text == "Default" || path.text.ends_with("::default::Default");
-        for path in self.derives.extract_if(.., is_default) {
-            let problem = Problem::new(Code::Syntax, path.at, "`Default` cannot be derived for an enum");
-            cursor.parser().sink.add(problem.help("remove it here, and write `impl Default` after the declaration"));
+            if !extras.derives.iter().any(|(ty, known)| ty == name && known.text == path.text) {
+                extras.derives.push((name.to_owned(), path));
+            }
         }
     }
 

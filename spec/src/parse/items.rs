@@ -115,11 +115,7 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
         }
     }
 
-    let keyword = meant.unwrap_or(&word);
-    if matches!(keyword, "enum" | "entity") {
-        rust.refuse_default(cursor);
-    }
-    if let Some(name) = derivable_type(keyword, context) {
+    if let Some(name) = derivable_type(meant.unwrap_or(&word), context) {
         rust.derive_for(&name, &mut context.extras);
     }
     rust.refuse(cursor);

@@ -40,8 +40,9 @@ pub(super) fn machine(cursor: &mut Cursor<'_>, context: &mut Context) {
 
     let Parts { mut items, members, transitions } = split_parts(cursor);
     let initial = members.iter().find_map(|member| initial_state(member.rest()));
+    let mut rules_from_creation = Vec::new();
     for item in &mut items {
-        quantify_self(item, &entity.name, initial);
+        quantify_self(item, &entity.name, initial, &mut rules_from_creation);
     }
     outside::all_items(cursor, items, context);
 
@@ -58,7 +59,7 @@ pub(super) fn machine(cursor: &mut Cursor<'_>, context: &mut Context) {
     parser.declare_integers(context);
     entity.whole = parser.problems() == before;
 
-    let mut machine = ShortForm { declares_key: entity.key.is_some(), transitions: Vec::new() };
+    let mut machine = ShortForm { declares_key: entity.key.is_some(), transitions: Vec::new(), rules_from_creation };
     let key = entity.key.take().unwrap_or_else(|| added_key(&entity, &transitions, cursor.location()));
     context.commands.push(constructor(&entity, &key, initial_values));
     for transition in transitions {
@@ -157,7 +158,7 @@ fn as_word(token: &TokenTree) -> Option<&Ident> {
 }
 
 /// Rewrites a rule about `self` to one about all machines, or about some: `always name: all it in Radio: ...`.
-fn quantify_self(rule: &mut Cursor<'_>, machine: &Name, initial: Option<&Ident>) {
+fn quantify_self(rule: &mut Cursor<'_>, machine: &Name, initial: Option<&Ident>, from_creation: &mut Vec<String>) {
     let keyword = item_keyword(after_attributes(rule.rest()));
     let quantifier = match keyword {
         Some("always" | "eventually") => "all",
@@ -186,6 +187,7 @@ fn quantify_self(rule: &mut Cursor<'_>, machine: &Name, initial: Option<&Ident>)
     let is_plain_goal = keyword == Some("eventually") && !words.contains("leads") && !words.contains("forever");
     if is_plain_goal && let Some(initial) = initial {
         tokens.extend([token(&row), token("in"), initial.clone().into(), token("leads"), token("to")]);
+        from_creation.extend(after_attributes(head).get(1).map(ToString::to_string));
     }
     tokens.extend(with_self_as(&row, body.iter().cloned().collect()));
     rule.replace_rest(tokens);

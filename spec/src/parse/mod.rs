@@ -232,7 +232,6 @@ fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
     let parser = cursor.parser();
     let mut inside = Cursor::inside(parser, &body);
     if is_machine {
-        rust.refuse_default(&inside);
         rust.derive_for(&format!("{}State", context.name), &mut context.extras);
         machine::machine(&mut inside, &mut context);
     } else {

@@ -30,7 +30,7 @@ pub fn run(server: &Server, program: &Path, count: usize) -> String {
         [&[], &[AnswersWithoutRow, Also], &[Documents], &[ConditionalAlso], &[Timers], &[Queries], &[Totals]];
 
     // The schema enforces some rules, and would refuse the commands that break them.
-    let declarations = generator.declarations_with_each(&sets);
+    let declarations = generator.declarations_with_each(&sets).map(Drawn::for_compiler);
     let declarations = declarations.filter_map(|drawn| drawn.edited(|outline| outline.rules.clear()));
 
     let folder = program.with_file_name("../tmp");

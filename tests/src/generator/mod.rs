@@ -18,6 +18,7 @@ pub mod cells;
 mod construct;
 mod draft;
 mod edits;
+mod for_compiler;
 mod grammar;
 mod machine;
 mod occurrence;
@@ -224,6 +225,13 @@ impl Drawn {
             return None;
         }
         self.edited(|outline| machine::reduce(outline, &self.system))
+    }
+
+    /// The declaration, sometimes with constants beyond 32 bits or with an optional record of optional fields.
+    #[must_use]
+    pub fn for_compiler(self) -> Self {
+        self.edited(|outline| for_compiler::edit(outline, &mut Rng::with_seed(self.seed.rotate_left(32))))
+            .unwrap_or(self)
     }
 
     /// The declaration after an edit. `None` if that makes it invalid.

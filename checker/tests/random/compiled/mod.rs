@@ -56,6 +56,7 @@ fn compiled_declarations_answer_as_declared() {
     let mut contexts = generator.declarations_with_each(&sets);
     let declarations =
         machines.flat_map(|machine| contexts.by_ref().take(sets.len()).chain([machine]).collect::<Vec<_>>());
+    let declarations = declarations.map(Drawn::for_compiler);
 
     let count = scaled(40);
     let typed_calls = Programs { dependencies: DEPENDENCIES, ..programs("random", source) }.run(declarations, count);

@@ -5,7 +5,7 @@
 
 use super::addressed_row::AddressedRow;
 use super::constant::{expand_compared_constant, expand_unwrapping, value_type, wrapped_type};
-use super::number::{expand_integer, expand_number, is_computed};
+use super::number::{expand_integer, expand_number, is_computed, is_constant_number};
 use super::place::{Form, Place, Roots, bound_ident, expand_exists, expand_lookup, expand_path};
 use super::simplify_guard::simplify;
 use crate::expand::scope::Scope;
@@ -113,7 +113,8 @@ fn expand_comparison<'a>(
     scope: &Scope<'a>,
 ) -> TokenStream {
     let operator: TokenStream = comparison.symbol().parse().expect("comparisons are written as in Rust");
-    if is_computed(left) || is_computed(right) {
+    // Nothing would give a type to two constants, so Rust would cut them down to `i32`.
+    if is_computed(left) || is_computed(right) || (is_constant_number(left) && is_constant_number(right)) {
         let (left, right) = (expand_number(left, roots, scope), expand_number(right, roots, scope));
         return quote!(#left #operator #right);
     }

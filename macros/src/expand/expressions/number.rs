@@ -14,6 +14,11 @@ pub(super) fn is_computed(operand: &Expr) -> bool {
     matches!(operand, Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Elements(_) | Expr::Time(_))
 }
 
+/// Returns true for a written number, and for a computation whose result the analysis knows.
+pub(super) fn is_constant_number(operand: &Expr) -> bool {
+    matches!(operand, Expr::Literal(literal) if integer(literal).is_some())
+}
+
 /// Expands a number to an expression of type `i128`.
 pub(crate) fn expand_number<'a>(number: &Expr, roots: &Roots<'a>, scope: &Scope<'a>) -> TokenStream {
     match number {
@@ -22,7 +27,7 @@ pub(crate) fn expand_number<'a>(number: &Expr, roots: &Roots<'a>, scope: &Scope<
         }
         Expr::Convert(_, inner) => expand_number(inner, roots, scope),
         Expr::Literal(literal) => {
-            let token = Token::i128_suffixed(integer(literal).into());
+            let token = Token::i128_suffixed(integer(literal).expect("only integers are computed with").into());
             quote!(#token)
         }
         Expr::Path(path) => widen(&expand_integer(&expand_path(path, roots, scope), scope)),
@@ -166,11 +171,11 @@ fn expand_operation(operator: Arithmetic, left: &TokenStream, right: &TokenStrea
     }
 }
 
-fn integer(literal: &Literal) -> i64 {
+fn integer(literal: &Literal) -> Option<i64> {
     match literal {
-        Literal::Int(value) => *value,
+        Literal::Int(value) => Some(*value),
         Literal::Newtype(_, inner) => integer(inner),
-        _ => unreachable!("the declaration only computes with integers"),
+        _ => None,
     }
 }
 

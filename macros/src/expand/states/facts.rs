@@ -68,7 +68,7 @@ fn find_requirements(entity: &Entity, scope: &Scope<'_>) -> Vec<Requirement> {
     for (index, field) in entity.fields.iter().enumerate() {
         let of_field = |state: &StateId| facts(state).map(|facts| (*state, &facts.fields[index]));
         let facts: Vec<_> = reachable.iter().filter_map(of_field).collect();
-        requirements.add_field(&field.wire, &facts, field, &Place::field(&quote!(self), field, scope), scope);
+        requirements.add_field(&field.wire, &facts, field, None, scope);
     }
     requirements.0
 }
@@ -83,15 +83,20 @@ impl Requirements {
         }
     }
 
-    /// Adds the facts about a field in each state, then those about the fields inside it.
+    /// Adds the facts about a field in each state, then those about the fields inside it. `record` is the value that has
+    /// the field, unless that is the row. A fact says nothing while its record is absent.
     fn add_field<'a>(
         &mut self,
         path: &str,
         facts: &[(StateId, &'a Fact)],
         field: &'a Field,
-        place: &Place<'a>,
+        record: Option<&Place<'a>>,
         scope: &Scope<'a>,
     ) {
+        let place = match record {
+            Some(record) => record.step(field, scope),
+            None => Place::field(&quote!(self), field, scope),
+        };
         let tokens = &place.tokens;
         let mut facts = facts.to_vec();
 
@@ -99,7 +104,12 @@ impl Requirements {
             let with =
                 |presence| facts.iter().filter(move |(_, fact)| fact.presence == presence).map(|(state, _)| *state);
             self.add(with(Presence::Absent).collect(), path, "must be absent", || quote!(#tokens.is_none()));
-            self.add(with(Presence::Present).collect(), path, "must be present", || quote!(#tokens.is_some()));
+            self.add(with(Presence::Present).collect(), path, "must be present", || match record {
+                Some(Place { tokens: record, form: Form::Optional | Form::OptionalRef, .. }) => {
+                    quote!(#record.is_none() || #tokens.is_some())
+                }
+                _ => quote!(#tokens.is_some()),
+            });
             facts.retain(|(_, fact)| fact.presence != Presence::Absent);
         }
 
@@ -122,7 +132,7 @@ impl Requirements {
             };
             let facts: Vec<_> = facts.iter().filter_map(inside).collect();
             if !facts.is_empty() {
-                self.add_field(&format!("{path}.{}", inner.wire), &facts, inner, &place.step(inner, scope), scope);
+                self.add_field(&format!("{path}.{}", inner.wire), &facts, inner, Some(&place), scope);
             }
         }
     }

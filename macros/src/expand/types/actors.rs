@@ -17,7 +17,8 @@ pub(crate) fn expand_actors(scope: &Scope<'_>) -> Option<TokenStream> {
     let variant = |name| if are_valid { scope.pascal(name) } else { scope.ident(name) };
     let variants: Vec<_> =
         system.actors.iter().map(|it| (variant(&it.name), it.name.as_str(), it.docs.as_str())).collect();
-    let actor_enum = expand_unit_enum(&format_ident!("Actor"), &docs("", "A declared actor."), &variants, scope);
+    let actor_enum =
+        expand_unit_enum(&format_ident!("Actor"), &docs("", "A declared actor."), &quote!(), &variants, scope);
     let arms = system.commands.iter().map(|command| {
         let ident = scope.ident(&command.name);
         let Some(actor) = command.actor else { return quote!(Self::#ident(_) => ::core::option::Option::None,) };

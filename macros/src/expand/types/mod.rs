@@ -155,7 +155,8 @@ fn expand_enum(def: &TypeDef, variants: &[(Name, String)], scope: &Scope<'_>) ->
     let ident = scope.ident(&def.name);
     let docs = docs_or(&def.docs, &format!("The declared enum `{}`.", def.name));
     let variants = variants.iter().map(|(name, docs)| (scope.ident(name), name.text.as_str(), docs.as_str()));
-    expand_unit_enum(&ident, &docs, variants.collect::<Vec<_>>().as_slice(), scope)
+    let derives = scope.declared_derives(&ident, true, true);
+    expand_unit_enum(&ident, &docs, &derives, variants.collect::<Vec<_>>().as_slice(), scope)
 }
 
 /// An enum without data, whose variants are their names on the wire. Each variant comes with its name and
@@ -163,6 +164,7 @@ fn expand_enum(def: &TypeDef, variants: &[(Name, String)], scope: &Scope<'_>) ->
 pub(crate) fn expand_unit_enum(
     ident: &Ident,
     docs: &Docs,
+    declared_derives: &TokenStream,
     variants: &[(Ident, &str, &str)],
     scope: &Scope<'_>,
 ) -> TokenStream {
@@ -172,11 +174,10 @@ pub(crate) fn expand_unit_enum(
     let idents: Vec<_> = variants.iter().map(|(ident, ..)| ident).collect();
     let names = variants.iter().map(|(_, name, _)| name);
     let variant_docs = variants.iter().map(|(_, name, docs)| docs_or(docs, &format!("`{name}`")));
-    let declared = scope.declared_derives(ident, true, true);
     quote! {
         #docs
         #[derive(#derives, ::core::marker::Copy, #order)]
-        #declared
+        #declared_derives
         pub enum #ident { #(#variant_docs #idents,)* }
 
         #private::unit_enum! {
