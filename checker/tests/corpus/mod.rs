@@ -15,10 +15,11 @@ use selvedge_tests::{need, scaled};
 use std::path::{Path, PathBuf};
 
 /// The right designs that the check leaves incomplete.
-const UNDECIDED: [&str; 4] = ["ip_fragmenter", "ring_election", "utf8_decoder", "warehouse"];
+const UNDECIDED: [&str; 6] =
+    ["h2_credit", "ip_fragmenter", "raft_catch_up", "ring_election", "utf8_decoder", "warehouse"];
 
 /// The designs that take more than about a second.
-const SLOW_RIGHT: [&str; 20] = [
+const SLOW_RIGHT: [&str; 21] = [
     "abort",
     "auction",
     "ci_runners",
@@ -35,12 +36,14 @@ const SLOW_RIGHT: [&str; 20] = [
     "quota",
     "relink",
     "rentals",
+    "tcp_options",
     "ticket_lock",
     "vending_change",
     "vm_quota",
     "waitlist",
 ];
-const SLOW_FAULTY: [&str; 5] = ["rentals", "rentals_bounded", "ring_election", "toy_consensus", "uart_ring"];
+const SLOW_FAULTY: [&str; 7] =
+    ["h2_credit", "raft_catch_up", "rentals", "rentals_bounded", "ring_election", "toy_consensus", "uart_ring"];
 
 fn corpus() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/corpus")

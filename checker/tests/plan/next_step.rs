@@ -102,3 +102,24 @@ fn messages_get_more_room() {
     let entry = proposed(&with_items(text, &[]), &NO_SOLVER).remove(0);
     assert_passes(&with_items(text, &[&entry]), &NO_SOLVER);
 }
+
+#[test]
+#[ignore = "slow: searches up to the limit of worlds"]
+fn a_counter_without_a_rank_is_named_and_its_rule_left_out() {
+    need!(Z3);
+    // The register takes all its values, but in no order that a rank could follow.
+    let text = "machine Scrambler {
+        register: u32 = 1;
+        states initial Running, final Stopped;
+        stop: Running -> Stopped;
+        #[allow(every_outcome_reached, reason = \"far\")]
+        shift: Running -> Stopped when self.register == 0;
+        shift(): Running => set { register = (self.register * 5 + 1) % 4_294_967_296 };
+        reach stops: self in Stopped;
+        eventually ends under fair Shift: self in Stopped;
+    }";
+    let step = proposed(text, &[]);
+    assert_eq!(step[0], "Scrambler.register");
+    assert!(step[1].contains("stops"), "{step:?}");
+    assert_passes(text, &step[1].split_whitespace().collect::<Vec<_>>());
+}

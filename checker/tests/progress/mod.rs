@@ -5,8 +5,9 @@ mod kept;
 mod random;
 
 use crate::plan::{planned, without_solver};
-use crate::unbounded::support::{certificate, confirm, is_proved, pairs, rule, shown};
-use selvedge_engine::check::Options;
+use crate::unbounded::support::{certificate, confirm, declared, is_proved, pairs, rule, shown};
+use selvedge_engine::check::{CheckPlan, Options};
+use selvedge_engine::internal::without_methods;
 use selvedge_engine::report::Report;
 use selvedge_engine::rules::Kind;
 use selvedge_engine::verdict::Verdict;
@@ -119,4 +120,25 @@ fn a_premise_is_sought_even_if_no_outcome_needs_it() {
     assert_ne!(text, COPY[0]);
     let report = planned(&text, &options());
     assert!(is_proved(&report, "ends"), "{}", shown(&report));
+}
+
+#[test]
+fn no_number_that_grows_with_the_clock_is_a_rank() {
+    need!(Z3);
+    let others = ["derived bound", "search within a bound", "guided search"].map(String::from);
+    let plan = without_methods(CheckPlan::new(), &others).expect("the methods exist");
+    for (values, is_rank) in [
+        ("longest = max(self.longest, min(self.longest + 1s, 1h))", true),
+        ("longest = max(self.longest, now - self.start)", false),
+        ("last = max(self.last, now - self.start), longest = max(self.longest, self.last)", false),
+    ] {
+        let text = format!(
+            "machine Probe {{ start: Timestamp = now; last: Duration = 0s; longest: Duration = 0s; states initial Waiting, final Done;
+                poll(is_ready: Bool): Waiting -> Done when input.is_ready;
+                poll(is_ready: Bool): Waiting => set {{ {values} }};
+                eventually ends under fair Poll: self in Done; }}"
+        );
+        let report = plan.check_interpreted(&declared(&text), &options()).expect("it can be checked");
+        assert_eq!(is_proved(&report, "ends"), is_rank, "{values}: {}", shown(&report));
+    }
 }

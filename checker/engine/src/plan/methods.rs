@@ -14,7 +14,8 @@ pub(super) struct Methods<'e, 'a> {
     pub(super) evidence: &'e mut Evidence<'a>,
     /// True if the derived bound with one row has been searched to its end.
     pub(super) is_one_row_visited: bool,
-    has_sought_hangs: bool,
+    /// The number of cells that runs had reached at the last search for hangs.
+    cells_for_hangs: Option<usize>,
     corpus: RunCorpus,
     postponed: Vec<PostponedSearch>,
     #[cfg(feature = "solver")]
@@ -26,7 +27,7 @@ impl<'e, 'a> Methods<'e, 'a> {
         Self {
             evidence,
             is_one_row_visited: false,
-            has_sought_hangs: false,
+            cells_for_hangs: None,
             corpus: RunCorpus::default(),
             postponed: Vec::new(),
             #[cfg(feature = "solver")]
@@ -92,16 +93,18 @@ impl<'e, 'a> Methods<'e, 'a> {
     fn decide_liveness(&mut self) {
         self.use_solver(ProofMethod::Progress);
 
-        // The search for hangs finds most without the solver's help.
-        if std::mem::replace(&mut self.has_sought_hangs, true) {
-            return;
-        }
+        // The search for hangs finds most without the solver's help. It begins at the cells that runs have reached.
         for rule in self.evidence.open_row_liveness() {
             let evidence = &self.evidence.rules[RuleId::declared(rule.index).0];
-            if evidence.rank.is_none() && evidence.failed_induction.is_none() {
+            let has_new_beginnings = match self.cells_for_hangs {
+                Some(known) => known < self.corpus.cell_count(),
+                None => evidence.failed_induction.is_none(),
+            };
+            if evidence.rank.is_none() && has_new_beginnings {
                 self.runs().seek_hang(rule, None, &[]);
             }
         }
+        self.cells_for_hangs = Some(self.corpus.cell_count());
     }
 
     fn search_arrangements(&mut self, may_be_postponed: bool) {

@@ -155,7 +155,8 @@ fn decide_rule(report: &Report) -> Option<String> {
     let rule = report.rules.iter().find(|rule| rule.kind != Kind::Builtin && rule.verdict != Verdict::Holds)?;
     if let Some((_, counters)) = rule.detail.split_once(KEPT_GROWING) {
         return Some(format!(
-            "give {counters} a type with few values, such as `newtype Few(Int in 0..=15);`, and lower its limits"
+            "give {counters} fewer values; or check only your other rules and the outcomes, with `{}`",
+            selection_without_counters(report)
         ));
     }
 
@@ -174,4 +175,11 @@ fn decide_rule(report: &Report) -> Option<String> {
         }
         _ => return None,
     })
+}
+
+/// Returns the options that select the declared rules which no counter keeps undecided, and the coverage.
+fn selection_without_counters(report: &Report) -> String {
+    let others = report.rules.iter().filter(|rule| rule.kind != Kind::Builtin && !rule.detail.contains(KEPT_GROWING));
+    let options: String = others.map(|rule| format!("--rule {} ", rule.name)).collect();
+    format!("{options}--rule {}", Builtin::EveryOutcomeReached.name())
 }

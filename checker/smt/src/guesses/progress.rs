@@ -56,12 +56,17 @@ impl Measure {
 /// Lists the measures of an entity in the order in which a proof should try them: the fields that conditions read, their
 /// distances and sums, and the other fields.
 ///
-/// No instant is among them. A deadline that is put off again and again does reach the end of its type, but that is no progress.
+/// No instant is among them, nor a number that is computed from one. A deadline that is put off again and again does reach the end of its type, but that is no progress.
 pub fn measures(system: &System, entity: EntityId, read: &BTreeSet<FieldId>) -> [Vec<Measure>; 3] {
     let [mut singles, mut pairs, mut unread] = [const { Vec::new() }; 3];
     let mut numbers = Vec::new();
+    let of_time = numbers_of_time(system);
     for field in (0..system.entity(entity).fields.len()).map(FieldId) {
         let Some((measure, sort)) = measure_of(system, entity, field) else { continue };
+        if of_time.contains(&(entity, field)) && matches!(measure.number, Expr::Path(_)) && sort == ValueSort::Int {
+            continue;
+        }
+
         let tier = if read.contains(&field) { &mut singles } else { &mut unread };
         tier.extend([measure.clone(), measure.negated()]);
         if read.contains(&field) && sort == ValueSort::Int && numbers.len() < MAX_PAIRED {
@@ -80,6 +85,44 @@ pub fn measures(system: &System, entity: EntityId, read: &BTreeSet<FieldId>) -> 
         }
     }
     [singles, pairs, unread]
+}
+
+/// Lists the fields that can grow with the clock: `ttl = now - self.start + 30s`, and all into which such a number flows.
+fn numbers_of_time(system: &System) -> BTreeSet<(EntityId, FieldId)> {
+    let mut found = BTreeSet::new();
+    loop {
+        let known = found.len();
+        for command in &system.commands {
+            for change in command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity)) {
+                for set in change.sets {
+                    if depends_on_time(&set.value, command.entity, &found) {
+                        found.insert((change.entity, set.field));
+                    }
+                }
+            }
+        }
+        if found.len() == known {
+            return found;
+        }
+    }
+}
+
+/// Returns true if a value in a command on an entity reads an instant, or may read one of some fields.
+fn depends_on_time(value: &ValueExpr, own: EntityId, fields: &BTreeSet<(EntityId, FieldId)>) -> bool {
+    let may_be_listed = |path: &Path| match (&path.root, path.steps.first()) {
+        (Root::Row, Some(Step::Slot(Slot::Field(field)))) => fields.contains(&(own, *field)),
+        (_, Some(Step::Slot(Slot::Field(field)))) => fields.iter().any(|(_, listed)| listed == field),
+        _ => false,
+    };
+    match value {
+        ValueExpr::Path(path) => may_be_listed(path),
+        ValueExpr::Number(number) => {
+            let mut depends = number.contains(|part| matches!(part, Expr::Time(_)));
+            number.visit_paths(&mut |path| depends |= may_be_listed(path));
+            depends
+        }
+        other => other.parts().into_iter().any(|part| depends_on_time(part, own, fields)),
+    }
 }
 
 fn measure_of(system: &System, entity: EntityId, field: FieldId) -> Option<(Measure, ValueSort)> {
@@ -190,6 +233,11 @@ pub fn facts(flow: &ValueFlow<'_>, entity: EntityId, read: &BTreeSet<FieldId>, s
     let mut guesses = Guesses::default();
     own.guess(&vocabularies, Breadth::Wide, &mut guesses);
     guess_for_rows(own, &vocabularies, states, &is_wanted, &mut guesses);
+    // A sum of two numbers that stay below half of its modulus does not wrap around.
+    for modulus in moduli(system, entity) {
+        let wrapping = own.numbers().filter(|term| term.range.1 + 1 == i128::from(modulus));
+        guesses.add(wrapping.map(|term| compare(Comparison::Lt, &term.expr, &int(modulus / 2))));
+    }
 
     let row = BoundRow { system, entity, depth: 0 };
     let all_states = system.entity(entity).state_ids().collect();

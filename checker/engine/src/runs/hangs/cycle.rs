@@ -8,8 +8,10 @@ use super::cone::Cone;
 use crate::rules::row_liveness::covers;
 use crate::simulation::RunStep;
 use crate::state_graph::Cell;
+use selvedge_spec::internal::sort_by_key;
 use selvedge_spec::interpret::{self, Row, World, due_at};
 use selvedge_spec::ir::{Assignment, Fairness, ListEdit, Outcome, Path, Root, Slot, Step, ValueExpr};
+use std::cmp::Reverse;
 
 /// The most rows of a cycle about which the solver is asked.
 const MAX_ASKED_ROWS: usize = 8;
@@ -105,7 +107,11 @@ impl HangSearch<'_, '_, '_> {
             if !listed.is_complete {
                 result = Enabledness::Unknown;
             }
-            for input in &listed.inputs {
+            let mut inputs: Vec<_> = listed.inputs.iter().collect();
+            if self.prefers_large_inputs {
+                sort_by_key(&mut inputs, |input| Reverse(*input));
+            }
+            for input in inputs {
                 self.work += 1;
                 let mut input = input.clone();
                 input.0[command.key_input] = Some(row.key.clone());

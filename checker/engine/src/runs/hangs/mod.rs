@@ -51,6 +51,8 @@ struct HangSearch<'s, 'e, 'a> {
     commands: BTreeSet<CommandId>,
     values: Values,
     inputs: RandomInputs<'a>,
+    /// True while fair commands get the largest listed input that enables them, and not the smallest.
+    prefers_large_inputs: bool,
     work: usize,
     budget: usize,
     /// For the answers in the last round of a run, the number of times that the solver has found no trap.
@@ -89,6 +91,7 @@ impl<'a> RandomRuns<'_, 'a> {
             commands,
             values,
             inputs,
+            prefers_large_inputs: false,
             work: 0,
             budget,
             failed_traps: BTreeMap::new(),

@@ -108,6 +108,8 @@ impl<'a> HangSearch<'_, '_, 'a> {
         stems.push(self.walk(&[]));
         let mut seen = BTreeSet::new();
         while self.has_budget(self.budget) {
+            // One byte at a time, the rounds would end long before a window of 65,535 is used up.
+            self.prefers_large_inputs = !self.prefers_large_inputs;
             self.inputs.keep_to(self.commands.iter().copied());
             let mut stem = self.inputs.random.choice(&stems)?.clone();
             self.work += 1 + stem.steps.len() / 8;
