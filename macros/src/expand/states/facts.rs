@@ -104,12 +104,9 @@ impl Requirements {
             let with =
                 |presence| facts.iter().filter(move |(_, fact)| fact.presence == presence).map(|(state, _)| *state);
             self.add(with(Presence::Absent).collect(), path, "must be absent", || quote!(#tokens.is_none()));
-            self.add(with(Presence::Present).collect(), path, "must be present", || match record {
-                Some(Place { tokens: record, form: Form::Optional | Form::OptionalRef, .. }) => {
-                    quote!(#record.is_none() || #tokens.is_some())
-                }
-                _ => quote!(#tokens.is_some()),
-            });
+            let optional_record = record.filter(|record| record.form != Form::Plain);
+            let exempt = optional_record.map(|Place { tokens, .. }| quote!(#tokens.is_none() ||));
+            self.add(with(Presence::Present).collect(), path, "must be present", || quote!(#exempt #tokens.is_some()));
             facts.retain(|(_, fact)| fact.presence != Presence::Absent);
         }
 
