@@ -56,7 +56,8 @@ impl Measure {
 /// Lists the measures of an entity in the order in which a proof should try them: the fields that conditions read, their
 /// distances and sums, and the other fields.
 ///
-/// No instant is among them, nor a number that is computed from one. A deadline that is put off again and again does reach the end of its type, but that is no progress.
+/// No instant is among them, nor a number that is computed from one. A deadline that is put off again and again does
+/// reach the end of its type, but that is no progress.
 pub fn measures(system: &System, entity: EntityId, read: &BTreeSet<FieldId>) -> [Vec<Measure>; 3] {
     let [mut singles, mut pairs, mut unread] = [const { Vec::new() }; 3];
     let mut numbers = Vec::new();
@@ -235,7 +236,7 @@ pub fn facts(flow: &ValueFlow<'_>, entity: EntityId, read: &BTreeSet<FieldId>, s
     guess_for_rows(own, &vocabularies, states, &is_wanted, &mut guesses);
     // A sum of two numbers that stay below half of its modulus does not wrap around.
     for modulus in moduli(system, entity) {
-        let wrapping = own.numbers().filter(|term| term.range.1 + 1 == i128::from(modulus));
+        let wrapping = own.numbers().filter(|term| term.range.1 == i128::from(modulus - 1));
         guesses.add(wrapping.map(|term| compare(Comparison::Lt, &term.expr, &int(modulus / 2))));
     }
 
