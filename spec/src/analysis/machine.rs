@@ -25,7 +25,9 @@ pub(super) fn check(system: &System, scope: &GlobalScope<'_>) {
 pub(super) fn start_at_creation(short: &ShortForm, system: &mut System) {
     let entity = &system.entities[0];
     let can_return = entity.moves.iter().any(|it| entity.initial_states().any(|state| state == it.to));
-    if short.rules_from_creation.is_empty() || !can_return {
+    // A row of a `start` can begin with other values, and owes the goal all the same.
+    let has_first_rows = system.bounds.iter().any(|bound| !bound.start.is_empty());
+    if short.rules_from_creation.is_empty() || !can_return || has_first_rows {
         return;
     }
 
