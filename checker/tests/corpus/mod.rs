@@ -15,35 +15,59 @@ use selvedge_tests::{need, scaled};
 use std::path::{Path, PathBuf};
 
 /// The right designs that the check leaves incomplete.
-const UNDECIDED: [&str; 6] =
-    ["h2_credit", "ip_fragmenter", "raft_catch_up", "ring_election", "utf8_decoder", "warehouse"];
+const UNDECIDED: [&str; 3] = ["ring_election", "utf8_decoder", "warehouse"];
 
 /// The designs that take more than about a second.
-const SLOW_RIGHT: [&str; 21] = [
+const SLOW_RIGHT: &[&str] = &[
     "abort",
     "auction",
+    "bowling_scorer",
+    "chiller_compressor",
     "ci_runners",
     "client_server",
+    "dma_scatter_gather",
+    "elevator_car",
     "filter",
     "gaps",
+    "gas_burner",
+    "h2_credit",
     "h2_window",
+    "hid_keyboard",
+    "infusion_pump",
+    "ip_fragmenter",
     "jobs",
+    "json_nesting",
     "lock_async",
     "log_batcher",
+    "modbus_rtu_slave",
+    "nand_block",
     "owing",
     "parcel_locker",
     "payouts",
+    "print_spooler",
     "quota",
+    "raft_catch_up",
     "relink",
     "rentals",
-    "tcp_options",
+    "sctp_heartbeat_path",
+    "session_rekey",
     "ticket_lock",
+    "undo_history",
     "vending_change",
     "vm_quota",
     "waitlist",
 ];
-const SLOW_FAULTY: [&str; 7] =
-    ["h2_credit", "raft_catch_up", "rentals", "rentals_bounded", "ring_election", "toy_consensus", "uart_ring"];
+const SLOW_FAULTY: &[&str] = &[
+    "chiller_compressor",
+    "h2_credit",
+    "nand_block",
+    "raft_catch_up",
+    "rentals",
+    "rentals_bounded",
+    "ring_election",
+    "toy_consensus",
+    "uart_ring",
+];
 
 fn corpus() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/corpus")
@@ -66,13 +90,13 @@ fn assert_exit(folder: &str, left_out: &[&str], expected: i32) {
 #[test]
 fn right_designs_pass() {
     need!(Z3);
-    assert_exit("right", &[UNDECIDED.as_slice(), &SLOW_RIGHT].concat(), 0);
+    assert_exit("right", &[UNDECIDED.as_slice(), SLOW_RIGHT].concat(), 0);
 }
 
 #[test]
 fn faulty_designs_fail() {
     need!(Z3);
-    assert_exit("faulty", &SLOW_FAULTY, 1);
+    assert_exit("faulty", SLOW_FAULTY, 1);
 }
 
 /// Lists the names of the right designs, the quick ones first.

@@ -2,6 +2,7 @@
 
 mod beyond_bounds;
 mod command;
+mod counters;
 mod coverage;
 mod derived;
 mod every_step;

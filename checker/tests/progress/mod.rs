@@ -1,5 +1,6 @@
 //! Liveness rules about one row: a rank proves them for every value, and a hang refutes them.
 
+mod beginnings;
 mod counters;
 mod kept;
 mod random;

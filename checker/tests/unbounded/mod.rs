@@ -10,6 +10,7 @@ mod pairs;
 mod random;
 mod rust_types;
 mod services;
+mod single_rows;
 pub(crate) mod support;
 mod systems;
 mod text_lengths;

@@ -27,7 +27,8 @@ pub mod internal {
     pub use crate::ir::build::{all, any, compare, compute, implies, not};
     pub use crate::ir::command::{declared_paths, key_sources, sends_message, with_built_key};
     pub use crate::ir::constants::{constants_in, outcome_conditions, rule_conditions};
-    pub use crate::ir::known_type::KnownType;
+    pub use crate::ir::influence::{add_fields, influencing_fields, operands};
+    pub use crate::ir::known_type::{KnownType, rust_integer_range};
     pub use crate::ir::lifecycle::{entered_state, initial_names};
     pub use crate::ir::origin::{
         ExemptionOrigin, RuleOrigin, StepOrigin, TypeOrigin, certain_existence, every_step_condition, forbids_outcome,

@@ -5,30 +5,17 @@ use super::{Parsed, Parser};
 use crate::ast::{Attributes, Context, RangeDecl, RustTypeDecl, TypeDecl, TypeDeclKind, TypeRef};
 use crate::code::Code;
 use crate::diagnostics::Problem;
-use crate::internal::{KnownType, RustType, sort};
+use crate::internal::{KnownType, RustType, rust_integer_range, sort};
 use crate::ir::{Name, SpanId};
 use crate::spelling::quoted;
 use proc_macro2::{Delimiter, TokenTree};
-
-/// The range of a Rust integer whose values all fit an `Int`.
-fn integer_range(name: &str) -> Option<(i64, i64)> {
-    Some(match name {
-        "u8" => (0, u8::MAX.into()),
-        "u16" => (0, u16::MAX.into()),
-        "u32" => (0, u32::MAX.into()),
-        "i8" => (i8::MIN.into(), i8::MAX.into()),
-        "i16" => (i16::MIN.into(), i16::MAX.into()),
-        "i32" => (i32::MIN.into(), i32::MAX.into()),
-        _ => return None,
-    })
-}
 
 impl Parser<'_> {
     /// Notes the first use of a Rust integer, unless the declaration has a type of that name.
     pub(super) fn note_integer(&self, ty: &TypeRef) {
         match ty {
             TypeRef::List(item) | TypeRef::Set(item) => self.note_integer(item),
-            TypeRef::Named(name) if integer_range(&name.text).is_some() => {
+            TypeRef::Named(name) if rust_integer_range(&name.text).is_some() => {
                 if self.type_names.borrow_mut().insert(name.as_str()) {
                     self.new_integers.borrow_mut().push(name.clone());
                 }
@@ -40,7 +27,7 @@ impl Parser<'_> {
     /// Declares a newtype with a range for each integer that was noted.
     pub(super) fn declare_integers(&self, context: &mut Context) {
         for name in self.new_integers.take() {
-            let range = integer_range(&name.text);
+            let range = rust_integer_range(&name.text);
             let range = range.map(|(low, high)| RangeDecl { at: name.at, low, high, is_duration: false });
             let kind = TypeDeclKind::Newtype(named_type("Int", name.at), range);
             context.extras.rust_integers.push(name.text.clone());

@@ -22,6 +22,9 @@ pub(super) const PROOF_STEPS: u128 = 2_000_000;
 /// The steps after which a search gives up that can only find violations.
 pub(super) const TRIAL_STEPS: u128 = 100_000;
 
+/// The reason why random runs test the built-in rules in place of a search.
+const TOO_MANY_INPUTS: &str = "a command has too many combinations of inputs for a search";
+
 /// The most rows of each entity that a search tries without a cutoff.
 const TRIAL_ROWS: usize = 3;
 
@@ -140,7 +143,14 @@ impl Cutoffs<'_, '_> {
                     Ok(FinishedSearch { text, is_cut: true })
                 }
                 Err(SearchBreak::Limit(limit)) => Err(limit + &classes.causes(&reached)),
-                Err(SearchBreak::Failed(reason) | SearchBreak::Inputs(reason)) => Err(reason),
+                Err(SearchBreak::Inputs(reason)) => {
+                    self.obstruct(plan, &reason);
+                    if plan.builtin {
+                        self.evidence.reason_for_runs.get_or_insert(TOO_MANY_INPUTS);
+                    }
+                    Ok(FinishedSearch { text: "the search could not begin".to_owned(), is_cut: true })
+                }
+                Err(SearchBreak::Failed(reason)) => Err(reason),
                 Ok(()) => Ok(FinishedSearch { text: classes.describe(plan, reached.len()), is_cut: false }),
             };
 

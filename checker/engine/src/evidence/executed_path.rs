@@ -31,6 +31,11 @@ pub(super) struct ExecutedPath {
 }
 
 impl ExecutedPath {
+    /// Returns true if no step has failed.
+    pub(super) fn is_complete(&self) -> bool {
+        self.worlds.len() > self.path.actions.len()
+    }
+
     /// Returns true if the premise of a rule has held. Only a constraint sees the worlds within a transaction.
     pub(super) fn exercises(&self, system: &System, rule: RuleId) -> bool {
         if self.graph.record(rule).exercised == 0 {

@@ -8,7 +8,7 @@ use super::executed_path::{ExecutedPath, PlannedPath};
 use crate::limits::Limits;
 use crate::report::RuleReport;
 use crate::rules::{Builtin, RuleId, Ruling, TimerRule};
-use crate::simulation::{Run, RunStep};
+use crate::simulation::{Run, RunStep, Simulation};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, PathStep, SystemState};
 use crate::step::Lockstep;
 use crate::subject::{Interpreted, Opaque};
@@ -142,11 +142,19 @@ impl Evidence<'_> {
 
     /// Executes those steps of a run that are possible.
     pub(super) fn execute_run(&mut self, run: &Run) -> Option<ExecutedPath> {
-        let mut simulation = self.setting.simulation(run.first);
-        let mut path = PlannedPath::default();
-        path.settled.insert(0, (Arc::new(simulation.world.clone()), simulation.now));
+        self.execute_after(&self.setting.simulation(run.first), &run.steps)
+    }
 
-        for step in &run.steps {
+    /// Loads the rows of a simulation, and executes those of some steps that are possible there.
+    fn execute_after(&mut self, start: &Simulation<'_>, steps: &[RunStep]) -> Option<ExecutedPath> {
+        let mut simulation = start.clone();
+        let mut path = PlannedPath::default();
+        if start.now > self.setting.system.clock_start {
+            path.actions.push(Action::wait(start.now - self.setting.system.clock_start));
+        }
+        path.settled.insert(path.actions.len(), (Arc::new(simulation.world.clone()), simulation.now));
+
+        for step in steps {
             let Some(taken) = simulation.take(step) else { continue };
             if let RunStep::Wait(time) = step {
                 path.actions.push(Action::wait(*time));
@@ -158,7 +166,7 @@ impl Evidence<'_> {
             path.cells.extend(taken.cells);
             path.settled.insert(path.actions.len(), (Arc::new(simulation.world.clone()), simulation.now));
         }
-        self.execute(&self.setting.first[run.first], path)
+        self.execute(&start.world, path)
     }
 
     /// Executes a run on the system under check, and records everything that it shows. `origin` is the grounds for a
@@ -166,38 +174,60 @@ impl Evidence<'_> {
     pub(crate) fn follow(&mut self, mut run: Run, origin: &'static str) {
         run.steps.truncate(self.setting.max_depth());
         let Some(executed) = self.execute_run(&run) else { return };
-        let graph = &executed.graph;
+        self.add_coverage(&executed);
+        self.keep_if_new(&run, &executed);
+        if executed.is_complete() {
+            self.keep_runs_to_premises(&run);
+        }
 
+        for rule in self.rules_of_runs() {
+            if self.accepts_path(rule) && executed.decides(self.setting.system, rule) {
+                self.replay_shortened(rule, run.clone());
+                self.rules[rule.0].path_origin = Some(origin);
+            }
+        }
+    }
+
+    /// Executes some steps from a world that is known to be reachable, and adds them to the coverage. Returns the rules
+    /// without a path that they decide. Those need the whole run.
+    pub(crate) fn follow_after(&mut self, start: &Simulation<'_>, steps: &[RunStep]) -> Vec<RuleId> {
+        let Some(executed) = self.execute_after(start, steps) else { return Vec::new() };
+        self.add_coverage(&executed);
+
+        let mut rules = self.rules_of_runs();
+        rules.retain(|rule| self.accepts_path(*rule) && executed.decides(self.setting.system, *rule));
+        rules
+    }
+
+    /// Lists the rules that a finite run can decide.
+    fn rules_of_runs(&self) -> Vec<RuleId> {
+        let system = self.setting.system;
+        let searched = system.rules.iter().enumerate().filter(|(_, rule)| searched_condition(rule).is_some());
+        let declared = searched.map(|(index, _)| RuleId::declared(index));
+        let of_timers = if system.has_timers() { Some(TimerRule::TimersAdvance.id(system)) } else { None };
+        Builtin::ALL.iter().map(|rule| RuleId::from(*rule)).chain(declared).chain(of_timers).collect()
+    }
+
+    /// Records the size of an executed path, and the outcomes, moves, states and premises that it has reached.
+    fn add_coverage(&mut self, executed: &ExecutedPath) {
+        let graph = &executed.graph;
         self.found.steps += u128::from(graph.steps);
         if self.reason_for_runs.is_some() {
             self.found.worlds += graph.worlds() as u64;
             self.found.depth = self.found.depth.max(graph.depth());
         }
+
         self.found.cells.extend(&graph.cells);
-        let is_complete = executed.worlds.len() > executed.path.actions.len();
-        if is_complete {
+        if executed.is_complete() {
             self.found.cells.extend(&executed.path.cells);
         }
         self.found.moves.extend(&graph.moves);
         self.found.states.extend(&graph.states);
         self.found.event_faults.extend(graph.event_faults.iter().cloned());
-        self.keep_worlds(&executed);
-        self.keep_if_new(&run, &executed);
-        if is_complete {
-            self.keep_runs_to_premises(&run);
+        for rule in self.rules_of_runs() {
+            self.found.rulings[rule.0].exercised += u64::from(executed.exercises(self.setting.system, rule));
         }
-
-        let system = self.setting.system;
-        let searched = system.rules.iter().enumerate().filter(|(_, rule)| searched_condition(rule).is_some());
-        let declared = searched.map(|(index, _)| RuleId::declared(index));
-        let of_timers = if system.has_timers() { Some(TimerRule::TimersAdvance.id(system)) } else { None };
-        for rule in Builtin::ALL.iter().map(|rule| RuleId::from(*rule)).chain(declared).chain(of_timers) {
-            self.found.rulings[rule.0].exercised += u64::from(executed.exercises(system, rule));
-            if self.accepts_path(rule) && executed.decides(system, rule) {
-                self.replay_shortened(rule, run.clone());
-                self.rules[rule.0].path_origin = Some(origin);
-            }
-        }
+        self.keep_worlds(executed);
     }
 
     /// Keeps some worlds of a run, in which to test the guesses of invariants.

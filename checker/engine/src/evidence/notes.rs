@@ -33,6 +33,16 @@ impl Evidence<'_> {
             notes.push(format!("Inference reached its budget for `{}`.", names.join("`, `")));
         }
 
+        for (index, rule) in rules.iter().enumerate().filter(|(index, _)| !self.has_path(RuleId(*index))) {
+            if let Some(steps) = self.rules[index].overlong_run.map(grouped) {
+                let verb = if rule.kind.is_search() { "reaches" } else { "breaks" };
+                notes.push(format!(
+                    "A run of {steps} steps {verb} `{}`, but is too long to be executed. With smaller limits in the guards, the check shows it.",
+                    rule.name
+                ));
+            }
+        }
+
         notes.extend(self.notes_on_proof_file());
         notes
     }

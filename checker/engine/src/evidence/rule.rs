@@ -23,6 +23,8 @@ pub(crate) struct RuleEvidence {
     pub(crate) failed_induction: Option<String>,
     /// True if the inference for the rule has reached a budget.
     pub(crate) is_inference_cut: bool,
+    /// The steps of the shortest run that would decide the rule, but is too long to be executed.
+    pub(crate) overlong_run: Option<u128>,
     /// The origin of the rule's path, unless a search found it.
     pub(crate) path_origin: Option<&'static str>,
     /// The verdict with a path that a search within a derived bound has found.

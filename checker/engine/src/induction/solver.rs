@@ -161,6 +161,11 @@ impl<'a> SmtSolver<'a> {
         }
     }
 
+    /// Returns true if more work might answer the last question. Z3 also gives up if it knows no method for one.
+    pub(super) fn has_used_up_work(&mut self) -> Result<bool, String> {
+        Ok(!self.send("(get-info :reason-unknown)")?.concat().contains("incomplete"))
+    }
+
     /// Fails if Z3 has given up on a question because of the time. A faster machine might have got an answer.
     pub(super) fn check_time(&self) -> Result<(), String> {
         let seconds = MAX_MILLISECONDS / 1000;

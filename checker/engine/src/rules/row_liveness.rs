@@ -5,9 +5,7 @@
 
 use selvedge_spec::internal::{all, not};
 use selvedge_spec::interpret::{Row, Scope, World};
-use selvedge_spec::ir::{
-    CommandId, EntityId, Expr, Fairness, FieldId, OutcomeId, Path, Root, RuleBody, Slot, Step, System, ValueExpr,
-};
+use selvedge_spec::ir::{CommandId, EntityId, Expr, Fairness, OutcomeId, RuleBody, System};
 use std::collections::BTreeSet;
 
 #[derive(Clone, Copy)]
@@ -69,49 +67,12 @@ impl<'a> RowLiveness<'a> {
 
     /// Lists the fields that the rule, a guard or a timer reads, and those from which they are computed.
     #[cfg(feature = "solver")]
-    pub(crate) fn read_fields(&self) -> BTreeSet<FieldId> {
-        let mut fields = BTreeSet::new();
-        add_fields(self.premise, &Root::Bound(0), &mut fields);
-        add_fields(self.goal, &Root::Bound(0), &mut fields);
-
-        let commands = || self.system.commands_on(self.entity).map(|(_, command)| command);
-        let outcomes = || commands().flat_map(|command| &command.outcomes);
-        for guard in outcomes().filter_map(|outcome| outcome.guard.as_ref()) {
-            add_fields(guard, &Root::Row, &mut fields);
-        }
-
-        let mut known = 0;
-        while known < fields.len() {
-            known = fields.len();
-            for set in outcomes().flat_map(|outcome| &outcome.sets) {
-                if fields.contains(&set.field) {
-                    operands(&set.value).iter().for_each(|operand| add_fields(operand, &Root::Row, &mut fields));
-                }
-            }
-        }
-        fields
+    pub(crate) fn read_fields(&self) -> BTreeSet<selvedge_spec::ir::FieldId> {
+        selvedge_spec::internal::influencing_fields(self.system, self.entity, &[self.premise, self.goal])
     }
 }
 
 /// Returns true if an assumption names a command, either with this outcome or with none.
 pub(crate) fn covers(assumption: &Fairness, command: CommandId, outcome: OutcomeId) -> bool {
     assumption.commands().any(|(fair, named)| fair == command && (named.is_none() || named == Some(outcome)))
-}
-
-/// Collects the fields of one row that an expression reads.
-pub(crate) fn add_fields(expr: &Expr, row: &Root, fields: &mut BTreeSet<FieldId>) {
-    expr.visit_paths(&mut |Path { root, steps }| {
-        if let (true, Some(Step::Slot(Slot::Field(field)))) = (root == row, steps.first()) {
-            fields.insert(*field);
-        }
-    });
-}
-
-/// Lists the expressions from which a value is made.
-pub(crate) fn operands(value: &ValueExpr) -> Vec<Expr> {
-    match value {
-        ValueExpr::Path(path) => vec![Expr::Path(path.clone())],
-        ValueExpr::Number(number) => vec![(**number).clone()],
-        other => other.parts().into_iter().flat_map(operands).collect(),
-    }
 }

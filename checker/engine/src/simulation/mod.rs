@@ -11,9 +11,9 @@ pub(crate) use message_log::MessageLogs;
 pub(crate) use run::Run;
 
 use crate::state_graph::Cell;
-use selvedge_spec::internal::CLOCK_END;
+use selvedge_spec::internal::{CLOCK_END, sends_message};
 use selvedge_spec::interpret::{self, Input, StepResult, Value, World};
-use selvedge_spec::ir::{CommandId, EntityId, EventId, System};
+use selvedge_spec::ir::{Command, CommandId, EntityId, EventId, Outcome, System};
 
 /// A step of a run.
 #[derive(Clone, PartialEq)]
@@ -277,4 +277,10 @@ impl<'a> Simulation<'a> {
         }
         taken
     }
+}
+
+/// Returns true if a client or a timer sends a command, and it concerns only the row that it addresses.
+pub(crate) fn is_isolated(system: &System, command: &Command) -> bool {
+    let reaches_others = |outcome: &Outcome| outcome.relates_rows() || sends_message(system, outcome);
+    command.from.is_none() && command.reads.is_empty() && !command.outcomes.iter().any(reaches_others)
 }

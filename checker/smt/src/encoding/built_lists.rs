@@ -4,12 +4,17 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
-use super::formula::TermScope;
-use super::script::SmtScript;
+use super::formula::{Moment, TermScope};
+use super::lists::ListTerm;
+use super::records::key_sort;
+use super::script::{KEY, RowFunction, SmtScript};
 use super::{INT, and, apply, between, clamped, integer, or};
 use selvedge_spec::internal::places::{PlaceId, ValueSort, sort_of};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Elements, Expr, ListEdit, ListQuery, Path, Step, Type, ValueExpr};
+use selvedge_spec::ir::{Elements, EntityId, Expr, ListEdit, ListQuery, Path, Step, Type, ValueExpr};
+
+/// The most occurrences of one value in a list that a script with finitely many rows adds up. More would need a product.
+const MAX_SUMMED_OCCURRENCES: usize = 2;
 
 /// A question about lists that reads only their elements.
 #[derive(Clone, PartialEq)]
@@ -26,6 +31,8 @@ pub(crate) struct BuiltList {
     place: PlaceId,
     number: String,
     base: String,
+    /// The length of the list before the edits, if the script encodes it.
+    base_length: Option<String>,
     /// Each element with the change of the length by its edit: 1, 0 or -1.
     edits: Vec<(ValueExpr, String)>,
     only_appends: bool,
@@ -53,6 +60,7 @@ impl SmtScript<'_> {
             self.changes_of_length(place, base, edits, scope)
         };
         let Some(changes) = changes else { return self.any_for_each_row(place) };
+        let base_length = if self.is_list(place) { Some(self.assigned_list(place, base, scope).length) } else { None };
         let base = match base {
             ValueExpr::Literal(literal) => self.literal(&literal.into()),
             ValueExpr::Path(path) => self.path(path, 0, scope).1,
@@ -67,6 +75,7 @@ impl SmtScript<'_> {
             place,
             number: number.clone(),
             base,
+            base_length,
             edits,
             only_appends,
             scope: scope.clone(),
@@ -113,8 +122,78 @@ impl SmtScript<'_> {
         self.assert(&format!("(= (query{index} {empty}) {})", u8::from(elements.query == ListQuery::All)));
         self.list_queries.push(function);
 
+        self.assert_answers_of_stored_lists(index);
         self.built_lists.clone().iter().for_each(|list| self.assert_answer(index, list));
         index
+    }
+
+    /// Relates a function to the lengths and the elements of all stored lists.
+    fn assert_answers_of_stored_lists(&mut self, function: usize) {
+        let places = self.places;
+        let element = self.list_queries[function].element.clone();
+        for entity in (0..places.entities.len()).map(EntityId) {
+            for place in places.entities[entity.0].iter() {
+                if !self.is_list(place) || places.element_type(place) != element.as_ref() {
+                    continue;
+                }
+
+                let keys = if self.is_finite { self.named[entity.0].clone() } else { vec![KEY.to_owned()] };
+                for key in keys {
+                    let list = self.stored_list(entity, place, &key, Moment::Before);
+                    let answer = format!(
+                        "(query{function} {})",
+                        self.read(entity, RowFunction::At(place), &key, Moment::Before)
+                    );
+                    let law = self.law_of_answer(function, &list, &answer);
+                    let sort = key_sort(places, entity);
+                    self.assert(&if self.is_finite {
+                        law
+                    } else {
+                        format!("(forall (({KEY} {sort})) (! {law} :pattern ({answer})))")
+                    });
+                }
+            }
+        }
+    }
+
+    /// States what the length and the elements of a list say about the value of a function for it.
+    pub(crate) fn law_of_answer(&mut self, function: usize, list: &ListTerm, answer: &str) -> String {
+        let empty = self.literal(&Value::List([].into()));
+        let if_empty = format!("(=> (= {} 0) (= {answer} (query{function} {empty})))", list.length);
+        and(&[if_empty, self.law_of_sum(function, list, answer)])
+    }
+
+    /// States that a sum is negative, or less than one of its terms, only if a term is negative; and that a single term is
+    /// the sum. Among finitely many rows, which only suggest something, it states the value of the sum.
+    fn law_of_sum(&self, function: usize, list: &ListTerm, sum: &str) -> String {
+        let ListFunction { query, condition, .. } = &self.list_queries[function];
+        if !matches!(query, ListQuery::Sum(summand) if summand.steps == [Step::Element]) {
+            return and(&[]);
+        }
+        let is_whole = *condition == Expr::All(Vec::new());
+        if !self.is_finite {
+            let has_any = format!("(> {} 0)", list.count("any"));
+            let has_negative = format!("(exists ((any Int)) (and (< any 0) {has_any}))");
+            let mut parts = vec![format!("(or (>= {sum} 0) {has_negative})")];
+            if is_whole {
+                parts.push(format!("(or (forall ((any Int)) (=> {has_any} (<= any {sum}))) {has_negative})"));
+                parts.push(format!("(=> (= {} 1) (forall ((any Int)) (=> {has_any} (= any {sum}))))", list.length));
+            }
+            return and(&parts);
+        }
+        if !is_whole {
+            return and(&[]);
+        }
+
+        let mut parts = Vec::new();
+        let mut terms = Vec::new();
+        for element in &self.elements {
+            let count = list.count(element);
+            parts.push(format!("(<= {count} {MAX_SUMMED_OCCURRENCES})"));
+            terms.extend((0..MAX_SUMMED_OCCURRENCES).map(|copy| format!("(ite (> {count} {copy}) {element} 0)")));
+        }
+        parts.push(format!("(= {sum} {})", clamped(&apply("+", "0", &terms), INT)));
+        and(&parts)
     }
 
     fn assert_answer(&mut self, function: usize, list: &BuiltList) {
@@ -152,10 +231,14 @@ impl SmtScript<'_> {
         let [before, after] = [&list.base, &list.number].map(|number| format!("(query{function} {number})"));
         tests.push(format!("(= 1 {before})"));
         match query {
-            ListQuery::All | ListQuery::Some if !list.only_appends => None,
+            ListQuery::All | ListQuery::Some | ListQuery::First if !list.only_appends => None,
             ListQuery::All => Some(format!("(= (= 1 {after}) {})", and(&tests))),
             ListQuery::Some => Some(format!("(= (= 1 {after}) {})", or(&tests))),
-            ListQuery::First => None,
+            // The tests are those of the appended elements, and then that of the old list.
+            ListQuery::First => {
+                let (of_new, of_old) = tests.first().zip(tests.last())?;
+                Some(format!("(= (= 1 {after}) (ite (= {} 0) {of_new} {of_old}))", list.base_length.as_ref()?))
+            }
             ListQuery::Count | ListQuery::Sum(_) => {
                 // A sum at an end of the range may stand for one beyond it. Adding to it then gives at most, or at least, this.
                 let total = clamped(&format!("(+ {before} {})", apply("+", "0", &terms)), INT);

@@ -221,6 +221,11 @@ impl SmtScript<'_> {
             Expr::Convert(_, inner) => self.operand(inner, scope),
             Expr::Time(time) if self.clock.is_some() => self.instant(time, scope),
             Expr::Time(_) => self.refuse("time"),
+            Expr::Arithmetic(Arithmetic::Rem, dividend, modulus)
+                if self.wraps_at_most_once(dividend, modulus, scope) =>
+            {
+                self.wrapped(dividend, modulus, scope)
+            }
             Expr::Arithmetic(operator, left, right) => {
                 let left = self.operand(left, scope);
                 let right = self.operand(right, scope);

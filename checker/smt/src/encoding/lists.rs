@@ -179,6 +179,25 @@ impl SmtScript<'_> {
         }
     }
 
+    /// States that a stored list has a negative element, if it is a required field whose type allows none. The laws of sums
+    /// need that much of its type. With finitely many rows, the laws of lists say it.
+    pub(crate) fn has_negative_element(
+        &mut self,
+        entity: EntityId,
+        place: PlaceId,
+        key: &str,
+        moment: Moment,
+    ) -> Option<String> {
+        let field = &self.places.all[place];
+        if self.is_finite || !self.is_list(place) || field.optional || field.parent.is_some() {
+            return None;
+        }
+        let (ValueSort::Int, (0.., _)) = self.element_sort(place) else { return None };
+
+        let list = self.stored_list(entity, place, key, moment);
+        Some(format!("(exists ((any Int)) (and (< any 0) {}))", list.contains("any")))
+    }
+
     fn element_sort(&self, place: PlaceId) -> (ValueSort, (i128, i128)) {
         sort_of(self.places.system, self.places.element_type(place).expect("the place of a list"))
     }
@@ -251,7 +270,16 @@ impl SmtScript<'_> {
         // Think of all lists as numbered: the real answer is a function of that number, and the solver can choose any.
         self.approximated = Some(construct);
         let index = self.list_function(elements, scope);
-        format!("(query{index} {})", self.path(&elements.list, 0, scope).1)
+        let answer = format!("(query{index} {})", self.path(&elements.list, 0, scope).1);
+
+        // The lists before the step have their laws already. This one may be an input, or the result of the step.
+        let is_list = self.places.of_path(&elements.list, &scope.roots).is_some_and(|place| self.is_list(place));
+        if is_list && self.depth == 0 && !self.is_finite {
+            let list = self.list_at(&elements.list, 0, scope);
+            let law = self.law_of_answer(index, &list, &answer);
+            self.assert(&law);
+        }
+        answer
     }
 
     /// Notes that a part gets a constant of the solver's choice. That cannot stand for a part that depends on a variable.
@@ -277,8 +305,11 @@ impl SmtScript<'_> {
             return has_value(list.contains(&self.operand(sought, scope)), value);
         }
         let is_first = elements.query == ListQuery::First;
-        if is_first {
-            // The first element is some element.
+        // The first element is some element. If nothing else is read, the answer is also a function of the list.
+        let mut answer = and(&[]);
+        if is_first && scope.elements.is_empty() && reads_only_elements(elements) {
+            answer = has_value(format!("(= 1 {})", self.any_value(elements, "the order of a list", scope)), value);
+        } else if is_first {
             self.approximate("the order of a list", scope);
         }
 
@@ -300,7 +331,7 @@ impl SmtScript<'_> {
             self.with_variable(is_universal, "Int", &instance)
         };
         // `first` is also false for an empty list.
-        if is_first && !value { or(&[format!("(= {} 0)", list.length), formula]) } else { formula }
+        and(&[answer, if is_first && !value { or(&[format!("(= {} 0)", list.length), formula]) } else { formula }])
     }
 
     /// Encodes a count or a sum over elements.

@@ -15,6 +15,7 @@ pub mod rows;
 pub mod script;
 pub mod step;
 pub mod sums;
+mod wrapping;
 
 /// The first line of every script. Z3 accepts it once after each reset.
 pub const LOGIC: &str = "(set-logic ALL)\n";

@@ -31,6 +31,12 @@ impl RowStep {
         or(&meant.map(|(index, _)| format!("(= {} {index})", self.choice)).collect::<Vec<_>>())
     }
 
+    /// Lists formulas of which one is always true: that there is no step, and that each outcome answers.
+    pub fn cases(&self) -> Vec<String> {
+        let outcomes = (0..self.answers.len()).map(|index| format!("(= {} {index})", self.choice));
+        outcomes.chain([format!("(< {} 0)", self.choice)]).collect()
+    }
+
     /// Returns the scope in which a condition reads the row as `self`, or as its first variable. Its `now` is the end of time.
     pub fn scope(&self, moment: Moment) -> TermScope {
         let roots = PathRoots::new(Some(self.entity), None);
@@ -65,6 +71,10 @@ impl SmtScript<'_> {
             let scope = TermScope { clock: self.constant(), ..scope };
             for outcome in outcomes {
                 self.taken = format!("(= {choice} {})", answers.len());
+                // Without an `also`, a step on another row is no step for this one.
+                if command.entity == entity && command.outcome(outcome).also.is_empty() {
+                    self.assert_if_taken(&format!("(= {} {key})", scope.key));
+                }
                 self.add_changes(outcome, &scope);
                 self.assert_answers(outcome, &scope);
                 answers.push((CommandId(index), outcome));
@@ -107,6 +117,13 @@ impl SmtScript<'_> {
     pub fn named_formula(&mut self, formula: &str) -> String {
         let name = self.new_name();
         self.text += &format!("(define-fun {name} () Bool {formula})\n");
+        name
+    }
+
+    /// Defines a short name for a term.
+    pub fn named_number(&mut self, term: &str) -> String {
+        let name = self.new_name();
+        self.text += &format!("(define-fun {name} () Int {term})\n");
         name
     }
 

@@ -72,6 +72,8 @@ pub struct SmtScript<'a> {
     pub has_lists: bool,
     /// True if it encodes the world in which the command was issued.
     pub has_basis: bool,
+    /// True if it has defined the remainder of a counter that wraps around.
+    pub(crate) has_wrapping: bool,
     /// The term for the time that the command of the step reads; `None` if the script encodes no time.
     pub clock: Option<String>,
     /// With finitely many rows, the only values that lists can contain.
@@ -122,6 +124,7 @@ impl<'a> SmtScript<'a> {
             approximated: None,
             has_lists: has_list_operations(places.system),
             has_basis: false,
+            has_wrapping: false,
             clock: None,
             elements: Vec::new(),
             list_queries: Vec::new(),

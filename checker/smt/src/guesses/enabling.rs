@@ -75,13 +75,13 @@ fn witnessed(system: &System, command: &Command, id: OutcomeId) -> Vec<Expr> {
 
     // An input that only an assignment reads gets witnesses too, but the guards cannot do without theirs.
     let whole = all([answers.clone(), any(changes.clone())]);
-    let mut cases = vec![(answers, changes)];
+    let mut cases = vec![(answers.clone(), changes)];
     for (index, input) in command.inputs.iter().enumerate().filter(|(index, _)| reads_input(&whole, *index)) {
         let is_key = index == command.key_input;
         let witnesses = if is_key {
             vec![Expr::Path(column(Root::Row, Slot::Key))]
         } else {
-            witnesses(system, command, index, &whole)
+            witnesses(system, command, index, &whole, computes_with(&answers, index))
         };
         if witnesses.is_empty() {
             continue;
@@ -189,8 +189,9 @@ fn as_operand(value: &ValueExpr) -> Option<Expr> {
     }
 }
 
-/// Lists the values to try for an input, as expressions over the row: mostly what a condition compares it with.
-fn witnesses(system: &System, command: &Command, index: usize, condition: &Expr) -> Vec<Expr> {
+/// Lists the values to try for an input, as expressions over the row: mostly what a condition compares it with. If
+/// a guard computes with the input, they include the sums and differences of these.
+fn witnesses(system: &System, command: &Command, index: usize, condition: &Expr, is_computed_with: bool) -> Vec<Expr> {
     let input = &command.inputs[index];
     let mut operands = Vec::new();
     condition.visit(&mut |part| {
@@ -205,7 +206,7 @@ fn witnesses(system: &System, command: &Command, index: usize, condition: &Expr)
         (ValueSort::Int, (low, high)) => {
             let mut all: Vec<_> = [1, 0, low, high].into_iter().filter_map(constant).collect();
             operands.iter().for_each(|operand| add_new(&mut all, operand.clone()));
-            for offset in [int(1)].iter().chain(&operands) {
+            for offset in [int(1)].iter().chain(if is_computed_with { &operands[..] } else { &[] }) {
                 for operand in operands.iter().filter(|operand| *operand != offset) {
                     add_new(&mut all, compute(Arithmetic::Sub, operand.clone(), offset.clone()));
                     add_new(&mut all, compute(Arithmetic::Add, operand.clone(), offset.clone()));
@@ -216,6 +217,10 @@ fn witnesses(system: &System, command: &Command, index: usize, condition: &Expr)
         _ if *system.underlying_type(&input.ty) == Type::String && !measures_input(condition, index) => operands,
         _ => Vec::new(),
     }
+}
+
+fn computes_with(condition: &Expr, index: usize) -> bool {
+    condition.contains(|part| matches!(part, Expr::Arithmetic(..)) && reads_input(part, index))
 }
 
 /// Returns true if a condition asks for the length of a text. Its operands are then no texts.

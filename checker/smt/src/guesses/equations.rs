@@ -35,7 +35,7 @@ pub fn guess_for_rows(
     guesses: &mut Guesses,
 ) {
     let system = own.row.system;
-    let terms: Vec<_> = own.numbers().cloned().map(Column::RowValue).collect();
+    let terms: Vec<_> = own.numbers().chain(&own.list_sums).cloned().map(Column::RowValue).collect();
     let referrers = own.referrers(all);
     let mut declared = Vec::new();
     for condition in &own.restated.conditions {

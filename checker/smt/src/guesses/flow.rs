@@ -2,8 +2,10 @@
 //!
 //! An invariant rarely compares values of two classes, even if they have one type.
 
+use super::terms::add_new;
 use selvedge_spec::internal::places::{PerPlace, PlaceId, ValuePlaces, ValueSort};
 use selvedge_spec::internal::{PathRoots, searched_condition};
+use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
     Assignment, CommandId, Comparison, EntityId, Expr, Lookup, Path, Root, Rule, RuleBody, Target, Type, ValueExpr,
 };
@@ -15,12 +17,15 @@ pub struct ValueFlow<'a> {
     parents: PerPlace<PlaceId>,
     /// The classes with which the declaration computes, or whose order it tests.
     ordered: BTreeSet<PlaceId>,
+    /// The constants with whose order the declaration compares a number, each with the type of that number.
+    pub(crate) limits: Vec<(Type, i64)>,
 }
 
 impl<'a> ValueFlow<'a> {
     pub fn new(places: &'a ValuePlaces<'a>) -> Self {
         let system = places.system;
-        let mut flow = Self { places, parents: places.all.with_each(|place| place), ordered: BTreeSet::new() };
+        let mut flow =
+            Self { places, parents: places.all.with_each(|place| place), ordered: BTreeSet::new(), limits: Vec::new() };
 
         // The clock connects all instants.
         let mut instant = None;
@@ -141,6 +146,7 @@ impl<'a> ValueFlow<'a> {
                 self.join_operands(&mut first, expr, roots);
                 if !matches!(expr, Expr::Compare(Comparison::Eq | Comparison::Ne, ..)) {
                     self.ordered.extend(first);
+                    self.note_limit(expr, roots);
                 }
             }
             Expr::Path(Path { root, .. })
@@ -154,6 +160,18 @@ impl<'a> ValueFlow<'a> {
             _ => {}
         }
         expr.for_each_child(|child, role| self.expr(child, &roots.bind(role.bound)));
+    }
+
+    fn note_limit(&mut self, comparison: &Expr, roots: &PathRoots) {
+        let Expr::Compare(_, left, right) = comparison else { return };
+        for (value, limit) in [(left, right), (right, left)] {
+            if let (Expr::Path(path), Expr::Literal(limit)) = (&**value, &**limit)
+                && let Some(place) = self.end_of(path, roots)
+                && let Value::Int(limit) = limit.into()
+            {
+                add_new(&mut self.limits, (self.places.all[place].ty.clone(), limit));
+            }
+        }
     }
 
     /// Joins the values from which an expression is computed with a place, which is the first of them by default.

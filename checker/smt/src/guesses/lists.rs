@@ -1,7 +1,9 @@
 //! Guesses conditions on the lists of a row.
 
 use super::templates::{Guesses, Vocabulary};
-use super::terms::{BoundRow, ROW, column, compare, conjunction, element, fields_of, int, lookup, not, over};
+use super::terms::{
+    BoundRow, ORDERS, ROW, RowValue, column, compare, conjunction, element, fields_of, int, lookup, not, over,
+};
 use selvedge_spec::internal::places::{ValueSort, sort_of};
 use selvedge_spec::ir::{Comparison, EntityId, Expr, ListQuery, Path, Root, Slot, System, Type};
 
@@ -18,8 +20,8 @@ impl Vocabulary<'_> {
         }
     }
 
-    /// Guesses conditions on each element of a list: it occurs once, another list has it, or the row that it names is in
-    /// some states and names this row.
+    /// Guesses conditions on each element of a list: it occurs once, another list has it, it has a limit, or the row that it
+    /// names is in some states and names this row.
     pub(super) fn guess_lists(&self, guesses: &mut Guesses) {
         let BoundRow { system, entity, .. } = self.row;
         self.guess_members(entity, &ROW, guesses);
@@ -30,6 +32,9 @@ impl Vocabulary<'_> {
             let mut conditions = vec![compare(Comparison::Le, &over(ListQuery::Count, list, equals), &int(1))];
             for (other, _) in lists.iter().filter(|other| other.0 != *list && other.1 == *item) {
                 conditions.extend([contains(other, 1, &each), not(contains(other, 1, &each))]);
+            }
+            if let Some(number) = as_number(system, each.clone(), item) {
+                conditions.extend(self.orders_of_element(&number));
             }
             if let Type::Ref(target) = item {
                 let row = lookup(*target, &element(0));
@@ -54,6 +59,34 @@ impl Vocabulary<'_> {
             guesses.add(conditions.into_iter().map(|condition| over(ListQuery::All, list, condition)));
         }
     }
+
+    /// Lists the orders of an element and each limit or number of its type: no open level is beyond the depth.
+    fn orders_of_element(&self, each: &RowValue) -> Vec<Expr> {
+        let mut orders = self.limits_of(each);
+        orders.push(compare(Comparison::Gt, &each.expr, &int(0)));
+        for number in self.numbers().filter(|number| number.ty == each.ty) {
+            orders.extend(ORDERS.map(|order| compare(order, &each.expr, &number.expr)));
+        }
+        orders
+    }
+}
+
+/// Lists the sum of each list of numbers in a row.
+pub(super) fn sums_of_lists(system: &System, entity: EntityId) -> Vec<RowValue> {
+    let mut sums = Vec::new();
+    for (list, item) in lists_of(system, entity, &ROW) {
+        if !system.is_duration(item) {
+            sums.extend(as_number(system, over(ListQuery::Sum(element(0)), &list, Expr::All(Vec::new())), item));
+        }
+    }
+    sums
+}
+
+/// Returns an expression as a number of a type, if conditions compute with that.
+fn as_number(system: &System, expr: Expr, ty: &Type) -> Option<RowValue> {
+    let (sort, range) = sort_of(system, ty);
+    let value = RowValue { expr, ty: Some(ty.clone()), sort, range, is_identity: matches!(ty, Type::Ref(_)) };
+    value.is_number().then_some(value)
 }
 
 /// States `value in list` inside `depth` conditions on elements.

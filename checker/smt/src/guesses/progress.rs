@@ -6,11 +6,11 @@ use super::flow::ValueFlow;
 use super::templates::{Guesses, Vocabulary};
 use super::terms::{BoundRow, ROW, add_new, column, compare, int};
 use selvedge_spec::internal::places::{ValueSort, number, sort_of};
-use selvedge_spec::internal::{compute, has_list_operations, outcome_conditions};
+use selvedge_spec::internal::{add_fields, compute, has_list_operations, outcome_conditions};
 use selvedge_spec::interpret::{Row, Scope, Value};
 use selvedge_spec::ir::{
-    Arithmetic, Comparison, Elements, EntityId, Expr, FieldId, ListQuery, Path, Root, Slot, Step, System, Type,
-    ValueExpr,
+    Arithmetic, Assignment, Comparison, Elements, EntityId, Expr, FieldId, ListQuery, Path, Root, Slot, Step, System,
+    Type, ValueExpr,
 };
 use std::collections::BTreeSet;
 
@@ -189,8 +189,9 @@ pub fn flags(system: &System, entity: EntityId, read: &BTreeSet<FieldId>, condit
     flags
 }
 
-/// Lists the comparisons in guards that have a value in each row, whatever stands before them.
-pub fn guard_comparisons(system: &System, entity: EntityId) -> Vec<Expr> {
+/// Lists the comparisons in guards and in a goal, and then the statements that a field has the value which a command computes for it. It
+/// leaves out those that lack a value in some row.
+pub fn row_comparisons(system: &System, entity: EntityId, goal: Option<&Expr>) -> Vec<Expr> {
     let is_plain_number = |path: &Path| match (&path.root, &path.steps[..]) {
         (Root::Row, [Step::Slot(Slot::Field(field))]) => {
             let declared = system.entity(entity).field(*field);
@@ -201,19 +202,48 @@ pub fn guard_comparisons(system: &System, entity: EntityId) -> Vec<Expr> {
     let is_partial = |part: &Expr| match part {
         Expr::Path(path) => !is_plain_number(path),
         Expr::Arithmetic(Arithmetic::Div | Arithmetic::Rem, _, divisor) => !matches!(**divisor, Expr::Literal(_)),
-        other => !matches!(other, Expr::Compare(..) | Expr::Arithmetic(..) | Expr::Literal(_)),
+        other => !matches!(other, Expr::Compare(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Literal(_)),
     };
 
+    let outcomes = || system.commands_on(entity).flat_map(|(_, command)| &command.outcomes);
+    let guards = outcomes().filter_map(|outcome| outcome.guard.clone());
+    let assignments = outcomes().flat_map(|outcome| &outcome.sets).filter_map(is_up_to_date);
+
     let mut comparisons = Vec::new();
-    let outcomes = system.commands_on(entity).flat_map(|(_, command)| &command.outcomes);
-    for guard in outcomes.filter_map(|outcome| outcome.guard.as_ref()) {
-        guard.visit(&mut |part| {
-            if matches!(part, Expr::Compare(..)) && !part.contains(is_partial) {
-                add_new(&mut comparisons, with_root(part, ROW));
+    // A cursor that runs in a circle until it meets a mark is first behind that mark, and then before it.
+    let mut sides = Vec::new();
+    for condition in guards.chain(goal.map(|goal| with_root(goal, Root::Row))).chain(assignments) {
+        condition.visit(&mut |part| {
+            if let Expr::Compare(order, left, right) = part
+                && !part.contains(is_partial)
+            {
+                let [left, right] = [left, right].map(|side| with_root(side, ROW));
+                let is_equation = matches!(order, Comparison::Eq | Comparison::Ne);
+                if !is_equation || !comparisons.contains(&compare(*order, &right, &left)) {
+                    add_new(&mut comparisons, compare(*order, &left, &right));
+                }
+                if is_equation && matches!((&left, &right), (Expr::Path(_), Expr::Path(_) | Expr::Literal(_))) {
+                    add_new(&mut sides, compare(Comparison::Lt, (&left).min(&right), (&left).max(&right)));
+                }
             }
         });
     }
-    comparisons
+    [comparisons, sides].concat()
+}
+
+/// Returns the condition that an assignment would change nothing, if it computes a number from other fields. A layout that is
+/// measured again and again ends because the second result is the first.
+fn is_up_to_date(set: &Assignment) -> Option<Expr> {
+    let value = match &set.value {
+        ValueExpr::Path(path) => Expr::Path(path.clone()),
+        ValueExpr::Number(number) if !number.is_condition() => (**number).clone(),
+        _ => return None,
+    };
+    let mut read = BTreeSet::new();
+    add_fields(&value, &Root::Row, &mut read);
+
+    let field = Expr::Path(column(Root::Row, Slot::Field(set.field)));
+    if read.is_empty() || read.contains(&set.field) { None } else { Some(compare(Comparison::Eq, &field, &value)) }
 }
 
 /// Lets each path of an expression begin at one root.
@@ -239,11 +269,36 @@ pub fn facts(flow: &ValueFlow<'_>, entity: EntityId, read: &BTreeSet<FieldId>, s
         let wrapping = own.numbers().filter(|term| term.range.1 == i128::from(modulus - 1));
         guesses.add(wrapping.map(|term| compare(Comparison::Lt, &term.expr, &int(modulus / 2))));
     }
+    own.guess_limited_totals(&mut guesses);
+    for operand in computed_operands(system, entity) {
+        for scopes in states {
+            guesses.add(observed_limits(&operand, &scopes.iter().filter_map(|it| it.number(&operand).ok()).collect()));
+        }
+    }
 
     let row = BoundRow { system, entity, depth: 0 };
     let all_states = system.entity(entity).state_ids().collect();
     let wanted = guesses.list.iter().filter(|guess| is_wanted(guess));
     wanted.map(|guess| implication(row.selection(&all_states, &[], Some(guess)), guess)).collect()
+}
+
+/// Lists the computed numbers that guards compare, such as the distance of two counters that wrap around.
+fn computed_operands(system: &System, entity: EntityId) -> Vec<Expr> {
+    let mut operands = Vec::new();
+    for comparison in row_comparisons(system, entity, None) {
+        comparison.for_each_child(|operand, _| {
+            if matches!(operand, Expr::Arithmetic(..)) {
+                add_new(&mut operands, operand.clone());
+            }
+        });
+    }
+    operands
+}
+
+/// Guesses that a number stays between the least and the greatest of some values.
+fn observed_limits(number: &Expr, values: &BTreeSet<i64>) -> Vec<Expr> {
+    let limits = [(Comparison::Ge, values.first()), (Comparison::Le, values.last())];
+    limits.into_iter().filter_map(|(order, limit)| Some(compare(order, number, &int(*limit?)))).collect()
 }
 
 /// Returns true if a condition reads only these fields of the row, and of a list only its length.
@@ -263,10 +318,7 @@ pub fn facts_of_rows(system: &System, entity: EntityId, read: &BTreeSet<FieldId>
     for field in read.iter().filter(|field| !system.entity(entity).field(**field).optional) {
         let Some((measure, _)) = measure_of(system, entity, *field) else { continue };
         let values: BTreeSet<_> = rows.iter().filter_map(|row| magnitude(row.fields[field.0].as_ref()?)).collect();
-        let limits = [(Comparison::Ge, values.first()), (Comparison::Le, values.last())];
-        facts.extend(
-            limits.into_iter().filter_map(|(order, limit)| Some(compare(order, &measure.number, &int(*limit?)))),
-        );
+        facts.extend(observed_limits(&measure.number, &values));
         facts.extend(congruence(&measure.number, &values));
     }
     facts

@@ -251,7 +251,7 @@ impl Viewpoint {
             Expr::In(root, _) | Expr::Exists(root, _) => *root = self.root(root, depth)?,
             Expr::Elements(elements) => {
                 let Elements { query, list, .. } = &mut **elements;
-                is_complete &= !matches!(query, ListQuery::Sum(_) | ListQuery::First);
+                is_complete &= !matches!(query, ListQuery::Sum(_));
                 *list = self.path(list, depth)?;
             }
             Expr::Gone => return None,

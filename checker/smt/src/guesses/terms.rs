@@ -1,6 +1,7 @@
 //! The values of a row as expressions, and the conditions under which an expression can be read.
 
 use selvedge_spec::internal::places::{ValueSort, sort_of};
+use selvedge_spec::internal::rust_integer_range;
 use selvedge_spec::ir::{
     Comparison, Elements, Entity, EntityId, Expr, Field, FieldId, ListQuery, Literal, Lookup, Path, Root, Rows, Slot,
     StateId, Step, System, Time, Type, TypeKind,
@@ -31,6 +32,17 @@ impl RowValue {
         self.sort == ValueSort::Int && !self.is_identity
     }
 
+    /// Returns true for an `Int` or a Rust integer. Its type says how wide it is, and not what it measures.
+    pub(crate) fn is_plain_integer(&self, system: &System) -> bool {
+        match &self.ty {
+            Some(Type::Named(id)) => {
+                self.is_number() && rust_integer_range(system.type_def(*id).name.as_str()).is_some()
+            }
+            Some(Type::Int) => self.is_number(),
+            _ => false,
+        }
+    }
+
     pub(crate) fn path(&self) -> Option<&Path> {
         if let Expr::Path(path) = &self.expr { Some(path) } else { None }
     }
@@ -51,6 +63,9 @@ impl RowValue {
 
 pub(crate) const COMPARISONS: [Comparison; 6] =
     [Comparison::Eq, Comparison::Ne, Comparison::Le, Comparison::Ge, Comparison::Lt, Comparison::Gt];
+
+/// The comparisons that do not test for equality.
+pub(crate) const ORDERS: [Comparison; 4] = [Comparison::Le, Comparison::Ge, Comparison::Lt, Comparison::Gt];
 
 pub(crate) fn compare(comparison: Comparison, left: &Expr, right: &Expr) -> Expr {
     Expr::Compare(comparison, left.clone().into(), right.clone().into())

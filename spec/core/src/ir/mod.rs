@@ -12,6 +12,7 @@ pub(crate) mod command;
 pub(crate) mod constants;
 mod edit_paths;
 mod expr;
+pub(crate) mod influence;
 mod int_set;
 pub(crate) mod known_type;
 pub(crate) mod lifecycle;

@@ -9,7 +9,7 @@
 //! | `selection` | keeps track of the invariants that a rule needs |
 //! | `support` | finds those for one step, by excluding one counterexample after the other |
 //! | `question`, `small_worlds` | ask the solver for it: about any number of rows, and about a few |
-//! | `spacer` | takes the guesses for a rule about one row from Z3 |
+//! | `single_rows`, `intervals` | derive the guesses for a rule about one row: by Spacer, or by an interval analysis |
 //! | `assumed`, `screening` | find the invariants that a migration has to test |
 //!
 //! A *guess* is a condition that may be an invariant. Most are *clauses*: rows in certain states that satisfy some
@@ -22,11 +22,12 @@
 mod assumed;
 mod candidates;
 mod focus;
+mod intervals;
 mod question;
 mod screening;
 mod selection;
+mod single_rows;
 mod small_worlds;
-mod spacer;
 mod support;
 mod table;
 

@@ -186,23 +186,44 @@ impl<'p> Elimination<'p, '_> {
     /// Notes that one more measure is constant. Returns false if no step lowers a measure that none raises.
     fn apply_rank(&mut self, remainder: &Remainder, known: &mut Eventually) -> Result<bool, Abort> {
         for group in self.measures {
-            for measure in self.never_raised(remainder, group)? {
-                let [before, after] = self.values_of(&measure.number);
-                if self.questions.is_possible(&[remainder.step.clone(), format!("(< {after} {before})")])? {
-                    let is_kept = format!("(= {after} {before})");
-                    // The solver has only failed to see that no step is left that lowers it.
-                    if known.constant.contains(&is_kept) {
-                        continue;
-                    }
-                    known.constant.push(is_kept);
-                    if !self.rank.contains(&measure) {
-                        self.rank.push(measure);
-                    }
-                    return Ok(true);
+            let mut candidates = self.never_raised(remainder, group)?;
+            // The solver has only failed to see that no step is left that lowers these.
+            candidates.retain(|measure| !known.constant.contains(&self.compared("=", measure)));
+
+            if let Some(measure) = self.first_lowered(remainder, &candidates)? {
+                known.constant.push(self.compared("=", measure));
+                if !self.rank.contains(&measure) {
+                    self.rank.push(measure);
                 }
+                return Ok(true);
             }
         }
         Ok(false)
+    }
+
+    /// Returns the first of some measures that a step lowers. The earlier ones make the simpler ranks.
+    fn first_lowered(
+        &mut self,
+        remainder: &Remainder,
+        mut measures: &[&'p Measure],
+    ) -> Result<Option<&'p Measure>, Abort> {
+        let mut lowered = None;
+        while !measures.is_empty() {
+            let lowers: Vec<_> = measures.iter().map(|measure| self.compared("<", measure)).collect();
+            let Some(values) = self.questions.example(&[remainder.step.clone(), or(&lowers)], &lowers)? else { break };
+
+            // If the question was too hard, any measure will do: none is raised.
+            let index = values.iter().position(|is_lowered| *is_lowered == 1).unwrap_or(0);
+            lowered = Some(measures[index]);
+            measures = &measures[..index];
+        }
+        Ok(lowered)
+    }
+
+    /// Compares a measure after the step with that before it.
+    fn compared(&mut self, operator: &str, measure: &Measure) -> String {
+        let [before, after] = self.values_of(&measure.number);
+        format!("({operator} {after} {before})")
     }
 
     /// Returns those of some measures that no step raises, and that cannot fall without end.
@@ -225,8 +246,7 @@ impl<'p> Elimination<'p, '_> {
 
     /// States that the step raises a measure, or lets one of its lists grow without end.
     fn spoils(&mut self, measure: &Measure) -> String {
-        let [before, after] = self.values_of(&measure.number);
-        let mut cases = vec![format!("(> {after} {before})")];
+        let mut cases = vec![self.compared(">", measure)];
         measure.number.visit(&mut |part| {
             if matches!(part, Expr::Elements(_)) {
                 let [before, after] = self.values_of(part);

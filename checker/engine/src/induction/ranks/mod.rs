@@ -10,7 +10,8 @@
 //! | `elimination` | the proof by ranks and fairness |
 //! | `traps` | helps the search for hangs, if there is no proof |
 //!
-//! The first attempt knows only the proved claims and the premise. The second also guesses facts about the row.
+//! The first attempt knows only the proved claims and the premise. The second also guesses facts about the row, and the third
+//! tells rows apart by the comparisons in the guards.
 
 mod elimination;
 mod questions;
@@ -23,12 +24,12 @@ use crate::evidence::RuleEvidence;
 use crate::rules::RuleId;
 use crate::rules::row_liveness::RowLiveness;
 use elimination::{Assumption, Elimination};
-use questions::{Abort, RowQuestions};
+use questions::{Abort, QuestionBudget, RowQuestions};
 use regions::Regions;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::{and, or};
 use selvedge_smt::guesses::flow::ValueFlow;
-use selvedge_smt::guesses::progress::{facts, flags, guard_comparisons, measures};
+use selvedge_smt::guesses::progress::{facts, flags, measures, row_comparisons};
 use selvedge_spec::internal::{all, not};
 use selvedge_spec::interpret::internal::has_transactions;
 use selvedge_spec::interpret::{Row, Scope, World};
@@ -66,15 +67,15 @@ impl<'a> Prover<'_, 'a> {
         self.runs().run_at_least_once();
 
         let mut guesses = Vec::new();
-        let mut attempt = self.attempt(rule, &mut questions, None)?;
+        let mut attempt = self.attempt(rule, &mut questions, and(&[]), Vec::new())?;
         if matches!(attempt, Attempt::Failed(_)) {
-            // Most hangs are found in less time than the second attempt needs.
-            guesses = self.guess_facts(rule);
-            let solver = &mut TrapSolver { rule, questions: &mut questions, guesses: &guesses };
+            // Most hangs are found in less time than the further attempts need.
+            let solver = &mut TrapSolver::new(rule, &mut questions, &[]);
             if self.runs().seek_hang_briefly(rule, solver) {
                 return Ok(());
             }
-            attempt = self.attempt(rule, &mut questions, Some(&guesses))?;
+            guesses = self.guess_facts(rule);
+            attempt = self.attempt_with_facts(rule, &mut questions, &guesses)?;
         }
 
         match attempt {
@@ -88,41 +89,54 @@ impl<'a> Prover<'_, 'a> {
                     let world = Expr::Quantified { all: false, entity: rule.entity, body: row.into() };
                     suspects.extend(self.path_of_one_row(&world)?);
                 }
-                let solver = &mut TrapSolver { rule, questions: &mut questions, guesses: &guesses };
+                let solver = &mut TrapSolver::new(rule, &mut questions, &guesses);
                 self.runs().seek_hang(rule, Some(solver), &suspects);
             }
         }
         Ok(())
     }
 
+    fn attempt_with_facts(
+        &self,
+        rule: RowLiveness<'a>,
+        questions: &mut RowQuestions<'a>,
+        guesses: &[Expr],
+    ) -> Result<Attempt, String> {
+        questions.forget_proofs();
+        questions.budget = QuestionBudget::FOR_PROOF;
+        let reachable = unless_given_up(self.reachable_rows(rule, questions, guesses))?.unwrap_or_else(|| and(&[]));
+
+        let read = rule.read_fields();
+        let coarse = flags(rule.system, rule.entity, &read, Vec::new());
+        let fine = flags(rule.system, rule.entity, &read, row_comparisons(rule.system, rule.entity, Some(rule.goal)));
+        let is_finer = fine.len() > coarse.len();
+        match self.attempt(rule, questions, reachable.clone(), coarse)? {
+            Attempt::Failed(_) if is_finer => self.attempt(rule, questions, reachable, fine),
+            attempt => Ok(attempt),
+        }
+    }
+
+    /// Seeks a rank for the rows that satisfy a formula, divided into nodes by some flags.
     fn attempt(
         &self,
         rule: RowLiveness<'a>,
         questions: &mut RowQuestions<'a>,
-        guesses: Option<&[Expr]>,
+        reachable: String,
+        flags: Vec<Expr>,
     ) -> Result<Attempt, String> {
-        questions.begin_attempt();
-        match self.try_to_prove(rule, questions, guesses) {
-            Ok(attempt) => Ok(attempt),
-            Err(Abort::GaveUp) => Ok(Attempt::Failed(Vec::new())),
-            Err(Abort::Solver(reason)) => Err(reason),
-        }
+        questions.budget = QuestionBudget::FOR_PROOF;
+        let attempt = unless_given_up(self.try_to_prove(rule, questions, reachable, flags))?;
+        Ok(attempt.unwrap_or(Attempt::Failed(Vec::new())))
     }
 
     fn try_to_prove(
         &self,
         rule: RowLiveness<'a>,
         questions: &mut RowQuestions<'a>,
-        guesses: Option<&[Expr]>,
+        reachable: String,
+        flags: Vec<Expr>,
     ) -> Result<Attempt, Abort> {
         let read = rule.read_fields();
-        let (reachable, flags) = match guesses {
-            Some(guesses) => {
-                let flags = flags(rule.system, rule.entity, &read, guard_comparisons(rule.system, rule.entity));
-                (self.reachable_rows(rule, questions, guesses)?, flags)
-            }
-            None => (and(&[]), Vec::new()),
-        };
         let waiting = &waiting_rows(rule, questions, &reachable, flags)?;
 
         let mut groups = Vec::from(measures(rule.system, rule.entity, &read));
@@ -195,6 +209,14 @@ impl<'a> Prover<'_, 'a> {
         if self.setting.options.unbounded.certificate {
             self.evidence.report.certificate += &questions.certificate(rule.system.rules[rule.index].name.as_str());
         }
+    }
+}
+
+fn unless_given_up<T>(result: Result<T, Abort>) -> Result<Option<T>, String> {
+    match result {
+        Ok(value) => Ok(Some(value)),
+        Err(Abort::GaveUp) => Ok(None),
+        Err(Abort::Solver(reason)) => Err(reason),
     }
 }
 

@@ -13,11 +13,24 @@ use selvedge_smt::encoding::{LOGIC, and, question};
 use selvedge_spec::ir::{EntityId, Expr, Root};
 use std::collections::BTreeMap;
 
-/// The work for one question, in the solver's units.
+/// The work for most questions, in the solver's units.
 const QUESTION_WORK: u32 = 300_000;
 
-/// The most questions of one attempt.
-const MAX_QUESTIONS: usize = 1_500;
+/// The work for each case of a question that this was not enough for.
+const CASE_WORK: u32 = 1_000_000;
+
+/// The questions that may still be asked.
+#[derive(Clone, Copy)]
+pub(super) struct QuestionBudget {
+    pub(super) questions: usize,
+    /// Those that are asked again, case by case.
+    pub(super) hard_questions: usize,
+}
+
+impl QuestionBudget {
+    /// The budget of an attempt at a proof. The question that ends a loop is often far harder than those before it.
+    pub(super) const FOR_PROOF: Self = Self { questions: 1_500, hard_questions: 6 };
+}
 
 /// The reason why an attempt ends without a result.
 pub(super) enum Abort {
@@ -33,17 +46,29 @@ impl From<String> for Abort {
     }
 }
 
+struct Answer {
+    /// False if the solver has proved that there is no example.
+    is_possible: bool,
+    needs_more_work: bool,
+    /// The values of the terms in an example.
+    values: Option<Vec<i128>>,
+}
+
 pub(super) struct RowQuestions<'a> {
     solver: SmtSolver<'a>,
     script: SmtScript<'a>,
     pub(super) step: RowStep,
     /// The name for each condition, at `After` or not, with each value.
     names: BTreeMap<(Expr, bool, bool), String>,
+    /// The name for each number, at `After` or not.
+    numbers: BTreeMap<(Expr, bool), String>,
+    /// The name for each formula that many questions have.
+    abbreviations: BTreeMap<String, String>,
     /// The part of the script that the solver has received.
     sent: String,
-    /// The questions of this attempt without an example.
+    /// The questions without an example, on which a proof may rest.
     refuted: Vec<String>,
-    asked: usize,
+    pub(super) budget: QuestionBudget,
 }
 
 impl<'a> RowQuestions<'a> {
@@ -73,16 +98,17 @@ impl<'a> RowQuestions<'a> {
             script,
             step,
             names: BTreeMap::new(),
+            numbers: BTreeMap::new(),
+            abbreviations: BTreeMap::new(),
             sent: String::new(),
             refuted: Vec::new(),
-            asked: 0,
+            budget: QuestionBudget::FOR_PROOF,
         }))
     }
 
-    /// Forgets the questions so far, and renews the budget.
-    pub(super) fn begin_attempt(&mut self) {
+    /// Leaves the questions so far out of the certificate.
+    pub(super) fn forget_proofs(&mut self) {
         self.refuted.clear();
-        self.asked = 0;
     }
 
     /// States that a condition on the row has a value.
@@ -104,7 +130,20 @@ impl<'a> RowQuestions<'a> {
 
     /// Returns the term for a number of the row.
     pub(super) fn number(&mut self, number: &Expr, moment: Moment) -> String {
-        self.script.number(number, &self.step.scope(moment))
+        let key = (number.clone(), moment == Moment::After);
+        if let Some(name) = self.numbers.get(&key) {
+            return name.clone();
+        }
+
+        let term = self.script.number(number, &self.step.scope(moment));
+        let name = self.script.named_number(&term);
+        self.numbers.insert(key, name.clone());
+        name
+    }
+
+    /// Returns a name for a formula. Z3 takes longer to read most questions than to answer them.
+    pub(super) fn abbreviated(&mut self, formula: String) -> String {
+        self.abbreviations.entry(formula).or_insert_with_key(|formula| self.script.named_formula(formula)).clone()
     }
 
     /// Returns false if no world and no step satisfy all these formulas.
@@ -114,30 +153,52 @@ impl<'a> RowQuestions<'a> {
 
     /// Returns the values of some terms for a world and a step that may satisfy all these formulas. True is 1.
     pub(super) fn example(&mut self, parts: &[String], terms: &[String]) -> Result<Option<Vec<i128>>, Abort> {
-        self.asked += 1;
-        if self.script.unsupported.is_some() || self.asked > MAX_QUESTIONS {
+        if self.script.unsupported.is_some() || self.budget.questions == 0 {
             return Err(Abort::GaveUp);
         }
+        self.budget.questions -= 1;
 
         let definitions = std::mem::take(&mut self.script.text);
         self.sent += &definitions;
-        let assertion = format!("(push)\n(assert {})\n", and(parts));
-        let check = format!("(set-option :rlimit {QUESTION_WORK})\n(check-sat)\n(set-option :rlimit 0)");
-        let answer = self.solver.ask(&format!("{definitions}{assertion}{check}"))?;
+        if !definitions.is_empty() {
+            self.solver.execute(&definitions)?;
+        }
+
+        let mut answer = self.ask(&and(parts), terms, QUESTION_WORK)?;
+        if answer.needs_more_work && self.budget.hard_questions > 0 {
+            self.budget.hard_questions -= 1;
+            // One outcome at a time is far easier than all at once.
+            for case in self.step.cases() {
+                answer = self.ask(&and(&[parts, &[case]].concat()), terms, CASE_WORK)?;
+                if answer.is_possible {
+                    break;
+                }
+            }
+        }
+        if answer.is_possible { answer.values.map(Some).ok_or(Abort::GaveUp) } else { Ok(None) }
+    }
+
+    fn ask(&mut self, formula: &str, terms: &[String], work: u32) -> Result<Answer, String> {
+        let assertion = format!("(push)\n(assert {formula})\n");
+        // A limit that stayed would apply to the whole scope.
+        let check = format!("(set-option :rlimit {work})\n(check-sat)\n(set-option :rlimit 0)");
+        let is_satisfiable = self.solver.ask(&format!("{assertion}{check}"))?;
         self.solver.check_time()?;
 
         // After `unknown` the solver mostly has a world that satisfies all but the laws of lists.
+        let is_possible = is_satisfiable != Some(false);
+        let needs_more_work = is_satisfiable.is_none() && self.solver.has_used_up_work()?;
         let terms: Vec<_> = terms.iter().map(String::as_str).collect();
-        let values = if answer == Some(false) { None } else { Some(self.solver.evaluate_all(&terms)) };
+        let values = if is_possible { self.solver.evaluate_all(&terms) } else { None };
         self.solver.execute("(pop)")?;
 
-        if values.is_none() {
+        if !is_possible {
             self.refuted.push(assertion);
         }
-        values.map(|values| values.ok_or(Abort::GaveUp)).transpose()
+        Ok(Answer { is_possible, needs_more_work, values })
     }
 
-    /// Returns the commands that repeat the proofs of this attempt.
+    /// Returns the commands that repeat those proofs.
     pub(super) fn certificate(&self, rule: &str) -> String {
         let script = self.sent.strip_prefix(LOGIC).unwrap_or(&self.sent);
         let mut text = format!("(reset)\n{}{LOGIC}{script}", Tactic::Triggers.settings());

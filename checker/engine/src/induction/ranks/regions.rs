@@ -69,7 +69,9 @@ impl<'a> Regions<'a> {
     /// States that the row is in a node. This formula is exact, so it can be negated.
     pub(super) fn is_in_node(&self, questions: &mut RowQuestions<'_>, node: &Node, moment: Moment) -> String {
         let terms = self.node_terms(questions, moment);
-        and(&terms.iter().zip(node).map(|(term, value)| format!("(= {term} {})", integer(*value))).collect::<Vec<_>>())
+        let parts: Vec<_> =
+            terms.iter().zip(node).map(|(term, value)| format!("(= {term} {})", integer(*value))).collect();
+        questions.abbreviated(and(&parts))
     }
 
     /// Returns the condition that a row is in one of some nodes.
@@ -95,9 +97,10 @@ impl<'a> Regions<'a> {
             parts.extend(
                 self.facts[node].iter().map(|it| questions.condition(&self.guesses[*it], true, Moment::Before)),
             );
-            cases.push(and(&parts));
+            cases.push(questions.abbreviated(and(&parts)));
         }
-        and(&[questions.exists(true, Moment::Before), or(&cases)])
+        let formula = and(&[questions.exists(true, Moment::Before), or(&cases)]);
+        questions.abbreviated(formula)
     }
 
     /// Grows the set by one row after a step that satisfies some formulas. Returns false if it has all such rows.
@@ -108,7 +111,8 @@ impl<'a> Regions<'a> {
         parts.push(questions.exists(true, Moment::After));
         for (node, facts) in &self.facts {
             let fails: Vec<_> = facts.iter().map(|guess| failures[*guess].clone()).collect();
-            parts.push(format!("(=> {} {})", self.is_in_node(questions, node, Moment::After), or(&fails)));
+            let is_outside = format!("(=> {} {})", self.is_in_node(questions, node, Moment::After), or(&fails));
+            parts.push(questions.abbreviated(is_outside));
         }
 
         let terms = [self.node_terms(questions, Moment::After), failures].concat();

@@ -3,7 +3,7 @@
 //! A trap refutes a rule because some fair run executes only the fair commands and the timers: it takes them in turn,
 //! whenever they are enabled. If none of their steps leaves a set of waiting rows, that run waits forever.
 
-use super::questions::{Abort, RowQuestions};
+use super::questions::{Abort, QuestionBudget, RowQuestions};
 use super::regions::{Regions, column};
 use crate::rules::row_liveness::{RowLiveness, covers};
 use crate::runs::HangSolver;
@@ -17,14 +17,26 @@ use std::collections::BTreeSet;
 /// The most rows of a run with which a trap begins.
 const MAX_FIRST_ROWS: usize = 64;
 
+/// The most questions about one set of rows. A set that keeps growing mostly ends with a way out.
+const MAX_QUESTIONS_PER_TRAP: usize = 40;
+
+/// The most questions about all sets of one search.
+const MAX_TRAP_QUESTIONS: usize = 240;
+
 pub(super) struct TrapSolver<'q, 'a> {
-    pub(super) rule: RowLiveness<'a>,
-    pub(super) questions: &'q mut RowQuestions<'a>,
+    rule: RowLiveness<'a>,
+    questions: &'q mut RowQuestions<'a>,
     /// Guessed facts about any row.
-    pub(super) guesses: &'q [Expr],
+    guesses: &'q [Expr],
+    /// The number of questions about traps so far.
+    asked: usize,
 }
 
-impl TrapSolver<'_, '_> {
+impl<'q, 'a> TrapSolver<'q, 'a> {
+    pub(super) fn new(rule: RowLiveness<'a>, questions: &'q mut RowQuestions<'a>, guesses: &'q [Expr]) -> Self {
+        Self { rule, questions, guesses, asked: 0 }
+    }
+
     /// Grows a set from some rows by the fair steps. Returns its states, unless a step ends the wait.
     fn close(&mut self, rows: &[Row]) -> Result<Option<BTreeSet<StateId>>, Abort> {
         let Self { rule, questions, .. } = self;
@@ -38,7 +50,6 @@ impl TrapSolver<'_, '_> {
         });
         let ends_wait =
             or(&[questions.exists(false, Moment::After), questions.condition(rule.goal, true, Moment::After)]);
-        questions.begin_attempt();
         loop {
             let waits = questions.condition(rule.goal, false, Moment::Before);
             let step =
@@ -64,11 +75,18 @@ impl HangSolver for TrapSolver<'_, '_> {
 
         let is_alike = questions.condition(&Expr::All(alike), true, Moment::Before);
         let executes = questions.step.is_answered_by(|command, outcome| covers(fair, command, outcome));
-        questions.begin_attempt();
+        questions.budget = QuestionBudget { questions: 1, hard_questions: 0 };
         matches!(questions.is_possible(&[is_alike, executes, questions.step.has_effect.clone()]), Ok(false))
     }
 
     fn trap(&mut self, rows: &[Row]) -> Option<BTreeSet<StateId>> {
-        self.close(rows).ok().flatten()
+        if self.asked >= MAX_TRAP_QUESTIONS {
+            return None;
+        }
+
+        self.questions.budget = QuestionBudget { questions: MAX_QUESTIONS_PER_TRAP, hard_questions: 0 };
+        let states = self.close(rows).ok().flatten();
+        self.asked += MAX_QUESTIONS_PER_TRAP - self.questions.budget.questions;
+        states
     }
 }

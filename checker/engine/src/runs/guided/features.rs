@@ -6,8 +6,12 @@ use crate::rules::row_liveness::RowLiveness;
 use crate::simulation::{Simulation, TakenStep};
 use crate::state_graph::Cell;
 use crate::support::fast_map::hash;
+use selvedge_spec::internal::add_fields;
 use selvedge_spec::interpret::{Input, Row, Scope, Value, World};
-use selvedge_spec::ir::{CommandId, EntityId, Expr, Rows, RuleBody, RuleKind, StepBody, System, Type};
+use selvedge_spec::ir::{
+    CommandId, EntityId, Expr, FieldId, Root, Rows, RuleBody, RuleKind, StateId, StepBody, System, Type,
+};
+use std::collections::BTreeSet;
 use std::hash::Hash;
 use std::ops::RangeInclusive;
 
@@ -33,7 +37,7 @@ pub(super) enum FeatureKind {
     Rule,
     /// A number of rows is in a state, a row in a state refers to one in another, or a list is long.
     Rows,
-    /// A row in a state has a positive number in a field.
+    /// A row in a state has a positive number in a field, or a number of an open rule in some order with another.
     Number,
 }
 
@@ -119,6 +123,10 @@ pub(super) struct Observer<'a> {
     /// All targets so far. Features name their conditions by address, so a target that is reached stays here.
     targets: Vec<Target<'a>>,
     goals: Vec<PathGoal>,
+    /// The fields that open rules about single rows read.
+    watched_fields: BTreeSet<(EntityId, FieldId)>,
+    /// The commands and states at whose guards the search looks ahead.
+    behind_limits: BTreeSet<(CommandId, StateId)>,
     /// True if the values of the parts of guards are worth a search by themselves.
     pub(super) seeks_guards: bool,
     /// The greatest constant that may limit the length of a list, also where no condition asks for that length.
@@ -138,6 +146,8 @@ impl<'a> Observer<'a> {
             system,
             targets,
             goals: Vec::new(),
+            watched_fields: BTreeSet::new(),
+            behind_limits: BTreeSet::new(),
             seeks_guards: false,
             long_list: limits.max(),
             sightings: Vec::new(),
@@ -149,6 +159,11 @@ impl<'a> Observer<'a> {
     /// Forgets the goals that executed paths have reached.
     pub(super) fn update(&mut self, evidence: &Evidence<'_>) {
         self.goals = [evidence.rule_goals(), evidence.coverage_goals()].concat();
+        self.behind_limits = self.goals.iter().filter_map(|goal| behind_limit(self.system, *goal)).collect();
+
+        let open =
+            self.targets.iter().filter(|it| matches!(it.goal, PathGoal::Decision(_)) && self.goals.contains(&it.goal));
+        self.watched_fields = open.flat_map(|target| fields_of_single_row(&target.condition)).collect();
     }
 
     pub(super) fn has_goals(&self) -> bool {
@@ -161,20 +176,67 @@ impl<'a> Observer<'a> {
             .any(|goal| matches!(goal, PathGoal::Outcome(own, _) | PathGoal::Cell((own, ..)) if *own == id))
     }
 
+    pub(super) fn seeks_decision(&self) -> bool {
+        self.goals.iter().any(|goal| matches!(goal, PathGoal::Decision(_)))
+    }
+
     pub(super) fn seeks_move(&self) -> bool {
         self.goals.iter().any(|goal| matches!(goal, PathGoal::Move(..)))
     }
 
-    /// Observes the guards of a command up to the first that holds, in the world before its step.
+    /// Observes the guards of a command in the world before its step.
     pub(super) fn before(&mut self, simulation: &Simulation<'_>, id: CommandId, input: &Input) {
         let command = self.system.command(id);
+        let row = input.0[command.key_input].as_ref().and_then(|key| simulation.world.row(command.entity, key));
+        self.observe_guards(simulation, id, input, row, hash(row.map(|row| row.state)));
+    }
+
+    /// Observes the guards that would keep a row from the missing outcomes, if it were in their states.
+    ///
+    /// Take `collect: Full when self.stale >= 64`. Each `overwrite` then shows that it brings this outcome closer, also while the
+    /// row is not yet `Full`, and nobody tries `collect`.
+    pub(super) fn look_ahead(&mut self, simulation: &Simulation<'_>, entity: EntityId, row: &Row) {
+        for (id, state) in self.behind_limits.clone() {
+            let command = self.system.command(id);
+            if command.entity == entity {
+                let mut input = Input(vec![None; command.inputs.len()]);
+                input.0[command.key_input] = Some(row.key.clone());
+                let moved = Row { state, ..row.clone() };
+                self.observe_guards(simulation, id, &input, Some(&moved), hash(("ahead", row.state, state)));
+            }
+        }
+    }
+
+    /// Observes the order of each number that an open rule reads and the other numbers of its row. A fault often puts two
+    /// counters out of step long before the rule breaks.
+    pub(super) fn observe_orders(&mut self, entity: EntityId, row: &Row) {
+        for (_, field) in self.watched_fields.iter().filter(|(own, _)| *own == entity) {
+            let Some(Value::Int(watched)) = &row.fields[field.0] else { continue };
+            for (index, other) in row.fields.iter().enumerate().filter(|(index, _)| *index != field.0) {
+                if let Some(Value::Int(other)) = other {
+                    self.sightings
+                        .push(plain(FeatureKind::Number, (entity, row.state, field, index, watched.cmp(other))));
+                }
+            }
+        }
+    }
+
+    /// Observes the guards of a command for a row, up to the first that holds.
+    fn observe_guards(
+        &mut self,
+        simulation: &Simulation<'_>,
+        id: CommandId,
+        input: &Input,
+        row: Option<&Row>,
+        context: u64,
+    ) {
+        let command = self.system.command(id);
         let world = &simulation.world;
-        let row = input.0[command.key_input].as_ref().and_then(|key| world.row(command.entity, key));
         let state = row.map(|row| row.state);
 
         let scope = Scope::guard(self.system, world, command, input, row).at(simulation.now);
         let kind = if self.seeks_outcome_of(id) { FeatureKind::Goal(id) } else { FeatureKind::Guard };
-        let mut walk = Walk { kind, context: hash(state), world, sightings: &mut self.sightings };
+        let mut walk = Walk { kind, context, world, sightings: &mut self.sightings };
         let mut guards =
             command.answers.at(state).iter().filter_map(|outcome| command.outcome(*outcome).guard.as_ref());
         let _ = guards.find(|guard| walk.condition(guard, &scope) != Some(false));
@@ -243,6 +305,26 @@ impl<'a> Observer<'a> {
             }
         }
     }
+}
+
+/// Lists the fields that a condition reads, if it is about each row by itself.
+fn fields_of_single_row(condition: &Expr) -> Vec<(EntityId, FieldId)> {
+    let Expr::Quantified { entity, body, .. } = condition else { return Vec::new() };
+    let mut fields = BTreeSet::new();
+    if !body.relates_rows() {
+        add_fields(body, &Root::Bound(0), &mut fields);
+    }
+    fields.into_iter().map(|field| (*entity, field)).collect()
+}
+
+/// Returns the command and the state of a missing cell, if only the numbers of the row decide what that command answers there.
+fn behind_limit(system: &System, goal: PathGoal) -> Option<(CommandId, StateId)> {
+    let PathGoal::Cell((id, Some(state), _)) = goal else { return None };
+    let command = system.command(id);
+    let mut guards = command.answers.at(Some(state)).iter().filter_map(|id| command.outcome(*id).guard.as_ref());
+    let reads_only_row = guards.clone().all(|guard| !guard.reads_input() && !guard.reads_clock());
+    let compares = guards.any(|guard| guard.contains(|part| matches!(part, Expr::Compare(..))));
+    (reads_only_row && compares).then_some((id, state))
 }
 
 /// Returns the scope of a rule over steps for each row that a step addresses or changes.

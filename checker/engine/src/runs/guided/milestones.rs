@@ -6,6 +6,7 @@
 //! That shows `balance = share` to be a fault, which the first rental cannot tell from `balance = balance + share`.
 
 use super::GuidedSearch;
+use super::acceleration::accelerate;
 use super::features::{Feature, FeatureKind, Sighting};
 use super::pool::{Gain, Path, Pool};
 use super::stretch::Stretch;
@@ -20,6 +21,9 @@ use std::rc::Rc;
 /// The most steps of a path that is executed again from its start.
 const MAX_STEPS: usize = 40;
 
+/// The most steps of a path whose last stretches are repeated.
+const MAX_STEPS_BEFORE_REPEATS: usize = 4_000;
+
 /// The number of other inputs for the last step.
 const OTHER_INPUTS: usize = 8;
 
@@ -28,6 +32,12 @@ const DRAWS: usize = 4;
 
 /// The most messages and timers that are let happen after a path.
 const MAX_PENDING: usize = 8;
+
+/// The rounds in a row that may bring nothing closer while the inputs count up. The next numbers may have been used already.
+const MAX_COUNTING_ROUNDS: usize = 4;
+
+/// The most equal steps that let a counter run out.
+const MAX_RUN_OUT: u64 = 1_000;
 
 /// The last steps of a path that are repeated, and whose numbers are taken to the boundaries.
 const LAST_STEPS: usize = 8;
@@ -41,11 +51,13 @@ pub(super) struct Milestones {
 }
 
 impl Milestones {
-    /// Adds a new outcome or number of a step with an effect, and a comparison of a goal that has come closer.
+    /// Adds a new outcome or number of a step with an effect, a part of a guard before a missing outcome, and a
+    /// comparison of a rule that has come closer.
     pub(super) fn add(&mut self, Sighting { feature, distance }: Sighting, gain: Gain, has_effect: bool) {
         let is_milestone = match feature.kind {
             FeatureKind::Cell | FeatureKind::Number => gain == Gain::New && has_effect,
-            FeatureKind::Goal(_) | FeatureKind::Rule => gain >= Gain::Closer && distance > 0,
+            FeatureKind::Goal(_) => gain >= Gain::Closer,
+            FeatureKind::Rule => gain >= Gain::Closer && distance > 0,
             FeatureKind::Guard | FeatureKind::Rows => false,
         };
         if is_milestone && !self.waiting.contains(&feature) {
@@ -68,20 +80,23 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     pub(super) fn vary_milestone(&mut self) -> bool {
         let Some((feature, kept)) = self.milestones.take(&self.pool) else { return false };
         let work_before = self.work;
-        if kept.length <= MAX_STEPS {
-            let run = self.pool.run(&kept);
-            if matches!(feature.kind, FeatureKind::Cell | FeatureKind::Number) {
+        let is_short = kept.length <= MAX_STEPS;
+        if matches!(feature.kind, FeatureKind::Cell | FeatureKind::Number) {
+            if is_short {
+                let run = self.pool.run(&kept);
                 self.try_other_inputs(&run);
-                self.try_second_rows(&run, &kept);
-            } else {
-                self.try_boundaries(&run);
-                // A better path has its own turn, and may need far fewer repeats.
-                if Rc::ptr_eq(self.pool.path_to(feature), &kept) {
-                    self.try_last_steps_again(&run, &kept);
+                if !self.needs_one_row {
+                    self.try_second_rows(&run, &kept);
                 }
             }
+        } else if kept.length <= MAX_STEPS_BEFORE_REPEATS {
+            let run = self.pool.run(&kept);
+            if is_short {
+                self.try_boundaries(&run);
+            }
+            self.try_last_steps_again(&run, feature, &kept);
         }
-        self.try_next_steps(&kept);
+        self.try_next_steps(&kept, feature.kind == FeatureKind::Number);
 
         self.milestones.work += self.work - work_before;
         self.last_progress = self.work;
@@ -98,7 +113,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
     }
 
-    fn try_next_steps(&mut self, kept: &Path<'a>) {
+    fn try_next_steps(&mut self, kept: &Path<'a>, runs_out: bool) {
         for id in (0..self.runs.setting.system.commands.len()).map(CommandId) {
             self.inputs.keep_to([id].into_iter());
             let mut has_boundaries = false;
@@ -107,7 +122,13 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
                 if draw == 0 {
                     self.address_last_row(&mut step, kept);
                 }
-                self.take_alike(&mut kept.clone(), step.clone());
+                let mut next = kept.clone();
+                if self.take_alike(&mut next, step.clone()).is_some_and(|taken| taken.has_effect)
+                    && runs_out
+                    && draw == 0
+                {
+                    self.let_run_out(&mut next, &step);
+                }
 
                 if let RunStep::Command(id, input) = step
                     && !has_boundaries
@@ -121,6 +142,17 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             }
         }
         self.let_pending_happen(&mut kept.clone());
+    }
+
+    /// Repeats a step that counts towards a limit, until it has passed that. Like a timer, that takes whatever is special about
+    /// a row into its next state.
+    fn let_run_out(&mut self, path: &mut Path<'a>, step: &RunStep) {
+        let accelerated = accelerate(self.runs.setting.system, &path.end, std::slice::from_ref(step));
+        if let Some((rounds @ 2..=MAX_RUN_OUT, _)) = accelerated {
+            for _ in 0..rounds + 2 {
+                self.take(path, step.clone());
+            }
+        }
     }
 
     /// Delivers the messages that are owed, and else fires the next timer. That takes whatever is special about a row into the
@@ -165,12 +197,24 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         input.0[command.key_input].as_ref().is_some_and(|key| simulation.world.row(command.entity, key).is_some())
     }
 
-    /// Repeats the last step, then the last two and so on, as long as that brings something closer.
-    fn try_last_steps_again(&mut self, run: &Run, kept: &Path<'a>) {
-        for from in (0..run.steps.len()).rev().take(LAST_STEPS) {
+    /// Repeats ever longer ends of the path to a feature, each as long as that brings something closer.
+    fn try_last_steps_again(&mut self, run: &Run, feature: Feature, kept: &Rc<Path<'a>>) {
+        for from in starts_of_stretches(&run.steps).take(LAST_STEPS) {
+            // A better path has its own turn, and may need far fewer repeats.
+            if !Rc::ptr_eq(self.pool.path_to(feature), kept) {
+                return;
+            }
             let start = self.replayed(run.first, &run.steps[..from]).end;
             let stretch = Stretch::new(self.runs.setting.system, &start, &run.steps[from..]).with_echoes(&start);
-            self.repeat(&mut kept.clone(), &stretch.with_fresh_keys(&start.world, &kept.end.world), 1);
+            let stretch =
+                if self.needs_one_row { stretch } else { stretch.with_fresh_keys(&start.world, &kept.end.world) };
+            self.repeat(&mut Path::clone(kept), &stretch, 1);
+
+            if from + 1 == run.steps.len()
+                && let Some(counting) = Stretch::new(self.runs.setting.system, &start, &run.steps[from..]).counting_up()
+            {
+                self.repeat(&mut Path::clone(kept), &counting, MAX_COUNTING_ROUNDS);
+            }
         }
     }
 
@@ -223,7 +267,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Repeats a path from each step that creates a row.
     fn try_second_rows(&mut self, run: &Run, kept: &Path<'a>) {
-        let mut simulation = self.runs.setting.simulation(run.first);
+        let mut simulation = self.start_of(run.first);
         for (from, step) in run.steps.iter().enumerate() {
             let start = simulation.clone();
             simulation.take(step);
@@ -245,4 +289,10 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             }
         }
     }
+}
+
+/// Lists the positions from which the end of some steps is worth repeating, the last first. Equal steps in a row stay together,
+/// because the 300 ticks of a timeout are of use only as a whole.
+fn starts_of_stretches(steps: &[RunStep]) -> impl Iterator<Item = usize> {
+    (0..steps.len()).rev().filter(|index| *index == 0 || index + 1 == steps.len() || steps[index - 1] != steps[*index])
 }

@@ -12,10 +12,13 @@
 //! | `trial` | executes the steps of a new path on the interpreter, and offers it to the pool |
 //! | `variations`, `stretch` | make a new path from kept ones, at random |
 //! | `milestones` | does so for each path that has got somewhere new, in turn |
+//! | `leaps`, `acceleration` | skip the millions of equal rounds before a counter reaches its limit |
 //!
 //! The search only proposes paths. One counts after [`Evidence::follow`](crate::evidence::Evidence::follow) has executed it.
 
+mod acceleration;
 mod features;
+mod leaps;
 mod milestones;
 mod pool;
 mod stretch;
@@ -25,9 +28,14 @@ mod variations;
 use super::boundaries::numbers_in_guards;
 use super::inputs::RandomInputs;
 use super::{FOUND_BY_RUN, RandomRuns};
+use crate::evidence::Setting;
+use crate::simulation::{Run, is_isolated};
 use features::{FeatureKind, Observer};
+use leaps::Leap;
 use milestones::Milestones;
 use pool::Pool;
+use selvedge_spec::internal::rule_conditions;
+use selvedge_spec::ir::Expr;
 
 /// The work of a search, in steps on a small world.
 const BASE_WORK: usize = 100_000;
@@ -52,6 +60,9 @@ struct GuidedSearch<'s, 'e, 'a> {
     observer: Observer<'a>,
     pool: Pool<'a>,
     milestones: Milestones,
+    leaps: Vec<Leap<'a>>,
+    /// True if a second row of an entity would show nothing that the first cannot.
+    needs_one_row: bool,
     work: usize,
     max_work: usize,
     /// The deepest nesting of quantifiers in a step.
@@ -91,19 +102,23 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         let mut search = self.begin_search(max_work);
         search.run();
         search.keep_shortest_paths();
+        search.go_on_by_leaps();
     }
 
     /// Seeks the missing outcomes with little work, and executes a path to each value of each part of a guard. Code with
     /// another limit in `is_open && len(parts) < 3` differs only where that part is false.
     pub(super) fn cover_guards(&mut self) {
+        for run in self.runs_to_guards() {
+            self.evidence.follow(run, FOUND_BY_RUN);
+        }
+    }
+
+    /// Seeks those paths.
+    pub(super) fn runs_to_guards(&mut self) -> Vec<Run> {
         let mut search = self.begin_search(BRIEF_WORK);
         search.observer.seeks_guards = true;
         search.run();
-
-        let runs: Vec<_> = search.pool.paths_to_guards().map(|path| search.pool.run(path)).collect();
-        for run in runs {
-            self.evidence.follow(run, FOUND_BY_RUN);
-        }
+        search.pool.paths_to_guards().map(|path| search.pool.run(path)).collect()
     }
 
     /// Returns a search that has tried the runs to all known cells.
@@ -115,11 +130,13 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         let nesting = trial::nesting_of(self.setting.system);
         let mut search = GuidedSearch {
             guard_numbers: numbers_in_guards(self.setting.system),
+            needs_one_row: needs_one_row(self.setting),
             runs: self,
             inputs,
             observer,
             pool: Pool::default(),
             milestones: Milestones::default(),
+            leaps: Vec::new(),
             work: 0,
             max_work,
             nesting,
@@ -156,4 +173,17 @@ impl GuidedSearch<'_, '_, '_> {
         let patience = self.max_work / PATIENCE_SHARE + PATIENCE_PER_CELL * self.runs.corpus.cells.len();
         self.work < self.max_work.min(self.last_progress + patience) && self.runs.evidence.stop().is_none()
     }
+}
+
+/// Returns true if each command and each rule concerns one row, and all rows begin alike.
+fn needs_one_row(setting: &Setting<'_>) -> bool {
+    let system = setting.system;
+    let mut conditions = system.rules.iter().flat_map(rule_conditions);
+    system.tenant().is_none()
+        && setting.first.iter().all(|world| world.all_rows().next().is_none())
+        && system.commands.iter().all(|command| is_isolated(system, command))
+        && conditions.all(|condition| match condition {
+            Expr::Quantified { body, .. } => !body.relates_rows(),
+            _ => !condition.relates_rows(),
+        })
 }

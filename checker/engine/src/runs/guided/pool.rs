@@ -22,7 +22,7 @@ const TOURNAMENT: usize = 3;
 /// A path with the simulation at its end. Paths share their beginnings, so a copy costs nothing for its length.
 #[derive(Clone)]
 pub(super) struct Path<'a> {
-    /// The index of the first world.
+    /// The index of the first world. The leaps are numbered after the first worlds.
     pub(super) first: usize,
     /// The index of the last step in [`Pool::steps`].
     last: Option<usize>,
@@ -135,6 +135,26 @@ impl<'a> Pool<'a> {
     pub(super) fn paths_to_guards(&self) -> impl Iterator<Item = &Rc<Path<'a>>> {
         let features = self.by_kind.iter().flatten();
         features.filter(|it| matches!(it.kind, FeatureKind::Guard | FeatureKind::Goal(_))).map(|it| self.path_to(*it))
+    }
+
+    /// Lists the paths that have brought a comparison closest to the value that it has not had yet. For a rule, which may
+    /// break at any limit and wherever a counter wraps around, it adds those of all guards and all outcomes.
+    pub(super) fn paths_to_leap_from(&self, seeks_decision: bool) -> Vec<Rc<Path<'a>>> {
+        let mut paths: Vec<Rc<Path<'a>>> = Vec::new();
+        for feature in self.by_kind.iter().flatten() {
+            let kept = &self.kept[feature];
+            let is_open = kept.distance > 0 && !self.kept.contains_key(&feature.opposite());
+            let is_promising = match feature.kind {
+                FeatureKind::Goal(_) | FeatureKind::Rule => is_open,
+                FeatureKind::Guard => is_open && seeks_decision,
+                FeatureKind::Cell => seeks_decision,
+                FeatureKind::Rows | FeatureKind::Number => false,
+            };
+            if is_promising && !paths.iter().any(|path| Rc::ptr_eq(path, &kept.path)) {
+                paths.push(Rc::clone(&kept.path));
+            }
+        }
+        paths
     }
 
     pub(super) fn path_to(&self, feature: Feature) -> &Rc<Path<'a>> {

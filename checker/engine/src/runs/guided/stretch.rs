@@ -9,6 +9,7 @@ use crate::simulation::{RunStep, Simulation};
 use selvedge_spec::internal::values::nth;
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{EntityId, Field, System, Type, TypeKind};
+use std::cell::Cell;
 
 /// The most values that are tried beyond the number of rows to find an unused key.
 const SPARE_KEYS: usize = 8;
@@ -21,6 +22,8 @@ pub(super) struct Stretch<'a> {
     /// The keys that each round replaces.
     created: Vec<CreatedKey<'a>>,
     echoes: Vec<Echo>,
+    /// The number of rounds so far, if the numbers of the steps count up with them.
+    count: Option<Cell<i64>>,
 }
 
 /// An input that was equal to a field of the addressed row, or one more, as an acknowledgement or a sequence number is. It is
@@ -70,7 +73,7 @@ impl CreatedKey<'_> {
 impl<'a> Stretch<'a> {
     /// A stretch that addresses the same rows each time. `start` is the simulation before its steps.
     pub(super) fn new(system: &'a System, start: &Simulation<'_>, steps: &[RunStep]) -> Self {
-        Self { system, steps: steps.to_vec(), started: start.now, created: Vec::new(), echoes: Vec::new() }
+        Self { system, steps: steps.to_vec(), started: start.now, created: Vec::new(), echoes: Vec::new(), count: None }
     }
 
     /// Replaces in each round the rows that the steps have created between two worlds.
@@ -85,6 +88,16 @@ impl<'a> Stretch<'a> {
             }
         }
         self
+    }
+
+    /// Raises each number of a client's command by one in each round, since a list of pressed keys takes no key twice. Returns
+    /// `None` if the steps have no such number.
+    pub(super) fn counting_up(self) -> Option<Self> {
+        let has_number = |step: &RunStep| match step {
+            RunStep::Command(id, input) => number_inputs(self.system.command(*id), input).next().is_some(),
+            RunStep::Wait(_) => false,
+        };
+        if self.steps.iter().any(has_number) { Some(Self { count: Some(Cell::new(0)), ..self }) } else { None }
     }
 
     /// Lets the inputs follow the fields that they were equal to.
@@ -123,6 +136,10 @@ impl<'a> Stretch<'a> {
     pub(super) fn steps_after(&self, end: &Simulation<'_>) -> Vec<RunStep> {
         let round = Repetition { stretch: self, fresh: self.fresh_values(&end.world), shift: end.now - self.started };
         let mut steps = self.steps.clone();
+        if let Some(count) = &self.count {
+            count.set(count.get() + 1);
+            steps.iter_mut().for_each(|step| raise_numbers(self.system, step, count.get()));
+        }
         for step in &mut steps {
             let RunStep::Command(id, input) = step else { continue };
             let command = self.system.command(*id);
@@ -194,6 +211,17 @@ impl Repetition<'_, '_> {
                 Some(index) => self.fresh[index].clone(),
                 None => value.clone(),
             },
+        }
+    }
+}
+
+fn raise_numbers(system: &System, step: &mut RunStep, amount: i64) {
+    if let RunStep::Command(id, input) = step
+        && let command = system.command(*id)
+        && command.from.is_none()
+    {
+        for (index, number) in number_inputs(command, input).collect::<Vec<_>>() {
+            set_number(system, command, input, index, i128::from(number) + i128::from(amount));
         }
     }
 }

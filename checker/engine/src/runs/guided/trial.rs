@@ -4,10 +4,9 @@ use super::GuidedSearch;
 use super::features::FeatureKind;
 use super::pool::{Gain, Path};
 use crate::entity_reads::quantifier_depth;
-use crate::rules::row_liveness::operands;
 use crate::runs::FOUND_BY_RUN;
 use crate::simulation::{Run, RunStep, Simulation};
-use selvedge_spec::internal::searched_condition;
+use selvedge_spec::internal::{operands, searched_condition};
 use selvedge_spec::interpret::due_at;
 use selvedge_spec::ir::{Expr, Outcome, System, Target};
 use std::rc::Rc;
@@ -31,6 +30,9 @@ const STEPS_PER_SAMPLE: usize = 4;
 /// The most rows and messages of such a world. Testing a guess about pairs in a larger one costs too much.
 const MAX_SAMPLE_SIZE: usize = 40;
 
+/// The most steps of a path that is executed from its start for each new outcome. The interpreter has taken them all.
+const MAX_EXECUTED_STEPS: usize = 1_000;
+
 /// The result of a step that was possible.
 #[derive(Clone, Copy)]
 pub(super) struct StepGain {
@@ -47,7 +49,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Offers all beginnings of a run to the pool.
     pub(super) fn try_run(&mut self, run: &Run) {
-        let mut path = Path::empty(run.first, self.runs.setting.simulation(run.first));
+        let mut path = Path::empty(run.first, self.start_of(run.first));
         for step in &run.steps {
             self.take(&mut path, step.clone());
         }
@@ -55,7 +57,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Returns the path of some steps that the pool has seen.
     pub(super) fn replayed(&mut self, first: usize, steps: &[RunStep]) -> Path<'a> {
-        let mut path = Path::empty(first, self.runs.setting.simulation(first));
+        let mut path = Path::empty(first, self.start_of(first));
         for step in steps {
             self.work += self.nested_work(&path.end);
             if path.end.take(step).is_some() {
@@ -102,6 +104,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             self.observer.before(&path.end, *id, input);
         }
         let before = path.end.world.clone();
+        let before_last_step = if path.length > MAX_EXECUTED_STEPS { Some(path.end.clone()) } else { None };
         let taken = path.end.take(&step)?;
         let is_hit = self.observer.after(&before, &taken, &path.end);
         if taken.has_effect
@@ -110,8 +113,18 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         {
             self.observer.observe_order(earlier, *cell);
         }
+        if taken.has_effect
+            && let Some((id, input)) = taken.commands.first()
+            && let command = self.runs.setting.system.command(*id)
+            && let Some(row) =
+                input.0[command.key_input].as_ref().and_then(|key| path.end.world.row(command.entity, key))
+        {
+            self.observer.look_ahead(&path.end, command.entity, row);
+            self.observer.observe_orders(command.entity, row);
+        }
         self.work += self.observer.sightings.len() / SIGHTINGS_PER_WORK;
-        let has_new_cell = self.runs.corpus.add_cells(&taken.cells);
+        let has_leapt = self.leap_before(path.first).is_some();
+        let has_new_cell = !has_leapt && self.runs.corpus.add_cells(&taken.cells);
 
         let length = path.length + 1;
         let gain = self.observer.sightings.iter().map(|it| self.pool.gain(*it, length)).max().unwrap_or(Gain::Nothing);
@@ -141,12 +154,24 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             self.runs.corpus.beginnings.push(self.pool.run(path));
         }
         // Only the execution tells which moves an `also` has taken.
-        if is_hit || has_new_cell || (has_new_rows && self.observer.seeks_move()) {
-            self.runs.evidence.follow(self.pool.run(path), FOUND_BY_RUN);
-            self.observer.update(self.runs.evidence);
-            self.pool.drop_reached_goals(&self.observer);
+        if is_hit || has_new_cell || (has_new_rows && self.observer.seeks_move()) || (has_leapt && gain == Gain::New) {
+            self.execute(path, if is_hit { None } else { before_last_step });
         }
         Some(StepGain { has_effect: taken.has_effect, gain })
+    }
+
+    /// Executes a path on the system under check, and forgets the goals that it reaches. With the simulation before the last
+    /// step, it executes only that step unless this decides a rule.
+    fn execute(&mut self, path: &Path<'a>, before_last_step: Option<Simulation<'a>>) {
+        if self.leap_before(path.first).is_some() {
+            self.execute_after_leap(&self.pool.run(path));
+        } else if before_last_step
+            .is_none_or(|start| !self.runs.evidence.follow_after(&start, &self.pool.last_steps(path, 1)).is_empty())
+        {
+            self.runs.evidence.follow(self.pool.run(path), FOUND_BY_RUN);
+        }
+        self.observer.update(self.runs.evidence);
+        self.pool.drop_reached_goals(&self.observer);
     }
 
     /// Keeps a path for each feature of its last step for which it is the best. Returns true if its rows are of a new kind.

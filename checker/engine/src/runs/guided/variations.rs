@@ -60,6 +60,13 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     pub(super) fn next_command(&mut self, simulation: &Simulation<'_>) -> Option<RunStep> {
         let mut step = self.inputs.command(simulation)?;
         let system = self.runs.setting.system;
+        if self.needs_one_row
+            && let RunStep::Command(id, input) = &mut step
+            && let command = system.command(*id)
+            && let Some(row) = simulation.world.rows(command.entity).next()
+        {
+            input.0[command.key_input] = Some(row.key.clone());
+        }
         if let RunStep::Command(id, input) = &mut step
             && let command = system.command(*id)
             && command.from.is_none()
@@ -166,7 +173,11 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         if self.inputs.random.bool() {
             stretch = stretch.with_echoes(&start.end);
         }
-        if self.inputs.one_in(4) { stretch } else { stretch.with_fresh_keys(&start.end.world, &end.end.world) }
+        if self.inputs.one_in(4) || self.needs_one_row {
+            stretch
+        } else {
+            stretch.with_fresh_keys(&start.end.world, &end.end.world)
+        }
     }
 
     /// Takes a stretch a few times, and again as long as that brings something closer.

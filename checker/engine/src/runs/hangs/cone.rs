@@ -3,7 +3,8 @@
 //! Take `poll: any => set { polls = min(self.polls + 1, 4_294_967_295) }`, and no guard that reads `polls`. A run repeats no
 //! row for billions of steps. But once it repeats the state and the other fields, the same commands get the same answers again.
 
-use crate::rules::row_liveness::{RowLiveness, add_fields, operands};
+use crate::rules::row_liveness::RowLiveness;
+use selvedge_spec::internal::{add_fields, operands};
 use selvedge_spec::interpret::Row;
 use selvedge_spec::ir::{Command, CommandId, Effect, Expr, FieldId, Outcome, Root, StateId};
 use std::collections::BTreeSet;

@@ -22,6 +22,7 @@ mod walk;
 
 use super::RandomRuns;
 use super::inputs::RandomInputs;
+use crate::evidence::Hang;
 use crate::rules::RuleId;
 use crate::rules::row_liveness::RowLiveness;
 use crate::simulation::Run;
@@ -31,8 +32,21 @@ use selvedge_spec::ir::{CommandId, Fairness, FieldId, StateId};
 use std::collections::{BTreeMap, BTreeSet};
 use values::Values;
 
-/// The steps that a search may execute.
-const MAX_WORK: usize = 120_000;
+/// The extent of a search.
+#[derive(Clone, Copy, PartialEq)]
+enum Effort {
+    /// Before the harder attempts at a proof. It seeks no trap, because that costs more than they do.
+    #[cfg(feature = "solver")]
+    Brief,
+    Full,
+}
+
+impl Effort {
+    /// Returns the steps that the search may execute.
+    fn steps(self) -> usize {
+        if self == Self::Full { 120_000 } else { 15_000 }
+    }
+}
 
 /// The questions about all values that only a solver can answer. It answers no if it cannot tell.
 pub(crate) trait HangSolver {
@@ -54,7 +68,7 @@ struct HangSearch<'s, 'e, 'a> {
     /// True while fair commands get the largest listed input that enables them, and not the smallest.
     prefers_large_inputs: bool,
     work: usize,
-    budget: usize,
+    effort: Effort,
     /// For the answers in the last round of a run, the number of times that the solver has found no trap.
     failed_traps: BTreeMap<BTreeSet<Cell>, usize>,
 }
@@ -62,13 +76,13 @@ struct HangSearch<'s, 'e, 'a> {
 impl<'a> RandomRuns<'_, 'a> {
     /// Records a hang as the counterexample of a rule, if it finds one. It begins with the ends of the `suspects`.
     pub(crate) fn seek_hang(&mut self, rule: RowLiveness<'a>, solver: Option<&mut dyn HangSolver>, suspects: &[Run]) {
-        self.search_for_hang(rule, solver, suspects, MAX_WORK);
+        self.search_for_hang(rule, solver, suspects, Effort::Full);
     }
 
     /// Does so with little work. Returns true if it has found one.
     #[cfg(feature = "solver")]
     pub(crate) fn seek_hang_briefly(&mut self, rule: RowLiveness<'a>, solver: &mut dyn HangSolver) -> bool {
-        self.search_for_hang(rule, Some(solver), &[], MAX_WORK / 8)
+        self.search_for_hang(rule, Some(solver), &[], Effort::Brief)
     }
 
     fn search_for_hang(
@@ -76,7 +90,7 @@ impl<'a> RandomRuns<'_, 'a> {
         rule: RowLiveness<'a>,
         solver: Option<&mut dyn HangSolver>,
         suspects: &[Run],
-        budget: usize,
+        effort: Effort,
     ) -> bool {
         let Some(commands) = walk::usable_commands(self.setting, rule) else { return false };
         self.run_at_least_once();
@@ -93,12 +107,11 @@ impl<'a> RandomRuns<'_, 'a> {
             inputs,
             prefers_large_inputs: false,
             work: 0,
-            budget,
+            effort,
             failed_traps: BTreeMap::new(),
         };
 
-        let stems = search.first_stems(suspects);
-        let Some(hang) = search.try_each_value(&stems).or_else(|| search.try_at_random(stems)) else { return false };
+        let Some(hang) = search.run(suspects) else { return false };
         let id = RuleId::declared(rule.index);
         self.evidence.record_hang(id, &hang);
         self.evidence.has_path(id)
@@ -106,6 +119,17 @@ impl<'a> RandomRuns<'_, 'a> {
 }
 
 impl HangSearch<'_, '_, '_> {
+    fn run(&mut self, suspects: &[Run]) -> Option<Hang> {
+        let mut stems = self.first_stems(suspects);
+        if let Some(hang) = self.try_each_value(&stems) {
+            return Some(hang);
+        }
+        if self.effort == Effort::Full {
+            stems.extend(self.stems_at_limits());
+        }
+        self.try_at_random(stems)
+    }
+
     fn has_budget(&self, most: usize) -> bool {
         self.work < most && self.runs.evidence.stop().is_none()
     }

@@ -3,10 +3,10 @@
 //! If the cycle is not fair, the command that it owes joins the round. So an empty round grows into one of fair commands.
 //! If the row neither stops nor repeats, it may be in a trap, which only the solver can tell.
 
-use super::HangSearch;
 use super::cone::Cone;
 use super::cycle::{Cycle, CycleFairness};
 use super::walk::RowWalk;
+use super::{Effort, HangSearch};
 use crate::evidence::{Hang, HangEnd};
 use crate::simulation::{Run, RunStep};
 use crate::state_graph::Cell;
@@ -83,7 +83,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
             }
         }
 
-        if !has_only_fair_commands || self.solver.is_none() {
+        if !has_only_fair_commands || self.solver.is_none() || self.effort != Effort::Full {
             return None;
         }
         if self.runs.setting.uses_time {

@@ -19,6 +19,12 @@ const MAX_ADDED: usize = 6;
 /// The most commands that a round has besides those that fairness asks for.
 const MAX_UNFAIR: usize = 3;
 
+/// The most commands of a round in which they fit together.
+const MAX_FITTING: usize = 6;
+
+/// The draws for the next of these, for each command of the row.
+const TRIES_PER_COMMAND: usize = 2;
+
 impl<'a> HangSearch<'_, '_, 'a> {
     /// Lists the part that concerns one row of some runs, and then of each run to an outcome, the shortest first.
     pub(super) fn first_stems(&mut self, suspects: &[Run]) -> Vec<RowWalk<'a>> {
@@ -62,7 +68,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
                 variants = self.with_each_number(&stem.steps);
             }
             for steps in std::mem::take(&mut variants) {
-                if !self.has_budget(self.budget / 2) {
+                if !self.has_budget(self.effort.steps() / 2) {
                     return None;
                 }
                 let walk = self.walk(&steps);
@@ -107,7 +113,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
         let system = self.rule.system;
         stems.push(self.walk(&[]));
         let mut seen = BTreeSet::new();
-        while self.has_budget(self.budget) {
+        while self.has_budget(self.effort.steps()) {
             // One byte at a time, the rounds would end long before a window of 65,535 is used up.
             self.prefers_large_inputs = !self.prefers_large_inputs;
             self.inputs.keep_to(self.commands.iter().copied());
@@ -125,8 +131,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
                 }
             }
 
-            let count = self.inputs.random.usize(..=MAX_UNFAIR);
-            let round = (0..count).filter_map(|_| self.random_command(&stem)).collect();
+            let round = self.random_round(&stem);
             // A fair command can be served by a step that changes only a field outside the cone.
             let fields = if self.inputs.one_in(4) { system.entity(self.rule.entity).fields.len() } else { 0 };
             if stem.waits
@@ -136,6 +141,40 @@ impl<'a> HangSearch<'_, '_, 'a> {
             }
         }
         None
+    }
+
+    /// Draws a few commands. Half of the time they fit together: each changes the row after those before it, and keeps it waiting.
+    fn random_round(&mut self, stem: &RowWalk<'a>) -> Vec<RunStep> {
+        if !stem.waits || self.inputs.random.bool() {
+            let count = self.inputs.random.usize(..=MAX_UNFAIR);
+            return (0..count).filter_map(|_| self.random_command(stem)).collect();
+        }
+
+        let mut walk = RowWalk { steps: Vec::new(), end: stem.end.clone(), ..*stem };
+        for _ in 0..self.inputs.random.usize(1..=MAX_FITTING) {
+            for _ in 0..TRIES_PER_COMMAND * self.commands.len() {
+                let Some(step) = self.random_command(&walk) else { continue };
+                let mut next = walk.clone();
+                if self.take(&mut next, &step) && next.waits {
+                    walk = next;
+                    break;
+                }
+            }
+        }
+        walk.steps
+    }
+
+    /// Lists walks that have taken some part of a guard to its other value. A table hangs once it is full.
+    pub(super) fn stems_at_limits(&mut self) -> Vec<RowWalk<'a>> {
+        let work = self.work;
+        let runs = self.runs.runs_to_guards();
+        let mut stems: Vec<_> = runs.iter().map(|run| self.walk(&steps_of_last_row(self.rule.system, run))).collect();
+        self.work = work;
+
+        // Random commands soon get as far as the short ones.
+        let mut seen = BTreeSet::new();
+        stems.retain(|stem| stem.steps.len() > MAX_ADDED && seen.insert(stem.row().cloned()));
+        stems
     }
 
     fn with_one_number_changed(&mut self, mut steps: Vec<RunStep>) -> RowWalk<'a> {

@@ -1,6 +1,7 @@
 //! The inputs with which a search for hangs tries a command.
 
-use crate::rules::row_liveness::{RowLiveness, operands};
+use crate::rules::row_liveness::RowLiveness;
+use selvedge_spec::internal::operands;
 use selvedge_spec::internal::places::{ValueSort, number, sort_of};
 use selvedge_spec::internal::values::nth;
 use selvedge_spec::interpret::{Input, Value};

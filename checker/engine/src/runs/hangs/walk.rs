@@ -4,11 +4,11 @@ use super::HangSearch;
 use crate::evidence::Setting;
 use crate::rules::row_liveness::RowLiveness;
 use crate::simulation::tenants::has_several_tenants;
-use crate::simulation::{RunStep, Simulation};
+use crate::simulation::{RunStep, Simulation, is_isolated};
 use crate::state_graph::Cell;
 use selvedge_spec::internal::sends_message;
 use selvedge_spec::interpret::Row;
-use selvedge_spec::ir::{Command, CommandId, Fairness, Outcome, System};
+use selvedge_spec::ir::{CommandId, Fairness};
 use std::collections::BTreeSet;
 
 #[derive(Clone)]
@@ -43,11 +43,6 @@ pub(super) fn usable_commands(setting: &Setting<'_>, rule: RowLiveness<'_>) -> O
         answers.map(|outcome| command.outcome(*outcome)).any(|it| it.changes_rows() || sends_message(system, it))
     });
     (starts_empty && has_all_owed && !acts_without_row).then_some(commands)
-}
-
-fn is_isolated(system: &System, command: &Command) -> bool {
-    let reaches_others = |outcome: &Outcome| outcome.relates_rows() || sends_message(system, outcome);
-    command.from.is_none() && command.reads.is_empty() && !command.outcomes.iter().any(reaches_others)
 }
 
 impl<'a> HangSearch<'_, '_, 'a> {

@@ -1,0 +1,274 @@
+//! Computes the row after many equal rounds of commands without taking them (loop acceleration).
+//!
+//! Take `send when self.nonce < 1_048_576 => set { nonce = self.nonce + 1 }`, and a row whose `nonce` is 5. One round adds 1,
+//! so the rounds may pass the rows on the line `5 + i`. The row with 1,048,575 takes the same branches as the first, and also
+//! gains 1. Then so do all between, and 1,048,571 rounds lead to 1,048,576.
+//!
+//! That is sound because the two ends decide. A sum of multiples of fields is a linear function of `i`. If two such functions
+//! are in the same order at both ends, they are so in between. Then a guard, `min` and `max` take the same branch throughout,
+//! and a quotient that is the same at both ends is constant. So the row after a round is a linear function of `i` too, and it
+//! is the next on the line everywhere if it is so at both ends.
+
+use crate::simulation::{RunStep, Simulation, is_isolated};
+use selvedge_spec::internal::operands;
+use selvedge_spec::interpret::{self, Input, Row, Scope, Value, World};
+use selvedge_spec::ir::{Arithmetic, Command, CommandId, EntityId, Expr, OutcomeId, System, ValueExpr};
+use std::cmp::Ordering;
+
+/// Something in a round that has to stay the same along the line.
+#[derive(PartialEq)]
+enum Branch {
+    Outcome(OutcomeId),
+    /// The order of the operands of a comparison, of `min` or of `max`; `None` if they are no numbers.
+    Order(Option<Ordering>),
+    /// A divisor, a quotient or a factor; `None` if it has no value.
+    Constant(Option<i128>),
+}
+
+/// Commands that concern one row, and compute only with its numbers.
+struct Round<'r> {
+    system: &'r System,
+    entity: EntityId,
+    commands: Vec<(CommandId, &'r Input)>,
+}
+
+/// The rows `first + i * stride`.
+struct Line<'r> {
+    first: &'r Row,
+    /// The change of each field by one round.
+    stride: Vec<i64>,
+}
+
+/// Repeats some steps as long as they take the same branches. Returns the number of rounds with the simulation after them;
+/// `None` if they do not move one row along a line.
+pub(super) fn accelerate<'a>(
+    system: &System,
+    start: &Simulation<'a>,
+    steps: &[RunStep],
+) -> Option<(u64, Simulation<'a>)> {
+    let (round, key) = Round::of(system, steps)?;
+    let first = start.world.row(round.entity, key)?;
+    let (branches, second) = round.take(first.clone())?;
+    let line = Line::through(first, &second)?;
+
+    let is_alike = |index: u64| {
+        let taken = line.at(index).and_then(|row| round.take(row));
+        taken.is_some_and(|(own, next)| own == branches && Some(next) == line.at(index + 1))
+    };
+    let rounds = last_where(is_alike) + 1;
+
+    let mut end = start.clone();
+    end.world.put(round.entity, line.at(rounds)?);
+    Some((rounds, end))
+}
+
+/// Returns the last index of the interval from 0 on in which a test holds.
+fn last_where(holds: impl Fn(u64) -> bool) -> u64 {
+    let mut inside = 0;
+    let mut outside = 1;
+    while outside < 1 << 62 && holds(outside) {
+        inside = outside;
+        outside *= 2;
+    }
+
+    while outside - inside > 1 {
+        let middle = inside.midpoint(outside);
+        if holds(middle) { inside = middle } else { outside = middle }
+    }
+    inside
+}
+
+impl<'r> Round<'r> {
+    /// Returns the round of some steps with the key of their row.
+    fn of(system: &'r System, steps: &'r [RunStep]) -> Option<(Self, &'r Value)> {
+        let mut commands = Vec::new();
+        let mut addressed = None;
+        for step in steps {
+            let RunStep::Command(id, input) = step else { return None };
+            let command = system.command(*id);
+            let row = (command.entity, input.0[command.key_input].as_ref()?);
+            if *addressed.get_or_insert(row) != row || !is_isolated(system, command) || command.due.is_some() {
+                return None;
+            }
+            commands.push((*id, input));
+        }
+
+        let (entity, key) = addressed?;
+        Some((Self { system, entity, commands }, key))
+    }
+
+    /// Returns the branches that the round takes for a row, and the row after it; `None` if a command does nothing.
+    fn take(&self, row: Row) -> Option<(Vec<Branch>, Row)> {
+        let key = row.key.clone();
+        let mut world = World::empty(self.system);
+        world.put(self.entity, row);
+
+        let mut branches = Vec::new();
+        for (id, input) in &self.commands {
+            let command = self.system.command(*id);
+            let step = interpret::step_at(self.system, &world, *id, input, self.system.clock_start).ok()?;
+            if !command.outcome(step.outcome).changes_rows() {
+                return None;
+            }
+            let row = world.row(self.entity, &key)?;
+            let scope = Scope::guard(self.system, &world, command, input, Some(row));
+
+            branches.push(Branch::Outcome(step.outcome));
+            for expr in evaluated(command, row, step.outcome)? {
+                add_branches(&expr, &scope, &mut branches)?;
+            }
+            interpret::apply(&mut world, &step);
+        }
+        Some((branches, world.row(self.entity, &key)?.clone()))
+    }
+}
+
+/// Lists the expressions that decide the row after an outcome; `None` if it builds a list or a record. A number that moves
+/// along the line could hide in these.
+fn evaluated(command: &Command, row: &Row, id: OutcomeId) -> Option<Vec<Expr>> {
+    let tried = command.answers.at(Some(row.state)).iter().filter(|tried| **tried <= id);
+    let mut expressions: Vec<_> = tried.filter_map(|tried| command.outcome(*tried).guard.clone()).collect();
+    for set in &command.outcome(id).sets {
+        if matches!(set.value, ValueExpr::List(..) | ValueExpr::Record(..)) {
+            return None;
+        }
+        expressions.extend(operands(&set.value));
+    }
+    Some(expressions)
+}
+
+/// Adds the branches of an expression and of all its parts. Returns `None` if two ends would not decide it.
+fn add_branches(expr: &Expr, scope: &Scope<'_>, branches: &mut Vec<Branch>) -> Option<()> {
+    let value = |part: &Expr| scope.exact(part).ok();
+    match expr {
+        Expr::Compare(_, left, right) | Expr::Arithmetic(Arithmetic::Min | Arithmetic::Max, left, right) => {
+            branches.push(Branch::Order(value(left).zip(value(right)).map(|(left, right)| left.cmp(&right))));
+        }
+        Expr::Arithmetic(Arithmetic::Div | Arithmetic::Rem, dividend, divisor) => {
+            let quotient = value(dividend).zip(value(divisor)).and_then(|(it, by)| it.checked_div_euclid(by));
+            branches.extend([value(divisor), quotient].map(Branch::Constant));
+        }
+        // A product is linear if one factor is constant.
+        Expr::Arithmetic(Arithmetic::Mul, left, right) => {
+            branches.push(Branch::Constant(value(if matches!(**left, Expr::Literal(_)) { left } else { right })));
+        }
+        // No round edits a list, so its length is constant.
+        Expr::Elements(elements) if elements.condition == Expr::All(Vec::new()) => {}
+        Expr::Arithmetic(Arithmetic::Add | Arithmetic::Sub, ..)
+        | Expr::Literal(_)
+        | Expr::Path(_)
+        | Expr::Is(..)
+        | Expr::In(..)
+        | Expr::Exists(..)
+        | Expr::Not(_)
+        | Expr::All(_)
+        | Expr::Any(_)
+        | Expr::Implies(..)
+        | Expr::Convert(..) => {}
+        Expr::Elements(_)
+        | Expr::Time(_)
+        | Expr::Gone
+        | Expr::Quantified { .. }
+        | Expr::Count(_)
+        | Expr::Sum(..)
+        | Expr::Unique(..)
+        | Expr::Record(..) => return None,
+    }
+
+    let mut result = Some(());
+    expr.for_each_child(|child, _| result = result.and_then(|()| add_branches(child, scope, branches)));
+    result
+}
+
+impl<'r> Line<'r> {
+    /// Returns `None` unless the rows differ, and only in integers.
+    fn through(first: &'r Row, second: &Row) -> Option<Self> {
+        let mut stride = Vec::new();
+        for fields in first.fields.iter().zip(&second.fields) {
+            stride.push(match fields {
+                (Some(Value::Int(from)), Some(Value::Int(to))) => to.checked_sub(*from)?,
+                (from, to) if from == to => 0,
+                _ => return None,
+            });
+        }
+        let moves = first.state == second.state && stride.iter().any(|change| *change != 0);
+        moves.then_some(Self { first, stride })
+    }
+
+    /// Returns `None` if a number would have more than 64 bits.
+    fn at(&self, index: u64) -> Option<Row> {
+        let mut row = self.first.clone();
+        for (field, change) in row.fields.iter_mut().zip(&self.stride) {
+            if let Some(Value::Int(number)) = field {
+                *number = (i128::from(*number) + i128::from(*change) * i128::from(index)).try_into().ok()?;
+            }
+        }
+        Some(row)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::accelerate;
+    use crate::declaration::Declaration;
+    use crate::simulation::{MessageLogs, RunStep, Simulation};
+    use fastrand::Rng;
+    use selvedge_spec::interpret::{Input, Value, World};
+    use selvedge_spec::ir::CommandId;
+    use selvedge_tests::{first_seed, scaled};
+
+    /// Writes a number over the fields `a` and `b`. Most operations are linear only in pieces.
+    fn number(random: &mut Rng, depth: u8) -> String {
+        if depth == 0 {
+            return ["self.a", "self.b"][random.usize(..2)].to_owned();
+        }
+        let [left, right] = [depth - 1, random.u8(..depth)].map(|depth| number(random, depth));
+        let constant = random.u32(1..400);
+        match random.u8(..9) {
+            0 => format!("({left} + {right})"),
+            1 => format!("({left} - {constant})"),
+            2 => format!("({constant} - {left})"),
+            3 => format!("({left} * Int({right} - {constant}))"),
+            4 => format!("({left} / {constant})"),
+            5 => format!("({left} % {constant})"),
+            6 => format!("min({left}, {right})"),
+            7 => format!("max({left}, {constant})"),
+            _ => left,
+        }
+    }
+
+    fn transition(random: &mut Rng, name: &str) -> String {
+        let order = ["<", "!=", "!=", ">="][random.usize(..4)];
+        let guard = format!("{} {order} {}", number(random, 2), random.u32(1..900));
+        let next = if random.bool() { format!("self.b + {}", random.i8(-2..3)) } else { number(random, 2) };
+        format!("{name}: On when {guard} => set {{ a = min(self.a + 1, 2000), b = min(max({next}, 0), 2000) }};")
+    }
+
+    #[test]
+    fn a_leap_ends_where_its_rounds_do() {
+        let mut long_leaps = 0;
+        for seed in (first_seed()..).take(scaled(600)) {
+            let random = &mut Rng::with_seed(seed);
+            let transitions = ["one", "one", "other"].map(|name| transition(random, name)).concat();
+            let text = format!("machine Drawn {{ a: u16 = 0; b: u16 = 500; states initial final On; {transitions} }}");
+            let Ok(declaration) = Declaration::parse("drawn.life", &text, false) else { continue };
+
+            let system = &declaration.system;
+            let logs = MessageLogs::default();
+            let step = |command| RunStep::Command(CommandId(command), Input(vec![Some(Value::Int(1))]));
+            let round: Vec<_> = (0..random.usize(1..4)).map(|_| step(random.usize(1..3))).collect();
+            let mut simulation = Simulation::new(system, &logs, &[], World::empty(system));
+            simulation.take(&step(0));
+
+            for _ in 0..5 {
+                let (rounds, end) = accelerate(system, &simulation, &round).unzip();
+                for step in (0..rounds.unwrap_or(1)).flat_map(|_| &round) {
+                    simulation.take(step);
+                }
+                assert!(end.is_none_or(|end| end.world == simulation.world), "seed {seed}: {text}");
+                long_leaps += usize::from(rounds > Some(20));
+            }
+        }
+        assert!(long_leaps >= scaled(200), "only {long_leaps} leaps were long");
+    }
+}

@@ -1,0 +1,55 @@
+//! Encodes the remainder of a counter that wraps around, without a division.
+//!
+//! For two `u32`, `(a + b) % 4294967296` is either `a + b` or `a + b - 4294967296`. Z3 decides these cases at once, but often
+//! gives up on the quotient that `mod` brings with it.
+//!
+//! The types only tell when that is worth it. Beyond the cases the remainder is any function of its operands, of which the
+//! real one is a choice. So the encoding is sound for rows without their types too.
+
+use super::formula::TermScope;
+use super::script::SmtScript;
+use selvedge_spec::internal::places::number;
+use selvedge_spec::ir::{Arithmetic, Expr, Root};
+
+impl SmtScript<'_> {
+    /// Returns true if the types keep a dividend within one modulus of its remainder.
+    pub(crate) fn wraps_at_most_once(&self, dividend: &Expr, modulus: &Expr, scope: &TermScope) -> bool {
+        let Expr::Literal(modulus) = modulus else { return false };
+        match (self.range_of(dividend, scope), number(&modulus.into())) {
+            (Some((low, high)), Some(modulus)) => -modulus <= low && high < 2 * modulus,
+            _ => false,
+        }
+    }
+
+    /// Returns the range of a sum or a difference of stored numbers, inputs and constants.
+    fn range_of(&self, operand: &Expr, scope: &TermScope) -> Option<(i128, i128)> {
+        match operand {
+            Expr::Literal(literal) => number(&literal.into()).map(|constant| (constant, constant)),
+            Expr::Path(path) if !matches!(path.root, Root::Element(_) | Root::Key(..)) => {
+                Some(self.places.all[self.places.of_path(path, &scope.roots)?].range)
+            }
+            Expr::Convert(_, inner) => self.range_of(inner, scope),
+            Expr::Arithmetic(operation @ (Arithmetic::Add | Arithmetic::Sub), left, right) => {
+                let (left_low, left_high) = self.range_of(left, scope)?;
+                let (right_low, right_high) = self.range_of(right, scope)?;
+                Some(if *operation == Arithmetic::Add {
+                    (left_low + right_low, left_high + right_high)
+                } else {
+                    (left_low - right_high, left_high - right_low)
+                })
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns the term for such a remainder.
+    pub(crate) fn wrapped(&mut self, dividend: &Expr, modulus: &Expr, scope: &TermScope) -> String {
+        if !std::mem::replace(&mut self.has_wrapping, true) {
+            self.text += "(declare-fun remainder (Int Int) Int)\n\
+                          (define-fun wrapped ((a Int) (m Int)) Int (ite (< a 0) \
+                          (ite (<= (- m) a) (+ a m) (remainder a m)) \
+                          (ite (< a m) a (ite (< a (+ m m)) (- a m) (remainder a m)))))\n";
+        }
+        format!("(wrapped {} {})", self.operand(dividend, scope), self.operand(modulus, scope))
+    }
+}

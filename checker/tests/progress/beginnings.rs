@@ -1,0 +1,90 @@
+//! A machine owes the goal of `eventually ...: Q` once, from its creation or from the first world.
+
+use super::options;
+use crate::plan::planned;
+use crate::unbounded::support::{is_proved, rule, shown};
+use selvedge_engine::verdict::Verdict;
+use selvedge_tests::need;
+
+/// A job that runs once, and is then idle for good. `FIELD` remembers that.
+const ONCE: &str = "machine Job {
+    FIELD
+    states initial Idle, Running, Done;
+    start: Idle -> Running when IS_FIRST;
+    finish: Running -> Done => REMEMBER;
+    reset: Done -> Idle;
+    eventually ends under fair Start, fair Finish: self in Done;
+}";
+
+#[track_caller]
+fn assert_proved(text: &str) {
+    let report = planned(text, &options());
+    assert!(is_proved(&report, "ends"), "{text}\n{}", shown(&report));
+}
+
+#[track_caller]
+fn assert_refuted(text: &str) {
+    let report = planned(text, &options());
+    assert_eq!(rule(&report, "ends").verdict, Verdict::Violated, "{text}\n{}", shown(&report));
+}
+
+#[test]
+fn a_machine_that_has_had_its_goal_owes_nothing() {
+    need!(Z3);
+    for (field, is_first, remember) in [
+        ("has_run: Bool = false;", "!self.has_run", "set { has_run = true }"),
+        ("result: u8?;", "self.result is none", "set { result = 1 }"),
+        ("permit: u8? = 7;", "self.permit is some", "clear { permit }"),
+        ("results: List<u8> = [];", "len(self.results) == 0", "set { results = append(self.results, 1) }"),
+    ] {
+        assert_proved(&ONCE.replace("FIELD", field).replace("IS_FIRST", is_first).replace("REMEMBER", remember));
+    }
+}
+
+#[test]
+fn a_field_counts_if_a_guard_depends_on_it_through_another() {
+    need!(Z3);
+    assert_proved(
+        "machine Job {
+            has_run: Bool = false; is_blocked: Bool = false;
+            states initial Idle, Checked, Done;
+            check: Idle -> Checked => set { is_blocked = self.has_run };
+            run: Checked -> Done when !self.is_blocked => set { has_run = true };
+            reset: Done -> Idle;
+            eventually ends under fair Check, fair Run: self in Done;
+        }",
+    );
+}
+
+#[test]
+fn a_goal_can_come_and_go_in_the_initial_state() {
+    need!(Z3);
+    let text = "machine Meter {
+        level: u8 = 0;
+        states initial final On;
+        rise: On when self.level < 200 => set { level = self.level + STEP };
+        eventually ends under fair Rise: self.level == 101;
+    }";
+    assert_proved(&text.replace("STEP", "1"));
+    assert_refuted(&text.replace("STEP", "2"));
+}
+
+#[test]
+fn a_first_row_owes_the_goal_in_any_state_and_with_any_values() {
+    need!(Z3);
+    let text = "machine Job {
+        is_held: Bool = false;
+        states initial Idle, Running, Done;
+        start: Idle -> Running when !self.is_held;
+        finish: Running -> Done when !self.is_held;
+        hold: Done => set { is_held = true };
+        rerun: Done -> Running;
+        reset: Done -> Idle;
+        eventually ends under fair Start, fair Finish: self in Done;
+        bound stored { Job: 1; start { each Job in ROW } }
+    }";
+    for state in ["Idle", "Running"] {
+        assert_proved(&text.replace("ROW", &format!("{state} {{ is_held = false }}")));
+        assert_refuted(&text.replace("ROW", &format!("{state} {{ is_held = {{false, true}} }}")));
+    }
+}
