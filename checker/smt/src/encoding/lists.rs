@@ -247,6 +247,11 @@ impl SmtScript<'_> {
                 self.assert_if_taken(&is_among(&value, &self.elements));
             }
             list = list.edited(*edit, &value);
+            // The laws of the stored lists do not say that a list has another element if one value does not fill it.
+            if *edit == ListEdit::Remove && !self.is_finite && self.depth == 0 && sort == ValueSort::Int {
+                let witness = self.constant();
+                self.assert_if_taken(&format!("(or (= {} 0) {})", list.length, list.contains(&witness)));
+            }
         }
         list
     }

@@ -20,7 +20,7 @@ const EXPANSIONS_BEFORE_WIDENING: usize = 16;
 
 /// The way in which an analysis treats a field.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Precision {
+pub(super) enum FieldPrecision {
     /// It can have any value of its type.
     Ignored,
     /// Each region has an interval for it.
@@ -30,14 +30,14 @@ pub(super) enum Precision {
 }
 
 /// The reason why an analysis has no result.
-pub(super) enum Abort {
+pub(super) enum AnalysisAbort {
     /// The field with this index has too many values to be exact.
     TooManyValues(usize),
     OutOfWork,
 }
 
 /// A state, and the values of the exact fields.
-type Node = (StateId, Vec<Option<Interval>>);
+type Partition = (StateId, Vec<Option<Interval>>);
 
 pub(super) struct Analysis<'a> {
     pub(super) system: &'a System,
@@ -60,34 +60,36 @@ pub(super) fn range_of(system: &System, field: &Field) -> Option<Interval> {
 }
 
 impl Analysis<'_> {
-    /// Returns one region for each node that is reached.
-    pub(super) fn reachable(&mut self, precisions: &[Precision]) -> Result<Vec<Region>, Abort> {
+    /// Returns one region for each partition that is reached.
+    pub(super) fn reachable(&mut self, precisions: &[FieldPrecision]) -> Result<Vec<Region>, AnalysisAbort> {
         let fields = &self.system.entity(self.entity).fields;
         let absent = Region { state: None, values: vec![None; fields.len()], field_count: fields.len() };
 
-        // Each node has its region, and the number of times that it was expanded.
-        let mut nodes: BTreeMap<Node, (Region, usize)> = BTreeMap::new();
+        // Each partition has its region, and the number of times that it was expanded.
+        let mut partitions: BTreeMap<Partition, (Region, usize)> = BTreeMap::new();
         let mut queue = VecDeque::new();
         let mut source = absent;
         loop {
             for after in self.successors(&source, precisions)? {
-                let node = node_of(&after, precisions);
-                let (region, expansions) = nodes.entry(node.clone()).or_insert_with(|| (after.clone(), 0));
+                let partition = partition_of(&after, precisions);
+                let (region, expansions) = partitions.entry(partition.clone()).or_insert_with(|| (after.clone(), 0));
                 let mut joined = region.clone().hull(&after);
                 if *expansions > EXPANSIONS_BEFORE_WIDENING {
                     self.widen(region, &mut joined);
                 }
-                if (*expansions == 0 || joined != *region) && !queue.contains(&node) {
-                    queue.push_back(node);
+                if (*expansions == 0 || joined != *region) && !queue.contains(&partition) {
+                    queue.push_back(partition);
                 }
                 *region = joined;
             }
-            if nodes.len() > MAX_REGIONS {
-                return Err(Abort::TooManyValues(field_with_most_values(&nodes)));
+            if partitions.len() > MAX_REGIONS {
+                return Err(AnalysisAbort::TooManyValues(field_with_most_values(&partitions)));
             }
 
-            let Some(node) = queue.pop_front() else { return Ok(nodes.into_values().map(|(it, _)| it).collect()) };
-            let (region, expansions) = nodes.get_mut(&node).expect("only a known node is queued");
+            let Some(partition) = queue.pop_front() else {
+                return Ok(partitions.into_values().map(|(it, _)| it).collect());
+            };
+            let (region, expansions) = partitions.get_mut(&partition).expect("only a known partition is queued");
             *expansions += 1;
             source = region.clone();
         }
@@ -107,16 +109,17 @@ impl Analysis<'_> {
         }
     }
 
-    /// Lists the regions after any step from one, each within a node.
-    fn successors(&mut self, source: &Region, precisions: &[Precision]) -> Result<Vec<Region>, Abort> {
+    /// Lists the regions after any step from one, each within a partition.
+    fn successors(&mut self, source: &Region, precisions: &[FieldPrecision]) -> Result<Vec<Region>, AnalysisAbort> {
         let mut all = Vec::new();
         for (_, command) in self.system.commands_on(self.entity) {
             for (outcome, before) in self.answers(command, source) {
-                self.work_left = self.work_left.checked_sub(1).ok_or(Abort::OutOfWork)?;
+                self.work_left = self.work_left.checked_sub(1).ok_or(AnalysisAbort::OutOfWork)?;
                 let mut cases: Vec<_> = self.after(outcome, &before, precisions).into_iter().collect();
-                for field in (0..precisions.len()).filter(|field| precisions[*field] == Precision::Exact) {
-                    cases =
-                        split(&cases, field).filter(|it| it.len() <= MAX_REGIONS).ok_or(Abort::TooManyValues(field))?;
+                for field in (0..precisions.len()).filter(|field| precisions[*field] == FieldPrecision::Exact) {
+                    cases = split(&cases, field)
+                        .filter(|it| it.len() <= MAX_REGIONS)
+                        .ok_or(AnalysisAbort::TooManyValues(field))?;
                 }
                 all.extend(cases);
             }
@@ -149,13 +152,13 @@ impl Analysis<'_> {
     }
 
     /// Returns `None` if no row can result.
-    fn after(&self, outcome: &Outcome, before: &Region, precisions: &[Precision]) -> Option<Region> {
+    fn after(&self, outcome: &Outcome, before: &Region, precisions: &[FieldPrecision]) -> Option<Region> {
         let entity = self.system.entity(self.entity);
         let mut values = Vec::new();
         for (index, (field, precision)) in entity.fields.iter().zip(precisions).enumerate() {
             let range = range_of(self.system, field);
             let value = match outcome.sets.iter().rfind(|set| set.field.0 == index) {
-                _ if *precision == Precision::Ignored => None,
+                _ if *precision == FieldPrecision::Ignored => None,
                 Some(set) => value_of(&set.value, before),
                 None => before.values[index],
             };
@@ -205,14 +208,18 @@ fn split(regions: &[Region], index: usize) -> Option<Vec<Region>> {
     Some(cases)
 }
 
-fn node_of(region: &Region, precisions: &[Precision]) -> Node {
-    let exact =
-        region.values.iter().zip(precisions).map(|(value, it)| if *it == Precision::Exact { *value } else { None });
+fn partition_of(region: &Region, precisions: &[FieldPrecision]) -> Partition {
+    let exact = region
+        .values
+        .iter()
+        .zip(precisions)
+        .map(|(value, it)| if *it == FieldPrecision::Exact { *value } else { None });
     (region.state.expect("a row exists after a step"), exact.collect())
 }
 
-fn field_with_most_values<T>(nodes: &BTreeMap<Node, T>) -> usize {
-    let field_count = nodes.keys().next().map_or(0, |(_, values)| values.len());
-    let count = |field: &usize| nodes.keys().filter_map(|(_, values)| values[*field]).collect::<BTreeSet<_>>().len();
+fn field_with_most_values<T>(partitions: &BTreeMap<Partition, T>) -> usize {
+    let field_count = partitions.keys().next().map_or(0, |(_, values)| values.len());
+    let count =
+        |field: &usize| partitions.keys().filter_map(|(_, values)| values[*field]).collect::<BTreeSet<_>>().len();
     (0..field_count).max_by_key(count).unwrap_or(0)
 }

@@ -15,7 +15,7 @@ mod analysis;
 mod region;
 
 use crate::runs::constants_of;
-use analysis::{Abort, Analysis, Precision, range_of};
+use analysis::{Analysis, AnalysisAbort, FieldPrecision, range_of};
 use region::{Interval, Region};
 use selvedge_smt::guesses::terms::{conjunction, not};
 use selvedge_spec::internal::places::number;
@@ -36,10 +36,10 @@ pub(super) fn invariant_for(system: &System, entity: EntityId, goal: &Expr) -> O
     }
 
     let fields = &system.entity(entity).fields;
-    let mut precisions = vec![Precision::Ignored; fields.len()];
+    let mut precisions = vec![FieldPrecision::Ignored; fields.len()];
     for field in influencing_fields(system, entity, &[goal]) {
         if range_of(system, &fields[field.0]).is_some() {
-            precisions[field.0] = Precision::Exact;
+            precisions[field.0] = FieldPrecision::Exact;
         }
     }
 
@@ -51,12 +51,12 @@ pub(super) fn invariant_for(system: &System, entity: EntityId, goal: &Expr) -> O
 }
 
 /// Keeps as many fields exact as the limit on regions allows.
-fn finest_regions(analysis: &mut Analysis<'_>, precisions: &mut [Precision]) -> Option<Vec<Region>> {
+fn finest_regions(analysis: &mut Analysis<'_>, precisions: &mut [FieldPrecision]) -> Option<Vec<Region>> {
     loop {
         match analysis.reachable(precisions) {
             Ok(regions) => return Some(regions),
-            Err(Abort::TooManyValues(field)) if precisions.get(field) == Some(&Precision::Exact) => {
-                precisions[field] = Precision::Interval;
+            Err(AnalysisAbort::TooManyValues(field)) if precisions.get(field) == Some(&FieldPrecision::Exact) => {
+                precisions[field] = FieldPrecision::Interval;
             }
             Err(_) => return None,
         }
@@ -66,14 +66,14 @@ fn finest_regions(analysis: &mut Analysis<'_>, precisions: &mut [Precision]) -> 
 /// Gives up each precision that the goal does not need. People read the invariant, and Z3 has to prove it.
 fn coarsest_regions(
     analysis: &mut Analysis<'_>,
-    mut precisions: Vec<Precision>,
+    mut precisions: Vec<FieldPrecision>,
     mut regions: Vec<Region>,
     goal: &Expr,
 ) -> Vec<Region> {
     for (finer, coarser) in [
-        (Precision::Interval, Precision::Ignored),
-        (Precision::Exact, Precision::Ignored),
-        (Precision::Exact, Precision::Interval),
+        (FieldPrecision::Interval, FieldPrecision::Ignored),
+        (FieldPrecision::Exact, FieldPrecision::Ignored),
+        (FieldPrecision::Exact, FieldPrecision::Interval),
     ] {
         for field in 0..precisions.len() {
             if precisions[field] == finer {
