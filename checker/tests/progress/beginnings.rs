@@ -36,6 +36,14 @@ fn a_machine_that_has_had_its_goal_owes_nothing() {
         ("result: u8?;", "self.result is none", "set { result = 1 }"),
         ("permit: u8? = 7;", "self.permit is some", "clear { permit }"),
         ("results: List<u8> = [];", "len(self.results) == 0", "set { results = append(self.results, 1) }"),
+        ("todo: List<u8> = [1];", "1 in self.todo", "set { todo = [2] }"),
+        (
+            "record Log { done: Bool } log: Log = Log { done = false };",
+            "!self.log.done",
+            "set { log = Log { done = true } }",
+        ),
+        ("total: u8; left: u16 = u16(input.total) + 1;", "self.left > u16(self.total)", "set { left = 0 }"),
+        ("leads: u8 = 0; forever: u8 = 0;", "self.leads == self.forever", "set { leads = 1 }"),
     ] {
         assert_proved(&ONCE.replace("FIELD", field).replace("IS_FIRST", is_first).replace("REMEMBER", remember));
     }
@@ -87,4 +95,55 @@ fn a_first_row_owes_the_goal_in_any_state_and_with_any_values() {
         assert_proved(&text.replace("ROW", &format!("{state} {{ is_held = false }}")));
         assert_refuted(&text.replace("ROW", &format!("{state} {{ is_held = {{false, true}} }}")));
     }
+}
+
+#[test]
+fn no_name_changes_what_a_machine_owes() {
+    need!(Z3);
+    let text = "machine Job {
+        FIELD: Bool = false;
+        states initial Idle, final Parked;
+        run: Idle => set { FIELD = true };
+        park: Idle -> Parked when self.FIELD => set { FIELD = false };
+        eventually r#ends under fair Run: self.FIELD;
+        bound stored { Job: 2; start { Job[1] in STATE { FIELD = false } } }
+    }";
+    for field in ["leads", "forever"] {
+        assert_proved(&text.replace("FIELD", field).replace("STATE", "Idle"));
+        assert_refuted(&text.replace("FIELD", field).replace("STATE", "Parked"));
+    }
+}
+
+#[test]
+fn a_first_row_passes_its_debt_to_no_other_row_and_no_other_bound() {
+    need!(Z3);
+    let text = "machine Job {
+        key id: u8;
+        states initial Idle, Busy, Parked;
+        begin: Idle -> Busy;
+        park: Busy -> Parked;
+        resume: Parked -> Busy when self.id == 1;
+        bound fresh { Job: {1, 2}; }
+        bound stored { Job: {1, 2}; start { Job[1] in Parked {} } }
+        eventually ends RULE: self in Busy;
+    }";
+    for head in ["under fair Begin, fair Resume", "within fresh under fair Begin"] {
+        let report = planned(&text.replace("RULE", head), &options());
+        assert_eq!(rule(&report, "ends").verdict, Verdict::Holds, "{}", shown(&report));
+    }
+    assert_refuted(&text.replace("RULE", "under fair Begin"));
+}
+
+#[test]
+fn a_field_counts_if_it_decides_whether_a_fair_transition_changes_anything() {
+    need!(Z3);
+    let text = "machine Job {
+        a: Bool = false; b: Bool = false;
+        states initial Idle, Busy;
+        swap: Idle => set { a = self.b, b = self.a };
+        begin: Idle -> Busy;
+        end: Busy -> Idle => set { a = true, b = false };
+        eventually ends under fair Swap || Begin: self in Busy;
+    }";
+    assert_proved(text);
 }

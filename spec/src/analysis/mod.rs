@@ -5,6 +5,7 @@
 //! unresolved are *poisoned*: later stages do not report them again.
 
 mod allows;
+mod beginnings;
 mod boundary;
 mod bounds;
 mod collisions;
@@ -106,7 +107,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     if let Some(short) = &context.extras.machine
         && sink.count() == 0
     {
-        machine::start_at_creation(short, &mut system);
+        beginnings::start_at_creation(short, &mut system);
     }
     boundary::draw(context, &mut system, &scope);
     if sink.count() == 0 {

@@ -356,6 +356,6 @@ fn flattened(stream: TokenStream) -> Vec<TokenTree> {
     tokens
 }
 
-fn without_raw(word: &str) -> &str {
+pub(super) fn without_raw(word: &str) -> &str {
     word.strip_prefix("r#").unwrap_or(word)
 }

@@ -7,8 +7,9 @@
 //! | the transitions `send_end` | the command `SendEnd`, with an outcome and a move for each |
 //! | everything else that can be sent | the outcome `refused`, with the error `RadioRefused` |
 
-use super::cursor::Cursor;
+use super::cursor::{Cursor, without_raw};
 use super::recovery::is_punct;
+use super::rule::has_leads_to;
 use super::rust_types::named_type;
 use super::token::with_self_as;
 use super::transition::{Transition, input_for, refuse_dropped_inputs, transition};
@@ -184,13 +185,24 @@ fn quantify_self(rule: &mut Cursor<'_>, machine: &Name, initial: Option<&Ident>,
     tokens.push(Punct::new(':', Spacing::Alone).into());
 
     // "All machines are done" is true before the first exists. The author means each one, from its start on.
-    let is_plain_goal = keyword == Some("eventually") && !words.contains("leads") && !words.contains("forever");
+    let is_plain_goal = keyword == Some("eventually") && !contains_leads_to(body) && !ends_with_forever(body);
     if is_plain_goal && let Some(initial) = initial {
         tokens.extend([token(&row), token("in"), initial.clone().into(), token("leads"), token("to")]);
-        from_creation.extend(after_attributes(head).get(1).map(ToString::to_string));
+        from_creation.extend(after_attributes(head).get(1).map(|name| without_raw(&name.to_string()).to_owned()));
     }
     tokens.extend(with_self_as(&row, body.iter().cloned().collect()));
     rule.replace_rest(tokens);
+}
+
+/// Returns true if some tokens, or a group among them, have the words `leads to`. A field can be called `leads` too.
+fn contains_leads_to(tokens: &[TokenTree]) -> bool {
+    let in_group =
+        |token: &TokenTree| matches!(token, TokenTree::Group(it) if contains_leads_to(&Vec::from_iter(it.stream())));
+    has_leads_to(tokens) || tokens.iter().any(in_group)
+}
+
+fn ends_with_forever(tokens: &[TokenTree]) -> bool {
+    matches!(tokens, [.., before, TokenTree::Ident(last)] if last == "forever" && !is_punct(before, '.'))
 }
 
 /// A member of an entity, or `field: Type = value`.

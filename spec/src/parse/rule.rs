@@ -6,7 +6,7 @@ use crate::ast::{Attributes, ConditionDecl, FairDecl, Quantifier, RuleBodyDecl, 
 use crate::code::Code;
 use crate::diagnostics::Problem;
 use crate::ir::{ListQuery, Name, RuleKind, SpanId};
-use proc_macro2::{Delimiter, Group, TokenTree};
+use proc_macro2::{Delimiter, TokenTree};
 
 /// `always name: condition;`, `never name: step of Entity: condition;`
 pub(super) fn rule(cursor: &mut Cursor<'_>, attributes: Attributes, kind: RuleKind) -> Parsed<RuleDecl> {
@@ -168,7 +168,7 @@ fn temporal(cursor: &mut Cursor<'_>) -> Parsed<RunDecl> {
 
 /// `condition`, `condition forever` or `(a leads to b)`
 fn side(cursor: &mut Cursor<'_>) -> Parsed<RunDecl> {
-    if matches!(cursor.peek(), Some(TokenTree::Group(group)) if has_leads_to(group)) {
+    if matches!(cursor.peek(), Some(TokenTree::Group(group)) if has_leads_to(&Vec::from_iter(group.stream()))) {
         let group = cursor.group(Delimiter::Parenthesis, "`(`")?;
         return operand::in_parentheses(cursor, &group, temporal);
     }
@@ -177,8 +177,8 @@ fn side(cursor: &mut Cursor<'_>) -> Parsed<RunDecl> {
     Ok(RunDecl { row: None, premises: Vec::new(), goal, forever, fair: Vec::new() })
 }
 
-fn has_leads_to(group: &Group) -> bool {
-    let tokens: Vec<TokenTree> = group.stream().into_iter().collect();
+/// Returns true if the words `leads to` stand among some tokens, outside their groups.
+pub(super) fn has_leads_to(tokens: &[TokenTree]) -> bool {
     tokens
         .windows(2)
         .any(|pair| matches!(pair, [TokenTree::Ident(a), TokenTree::Ident(b)] if a == "leads" && b == "to"))

@@ -46,7 +46,7 @@ impl From<String> for Abort {
     }
 }
 
-struct Answer {
+struct QuestionResult {
     /// False if the solver has proved that there is no example.
     is_possible: bool,
     needs_more_work: bool,
@@ -178,7 +178,7 @@ impl<'a> RowQuestions<'a> {
         if answer.is_possible { answer.values.map(Some).ok_or(Abort::GaveUp) } else { Ok(None) }
     }
 
-    fn ask(&mut self, formula: &str, terms: &[String], work: u32) -> Result<Answer, String> {
+    fn ask(&mut self, formula: &str, terms: &[String], work: u32) -> Result<QuestionResult, String> {
         let assertion = format!("(push)\n(assert {formula})\n");
         // A limit that stayed would apply to the whole scope.
         let check = format!("(set-option :rlimit {work})\n(check-sat)\n(set-option :rlimit 0)");
@@ -195,7 +195,7 @@ impl<'a> RowQuestions<'a> {
         if !is_possible {
             self.refuted.push(assertion);
         }
-        Ok(Answer { is_possible, needs_more_work, values })
+        Ok(QuestionResult { is_possible, needs_more_work, values })
     }
 
     /// Returns the commands that repeat those proofs.

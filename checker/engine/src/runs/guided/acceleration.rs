@@ -17,7 +17,7 @@ use std::cmp::Ordering;
 
 /// Something in a round that has to stay the same along the line.
 #[derive(PartialEq)]
-enum Branch {
+enum RoundBranch {
     Outcome(OutcomeId),
     /// The order of the operands of a comparison, of `min` or of `max`; `None` if they are no numbers.
     Order(Option<Ordering>),
@@ -26,14 +26,14 @@ enum Branch {
 }
 
 /// Commands that concern one row, and compute only with its numbers.
-struct Round<'r> {
+struct RowRound<'r> {
     system: &'r System,
     entity: EntityId,
     commands: Vec<(CommandId, &'r Input)>,
 }
 
 /// The rows `first + i * stride`.
-struct Line<'r> {
+struct RowLine<'r> {
     first: &'r Row,
     /// The change of each field by one round.
     stride: Vec<i64>,
@@ -46,10 +46,10 @@ pub(super) fn accelerate<'a>(
     start: &Simulation<'a>,
     steps: &[RunStep],
 ) -> Option<(u64, Simulation<'a>)> {
-    let (round, key) = Round::of(system, steps)?;
+    let (round, key) = RowRound::of(system, steps)?;
     let first = start.world.row(round.entity, key)?;
     let (branches, second) = round.take(first.clone())?;
-    let line = Line::through(first, &second)?;
+    let line = RowLine::through(first, &second)?;
 
     let is_alike = |index: u64| {
         let taken = line.at(index).and_then(|row| round.take(row));
@@ -78,7 +78,7 @@ fn last_where(holds: impl Fn(u64) -> bool) -> u64 {
     inside
 }
 
-impl<'r> Round<'r> {
+impl<'r> RowRound<'r> {
     /// Returns the round of some steps with the key of their row.
     fn of(system: &'r System, steps: &'r [RunStep]) -> Option<(Self, &'r Value)> {
         let mut commands = Vec::new();
@@ -98,7 +98,7 @@ impl<'r> Round<'r> {
     }
 
     /// Returns the branches that the round takes for a row, and the row after it; `None` if a command does nothing.
-    fn take(&self, row: Row) -> Option<(Vec<Branch>, Row)> {
+    fn take(&self, row: Row) -> Option<(Vec<RoundBranch>, Row)> {
         let key = row.key.clone();
         let mut world = World::empty(self.system);
         world.put(self.entity, row);
@@ -113,7 +113,7 @@ impl<'r> Round<'r> {
             let row = world.row(self.entity, &key)?;
             let scope = Scope::guard(self.system, &world, command, input, Some(row));
 
-            branches.push(Branch::Outcome(step.outcome));
+            branches.push(RoundBranch::Outcome(step.outcome));
             for expr in evaluated(command, row, step.outcome)? {
                 add_branches(&expr, &scope, &mut branches)?;
             }
@@ -138,19 +138,19 @@ fn evaluated(command: &Command, row: &Row, id: OutcomeId) -> Option<Vec<Expr>> {
 }
 
 /// Adds the branches of an expression and of all its parts. Returns `None` if two ends would not decide it.
-fn add_branches(expr: &Expr, scope: &Scope<'_>, branches: &mut Vec<Branch>) -> Option<()> {
+fn add_branches(expr: &Expr, scope: &Scope<'_>, branches: &mut Vec<RoundBranch>) -> Option<()> {
     let value = |part: &Expr| scope.exact(part).ok();
     match expr {
         Expr::Compare(_, left, right) | Expr::Arithmetic(Arithmetic::Min | Arithmetic::Max, left, right) => {
-            branches.push(Branch::Order(value(left).zip(value(right)).map(|(left, right)| left.cmp(&right))));
+            branches.push(RoundBranch::Order(value(left).zip(value(right)).map(|(left, right)| left.cmp(&right))));
         }
         Expr::Arithmetic(Arithmetic::Div | Arithmetic::Rem, dividend, divisor) => {
             let quotient = value(dividend).zip(value(divisor)).and_then(|(it, by)| it.checked_div_euclid(by));
-            branches.extend([value(divisor), quotient].map(Branch::Constant));
+            branches.extend([value(divisor), quotient].map(RoundBranch::Constant));
         }
         // A product is linear if one factor is constant.
         Expr::Arithmetic(Arithmetic::Mul, left, right) => {
-            branches.push(Branch::Constant(value(if matches!(**left, Expr::Literal(_)) { left } else { right })));
+            branches.push(RoundBranch::Constant(value(if matches!(**left, Expr::Literal(_)) { left } else { right })));
         }
         // No round edits a list, so its length is constant.
         Expr::Elements(elements) if elements.condition == Expr::All(Vec::new()) => {}
@@ -180,7 +180,7 @@ fn add_branches(expr: &Expr, scope: &Scope<'_>, branches: &mut Vec<Branch>) -> O
     result
 }
 
-impl<'r> Line<'r> {
+impl<'r> RowLine<'r> {
     /// Returns `None` unless the rows differ, and only in integers.
     fn through(first: &'r Row, second: &Row) -> Option<Self> {
         let mut stride = Vec::new();

@@ -34,14 +34,14 @@ use values::Values;
 
 /// The extent of a search.
 #[derive(Clone, Copy, PartialEq)]
-enum Effort {
+enum HangEffort {
     /// Before the harder attempts at a proof. It seeks no trap, because that costs more than they do.
     #[cfg(feature = "solver")]
     Brief,
     Full,
 }
 
-impl Effort {
+impl HangEffort {
     /// Returns the steps that the search may execute.
     fn steps(self) -> usize {
         if self == Self::Full { 120_000 } else { 15_000 }
@@ -68,7 +68,7 @@ struct HangSearch<'s, 'e, 'a> {
     /// True while fair commands get the largest listed input that enables them, and not the smallest.
     prefers_large_inputs: bool,
     work: usize,
-    effort: Effort,
+    effort: HangEffort,
     /// For the answers in the last round of a run, the number of times that the solver has found no trap.
     failed_traps: BTreeMap<BTreeSet<Cell>, usize>,
 }
@@ -76,13 +76,13 @@ struct HangSearch<'s, 'e, 'a> {
 impl<'a> RandomRuns<'_, 'a> {
     /// Records a hang as the counterexample of a rule, if it finds one. It begins with the ends of the `suspects`.
     pub(crate) fn seek_hang(&mut self, rule: RowLiveness<'a>, solver: Option<&mut dyn HangSolver>, suspects: &[Run]) {
-        self.search_for_hang(rule, solver, suspects, Effort::Full);
+        self.search_for_hang(rule, solver, suspects, HangEffort::Full);
     }
 
     /// Does so with little work. Returns true if it has found one.
     #[cfg(feature = "solver")]
     pub(crate) fn seek_hang_briefly(&mut self, rule: RowLiveness<'a>, solver: &mut dyn HangSolver) -> bool {
-        self.search_for_hang(rule, Some(solver), &[], Effort::Brief)
+        self.search_for_hang(rule, Some(solver), &[], HangEffort::Brief)
     }
 
     fn search_for_hang(
@@ -90,7 +90,7 @@ impl<'a> RandomRuns<'_, 'a> {
         rule: RowLiveness<'a>,
         solver: Option<&mut dyn HangSolver>,
         suspects: &[Run],
-        effort: Effort,
+        effort: HangEffort,
     ) -> bool {
         let Some(commands) = walk::usable_commands(self.setting, rule) else { return false };
         self.run_at_least_once();
@@ -124,7 +124,7 @@ impl HangSearch<'_, '_, '_> {
         if let Some(hang) = self.try_each_value(&stems) {
             return Some(hang);
         }
-        if self.effort == Effort::Full {
+        if self.effort == HangEffort::Full {
             stems.extend(self.stems_at_limits());
         }
         self.try_at_random(stems)

@@ -6,7 +6,7 @@
 use super::cone::Cone;
 use super::cycle::{Cycle, CycleFairness};
 use super::walk::RowWalk;
-use super::{Effort, HangSearch};
+use super::{HangEffort, HangSearch};
 use crate::evidence::{Hang, HangEnd};
 use crate::simulation::{Run, RunStep};
 use crate::state_graph::Cell;
@@ -83,7 +83,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
             }
         }
 
-        if !has_only_fair_commands || self.solver.is_none() || self.effort != Effort::Full {
+        if !has_only_fair_commands || self.solver.is_none() || self.effort != HangEffort::Full {
             return None;
         }
         if self.runs.setting.uses_time {

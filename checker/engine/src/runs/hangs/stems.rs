@@ -2,6 +2,7 @@
 //! then it varies and extends them at random.
 
 use super::HangSearch;
+use super::values::reads_key;
 use super::walk::RowWalk;
 use crate::evidence::Hang;
 use crate::runs::boundaries::{number_inputs, set_number};
@@ -86,6 +87,18 @@ impl<'a> HangSearch<'_, '_, 'a> {
     fn with_each_number(&self, steps: &[RunStep]) -> Vec<Vec<RunStep>> {
         let system = self.rule.system;
         let mut variants = Vec::new();
+        if let Some(RunStep::Command(id, input)) = steps.first()
+            && self.commands.iter().any(|id| reads_key(system.command(*id)))
+        {
+            // The later steps follow the row that the first creates.
+            let command = system.command(*id);
+            for number in self.values.numbers_for(system, command, command.key_input) {
+                let mut changed = input.clone();
+                set_number(system, command, &mut changed, command.key_input, number);
+                variants.push([&[RunStep::Command(*id, changed)], &steps[1..]].concat());
+            }
+        }
+
         let mut varied = BTreeSet::new();
         for (position, step) in steps.iter().enumerate().rev() {
             let RunStep::Command(id, input) = step else { continue };

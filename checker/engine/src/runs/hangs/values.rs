@@ -5,7 +5,7 @@ use selvedge_spec::internal::operands;
 use selvedge_spec::internal::places::{ValueSort, number, sort_of};
 use selvedge_spec::internal::values::nth;
 use selvedge_spec::interpret::{Input, Value};
-use selvedge_spec::ir::{Command, CommandId, Expr, Root, Step, System};
+use selvedge_spec::ir::{Command, CommandId, Expr, Root, Slot, Step, System};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most inputs of a command that are listed.
@@ -94,6 +94,17 @@ fn affects_row(command: &Command, index: usize) -> bool {
         let stored = outcome.sets.iter().flat_map(|set| operands(&set.value));
         stored.chain(outcome.guard.clone()).any(|expr| inputs_of(&expr).contains(&index))
     })
+}
+
+/// Returns true if the key of a row can influence what a command does to it.
+pub(super) fn reads_key(command: &Command) -> bool {
+    let mut reads = affects_row(command, command.key_input);
+    for outcome in &command.outcomes {
+        for expr in outcome.sets.iter().flat_map(|set| operands(&set.value)).chain(outcome.guard.clone()) {
+            expr.visit_paths(&mut |path| reads |= path.steps.first() == Some(&Step::Slot(Slot::Key)));
+        }
+    }
+    reads
 }
 
 /// Lists the inputs that an expression reads.
