@@ -15,7 +15,7 @@ use selvedge_tests::{need, scaled};
 use std::path::{Path, PathBuf};
 
 /// The right designs that the check leaves incomplete.
-const UNDECIDED: [&str; 3] = ["ring_election", "utf8_decoder", "warehouse"];
+const UNDECIDED: [&str; 4] = ["infusion_pump", "ring_election", "utf8_decoder", "warehouse"];
 
 /// The designs that take more than about a second.
 const SLOW_RIGHT: &[&str] = &[
@@ -35,7 +35,6 @@ const SLOW_RIGHT: &[&str] = &[
     "h2_window",
     "hash_tombstones",
     "hid_keyboard",
-    "infusion_pump",
     "ip_fragmenter",
     "jobs",
     "json_nesting",

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `terms`, `links` | the values of a row, the rows that it names, and the conditions under which they can be read |
 //! | `flow` | the values that have to do with each other |
-//! | `restated`, `templates`, `lists`, `equations` | guess conditions: from the declaration's own, from templates, and from worlds |
+//! | `restated`, `templates`, `limits`, `lists`, `equations` | guess conditions: from the declaration's own, from templates, and from worlds |
 //! | `clauses` | the premises and conclusions from which the engine builds invariants over one to three rows |
 //! | `candidates`, `merging` | the invariants over one row that a migration tests, joined into few |
 //! | `horn` | the invariants over one row that Spacer derives |
@@ -17,6 +17,7 @@ pub mod enabling;
 pub mod equations;
 pub mod flow;
 pub mod horn;
+mod limits;
 mod links;
 mod lists;
 pub mod merging;

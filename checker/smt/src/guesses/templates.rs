@@ -6,8 +6,8 @@ use super::links::links_of;
 use super::lists::sums_of_lists;
 use super::restated::{Restated, of_namesakes, restate};
 use super::terms::{
-    Aggregate, BoundRow, COMPARISONS, ORDERS, ROW, RowValue, column, compare, flags_of, int, is_aggregate, lookup,
-    millis, moved, not, terms_of,
+    Aggregate, BoundRow, COMPARISONS, ROW, RowValue, column, compare, flags_of, int, is_aggregate, lookup, millis,
+    moved, not, terms_of,
 };
 use selvedge_spec::internal::places::{ValueSort, number};
 use selvedge_spec::internal::{compute, has_list_operations, sort_by_key};
@@ -36,7 +36,7 @@ pub struct Vocabulary<'s> {
     /// The sum of each list of numbers.
     pub(crate) list_sums: Vec<RowValue>,
     /// The constants that limit some number, each with its type.
-    limits: Vec<(Type, i64)>,
+    pub(super) limits: Vec<(Type, i64)>,
 }
 
 /// Different conditions, in the order in which a proof should prefer them.
@@ -213,28 +213,6 @@ impl<'s> Vocabulary<'s> {
         }
     }
 
-    /// Guesses the order of two integers that only a conversion can compare: what is left of a dose fits into the syringe.
-    fn guess_across_widths(&self, guesses: &mut Guesses) {
-        let integers: Vec<_> = self.terms.iter().filter(|term| term.is_plain_integer(self.row.system)).collect();
-        for (index, one) in integers.iter().enumerate() {
-            for other in integers[index + 1..].iter().filter(|other| other.ty != one.ty) {
-                guesses.add(ORDERS.map(|order| compare(order, &self.as_int(&one.expr), &self.as_int(&other.expr))));
-            }
-        }
-    }
-
-    /// Lists the orders of a number and the limits of its type. A guard limits an input, and the value is then copied on.
-    pub(super) fn limits_of(&self, term: &RowValue) -> Vec<Expr> {
-        let (low, high) = term.range;
-        let mut orders = Vec::new();
-        for (_, limit) in self.limits.iter().filter(|(ty, _)| Some(ty) == term.ty.as_ref()) {
-            if low < i128::from(*limit) && i128::from(*limit) < high {
-                orders.extend(ORDERS.map(|order| compare(order, &term.expr, &int(*limit))));
-            }
-        }
-        orders
-    }
-
     /// Guesses the existence, the state and the values of a row that this one names.
     fn guess_link(&self, link: &Lookup, guesses: &mut Guesses) {
         let system = self.row.system;
@@ -335,20 +313,6 @@ impl<'s> Vocabulary<'s> {
             Expr::Convert(_, inner) => self.as_int(inner),
             _ if self.terms.iter().any(|term| term.expr == *number && term.ty == Some(Type::Int)) => number.clone(),
             _ => Expr::Convert(None, number.clone().into()),
-        }
-    }
-
-    /// Guesses that two numbers of one type together stay within it, or within one of its limits. One often grows as the
-    /// other falls.
-    pub(crate) fn guess_limited_totals(&self, guesses: &mut Guesses) {
-        for (index, one) in self.numbers().enumerate() {
-            for other in self.numbers().skip(index + 1).filter(|other| other.ty == one.ty) {
-                let total = compute(Arithmetic::Add, one.expr.clone(), other.expr.clone());
-                let declared = self.limits.iter().filter(|(ty, _)| Some(ty) == one.ty.as_ref());
-                let limits = declared.map(|(_, limit)| *limit).chain(i64::try_from(one.range.1).ok());
-                guesses
-                    .add(limits.filter(|limit| *limit > 1).map(|limit| compare(Comparison::Le, &total, &int(limit))));
-            }
         }
     }
 

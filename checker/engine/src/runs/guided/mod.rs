@@ -7,7 +7,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `features` | what a step shows: its outcome, the values of conditions, how close comparisons are, numbers of rows |
+//! | `features`, `conditions` | what a step shows: its outcome, the values of conditions, how close comparisons are, numbers of rows |
 //! | `pool` | the best path to each feature |
 //! | `trial` | executes the steps of a new path on the interpreter, and offers it to the pool |
 //! | `variations`, `stretch` | make a new path from kept ones, at random |
@@ -17,6 +17,7 @@
 //! The search only proposes paths. One counts after [`Evidence::follow`](crate::evidence::Evidence::follow) has executed it.
 
 mod acceleration;
+mod conditions;
 mod features;
 mod leaps;
 mod milestones;

@@ -1,0 +1,95 @@
+//! The features of one condition: the value of each part, and how far each comparison is from its other value.
+
+use super::features::{Feature, FeatureKind, Sighting, bucket, plain};
+use crate::support::fast_map::hash;
+use selvedge_spec::interpret::{Row, Scope, World};
+use selvedge_spec::ir::{Expr, Rows};
+
+/// Evaluates a condition as the interpreter does, and records each part that it gets to.
+pub(super) struct Walk<'w> {
+    pub(super) kind: FeatureKind,
+    /// Tells apart the evaluations of one condition that have different goals.
+    pub(super) context: u64,
+    pub(super) world: &'w World,
+    pub(super) sightings: &'w mut Vec<Sighting>,
+}
+
+impl<'w> Walk<'w> {
+    /// Returns `None` if the condition has no value.
+    pub(super) fn condition(&mut self, condition: &Expr, scope: &Scope<'w>) -> Option<bool> {
+        match condition {
+            Expr::Not(inner) => self.condition(inner, scope).map(|value| !value),
+            Expr::All(parts) => self.chain(parts, scope, true),
+            Expr::Any(parts) => self.chain(parts, scope, false),
+            Expr::Implies(premise, conclusion) => {
+                Some(!self.condition(premise, scope)? || self.condition(conclusion, scope)?)
+            }
+            Expr::Quantified { all, entity, body } => {
+                for row in self.world.rows(*entity) {
+                    if self.of_row(row, body, &scope.clone().with_bound_row(*entity, row))? != *all {
+                        return Some(!all);
+                    }
+                }
+                Some(*all)
+            }
+            Expr::Compare(comparison, left, right)
+                if let (Ok(one), Ok(other)) = (scope.exact(left), scope.exact(right)) =>
+            {
+                self.operand(left, scope);
+                self.operand(right, scope);
+                Some(self.record(condition, comparison.holds(one.cmp(&other)), one.abs_diff(other).saturating_add(1)))
+            }
+            _ => {
+                self.operand(condition, scope);
+                Some(self.record(condition, scope.holds(condition).ok()?, 0))
+            }
+        }
+    }
+
+    /// Evaluates the body of a quantifier. A rule comes close in each state on its own: a buffer that is full just before a step
+    /// which appends is nearer to a fault than one that is only full.
+    fn of_row(&mut self, row: &Row, body: &Expr, scope: &Scope<'w>) -> Option<bool> {
+        let outer = self.context;
+        if self.kind == FeatureKind::Rule {
+            self.context = hash(row.state);
+        }
+        let value = self.condition(body, scope);
+        self.context = outer;
+        value
+    }
+
+    /// Evaluates `&&` if `neutral` is true, and else `||`.
+    fn chain(&mut self, parts: &[Expr], scope: &Scope<'w>, neutral: bool) -> Option<bool> {
+        for part in parts {
+            if self.condition(part, scope)? != neutral {
+                return Some(!neutral);
+            }
+        }
+        Some(neutral)
+    }
+
+    /// Records the number of rows of each aggregate. A sum often goes wrong only with its second term.
+    fn operand(&mut self, operand: &Expr, scope: &Scope<'w>) {
+        match operand {
+            Expr::Count(Rows { entity, condition })
+            | Expr::Sum(_, Rows { entity, condition })
+            | Expr::Unique(_, Rows { entity, condition }) => {
+                let scopes = self.world.rows(*entity).map(|row| scope.clone().with_bound_row(*entity, row));
+                let count = scopes.filter(|scope| self.condition(condition, scope) == Some(true)).count();
+                self.sightings.push(plain(self.kind, (std::ptr::from_ref(operand), self.context, bucket(count))));
+            }
+            Expr::Arithmetic(_, left, right) => {
+                self.operand(left, scope);
+                self.operand(right, scope);
+            }
+            Expr::Convert(_, inner) => self.operand(inner, scope),
+            _ => {}
+        }
+    }
+
+    fn record(&mut self, condition: &Expr, value: bool, distance: u128) -> bool {
+        let subject = hash((std::ptr::from_ref(condition), self.context));
+        self.sightings.push(Sighting { feature: Feature { kind: self.kind, subject, value }, distance });
+        value
+    }
+}

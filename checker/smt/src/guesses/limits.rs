@@ -1,0 +1,44 @@
+//! Guesses the limits of the numbers in a row: other integers, and the constants with which their type is compared.
+
+use super::templates::{Guesses, Vocabulary};
+use super::terms::{ORDERS, RowValue, compare, int};
+use selvedge_spec::internal::compute;
+use selvedge_spec::ir::{Arithmetic, Comparison, Expr};
+
+impl Vocabulary<'_> {
+    /// Guesses the order of two integers that only a conversion can compare: what is left of a dose fits into the syringe.
+    pub(super) fn guess_across_widths(&self, guesses: &mut Guesses) {
+        let integers: Vec<_> = self.terms.iter().filter(|term| term.is_plain_integer(self.row.system)).collect();
+        for (index, one) in integers.iter().enumerate() {
+            for other in integers[index + 1..].iter().filter(|other| other.ty != one.ty) {
+                guesses.add(ORDERS.map(|order| compare(order, &self.as_int(&one.expr), &self.as_int(&other.expr))));
+            }
+        }
+    }
+
+    /// Lists the orders of a number and the limits of its type. A guard limits an input, and the value is then copied on.
+    pub(super) fn limits_of(&self, term: &RowValue) -> Vec<Expr> {
+        let (low, high) = term.range;
+        let mut orders = Vec::new();
+        for (_, limit) in self.limits.iter().filter(|(ty, _)| Some(ty) == term.ty.as_ref()) {
+            if low < i128::from(*limit) && i128::from(*limit) < high {
+                orders.extend(ORDERS.map(|order| compare(order, &term.expr, &int(*limit))));
+            }
+        }
+        orders
+    }
+
+    /// Guesses that two numbers of one type together stay within it, or within one of its limits. One often grows as the
+    /// other falls.
+    pub(crate) fn guess_limited_totals(&self, guesses: &mut Guesses) {
+        for (index, one) in self.numbers().enumerate() {
+            for other in self.numbers().skip(index + 1).filter(|other| other.ty == one.ty) {
+                let total = compute(Arithmetic::Add, one.expr.clone(), other.expr.clone());
+                let declared = self.limits.iter().filter(|(ty, _)| Some(ty) == one.ty.as_ref());
+                let limits = declared.map(|(_, limit)| *limit).chain(i64::try_from(one.range.1).ok());
+                guesses
+                    .add(limits.filter(|limit| *limit > 1).map(|limit| compare(Comparison::Le, &total, &int(limit))));
+            }
+        }
+    }
+}
