@@ -29,7 +29,7 @@ pub(super) struct QuestionBudget {
 
 impl QuestionBudget {
     /// The budget of an attempt at a proof. The question that ends a loop is often far harder than those before it.
-    pub(super) const FOR_PROOF: Self = Self { questions: 1_500, hard_questions: 6 };
+    pub(super) const FOR_PROOF: Self = Self { questions: 1_500, hard_questions: 24 };
 }
 
 /// The reason why an attempt ends without a result.
