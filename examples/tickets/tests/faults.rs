@@ -329,11 +329,14 @@ impl World {
 
     /// A copy of the rows alone leaves it so. That is no fault of the client.
     fn sequence_behind(&mut self) {
-        let next = self
-            .program
-            .sql("INSERT INTO selvedge_outbox (system, entity, key, event) VALUES ('other', '', '', '') RETURNING seq")
-            [0];
-        self.program.sql(&format!("SELECT setval(pg_get_serial_sequence('selvedge_outbox', 'seq'), {next}, false)"));
+        // Without the lock, a timer could take further numbers before the sequence is set back, and each would fail a command.
+        self.program.sql(
+            "DO $$ DECLARE taken bigint; BEGIN
+                LOCK TABLE selvedge_outbox IN EXCLUSIVE MODE;
+                INSERT INTO selvedge_outbox (system, entity, key, event) VALUES ('other', '', '', '') RETURNING seq INTO taken;
+                PERFORM setval(pg_get_serial_sequence('selvedge_outbox', 'seq'), taken, false);
+             END $$",
+        );
 
         // A timer can take the number first.
         let name = self.new_name();
