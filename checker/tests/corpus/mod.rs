@@ -4,7 +4,7 @@
 
 use crate::commands::support::run_in;
 use crate::plan::laws::{assert_laws_of_options, assert_nothing_lost, with_kept_proofs};
-use crate::plan::planned;
+use crate::plan::{planned, without_solver};
 use crate::unbounded::support::{declared, shown};
 use selvedge_engine::check::{CheckPlan, Options};
 use selvedge_engine::declaration::Declaration;
@@ -15,12 +15,15 @@ use selvedge_tests::{need, scaled};
 use std::path::{Path, PathBuf};
 
 /// The right designs that the check leaves incomplete.
-const UNDECIDED: [&str; 4] = ["infusion_pump", "ring_election", "utf8_decoder", "warehouse"];
+const UNDECIDED: [&str; 3] = ["hls_playlist", "ring_election", "warehouse"];
 
 /// The designs that take more than about a second.
 const SLOW_RIGHT: &[&str] = &[
     "abort",
+    "aircraft_maintenance",
+    "arm_literal_pool",
     "auction",
+    "bolus_pump",
     "bowling_scorer",
     "chiller_compressor",
     "ci_runners",
@@ -31,47 +34,74 @@ const SLOW_RIGHT: &[&str] = &[
     "filter",
     "gaps",
     "gas_burner",
+    "grid_permits",
     "h2_credit",
     "h2_window",
     "hash_tombstones",
     "hid_keyboard",
+    "induction_hob",
+    "infusion_pump",
     "ip_fragmenter",
+    "jit_tiering",
     "jobs",
     "json_nesting",
+    "lab_analyser",
     "lock_async",
     "log_batcher",
     "modbus_rtu_slave",
+    "mower_return",
     "nand_block",
+    "nand_read_disturb",
+    "nine_darts",
     "owing",
     "parcel_locker",
     "payouts",
+    "peer_review",
+    "pharmacy",
     "print_spooler",
     "quota",
     "raft_catch_up",
+    "raid_resync",
+    "recruiting",
     "relink",
     "rentals",
     "scrollbar_layout",
     "sctp_heartbeat_path",
     "session_rekey",
     "systick_delay",
+    "tachograph_breaks",
+    "task_executor",
     "ticket_lock",
     "undo_history",
+    "utf8_decoder",
     "vending_change",
+    "virtqueue",
     "vm_quota",
     "waitlist",
+    "write_back",
 ];
 const SLOW_FAULTY: &[&str] = &[
+    "aircraft_maintenance",
     "chiller_compressor",
     "dns_name_pointer",
     "h2_credit",
     "hash_tombstones",
+    "induction_hob",
+    "jit_tiering",
+    "mower_return",
     "nand_block",
+    "nand_read_disturb",
+    "peer_review",
+    "pharmacy",
     "raft_catch_up",
+    "raid_resync",
+    "recruiting",
     "rentals",
     "rentals_bounded",
     "ring_election",
     "toy_consensus",
     "uart_ring",
+    "write_back",
 ];
 
 fn corpus() -> PathBuf {
@@ -102,6 +132,19 @@ fn right_designs_pass() {
 fn faulty_designs_fail() {
     need!(Z3);
     assert_exit("faulty", SLOW_FAULTY, 1);
+}
+
+#[test]
+#[ignore = "slow: takes several seconds"]
+fn the_longer_search_finds_faults_that_need_several_things_at_once() {
+    let others = ["arrangements", "derived bound", "ranks and hangs", "search within a bound"].map(String::from);
+    let plan = without_methods(CheckPlan::new(), &others).expect("the methods exist");
+    for (name, rule) in [("write_back", "dirty_is_cached"), ("recruiting", "within_headcount")] {
+        let text = std::fs::read_to_string(corpus().join(format!("faulty/{name}.life"))).expect("it is there");
+        let report = plan.only_rules(&[rule.to_owned()]).check_interpreted(&declared(&text), &without_solver());
+        let report = report.expect("it can be checked");
+        assert_eq!(report.verdict, Verdict::Violated, "{}", shown(&report));
+    }
 }
 
 /// Lists the names of the right designs, the quick ones first.
@@ -157,10 +200,29 @@ fn nothing_that_is_added_to_a_design_loses_a_result() {
 #[test]
 fn the_invariants_from_spacer_can_be_kept() {
     need!(Z3);
+    assert_invariants_can_be_kept(&["darts_leg", "blackjack_dealer"]);
+}
+
+#[test]
+#[ignore = "slow: takes several seconds"]
+fn the_invariants_about_counters_can_be_kept() {
+    need!(Z3);
+    assert_invariants_can_be_kept(&[
+        "arm_literal_pool",
+        "nine_darts",
+        "tachograph_breaks",
+        "utf8_decoder",
+        "virtqueue",
+    ]);
+}
+
+/// Asserts that some right designs pass with their proof file alone.
+fn assert_invariants_can_be_kept(designs: &[&str]) {
     let options = Options { threads: Some(1), ..Options::default() };
     let without_inference = ["inference".to_owned()];
     let plan = without_methods(CheckPlan::new(), &without_inference).expect("the method exists");
-    for text in [include_str!("right/darts_leg.life"), include_str!("right/blackjack_dealer.life")] {
+    for name in designs {
+        let text = &std::fs::read_to_string(corpus().join(format!("right/{name}.life"))).expect("it is there");
         let (_, proof_file) = with_kept_proofs(text, &options);
         let report = plan.check_interpreted(&with_proof_text(declared(text), &proof_file), &options);
         let report = report.expect("it can be checked");

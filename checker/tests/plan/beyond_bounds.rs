@@ -247,3 +247,21 @@ fn a_selected_rule_passes_only_if_each_of_its_bounds_has_decided_it() {
         assert_ne!(check(&options).unwrap().verdict, Holds);
     }
 }
+
+#[test]
+fn no_path_mixes_tenants_of_any_type() {
+    for tenant in ["String", "Int", "Int in 1..=9"] {
+        let text = format!(
+            "context board {{
+                newtype Tenant({tenant});
+                supplied tenant: Tenant isolates;
+                record Id {{ tenant: Tenant, name: String }}
+                entity Job {{ key id: Id; owner: Tenant; at: Timestamp; states initial final Open; }}
+                command Post(id: Id, tenant: Tenant) on Job[id] {{
+                    made when absent => create, set {{ owner = input.tenant, at = now }}; again otherwise => keep; }}
+                always own: all j in Job: j.owner == j.id.tenant;
+            }}"
+        );
+        assert_rule(&text, "own", Incomplete);
+    }
+}

@@ -93,6 +93,33 @@ fn a_number_is_raised_in_one_state_for_a_guard_of_another() {
 }
 
 #[test]
+fn a_far_outcome_is_sought_however_its_states_are_written() {
+    for source in ["any", "Live", "{Idle, Busy}", "Busy"] {
+        let text = format!(
+            "machine Ring {{ used: u16 = 0; is_lossy: Bool = false; states initial Idle, final Busy; group Live: {{Idle, Busy}};
+                arrive: any when self.used < 512 => set {{ used = self.used + 1 }};
+                start: Idle -> Busy;
+                overrun: {source} when self.used == 512 => set {{ is_lossy = true }}; }}"
+        );
+        assert_missing(&text, &[]);
+    }
+}
+
+#[test]
+fn a_walk_stops_at_its_own_limits_and_at_those_of_other_commands() {
+    let mower = searched(include_str!("../corpus/faulty/mower_return.life"));
+    assert!(rule(&mower, "no_deep_discharge").path.is_some(), "{}", shown(&mower));
+    assert_missing(include_str!("../corpus/right/jit_tiering.life"), &[]);
+}
+
+#[test]
+fn a_long_counterexample_has_no_needless_timeout() {
+    let report = searched(include_str!("../corpus/faulty/induction_hob.life"));
+    let steps = rule(&report, "fuse_holds").path.as_ref().map_or(0, Vec::len);
+    assert!((600..1_200).contains(&steps), "{}", shown(&report));
+}
+
+#[test]
 fn a_whole_timeout_is_repeated() {
     assert_refuted(
         "machine Burner { ticks: u16 = 0; failures: u8 = 0; states initial final Trying;

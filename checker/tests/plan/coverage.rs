@@ -41,6 +41,21 @@ fn a_written_transition_that_never_fires_fails() {
 }
 
 #[test]
+fn a_rejection_of_the_rest_need_not_occur_in_each_state() {
+    // A drafted permit has as many people out as in.
+    let text = "context works {
+        error Refused {}
+        entity Permit { key id: Int; came: u8; left: u8; states initial Drafted, final Closed; move close: Drafted -> Closed; }
+        command Draft(id: Int, people: u8) on Permit[id] {
+            drafted when absent => create, set { came = input.people, left = input.people }; known otherwise => keep; }
+        command Close(id: Int) on Permit[id] { closed when in Drafted && self.came == self.left => move close; ITEMS }
+    }";
+    let rest = "refused otherwise => reject Refused;";
+    assert_verdict(&with_items(text, &[rest]), Verdict::Holds);
+    assert_verdict(&with_items(text, &["busy when in {Drafted, Closed} => reject Refused;", rest]), Verdict::Vacuous);
+}
+
+#[test]
 fn a_transition_has_to_fire_only_in_the_states_that_it_lists() {
     // In `Shut`, both levels are equal.
     let text = "machine Valve {

@@ -57,6 +57,15 @@ const UPDATES: &[&str] = &[
 const INPUT_UPDATES: &[&str] =
     &["a = input.n", "b = input.n", "a = min(self.a + input.n, 3)", "a = max(self.a - input.n, 0)"];
 
+const QUEUE_CONDITIONS: &[&str] = &[
+    "(first q in self.queue: q == input.n)",
+    "(first q in self.queue: input.n == q)",
+    "!(first q in self.queue: q == input.n)",
+    "input.n in self.queue",
+    "!(input.n in self.queue)",
+    "len(self.queue) == 0",
+];
+
 /// Each of these stands in a good part of the declarations that are proved, and of those that are refuted.
 const FEATURES: &[&str] = &[
     "under fair",
@@ -72,13 +81,16 @@ const FEATURES: &[&str] = &[
     "also",
     "input.n >",
     "append",
+    "first q",
 ];
 
 /// Writes one declaration.
+#[expect(clippy::struct_excessive_bools, reason = "they are independent choices")]
 struct Writer {
     random: Rng,
     has_time: bool,
     has_log: bool,
+    has_queue: bool,
     has_second_row: bool,
 }
 
@@ -106,6 +118,9 @@ impl Writer {
         if has_input && self.has_time && self.one_in(4) {
             parts.push(self.pick(&["now >= self.at", "now >= self.at", "now < self.at"]));
         }
+        if has_input && self.has_queue && !self.one_in(3) {
+            parts.push(self.pick(QUEUE_CONDITIONS));
+        }
         parts.join(" && ")
     }
 
@@ -120,6 +135,9 @@ impl Writer {
         }
         if self.has_log && self.random.bool() {
             updates.insert(Some('l'), "LOG_ENTRY".to_owned());
+        }
+        if has_input && self.has_queue && self.random.bool() {
+            updates.insert(Some('q'), "queue = remove(self.queue, input.n)".to_owned());
         }
         format!("set {{ {} }}", updates.into_values().collect::<Vec<_>>().join(", "))
     }
@@ -208,15 +226,17 @@ impl Writer {
     fn declarations(&mut self) -> [String; 2] {
         let (field, start) = if self.has_time { ("at: Timestamp;", ", at = now + 1s") } else { ("", "") };
         let (log_field, first_log) = if self.has_log { ("LOG_FIELD", ", FIRST_LOG") } else { ("", "") };
+        let (queue, first_queue) =
+            if self.has_queue { ("queue: List<Small>;", ", queue = [input.n, 1]") } else { ("", "") };
         let first = self.pick(&["a = input.n, b = 0", "a = 0, b = input.n", "a = 2, b = 1"]);
         let mut text = format!(
             "context drawn {{
             newtype Small(Int in 0..=3);
             error Refused {{}}
-            entity Job {{ key id: Int; a: Small; b: Small; flag: Bool; mark: Small?; {field} {log_field} states initial A, B, Done;
+            entity Job {{ key id: Int; a: Small; b: Small; flag: Bool; mark: Small?; {field} {log_field} {queue} states initial A, B, Done;
                 move to_a: any -> A; move to_b: any -> B; move to_done: any -> Done; }}
             command Make(id: Int, n: Small) on Job[id] {{
-                made when absent => create, set {{ {first}, flag = false{start}{first_log} }}; known otherwise => keep; }}
+                made when absent => create, set {{ {first}, flag = false{start}{first_log}{first_queue} }}; known otherwise => keep; }}
             command Again(id: Int) on Job[id] {{
                 first when in Done && self.flag => move to_a; second when in Done && self.a > 1 => move to_b;
                 ended when in {{A, B}} && self.b > 2 => move to_done; idle otherwise => keep; }}\n"
@@ -252,8 +272,14 @@ impl Writer {
 fn valid_declarations() -> impl Iterator<Item = [String; 2]> {
     let drawn = (first_seed()..).map(|seed| {
         let mut random = Rng::with_seed(seed);
-        Writer { has_time: random.u8(..4) == 0, has_log: random.u8(..5) == 0, has_second_row: false, random }
-            .declarations()
+        Writer {
+            has_time: random.u8(..4) == 0,
+            has_log: random.u8(..5) == 0,
+            has_queue: seed % 6 == 5,
+            has_second_row: false,
+            random,
+        }
+        .declarations()
     });
     drawn.filter(|[_, bounded]| Declaration::parse("drawn.life", bounded, false).is_ok())
 }

@@ -17,8 +17,8 @@ use selvedge_report::slicing::Slicing;
 use selvedge_spec::internal::CLOCK_END;
 use selvedge_spec::internal::inserted;
 use selvedge_spec::internal::searched_condition;
-use selvedge_spec::interpret::{Input, World};
-use selvedge_spec::ir::{CommandId, System};
+use selvedge_spec::interpret::{Input, Scope, World};
+use selvedge_spec::ir::{CommandId, Rule, RuleBody, RuleKind, System};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -252,13 +252,29 @@ impl Evidence<'_> {
     /// Records a run that decides a rule, without the steps that it does not need.
     fn replay_shortened(&mut self, rule: RuleId, run: Run) {
         let system = self.setting.system;
-        let run = run.shortened(|shorter| {
+        let direct = self.without_detours(rule, run.clone());
+        let mut is_enough = |shorter: &Run| {
             self.stop_at_once().is_none()
                 && self.execute_run(shorter).is_some_and(|executed| executed.decides(system, rule))
-        });
+        };
+        let run = if direct.steps.len() < run.steps.len() && is_enough(&direct) { direct } else { run };
+        let run = run.shortened(is_enough);
         if let Some(executed) = self.execute_run(&run) {
             self.record(rule, &executed);
         }
+    }
+
+    /// Guesses the part of a long run that a rule about worlds needs. The interpreter alone can try many more parts than
+    /// the system under check.
+    fn without_detours(&self, rule: RuleId, run: Run) -> Run {
+        let Some(Rule { body: RuleBody::World(condition), kind, .. }) = self.setting.declared_rule(rule) else {
+            return run;
+        };
+        run.without_detours(|shorter| {
+            let end = self.setting.end_of(shorter);
+            let value = Scope::world(self.setting.system, &end.world).at(end.now).holds(condition);
+            value.ok() == Some(*kind != RuleKind::Always)
+        })
     }
 
     pub(crate) fn has_path(&self, rule: RuleId) -> bool {

@@ -1,13 +1,13 @@
 //! The goals of runs and of the solver: the coverage, examples and counterexamples that the searches have not found.
 
 use super::Evidence;
-use crate::report::internal::Demands;
 use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{Builtin, Kind, RuleId};
 use crate::state_graph::Cell;
 use selvedge_spec::internal::searched_condition;
 use selvedge_spec::ir::RuleKind;
 use selvedge_spec::ir::{CommandId, Effect, EntityId, MoveId, OutcomeId};
+use std::collections::BTreeSet;
 
 /// Something that a path can reach.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -64,17 +64,21 @@ impl<'a> Evidence<'a> {
         for (index, command) in system.commands.iter().enumerate() {
             let id = CommandId(index);
             let entity = system.entity(command.entity);
-            if Demands::has_cells(command) {
-                for place in entity.state_ids().map(Some).chain([None]) {
-                    let cells = command.answers.at(place).iter().map(|outcome| (id, place, *outcome));
-                    let missed = cells.filter(|cell| !self.found.cells.contains(cell) && demands.has_cell(*cell));
-                    goals.extend(missed.map(PathGoal::Cell));
+            let mut with_cells = BTreeSet::new();
+            for place in entity.state_ids().map(Some).chain([None]) {
+                for outcome in command.answers.at(place) {
+                    let cell = (id, place, *outcome);
+                    if !self.found.cells.contains(&cell) && demands.has_cell(cell) {
+                        goals.push(PathGoal::Cell(cell));
+                        with_cells.insert(*outcome);
+                    }
                 }
-            } else {
-                let missed =
-                    command.outcome_ids().filter(|it| !self.is_reached((id, *it)) && demands.has_outcome(id, *it));
-                goals.extend(missed.map(|outcome| PathGoal::Outcome(id, outcome)));
             }
+
+            // Some outcomes have to answer in no particular state, such as a transition from `any`.
+            let others = command.outcome_ids().filter(|outcome| !with_cells.contains(outcome));
+            let missed = others.filter(|it| !self.is_reached((id, *it)) && demands.has_outcome(id, *it));
+            goals.extend(missed.map(|outcome| PathGoal::Outcome(id, outcome)));
 
             for also in command.outcomes.iter().flat_map(|outcome| &outcome.also) {
                 if let Effect::Move(taken) = also.effect

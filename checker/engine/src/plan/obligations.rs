@@ -13,6 +13,7 @@ use super::sources::{MethodReports, find, proves};
 use crate::report::{Extent, Report, RuleReport, VerdictScope};
 use crate::rules::{Kind, rules_of};
 use crate::verdict::Verdict;
+use std::borrow::Cow;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Source {
@@ -25,13 +26,18 @@ pub(super) enum Source {
 
 /// The result of one method for one rule.
 #[derive(Clone)]
-pub(super) struct MethodResult {
-    pub(super) result: RuleReport,
+pub(super) struct MethodResult<'r> {
+    /// It is borrowed, because its path can have many thousands of steps.
+    pub(super) result: Cow<'r, RuleReport>,
     pub(super) scope: VerdictScope,
     pub(super) source: Source,
 }
 
-impl MethodResult {
+impl MethodResult<'_> {
+    pub(super) fn into_owned(self) -> MethodResult<'static> {
+        MethodResult { result: Cow::Owned(self.result.into_owned()), scope: self.scope, source: self.source }
+    }
+
     fn is(&self, verdict: Verdict) -> bool {
         self.result.verdict == verdict
     }
@@ -50,7 +56,7 @@ struct Obligation<'r> {
     /// The bound after `within`; `None` if the rule claims every world.
     bound: Option<&'r str>,
     /// The entry of the main report comes first.
-    entries: Vec<MethodResult>,
+    entries: Vec<MethodResult<'r>>,
 }
 
 /// The rows of one rule.
@@ -87,23 +93,23 @@ pub(super) fn table<'r>(main: &'r Report, reports: &'r MethodReports, asked: &[S
     table
 }
 
-fn entry(report: &Report, rule: &str, source: Source) -> Option<MethodResult> {
-    let result = find(report, rule)?.clone();
+fn entry<'r>(report: &'r Report, rule: &str, source: Source) -> Option<MethodResult<'r>> {
+    let result = Cow::Borrowed(find(report, rule)?);
     let within = || VerdictScope { extent: Extent::Bound, bound: Some(report.bound.clone()), reason: String::new() };
     Some(MethodResult { result, scope: report.scope(rule).cloned().unwrap_or_else(within), source })
 }
 
-fn row_within<'r>(bound: &'r str, entries: &[MethodResult]) -> Obligation<'r> {
-    let belongs = |entry: &&MethodResult| match &entry.scope.bound {
+fn row_within<'r>(bound: &'r str, entries: &[MethodResult<'r>]) -> Obligation<'r> {
+    let belongs = |entry: &&MethodResult<'_>| match &entry.scope.bound {
         Some(name) => name == bound && entry.source != Source::Beyond,
         None => entry.source == Source::Main,
     };
     Obligation { bound: Some(bound), entries: entries.iter().filter(belongs).cloned().collect() }
 }
 
-impl Obligation<'_> {
+impl<'r> Obligation<'r> {
     /// Returns the entry that decides the row; `None` if no method has one that counts.
-    fn decisive(&self) -> Option<&MethodResult> {
+    fn decisive(&self) -> Option<&MethodResult<'r>> {
         let mut entries = self.entries.iter();
         let with_path = entries.clone().find(|it| it.is_counterexample());
         let with_path = with_path.or_else(|| entries.clone().find(|it| it.is_example()));
@@ -111,17 +117,17 @@ impl Obligation<'_> {
     }
 }
 
-impl RuleObligations<'_> {
+impl<'r> RuleObligations<'r> {
     pub(super) fn names_bounds(&self) -> bool {
         self.rows.iter().any(|row| row.bound.is_some())
     }
 
     /// Returns the result of the rule: that of its worst row, with the scope of its proof.
-    pub(super) fn answer(&self) -> Option<MethodResult> {
+    pub(super) fn answer(&self) -> Option<MethodResult<'r>> {
         let decided: Vec<_> = self.rows.iter().filter_map(Obligation::decisive).collect();
         // Earlier releases pass a check whose further bound is not finished, so only the headline tells of it.
         let counts =
-            |entry: &&MethodResult| entry.source == Source::Main || self.is_asked || !entry.is(Verdict::Incomplete);
+            |entry: &&MethodResult<'_>| entry.source == Source::Main || self.is_asked || !entry.is(Verdict::Incomplete);
         let entry =
             decided.into_iter().filter(counts).min_by_key(|entry| (rank(entry), entry.source != Source::Main))?;
 
@@ -133,7 +139,7 @@ impl RuleObligations<'_> {
     }
 
     /// Gives an entry the scope of its proof, or else the reason why there is none.
-    fn add_proof(&self, MethodResult { result, scope, .. }: &mut MethodResult) {
+    fn add_proof(&self, MethodResult { result, scope, .. }: &mut MethodResult<'_>) {
         let Some(proof) = self.proof else { return };
         let Some(attempt) = proof.scope(&result.name) else { return };
         if result.verdict == Verdict::Violated || result.kind.is_search() {
@@ -141,6 +147,7 @@ impl RuleObligations<'_> {
         }
 
         if proves(proof, result) {
+            let result = result.to_mut();
             let holds = find(proof, &result.name).is_some_and(|rule| rule.verdict == Verdict::Holds);
             if result.verdict == Verdict::Vacuous {
                 "no step breaks the rule, but no bound reaches its premise".clone_into(&mut result.detail);
@@ -156,7 +163,7 @@ impl RuleObligations<'_> {
 }
 
 /// Orders the rows of a rule, the worst first. A premise has to hold in only one of its bounds.
-fn rank(entry: &MethodResult) -> u8 {
+fn rank(entry: &MethodResult<'_>) -> u8 {
     match entry.result.verdict {
         Verdict::Violated if entry.is_counterexample() => 0,
         Verdict::Violated => 1,

@@ -208,9 +208,13 @@ impl PlanRun<'_> {
             }
 
             let mut methods = Methods::new(evidence);
+            let mut has_begun = false;
             for method in ProofMethod::in_order(self.is_whole) {
                 if self.plan.omitted_methods.iter().any(|name| name == method.name()) || !methods.needs(method) {
                     continue;
+                }
+                if self.plan.observer.is_some() && std::mem::replace(&mut has_begun, true) {
+                    self.reports.set_proof(index, methods.evidence.report());
                 }
                 self.announce(method.name());
                 match method {
@@ -221,9 +225,6 @@ impl PlanRun<'_> {
                     }
                     ProofMethod::RemainingInBound => self.search_remaining(methods.evidence)?,
                     _ => methods.apply(method),
-                }
-                if self.plan.observer.is_some() {
-                    self.reports.set_proof(index, methods.evidence.report());
                 }
             }
             self.reports.is_empty_bound_small = methods.is_one_row_visited;

@@ -61,20 +61,25 @@ impl PlanRun<'_> {
     }
 
     fn write_answers(&self, report: &mut Report) {
-        let main = report.clone();
+        let mut answers = Vec::new();
+        for rule in table(report, &self.reports, self.plan.rules) {
+            if let Some(answer) = rule.answer()
+                && (answer.source != Source::Main || report.unbounded.is_none() && states_scope(&answer))
+            {
+                answers.push((answer.into_owned(), rule.names_bounds()));
+            }
+        }
+
         if report.unbounded.is_none() {
             let beyond = self.reports.proofs.first().and_then(|proof| proof.unbounded.clone()).unwrap_or_default();
             report.unbounded = Some(UnboundedReport { scopes: Vec::new(), ..beyond });
         }
 
-        for rule in table(&main, &self.reports, self.plan.rules) {
-            let Some(answer) = rule.answer() else { continue };
-            if answer.source != Source::Main && answer.is_counterexample() && !rule.names_bounds() {
+        for (answer, names_bounds) in answers {
+            if answer.source != Source::Main && answer.is_counterexample() && !names_bounds {
                 self.advise_on_bound(report, &answer.result);
             }
-            if answer.source != Source::Main || main.unbounded.is_none() && states_scope(&answer) {
-                set_rule(report, answer.result, answer.scope);
-            }
+            set_rule(report, answer.result.into_owned(), answer.scope);
         }
     }
 
@@ -120,7 +125,7 @@ impl PlanRun<'_> {
 }
 
 /// Returns true if the line of a rule says how far it holds. That of any other rule of the main bound counts its worlds.
-fn states_scope(MethodResult { result, scope, .. }: &MethodResult) -> bool {
+fn states_scope(MethodResult { result, scope, .. }: &MethodResult<'_>) -> bool {
     let is_declared_claim = result.kind != Kind::Builtin && !result.kind.is_search();
     scope.extent == Extent::Unbounded || result.verdict == Verdict::Holds && is_declared_claim
 }

@@ -18,11 +18,15 @@ const COMMANDS: usize = 24;
 /// The most cells that get a short run.
 const MAX_CELLS: usize = 128;
 
+/// The most steps of such a run. A few longer ones would use up the work of a search that begins with them.
+const MAX_STEPS: usize = 5_000;
+
 impl RandomRuns<'_, '_> {
     /// Returns short runs to the cells that were reached last, also with small numbers if these lead there too.
     pub(super) fn short_runs(&self) -> Vec<Run> {
         let mut short = Vec::new();
-        for run in self.corpus.beginnings.iter().rev().take(MAX_CELLS).take_while(|_| self.evidence.stop().is_none()) {
+        let affordable = self.corpus.beginnings.iter().rev().filter(|run| run.steps.len() <= MAX_STEPS);
+        for run in affordable.take(MAX_CELLS).take_while(|_| self.evidence.stop().is_none()) {
             let mut run = run.clone();
             let Some(last) = run.steps.pop() else { continue };
             let mut run = self.needed_for(run, &last);

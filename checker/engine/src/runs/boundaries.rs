@@ -48,9 +48,12 @@ pub(super) fn number_inputs<'i>(command: &Command, input: &'i Input) -> impl Ite
     others.filter_map(|(index, value)| if let Some(Value::Int(number)) = value { Some((index, *number)) } else { None })
 }
 
-/// Stores a number in an input, or else the nearest that its type has.
+/// Stores a number in an input, or else the nearest that its type has. A tenant stays, since the server gives all inputs of
+/// a command the same.
 pub(super) fn set_number(system: &System, command: &Command, input: &mut Input, index: usize, number: i128) {
-    if let (ValueSort::Int, (low, high)) = sort_of(system, &command.inputs[index].ty) {
+    if let (ValueSort::Int, (low, high)) = sort_of(system, &command.inputs[index].ty)
+        && !system.contains_tenant(&command.inputs[index].ty)
+    {
         input.0[index] = Some(ValueSort::Int.value(number.clamp(low, high)));
     }
 }

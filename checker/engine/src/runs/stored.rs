@@ -2,7 +2,7 @@
 
 use crate::simulation::{RunStep, Simulation};
 use selvedge_spec::interpret::{Input, Value, World};
-use selvedge_spec::ir::Command;
+use selvedge_spec::ir::{Command, System, Type};
 
 fn field_values(world: &World) -> impl Iterator<Item = &Value> {
     world.all_rows().flat_map(|(_, row)| row.fields.iter().flatten())
@@ -14,6 +14,11 @@ pub(super) fn stored_numbers(world: &World) -> Vec<&Value> {
 
 pub(super) fn stored_instants(world: &World) -> Vec<&Value> {
     field_values(world).filter(|value| matches!(value, Value::Timestamp(_))).collect()
+}
+
+/// Returns the number of elements in all lists.
+pub(super) fn stored_elements(world: &World) -> usize {
+    field_values(world).map(|value| if let Value::List(elements) = value { elements.len() } else { 0 }).sum()
 }
 
 /// Returns a wait until the last stored instant, if that lies in the future.
@@ -40,4 +45,29 @@ pub(super) fn own_numbers<'w>(
     let row = input.0[command.key_input].as_ref().and_then(|key| world.row(command.entity, key));
     let fields = row.into_iter().flat_map(|row| row.fields.iter().enumerate());
     fields.filter_map(|(index, value)| if let Some(Value::Int(number)) = value { Some((index, *number)) } else { None })
+}
+
+/// Lists the lists in that row that have elements which a client could send as the input with an index.
+pub(super) fn own_lists<'w>(
+    system: &System,
+    command: &Command,
+    input: &Input,
+    index: usize,
+    world: &'w World,
+) -> Vec<&'w [Value]> {
+    let wanted = &command.inputs[index];
+    let mut lists = Vec::new();
+    for (position, field) in system.entity(command.entity).fields.iter().enumerate() {
+        if let Type::List(item) | Type::Set(item) = system.underlying_type(&field.ty)
+            && **item == wanted.ty
+            && command.from.is_none()
+            && system.supplier(wanted).is_none()
+            && let Some(row) = input.0[command.key_input].as_ref().and_then(|key| world.row(command.entity, key))
+            && let Some(Value::List(elements)) = &row.fields[position]
+            && !elements.is_empty()
+        {
+            lists.push(&elements[..]);
+        }
+    }
+    lists
 }

@@ -5,6 +5,9 @@ use super::RunStep;
 /// The most steps of a run that is shortened. The time for that is quadratic.
 const MAX_SHORTENED: usize = 200;
 
+/// The most steps that are tried to rid a longer one of its detours.
+const MAX_DETOUR_WORK: usize = 500_000;
+
 /// Steps from a first world.
 #[derive(Clone)]
 pub(crate) struct Run {
@@ -43,6 +46,30 @@ impl Run {
         }
 
         self.with_joined_waits(&mut is_enough)
+    }
+
+    /// Drops the detours of a run that is too long for [`Self::shortened`], as long as the rest `is_enough`. It treats equal steps
+    /// in a row as one block, and drops ever fewer blocks at once (delta debugging).
+    pub(crate) fn without_detours(mut self, mut is_enough: impl FnMut(&Self) -> bool) -> Self {
+        let mut work = 0;
+        let mut blocks: Vec<_> = self.steps.chunk_by(RunStep::eq).map(<[_]>::to_vec).collect();
+        let mut size = blocks.len();
+        while size > 1 && self.steps.len() > MAX_SHORTENED {
+            size = size.div_ceil(2);
+            let mut start = 0;
+            while start + size <= blocks.len() && work < MAX_DETOUR_WORK {
+                let kept = blocks[..start].iter().chain(&blocks[start + size..]);
+                let shorter = Self { first: self.first, steps: kept.flatten().cloned().collect() };
+                work += shorter.steps.len();
+                if is_enough(&shorter) {
+                    blocks.drain(start..start + size);
+                    self = shorter;
+                } else {
+                    start += size.div_ceil(2);
+                }
+            }
+        }
+        self
     }
 
     /// Replaces each sequence of waits by one, if the result `is_enough`.

@@ -6,7 +6,7 @@
 //! Unlike the guesses of this folder, these conditions are trusted. They may be false although the command is enabled,
 //! which only costs proofs, so an outcome or an assignment that they cannot express is left out.
 
-use super::terms::{add_new, column, compare, element, int, over};
+use super::terms::{add_new, column, compare, element, int, over, sought_element};
 use selvedge_spec::internal::places::{ValueSort, sort_of};
 use selvedge_spec::internal::{all, any, compute, has_list_operations, not};
 use selvedge_spec::ir::{
@@ -83,11 +83,19 @@ fn witnessed(system: &System, command: &Command, id: OutcomeId) -> Vec<Expr> {
         } else {
             witnesses(system, command, index, &whole, computes_with(&answers, index))
         };
-        if witnesses.is_empty() {
+        let mut longer = Vec::new();
+        for list in lists_with_input(system, command, index, &answers) {
+            let has_element = compare(Comparison::Gt, &Elements::length(list.clone()).into(), &int(0));
+            for (answers, changes) in &cases {
+                let answers = all([has_element.clone(), with_first_element(answers, index, &list)]);
+                longer.push((answers, changes.iter().map(|change| with_first_element(change, index, &list)).collect()));
+            }
+        }
+        longer.retain(|(answers, _)| !reads_input(answers, index));
+        if witnesses.is_empty() && longer.is_empty() {
             continue;
         }
 
-        let mut longer = Vec::new();
         for witness in witnesses.iter().take((MAX_WITNESSES / cases.len()).max(2)) {
             for (answers, changes) in &cases {
                 let answers = all([is_admitted(system, input, witness), with_input(answers, index, witness)]);
@@ -216,6 +224,40 @@ fn witnesses(system: &System, command: &Command, index: usize, condition: &Expr,
         }
         _ if *system.underlying_type(&input.ty) == Type::String && !measures_input(condition, index) => operands,
         _ => Vec::new(),
+    }
+}
+
+/// Lists the row's lists in which a condition looks for an input. Their elements have its type, so the first is a witness.
+fn lists_with_input(system: &System, command: &Command, index: usize, condition: &Expr) -> BTreeSet<Path> {
+    let mut lists = BTreeSet::new();
+    condition.visit(&mut |part| {
+        if let Some(list) = searched_list(part, index)
+            && let (Root::Row, [Step::Slot(Slot::Field(field))]) = (&list.root, &list.steps[..])
+            && let field = system.entity(command.entity).field(*field)
+            && let Type::List(item) | Type::Set(item) = system.underlying_type(&field.ty)
+            && **item == command.inputs[index].ty
+            && !field.optional
+            && index != command.key_input
+        {
+            lists.insert(list.clone());
+        }
+    });
+    lists
+}
+
+/// Returns the list of `input in list`, or of `first x in list: x == input`.
+fn searched_list(condition: &Expr, index: usize) -> Option<&Path> {
+    let (list, Expr::Path(value)) = sought_element(condition)? else { return None };
+    (input_of(value) == Some(index) && value.steps.len() == 1).then_some(list)
+}
+
+/// Takes an input to be the first element of a list, for which both of those conditions hold. Any other use of it stays.
+fn with_first_element(expr: &Expr, index: usize, list: &Path) -> Expr {
+    match expr {
+        _ if searched_list(expr, index) == Some(list) => all([]),
+        // Within a condition on elements, the first variable is the element of the outer list.
+        Expr::Elements(_) => expr.clone(),
+        _ => expr.map_children(|child, _| with_first_element(child, index, list)),
     }
 }
 

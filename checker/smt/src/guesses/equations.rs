@@ -90,6 +90,12 @@ pub fn guess_for_rows(
     }
 }
 
+/// Guesses equations between some numbers of the type `Int`.
+pub(super) fn equations_of(own: &Vocabulary<'_>, numbers: Vec<Expr>, states: &[Vec<Scope<'_>>]) -> Vec<Expr> {
+    let columns: Vec<_> = numbers.into_iter().map(RowValue::count).map(Column::RowValue).collect();
+    equations(own, &columns, states)
+}
+
 /// Guesses that a number keeps the remainder that its values share: 0, 256 and 768 suggest `a.offset % 256 == 0`.
 pub(crate) fn congruence(number: &Expr, values: &BTreeSet<i64>) -> Option<Expr> {
     let first = *values.first()?;
@@ -105,7 +111,7 @@ pub(crate) fn congruence(number: &Expr, values: &BTreeSet<i64>) -> Option<Expr> 
 }
 
 /// Neither number may be negative.
-fn greatest_common_divisor(one: i128, other: i128) -> i128 {
+pub(super) fn greatest_common_divisor(one: i128, other: i128) -> i128 {
     if other == 0 { one } else { greatest_common_divisor(other, one % other) }
 }
 

@@ -341,7 +341,10 @@ impl<'s> Vocabulary<'s> {
             }]);
         }
         for term in self.numbers().filter(|term| !total.comparisons(term, system).is_empty()) {
-            guesses.add([Comparison::Eq, Comparison::Le].map(|order| compare(order, &total.expr, &term.expr)));
+            // A counter that saturates falls behind the rows that it counts.
+            let orders = [Comparison::Eq, Comparison::Le, Comparison::Ge];
+            let orders = &orders[..if self.ceiling(&self.as_int(&term.expr)).is_some() { 3 } else { 2 }];
+            guesses.add(orders.iter().map(|order| compare(*order, &total.expr, &term.expr)));
             if breadth == Breadth::Wide {
                 self.guess_total(&total, term, guesses);
             }

@@ -189,6 +189,15 @@ pub fn element(depth: usize) -> Path {
     Path { root: Root::Element(depth), steps: vec![Step::Element] }
 }
 
+/// Returns the list and the value of `value in list`, or of `first x in list: x == value`.
+pub(crate) fn sought_element(condition: &Expr) -> Option<(&Path, &Expr)> {
+    let Expr::Elements(elements) = condition else { return None };
+    let Elements { query: ListQuery::Some | ListQuery::First, list, condition } = &**elements else { return None };
+    let Expr::Compare(Comparison::Eq, left, right) = condition else { return None };
+    let (_, value) = [(left, right), (right, left)].into_iter().find(|(side, _)| ***side == Expr::Path(element(0)))?;
+    Some((list, value))
+}
+
 /// Returns the same path from another row.
 pub(crate) fn moved(path: &Path, root: Root) -> Path {
     Path { root, steps: path.steps.clone() }

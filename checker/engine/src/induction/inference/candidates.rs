@@ -9,6 +9,7 @@ use crate::evidence::Evidence;
 use crate::induction::claims::{InductiveClaim, asks_for_row, brings_rows};
 use selvedge_smt::guesses::candidates::{Breadth, Candidate, CandidateRows};
 use selvedge_smt::guesses::clauses::{ClauseSpace, NO_ROWS};
+use selvedge_smt::guesses::counters;
 use selvedge_smt::guesses::equations;
 use selvedge_smt::guesses::flow::{ValueFlow, roots_within};
 use selvedge_smt::guesses::templates::{Guesses, Vocabulary};
@@ -129,20 +130,24 @@ impl<'f, 'a> Candidates<'f, 'a> {
         self.spaces[index].table.as_mut().expect("the table was just made")
     }
 
-    /// Adds the equations that the observed rows of an entity satisfy. When one is refuted, a longer one may hold.
+    /// Adds the equations and limits that the observed rows of an entity satisfy. When an equation is refuted, a longer one may hold.
     pub(super) fn guess_equations(&mut self, entity: EntityId) {
         let Some(own) = self.vocabularies.get(entity.0) else { return };
         let Some(LazyTable { table: Some(table), .. }) = self.spaces.get(entity.0) else { return };
 
+        let states = table.scopes();
+        let is_wanted = |guess: &Expr| self.is_in_focus(guess, &[entity]);
         let mut guesses = Guesses::default();
-        equations::guess_for_rows(
-            own,
-            &self.vocabularies,
-            &table.scopes(),
-            &|it| self.is_in_focus(it, &[entity]),
-            &mut guesses,
-        );
-        guesses.list.into_iter().for_each(|equation| self.table(entity.0).add_conclusion(equation));
+        equations::guess_for_rows(own, &self.vocabularies, &states, &is_wanted, &mut guesses);
+
+        let mut speculative: Vec<_> = guesses.list.iter().flat_map(counters::halves).collect();
+        if !table.has_speculative_conclusions() {
+            speculative.extend(counters::guess(own, &states, &is_wanted));
+        }
+
+        let table = self.table(entity.0);
+        guesses.list.into_iter().for_each(|equation| table.add_conclusion(equation));
+        speculative.into_iter().for_each(|guess| table.add_speculative_conclusion(guess));
     }
 
     pub(super) fn observe(&mut self, world: TimedWorld) {
@@ -193,6 +198,10 @@ impl<'f, 'a> Candidates<'f, 'a> {
 
     pub(super) fn invariant(&mut self, ranked: &RankedClause) -> Expr {
         self.table(ranked.table).generalised(&ranked.clause)
+    }
+
+    pub(super) fn invariant_for_own_states(&mut self, ranked: &RankedClause) -> Expr {
+        self.table(ranked.table).invariant(&ranked.clause)
     }
 
     /// Lists the invariants without a premise that count or add the rows which name a row of an entity.
@@ -249,7 +258,8 @@ impl<'f, 'a> Candidates<'f, 'a> {
             if !is_reachable || table.has_observed(&[state]) {
                 continue;
             }
-            for condition in table.space.conclusions.iter().filter(|conclusion| **conclusion != NO_ROWS) {
+            let conclusions = table.space.conclusions.iter().enumerate();
+            for (_, condition) in conclusions.filter(|(index, it)| **it != NO_ROWS && !table.is_speculative(*index)) {
                 let rows = CandidateRows { entity, premise: None, states: [state].into() };
                 guesses.push(Candidate { rows: Some(rows), condition: condition.clone() });
             }
@@ -263,7 +273,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
         let table = self.table(entity.0);
         let mut clauses = Vec::new();
         for conclusion in 0..table.space.conclusions.len() {
-            if is_wanted(&table.space.conclusions[conclusion]) {
+            if is_wanted(&table.space.conclusions[conclusion]) && !table.is_speculative(conclusion) {
                 clauses.extend(declared.state_ids().flat_map(|state| table.clauses(&[state], premises, conclusion)));
             }
         }
@@ -287,6 +297,7 @@ fn rank(flow: &ValueFlow<'_>, table: &ClauseTable<'_>, clause: &Clause, of_quest
         (3, premises.len()),
         (3, table.space.entities.len() - 1),
         (1, foreign),
+        (3, usize::from(table.is_speculative(clause.conclusion))),
         (4, usize::from(!flow.suggests(conclusion, &roots))),
         (4, usize::from(clause.support < MIN_SUPPORT)),
         (2, usize::from(matches!(conclusion, Expr::Compare(Comparison::Ne, ..)))),

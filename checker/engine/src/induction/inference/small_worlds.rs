@@ -174,7 +174,12 @@ impl<'a> Selection<'_, 'a> {
             }
 
             let invariant = self.candidates.invariant(&clause);
-            let index = self.add(invariant);
+            let mut index = self.add(invariant);
+            // No run may have got far enough to show that the clause fails in another state.
+            if self.failed.contains(&index) {
+                let narrower = self.candidates.invariant_for_own_states(&clause);
+                index = self.add(narrower);
+            }
             if seen.insert(index) {
                 best.get_or_insert(clause.rank);
                 costly += usize::from(clause.is_costly);

@@ -91,6 +91,8 @@ pub(super) struct ClauseTable<'a> {
     /// For each conclusion, the test that it fails.
     failure_tests: Vec<Expr>,
     groups: BTreeMap<Vec<StateId>, StateGroup>,
+    /// The indices of the conclusions that are worth a try only if they exclude a world that the solver has shown.
+    speculative: BTreeSet<usize>,
 }
 
 impl<'a> ClauseTable<'a> {
@@ -98,7 +100,8 @@ impl<'a> ClauseTable<'a> {
         space.premises.truncate(Premises::BITS as usize);
         let premise_tests = space.premises.iter().map(|it| space.test(system, it.clone())).collect();
         let failure_tests = space.conclusions.iter().map(|it| space.test(system, not(it.clone()))).collect();
-        let mut table = Self { system, space, premise_tests, failure_tests, groups: BTreeMap::new() };
+        let mut table =
+            Self { system, space, premise_tests, failure_tests, groups: BTreeMap::new(), speculative: BTreeSet::new() };
 
         let worlds: Vec<_> = worlds.iter().filter(|(world, _)| has_rows(&table.space.entities, world)).collect();
         let mut all: BTreeMap<_, Vec<_>> = BTreeMap::new();
@@ -127,6 +130,20 @@ impl<'a> ClauseTable<'a> {
             self.failure_tests.push(self.space.test(self.system, not(conclusion.clone())));
             self.space.conclusions.push(conclusion);
         }
+    }
+
+    pub(super) fn add_speculative_conclusion(&mut self, conclusion: Expr) {
+        let known = self.space.conclusions.len();
+        self.add_conclusion(conclusion);
+        self.speculative.extend(known..self.space.conclusions.len());
+    }
+
+    pub(super) fn is_speculative(&self, conclusion: usize) -> bool {
+        self.speculative.contains(&conclusion)
+    }
+
+    pub(super) fn has_speculative_conclusions(&self) -> bool {
+        !self.speculative.is_empty()
     }
 
     /// Returns the observations of each state, as the scopes in which their rows are bound.
@@ -231,6 +248,13 @@ impl<'a> ClauseTable<'a> {
     pub(super) fn premises(&self, set: Premises) -> Vec<&Expr> {
         let all = self.space.premises.iter().enumerate();
         all.filter(|(index, _)| is_subset(singleton(*index), set)).map(|(_, premise)| premise).collect()
+    }
+
+    /// Returns a clause as an invariant, only for its own states.
+    pub(super) fn invariant(&self, clause: &Clause) -> Expr {
+        let states: Vec<_> = clause.states.iter().map(|state| [*state].into()).collect();
+        let conclusion = &self.space.conclusions[clause.conclusion];
+        self.space.invariant(self.system, &states, &self.premises(clause.premises), conclusion)
     }
 
     /// Returns a clause as an invariant, for all states in which it was seen to hold. If it excludes a state of a linked

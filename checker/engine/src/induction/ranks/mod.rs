@@ -32,7 +32,7 @@ use selvedge_smt::guesses::flow::ValueFlow;
 use selvedge_smt::guesses::progress::{facts, flags, measures, row_comparisons};
 use selvedge_spec::internal::{all, not};
 use selvedge_spec::interpret::internal::has_transactions;
-use selvedge_spec::interpret::{Row, Scope, World};
+use selvedge_spec::interpret::{Row, Scope, World, due_at};
 use selvedge_spec::ir::Expr;
 use std::collections::{BTreeMap, BTreeSet};
 use traps::TrapSolver;
@@ -66,6 +66,12 @@ impl<'a> Prover<'_, 'a> {
         let Some(mut questions) = RowQuestions::new(self.setting, rule.entity, proved)? else { return Ok(()) };
         self.runs().run_at_least_once();
 
+        let can_seek_hang = self.runs().can_seek_hang(rule);
+        if !can_seek_hang && self.observed_rows(rule).concat().into_iter().any(|row| waits_for_others(rule, row)) {
+            self.record_missing_rank(rule);
+            return Ok(());
+        }
+
         let mut guesses = Vec::new();
         let mut attempt = self.attempt(rule, &mut questions, and(&[]), Vec::new())?;
         if matches!(attempt, Attempt::Failed(_)) {
@@ -80,10 +86,9 @@ impl<'a> Prover<'_, 'a> {
 
         match attempt {
             Attempt::Proved(rank) => self.record_rank(rule, rank, &questions),
+            Attempt::Failed(_) if !can_seek_hang => self.record_missing_rank(rule),
             Attempt::Failed(stuck) => {
-                let reason = "Z3 found no rank that shows progress for every value".to_owned();
-                self.evidence.rules[RuleId::declared(rule.index).0].failed_induction = Some(reason);
-
+                self.record_missing_rank(rule);
                 let mut suspects = Vec::new();
                 for row in stuck {
                     let world = Expr::Quantified { all: false, entity: rule.entity, body: row.into() };
@@ -197,6 +202,11 @@ impl<'a> Prover<'_, 'a> {
         facts(&ValueFlow::new(self.setting.places), rule.entity, &rule.read_fields(), &states)
     }
 
+    fn record_missing_rank(&mut self, rule: RowLiveness<'a>) {
+        let reason = "Z3 found no rank that shows progress for every value".to_owned();
+        self.evidence.rules[RuleId::declared(rule.index).0].failed_induction = Some(reason);
+    }
+
     fn record_rank(&mut self, rule: RowLiveness<'a>, rank: Vec<String>, questions: &RowQuestions<'a>) {
         let id = RuleId::declared(rule.index);
         let measures: String = rank.iter().map(|measure| format!(", `{measure}`")).collect();
@@ -210,6 +220,17 @@ impl<'a> Prover<'_, 'a> {
             self.evidence.report.certificate += &questions.certificate(rule.system.rules[rule.index].name.as_str());
         }
     }
+}
+
+/// Returns true if a row waits without a timer, in a state in which no fair command changes it. Then there is no rank, and
+/// on a large service Z3 needs many seconds to give up.
+fn waits_for_others(rule: RowLiveness<'_>, row: &Row) -> bool {
+    let system = rule.system;
+    let has_timer = rule.timers().any(|id| due_at(system, id, row).ok() != Some(None));
+    let has_fair_step = rule.fair_commands().into_iter().map(|id| system.command(id)).any(|command| {
+        command.answers.at(Some(row.state)).iter().any(|outcome| command.outcome(*outcome).changes_rows())
+    });
+    !has_timer && !has_fair_step && rule.waits(&World::empty(system), row, false)
 }
 
 fn unless_given_up<T>(result: Result<T, Abort>) -> Result<Option<T>, String> {

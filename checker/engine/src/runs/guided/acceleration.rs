@@ -12,7 +12,7 @@
 use crate::simulation::{RunStep, Simulation, is_isolated};
 use selvedge_spec::internal::operands;
 use selvedge_spec::interpret::{self, Input, Row, Scope, Value, World};
-use selvedge_spec::ir::{Arithmetic, Command, CommandId, EntityId, Expr, OutcomeId, System, ValueExpr};
+use selvedge_spec::ir::{Arithmetic, Command, CommandId, EntityId, Expr, OutcomeId, Root, System, ValueExpr};
 use std::cmp::Ordering;
 
 /// Something in a round that has to stay the same along the line.
@@ -39,13 +39,64 @@ struct RowLine<'r> {
     stride: Vec<i64>,
 }
 
-/// Repeats some steps as long as they take the same branches. Returns the number of rounds with the simulation after them;
-/// `None` if they do not move one row along a line.
-pub(super) fn accelerate<'a>(
+/// Rounds that all take the same branches.
+pub(super) struct AlikeRounds<'r, 'a> {
+    pub(super) count: u64,
+    start: &'r Simulation<'a>,
+    entity: EntityId,
+    line: RowLine<'r>,
+}
+
+impl<'a> AlikeRounds<'_, 'a> {
+    /// Returns the simulation after some of the rounds.
+    pub(super) fn after(&self, rounds: u64) -> Simulation<'a> {
+        assert!(rounds <= self.count, "the row leaves its line");
+        let mut end = self.start.clone();
+        end.world.put(self.entity, self.line.at(rounds).expect("it lies between two rows that were computed"));
+        end
+    }
+
+    /// Lists the numbers of rounds after which a comparison of stored numbers in some guard has another result.
+    pub(super) fn turning_points(&self, system: &System) -> Vec<u64> {
+        let mut points = Vec::new();
+        for (_, command) in system.commands_on(self.entity) {
+            for guard in command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref()) {
+                guard.visit(&mut |part| points.extend(self.turning_point(system, command, part)));
+            }
+        }
+        points
+    }
+
+    fn turning_point(&self, system: &System, command: &Command, comparison: &Expr) -> Option<u64> {
+        let Expr::Compare(_, left, right) = comparison else { return None };
+        let mut reads_only_row = true;
+        comparison.visit_paths(&mut |path| reads_only_row &= path.root == Root::Row);
+        if !reads_only_row {
+            return None;
+        }
+
+        let input = Input(Vec::new());
+        let order_after = |rounds: u64| {
+            let row = self.line.at(rounds)?;
+            let scope = Scope::guard(system, &self.start.world, command, &input, Some(&row)).at(self.start.now);
+            Some(scope.exact(left).ok()?.cmp(&scope.exact(right).ok()?))
+        };
+        let first = order_after(0);
+        if first == order_after(self.count) {
+            return None;
+        }
+        Some(last_where(|rounds| rounds < self.count && order_after(rounds) == first) + 1)
+    }
+}
+
+/// Repeats some steps as long as they take the same branches, but at most so often. Returns `None` if they do not move one
+/// row along a line.
+pub(super) fn accelerate<'r, 'a>(
     system: &System,
-    start: &Simulation<'a>,
+    start: &'r Simulation<'a>,
     steps: &[RunStep],
-) -> Option<(u64, Simulation<'a>)> {
+    most: u64,
+) -> Option<AlikeRounds<'r, 'a>> {
     let (round, key) = RowRound::of(system, steps)?;
     let first = start.world.row(round.entity, key)?;
     let (branches, second) = round.take(first.clone())?;
@@ -55,11 +106,8 @@ pub(super) fn accelerate<'a>(
         let taken = line.at(index).and_then(|row| round.take(row));
         taken.is_some_and(|(own, next)| own == branches && Some(next) == line.at(index + 1))
     };
-    let rounds = last_where(is_alike) + 1;
-
-    let mut end = start.clone();
-    end.world.put(round.entity, line.at(rounds)?);
-    Some((rounds, end))
+    let count = if is_alike(most.checked_sub(1)?) { most } else { last_where(is_alike) + 1 };
+    Some(AlikeRounds { count, start, entity: round.entity, line })
 }
 
 /// Returns the last index of the interval from 0 on in which a test holds.
@@ -261,7 +309,9 @@ mod tests {
             simulation.take(&step(0));
 
             for _ in 0..5 {
-                let (rounds, end) = accelerate(system, &simulation, &round).unzip();
+                let alike = accelerate(system, &simulation, &round, u64::MAX);
+                let rounds = alike.as_ref().map(|it| if random.bool() { it.count } else { random.u64(1..=it.count) });
+                let end = alike.zip(rounds).map(|(alike, rounds)| alike.after(rounds));
                 for step in (0..rounds.unwrap_or(1)).flat_map(|_| &round) {
                     simulation.take(step);
                 }

@@ -1,15 +1,17 @@
 //! The features of one condition: the value of each part, and how far each comparison is from its other value.
 
 use super::features::{Feature, FeatureKind, Sighting, bucket, plain};
+use super::lens::Lens;
 use crate::support::fast_map::hash;
 use selvedge_spec::interpret::{Row, Scope, World};
-use selvedge_spec::ir::{Expr, Rows};
+use selvedge_spec::ir::{EntityId, Expr, Rows};
 
 /// Evaluates a condition as the interpreter does, and records each part that it gets to.
 pub(super) struct Walk<'w> {
     pub(super) kind: FeatureKind,
     /// Tells apart the evaluations of one condition that have different goals.
     pub(super) context: u64,
+    pub(super) lens: &'w Lens,
     pub(super) world: &'w World,
     pub(super) sightings: &'w mut Vec<Sighting>,
 }
@@ -26,7 +28,7 @@ impl<'w> Walk<'w> {
             }
             Expr::Quantified { all, entity, body } => {
                 for row in self.world.rows(*entity) {
-                    if self.of_row(row, body, &scope.clone().with_bound_row(*entity, row))? != *all {
+                    if self.of_row(*entity, row, body, scope)? != *all {
                         return Some(!all);
                     }
                 }
@@ -48,12 +50,12 @@ impl<'w> Walk<'w> {
 
     /// Evaluates the body of a quantifier. A rule comes close in each state on its own: a buffer that is full just before a step
     /// which appends is nearer to a fault than one that is only full.
-    fn of_row(&mut self, row: &Row, body: &Expr, scope: &Scope<'w>) -> Option<bool> {
+    fn of_row(&mut self, entity: EntityId, row: &'w Row, body: &Expr, scope: &Scope<'w>) -> Option<bool> {
         let outer = self.context;
         if self.kind == FeatureKind::Rule {
-            self.context = hash(row.state);
+            self.context = hash((row.state, self.lens.view(entity, row)));
         }
-        let value = self.condition(body, scope);
+        let value = self.condition(body, &scope.clone().with_bound_row(entity, row));
         self.context = outer;
         value
     }

@@ -1,6 +1,7 @@
 //! The features of a step. A path is worth keeping if it is the first to show a feature, or comes closer to a new one.
 
 use super::conditions::Walk;
+use super::lens::Lens;
 use crate::evidence::{Evidence, PathGoal};
 use crate::rules::premise;
 use crate::rules::row_liveness::RowLiveness;
@@ -40,10 +41,12 @@ pub(super) enum FeatureKind {
     Rows,
     /// A row in a state has a positive number in a field, or a number of an open rule in some order with another.
     Number,
+    /// A row in a state looks a certain way through the lens.
+    View,
 }
 
 impl FeatureKind {
-    pub(super) const COUNT: usize = 6;
+    pub(super) const COUNT: usize = 7;
 
     pub(super) fn index(self) -> usize {
         match self {
@@ -53,6 +56,7 @@ impl FeatureKind {
             Self::Rule => 3,
             Self::Rows => 4,
             Self::Number => 5,
+            Self::View => 6,
         }
     }
 }
@@ -132,6 +136,7 @@ pub(super) struct Observer<'a> {
     pub(super) seeks_guards: bool,
     /// The greatest constant that may limit the length of a list, also where no condition asks for that length.
     long_list: Option<usize>,
+    pub(super) lens: Lens,
     pub(super) sightings: Vec<Sighting>,
 }
 
@@ -151,6 +156,7 @@ impl<'a> Observer<'a> {
             behind_limits: BTreeSet::new(),
             seeks_guards: false,
             long_list: limits.max(),
+            lens: Lens::default(),
             sightings: Vec::new(),
         };
         observer.update(evidence);
@@ -222,6 +228,13 @@ impl<'a> Observer<'a> {
         }
     }
 
+    /// Observes a row through the lens.
+    pub(super) fn observe_view(&mut self, entity: EntityId, row: &Row) {
+        if !self.lens.is_empty() {
+            self.sightings.push(plain(FeatureKind::View, (entity, row.state, self.lens.view(entity, row))));
+        }
+    }
+
     /// Observes the guards of a command for a row, up to the first that holds.
     fn observe_guards(
         &mut self,
@@ -237,7 +250,7 @@ impl<'a> Observer<'a> {
 
         let scope = Scope::guard(self.system, world, command, input, row).at(simulation.now);
         let kind = if self.seeks_outcome_of(id) { FeatureKind::Goal(id) } else { FeatureKind::Guard };
-        let mut walk = Walk { kind, context, world, sightings: &mut self.sightings };
+        let mut walk = Walk { kind, context, lens: &self.lens, world, sightings: &mut self.sightings };
         let mut guards =
             command.answers.at(state).iter().filter_map(|outcome| command.outcome(*outcome).guard.as_ref());
         let _ = guards.find(|guard| walk.condition(guard, &scope) != Some(false));
@@ -260,8 +273,13 @@ impl<'a> Observer<'a> {
                 Some(body) => step_scopes(self.system, body, before, taken, &after.world),
             };
 
-            let mut walk =
-                Walk { kind: FeatureKind::Rule, context: 0, world: &after.world, sightings: &mut self.sightings };
+            let mut walk = Walk {
+                kind: FeatureKind::Rule,
+                context: 0,
+                lens: &self.lens,
+                world: &after.world,
+                sightings: &mut self.sightings,
+            };
             let mut values = scopes.into_iter().map(|scope| walk.condition(&target.condition, &scope.at(after.now)));
             if values.any(|value| value == Some(target.sought)) && target.false_alarms < MAX_FALSE_ALARMS {
                 target.false_alarms += 1;

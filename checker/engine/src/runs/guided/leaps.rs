@@ -5,7 +5,7 @@
 //! loaded rows, and count for coverage. A counterexample counts only once all its rounds have been executed too.
 
 use super::GuidedSearch;
-use super::acceleration::accelerate;
+use super::acceleration::{AlikeRounds, accelerate};
 use super::pool::{Gain, Path};
 use crate::runs::FOUND_BY_RUN;
 use crate::simulation::{Run, RunStep, Simulation};
@@ -26,17 +26,21 @@ const MAX_TURNS: usize = 6;
 const WORK_PER_TURN: usize = 3_000;
 
 /// The most steps of a path with leaps that is executed in full. That is enough for a `u16` to wrap around.
-const MAX_UNFOLDED_STEPS: u128 = 150_000;
+pub(super) const MAX_UNFOLDED_STEPS: u128 = 150_000;
 
 /// Many equal rounds after a run.
 pub(super) struct Leap<'a> {
-    before: Run,
+    before: Path<'a>,
     round: Vec<RunStep>,
     rounds: u64,
     end: Simulation<'a>,
 }
 
-impl Leap<'_> {
+impl<'a> Leap<'a> {
+    pub(super) fn new(before: &Path<'a>, round: Vec<RunStep>, alike: &AlikeRounds<'_, 'a>, rounds: u64) -> Self {
+        Self { before: before.clone(), round, rounds, end: alike.after(rounds) }
+    }
+
     /// Returns the number of steps that it skips.
     fn length(&self) -> u128 {
         u128::from(self.rounds) * self.round.len() as u128
@@ -49,10 +53,11 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         self.leaps.get(first.checked_sub(self.runs.setting.first.len())?)
     }
 
-    pub(super) fn start_of(&self, first: usize) -> Simulation<'a> {
+    /// Returns the path without steps that begins in a first world, or after a leap.
+    pub(super) fn empty_path(&self, first: usize) -> Path<'a> {
         match self.leap_before(first) {
-            Some(leap) => leap.end.clone(),
-            None => self.runs.setting.simulation(first),
+            Some(leap) => Path::empty(first, leap.end.clone(), leap.before.unfolded_length() + leap.length()),
+            None => Path::empty(first, self.runs.setting.simulation(first), 0),
         }
     }
 
@@ -78,21 +83,20 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Takes the longest leap from a path, and then the next round step by step. Returns true if that brings something closer.
     fn leap_from(&mut self, path: &Path<'a>) -> bool {
-        let before = self.pool.run(path);
         let mut leaps = Vec::new();
-        for round in self.possible_rounds(&before) {
-            if let Some((rounds, end)) = accelerate(self.runs.setting.system, &path.end, &round) {
-                leaps.push(Leap { before: before.clone(), round, rounds, end });
+        for round in self.possible_rounds(path) {
+            if let Some(alike) = accelerate(self.runs.setting.system, &path.end, &round, u64::MAX) {
+                // The last round is taken, since the rules see a world only after a step that changes it.
+                leaps.push(Leap::new(path, round, &alike, alike.count - 1));
             }
         }
         // Of two that get equally far, the last has the shorter round.
         let longest = leaps.into_iter().rev().max_by_key(Leap::length);
         let Some(leap) = longest.filter(|leap| leap.length() >= MIN_STEPS) else { return false };
 
-        let mut after = Path::empty(self.runs.setting.first.len() + self.leaps.len(), leap.end.clone());
-        // The first round may only meet a limit, and the second passes it.
-        let steps = [&leap.round[..], &leap.round].concat();
-        self.leaps.push(leap);
+        // The round after it may only meet a limit, and the third passes that.
+        let steps = [&leap.round[..]; 3].concat();
+        let mut after = self.path_after(leap);
 
         let mut gain = Gain::Nothing;
         for step in steps {
@@ -101,11 +105,15 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         gain >= Gain::Closer
     }
 
-    /// Lists the short ends of a run, and then the last round of an outer loop.
-    fn possible_rounds(&self, run: &Run) -> Vec<Vec<RunStep>> {
-        let is_short = self.unfolded_length(run) <= MAX_UNFOLDED_STEPS;
-        let steps = if is_short { self.unfolded(run).steps } else { run.steps.clone() };
+    /// Begins a path at the end of a leap.
+    pub(super) fn path_after(&mut self, leap: Leap<'a>) -> Path<'a> {
+        self.leaps.push(leap);
+        self.empty_path(self.runs.setting.first.len() + self.leaps.len() - 1)
+    }
 
+    /// Lists the short ends of a path, and then the last round of an outer loop.
+    fn possible_rounds(&self, path: &Path<'a>) -> Vec<Vec<RunStep>> {
+        let steps = self.unfolded(path, 2 * MAX_OUTER_ROUND_STEPS).steps;
         let outer = last_period(&steps).filter(|period| (MAX_ROUND_STEPS + 1..=MAX_OUTER_ROUND_STEPS).contains(period));
         let lengths = (1..=MAX_ROUND_STEPS.min(steps.len())).chain(outer);
         lengths.map(|length| steps[steps.len() - length..].to_vec()).collect()
@@ -113,11 +121,11 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Executes the steps after the last leap of a run. If they decide a rule, it executes the whole run, or notes that this
     /// is too long.
-    pub(super) fn execute_after_leap(&mut self, run: &Run) {
-        let decided = self.runs.evidence.follow_after(&self.start_of(run.first), &run.steps);
-        let length = self.unfolded_length(run);
+    pub(super) fn execute_after_leap(&mut self, path: &Path<'a>) {
+        let decided = self.runs.evidence.follow_after(&self.empty_path(path.first).end, &self.pool.run(path).steps);
+        let length = path.unfolded_length();
         if length <= MAX_UNFOLDED_STEPS && !decided.is_empty() {
-            return self.runs.evidence.follow(self.unfolded(run), FOUND_BY_RUN);
+            return self.runs.evidence.follow(self.unfolded(path, usize::MAX), FOUND_BY_RUN);
         }
 
         for rule in decided {
@@ -126,18 +134,18 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
     }
 
-    fn unfolded_length(&self, run: &Run) -> u128 {
-        let before = self.leap_before(run.first).map_or(0, |leap| self.unfolded_length(&leap.before) + leap.length());
-        before + run.steps.len() as u128
-    }
-
-    /// Returns a run with the rounds of its leaps, from a first world on.
-    fn unfolded(&self, run: &Run) -> Run {
-        let Some(leap) = self.leap_before(run.first) else { return run.clone() };
-        let mut whole = self.unfolded(&leap.before);
-        (0..leap.rounds).for_each(|_| whole.steps.extend_from_slice(&leap.round));
-        whole.steps.extend_from_slice(&run.steps);
-        whole
+    /// Returns the last steps of a path, at most `count`, with the rounds of its leaps.
+    fn unfolded<'p>(&'p self, mut path: &'p Path<'a>, count: usize) -> Run {
+        let mut backwards = Vec::new();
+        loop {
+            backwards.extend(self.pool.last_steps(path, count - backwards.len()).into_iter().rev());
+            let Some(leap) = self.leap_before(path.first) else { break };
+            let skipped = (0..leap.rounds).flat_map(|_| leap.round.iter().rev());
+            backwards.extend(skipped.take(count - backwards.len()).cloned());
+            path = &leap.before;
+        }
+        backwards.reverse();
+        Run { first: path.first, steps: backwards }
     }
 }
 

@@ -51,6 +51,11 @@ pub(super) struct Milestones {
 }
 
 impl Milestones {
+    /// No milestones, as if earlier ones had taken some work.
+    pub(super) fn after(work: usize) -> Self {
+        Self { waiting: Vec::new(), work }
+    }
+
     /// Adds a new outcome or number of a step with an effect, a part of a guard before a missing outcome, and a
     /// comparison of a rule that has come closer.
     pub(super) fn add(&mut self, Sighting { feature, distance }: Sighting, gain: Gain, has_effect: bool) {
@@ -58,7 +63,7 @@ impl Milestones {
             FeatureKind::Cell | FeatureKind::Number => gain == Gain::New && has_effect,
             FeatureKind::Goal(_) => gain >= Gain::Closer,
             FeatureKind::Rule => gain >= Gain::Closer && distance > 0,
-            FeatureKind::Guard | FeatureKind::Rows => false,
+            FeatureKind::Guard | FeatureKind::Rows | FeatureKind::View => false,
         };
         if is_milestone && !self.waiting.contains(&feature) {
             self.waiting.push(feature);
@@ -147,8 +152,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Repeats a step that counts towards a limit, until it has passed that. Like a timer, that takes whatever is special about
     /// a row into its next state.
     fn let_run_out(&mut self, path: &mut Path<'a>, step: &RunStep) {
-        let accelerated = accelerate(self.runs.setting.system, &path.end, std::slice::from_ref(step));
-        if let Some((rounds @ 2..=MAX_RUN_OUT, _)) = accelerated {
+        let accelerated = accelerate(self.runs.setting.system, &path.end, std::slice::from_ref(step), MAX_RUN_OUT + 1);
+        if let Some(rounds @ 2..=MAX_RUN_OUT) = accelerated.map(|alike| alike.count) {
             for _ in 0..rounds + 2 {
                 self.take(path, step.clone());
             }
@@ -192,7 +197,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
     }
 
-    fn addresses_row(&self, simulation: &Simulation<'_>, id: CommandId, input: &Input) -> bool {
+    pub(super) fn addresses_row(&self, simulation: &Simulation<'_>, id: CommandId, input: &Input) -> bool {
         let command = self.runs.setting.system.command(id);
         input.0[command.key_input].as_ref().is_some_and(|key| simulation.world.row(command.entity, key).is_some())
     }
@@ -267,7 +272,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Repeats a path from each step that creates a row.
     fn try_second_rows(&mut self, run: &Run, kept: &Path<'a>) {
-        let mut simulation = self.start_of(run.first);
+        let mut simulation = self.empty_path(run.first).end;
         for (from, step) in run.steps.iter().enumerate() {
             let start = simulation.clone();
             simulation.take(step);

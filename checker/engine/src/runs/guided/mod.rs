@@ -8,18 +8,24 @@
 //! | module | job |
 //! |---|---|
 //! | `features`, `conditions` | what a step shows: its outcome, the values of conditions, how close comparisons are, numbers of rows |
+//! | `lens` | tells rows apart by some of their fields, once the plain features show nothing new |
 //! | `pool` | the best path to each feature |
 //! | `trial` | executes the steps of a new path on the interpreter, and offers it to the pool |
 //! | `variations`, `stretch` | make a new path from kept ones, at random |
 //! | `milestones` | does so for each path that has got somewhere new, in turn |
+//! | `interference` | adds a second row to such paths, and then each command at each position |
 //! | `leaps`, `acceleration` | skip the millions of equal rounds before a counter reaches its limit |
+//! | `limit_walks` | takes one row from limit to limit, at random |
 //!
 //! The search only proposes paths. One counts after [`Evidence::follow`](crate::evidence::Evidence::follow) has executed it.
 
 mod acceleration;
 mod conditions;
 mod features;
+mod interference;
 mod leaps;
+mod lens;
+mod limit_walks;
 mod milestones;
 mod pool;
 mod stretch;
@@ -32,7 +38,8 @@ use super::{FOUND_BY_RUN, RandomRuns};
 use crate::evidence::Setting;
 use crate::simulation::{Run, is_isolated};
 use features::{FeatureKind, Observer};
-use leaps::Leap;
+use leaps::{Leap, MAX_UNFOLDED_STEPS};
+use lens::Lens;
 use milestones::Milestones;
 use pool::Pool;
 use selvedge_spec::internal::rule_conditions;
@@ -52,6 +59,15 @@ const PATIENCE_SHARE: usize = 8;
 
 /// It waits this much longer for each cell.
 const PATIENCE_PER_CELL: usize = 300;
+
+/// The most steps of the first walks between limits. A longer counterexample takes seconds to execute and to report.
+const SHORT_WALK_STEPS: u128 = 20_000;
+
+/// The most work of each later part of the longer search for a feature. A design that shows few has little to hide.
+const WORK_PER_FEATURE: usize = 400;
+
+/// The number of lenses of the longer search.
+const LENSES: usize = 6;
 
 struct GuidedSearch<'s, 'e, 'a> {
     runs: &'s mut RandomRuns<'e, 'a>,
@@ -80,9 +96,19 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         self.search_guided_within(self.usual_work());
     }
 
-    /// Does the same with twice the work, for what the other methods have left open.
+    /// Does the same once more, for what the other methods have left open, and then makes the variations that cost more.
     pub(crate) fn search_guided_longer(&mut self) {
-        self.search_guided_within(2 * self.usual_work());
+        let work = self.usual_work();
+        let mut search = self.begin_search(work);
+        search.run();
+        search.keep_shortest_paths();
+
+        let work = work.min(WORK_PER_FEATURE * search.pool.feature_counts().iter().sum::<usize>());
+        search.let_others_interfere(work / 2);
+        search.walk_between_limits(work / 2, SHORT_WALK_STEPS);
+        search.walk_between_limits(work / 2, MAX_UNFOLDED_STEPS);
+        search.go_on_with_lenses(work);
+        search.go_on_by_leaps();
     }
 
     /// Does the same with little work.
@@ -103,6 +129,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         let mut search = self.begin_search(max_work);
         search.run();
         search.keep_shortest_paths();
+        search.walk_between_limits(max_work / PATIENCE_SHARE, SHORT_WALK_STEPS);
         search.go_on_by_leaps();
     }
 
@@ -164,10 +191,29 @@ impl GuidedSearch<'_, '_, '_> {
         }
     }
 
+    /// Searches through several lenses, which share some work. The paths that only they have kept are then dropped.
+    fn go_on_with_lenses(&mut self, work: usize) {
+        let plain = self.pool.feature_counts();
+        for _ in 0..LENSES {
+            let RandomInputs { constants, random, .. } = &mut self.inputs;
+            self.observer.lens = Lens::drawn(self.runs.setting.system, constants, random);
+            self.milestones = Milestones::after(self.work / 2);
+            self.last_progress = self.work;
+            self.max_work = self.work + work / LENSES;
+            self.run();
+        }
+        self.observer.lens = Lens::default();
+        self.pool.keep_first_features(plain);
+    }
+
     /// Hands the shortest path to each outcome on to later methods. The first that was found may be thousands of steps long.
     fn keep_shortest_paths(&mut self) {
         let shortest = self.pool.paths_of(FeatureKind::Cell).map(|path| self.pool.run(path));
         self.runs.corpus.shortest = shortest.collect();
+    }
+
+    fn may_work_until(&self, end: usize) -> bool {
+        self.work < end && self.observer.has_goals() && self.runs.evidence.stop().is_none()
     }
 
     fn has_budget(&self) -> bool {

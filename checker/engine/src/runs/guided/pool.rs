@@ -26,15 +26,23 @@ pub(super) struct Path<'a> {
     pub(super) first: usize,
     /// The index of the last step in [`Pool::steps`].
     last: Option<usize>,
+    /// The number of steps since the last leap.
     pub(super) length: usize,
+    /// The number of steps before these.
+    skipped: u128,
     pub(super) end: Simulation<'a>,
     /// The answer to the last command that had an effect, if the search has observed it.
     pub(super) last_cell: Option<Cell>,
 }
 
 impl<'a> Path<'a> {
-    pub(super) fn empty(first: usize, start: Simulation<'a>) -> Self {
-        Self { first, last: None, length: 0, end: start, last_cell: None }
+    pub(super) fn empty(first: usize, start: Simulation<'a>, skipped: u128) -> Self {
+        Self { first, last: None, length: 0, skipped, end: start, last_cell: None }
+    }
+
+    /// Returns the number of steps from the first world on.
+    pub(super) fn unfolded_length(&self) -> u128 {
+        self.skipped + self.length as u128
     }
 }
 
@@ -88,7 +96,7 @@ impl<'a> Pool<'a> {
     }
 
     /// Returns the gain of a sighting at the end of a path of some length.
-    pub(super) fn gain(&self, sighting: Sighting, length: usize) -> Gain {
+    pub(super) fn gain(&self, sighting: Sighting, length: u128) -> Gain {
         let Some(kept) = self.kept.get(&sighting.feature) else { return Gain::New };
         let distance = self.distance(sighting);
         let approach = kept.distance.saturating_sub(distance);
@@ -96,7 +104,7 @@ impl<'a> Pool<'a> {
         let may_be_slow = sighting.feature.kind != FeatureKind::Guard && kept.approaches < SLOW_APPROACHES;
         if approach > 0 && distance > 0 && (may_be_slow || distance / approach <= most) {
             Gain::Closer
-        } else if distance <= kept.distance && length < kept.path.length {
+        } else if distance <= kept.distance && length < kept.path.unfolded_length() {
             Gain::Shorter
         } else {
             Gain::Nothing
@@ -127,6 +135,15 @@ impl<'a> Pool<'a> {
         self.by_kind.iter_mut().for_each(|features| features.retain(|feature| !is_reached(feature)));
     }
 
+    pub(super) fn feature_counts(&self) -> [usize; FeatureKind::COUNT] {
+        self.by_kind.each_ref().map(Vec::len)
+    }
+
+    /// No longer chooses the paths of the features that came after so many of their kind.
+    pub(super) fn keep_first_features(&mut self, counts: [usize; FeatureKind::COUNT]) {
+        self.by_kind.iter_mut().zip(counts).for_each(|(features, count)| features.truncate(count));
+    }
+
     pub(super) fn paths_of(&self, kind: FeatureKind) -> impl Iterator<Item = &Rc<Path<'a>>> {
         self.by_kind[kind.index()].iter().map(|feature| self.path_to(*feature))
     }
@@ -148,7 +165,7 @@ impl<'a> Pool<'a> {
                 FeatureKind::Goal(_) | FeatureKind::Rule => is_open,
                 FeatureKind::Guard => is_open && seeks_decision,
                 FeatureKind::Cell => seeks_decision,
-                FeatureKind::Rows | FeatureKind::Number => false,
+                FeatureKind::Rows | FeatureKind::Number | FeatureKind::View => false,
             };
             if is_promising && !paths.iter().any(|path| Rc::ptr_eq(path, &kept.path)) {
                 paths.push(Rc::clone(&kept.path));

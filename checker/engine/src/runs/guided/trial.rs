@@ -5,6 +5,7 @@ use super::features::FeatureKind;
 use super::pool::{Gain, Path};
 use crate::entity_reads::quantifier_depth;
 use crate::runs::FOUND_BY_RUN;
+use crate::runs::stored::stored_elements;
 use crate::simulation::{Run, RunStep, Simulation};
 use selvedge_spec::internal::{operands, searched_condition};
 use selvedge_spec::interpret::due_at;
@@ -14,6 +15,9 @@ use std::sync::Arc;
 
 /// A step costs one more unit of work for this many rows and messages.
 const SIZE_PER_WORK: usize = 8;
+
+/// It costs another for this many elements of lists.
+const ELEMENTS_PER_WORK: usize = 48;
 
 /// Nested quantifiers cost another for this many combinations of rows.
 const EVALUATIONS_PER_WORK: usize = 64;
@@ -49,7 +53,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Offers all beginnings of a run to the pool.
     pub(super) fn try_run(&mut self, run: &Run) {
-        let mut path = Path::empty(run.first, self.start_of(run.first));
+        let mut path = self.empty_path(run.first);
         for step in &run.steps {
             self.take(&mut path, step.clone());
         }
@@ -57,7 +61,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Returns the path of some steps that the pool has seen.
     pub(super) fn replayed(&mut self, first: usize, steps: &[RunStep]) -> Path<'a> {
-        let mut path = Path::empty(first, self.start_of(first));
+        let mut path = self.empty_path(first);
         for step in steps {
             self.work += self.nested_work(&path.end);
             if path.end.take(step).is_some() {
@@ -95,6 +99,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Takes a step, and appends it to the path if it changes or shows anything. Returns `None` if it is not possible.
     pub(super) fn take(&mut self, path: &mut Path<'a>, step: RunStep) -> Option<StepGain> {
         self.work += 1 + path.end.size() / SIZE_PER_WORK + self.nested_work(&path.end);
+        self.work += stored_elements(&path.end.world) / ELEMENTS_PER_WORK;
         if path.length >= self.runs.setting.max_depth() {
             return None;
         }
@@ -121,12 +126,13 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         {
             self.observer.look_ahead(&path.end, command.entity, row);
             self.observer.observe_orders(command.entity, row);
+            self.observer.observe_view(command.entity, row);
         }
         self.work += self.observer.sightings.len() / SIGHTINGS_PER_WORK;
         let has_leapt = self.leap_before(path.first).is_some();
         let has_new_cell = !has_leapt && self.runs.corpus.add_cells(&taken.cells);
 
-        let length = path.length + 1;
+        let length = path.unfolded_length() + 1;
         let gain = self.observer.sightings.iter().map(|it| self.pool.gain(*it, length)).max().unwrap_or(Gain::Nothing);
         if !taken.has_effect && !is_hit && gain == Gain::Nothing {
             return Some(StepGain { has_effect: false, gain });
@@ -164,7 +170,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     /// step, it executes only that step unless this decides a rule.
     fn execute(&mut self, path: &Path<'a>, before_last_step: Option<Simulation<'a>>) {
         if self.leap_before(path.first).is_some() {
-            self.execute_after_leap(&self.pool.run(path));
+            self.execute_after_leap(path);
         } else if before_last_step
             .is_none_or(|start| !self.runs.evidence.follow_after(&start, &self.pool.last_steps(path, 1)).is_empty())
         {
@@ -180,7 +186,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let mut best = Gain::Nothing;
         let mut has_new_rows = false;
         for sighting in &self.observer.sightings {
-            let gain = self.pool.gain(*sighting, path.length);
+            let gain = self.pool.gain(*sighting, path.unfolded_length());
             if gain > Gain::Nothing {
                 self.pool.keep(*sighting, gain, &shared);
             }

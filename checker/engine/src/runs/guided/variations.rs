@@ -5,10 +5,11 @@ use super::pool::{Gain, KeptPath, Path};
 use super::stretch::Stretch;
 use super::trial::StepGain;
 use crate::runs::boundaries::{number_inputs, set_number};
-use crate::runs::stored::own_numbers;
+use crate::runs::stored::{own_lists, own_numbers};
 use crate::simulation::{RunStep, Simulation};
 use selvedge_spec::internal::places::{ValueSort, number, sort_of};
-use selvedge_spec::interpret::Value;
+use selvedge_spec::interpret::{Input, Value, World};
+use selvedge_spec::ir::Command;
 
 /// The choices for the number of random steps that extend a path.
 const EXTENSIONS: [usize; 6] = [1, 2, 3, 5, 8, 16];
@@ -44,16 +45,22 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     fn extend(&mut self, path: &mut Path<'a>) {
         for _ in 0..self.inputs.one_of(&EXTENSIONS) {
-            if let Some(wait) = self.inputs.wait(&path.end) {
-                self.take(path, wait);
-            }
-            for _ in 0..TRIES {
-                let Some(step) = self.next_command(&path.end) else { return };
-                if self.take(path, step).is_some_and(|taken| taken.has_effect) {
-                    break;
-                }
+            self.take_effective_step(path, TRIES);
+        }
+    }
+
+    /// Sometimes waits, and then tries random commands until one changes something. Returns that one.
+    pub(super) fn take_effective_step(&mut self, path: &mut Path<'a>, tries: usize) -> Option<RunStep> {
+        if let Some(wait) = self.inputs.wait(&path.end) {
+            self.take(path, wait);
+        }
+        for _ in 0..tries {
+            let step = self.next_command(&path.end)?;
+            if self.take(path, step.clone()).is_some_and(|taken| taken.has_effect) {
+                return Some(step);
             }
         }
+        None
     }
 
     /// Draws a command. Half of the time, one of its numbers is next to one of its guards or its row, however large that is.
@@ -79,7 +86,23 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
                 set_number(system, command, input, index, number + self.inputs.one_of(&[0, 0, 0, 0, 1, -1]));
             }
         }
+        if let RunStep::Command(id, input) = &mut step {
+            self.take_stored_elements(system.command(*id), input, &simulation.world);
+        }
         Some(step)
+    }
+
+    /// Sometimes replaces an input by an element of a list in the addressed row. Queues and stacks ask for one of its ends.
+    fn take_stored_elements(&mut self, command: &Command, input: &mut Input, world: &World) {
+        let system = self.runs.setting.system;
+        for index in (0..input.0.len()).filter(|index| *index != command.key_input) {
+            if let Some(list) = self.inputs.random.choice(own_lists(system, command, input, index, world))
+                && self.inputs.one_in(3)
+            {
+                let positions = [0, list.len() - 1, self.inputs.random.usize(..list.len())];
+                input.0[index] = Some(list[self.inputs.one_of(&positions)].clone());
+            }
+        }
     }
 
     /// Inserts steps, drops one or gives one another input, and takes the rest again.
@@ -115,7 +138,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let system = self.runs.setting.system;
         let command = system.command(id);
         let index = self.inputs.random.usize(..input.0.len());
-        if index == command.key_input {
+        if index == command.key_input || system.contains_tenant(&command.inputs[index].ty) {
             return;
         }
 

@@ -74,6 +74,12 @@ struct HangSearch<'s, 'e, 'a> {
 }
 
 impl<'a> RandomRuns<'_, 'a> {
+    /// Returns false if the fair runs of a rule need more than its row.
+    #[cfg(feature = "solver")]
+    pub(crate) fn can_seek_hang(&self, rule: RowLiveness<'a>) -> bool {
+        walk::usable_commands(self.setting, rule).is_some()
+    }
+
     /// Records a hang as the counterexample of a rule, if it finds one. It begins with the ends of the `suspects`.
     pub(crate) fn seek_hang(&mut self, rule: RowLiveness<'a>, solver: Option<&mut dyn HangSolver>, suspects: &[Run]) {
         self.search_for_hang(rule, solver, suspects, HangEffort::Full);

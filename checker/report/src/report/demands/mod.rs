@@ -12,8 +12,8 @@ use forbidden::{breaks_rule, is_forbidden};
 use overflow::guards_against_overflow;
 use selvedge_spec::internal::{ExemptionOrigin, entered_state};
 use selvedge_spec::ir::{
-    Change, Command, CommandId, Effect, EntityId, EventId, ExemptPart, Exemption, Expr, MoveId, OutcomeId, Root,
-    StateId, System,
+    Change, Command, CommandId, Effect, EntityId, EventId, ExemptPart, Exemption, Expr, MoveId, Outcome, OutcomeId,
+    Root, StateId, System,
 };
 use std::collections::BTreeSet;
 
@@ -95,6 +95,7 @@ impl<'a> Demands<'a> {
             && self.has_outcome(id, outcome)
             && place.is_none_or(|it| self.has_state(command.entity, it))
             && !starts_from_group(self.system, id, outcome)
+            && !rejects_the_rest(command.outcome(outcome))
     }
 
     /// Returns true if the outcomes of a command have to answer in each state in which the analysis expects them.
@@ -139,6 +140,11 @@ fn outcomes(system: &System) -> impl Iterator<Item = (CommandId, OutcomeId)> {
 fn states(system: &System) -> impl Iterator<Item = (EntityId, StateId)> {
     let entities = system.entities.iter().enumerate();
     entities.flat_map(|(index, entity)| entity.state_ids().map(move |state| (EntityId(index), state)))
+}
+
+/// Returns true for `otherwise => reject ...`. Its author has not said that anything is left to reject in each state.
+fn rejects_the_rest(outcome: &Outcome) -> bool {
+    outcome.guard.is_none() && outcome.is_rejection()
 }
 
 /// Returns true for a machine's transition from `any` or from a group. Its author has not written each of these states.

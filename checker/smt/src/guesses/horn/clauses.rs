@@ -2,7 +2,7 @@
 
 use super::{RowPart, RowTuple};
 use crate::encoding::{and, between, has_value, integer, or};
-use crate::guesses::terms::{ROW, compare, element, over};
+use crate::guesses::terms::{ROW, compare, element, over, sought_element};
 use selvedge_spec::internal::entered_state;
 use selvedge_spec::internal::places::{number, sort_of};
 use selvedge_spec::ir::{
@@ -181,6 +181,12 @@ impl<'t> HornClause<'t> {
                     order => order.symbol(),
                 };
                 format!("({operator} {} {})", self.number(left), self.number(right))
+            }
+            _ if let Some((list, value)) = sought_element(condition) => {
+                // The first element is one of the elements, and an empty list has none.
+                let [holds, is_there] = [condition, &contains(list, value)].map(|part| self.unknown(part));
+                let length = self.number(&over(ListQuery::Count, list, Expr::All(Vec::new())));
+                format!("(and (= 1 {holds}) (= 1 {is_there}) (> {length} 0))")
             }
             other => format!("(= 1 {})", self.number(other)),
         }

@@ -6,59 +6,14 @@
 use super::terms::Term;
 use super::{Meaning, RowTuple};
 use crate::guesses::candidates::implication;
-use crate::guesses::templates::times;
-use crate::guesses::terms::{ROW, compare, int};
+use crate::guesses::linear::Linear;
+use crate::guesses::terms::{ROW, int};
 use selvedge_spec::internal::{all, any, compute};
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, StateId};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most combinations of states and flags for one conjunct.
 const MAX_CASES: usize = 512;
-
-/// A sum of multiples of numbers, and a constant.
-#[derive(Clone, Default)]
-struct Linear {
-    factors: BTreeMap<Expr, i64>,
-    constant: i64,
-}
-
-impl Linear {
-    fn of(number: Expr) -> Self {
-        Self { factors: [(number, 1)].into(), constant: 0 }
-    }
-
-    fn of_constant(constant: i64) -> Self {
-        Self { factors: BTreeMap::new(), constant }
-    }
-
-    fn as_constant(&self) -> Option<i64> {
-        self.factors.is_empty().then_some(self.constant)
-    }
-
-    /// Adds a multiple of another sum. Returns `None` after an overflow.
-    fn plus(mut self, factor: i64, other: &Self) -> Option<Self> {
-        self.constant = self.constant.checked_add(factor.checked_mul(other.constant)?)?;
-        for (number, more) in &other.factors {
-            let own = self.factors.entry(number.clone()).or_default();
-            *own = own.checked_add(factor.checked_mul(*more)?)?;
-        }
-        self.factors.retain(|_, factor| *factor != 0);
-        Some(self)
-    }
-
-    /// Returns the sum of the terms that have a sign, without it.
-    fn side(&self, sign: i64) -> Expr {
-        let terms = self.factors.iter().filter(|(_, factor)| factor.signum() == sign);
-        let terms = terms.map(|(number, factor)| times(factor.saturating_abs(), number.clone()));
-        let constant = if self.constant.signum() == sign { Some(int(self.constant.saturating_abs())) } else { None };
-        terms.chain(constant).reduce(|sum, term| compute(Arithmetic::Add, sum, term)).unwrap_or(int(0))
-    }
-
-    fn to_expr(&self) -> Expr {
-        let negative = self.side(-1);
-        if negative == int(0) { self.side(1) } else { compute(Arithmetic::Sub, self.side(1), negative) }
-    }
-}
 
 /// The value of each parameter of the definition.
 struct Case<'t>(BTreeMap<&'t str, Linear>);
@@ -88,7 +43,7 @@ impl Case<'_> {
         let difference = self.number(left)?.plus(-1, &self.number(right)?)?;
         Some(match difference.as_constant() {
             Some(difference) => constant(order.holds(difference.cmp(&0))),
-            None => compare(if value { order } else { order.negated() }, &difference.side(1), &difference.side(-1)),
+            None => difference.compared_with_zero(if value { order } else { order.negated() }),
         })
     }
 

@@ -36,8 +36,15 @@ pub(super) enum AnalysisAbort {
     OutOfWork,
 }
 
-/// A state, and the values of the exact fields.
-type Partition = (StateId, Vec<Option<Interval>>);
+/// The rows that one region covers.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Partition {
+    state: StateId,
+    /// The values of the exact fields.
+    exact: Vec<Option<Interval>>,
+    /// Tells apart the regions that agree in all this, and have a gap between them.
+    piece: usize,
+}
 
 pub(super) struct Analysis<'a> {
     pub(super) system: &'a System,
@@ -46,6 +53,8 @@ pub(super) struct Analysis<'a> {
     pub(super) thresholds: BTreeSet<i128>,
     /// The number of regions after a step that all runs of the analysis may still compute.
     pub(super) work_left: usize,
+    /// The most regions with the same state and exact values. Several can leave a gap, as the code points do for surrogates.
+    pub(super) max_pieces: usize,
 }
 
 /// Returns the values of a field or an input, if regions can follow it.
@@ -71,7 +80,13 @@ impl Analysis<'_> {
         let mut source = absent;
         loop {
             for after in self.successors(&source, precisions)? {
-                let partition = partition_of(&after, precisions);
+                let mut partition = partition_of(&after, precisions);
+                while partition.piece + 1 < self.max_pieces
+                    && partitions.get(&partition).is_some_and(|(known, _)| !known.touches(&after))
+                {
+                    partition.piece += 1;
+                }
+
                 let (region, expansions) = partitions.entry(partition.clone()).or_insert_with(|| (after.clone(), 0));
                 let mut joined = region.clone().hull(&after);
                 if *expansions > EXPANSIONS_BEFORE_WIDENING {
@@ -214,12 +229,11 @@ fn partition_of(region: &Region, precisions: &[FieldPrecision]) -> Partition {
         .iter()
         .zip(precisions)
         .map(|(value, it)| if *it == FieldPrecision::Exact { *value } else { None });
-    (region.state.expect("a row exists after a step"), exact.collect())
+    Partition { state: region.state.expect("a row exists after a step"), exact: exact.collect(), piece: 0 }
 }
 
 fn field_with_most_values<T>(partitions: &BTreeMap<Partition, T>) -> usize {
-    let field_count = partitions.keys().next().map_or(0, |(_, values)| values.len());
-    let count =
-        |field: &usize| partitions.keys().filter_map(|(_, values)| values[*field]).collect::<BTreeSet<_>>().len();
+    let field_count = partitions.keys().next().map_or(0, |partition| partition.exact.len());
+    let count = |field: &usize| partitions.keys().filter_map(|it| it.exact[*field]).collect::<BTreeSet<_>>().len();
     (0..field_count).max_by_key(count).unwrap_or(0)
 }

@@ -28,6 +28,9 @@ use std::collections::BTreeMap;
 /// The work of all analyses for one rule, in regions after a step.
 const MAX_WORK: usize = 300_000;
 
+/// The most regions with the same state and exact values, if one is not enough.
+const MAX_PIECES: usize = 8;
+
 /// Returns a condition on a row that the commands of its entity keep, and that implies a goal.
 pub(super) fn invariant_for(system: &System, entity: EntityId, goal: &Expr) -> Option<Expr> {
     let mut related = system.commands.iter().flat_map(|it| &it.outcomes).flat_map(|outcome| &outcome.also);
@@ -45,8 +48,12 @@ pub(super) fn invariant_for(system: &System, entity: EntityId, goal: &Expr) -> O
 
     let constants = constants_of(system);
     let thresholds = constants.iter().filter_map(number).flat_map(|it| [it - 1, it, it + 1]).collect();
-    let mut analysis = Analysis { system, entity, thresholds, work_left: MAX_WORK };
-    let finest = finest_regions(&mut analysis, &mut precisions).filter(|regions| implies(regions, goal))?;
+    let mut analysis = Analysis { system, entity, thresholds, work_left: MAX_WORK, max_pieces: 1 };
+    let mut finest = finest_regions(&mut analysis, &mut precisions)?;
+    if !implies(&finest, goal) {
+        analysis.max_pieces = MAX_PIECES;
+        finest = finest_regions(&mut analysis, &mut precisions).filter(|regions| implies(regions, goal))?;
+    }
     Some(condition_of(system, entity, merged(coarsest_regions(&mut analysis, precisions, finest, goal))))
 }
 

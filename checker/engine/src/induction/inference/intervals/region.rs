@@ -179,6 +179,12 @@ impl Region {
         Some(self)
     }
 
+    /// Returns true if no field has a value between its intervals in two regions.
+    pub(super) fn touches(&self, other: &Self) -> bool {
+        let mut pairs = self.values.iter().zip(&other.values).filter_map(|(own, other)| own.zip(*other));
+        pairs.all(|(own, other)| own.low <= other.high + 1 && other.low <= own.high + 1)
+    }
+
     /// Returns the least region with the rows of two in the same state.
     pub(super) fn hull(mut self, other: &Self) -> Self {
         for (own, other) in self.values.iter_mut().zip(&other.values) {

@@ -1,0 +1,133 @@
+//! Lets a second row, and then one more command, interfere with the kept paths.
+//!
+//! A company hires at most as many people as a job has places, but `Resize` forgets the offers that are out. That takes two
+//! applicants who are offered the job at once, and a `Resize` before they accept. The search has `Open(places: 1), Apply, Offer,
+//! Accept`. With twice the places, a twin of the applicant can follow each step. Then each command is tried at each position.
+
+use super::GuidedSearch;
+use super::features::FeatureKind;
+use super::pool::Path;
+use super::stretch::Stretch;
+use crate::runs::boundaries::{number_inputs, set_number};
+use crate::simulation::{Run, RunStep};
+use selvedge_spec::internal::sort_by_key;
+use selvedge_spec::ir::{CommandId, System, Type};
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// The most steps of a path that is varied like this.
+const MAX_STEPS: usize = 32;
+
+/// The number of choices of the rows that get twins, for each path.
+const TWIN_DRAWS: usize = 12;
+
+/// The number of inputs with which a command is tried at a position.
+const INPUT_DRAWS: usize = 8;
+
+impl<'a> GuidedSearch<'_, '_, 'a> {
+    /// Spends some work on twins, and the rest on further commands.
+    pub(super) fn let_others_interfere(&mut self, work: usize) {
+        let start = self.work;
+        let mut with_twins = Vec::new();
+        if !self.needs_one_row {
+            for kept in self.short_paths(&[FeatureKind::Cell, FeatureKind::Rule]) {
+                if self.may_work_until(start + work / 3) {
+                    with_twins.extend(self.try_twins(&kept));
+                }
+            }
+        }
+
+        // Both kinds of path take turns, since the work may not be enough for all.
+        let mut plain = self.short_paths(&[FeatureKind::Rule]).into_iter();
+        let mut with_twins = with_twins.into_iter().map(Rc::new);
+        while self.may_work_until(start + work) && plain.len() + with_twins.len() > 0 {
+            for path in with_twins.next().into_iter().chain(plain.next()) {
+                self.try_insertions(&self.pool.run(&path), start + work);
+            }
+        }
+    }
+
+    /// Lists the different paths to some kinds of features, the longest first.
+    fn short_paths(&self, kinds: &[FeatureKind]) -> Vec<Rc<Path<'a>>> {
+        let mut seen = BTreeSet::new();
+        let mut paths: Vec<_> = kinds.iter().flat_map(|kind| self.pool.paths_of(*kind)).cloned().collect();
+        paths.retain(|path| path.length <= MAX_STEPS && seen.insert(Rc::as_ptr(path)));
+        sort_by_key(&mut paths, |path| std::cmp::Reverse(path.length));
+        paths
+    }
+
+    /// Gives twins to some rows of a path, several times. Returns the path in which these have been refused least, and
+    /// have shared most.
+    fn try_twins(&mut self, kept: &Path<'a>) -> Option<Path<'a>> {
+        let system = self.runs.setting.system;
+        let run = self.pool.run(kept);
+        let mut tried = Vec::new();
+        for _ in 0..TWIN_DRAWS {
+            let mut shared = kept.end.world.clone();
+            for (entity, row) in kept.end.world.all_rows() {
+                if self.inputs.random.bool() {
+                    shared.remove(entity, &row.key);
+                }
+            }
+            let stretch = Stretch::new(system, &kept.end, &run.steps).with_fresh_keys(&shared, &kept.end.world);
+            let twins = stretch.steps_after(&kept.end);
+            if twins.last() == run.steps.last() {
+                continue;
+            }
+
+            let mut path = self.empty_path(run.first);
+            let mut steps = 0;
+            for (step, twin) in run.steps.iter().cloned().zip(twins) {
+                for step in if step == twin { vec![with_room_for_two(system, step)] } else { vec![step, twin] } {
+                    self.take_alike(&mut path, step);
+                    steps += 1_usize;
+                }
+            }
+            tried.push((steps.saturating_sub(path.length), path));
+        }
+        tried.into_iter().min_by_key(|(refused, path)| (*refused, path.length)).map(|(_, path)| path)
+    }
+
+    /// Inserts each command at each position of a run, and takes the rest again if that has changed anything.
+    fn try_insertions(&mut self, run: &Run, end_of_work: usize) {
+        for position in (1..run.steps.len()).rev() {
+            let (earlier, rest) = run.steps.split_at(position);
+            let before = self.replayed(run.first, earlier);
+            let mut seen = BTreeSet::new();
+            for id in (0..self.runs.setting.system.commands.len()).map(CommandId) {
+                if !self.may_work_until(end_of_work) {
+                    return;
+                }
+                for _ in 0..INPUT_DRAWS {
+                    self.inputs.keep_to([id].into_iter());
+                    let Some(RunStep::Command(id, input)) = self.next_command(&before.end) else { continue };
+                    if !self.addresses_row(&before.end, id, &input) || !seen.insert((id, input.clone())) {
+                        continue;
+                    }
+
+                    let mut path = before.clone();
+                    if self.take_alike(&mut path, RunStep::Command(id, input)).is_some_and(|taken| taken.has_effect) {
+                        for step in rest {
+                            self.take_alike(&mut path, step.clone());
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Doubles the numbers of a client's command, since they may be the capacity of a row that twins share.
+fn with_room_for_two(system: &System, mut step: RunStep) -> RunStep {
+    if let RunStep::Command(id, input) = &mut step
+        && let command = system.command(*id)
+        && command.from.is_none()
+    {
+        for (index, number) in number_inputs(command, input).collect::<Vec<_>>() {
+            if !matches!(command.inputs[index].ty, Type::Ref(_)) {
+                set_number(system, command, input, index, 2 * i128::from(number));
+            }
+        }
+    }
+    step
+}

@@ -1,0 +1,57 @@
+//! Linear combinations of expressions, such as `left + 60 * thrown - 501`.
+
+use super::templates::times;
+use super::terms::{compare, int};
+use selvedge_spec::internal::compute;
+use selvedge_spec::ir::{Arithmetic, Comparison, Expr};
+use std::collections::BTreeMap;
+
+/// A sum of multiples of numbers, and a constant.
+#[derive(Clone, Default, PartialEq)]
+pub(super) struct Linear {
+    pub(super) factors: BTreeMap<Expr, i64>,
+    pub(super) constant: i64,
+}
+
+impl Linear {
+    pub(super) fn of(number: Expr) -> Self {
+        Self { factors: [(number, 1)].into(), constant: 0 }
+    }
+
+    pub(super) fn of_constant(constant: i64) -> Self {
+        Self { factors: BTreeMap::new(), constant }
+    }
+
+    pub(super) fn as_constant(&self) -> Option<i64> {
+        self.factors.is_empty().then_some(self.constant)
+    }
+
+    /// Adds a multiple of another sum. Returns `None` after an overflow.
+    pub(super) fn plus(mut self, factor: i64, other: &Self) -> Option<Self> {
+        self.constant = self.constant.checked_add(factor.checked_mul(other.constant)?)?;
+        for (number, more) in &other.factors {
+            let own = self.factors.entry(number.clone()).or_default();
+            *own = own.checked_add(factor.checked_mul(*more)?)?;
+        }
+        self.factors.retain(|_, factor| *factor != 0);
+        Some(self)
+    }
+
+    /// Returns the sum of the terms that have a sign, without it.
+    fn side(&self, sign: i64) -> Expr {
+        let terms = self.factors.iter().filter(|(_, factor)| factor.signum() == sign);
+        let terms = terms.map(|(number, factor)| times(factor.saturating_abs(), number.clone()));
+        let constant = if self.constant.signum() == sign { Some(int(self.constant.saturating_abs())) } else { None };
+        terms.chain(constant).reduce(|sum, term| compute(Arithmetic::Add, sum, term)).unwrap_or(int(0))
+    }
+
+    /// States an order of the sum and 0, with positive terms on both sides.
+    pub(super) fn compared_with_zero(&self, order: Comparison) -> Expr {
+        compare(order, &self.side(1), &self.side(-1))
+    }
+
+    pub(super) fn to_expr(&self) -> Expr {
+        let negative = self.side(-1);
+        if negative == int(0) { self.side(1) } else { compute(Arithmetic::Sub, self.side(1), negative) }
+    }
+}
