@@ -7,12 +7,12 @@ use crate::check::CheckOptions;
 use crate::systems::NamedSystem;
 use selvedge_engine::declaration::CommandError;
 use selvedge_engine::report::Style;
-use selvedge_engine::report::internal::hazard_text;
+use selvedge_engine::report::internal::{Caption, hazard_text};
 use selvedge_engine::rules::{Builtin, TimerRule};
 use selvedge_engine::verdict::Exit;
 use selvedge_spec::internal::ProblemCode;
 use selvedge_spec::spelling::nearest;
-use selvedge_systems::internal::{caption, hazards};
+use selvedge_systems::internal::{caption_of, hazards, main_bounds};
 use std::fmt::Write as _;
 
 /// The depth of the first search for a hazard. Most lie this near, and a whole bound can take seconds.
@@ -58,7 +58,7 @@ pub(super) fn explain(name: &str, targets: Targets<'_>, output: &Output) -> Resu
             let _ = writeln!(list, "{:<26} word of reports", names[0]);
         }
         for hazard in ExampleHazard::all(targets)? {
-            let _ = writeln!(list, "{:<26} hazard of {}", hazard.name, hazard.system.name);
+            let _ = writeln!(list, "{:<26} {} of {}", hazard.name, hazard.kind(), hazard.system.name);
         }
         output::print(&list)?;
         return Ok(Exit::Holds);
@@ -102,40 +102,60 @@ pub(super) fn explain(name: &str, targets: Targets<'_>, output: &Output) -> Resu
     Ok(Exit::Holds)
 }
 
-/// A hazard of an example system, with a bound in which it occurs.
+/// A hazard of an example system, or a defect of its document.
 struct ExampleHazard {
     name: String,
     system: NamedSystem,
-    bound: &'static str,
+    caption: Caption,
+    /// A bound in which it occurs; `None` for a defect.
+    bound: Option<&'static str>,
 }
 
 impl ExampleHazard {
     fn all(targets: Targets<'_>) -> Result<Vec<Self>, CommandError> {
         let mut all = Vec::new();
-        for &system in targets.systems {
-            let found = hazards(&system, &system.declaration(targets.colour)?);
-            all.extend(found.into_iter().map(|(name, bound)| Self { name, system, bound }));
+        for &system in targets.systems.iter().filter(|system| !main_bounds(system).is_empty()) {
+            let declaration = system.declaration(targets.colour)?;
+            let Some(caption) = caption_of(&declaration, None) else { continue };
+            for (name, bound) in hazards(&system, &declaration) {
+                all.push(Self { name, system, caption, bound: Some(bound) });
+            }
+            for &name in caption.causes.iter().filter(|cause| !cause.has_paths).flat_map(|cause| cause.names) {
+                all.push(Self { name: name.to_owned(), system, caption, bound: None });
+            }
         }
         Ok(all)
     }
 
-    /// Searches the bound for the shortest path.
+    fn kind(&self) -> &'static str {
+        if self.bound.is_some() { "hazard" } else { "defect" }
+    }
+
     fn page(&self, output: &Output) -> Result<String, CommandError> {
-        let Self { name, system, bound } = self;
+        let Self { name, caption, .. } = self;
+        let style = Style { colour: output.colour, width: output.width, verbose: true };
+        let cause = caption.causes.iter().find(|cause| cause.names.contains(&name.as_str()));
+
+        let mut parts = vec![format!("{name}, a {} of {}\n", self.kind(), caption.title)];
+        if let Some(bound) = self.bound {
+            parts.push(self.shortest_path(bound, output, style)?);
+        }
+        parts.extend(cause.map(|cause| cause.text(name, style)));
+        parts.push("docs/reference/hazards.md has its consequence and what can be done.\n".to_owned());
+        Ok(parts.join("\n"))
+    }
+
+    fn shortest_path(&self, bound: &str, output: &Output, style: Style) -> Result<String, CommandError> {
+        let Self { name, system, .. } = self;
         let declaration = system.declaration(output.stderr_colour)?;
-        let mut options = CheckOptions { bound: Some((*bound).to_owned()), ..CheckOptions::default() };
+        let mut options = CheckOptions { bound: Some(bound.to_owned()), ..CheckOptions::default() };
 
         for depth in [Some(SHORT_PATH), None] {
             options.limits.depth = depth;
             let report = system.check(&declaration, &options)?;
-            let Some(hazard) = report.findings.iter().find(|hazard| hazard.name == *name) else { continue };
-
-            let title = caption(&report).map_or(system.name, |caption| caption.title);
-            let text =
-                hazard_text(&report, hazard, Style { colour: output.colour, width: output.width, verbose: true });
-            return Ok(format!(
-                "{name}, a hazard of {title}\n\n{text}\ndocs/reference/hazards.md has its consequence and a proposed change.\n"
-            ));
+            if let Some(hazard) = report.findings.iter().find(|hazard| hazard.name == *name) {
+                return Ok(hazard_text(&report, hazard, style));
+            }
         }
 
         let message = format!("error: `{name}` no longer occurs: see `selvedge check {} --bound {bound}`", system.name);

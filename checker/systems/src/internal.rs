@@ -1,5 +1,6 @@
 //! Items for the other crates of Selvedge. They may change in any release.
 
+use crate::causes;
 use crate::controller::reconcile::{Policy, hazards_in};
 use crate::systems::NamedSystem;
 use selvedge_engine::check::EngineChoice;
@@ -32,29 +33,38 @@ pub fn main_engine(system: &NamedSystem) -> EngineChoice {
 /// The caption for a report on an example system within its [`main_bounds`].
 #[must_use]
 pub fn caption(report: &Report) -> Option<Caption> {
-    let (title, holds) = match (report.declaration.system.name.as_str(), report.policy) {
-        ("loom.resource", _) => (
-            "LoomAgent",
-            "Each command has one outcome, the view is current, nothing runs unchecked, and a run ends once.",
-        ),
-        ("reconcile.container", None) => {
-            ("Reconcile", "A container keeps its slot and its version, and is healthy only while it runs.")
+    caption_of(&report.declaration, report.policy)
+}
+
+/// The caption of an example system, alone or in the loop with a policy.
+#[must_use]
+pub fn caption_of(declaration: &Declaration, policy: Option<&str>) -> Option<Caption> {
+    match declaration.system.name.as_str() {
+        "loom.resource" => Some(Caption {
+            title: "LoomAgent",
+            holds: "Each call takes one outcome, the view is current, and an agent with a failed check is Refused.",
+            causes: causes::LOOM_AGENT,
+        }),
+        "reconcile.container" => {
+            Some(Caption { title: "Reconcile", holds: holds_of_reconcile(policy), causes: causes::RECONCILE })
         }
-        ("reconcile.container", Some(policy)) if policy == Policy::Steady.word() => (
-            "Reconcile",
-            "The agent converges as under `published`, without its hazards of updates and of scaling down.",
-        ),
-        ("reconcile.container", Some(_)) => (
-            "Reconcile",
-            "Once faults stop, the agent converges, also after an interruption, unless a container is paused.",
-        ),
-        ("takoform.worker_deployment", _) => (
-            "WorkerDeployment",
-            "Weights add up to 10000, new work goes only to a ready Version, and none is deleted while in use.",
-        ),
-        _ => return None,
-    };
-    Some(Caption { title, holds })
+        "takoform.worker_deployment" => Some(Caption {
+            title: "WorkerDeployment",
+            holds: "Weights add up to 10000, new work runs only on a ready Version, and none is deleted while in use.",
+            causes: causes::WORKER_DEPLOYMENT,
+        }),
+        _ => None,
+    }
+}
+
+fn holds_of_reconcile(policy: Option<&str>) -> &'static str {
+    match policy {
+        None => "In our model of Docker, a container keeps its slot and version, and is healthy only while it runs.",
+        Some(policy) if policy == Policy::Steady.word() => {
+            "Our own policy converges likewise. Unlike `published`, its updates take at most one replica down."
+        }
+        Some(_) => "Once faults stop, our agent converges, also after an interruption, unless a container is paused.",
+    }
 }
 
 /// Lists the hazards of an example system, each with the first of its [`main_bounds`] that has it.

@@ -2,6 +2,7 @@
 //!
 //! Use these modules through `selvedge-checker`. Only its paths are stable.
 
+mod causes;
 pub mod check;
 pub mod controller;
 #[doc(hidden)]

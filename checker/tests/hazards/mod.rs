@@ -28,20 +28,43 @@ fn found() -> BTreeMap<String, usize> {
     found
 }
 
+/// The causes in the main job, each as its names and the mark that says whose it is.
+fn causes() -> Vec<(Vec<String>, String)> {
+    let unwrapped = WHOLE_CHECK.0.out.replace("\n    ", " ");
+    let marked = unwrapped.lines().filter_map(|line| line.trim().split_once("]: ")?.0.split_once(" ["));
+    marked.map(|(names, mark)| (names.split(", ").map(str::to_owned).collect(), mark.to_owned())).collect()
+}
+
 #[test]
-fn each_hazard_has_a_sentence_a_row_in_the_manual_and_an_explanation() {
+fn the_manual_has_the_causes_of_the_main_job() {
+    let causes = causes();
+    let count = WHOLE_CHECK.0.out.lines().find_map(|line| line.strip_suffix(" See docs/reference/hazards.md."));
+    let count = count.expect("the causes are counted");
+    assert!(count.starts_with(&format!("{} causes: ", causes.len())) && PAGE.contains(count), "{count}");
+
+    let rows: Vec<&str> = PAGE.lines().filter(|line| line.starts_with("| `")).collect();
+    assert_eq!(rows.len(), causes.len());
+    for (row, (names, mark)) in rows.iter().zip(&causes) {
+        assert!(row.starts_with(&format!("| `{}` | {mark} |", names.join("`, `"))), "{row}");
+        for name in names {
+            let is_applied = CHANGES.lines().any(|line| line.starts_with('#') && line.contains(name));
+            assert_eq!(row.contains('✓'), is_applied, "{name}");
+        }
+    }
+}
+
+#[test]
+fn each_hazard_and_defect_has_one_cause_and_an_explanation() {
+    const DEFECTS: [&str; 2] = ["conditions_never_written", "unlisted_outcomes"];
     let found = found();
     let names: BTreeSet<&str> = found.keys().map(String::as_str).collect();
     assert!(PAGE.contains(&format!(" {} hazards", names.len())));
 
-    let rows = PAGE.lines().filter_map(|line| line.strip_prefix("| `")?.split_once('`'));
-    assert_eq!(rows.clone().map(|(name, _)| name).collect::<BTreeSet<_>>(), names);
-    for (name, row) in rows {
-        let is_applied = CHANGES.lines().any(|line| line.starts_with('#') && line.contains(name));
-        assert_eq!(row.contains('✓'), is_applied, "{name}");
-
-        let is_sentence = |line: &str| line.starts_with(&format!("    {name}: ")) && line.ends_with('.');
-        assert!(WHOLE_CHECK.0.out.lines().any(is_sentence), "{name}: {}", WHOLE_CHECK.0.out);
+    let mut caused: Vec<String> = causes().into_iter().flat_map(|(names, _)| names).collect();
+    caused.sort();
+    assert_eq!(caused, Vec::from_iter(&names | &DEFECTS.into()));
+    for defect in DEFECTS {
+        assert!(run(&["explain", defect]).out.contains("a defect of LoomAgent\n\nThe cause is in the document"));
     }
 
     let list = run(&["explain"]).out;
@@ -58,6 +81,7 @@ fn explain_prints_the_shortest_path() {
             out.contains(&format!(", {steps} steps:\n")) && out.contains(&format!("\n  {steps}. ")),
             "{name}: {out}"
         );
+        assert!(out.contains("\nThe cause is "), "{name}: {out}");
     }
 }
 

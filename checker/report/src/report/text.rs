@@ -1,10 +1,12 @@
 //! The report as text for people. The answer comes first: the verdict, and the rules that do not hold.
 
 mod brief;
+mod causes;
 mod paths;
 mod rules;
 
 pub use brief::{Caption, captioned_overview};
+pub use causes::{Blame, Cause};
 
 use crate::numbers::{grouped, plural};
 use crate::report::phrases::complete;

@@ -53,7 +53,9 @@ fn exclusive_resources_are_handed_over() {
 fn a_workload_with_several_replicas_stays_available_under_steady() {
     let report = assert_size(Policy::Published, "replicas", (30_603, 251_703, 29));
     let found: Vec<_> = report.findings.iter().map(|finding| (finding.name.as_str(), finding.path.len())).collect();
-    assert_eq!(found, [("wedged", 6), ("scales_in_the_last", 7), ("takes_down_two_at_once", 7)]);
+    assert_eq!(found, [("wedged", 6), ("scales_in_the_last", 7), ("takes_down_two_at_once", 9)]);
+    let healthy = report.findings[2].path.iter().filter(|step| step.command.contains("BecomeHealthy"));
+    assert_eq!(healthy.count(), 2, "both replicas serve before the update");
     assert!(assert_size(Policy::Steady, "replicas", (18_255, 156_618, 24)).findings.is_empty());
 }
 

@@ -1,6 +1,6 @@
 //! The short report on a system that holds, in one bound or in several.
 
-use super::{Ink, Page, Style};
+use super::{Cause, Ink, Page, Style};
 use crate::checklist::Checklist;
 use crate::numbers::plural;
 use crate::report::Report;
@@ -16,6 +16,8 @@ pub struct Caption {
     pub title: &'static str,
     /// Its main rules in one sentence, which is shown only if they hold.
     pub holds: &'static str,
+    /// The causes of the hazards of all checks with this title.
+    pub causes: &'static [Cause],
 }
 
 /// Like [`overview`](super::overview), with a caption for some of the checks.
@@ -26,43 +28,43 @@ pub fn captioned_overview(
     style: Style,
     caption_of: &dyn Fn(&Report) -> Option<Caption>,
 ) -> String {
-    let is_brief = |report: &Report| report.verdict == Verdict::Holds && report.unbounded.is_none();
+    let title_of = |report: &Report| caption_of(report).map(|caption| caption.title);
+    let is_same_system = |one: &Report, next: &Report| match title_of(one) {
+        None => differ_in_bound(one, next),
+        title => title == title_of(next),
+    };
     let mut page = Page::new(style);
-    let mut last_title = None;
     let mut listed = Vec::new();
+    let mut blames = Vec::new();
 
-    for bounds in reports.chunk_by(differ_in_bound) {
-        let caption = caption_of(&bounds[0]);
-        let title = caption.map(|caption| caption.title);
-        if title.is_none() || title != last_title {
-            page.begin_system(title);
-        }
-        last_title = title;
-
-        // The sentence of a caption needs all bounds.
-        let holds = caption.map(|caption| caption.holds);
-        let holds = if bounds.iter().all(is_brief) { holds } else { None };
-        if holds.is_none() {
-            listed.extend(bounds);
-        }
-        for group in bounds.chunk_by(|one, next| is_brief(one) && is_brief(next)) {
-            if is_brief(&group[0]) {
-                page.brief(group, holds);
-            } else {
-                page.out += &Page::new(style).report(&group[0]);
+    for system in reports.chunk_by(is_same_system) {
+        let causes = caption_of(&system[0]).map(|caption| caption.causes).unwrap_or_default();
+        page.begin_system(title_of(&system[0]));
+        for bounds in system.chunk_by(differ_in_bound) {
+            // The sentence of a caption needs all bounds.
+            let holds = caption_of(&bounds[0]).map(|caption| caption.holds);
+            let holds = if bounds.iter().all(is_brief) { holds } else { None };
+            if holds.is_none() {
+                listed.extend(bounds);
             }
+            page.check_in_bounds(bounds, holds, causes);
         }
+        blames.extend(page.causes(causes, system));
     }
 
     page.out.push('\n');
     if reports.len() > 1 {
         page.out += &Page::new(style).summary(verdict, &listed);
     }
-    if reports.iter().any(|report| caption_of(report).is_some() && !report.findings.is_empty()) {
-        page.line(0, "Hazards are dangers that the designs allow. docs/reference/hazards.md proposes changes.");
+    if !blames.is_empty() {
+        page.count_of_causes(&blames);
         return page.hint("defines a word or shows a hazard's path");
     }
     page.hint("defines a word of this report")
+}
+
+fn is_brief(report: &Report) -> bool {
+    report.verdict == Verdict::Holds && report.unbounded.is_none()
 }
 
 /// Returns true if two reports are about the same check in two bounds.
@@ -80,6 +82,17 @@ impl Page {
         }
         if let Some(title) = title {
             self.line(0, &self.inked(Ink::Strong, &format!("== {title} ==")));
+        }
+    }
+
+    fn check_in_bounds(&mut self, bounds: &[Report], holds: Option<&str>, causes: &[Cause]) {
+        for group in bounds.chunk_by(|one, next| is_brief(one) && is_brief(next)) {
+            if is_brief(&group[0]) {
+                self.brief(group, holds);
+                self.hazard_sentences(group, causes);
+            } else {
+                self.out += &Page::new(self.style).report(&group[0]);
+            }
         }
     }
 
@@ -113,13 +126,15 @@ impl Page {
         }
 
         self.assumptions(&first.assumptions());
-        self.hazard_sentences(reports);
     }
 
-    /// Writes each hazard once, with the first sentence of its documentation.
-    fn hazard_sentences(&mut self, reports: &[Report]) {
+    /// Writes each hazard without a known cause once, with the first sentence of its documentation.
+    fn hazard_sentences(&mut self, reports: &[Report], causes: &[Cause]) {
         let mut seen = BTreeSet::new();
         for hazard in reports.iter().flat_map(|report| &report.findings) {
+            if causes.iter().any(|cause| cause.names.contains(&hazard.name.as_str())) {
+                continue;
+            }
             if seen.is_empty() {
                 self.line(2, "hazards:");
             }

@@ -5,7 +5,7 @@ use super::super::{Claim, Moment};
 use super::Policy;
 use super::agent::{Agent, containers};
 use super::conditions::{
-    breaks, ends_the_last, ends_two_at_once, has_beyond_wanted, loses_the_healthy, plans_a_slot_twice,
+    breaks, ends_the_last, has_beyond_wanted, leaves_two_down, loses_the_healthy, plans_a_slot_twice,
     rolls_the_unchanged, runs, stacks_the_old, starts_beside_the_current, starts_beside_the_unended,
     touches_the_paused,
 };
@@ -78,11 +78,19 @@ fn availability(policy: Policy) -> [Claim<Agent>; 2] {
             "Scaling down stops a healthy container although none that stays is healthy.",
             ends_the_last,
         ),
-        claim(
-            "takes_down_two_at_once",
-            "An update stops a healthy replica while another is down or stopping. No successor serves yet.",
-            ends_two_at_once,
-        ),
+        match policy {
+            Policy::Published => claim(
+                "takes_down_two_at_once",
+                "One plan of an update stops two healthy replicas. No successor serves yet.",
+                |seen| leaves_two_down(seen, 2),
+            ),
+            // The rule forbids more than the hazard shows.
+            Policy::Steady => claim(
+                "takes_down_two_at_once",
+                "An update stops a healthy replica while another is down or stopping. No successor serves yet.",
+                |seen| leaves_two_down(seen, 1),
+            ),
+        },
     ]
 }
 

@@ -103,9 +103,9 @@ pub(super) fn ends_the_last(seen: &Seen<'_, Agent>) -> Option<bool> {
     Some(surplus.any(|it| !left.iter().any(|other| other.workload == it.workload && other.serves())))
 }
 
-/// Returns whether the plan takes a replica down while another one is down or goes down too. A replica whose successor
-/// is healthy already does not count.
-pub(super) fn ends_two_at_once(seen: &Seen<'_, Agent>) -> Option<bool> {
+/// Returns whether the plan takes at least `least` replicas down, and two or more are down then. A replica whose
+/// successor is healthy already does not count.
+pub(super) fn leaves_two_down(seen: &Seen<'_, Agent>, least: usize) -> Option<bool> {
     let (ended, left) = ended(seen);
     let serves = |among: &[Container], spec: &WorkloadSpec, slot: i32| {
         among.iter().any(|it| it.workload == spec.id && it.replica == slot && it.serves())
@@ -115,9 +115,9 @@ pub(super) fn ends_two_at_once(seen: &Seen<'_, Agent>) -> Option<bool> {
     let mut is_tried = false;
     let broken = several.any(|spec| {
         let up: Vec<i32> = (0..spec.replicas).filter(|slot| serves(&left, spec, *slot)).collect();
-        let goes_down = (0..spec.replicas).any(|slot| !up.contains(&slot) && serves(&ended, spec, slot));
-        is_tried |= goes_down;
-        goes_down && up.len() + 1 < spec.slots()
+        let taken_down = (0..spec.replicas).filter(|slot| !up.contains(slot) && serves(&ended, spec, *slot)).count();
+        is_tried |= taken_down > 0;
+        taken_down >= least && up.len() + 1 < spec.slots()
     });
     is_tried.then_some(broken)
 }

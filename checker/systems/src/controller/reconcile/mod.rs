@@ -63,7 +63,9 @@ impl Policy {
         match self {
             Self::Steady => Permits { same_end_from: |_, listed| !conditions::has_paused(listed), ..Permits::NONE },
             Self::Published => Permits {
-                wedged: Some("A paused container keeps its slot, and the agent never repairs or replaces it."),
+                wedged: Some(
+                    "A paused container keeps its slot, and our agent leaves it alone until its workload changes.",
+                ),
                 reaches_from: |wanted, listed| !conditions::keeps_the_stuck(wanted, listed),
                 same_end_from: |wanted, listed| !conditions::keeps_the_stuck(wanted, listed),
                 ..Permits::NONE
