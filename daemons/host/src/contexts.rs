@@ -146,7 +146,13 @@ impl<J: Journal, C: Clock> Host<J, C> {
             contexts.into_iter().partition(|it| self.stop_requested.contains_key(it));
         runtime.cancel_all(&new);
         self.stop_requested.extend(new.into_iter().map(|context| (context, now)));
-        asked.retain(|context| now >= self.stop_requested[context].plus(GRACE));
+        asked.retain(|context| self.is_overdue(context, now));
         runtime.kill_all(&asked);
+    }
+
+    /// Returns true if a context was asked to stop, and its time for that is over.
+    pub(super) fn is_overdue(&self, context: &Uid, now: Moment) -> bool {
+        let grace = self.strays.get(context).map_or(GRACE, |stray| stray.grace);
+        self.stop_requested.get(context).is_some_and(|asked| now >= asked.plus(grace))
     }
 }

@@ -1,7 +1,7 @@
 //! Continues after a restore. A backup knows neither the contexts that started after it, nor the UIDs issued since.
 
 use super::clock::{Clock, Moment};
-use super::contexts::RETIREMENT;
+use super::contexts::{GRACE, RETIREMENT};
 use super::core::Host;
 use super::journal::{Journal, Unwritten};
 use super::records::{Record, number_of};
@@ -17,6 +17,8 @@ pub(super) struct Stray {
     pub(super) version: Option<Uid>,
     /// The decision of its supervisor, which applies those rules to a server.
     pub(super) must_stop: Option<bool>,
+    /// The time that it has to stop before it is killed, in milliseconds.
+    pub(super) grace: i64,
     deadline: Option<Moment>,
 }
 
@@ -26,7 +28,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
     pub fn adopt(&mut self, context: &Uid, version: Option<Uid>) {
         self.records.passed("ctx-", context);
         if self.store.running().all(|row| row.context != *context) {
-            self.strays.insert(context.clone(), Stray { version, must_stop: None, deadline: None });
+            self.strays.insert(context.clone(), Stray { version, must_stop: None, grace: GRACE, deadline: None });
         }
     }
 
@@ -66,11 +68,20 @@ impl<J: Journal, C: Clock> Host<J, C> {
         self.strays.values().any(|stray| stray.version.as_ref() == Some(version))
     }
 
-    /// Decides whether the next sweep stops a stray context.
+    /// Keeps sweeps from stopping a stray context.
     #[cfg(feature = "http")]
-    pub(super) fn decide_stop(&mut self, context: &Uid, must_stop: bool) {
+    pub(super) fn keep_stray(&mut self, context: &Uid) {
         if let Some(stray) = self.strays.get_mut(context) {
-            stray.must_stop = Some(must_stop);
+            stray.must_stop = Some(false);
+        }
+    }
+
+    /// Has the next sweep stop a stray context, which then gets this many milliseconds.
+    #[cfg(feature = "http")]
+    pub(super) fn stop_stray(&mut self, context: &Uid, grace: i64) {
+        if let Some(stray) = self.strays.get_mut(context) {
+            stray.must_stop = Some(true);
+            stray.grace = grace;
         }
     }
 

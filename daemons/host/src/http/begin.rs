@@ -2,12 +2,14 @@
 
 use super::host_thread::HostThread;
 use super::output::Awaited;
+use super::version_metrics::Waiting;
 use crate::contexts::Drawn;
 use crate::server::{Lease, Target};
 use crate::worker_deployment::{ContextKind, Uid};
 use crate::{Code, NotStarted, Output, Principal, Refusal, Started};
 use axum::body::Bytes;
 use std::sync::Arc;
+use std::time::Instant;
 use tracing::warn;
 
 /// A kind of work (WD-17).
@@ -40,13 +42,15 @@ pub(super) struct NewWork {
     pub(super) kind: Kind,
     pub(super) class: Option<String>,
     pub(super) event: Bytes,
+    /// The time of its arrival.
+    pub(super) since: Instant,
     /// More variables for the environment of the program.
     pub(super) environment: Vec<(String, String)>,
 }
 
 /// Work that has a Version.
 pub(super) enum Begun {
-    Program(Started, Output, Awaited),
+    Program(Started, Output, Awaited, Waiting),
     Server(Lease),
     Refused(Uid, Refusal),
 }
@@ -67,7 +71,7 @@ impl HostThread {
     }
 
     fn begin_on(&mut self, drawn: Drawn, work: NewWork) -> Result<Begun, Refusal> {
-        let NewWork { worker, kind, class, event, mut environment, .. } = work;
+        let NewWork { worker, kind, class, event, since, mut environment, .. } = work;
         let class = self.handler(&drawn.version, kind, class)?;
         match self.servers.table.target(&drawn.version) {
             Target::Server(lease) => return Ok(Begun::Server(lease)),
@@ -89,7 +93,8 @@ impl HostThread {
         let output = self.processes.output(&started.context);
         let output = output.ok_or_else(|| Refusal::new(Code::Internal, "what it writes cannot be read"))?;
         let awaited = Awaited::new(&output);
-        Ok(Begun::Program(started, output, awaited))
+        let waiting = self.metrics.of(&started.version).waiting(since);
+        Ok(Begun::Program(started, output, awaited, waiting))
     }
 
     /// Checks that a Version has room. Ended contexts count until a sweep, so one precedes the first refusal.

@@ -1,7 +1,7 @@
 //! The headers that a proxy removes and adds.
 
 use crate::{Code, Refusal};
-use axum::http::header::{CONNECTION, HOST};
+use axum::http::header::{CONNECTION, HOST, VIA};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, Version};
 use std::net::{IpAddr, SocketAddr};
@@ -89,7 +89,17 @@ pub(super) fn forward(parts: &mut Parts, peer: Option<&Peer>) -> Result<(), Refu
     headers.entry(PROTOCOL).or_insert(HeaderValue::from_static("http"));
     headers.entry(ORIGINAL_HOST).or_insert_with(|| host.clone());
     headers.insert(HOST, host);
+    headers.append(VIA, via(parts.version));
     Ok(())
+}
+
+/// This hop, with the version of HTTP in which it has received the request (RFC 9110, 7.6.3).
+fn via(received: Version) -> HeaderValue {
+    if received == Version::HTTP_10 {
+        const { HeaderValue::from_static("1.0 selvedge-host") }
+    } else {
+        const { HeaderValue::from_static("1.1 selvedge-host") }
+    }
 }
 
 fn is_forwarding(name: &str) -> bool {

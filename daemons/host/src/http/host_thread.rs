@@ -159,6 +159,9 @@ impl HostThread {
     /// The fault of a Version, if one is known.
     pub(super) fn problem(&self, version: &Uid) -> Option<String> {
         let unready = self.host.unready.get(version).cloned().or_else(|| self.servers.problem(version));
+        if let (Some(reason), Some(output)) = (&unready, self.servers.last_output(version)) {
+            return Some(format!("{reason}; its last output: {output}"));
+        }
         unready.or_else(|| self.overwritten.get(version).map(|_| OVERWRITTEN.to_owned()))
     }
 

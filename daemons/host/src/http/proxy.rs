@@ -19,6 +19,7 @@ use tracing::warn;
 /// Sends a request whose target and headers are prepared. If the client leaves, the connection to the server closes.
 pub(super) async fn pass(lease: Lease, mut parts: Parts, body: Body, begun: Instant) -> Response {
     let upstream = Arc::clone(&lease.upstream);
+    let waiting = Arc::clone(&upstream.metrics).waiting(begun);
     let mut exchange = Exchange { lease, result: None };
     parts.version = Version::HTTP_11;
     parts.extensions.clear();
@@ -31,7 +32,7 @@ pub(super) async fn pass(lease: Lease, mut parts: Parts, body: Body, begun: Inst
         Err(SendError::Client) => Refusal::new(Code::InvalidRequest, "the body is incomplete").into_response(),
     };
 
-    upstream.metrics.answered(response.status(), begun);
+    waiting.answered(response.status());
     for (name, value) in NAMES.into_iter().zip(&upstream.names) {
         if let Some(value) = value {
             response.headers_mut().insert(name, value.clone());

@@ -14,6 +14,9 @@ use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
+/// The status with which a request counts if its client leaves before a response starts, as in the logs of nginx.
+const UNANSWERED: u16 = 499;
+
 /// The metrics of one Version. They get their labels only when they are read, so counting allocates nothing.
 #[derive(Debug)]
 pub(crate) struct VersionMetrics {
@@ -39,14 +42,34 @@ impl VersionMetrics {
         *self.counts().results.entry(result).or_default() += 1;
     }
 
-    /// Counts the start of a response, which may be a refusal by the host.
-    pub(super) fn answered(&self, status: StatusCode, begun: Instant) {
-        *self.counts().statuses.entry(status.as_u16()).or_default() += 1;
-        self.durations.observe(begun.elapsed().as_secs_f64());
+    /// Begins to wait for the response to a request that arrived at this time.
+    pub(super) fn waiting(self: Arc<Self>, begun: Instant) -> Waiting {
+        Waiting { metrics: self, begun, status: UNANSWERED }
     }
 
     fn counts(&self) -> MutexGuard<'_, Counts> {
         self.counts.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// A request until its response starts. It is counted when it is dropped, so a Version cannot hide by never answering.
+pub(super) struct Waiting {
+    metrics: Arc<VersionMetrics>,
+    begun: Instant,
+    status: u16,
+}
+
+impl Waiting {
+    /// Counts the start of a response, which may be a refusal by the host.
+    pub(super) fn answered(mut self, status: StatusCode) {
+        self.status = status.as_u16();
+    }
+}
+
+impl Drop for Waiting {
+    fn drop(&mut self) {
+        *self.metrics.counts().statuses.entry(self.status).or_default() += 1;
+        self.metrics.durations.observe(self.begun.elapsed().as_secs_f64());
     }
 }
 
@@ -67,8 +90,12 @@ pub(super) fn register<'a>(registry: &mut Registry, all: impl Iterator<Item = (&
     }
 
     registry.register("work", "New work that a Version was started for, by how it ended", work);
-    registry.register("version_responses", "Responses by the drawn Version and status", responses);
-    let help = "Time until a response starts, by the drawn Version";
+    registry.register(
+        "version_responses",
+        "Responses by the drawn Version and status; 499 if the client left first",
+        responses,
+    );
+    let help = "Time until a response starts or the client leaves, by the drawn Version";
     registry.register_with_unit("version_response_duration", help, Unit::Seconds, Histograms(durations));
 }
 

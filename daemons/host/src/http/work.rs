@@ -5,6 +5,7 @@ use super::headers::{self, NAMES, Peer};
 use super::host_thread::Served;
 use super::output::Written;
 use super::routes::Place;
+use super::version_metrics::Waiting;
 use super::{cgi, proxy, read};
 use crate::server::Target;
 use crate::worker_deployment::Uid;
@@ -46,6 +47,7 @@ pub(super) async fn event(
         kind,
         class: query.as_deref().map(read::class).transpose()?,
         event: read::bytes(event).await?,
+        since,
         environment: Vec::new(),
     };
     let begun = served.ask(move |thread| thread.begin(work)).await?;
@@ -140,6 +142,7 @@ impl Call<'_> {
             class: None,
             environment: cgi::environment(parts, &self.prefix(), self.peer, event.len())?,
             event,
+            since: self.since,
         };
         self.served.ask(move |thread| thread.begin(work)).await
     }
@@ -147,9 +150,12 @@ impl Call<'_> {
     /// The response of a program starts with its first output and ends with the last. If it fails before its first
     /// output, the status is 502. If it fails later, or is asked to stop, the connection is closed early.
     async fn answer(&self, begun: Begun, is_head: bool) -> Result<Response, Refusal> {
-        let (started, output, awaited) = match begun {
-            Begun::Program(started, output, awaited) => (started, output, awaited),
-            Begun::Refused(version, refusal) => return Ok(self.counted(self.refuse(refusal), &version, None)),
+        let (started, output, awaited, waiting) = match begun {
+            Begun::Program(started, output, awaited, waiting) => (started, output, awaited, waiting),
+            Begun::Refused(version, refusal) => {
+                let waiting = self.served.metrics().of(&version).waiting(self.since);
+                return Ok(counted(self.refuse(refusal), waiting, &version, None));
+            }
             Begun::Server(_) => return Err(Refusal::new(Code::NotFound, "a server takes no events")),
         };
         let crate::Started { context, version } = &started;
@@ -158,7 +164,10 @@ impl Call<'_> {
 
         let is_cgi = output.cgi;
         let lost = |error| Refusal::new(Code::Internal, format!("what `{context}` writes cannot be read: {error}"));
-        let mut written = Written::new(output, awaited, self.served.metrics(), &started).map_err(lost)?;
+        let mut written = match Written::new(output, awaited, self.served.metrics(), &started) {
+            Ok(written) => written,
+            Err(error) => return Ok(counted(self.refuse(lost(error)), waiting, version, Some(context))),
+        };
         let first = written.first().await;
         if is_head {
             written.ends_after(0);
@@ -173,18 +182,7 @@ impl Call<'_> {
             warn!(worker, %context, %version, %failure, "a Version failed");
             Refusal::new(Code::VersionFailed, format!("the Version `{version}` failed: {failure}")).into_response()
         });
-        Ok(self.counted(response, version, Some(context)))
-    }
-
-    /// Counts a response, and names its Version and context in its headers.
-    fn counted(&self, mut response: Response, version: &Uid, context: Option<&Uid>) -> Response {
-        self.served.metrics().of(version).answered(response.status(), self.since);
-        for (name, uid) in NAMES.into_iter().zip([Some(version), context]) {
-            if let Some(Ok(value)) = uid.map(|uid| HeaderValue::from_str(uid.as_str())) {
-                response.headers_mut().insert(name, value);
-            }
-        }
-        response
+        Ok(counted(response, waiting, version, Some(context)))
     }
 
     /// The reason for an outage can name files and ports, so a visitor does not get it.
@@ -194,4 +192,15 @@ impl Call<'_> {
         }
         refusal.into_response()
     }
+}
+
+/// Counts a response, and names its Version and context in its headers.
+fn counted(mut response: Response, waiting: Waiting, version: &Uid, context: Option<&Uid>) -> Response {
+    waiting.answered(response.status());
+    for (name, uid) in NAMES.into_iter().zip([Some(version), context]) {
+        if let Some(Ok(value)) = uid.map(|uid| HeaderValue::from_str(uid.as_str())) {
+            response.headers_mut().insert(name, value);
+        }
+    }
+    response
 }

@@ -4,13 +4,14 @@
 //! | ---- | ------- |
 //! | `CONTEXT.event` | the event: the standard input of the context |
 //! | `CONTEXT.output` | a named pipe: its standard output |
+//! | `CONTEXT.log` | a named pipe: the standard output and standard error of a server |
 //! | `CONTEXT.origin` | its Version and its process group |
 //! | `newest` | the newest UIDs that the host has issued |
 //! | `probe` | exists only during a health check |
 
 use super::members::Group;
 use crate::worker_deployment::Uid;
-use rustix::fs::{CWD, FileType, Mode, OFlags, mknodat, open};
+use rustix::fs::{CWD, FileType, Mode, OFlags, fcntl_setfl, mknodat, open};
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, Read, Write};
@@ -19,6 +20,7 @@ use std::path::{Path, PathBuf};
 
 pub(super) const EVENT: &str = "event";
 pub(super) const OUTPUT: &str = "output";
+pub(super) const LOG: &str = "log";
 const ORIGIN: &str = "origin";
 const NEWEST: &str = "newest";
 const PROBE: &str = "probe";
@@ -28,14 +30,22 @@ pub(super) fn event(directory: &Path, context: &Uid) -> PathBuf {
     directory.join(format!("{context}.{EVENT}"))
 }
 
-/// Creates the output of a context. Returns the end for the program, and the end for the host.
+/// Creates the [`OUTPUT`] or the [`LOG`] of a context. Returns the end for the program, and the end for the host.
 ///
 /// The program's end is open for reading too, which Linux permits. So the pipe has a reader while no host runs, and a
 /// write does not end the program with SIGPIPE.
-pub(super) fn create_output(event: &Path) -> io::Result<(File, File)> {
-    let path = event.with_extension(OUTPUT);
+pub(super) fn create_pipe(event: &Path, extension: &str) -> io::Result<(File, File)> {
+    let path = event.with_extension(extension);
     mknodat(CWD, &path, FileType::Fifo, Mode::RUSR | Mode::WUSR, 0)?;
     Ok((File::options().read(true).write(true).open(&path)?, File::open(&path)?))
+}
+
+/// Opens the host's end of a server's log.
+pub(super) fn open_log(event: &Path) -> io::Result<File> {
+    // A blocking call would wait for ever if the server has ended.
+    let pipe = open(event.with_extension(LOG), OFlags::RDONLY | OFlags::NONBLOCK | OFlags::CLOEXEC, Mode::empty())?;
+    fcntl_setfl(&pipe, OFlags::empty())?;
+    Ok(pipe.into())
 }
 
 /// Discards the output of a context without a client, so that its writes do not block. Returns true if there was any.
@@ -64,7 +74,7 @@ pub(super) fn origin(event: &Path) -> (Option<Uid>, Option<Group>) {
 
 /// Removes the files of a context, its event last. They only show that it was started, so an error does not matter.
 pub(super) fn remove(event: &Path) {
-    for extension in [OUTPUT, ORIGIN, EVENT] {
+    for extension in [OUTPUT, LOG, ORIGIN, EVENT] {
         let _ = fs::remove_file(event.with_extension(extension));
     }
 }

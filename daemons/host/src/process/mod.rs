@@ -15,6 +15,7 @@ pub(crate) mod fingerprints;
 mod members;
 mod output;
 mod program;
+mod server_log;
 mod servers;
 
 use super::runtime::{NotStarted, Presence, Runtime};
@@ -26,6 +27,8 @@ pub use program::Program;
 use program::{FileState, is_its_fault};
 use rustix::io::Errno;
 use rustix::process::{Pid, Signal, getpgid, kill_process, kill_process_group, test_kill_process_group};
+pub(crate) use server_log::ServerLog;
+use servers::ServerStart;
 use std::collections::BTreeMap;
 use std::fs::{DirBuilder, File, TryLockError};
 use std::io::{self, Seek, Write};
@@ -154,14 +157,14 @@ impl Processes {
         started.map(drop).map_err(|error| NotStarted(error.to_string()))
     }
 
-    /// Starts a context. One with a port is a server, whose output is a log.
+    /// Starts a context.
     fn spawn(
         &mut self,
         context: &Uid,
         version: &Uid,
         event: &[u8],
         more: &[(String, String)],
-        port: Option<u16>,
+        server: Option<&ServerStart>,
     ) -> io::Result<Process> {
         let known = self.programs.get(version);
         let Some((known, [program, arguments @ ..])) = known.map(|known| (known, known.command.as_slice())) else {
@@ -172,14 +175,17 @@ impl Processes {
         file.try_lock()?;
         file.write_all(event).and_then(|()| file.rewind())?;
 
-        let (written, read) = if port.is_some() {
-            (Stdio::from(io::stderr()), None)
-        } else if let Ok((written, read)) = directory::create_output(&path) {
+        let mut errors = Stdio::inherit();
+        let (written, read) = if let Some(ServerStart { log, .. }) = server {
+            errors = log.try_clone()?.into();
+            (Stdio::from(log.try_clone()?), None)
+        } else if let Ok((written, read)) = directory::create_pipe(&path, directory::OUTPUT) {
             (Stdio::from(written), Some(OwnedFd::from(read).into()))
         } else {
             // Some file systems have no named pipes. A program then ends if it writes while no host runs.
             (Stdio::piped(), None)
         };
+        let port = server.map(|server| server.port);
         let with_port = |it: &String| port.map_or_else(|| it.clone(), |port| it.replace("{port}", &port.to_string()));
 
         let spawned = Command::new(program)
@@ -190,6 +196,7 @@ impl Processes {
             .env(EVENT, &path)
             .stdin(Stdio::from(file))
             .stdout(written)
+            .stderr(errors)
             .process_group(0)
             .spawn();
         let mut child = match spawned {

@@ -92,7 +92,7 @@ impl Workers {
         }
 
         thread.processes.replace_programs(self.programs());
-        thread.servers.configure(self.servers(), &mut thread.host);
+        thread.servers.configure(self.servers(), &mut thread.host, &thread.processes);
         let versions = thread.host.store().iter_version().filter(|row| row.state() != VersionState::VersionDeleted);
         thread.watch(versions.map(|row| row.version().clone()).collect())?;
         Ok(thread.settle()?)

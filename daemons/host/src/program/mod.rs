@@ -16,6 +16,7 @@ mod workers;
 pub use workers::Workers;
 
 use crate::http::{self, HostThread, PATIENCE, ROOT, Served, Tokens, listen, router};
+use crate::server::raise_file_limit;
 use crate::{InPlace, Redb, Unwritten};
 use apply::Occasion;
 use clap::Parser;
@@ -57,6 +58,7 @@ fn run(options: &Options) -> Result<(), Box<dyn Error>> {
     }
     let tokens = files::tokens(options)?;
     let workers = files::workers(options)?;
+    raise_file_limit();
     let runtime = Runtime::new()?;
     let bind = |address| runtime.block_on(async { listen(address) }).map_err(|error| format!("{address}: {error}"));
     let listener = bind(options.listen)?;

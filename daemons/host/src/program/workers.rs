@@ -2,7 +2,7 @@
 
 use crate::server::Settings;
 use crate::worker_deployment::{DemandKind, Uid, VersionForm};
-use crate::{Program, VERSION_FORMS, is_id, version_form};
+use crate::{GRACE, Program, VERSION_FORMS, is_id, version_form};
 use axum::http::uri::PathAndQuery;
 use selvedge::wire::{self, Decode, Doc, Fields, WireError};
 use serde_json::{Value, json};
@@ -164,19 +164,24 @@ impl Decode for Version {
 
 impl Decode for Settings {
     fn decode(doc: Doc) -> Result<Self, WireError> {
-        let mut fields = Fields::read(doc, &["readyPath", "startSeconds"])?;
+        let mut fields = Fields::read(doc, &["readyPath", "startSeconds", "stopSeconds"])?;
         let ready_path: Option<String> = fields.optional("readyPath")?;
         let is_path = |text: &str| text.starts_with('/') && text.parse::<PathAndQuery>().is_ok_and(|it| it == text);
         if !ready_path.as_deref().is_none_or(is_path) {
             return Err(WireError::new("expected the path of a URL, such as \"/healthz\"").under("readyPath"));
         }
 
-        // The limit stays below the 15 minutes that a context without weight may run.
-        let start_seconds = fields.optional("startSeconds")?.unwrap_or(60);
-        if !(1..=600).contains(&start_seconds) {
-            return Err(WireError::new("expected 1 to 600 seconds").under("startSeconds"));
-        }
-        Ok(Self { ready_path, start_seconds })
+        let start_seconds = seconds(&mut fields, "startSeconds", 60)?;
+        let stop_seconds = seconds(&mut fields, "stopSeconds", GRACE / 1000)?;
+        Ok(Self { ready_path, start_seconds, stop_seconds })
+    }
+}
+
+/// Parses a time limit of a server. It stays below the 15 minutes that a context without weight may run.
+fn seconds(fields: &mut Fields, key: &str, default: i64) -> Result<i64, WireError> {
+    match fields.optional(key)?.unwrap_or(default) {
+        seconds @ 1..=600 => Ok(seconds),
+        _ => Err(WireError::new("expected 1 to 600 seconds").under(key)),
     }
 }
 

@@ -3,12 +3,14 @@
 //! The thread of the host [supervises](supervisor) the processes, and publishes the allocations in a [table]. Requests
 //! draw from that table and go to an [upstream] directly, so they wait neither for that thread nor for the disk.
 
+mod capacity;
 mod probe;
 mod socket;
 mod supervisor;
 mod table;
 mod upstream;
 
+pub(crate) use capacity::raise_file_limit;
 pub(crate) use supervisor::Servers;
 pub(crate) use table::{Table, Target};
 pub(crate) use upstream::{Lease, SendError};
@@ -18,9 +20,11 @@ use crate::worker_deployment::Uid;
 /// The settings of a Version that is a server.
 #[derive(Clone, Debug)]
 pub(crate) struct Settings {
-    /// The path that succeeds once the server is ready. Without one, an accepted connection is enough.
+    /// The path that succeeds once the server is ready. Without one, any response to `GET /` is enough.
     pub(crate) ready_path: Option<String>,
     pub(crate) start_seconds: i64,
+    /// The time from SIGTERM to SIGKILL.
+    pub(crate) stop_seconds: i64,
 }
 
 /// A new name for the context of a server. It contains the port, so a later host needs no further record.

@@ -1,20 +1,26 @@
 //! Waits until a server is ready.
 
-use std::io::{self, Read, Write};
+use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::net::{SocketAddr, TcpStream};
-use std::sync::mpsc::{Receiver, channel};
+use std::sync::mpsc::{Receiver, SendError, Sender, channel};
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 /// The time between two attempts.
 const PAUSE: Duration = Duration::from_millis(100);
 
-/// The time limit of an attempt.
+/// The time limit of the first attempt. It doubles whenever it runs out, so that a slow page gets ready too.
 const PATIENCE: Duration = Duration::from_secs(5);
+
+/// The most bytes of a response that are read.
+const MOST_BYTES: u64 = 64 * 1024;
+
+/// Readiness, or the obstacle to it.
+type Attempt = Result<(), String>;
 
 /// A thread that tries a server until it is ready, or until this is dropped.
 pub(super) struct Probe {
-    attempts: Receiver<Result<(), String>>,
+    attempts: Receiver<Attempt>,
     /// The reason why the last attempt failed.
     pub(super) obstacle: String,
 }
@@ -22,15 +28,7 @@ pub(super) struct Probe {
 impl Probe {
     pub(super) fn start(address: SocketAddr, path: Option<String>) -> Self {
         let (sender, attempts) = channel();
-        let thread = thread::Builder::new().spawn(move || {
-            loop {
-                let result = attempt(address, path.as_deref());
-                if sender.send(result.clone()).is_err() || result.is_ok() {
-                    return;
-                }
-                thread::sleep(PAUSE);
-            }
-        });
+        let thread = thread::Builder::new().spawn(move || try_until_ready(address, path.as_deref(), &sender));
 
         let obstacle = match thread {
             Ok(_) => "it has not answered".to_owned(),
@@ -50,30 +48,71 @@ impl Probe {
     }
 }
 
-fn attempt(address: SocketAddr, path: Option<&str>) -> Result<(), String> {
-    let stream = TcpStream::connect_timeout(&address, PATIENCE);
-    let stream = stream.map_err(|error| format!("{address}: {error}; it has to listen on `$PORT` or `{{port}}`"))?;
-    let Some(path) = path else { return Ok(()) };
+/// Reports each attempt. An accepted connection proves nothing: many servers listen before they load their application.
+fn try_until_ready(
+    address: SocketAddr,
+    ready_path: Option<&str>,
+    attempts: &Sender<Attempt>,
+) -> Result<(), SendError<Attempt>> {
+    let path = ready_path.unwrap_or("/");
+    let silence = format!("it listens, but has not answered GET {path}");
+    let mut patience = PATIENCE;
+    let mut has_listened = false;
+    loop {
+        let stream = TcpStream::connect_timeout(&address, PATIENCE);
+        // The time to start may end during this attempt, and the last obstacle is no longer true.
+        if stream.is_ok() && !has_listened {
+            attempts.send(Err(silence.clone()))?;
+        }
+        has_listened = stream.is_ok();
 
-    match status(stream, path) {
-        Ok(200..400) => Ok(()),
-        Ok(status) => Err(format!("GET {path} has the status {status}")),
-        Err(error) => Err(format!("GET {path} has no response: {error}")),
+        let obstacle = match stream.map(|stream| status(&stream, path, patience)) {
+            Ok(Ok(status)) if ready_path.is_none() || status < 400 => return attempts.send(Ok(())),
+            Ok(Ok(status)) => format!("GET {path} has the status {status}"),
+            Ok(Err(error)) if error.kind() == ErrorKind::WouldBlock => {
+                patience = patience.saturating_mul(2);
+                silence.clone()
+            }
+            Ok(Err(error)) => format!("GET {path} has no response: {error}"),
+            Err(error) => format!("{address}: {error}; it has to listen on `$PORT` or `{{port}}`"),
+        };
+        attempts.send(Err(obstacle))?;
+        thread::sleep(PAUSE);
     }
 }
 
-fn status(mut stream: TcpStream, path: &str) -> io::Result<u16> {
-    stream.set_read_timeout(Some(PATIENCE))?;
+fn status(mut stream: &TcpStream, path: &str, patience: Duration) -> io::Result<u16> {
+    stream.set_read_timeout(Some(patience))?;
     let request = format!("GET {path} HTTP/1.1\r\nHost: {}\r\nConnection: close\r\n\r\n", stream.peer_addr()?);
     stream.write_all(request.as_bytes())?;
 
-    let mut line = [0; "HTTP/1.1 200".len()];
-    stream.read_exact(&mut line)?;
-    // Unread bytes would reset the connection, which servers log as an error.
-    stream.set_read_timeout(Some(PAUSE))?;
-    let _ = io::copy(&mut stream.take(64 * 1024), &mut io::sink());
+    let mut response = BufReader::new(stream.take(MOST_BYTES));
+    let status = final_status(&mut response)?;
 
-    let line = String::from_utf8_lossy(&line);
-    let status = line.strip_prefix("HTTP/1.").and_then(|rest| rest.split_once(' ')?.1.parse().ok());
-    status.ok_or_else(|| io::Error::other("it does not speak HTTP/1"))
+    // Unread bytes would reset the connection, which servers log as an error. But a body need not end.
+    stream.set_read_timeout(Some(PAUSE))?;
+    let since = Instant::now();
+    while since.elapsed() < PAUSE && response.read(&mut [0; 4096]).is_ok_and(|length| length > 0) {}
+    Ok(status)
+}
+
+/// Reads past interim responses, such as early hints (RFC 9110, 15.2).
+fn final_status(response: &mut impl BufRead) -> io::Result<u16> {
+    loop {
+        let first = line(response)?;
+        let status = first.strip_prefix("HTTP/1.").and_then(|rest| rest.split(' ').nth(1)?.parse().ok());
+        match status {
+            Some(100..200) => while !line(response)?.is_empty() {},
+            Some(status @ 200..) => return Ok(status),
+            _ => return Err(io::Error::other("it does not speak HTTP/1")),
+        }
+    }
+}
+
+fn line(response: &mut impl BufRead) -> io::Result<String> {
+    let mut line = Vec::new();
+    if response.read_until(b'\n', &mut line)? == 0 {
+        return Err(io::Error::other("it closed the connection"));
+    }
+    Ok(String::from_utf8_lossy(line.trim_ascii_end()).into_owned())
 }

@@ -3,24 +3,26 @@
 //! The declaration accepts a context only on a Version with weight, and a server has to start before that. So the host
 //! tracks it as a stray context, to which the rules of retirement and deletion apply too.
 
+use super::capacity::Seniority;
 use super::probe::Probe;
 use super::table::{Routes, Table};
 use super::upstream::Upstream;
 use super::{Settings, context_with, port_of};
 use crate::http::{Metrics, SharedHost};
-use crate::worker_deployment::{DeploymentState, ShareState, Uid, VersionState};
-use crate::{Answer, Backend, Moment, Process, Processes, Work};
-use rustix::process::{Resource, getrlimit};
+use crate::process::ServerLog;
+use crate::worker_deployment::{DeploymentState, ShareState, Uid, VersionState, Weight};
+use crate::{Answer, Backend, GRACE, Moment, Process, Processes, Work};
 use serde_json::Value;
-use std::collections::BTreeMap;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::net::{Ipv4Addr, TcpListener};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use tracing::{info, warn};
 
-/// The most requests that one server may have at once.
-const MOST_REQUESTS: usize = 4_096;
+/// The least time between two warnings that a server is full, in milliseconds.
+const WARNING_PAUSE: i64 = 60_000;
 
 /// The first and the longest pause before a server starts again, in milliseconds.
 const FIRST_PAUSE: i64 = 250;
@@ -33,6 +35,9 @@ pub(crate) struct Servers {
     settings: BTreeMap<Uid, Settings>,
     running: BTreeMap<Uid, Server>,
     failures: BTreeMap<Uid, Outage>,
+    seniority: Seniority,
+    /// The contexts that the log has reported as killed, until they are gone.
+    killed: BTreeSet<Uid>,
 }
 
 struct Server {
@@ -44,6 +49,9 @@ struct Server {
     probe: Option<(Probe, Moment)>,
     /// True if it only finishes its requests.
     is_draining: bool,
+    log: ServerLog,
+    /// The time of the last warning that it is full.
+    warned: Option<Moment>,
 }
 
 /// The last failure of a server.
@@ -52,6 +60,7 @@ struct Outage {
     reason: Option<String>,
     /// The Operation that waited for the server, and fails with it.
     operation: Option<Uid>,
+    log: ServerLog,
     at: Moment,
     pause: i64,
 }
@@ -60,6 +69,8 @@ struct Outage {
 #[derive(Default)]
 struct Wanted {
     has_weight: bool,
+    /// Its weight in force, or else the proposed one.
+    weight: Option<Weight>,
     /// The unfinished Operation that proposes weight for it.
     operation: Option<Uid>,
 }
@@ -72,24 +83,36 @@ impl Servers {
             settings: BTreeMap::new(),
             running: BTreeMap::new(),
             failures: BTreeMap::new(),
+            seniority: Seniority::default(),
+            killed: BTreeSet::new(),
         }
     }
 
     /// Sets the Versions that are servers. Takes over those of an earlier host that are needed, and stops the others,
     /// whose requests ended with that host (WD-55).
-    pub(crate) fn configure(&mut self, settings: BTreeMap<Uid, Settings>, host: &mut SharedHost) {
+    pub(crate) fn configure(
+        &mut self,
+        settings: BTreeMap<Uid, Settings>,
+        host: &mut SharedHost,
+        processes: &Processes,
+    ) {
         self.failures.retain(|version, _| settings.contains_key(version));
         self.settings = settings;
 
         let needs = self.needs(host);
         for (context, stray) in host.strays.clone().into_iter().filter(|(_, stray)| stray.must_stop.is_none()) {
             let Some(port) = port_of(&context) else { continue };
+            let log = processes.resume_log(&context);
+            let grace = stray.version.as_ref().map_or(GRACE, |version| self.grace(version));
             let version = stray.version.filter(|it| needs.contains_key(it) && !self.running.contains_key(it));
-            host.decide_stop(&context, version.is_none());
-            let Some(version) = version else { continue };
+            let Some(version) = version else {
+                host.stop_stray(&context, grace);
+                continue;
+            };
 
+            host.keep_stray(&context);
             info!(%version, %context, "took over a server");
-            let mut server = self.server(&version, context, port, None);
+            let mut server = self.server(&version, context, port, None, log);
             let is_ready = host.store().get_version(&version).is_some_and(|row| row.state() == VersionState::Ready);
             if !(is_ready && needs[&version].has_weight) {
                 server.start_probe(&self.settings[&version], host.clock.now());
@@ -101,11 +124,13 @@ impl Servers {
     /// Stops the servers that have failed or whose time is over, and starts those that are missing.
     pub(crate) fn supervise(&mut self, host: &mut SharedHost, processes: &mut Processes) {
         let now = host.clock.now();
+        self.warn_of_kills(host, now);
+
         let needs = self.needs(host);
         for (version, mut server) in std::mem::take(&mut self.running) {
             let is_due = host.is_stray_due(&server.context, now);
             let (Some(settings), false) = (self.settings.get(&version), is_due) else {
-                server.stop("cancelled", host);
+                server.stop("cancelled", self.grace(&version), host);
                 continue;
             };
 
@@ -115,8 +140,9 @@ impl Servers {
                 server.start_probe(settings, now);
             }
             if let Err(reason) = server.observe(settings, host, processes) {
-                self.fail(&version, reason, needs.get(&version), now);
-                server.stop("failed", host);
+                self.fail(&version, reason, server.log.clone(), needs.get(&version), now);
+                // Its next start waits for its end, so a long `stopSeconds` would prolong the outage.
+                server.stop("failed", GRACE, host);
                 continue;
             }
 
@@ -139,14 +165,17 @@ impl Servers {
                 && !host.has_stray_of(version)
                 && let Err(error) = self.start(version, host, processes)
             {
-                self.fail(version, error.to_string(), Some(need), now);
+                self.fail(version, error.to_string(), ServerLog::default(), Some(need), now);
             }
         }
     }
 
     /// Publishes the allocations in force, and then stops the servers that have neither weight nor requests.
     pub(crate) fn publish(&mut self, host: &mut SharedHost) {
-        let mut routes = Routes { capacity: capacity(self.running.len()), ..Routes::default() };
+        let needs = self.needs(host);
+        self.divide_capacity(&needs, host);
+
+        let mut routes = Routes::default();
         for (deployment, selection) in &host.selections {
             let row = host.store().get_deployment(deployment);
             let Some(row) = row.filter(|row| row.state() != DeploymentState::Closing) else { continue };
@@ -158,11 +187,52 @@ impl Servers {
         }
         self.table.publish(routes);
 
-        let needs = self.needs(host);
         self.running.iter_mut().for_each(|(version, server)| server.is_draining |= !needs.contains_key(version));
         let is_idle = |version: &Uid, it: &mut Server| !needs.contains_key(version) && it.upstream.is_drained();
-        for (_, server) in self.running.extract_if(.., is_idle) {
-            server.stop("cancelled", host);
+        let idle: Vec<_> = self.running.extract_if(.., is_idle).collect();
+        for (version, server) in idle {
+            server.stop("cancelled", self.grace(&version), host);
+        }
+    }
+
+    fn divide_capacity(&mut self, needs: &BTreeMap<Uid, Wanted>, host: &SharedHost) {
+        // Of servers that come together, as when the host restarts, the one with the most work is the first.
+        let mut in_use: Vec<&Uid> = needs.keys().collect();
+        in_use.sort_by_key(|version| Reverse((needs[*version].has_weight, needs[*version].weight)));
+        in_use.extend(self.running.keys());
+        self.seniority.follow(&in_use);
+
+        let rows = self.settings.keys().filter_map(|version| host.store().get_version(version));
+        let workers = rows.map(|row| (row.version(), row.worker())).collect();
+        for (version, capacity) in self.seniority.capacities(&workers) {
+            if let Some(server) = self.running.get_mut(version) {
+                server.upstream.capacity.store(capacity, Ordering::Relaxed);
+                server.warn_if_full(capacity, host.clock.now());
+            }
+        }
+    }
+
+    /// The time that the server of a Version gets to finish, in milliseconds.
+    fn grace(&self, version: &Uid) -> i64 {
+        self.settings.get(version).map_or(GRACE, |settings| settings.stop_seconds * 1000)
+    }
+
+    fn warn_of_kills(&mut self, host: &SharedHost, now: Moment) {
+        self.killed.retain(|context| host.strays.contains_key(context));
+        for (context, stray) in &host.strays {
+            if port_of(context).is_some() && host.is_overdue(context, now) && self.killed.insert(context.clone()) {
+                let version = stray.version.as_ref().map(tracing::field::display);
+                let seconds = stray.grace / 1000;
+                warn!(version, %context, seconds, "killing a server that has not ended in time: see `stopSeconds`");
+            }
+        }
+    }
+
+    /// The last output of the server that [`problem`](Self::problem) is about.
+    pub(crate) fn last_output(&self, version: &Uid) -> Option<String> {
+        match self.failures.get(version) {
+            Some(Outage { reason: Some(_), log, .. }) => log.last(),
+            _ => self.running.get(version)?.log.last(),
         }
     }
 
@@ -198,6 +268,9 @@ impl Servers {
         for share in store.iter_share().filter(|share| self.settings.contains_key(share.version())) {
             if store.get_deployment(share.deployment()).is_some_and(|row| row.state() != DeploymentState::Closing) {
                 let need = needs.entry(share.version().clone()).or_default();
+                if share.state() == ShareState::Weighted || !need.has_weight {
+                    need.weight = Some(share.weight());
+                }
                 match share.state() {
                     ShareState::Weighted => need.has_weight = true,
                     ShareState::Proposed => need.operation = Some(share.operation().clone()),
@@ -212,27 +285,27 @@ impl Servers {
         let context = context_with(port);
         // Even a failed start leaves files, which the next sweep removes.
         host.adopt(&context, Some(version.clone()));
-        host.decide_stop(&context, false);
-        let process = processes.start_server(&context, version, port)?;
+        host.keep_stray(&context);
+        let (process, log) = processes.start_server(&context, version, port)?;
         info!(%version, %context, port, "started a server");
 
-        let mut server = self.server(version, context, port, Some(process));
+        let mut server = self.server(version, context, port, Some(process), log);
         server.start_probe(&self.settings[version], host.clock.now());
         self.running.insert(version.clone(), server);
         Ok(())
     }
 
-    fn server(&self, version: &Uid, context: Uid, port: u16, process: Option<Process>) -> Server {
+    fn server(&self, version: &Uid, context: Uid, port: u16, process: Option<Process>, log: ServerLog) -> Server {
         let upstream = Arc::new(Upstream::new(version, &context, port, self.metrics.of(version)));
-        Server { context, upstream, process, probe: None, is_draining: false }
+        Server { context, upstream, process, probe: None, is_draining: false, log, warned: None }
     }
 
-    fn fail(&mut self, version: &Uid, reason: String, need: Option<&Wanted>, now: Moment) {
+    fn fail(&mut self, version: &Uid, reason: String, log: ServerLog, need: Option<&Wanted>, now: Moment) {
         warn!(%version, reason, "a server failed");
         let recent = self.failures.get(version).filter(|last| now < last.at.plus(2 * LONGEST_PAUSE));
         let pause = recent.map_or(FIRST_PAUSE, |last| LONGEST_PAUSE.min(2 * last.pause));
         let operation = need.and_then(|need| need.operation.clone());
-        self.failures.insert(version.clone(), Outage { reason: Some(reason), operation, at: now, pause });
+        self.failures.insert(version.clone(), Outage { reason: Some(reason), operation, log, at: now, pause });
     }
 }
 
@@ -268,11 +341,20 @@ impl Server {
         Ok(())
     }
 
+    fn warn_if_full(&mut self, capacity: usize, now: Moment) {
+        let is_due = self.warned.is_none_or(|last| now >= last.plus(WARNING_PAUSE));
+        if self.upstream.was_full.swap(false, Ordering::Relaxed) && is_due {
+            self.warned = Some(now);
+            let version = &self.upstream.version;
+            warn!(%version, capacity, "it runs as many requests as it may: further ones are refused");
+        }
+    }
+
     /// Closes the streams before any signal, so that no response looks complete only because its server has ended.
-    fn stop(self, result: &'static str, host: &mut SharedHost) {
+    fn stop(self, result: &'static str, grace: i64, host: &mut SharedHost) {
         info!(version = %self.upstream.version, context = %self.context, "stopping a server");
         self.upstream.close(result);
-        host.decide_stop(&self.context, true);
+        host.stop_stray(&self.context, grace);
     }
 }
 
@@ -315,10 +397,4 @@ fn free_port(host: &SharedHost) -> io::Result<u16> {
         }
         promised.push(listener);
     }
-}
-
-/// The requests that each server may have. One takes two files, and the servers share half of all files equally.
-fn capacity(servers: usize) -> usize {
-    let files = getrlimit(Resource::Nofile).current.and_then(|files| usize::try_from(files).ok());
-    (files.unwrap_or(usize::MAX) / 4 / servers.max(1)).clamp(1, MOST_REQUESTS)
 }

@@ -17,8 +17,6 @@ pub(super) struct Routes {
     pub(super) workers: BTreeMap<Uid, (String, Selection)>,
     /// Each server with weight, or the reason why it is not ready.
     pub(super) servers: BTreeMap<Uid, Result<Arc<Upstream>, String>>,
-    /// The number of requests that each server may have at once.
-    pub(super) capacity: usize,
 }
 
 /// The result of a draw.
@@ -53,7 +51,7 @@ impl Routes {
     fn target(&self, version: &Uid) -> Target {
         let refusal = match self.servers.get(version) {
             None => return Target::Program(Some(version.clone())),
-            Some(Ok(upstream)) => match upstream.lease(self.capacity) {
+            Some(Ok(upstream)) => match upstream.lease() {
                 Some(lease) => return Target::Server(lease),
                 None => crate::capacity::full(version),
             },

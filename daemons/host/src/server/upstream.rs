@@ -18,8 +18,9 @@ use std::time::{Duration, Instant};
 use tokio::net::TcpStream;
 use tokio::task::JoinSet;
 
-/// The time after which an unused connection is closed. In many servers it occupies a thread.
-const IDLE: Duration = Duration::from_secs(1);
+/// The age after which a connection is closed between two requests. In many servers it occupies a thread, so one that is
+/// used again and again could keep the others waiting for ever.
+const LIFETIME: Duration = Duration::from_secs(1);
 
 /// One process of a server, as requests see it.
 pub(crate) struct Upstream {
@@ -30,6 +31,10 @@ pub(crate) struct Upstream {
     pub(super) address: SocketAddr,
     /// True if a connection was refused since the supervisor last looked.
     pub(super) has_refused: AtomicBool,
+    /// The number of requests that it may have at once.
+    pub(super) capacity: AtomicUsize,
+    /// True if a request found no room since the supervisor last looked.
+    pub(super) was_full: AtomicBool,
     leases: AtomicUsize,
     connections: Mutex<Connections>,
 }
@@ -37,10 +42,21 @@ pub(crate) struct Upstream {
 #[derive(Default)]
 struct Connections {
     /// The most recently used one is last.
-    idle: Vec<(SendRequest<Body>, Instant)>,
+    idle: Vec<Connection>,
     tasks: JoinSet<()>,
     /// The result of the requests that were cut off; `None` while the server is in use.
     closed: Option<&'static str>,
+}
+
+struct Connection {
+    sender: SendRequest<Body>,
+    opened: Instant,
+}
+
+impl Connection {
+    fn is_young(&self) -> bool {
+        self.opened.elapsed() < LIFETIME
+    }
 }
 
 impl Upstream {
@@ -51,16 +67,22 @@ impl Upstream {
             metrics,
             address: (Ipv4Addr::LOCALHOST, port).into(),
             has_refused: AtomicBool::new(false),
+            capacity: AtomicUsize::new(0),
+            was_full: AtomicBool::new(false),
             leases: AtomicUsize::new(0),
             connections: Mutex::default(),
         }
     }
 
     /// Counts a new request; `None` if the server has no room for it.
-    pub(super) fn lease(self: &Arc<Self>, capacity: usize) -> Option<Lease> {
+    pub(super) fn lease(self: &Arc<Self>) -> Option<Lease> {
         let before = self.leases.fetch_add(1, Ordering::SeqCst);
         let lease = Lease { upstream: Arc::clone(self), connection: None };
-        (before < capacity).then_some(lease)
+        if before >= self.capacity.load(Ordering::Relaxed) {
+            self.was_full.store(true, Ordering::Relaxed);
+            return None;
+        }
+        Some(lease)
     }
 
     pub(super) fn is_drained(&self) -> bool {
@@ -70,7 +92,7 @@ impl Upstream {
     /// Closes unused connections, and forgets those that have ended.
     pub(super) fn tidy(&self) {
         let mut connections = self.connections();
-        connections.idle.retain(|(_, since)| since.elapsed() < IDLE);
+        connections.idle.retain(Connection::is_young);
         while connections.tasks.try_join_next().is_some() {}
     }
 
@@ -87,11 +109,11 @@ impl Upstream {
         self.connections().closed
     }
 
-    async fn reuse(&self) -> Option<SendRequest<Body>> {
+    async fn reuse(&self) -> Option<Connection> {
         loop {
-            let (mut sender, _) = self.connections().idle.pop()?;
-            if sender.ready().await.is_ok() {
-                return Some(sender);
+            let mut used = self.connections().idle.pop()?;
+            if used.sender.ready().await.is_ok() {
+                return Some(used);
             }
         }
     }
@@ -129,7 +151,7 @@ pub(crate) enum SendError {
 pub(crate) struct Lease {
     pub(crate) upstream: Arc<Upstream>,
     /// The connection, if another request may use it afterwards.
-    connection: Option<SendRequest<Body>>,
+    connection: Option<Connection>,
 }
 
 impl Lease {
@@ -139,10 +161,10 @@ impl Lease {
     /// (RFC 9112, 9.3.1). So only a request that can be repeated takes a used connection.
     pub(crate) async fn send(&mut self, parts: Parts, body: Body) -> Result<Response<Incoming>, SendError> {
         let is_repeatable = parts.method.is_safe() && body.is_end_stream();
-        if is_repeatable && let Some(mut sender) = self.upstream.reuse().await {
+        if is_repeatable && let Some(mut used) = self.upstream.reuse().await {
             let request = Request::from_parts(parts.clone(), Body::empty());
-            if let Ok(response) = sender.send_request(request).await {
-                self.connection = Some(sender);
+            if let Ok(response) = used.sender.send_request(request).await {
+                self.connection = Some(used);
                 return Ok(response);
             }
         }
@@ -155,7 +177,7 @@ impl Lease {
         let mut sender = sender.map_err(|error| SendError::Server(error.to_string()))?;
         let response = sender.send_request(Request::from_parts(parts, body)).await;
         if is_repeatable {
-            self.connection = Some(sender);
+            self.connection = Some(Connection { sender, opened: Instant::now() });
         }
 
         response.map_err(|error| match std::error::Error::source(&error) {
@@ -166,8 +188,8 @@ impl Lease {
 
     /// Offers the connection to other requests. The response has to be complete.
     pub(crate) fn release(&mut self) {
-        if let Some(sender) = self.connection.take() {
-            self.upstream.connections().idle.push((sender, Instant::now()));
+        if let Some(connection) = self.connection.take().filter(Connection::is_young) {
+            self.upstream.connections().idle.push(connection);
         }
     }
 }

@@ -2,10 +2,11 @@
 
 import json
 import os
+import select
 import signal
 import sys
 import time
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from http.server import BaseHTTPRequestHandler, HTTPServer, ThreadingHTTPServer
 
 FAULT = sys.argv[1]
 
@@ -38,6 +39,8 @@ class Handler(BaseHTTPRequestHandler):
             return
         self.is_used = True
 
+        if self.path == "/shout":
+            print("x" * 200_000, "shouted", file=sys.stderr, flush=True)
         if self.path == "/refuse":
             self.close_connection = True
             return self.answer(413)
@@ -46,11 +49,22 @@ class Handler(BaseHTTPRequestHandler):
         if self.path == "/ready":
             is_ready = FAULT != "unready" or os.path.exists("ready")
             self.answer(200 if is_ready else 503)
+        elif self.path == "/hang" and FAULT == "hanging":
+            open("hanging", "w").close()
+            self.rfile.read()
+        elif self.path == "/hold":
+            # It answers once another connection waits to be accepted.
+            open("holding", "w").close()
+            select.select([server], [], [])
+            self.answer(200)
+        elif FAULT == "hinting":
+            self.wfile.write(b"HTTP/1.1 103 Early Hints\r\nLink: </a>\r\n\r\n")
+            self.answer(404)
         elif FAULT == "failing":
             self.answer(500)
         elif FAULT == "dying" or self.path == "/die":
             os._exit(7)
-        elif self.path == "/stream":
+        elif self.path == "/stream" or FAULT == "streaming":
             # Only the end of the connection ends this body.
             self.wfile.write(b"HTTP/1.0 200 OK\r\n\r\n")
             while True:
@@ -63,7 +77,7 @@ class Handler(BaseHTTPRequestHandler):
                 data.write(f"{os.environ['SELVEDGE_VERSION']} {self.path[7:]}\n")
             self.answer(200)
         else:
-            seen = {name.lower(): value for name, value in self.headers.items()}
+            seen = {name.lower(): ", ".join(self.headers.get_all(name)) for name in self.headers}
             self.answer(200, json.dumps(dict(seen, path=self.path, size=size, pid=os.getpid())).encode())
 
     do_POST = do_HEAD = do_GET
@@ -72,10 +86,27 @@ class Handler(BaseHTTPRequestHandler):
         pass
 
 
+def finish(*_):
+    """Ends like a server with a background task, which outlasts the default time to stop."""
+    signal.signal(signal.SIGTERM, signal.SIG_IGN)
+    time.sleep(6)
+    open("finished-" + os.environ["SELVEDGE_VERSION"], "w").close()
+    os._exit(0)
+
+
+if FAULT == "busy":
+    signal.signal(signal.SIGTERM, finish)
 if FAULT == "exiting":
     sys.exit(3)
 if FAULT == "stubborn":
     signal.signal(signal.SIGTERM, signal.SIG_IGN)
-server = ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler)
+Server = HTTPServer if FAULT == "single" else ThreadingHTTPServer
+server = Server(("127.0.0.1", int(os.environ["PORT"])), Handler)
 server.handle_error = lambda *_: None
+if FAULT == "unloadable":
+    server.socket.accept()
+    sys.exit("no module named shop")
+if FAULT == "mute":
+    print("waiting for the database", flush=True)
+    signal.pause()
 server.serve_forever()

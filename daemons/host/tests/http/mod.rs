@@ -1,5 +1,6 @@
 //! The host over HTTP, on a real server of this machine.
 
+mod canaries;
 pub(crate) mod client;
 mod command;
 mod concurrent;

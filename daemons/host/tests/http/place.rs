@@ -1,10 +1,11 @@
 //! A directory with all files that `selvedge-host` needs, and the command itself.
 
-use super::client::{Client, tokens, until};
+use super::client::{ANN, Client, tokens, until};
 use rustix::process::{Pid, Signal, kill_process};
 use selvedge_tests::OptionalProgram;
 use std::fs::{self, File, Permissions};
-use std::io::{BufRead, BufReader};
+use std::io::{BufRead, BufReader, Write};
+use std::net::TcpStream;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
@@ -57,8 +58,34 @@ impl Place {
 
     /// The same with another file for the log.
     pub(crate) fn start_with_log(&self, arguments: &[&str], log: &Path) -> (Running, Client) {
+        self.launch(&mut self.command(arguments), log)
+    }
+
+    /// Starts a host with these limits of open files.
+    pub(crate) fn start_with_files(&self, soft: u32, hard: u32) -> (Running, Client) {
+        let host = self.command(&[]);
+        let mut shell = Command::new("sh");
+        shell.args(["-c", &format!(r#"ulimit -Sn {soft} && ulimit -Hn {hard} && exec "$0" "$@""#)]);
+        shell.arg(host.get_program()).args(host.get_args()).current_dir(self.0.path());
+        self.launch(&mut shell, &self.path("log"))
+    }
+
+    /// Sends a request to a Version that never answers it, and leaves once it has arrived. Returns false if another
+    /// Version answers.
+    pub(crate) fn give_up_on_request(&self, client: &Client) -> bool {
+        let mut stream = TcpStream::connect(client.origin.trim_start_matches("http://")).unwrap();
+        let head = format!("GET /work/w/http/hang HTTP/1.1\r\nHost: here\r\nAuthorization: Bearer {ANN}\r\n\r\n");
+        stream.write_all(head.as_bytes()).unwrap();
+        stream.set_nonblocking(true).unwrap();
+        until("it has arrived", || match stream.peek(&mut [0]) {
+            Ok(_) => Some(false),
+            Err(_) => fs::remove_file(self.path("hanging")).ok().map(|()| true),
+        })
+    }
+
+    fn launch(&self, command: &mut Command, log: &Path) -> (Running, Client) {
         let log = File::options().create(true).append(true).open(log).unwrap();
-        let mut child = selvedge_tests::Running::start(self.command(arguments).stdout(Stdio::piped()).stderr(log));
+        let mut child = selvedge_tests::Running::start(command.stdout(Stdio::piped()).stderr(log));
         let mut line = String::new();
         BufReader::new(child.stdout.take().unwrap()).read_line(&mut line).unwrap();
         let url = line.trim().strip_prefix("listening on ").unwrap_or_else(|| panic!("{}", self.log()));
@@ -113,9 +140,14 @@ impl Drop for Place {
 
 /// A Version that is the web server of the tests, with a fault.
 pub(crate) fn server(uid: &str, fault: &str) -> String {
+    server_with(uid, fault, r#""readyPath": "/ready""#)
+}
+
+/// The same with these settings.
+pub(crate) fn server_with(uid: &str, fault: &str, settings: &str) -> String {
     let script = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/http/application.py");
     let program = format!("exec {} -S '{script}' {fault}", OptionalProgram::Python.path().display());
-    version(uid, &program, r#", "server": { "readyPath": "/ready" }"#)
+    version(uid, &program, &format!(r#", "server": {{ {settings} }}"#))
 }
 
 /// A Version in the format of the file with Workers, with additional fields, each after a comma.

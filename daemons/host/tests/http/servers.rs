@@ -1,7 +1,7 @@
 //! Versions that are web servers, as their clients see them.
 
 use super::client::{BOB, Client, until};
-use super::place::{Place, Running, server, version};
+use super::place::{Place, Running, server, server_with, version};
 use super::server::Server;
 use crate::support::{alive, create_body, spec, update_body};
 use rustix::process::{Pid, Resource, Rlimit, prlimit};
@@ -13,11 +13,12 @@ use std::fs;
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::path::PathBuf;
+use std::thread::{self, JoinHandle};
 
 const TRAFFIC: [&str; 2] = ["--traffic", "w=127.0.0.1:0"];
 
 /// A host whose first Version, `v1`, has all weight.
-fn deployed(versions: &[String]) -> (Place, Running, Client) {
+pub(super) fn deployed(versions: &[String]) -> (Place, Running, Client) {
     let place = Place::new("");
     place.write_workers(versions, "");
     let (host, client) = place.start_with(&TRAFFIC);
@@ -26,7 +27,18 @@ fn deployed(versions: &[String]) -> (Place, Running, Client) {
     (place, host, client)
 }
 
-fn stream(client: &Client) -> (PathBuf, impl BufRead + use<>) {
+/// A host in this process, whose time passes only on demand. The Version `old` has all weight.
+pub(super) fn with_clock(versions: &[String]) -> Server {
+    let place = Place::new("");
+    place.write_workers(versions, "");
+    let workers = Workers::from_json(&fs::read_to_string(place.path("workers")).unwrap()).unwrap();
+    let host = Server::start();
+    host.ask(move |thread| internal::serve(&workers, thread)).unwrap();
+    host.client.settled(&host.client.create("create", &create_body("main", &spec(&[("old", 10_000)]))));
+    host
+}
+
+pub(super) fn stream(client: &Client) -> (PathBuf, impl BufRead + use<>) {
     let mut stream = BufReader::new(client.open("GET", "/work/w/http/stream", &[], "").into_body().into_reader());
     let mut line = String::new();
     stream.read_line(&mut line).unwrap();
@@ -54,15 +66,17 @@ fn a_server_gets_the_request_with_true_forwarding_headers() {
     need!(Python);
     let (place, host, client) = deployed(&[server("v1", "none")]);
     let request = "GET /metrics?a=%20 HTTP/1.1\r\nHost: shop\r\nAuthorization: Basic own\r\nUpgrade: websocket\r\n\
-        Connection: close, X-Hop, Host\r\nX-Hop: 1\r\nX-Forwarded-For: 127.0.0.9\r\nX_Forwarded_For: 127.0.0.8\r\n\
+        Connection: close, X-Hop, Host\r\nX-Hop: 1\r\nVia: 1.0 edge\r\nX-Forwarded-For: 127.0.0.9\r\nX_Forwarded_For: 127.0.0.8\r\n\
         X-Forwarded-Proto: https\r\nForwarded: for=x\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nab\r\n0\r\n\r\n";
     let mut expected = json!({
         "path": "/metrics?a=%20", "size": 2, "host": "shop", "authorization": "Basic own", "transfer-encoding": "chunked",
-        "x-forwarded-for": "127.0.0.1", "x-forwarded-host": "shop", "x-forwarded-proto": "http"
+        "x-forwarded-for": "127.0.0.1", "x-forwarded-host": "shop", "x-forwarded-proto": "http",
+        "via": "1.0 edge, 1.1 selvedge-host"
     });
     assert_eq!(received(&place, request), expected);
     for (request, field, value) in [
         ("GET /a//../b HTTP/1.0\r\n\r\n", "path", "/a//../b"),
+        ("GET / HTTP/1.0\r\n\r\n", "via", "1.0 selvedge-host"),
         ("GET http://localhost/a HTTP/1.0\r\n\r\n", "path", "/a"),
         ("GET / HTTP/1.1\r\nConnection: close\r\n\r\n", "code", "invalid_request"),
         ("GET / HTTP/1.0\r\nHost: a\r\nHost: b\r\n\r\n", "code", "invalid_request"),
@@ -102,6 +116,81 @@ fn no_request_fails_because_a_server_closes_a_used_connection() {
     for (method, body) in [("GET", ""), ("GET", ""), ("POST", "body"), ("POST", ""), ("HEAD", "")] {
         assert_eq!(place.visitor().send(method, "/", &[], body).status, 200, "{method}");
     }
+}
+
+fn send_aside(client: &Client, method: &'static str, path: &'static str) -> JoinHandle<u16> {
+    let client = client.clone();
+    thread::spawn(move || client.send(method, &format!("/work/w/http{path}"), &[], "").status)
+}
+
+#[test]
+fn an_unused_connection_does_not_keep_a_post_from_a_server_with_one_thread() {
+    need!(Python);
+    let host = with_clock(&[server("old", "single")]);
+    let client = host.client.clone();
+
+    // This occupies the thread of the host, which would otherwise close the connection after a while.
+    let answered = host.ask(move |_| {
+        let first = client.send("GET", "/work/w/http", &[], "").status;
+        let post = send_aside(&client, "POST", "/");
+        until("the POST is answered", || post.is_finished().then_some(()));
+        Ok([first, post.join().unwrap()])
+    });
+    assert_eq!(answered.unwrap(), [200, 200]);
+    host.client.settled(&host.client.delete("wd-1", "away", 1));
+}
+
+#[test]
+fn a_connection_in_constant_use_keeps_no_request_from_a_server_with_one_thread() {
+    need!(Python);
+    let (place, _host, client) = deployed(&[server("v1", "single")]);
+    for method in ["POST", "GET"] {
+        let holder = send_aside(&client, "GET", "/hold");
+        until("the connection is in use", || fs::remove_file(place.path("holding")).ok());
+        let waiting = send_aside(&client, method, "/");
+        assert_eq!(holder.join().unwrap(), 200);
+
+        until("the waiting request is answered", || {
+            assert_eq!(client.send("GET", "/work/w/http", &[], "").status, 200);
+            waiting.is_finished().then_some(())
+        });
+        assert_eq!(waiting.join().unwrap(), 200);
+    }
+}
+
+#[test]
+fn a_server_gets_its_time_to_finish_after_a_rollout_and_in_a_deletion() {
+    need!(Python);
+    let host = with_clock(&["old", "new"].map(|uid| server_with(uid, "stubborn", r#""stopSeconds": 90"#)));
+    let client = &host.client;
+    let sweep = || host.ask(|thread| Ok(thread.settle().and_then(|()| thread.host.sweep(&mut thread.processes))?));
+
+    for is_deletion in [false, true] {
+        let answer = client.send("GET", "/work/w/http", &[], "");
+        let process = PathBuf::from(format!("/proc/{}", answer.value["pid"]));
+        let port = answer.header("takoform-context").split('-').nth(1).unwrap();
+        if is_deletion {
+            assert_eq!(client.delete("wd-1", "away", 2).status, 202);
+        } else {
+            assert_eq!(client.roll_out(&[("new", 10_000)]), "succeeded");
+        }
+
+        sweep().unwrap();
+        host.hands.pass(89_999);
+        sweep().unwrap();
+        assert_eq!(Client::new(format!("http://127.0.0.1:{port}")).send("GET", "/", &[], "").status, 200);
+
+        host.hands.pass(1);
+        until("it is killed", || (!alive(&process)).then_some(()));
+    }
+}
+
+#[test]
+fn the_log_names_a_server_that_is_killed() {
+    need!(Python);
+    let (place, _host, client) = deployed(&[server_with("v1", "stubborn", r#""stopSeconds": 1"#)]);
+    client.settled(&client.delete("wd-1", "away", 1));
+    assert_eq!(place.log().matches("see `stopSeconds` version=v1").count(), 1, "{}", place.log());
 }
 
 #[test]
@@ -218,6 +307,8 @@ fn wd_55_the_next_host_keeps_the_servers_with_weight_and_stops_all_others() {
 
     let (host, client) = place.start();
     assert_eq!(stream(&client).0, new);
+    assert_eq!(client.send("GET", "/work/w/http/shout", &[], "").status, 200);
+    until("more output than a pipe holds is in the log", || place.log().contains("shouted").then_some(()));
     until("the old one is gone", || (!alive(&old)).then_some(()));
 
     host.kill();
@@ -235,6 +326,7 @@ fn a_full_server_leaves_room_for_another_and_ends_when_its_clients_leave() {
     assert_eq!(client.roll_out(&[("v1", 10_000)]), "succeeded");
     let streams: Vec<_> = (0..20).map(|_| stream(&client)).collect();
     assert_eq!(place.visitor().send("GET", "/", &[], "").status, 429);
+    until("it warns", || place.log().contains("as many requests as it may").then_some(()));
 
     assert_eq!(client.roll_out(&[("v2", 10_000)]), "succeeded");
     assert_eq!(place.visitor().send("GET", "/", &[], "").status, 200);
@@ -251,13 +343,8 @@ fn a_full_server_leaves_room_for_another_and_ends_when_its_clients_leave() {
 #[test]
 fn wd_52_the_streams_of_a_server_end_after_15_minutes_or_with_a_deletion() {
     need!(Python);
-    let place = Place::new("");
-    place.write_workers(&[server("old", "stubborn"), server("new", "none")], "");
-    let workers = Workers::from_json(&fs::read_to_string(place.path("workers")).unwrap()).unwrap();
-    let host = Server::start();
+    let host = with_clock(&[server("old", "stubborn"), server("new", "none")]);
     let client = &host.client;
-    host.ask(move |thread| internal::serve(&workers, thread)).unwrap();
-    client.settled(&client.create("create", &create_body("main", &spec(&[("old", 10_000)]))));
     let settle = || host.ask(|thread| Ok(thread.settle()?)).unwrap();
 
     let (old, mut lines) = stream(client);
@@ -291,6 +378,7 @@ fn wrong_settings_of_servers_and_listeners_are_refused_with_a_remedy() {
         (r#"{}, "provides": ["queue"]"#, "server`: a server only answers HTTP"),
         (r#"{ "readyPath": "/a b" }"#, "server.readyPath`: expected"),
         (r#"{ "startSeconds": 0 }"#, "server.startSeconds`: expected"),
+        (r#"{ "stopSeconds": 601 }"#, "server.stopSeconds`: expected"),
     ] {
         place.write_workers(&[version("v1", "true", &format!(r#", "server": {more}"#))], "");
         assert!(place.refused(&["--check"]).contains(expected), "{more}");

@@ -1,9 +1,10 @@
 //! Good and bad updates in random order, judged only by a client that writes data all the time.
 
 use crate::http::client::{Client, until};
-use crate::http::place::{Place, Running, server, version};
+use crate::http::place::{Place, Running, server, server_with, version};
 use crate::support::{create_body, spec};
 use fastrand::Rng;
+use rustix::process::{Pid, Resource, Rlimit, getrlimit, prlimit};
 use selvedge_tests::{first_seed, need, scaled};
 use std::collections::BTreeMap;
 use std::sync::Mutex;
@@ -11,7 +12,8 @@ use std::sync::mpsc::{RecvTimeoutError, channel};
 use std::time::Duration;
 use std::{fs, thread};
 
-const WRITE: &str = r"echo $SELVEDGE_VERSION $QUERY_STRING >>data; printf 'Content-Length: 2\n\nok'";
+const WRITE: &str =
+    r"[ $PATH_INFO = /write ] && echo $SELVEDGE_VERSION $QUERY_STRING >>data; printf 'Content-Length: 2\n\nok'";
 
 #[derive(Clone, Copy, Debug)]
 enum Step {
@@ -21,6 +23,14 @@ enum Step {
     BadProgram(&'static str, usize),
     /// A canary with this fault.
     BadServer(&'static str),
+    /// A rollout of all weight to a server with this fault, which listens and never answers.
+    Unanswering(&'static str),
+    /// A canary that never answers one path.
+    Hanging,
+    /// A canary beside a server whose streams take most of its capacity.
+    Crowded,
+    /// A server that still has a task when it loses its weight.
+    Busy,
     /// A reload without the Version that serves.
     Remove,
     Kill,
@@ -38,8 +48,10 @@ fn a_client_of_programs_is_served_through_bad_updates() {
 #[ignore = "slow: takes several seconds"]
 fn a_client_of_servers_is_served_through_bad_updates() {
     need!(Python);
-    let others = [Step::PromoteServer, Step::PromoteServer, Step::PromoteProgram, Step::Remove, Step::Kill];
-    run(&mut [&others[..], &["exiting", "failing", "dying"].map(Step::BadServer)].concat());
+    let others = [Step::PromoteServer, Step::PromoteProgram, Step::Remove, Step::Kill];
+    let unanswering = ["unloadable", "mute"].map(Step::Unanswering);
+    let bad = ["exiting", "failing", "dying"].map(Step::BadServer);
+    run(&mut [&others[..], &unanswering, &bad, &[Step::Hanging, Step::Crowded, Step::Busy]].concat());
 }
 
 fn run(steps: &mut [Step]) {
@@ -48,7 +60,7 @@ fn run(steps: &mut [Step]) {
     place.write_workers(&versions, "");
     let (host, client) = place.start();
     client.create("create", &create_body("main", &spec(&[("good-0", 10_000)])));
-    let mut site = Site { host, place, client, versions, good: "good-0".to_owned() };
+    let mut site = Site { host, place, client, versions, good: "good-0".to_owned(), busy: Vec::new() };
 
     let mut rng = Rng::with_seed(first_seed());
     let writer = Writer::default();
@@ -69,6 +81,9 @@ fn run(steps: &mut [Step]) {
 
     site.client.settled(&site.client.delete("wd-1", "away", site.client.generation()));
     assert_eq!(site.place.processes(), []);
+    for version in &site.busy {
+        assert!(site.place.path(&format!("finished-{version}")).exists(), "{version} has not finished its task");
+    }
 }
 
 fn program(uid: &str, script: &str) -> String {
@@ -82,6 +97,11 @@ struct Writer(Mutex<Vec<(String, u16)>>);
 impl Writer {
     fn count(&self) -> usize {
         self.0.lock().unwrap().len()
+    }
+
+    fn await_more(&self, requests: usize) {
+        let enough = self.count() + requests;
+        until("the canary is tried", || (self.count() >= enough).then_some(()));
     }
 
     /// Writes the next number, and returns the Version that has answered.
@@ -109,6 +129,8 @@ struct Site {
     versions: Vec<String>,
     /// The last Version that worked.
     good: String,
+    /// The Versions that have a task to finish.
+    busy: Vec<String>,
 }
 
 impl Site {
@@ -139,6 +161,18 @@ impl Site {
             Step::PromoteServer => self.try_out(&good, server(&good, "none"), 10, writer),
             Step::BadProgram(script, requests) => self.try_out(&bad, program(&bad, script), requests, writer),
             Step::BadServer(fault) => self.try_out(&bad, server(&bad, fault), 10, writer),
+            Step::Unanswering(fault) => {
+                self.publish(server_with(&bad, fault, r#""startSeconds": 1"#));
+                assert_eq!(self.client.roll_out(&[(&bad, 10_000)]), "failed");
+            }
+            Step::Hanging => self.try_hanging(&good),
+            Step::Crowded => self.try_beside_streams(&good, writer),
+            Step::Busy => {
+                self.publish(server_with(&good, "busy", r#""stopSeconds": 100"#));
+                assert_eq!(self.client.roll_out(&[(&good, 10_000)]), "succeeded");
+                assert_eq!(self.client.roll_out(&[(&self.good, 10_000)]), "succeeded");
+                self.busy.push(good);
+            }
             Step::Remove => {
                 self.place.write_workers(&[], "");
                 self.place.reload(&self.host);
@@ -152,15 +186,46 @@ impl Site {
         }
     }
 
-    /// Gives a new Version most requests, and then promotes it or rolls back.
-    fn try_out(&mut self, uid: &str, version: String, requests: usize, writer: &Writer) {
+    fn publish(&mut self, version: String) {
         self.versions.push(version);
         self.place.write_workers(&self.versions, "");
         assert!(self.place.reload(&self.host));
+    }
 
+    /// The metrics have to show each request that a visitor gives up.
+    fn try_hanging(&mut self, uid: &str) {
+        self.publish(server(uid, "hanging"));
+        assert_eq!(self.client.roll_out(&[(&self.good, 1_000), (uid, 9_000)]), "succeeded");
+        for _ in 0..3 {
+            until("the canary is drawn", || self.place.give_up_on_request(&self.client).then_some(()));
+        }
+        self.client.await_metric(&format!("{{version=\"{uid}\",status=\"499\"}} 3\n"));
+        assert_eq!(self.client.roll_out(&[(&self.good, 10_000)]), "succeeded");
+    }
+
+    /// The limit of files lets a single server have 30 requests.
+    fn try_beside_streams(&mut self, uid: &str, writer: &Writer) {
+        self.try_out(uid, server(uid, "none"), 1, writer);
+        let streams: Vec<_> = (0..20).map(|_| self.client.open("GET", "/work/w/http/stream", &[], "")).collect();
+        let canary = format!("{uid}-canary");
+        self.publish(server(&canary, "none"));
+
+        let host = Some(Pid::from_child(&self.host.0));
+        let low = Rlimit { current: Some(120), ..getrlimit(Resource::Nofile) };
+        let usual = prlimit(host, Resource::Nofile, low).unwrap();
+        assert_eq!(self.client.roll_out(&[(uid, 9_900), (&canary, 100)]), "succeeded");
+        writer.await_more(10);
+
+        prlimit(host, Resource::Nofile, usual).unwrap();
+        assert_eq!(self.client.roll_out(&[(uid, 10_000)]), "succeeded");
+        drop(streams);
+    }
+
+    /// Gives a new Version most requests, and then promotes it or rolls back.
+    fn try_out(&mut self, uid: &str, version: String, requests: usize, writer: &Writer) {
+        self.publish(version);
         self.client.roll_out(&[(&self.good, 1_000), (uid, 9_000)]);
-        let enough = writer.count() + requests;
-        until("the canary is tried", || (writer.count() >= enough).then_some(()));
+        writer.await_more(requests);
 
         if uid.starts_with("good") {
             uid.clone_into(&mut self.good);
