@@ -66,7 +66,8 @@ pub trait Api {
     }
 
     /// Gives those names back. Neither change is atomic: an interrupted one may leave the container without a network
-    /// until it is repeated, or the container is started.
+    /// until it is repeated, or the container is started. A container whose address changes is restarted instead, and
+    /// still lacks its names.
     async fn grant_hostnames(&self, _container: &ContainerId) -> Result<(), DockerError> {
         Ok(())
     }

@@ -27,6 +27,10 @@ pub struct Driver {
     /// the number of repairs.
     repairs: Mutex<BTreeMap<ContainerId, (Memory, u32)>>,
     retries: Mutex<Retries>,
+    /// The containers that this agent has seen fail.
+    pub(super) stumbled: Mutex<BTreeSet<ContainerId>>,
+    /// The successors that the last round was to start in an empty slot.
+    pub(super) expected: Mutex<BTreeSet<ContainerId>>,
     warnings: Mutex<BTreeSet<String>>,
 }
 
@@ -46,6 +50,8 @@ impl Driver {
             desired: None,
             repairs: Mutex::default(),
             retries: Mutex::default(),
+            stumbled: Mutex::default(),
+            expected: Mutex::default(),
             warnings: Mutex::default(),
         }
     }
@@ -172,7 +178,7 @@ impl Driver {
     ) -> Result<(), DockerError> {
         match call {
             Call::Start(order) => slot.start(order).await.map(drop),
-            Call::Stop(container) => slot.remove(container).await,
+            Call::Stop(container) => slot.stop(container).await,
             Call::Restart(container) => slot.restart(container).await,
             Call::Roll { container, image, drains } => {
                 let others = if *drains { Others::Keep } else { Others::Replace };
@@ -203,6 +209,12 @@ impl Driver {
 
     pub(super) fn is_desired(&self, workload: &WorkloadId, replica: i32) -> bool {
         self.spec(workload).is_some_and(|spec| (0..spec.replicas).contains(&replica))
+    }
+
+    /// Returns true if this is the agent's container for a desired slot, in the desired version.
+    pub(super) fn is_current(&self, found: &Inspected) -> bool {
+        let order = self.order(&found.container.workload, found.container.replica, Others::Keep);
+        self.labels.owns(found) && order.is_some_and(|order| order.is_met_by(&found.container))
     }
 
     /// The desired container of a slot; `None` if the slot is not desired.
@@ -281,6 +293,6 @@ fn ended_by<'a>(call: &Call<'a>) -> Option<&'a ContainerId> {
     }
 }
 
-fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+pub(super) fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

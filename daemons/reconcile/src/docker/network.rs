@@ -5,6 +5,7 @@ use super::error::found;
 use super::{DockerEngine, DockerError, Labels};
 use crate::ContainerId;
 use bollard::models::{ContainerInspectResponse, EndpointSettings, NetworkConnectRequest, NetworkDisconnectRequest};
+use tracing::warn;
 
 /// The network and the host names that a container was created with; `None` if it has no names.
 fn hostnames<'a>(labels: &Labels, inspected: &'a ContainerInspectResponse) -> Option<(&'a str, Vec<String>)> {
@@ -46,24 +47,45 @@ pub(super) async fn rejoin(client: &Client, labels: &Labels, id: &ContainerId) -
     }
 }
 
-/// The engine changes the names of a container only by connecting it anew, with the lowest free address. If
-/// that is another one, the program is restarted: its connections would otherwise hang without an error.
+/// The engine changes the names of a container only by connecting it anew, with the lowest free address. If that is
+/// another one, the connections of its program hang without an error. So it is restarted instead, and stays without
+/// its names until it is healthy again.
+///
+/// To ask for the old address is no way out. That needs a network with `--subnet`, and binds the container to an address
+/// that another one can take while it is stopped.
 pub(super) async fn grant_hostnames(client: Client, labels: Labels, id: ContainerId) -> Result<(), DockerError> {
     let Some(before) = client.inspect(&id).await? else { return Ok(()) };
     let Some((network, names)) = hostnames(&labels, &before) else { return Ok(()) };
 
-    disconnect(&client, &before, network).await?;
-    connect(&client, &id, network, Some(names)).await?;
-
-    let Some(after) = client.inspect(&id).await? else { return Ok(()) };
-    let addresses = |it| endpoint(it, network).map(|it| (&it.ip_address, &it.global_ipv6_address));
-    let runs = after.state.as_ref().is_some_and(|state| state.running == Some(true));
-    if !runs || addresses(&before) == addresses(&after) {
-        return Ok(());
+    // The first attempt has no names, so that no request reaches a container that is about to be restarted.
+    if keeps_address(&client, &id, network, None).await? {
+        if keeps_address(&client, &id, network, Some(names)).await? {
+            return Ok(());
+        }
+        withhold_hostnames(&client, &labels, &id).await?;
     }
 
-    let client = client.waiting(after.config.as_ref().and_then(|it| it.stop_timeout?.try_into().ok()));
+    let name = before.name.as_deref().unwrap_or_default().trim_start_matches('/');
+    warn!(container = %id, "restarting {name} before it gets its host names: the engine gave it another address");
+    let client = client.waiting(before.config.as_ref().and_then(|it| it.stop_timeout?.try_into().ok()));
     client.convert(client.docker.restart_container(id.as_str(), None).await)
+}
+
+/// Connects a container anew, with these names. Returns false if it runs with another address then.
+async fn keeps_address(
+    client: &Client,
+    id: &ContainerId,
+    network: &str,
+    names: Option<Vec<String>>,
+) -> Result<bool, DockerError> {
+    let Some(before) = client.inspect(id).await? else { return Ok(true) };
+    disconnect(client, &before, network).await?;
+    connect(client, id, network, names).await?;
+
+    let Some(after) = client.inspect(id).await? else { return Ok(true) };
+    let addresses = |it| endpoint(it, network).map(|it| (&it.ip_address, &it.global_ipv6_address));
+    let runs = after.state.as_ref().is_some_and(|state| state.running == Some(true));
+    Ok(!runs || addresses(&before) == addresses(&after))
 }
 
 async fn disconnect(client: &Client, inspected: &ContainerInspectResponse, network: &str) -> Result<(), DockerError> {

@@ -62,6 +62,9 @@ impl<'a, A: Api> Slot<'a, A> {
         let Some(old) = self.get(id) else { return Ok(()) };
         let stays = |it: &Inspected| it.id() != id && it.is_in_service() && !ending.contains(it.id());
         if let Some(live) = self.find(Role::Live, stays) {
+            if old.is_in_service() && order.is_met_by(&live.container) {
+                self.driver.may_free_address(self.api, self.listed)?;
+            }
             let is_needed = order.is_met_by(&live.container) && needs(&live, &old);
             return if is_needed { self.retire(&old, order).await } else { self.remove(id).await };
         }
@@ -86,8 +89,13 @@ impl<'a, A: Api> Slot<'a, A> {
             if self.needs_predecessor(None) && self.find(Role::Live, |_| true).is_none() {
                 return Err(self.fall_back(None, error).await);
             }
-            let restarted = if repair.is_some() && !old.is_stopping { self.restart(id).await } else { Ok(()) };
-            return Err(error.followed_by(restarted.err()));
+            if repair.is_none() || old.is_stopping {
+                return Err(error);
+            }
+            // The plan, which the log shows, has no step for this.
+            let (workload, replica) = slot_of(&old.container);
+            self.driver.warn(format!("{workload}/{replica}: restarting the old container, which has failed"));
+            return Err(error.followed_by(self.restart(id).await.err()));
         }
         self.retire(&old, order).await
     }
@@ -220,8 +228,19 @@ impl<'a, A: Api> Slot<'a, A> {
         self.restart(found.id()).await
     }
 
+    /// Carries out the stop of a plan. A surplus replica may have to wait; a workload that is to end never does.
+    pub(super) async fn stop(&mut self, id: &ContainerId) -> Result<(), DockerError> {
+        if let Some(found) = self.get(id).filter(Inspected::is_in_service) {
+            let (workload, replica) = slot_of(&found.container);
+            if self.driver.is_desired(&workload, 0) && !self.driver.is_desired(&workload, replica) {
+                self.driver.may_free_address(self.api, self.listed)?;
+            }
+        }
+        self.remove(id).await
+    }
+
     /// Stops and removes a container.
-    pub(super) async fn remove(&mut self, id: &ContainerId) -> Result<(), DockerError> {
+    async fn remove(&mut self, id: &ContainerId) -> Result<(), DockerError> {
         let Some(found) = self.get(id) else { return self.api.remove(id, None).await };
         self.stop_marked(&found, self.api.remove(id, self.stop_timeout(&found))).await?;
         self.own.retain(|it| it.id() != id);

@@ -68,7 +68,8 @@ fn a_host_name_leads_to_a_successor_only_once_it_is_healthy() {
             assert!(scenario.inspect().network_settings.unwrap().networks.unwrap().contains_key(NETWORK));
         }
 
-        once(want(&mut scenario, "app:2"), true);
+        let log = once(want(&mut scenario, "app:2"), true);
+        assert_eq!(log.matches("before it gets its host names").count(), usize::from(!has_exited), "{log}");
         assert!(is_served(&scenario));
         assert_ne!(scenario.raw().running_since(&id), started, "its connections are dead");
     }

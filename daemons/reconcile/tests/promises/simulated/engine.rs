@@ -1,4 +1,4 @@
-//! A Docker Engine in memory, with names, ports, volumes and time.
+//! A Docker Engine in memory, with names, addresses, ports, volumes and time.
 
 use super::instance::{Instance, START_PERIOD, Times, time};
 use crate::promises::Seen;
@@ -30,6 +30,8 @@ pub(super) struct Simulated {
     now: Cell<usize>,
     /// The first wrong answer to a client that sends requests before every call.
     pub(super) complaint: RefCell<Option<String>>,
+    /// The name of a healthy container that this agent has restarted, because its address changed.
+    pub(super) readdressed: RefCell<Option<String>>,
     calls: Cell<usize>,
     fault: Cell<Option<Fault>>,
 }
@@ -38,6 +40,7 @@ impl Simulated {
     /// Begins to serve a new agent.
     pub(super) fn connect(&self, fault: Option<Fault>) {
         self.calls.set(0);
+        self.readdressed.take();
         self.fault.set(fault);
         for it in self.containers.borrow_mut().iter_mut() {
             it.inspected.is_stopping = false;
@@ -104,6 +107,7 @@ impl Simulated {
         copy.inspected.container.published_port = None;
         copy.inspected.port = None;
         copy.is_named = None;
+        copy.address = 0;
         name.clone_into(&mut copy.inspected.name);
         "snapshot".clone_into(&mut copy.inspected.image);
         copy.inspected.mounts.clear();
@@ -171,6 +175,7 @@ impl Simulated {
             is_doomed: false,
             was_paused: false,
             is_named: (!spec.hostnames.is_empty()).then_some(true),
+            address: 0,
             times: Times { created: self.now.get(), ..Times::default() },
         };
         self.containers.borrow_mut().insert(0, added);
@@ -226,13 +231,29 @@ impl Simulated {
             volume.is_none() || running.iter().all(|it| it.mounts.get("/data") != volume),
             "promise 1: {volume:?} is shared"
         );
+        let address = self.lowest_address_for(id);
         self.change(id, |it| {
+            it.address = address;
             it.started = self.next();
             it.age = 0;
             it.times.started = self.now.get();
             it.set(ContainerState::Starting, false);
         });
         Ok(())
+    }
+
+    /// Addresses begin at 1. A container with 0 is in another network.
+    fn lowest_address_for(&self, id: &ContainerId) -> usize {
+        let containers = self.containers.borrow();
+        let others = containers.iter().filter(|it| it.runs() && it.inspected.container.id != *id);
+        let taken: Vec<usize> = others.map(|it| it.address).collect();
+        (1..=taken.len() + 1).find(|address| !taken.contains(address)).expect("one is free")
+    }
+
+    /// Returns true if no update is under way, and no container is about to free its address.
+    pub(super) fn is_at_rest(&self) -> bool {
+        let is_settled = |it: &Instance| it.inspected.container.serves() && !it.is_ending && it.is_named != Some(false);
+        self.containers.borrow().iter().filter(|it| it.runs()).all(is_settled)
     }
 
     fn halt(&self, id: &ContainerId, is_doomed: bool) -> Result<(), DockerError> {
@@ -344,8 +365,15 @@ impl Api for Simulated {
 
     async fn grant_hostnames(&self, container: &ContainerId) -> Result<(), DockerError> {
         self.call()?;
-        self.change(container, |it| it.is_named = Some(true));
-        Ok(())
+        let address = self.lowest_address_for(container);
+        if self.change(container, |it| it.address == address) != Some(false) {
+            self.change(container, |it| it.is_named = Some(true));
+            return Ok(());
+        }
+
+        self.readdressed.replace(self.change(container, |it| it.inspected.name.clone()));
+        self.change(container, |it| it.set(ContainerState::Stopped, false));
+        self.launch(container)
     }
 }
 

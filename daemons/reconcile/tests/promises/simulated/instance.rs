@@ -30,6 +30,8 @@ pub(super) struct Instance {
     pub(super) was_paused: bool,
     /// True if its host names lead to it; `None` if it was created without any.
     pub(super) is_named: Option<bool>,
+    /// Its address in the network, which is free unless it runs.
+    pub(super) address: usize,
     pub(super) times: Times,
 }
 
@@ -60,8 +62,10 @@ impl Instance {
 
         self.age += ticks;
         self.was_paused = false;
+        // Successors that start together do not get healthy in the same round.
+        let lag = if self.is_named == Some(false) { self.started % 3 } else { 0 };
         match (self.kind, self.age) {
-            (_, age) if age < if self.has_check { 4 } else { 2 } => return,
+            (_, age) if age < if self.has_check { 4 + lag } else { 2 } => return,
             (kind, _) => self.set(ContainerState::Running, kind != Some(Kind::NeverHealthy)),
         }
         if self.inspected.container.healthy {

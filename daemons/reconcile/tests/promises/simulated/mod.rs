@@ -4,7 +4,7 @@ mod engine;
 mod instance;
 mod volumes;
 
-use super::wish::{Kind, Wish, file};
+use super::wish::{Kind, WORKLOADS, Wish, file};
 use super::{Machine, Seen, history};
 use engine::{Fault, Simulated};
 use futures_util::FutureExt;
@@ -216,6 +216,26 @@ fn an_update_that_fails_while_another_workload_is_down_gets_a_second_attempt() {
     }
 }
 
+#[test]
+fn a_good_update_of_any_workloads_restarts_no_healthy_successor() {
+    let mut rng = fastrand::Rng::with_seed(first_seed());
+    for policy in Policy::ALL {
+        let mut host = Host { policy, engine: Simulated::default() };
+        let mut wishes = WORKLOADS.map(|id| Wish { toggled: ["hostnames"].into(), ..Wish::new(id) });
+        for revision in 0..scaled(30) {
+            for wish in &mut wishes {
+                if rng.u8(..3) > 0 {
+                    wish.revision = revision;
+                    wish.replicas = rng.i32(1..=3);
+                    wish.kind = if rng.bool() { Kind::Fine } else { Kind::StartsSlowly };
+                }
+            }
+            assert!(host.once(&file(&wishes)), "{policy:?}, {wishes:?}");
+            assert_eq!(host.requests(), Ok(()), "{policy:?}, {wishes:?}");
+        }
+    }
+}
+
 struct Host {
     policy: Policy,
     engine: Simulated,
@@ -262,7 +282,15 @@ impl Machine for Host {
     }
 
     fn once(&mut self, file: &str) -> bool {
-        self.run(file, None)
+        let was_at_rest = self.engine.is_at_rest();
+        let has_converged = self.run(file, None);
+        if was_at_rest
+            && has_converged
+            && let Some(name) = self.engine.readdressed.take()
+        {
+            self.engine.complaint.replace(Some(format!("client: a good update has restarted the healthy {name}")));
+        }
+        has_converged
     }
 
     /// Only the program has a log.
