@@ -61,7 +61,7 @@ fn holds_of_reconcile(policy: Option<&str>) -> &'static str {
     match policy {
         None => "In our model of Docker, a container keeps its slot and version, and is healthy only while it runs.",
         Some(policy) if policy == Policy::Steady.word() => {
-            "Our own policy converges likewise. Unlike `published`, its updates take at most one replica down."
+            "Our own policy converges likewise. Its updates take at most one replica down at a time."
         }
         Some(_) => "Once faults stop, our agent converges, also after an interruption, unless a container is paused.",
     }
