@@ -57,7 +57,9 @@ impl<S: Server> Pass<'_, S> {
     /// Publishes the declared events, once the status that they lead to is stored.
     pub(crate) async fn publish_declared(&self) {
         for event in &self.events {
-            self.publish(&declared(event), false, &self.agent.metadata.resource_version).await;
+            let is_warning =
+                matches!(event, Event::LoomAgentFailed(_) | Event::LoomAgentRefused(_) | Event::LoomAgentDegraded(_));
+            self.publish(&declared(event), is_warning, &self.agent.metadata.resource_version).await;
         }
     }
 

@@ -38,6 +38,7 @@ pub(super) fn judge_events(before: &Value, events: &[Value], after: &Value) -> R
         let mut fields: Value = serde_json::from_str(text(&event["message"])).expect("the message is JSON");
         assert_eq!(fields.as_object_mut().and_then(|it| it.remove("name")), Some(name(before).into()));
         assert_eq!(event["involvedObject"]["uid"], uid(before));
+        assert_eq!(event["type"] == "Warning", matches!(reason, "Failed" | "Refused" | "Degraded"), "{event}");
 
         let earlier = status.clone();
         follow(&mut status, reason, &fields);
