@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread;
 
 /// The number of bytes that are kept: enough for the end of a stack trace.
-const KEPT: usize = 2_048;
+const KEPT: usize = 4_096;
 
 /// The end of what a server has written to its standard output and standard error.
 #[derive(Clone, Default)]

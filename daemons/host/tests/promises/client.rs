@@ -206,6 +206,8 @@ impl Site {
     /// The limit of files lets a single server have 30 requests.
     fn try_beside_streams(&mut self, uid: &str, writer: &Writer) {
         self.try_out(uid, server(uid, "none"), 1, writer);
+        // Its predecessor has no request left then.
+        writer.await_more(2);
         let streams: Vec<_> = (0..20).map(|_| self.client.open("GET", "/work/w/http/stream", &[], "")).collect();
         let canary = format!("{uid}-canary");
         self.publish(server(&canary, "none"));
