@@ -88,7 +88,6 @@ class Handler(BaseHTTPRequestHandler):
 
 def finish(*_):
     """Ends like a server with a background task, which outlasts the default time to stop."""
-    signal.signal(signal.SIGTERM, signal.SIG_IGN)
     time.sleep(6)
     open("finished-" + os.environ["SELVEDGE_VERSION"], "w").close()
     os._exit(0)
@@ -108,5 +107,7 @@ if FAULT == "unloadable":
     sys.exit("no module named shop")
 if FAULT == "mute":
     print("waiting for the database", flush=True)
-    signal.pause()
+    # It ends at last, so that a request that reaches it fails its test, and does not hang.
+    time.sleep(120)
+    sys.exit(1)
 server.serve_forever()

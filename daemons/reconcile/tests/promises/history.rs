@@ -29,6 +29,11 @@ pub(super) fn run(machine: &mut impl Machine, seed: u64, operations: u64) -> Res
     let mut wishes: Vec<_> = WORKLOADS.map(Wish::new).into();
     for wish in &mut wishes {
         wish.toggled.extend(rng.bool().then_some("hostnames"));
+        // Random edits seldom lead to a service with several checked replicas.
+        if seed % 8 >= 6 {
+            wish.replicas = most_replicas(wish);
+            wish.toggled.extend(["hostnames", "healthCheckPath"]);
+        }
     }
 
     let oracle = Oracle::new(machine.has_ports());

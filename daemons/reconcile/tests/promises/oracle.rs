@@ -103,8 +103,11 @@ impl Oracle {
             let is_alone = self.in_slot(before, slot).count() == 1;
             let Some(wish) = successor_of(wishes, seen).filter(|_| is_alone) else { continue };
             if seen.env.contains(&wish.mark()) {
+                // One that lacks its host names is still part of an update.
+                let gets_names = seen.is_named == Some(false)
+                    && after.iter().any(|it| it.id == seen.id && it.running_since.is_some());
                 promise!(
-                    after.contains(seen),
+                    after.contains(seen) || gets_names,
                     "promise 4: {} was touched, and its workload has not changed",
                     seen.name
                 );

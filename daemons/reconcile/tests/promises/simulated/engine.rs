@@ -252,8 +252,11 @@ impl Simulated {
 
     /// Returns true if no update is under way, and no container is about to free its address.
     pub(super) fn is_at_rest(&self) -> bool {
-        let is_settled = |it: &Instance| it.inspected.container.serves() && !it.is_ending && it.is_named != Some(false);
-        self.containers.borrow().iter().filter(|it| it.runs()).all(is_settled)
+        let is_settled = |it: &Instance| match it.is_named {
+            Some(false) => it.inspected.name.ends_with("-failed"),
+            _ => !it.runs() || (it.inspected.container.serves() && !it.is_ending),
+        };
+        self.containers.borrow().iter().all(is_settled)
     }
 
     fn halt(&self, id: &ContainerId, is_doomed: bool) -> Result<(), DockerError> {
