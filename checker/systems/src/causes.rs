@@ -92,8 +92,8 @@ pub(crate) const RECONCILE: &[Cause] = &[
         names: &["removes_the_only_healthy", "takes_down_two_at_once"],
         has_paths: true,
         blame: Blame::Document("type Plan"),
-        summary: "Stops run before starts, on purpose, and no rule waits for health. So an update can take every \
-                  replica down.",
+        summary: "Stops run before starts, on purpose, and no rule waits for health. So `published` can take all \
+                  replicas down.",
         detail: "\"Stops run before starts so a roll frees resources before claiming them again\", and `Diff` rolls \
                  every stale slot. The order is intended; the document does not mention the outage. In our reading, \
                  the policy `published`, all rolls stop before the first one starts. Slot by slot, the outage would \
