@@ -15,6 +15,9 @@ const PATIENCE: Duration = Duration::from_secs(5);
 /// The most bytes of a response that are read.
 const MOST_BYTES: u64 = 64 * 1024;
 
+/// The most headers of a response, as in the client that forwards requests.
+const MOST_HEADERS: usize = 100;
+
 /// Readiness, or the obstacle to it.
 type Attempt = Result<(), String>;
 
@@ -96,23 +99,23 @@ fn status(mut stream: &TcpStream, path: &str, patience: Duration) -> io::Result<
     Ok(status)
 }
 
-/// Reads past interim responses, such as early hints (RFC 9110, 15.2).
+/// Reads past interim responses, such as early hints (RFC 9110, 15.2). The whole head has to be valid, or no client
+/// would get it.
 fn final_status(response: &mut impl BufRead) -> io::Result<u16> {
+    let mut head = Vec::new();
     loop {
-        let first = line(response)?;
-        let status = first.strip_prefix("HTTP/1.").and_then(|rest| rest.split(' ').nth(1)?.parse().ok());
-        match status {
-            Some(100..200) => while !line(response)?.is_empty() {},
+        if response.read_until(b'\n', &mut head)? == 0 {
+            return Err(io::Error::other("it closed the connection"));
+        }
+
+        let mut headers = [httparse::EMPTY_HEADER; MOST_HEADERS];
+        let mut parsed = httparse::Response::new(&mut headers);
+        let progress =
+            parsed.parse(&head).map_err(|error| io::Error::other(format!("it does not speak HTTP/1: {error}")))?;
+        match parsed.code {
+            _ if progress.is_partial() => {}
             Some(status @ 200..) => return Ok(status),
-            _ => return Err(io::Error::other("it does not speak HTTP/1")),
+            _ => head.clear(),
         }
     }
-}
-
-fn line(response: &mut impl BufRead) -> io::Result<String> {
-    let mut line = Vec::new();
-    if response.read_until(b'\n', &mut line)? == 0 {
-        return Err(io::Error::other("it closed the connection"));
-    }
-    Ok(String::from_utf8_lossy(line.trim_ascii_end()).into_owned())
 }

@@ -135,18 +135,27 @@ impl Servers {
             };
 
             // It may have lost its weight for a reason, so a rollback waits for it as for a new one.
-            if server.is_draining && needs.contains_key(&version) {
+            if server.is_draining && needs.get(&version).is_some_and(|need| !self.has_failed_for(&version, need)) {
                 server.is_draining = false;
                 server.start_probe(settings, now);
             }
-            if let Err(reason) = server.observe(settings, host, processes) {
-                self.fail(&version, reason, server.log.clone(), needs.get(&version), now);
+            if let Err(fault) = server.observe(settings, host, processes) {
+                let need = needs.get(&version);
+                let may_be_busy = matches!(fault, ServerFault::NotReady(_)) && !server.upstream.is_drained();
+                let (ServerFault::Ended(reason) | ServerFault::NotReady(reason)) = fault;
+                self.fail(&version, reason, server.log.clone(), need, now);
+
+                // Its requests may have kept it from answering. The rollback fails, but they keep their time.
+                if may_be_busy && need.is_none_or(|need| !need.has_weight) {
+                    self.running.insert(version, Server { probe: None, is_draining: true, ..server });
+                    continue;
+                }
                 // Its next start waits for its end, so a long `stopSeconds` would prolong the outage.
                 server.stop("failed", GRACE, host);
                 continue;
             }
 
-            if let (None, Some(failure)) = (&server.probe, self.failures.get_mut(&version)) {
+            if let (None, false, Some(failure)) = (&server.probe, server.is_draining, self.failures.get_mut(&version)) {
                 failure.reason = None;
             }
             self.running.insert(version, server);
@@ -168,6 +177,11 @@ impl Servers {
                 self.fail(version, error.to_string(), ServerLog::default(), Some(need), now);
             }
         }
+    }
+
+    /// Returns true if a server has failed the Operation that proposes weight for it.
+    fn has_failed_for(&self, version: &Uid, need: &Wanted) -> bool {
+        !need.has_weight && self.failures.get(version).is_some_and(|failure| failure.operation == need.operation)
     }
 
     /// Publishes the allocations in force, and then stops the servers that have neither weight nor requests.
@@ -309,21 +323,31 @@ impl Servers {
     }
 }
 
+/// The reason why a server can get no requests, in words.
+enum ServerFault {
+    Ended(String),
+    NotReady(String),
+}
+
 impl Server {
     fn start_probe(&mut self, settings: &Settings, now: Moment) {
         self.probe = Some((Probe::start(self.upstream.address, settings.ready_path.clone()), now));
     }
 
-    /// Updates the readiness. Returns an error if the server has to be given up.
-    fn observe(&mut self, settings: &Settings, host: &SharedHost, processes: &Processes) -> Result<(), String> {
+    /// Updates the readiness.
+    fn observe(&mut self, settings: &Settings, host: &SharedHost, processes: &Processes) -> Result<(), ServerFault> {
         let now = host.clock.now();
         let is_gone = !host.strays.contains_key(&self.context);
         match self.process.as_ref().map(Process::ended) {
             Some(Ok(Some(status))) if status.success() => {
-                return Err("its server ended without an error: it has to stay in the foreground".to_owned());
+                return Err(ServerFault::Ended(
+                    "its server ended without an error: it has to stay in the foreground".to_owned(),
+                ));
             }
-            Some(Ok(Some(status))) => return Err(format!("its server ended with {status}")),
-            None if is_gone || processes.has_lost_leader(&self.context) => return Err("its server ended".to_owned()),
+            Some(Ok(Some(status))) => return Err(ServerFault::Ended(format!("its server ended with {status}"))),
+            None if is_gone || processes.has_lost_leader(&self.context) => {
+                return Err(ServerFault::Ended("its server ended".to_owned()));
+            }
             _ => {}
         }
 
@@ -336,7 +360,10 @@ impl Server {
         if probe.has_succeeded() {
             self.probe = None;
         } else if now > since.plus(settings.start_seconds * 1000) {
-            return Err(format!("its server was not ready within {} s: {}", settings.start_seconds, probe.obstacle));
+            return Err(ServerFault::NotReady(format!(
+                "its server was not ready within {} s: {}",
+                settings.start_seconds, probe.obstacle
+            )));
         }
         Ok(())
     }

@@ -60,6 +60,11 @@ class Handler(BaseHTTPRequestHandler):
         elif FAULT == "hinting":
             self.wfile.write(b"HTTP/1.1 103 Early Hints\r\nLink: </a>\r\n\r\n")
             self.answer(404)
+        elif FAULT == "garbling":
+            self.wfile.write(b"HTTP/1.1 200 OK\r\nBad Name: x\r\nContent-Length: 0\r\n\r\n")
+        elif FAULT == "breaking":
+            self.wfile.write(b"HTTP/1.1 200 OK\r\n")
+            self.close_connection = True
         elif FAULT == "failing":
             self.answer(500)
         elif FAULT == "dying" or self.path == "/die":

@@ -34,6 +34,46 @@ fn a_server_that_only_listens_fails_its_rollout_with_its_last_output() {
 }
 
 #[test]
+fn a_status_without_a_valid_head_is_no_response() {
+    need!(Python);
+    let faults = [("garbling", "it does not speak HTTP/1"), ("breaking", "it closed the connection")];
+    let mut versions = vec![version("old", "true", "")];
+    versions.extend(faults.map(|(fault, _)| server_with(fault, fault, "")));
+    let host = with_clock(&versions);
+    let client = &host.client;
+
+    for (fault, cause) in faults {
+        let rollout = client.update("wd-1", fault, client.generation(), &update_body(&[(fault, 10_000)]));
+        await_problem(client, cause);
+        host.hands.pass(60_001);
+        assert_eq!(client.settled(&rollout)["status"], "failed");
+    }
+    client.settled(&client.delete("wd-1", "away", client.generation()));
+}
+
+#[test]
+fn a_rollback_to_a_busy_server_cuts_no_request() {
+    need!(Python);
+    let host = with_clock(&[server_with("old", "single", ""), version("new", "true", "")]);
+    let client = &host.client;
+    let (process, download) = stream(client);
+    assert_eq!(client.roll_out(&[("new", 10_000)]), "succeeded");
+
+    let rollback = client.update("wd-1", "back", client.generation(), &update_body(&[("old", 10_000)]));
+    await_problem(client, "has not answered");
+    host.hands.pass(60_001);
+    assert_eq!(client.settled(&rollback)["status"], "failed");
+
+    // The next rollback finds the same process, which answers once its request is over.
+    let rollback = client.update("wd-1", "again", client.generation(), &update_body(&[("old", 10_000)]));
+    host.ask(|thread| Ok(thread.settle()?)).unwrap();
+    drop(download);
+    assert_eq!(client.settled(&rollback)["status"], "succeeded");
+    assert!(process.ends_with(client.send("GET", "/work/w/http", &[], "").value["pid"].to_string()));
+    client.settled(&client.delete("wd-1", "away", client.generation()));
+}
+
+#[test]
 fn without_a_ready_path_any_final_response_is_enough() {
     need!(Python);
     let faults = ["failing", "hinting", "streaming"];
