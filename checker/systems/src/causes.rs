@@ -9,17 +9,17 @@ pub(crate) const LOOM_AGENT: &[Cause] = &[
         names: &["crossed_generation"],
         has_paths: true,
         blame: Blame::Document("ObserveRun"),
-        summary: "An old run's failure, if late, fails a new spec.",
+        summary: "An old run's failure, if late, can fail a new spec.",
         detail: "Unlike `RecordCheck`, that command takes no generation. The path assumes that a command can arrive \
-                 late; the document says nothing about delivery. The path is the same with the variant `Command`.",
+                 late; our copy says nothing about delivery. The path is the same with the variant `Command`.",
     },
     Cause {
         names: &["check_of_the_deleted"],
         has_paths: true,
         blame: Blame::Document("Entities"),
-        summary: "A late check counts for a new agent of the same name.",
+        summary: "A late check can count for a new agent of that name.",
         detail: "\"An instance is identified by name\", and `RecordCheck` tells specs apart only by their generation, \
-                 which a new agent can have too. The path assumes that a command can arrive late; the document says \
+                 which a new agent can have too. The path assumes that a command can arrive late; our copy says \
                  nothing about delivery.",
     },
     Cause {
@@ -64,7 +64,7 @@ pub(crate) const LOOM_AGENT: &[Cause] = &[
         detail: "In our copy, `ObserveDeployment` and `ObserveRun` announce six outcomes and list five. \
                  `ObserveScheduledRun` and `RecordCheck` announce five and list four. We take the missing one for \
                  `unknown`, which reports `LoomAgentNotFound`, as in `DeleteLoomAgent`. The copy ends after the first \
-                 event, so the original may be complete.",
+                 event, so it may have lost other text too.",
     },
     Cause {
         names: &[
@@ -97,8 +97,8 @@ pub(crate) const RECONCILE: &[Cause] = &[
         detail: "\"Stops run before starts so a roll frees resources before claiming them again\", and `Diff` rolls \
                  every stale slot. The order is intended; the document does not mention the outage. In our reading, \
                  the policy `published`, all rolls stop before the first one starts. Slot by slot, the outage would \
-                 remain possible, since no rule waits for health. The path ends with the plan, in which `roll` is the \
-                 stop.",
+                 remain possible, since no rule waits for health. The path ends with the plan, in which we split a roll \
+                 into `roll`, the stop, and a start.",
     },
     Cause {
         names: &["scales_in_the_last"],
@@ -146,8 +146,8 @@ pub(crate) const WORKER_DEPLOYMENT: &[Cause] = &[Cause {
     names: &["broken_in_force"],
     has_paths: true,
     blame: Blame::Document("選択と成立条件"),
-    summary: "Intended: new work is refused once readiness is lost. To refuse only the broken Version's share is our \
-              choice.",
+    summary: "Intended: new work is refused once readiness is lost. We are weaker on purpose, and refuse \
+              only the broken Version's share.",
     detail: "That section, on selection and its conditions, asks for this, so it is no defect: if readiness is lost, \
              as with a secret, new work is refused, and nothing silently falls back to another Version. Readiness \
              there belongs to the whole Deployment, which suggests refusing all its work. Our model is weaker on \

@@ -42,7 +42,7 @@ pub fn caption_of(declaration: &Declaration, policy: Option<&str>) -> Option<Cap
     match declaration.system.name.as_str() {
         "loom.resource" => Some(Caption {
             title: "LoomAgent",
-            holds: "Each call takes one outcome, the view is current, and an agent with a failed check is Refused.",
+            holds: "Each call takes one outcome, the view is current, and a recorded failed check means Refused.",
             causes: causes::LOOM_AGENT,
         }),
         "reconcile.container" => {
