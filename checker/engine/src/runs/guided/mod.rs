@@ -66,7 +66,7 @@ const SHORT_WALK_STEPS: u128 = 20_000;
 /// The most work of each later part of the longer search for a feature. A design that shows few has little to hide.
 const WORK_PER_FEATURE: usize = 400;
 
-/// The number of lenses of the longer search.
+/// The number of lenses of the longer search for one row.
 const LENSES: usize = 6;
 
 struct GuidedSearch<'s, 'e, 'a> {
@@ -191,10 +191,11 @@ impl GuidedSearch<'_, '_, '_> {
         }
     }
 
-    /// Searches through several lenses, which share some work. The paths that only they have kept are then dropped.
+    /// Searches through several lenses, each with a share of some work. The paths that only they have kept are then dropped.
     fn go_on_with_lenses(&mut self, work: usize) {
         let plain = self.pool.feature_counts();
-        for _ in 0..LENSES {
+        // Several rows get no walks between limits, and have more fields to choose from.
+        for _ in 0..if self.needs_one_row { LENSES } else { 2 * LENSES } {
             let RandomInputs { constants, random, .. } = &mut self.inputs;
             self.observer.lens = Lens::drawn(self.runs.setting.system, constants, random);
             self.milestones = Milestones::after(self.work / 2);

@@ -133,7 +133,14 @@ impl HangSearch<'_, '_, '_> {
         if self.effort == HangEffort::Full {
             stems.extend(self.stems_at_limits());
         }
-        self.try_at_random(stems)
+        let hang = self.try_at_random(&mut stems, self.effort.steps());
+        if hang.is_some() || self.effort != HangEffort::Full {
+            return hang;
+        }
+
+        let further = self.effort.steps() / 4;
+        let mut exhausted = self.exhausted_stems(&stems, self.work + further);
+        if exhausted.is_empty() { None } else { self.try_at_random(&mut exhausted, self.work + further) }
     }
 
     fn has_budget(&self, most: usize) -> bool {

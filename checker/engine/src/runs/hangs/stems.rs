@@ -17,6 +17,9 @@ const MAX_VARIED_STEPS: usize = 4;
 /// The most random commands that extend a stem at once.
 const MAX_ADDED: usize = 6;
 
+/// The most repeats of a command that uses something up.
+const MAX_EXHAUSTING: usize = 600;
+
 /// The most commands that a round has besides those that fairness asks for.
 const MAX_UNFAIR: usize = 3;
 
@@ -122,15 +125,15 @@ impl<'a> HangSearch<'_, '_, 'a> {
     }
 
     /// Keeps each stem that ends with a new pair of answers, and tries it with random rounds.
-    pub(super) fn try_at_random(&mut self, mut stems: Vec<RowWalk<'a>>) -> Option<Hang> {
+    pub(super) fn try_at_random(&mut self, stems: &mut Vec<RowWalk<'a>>, max_work: usize) -> Option<Hang> {
         let system = self.rule.system;
         stems.push(self.walk(&[]));
         let mut seen = BTreeSet::new();
-        while self.has_budget(self.effort.steps()) {
+        while self.has_budget(max_work) {
             // One byte at a time, the rounds would end long before a window of 65,535 is used up.
             self.prefers_large_inputs = !self.prefers_large_inputs;
             self.inputs.keep_to(self.commands.iter().copied());
-            let mut stem = self.inputs.random.choice(&stems)?.clone();
+            let mut stem = self.inputs.random.choice(&*stems)?.clone();
             self.work += 1 + stem.steps.len() / 8;
             if self.inputs.one_in(3) {
                 stem = self.with_one_number_changed(stem.steps);
@@ -188,6 +191,29 @@ impl<'a> HangSearch<'_, '_, 'a> {
         let mut seen = BTreeSet::new();
         stems.retain(|stem| stem.steps.len() > MAX_ADDED && seen.insert(stem.row().cloned()));
         stems
+    }
+
+    /// Lists walks in which a command has followed a stem until it changed nothing more. A supply that is used up stops the
+    /// work that was accepted before.
+    pub(super) fn exhausted_stems(&mut self, stems: &[RowWalk<'a>], max_work: usize) -> Vec<RowWalk<'a>> {
+        let mut exhausted = Vec::new();
+        for id in self.commands.clone() {
+            self.inputs.keep_to([id].into_iter());
+            for stem in stems {
+                if !self.has_budget(max_work) {
+                    return exhausted;
+                }
+                let Some(step) = self.random_command(stem) else { continue };
+                let mut walk = stem.clone();
+                match (0..MAX_EXHAUSTING).position(|_| !self.take(&mut walk, &step)) {
+                    Some(repeats) if repeats > MAX_ADDED => exhausted.push(walk),
+                    Some(_) => {}
+                    // The command would hardly come to an end after another stem.
+                    None => break,
+                }
+            }
+        }
+        exhausted
     }
 
     fn with_one_number_changed(&mut self, mut steps: Vec<RunStep>) -> RowWalk<'a> {
