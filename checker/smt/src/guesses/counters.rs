@@ -1,6 +1,6 @@
 //! Guesses inequalities between the counters of a row.
 //!
-//! Each second lowers `lockout` and raises `waited`, so it [conserves](super::strides) their sum. In the observed rows that
+//! Each second lowers `lockout` and raises `waited`, so it conserves their sum. In the observed rows that
 //! sum is never below 600. This suggests `lockout + waited >= 600`: the commands give the factors, and the rows the limit.
 
 use super::linear::Linear;
