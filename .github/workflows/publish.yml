@@ -1,0 +1,68 @@
+# Publishes the wheel and the site for the tag of a release. RELEASING.md says what has to be set up first.
+name: Publish
+
+on:
+  push:
+    tags: ["v[0-9]*"]
+
+permissions:
+  contents: read
+
+concurrency: publish
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  build:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    # The C library of this image decides on which systems the wheel installs.
+    container: rust:1.95-bookworm
+    steps:
+      - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: apt-get update -qq && apt-get install -y -qq --no-install-recommends jq
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - name: Compare the tag with the version
+        run: test "$GITHUB_REF_NAME" = "v$(cargo pkgid --package selvedge-checker | sed 's/.*@//')"
+      - run: .ci/release site wheel
+      - uses: actions/upload-artifact@v4
+        with:
+          name: wheel
+          path: target/dist/wheel
+          if-no-files-found: error
+      - uses: actions/upload-pages-artifact@v3
+        with:
+          path: target/dist/site
+
+  wheel:
+    needs: build
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    environment: pypi
+    permissions:
+      id-token: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: wheel
+          path: dist
+      - uses: pypa/gh-action-pypi-publish@release/v1
+
+  site:
+    needs: build
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    environment:
+      name: github-pages
+      url: ${{ steps.deployment.outputs.page_url }}
+    permissions:
+      id-token: write
+      pages: write
+    steps:
+      - id: deployment
+        uses: actions/deploy-pages@v4
