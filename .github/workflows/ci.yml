@@ -46,5 +46,9 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 20
+      # It installs Kubernetes for the tests of the operator.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
