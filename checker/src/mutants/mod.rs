@@ -5,7 +5,7 @@
 //! exploring both systems side by side.
 //!
 //! ```text
-//! declaration -> mutants (a file for each family) -> compare (equivalent?) -> run (which rule finds it?) -> render
+//! declaration -> mutants (a file for each family) -> compare (equivalent?) -> runner (which rule finds it?) -> render
 //! ```
 //!
 //! Most faults are changes of the declaration that the interpreter then executes (`FaultKind::Declaration`). Faults
@@ -24,9 +24,11 @@ mod planted;
 mod render;
 mod rewrite;
 mod run;
+mod runner;
 mod sources;
 mod subject;
 mod survey;
+mod threads;
 mod views;
 
 pub(crate) use own_rules::OwnRules;

@@ -3,7 +3,7 @@
 //! A survey compares each mutant with the unchanged declaration, which kills whatever differs. A mistake in the
 //! declaration has nothing to be compared with, so here the changed declaration is checked alone.
 
-use super::run::for_each_mutant;
+use super::threads::for_each_mutant;
 use super::{FaultKind, Mutant, MutantResult, Survey, SurveyWatch, mutants_of};
 use selvedge_engine::check::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};

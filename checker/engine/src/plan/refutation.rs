@@ -97,7 +97,7 @@ impl RefutationPlan {
         format!("in {}", parts.join(", "))
     }
 
-    /// Applies the methods until one refutes some of the named rules, and returns these.
+    /// Applies the methods in the order of a check until one refutes some of the named rules, and returns these.
     ///
     /// # Errors
     /// If a bound or the declaration is too large.
@@ -117,13 +117,13 @@ impl RefutationPlan {
         if let Some(bound) = &self.chosen {
             found = self.search(declaration, bound, CHOSEN_STEPS, rules)?;
         }
-        if found.is_empty() && self.has_runs && !bound_free_rules.is_empty() {
-            found = self.run(declaration, &bound_free_rules)?;
-        }
         for bound in &self.others {
             if found.is_empty() {
                 found = self.search(declaration, bound, share, &universal_rules)?;
             }
+        }
+        if found.is_empty() && self.has_runs && !bound_free_rules.is_empty() {
+            found = self.run(declaration, &bound_free_rules)?;
         }
         for bound in &self.derived {
             if found.is_empty() {
@@ -164,10 +164,7 @@ impl RefutationPlan {
             runs.evidence.seek_only(&is_sought);
 
             runs.run_up_to(RUNS);
-            // Chance seldom lets a timer fire often.
-            if declaration.system.has_timers() {
-                runs.search_guided_within(GUIDED_WORK);
-            }
+            runs.search_guided_within(GUIDED_WORK);
             violated(runs.evidence.report(), rules)
         })
     }
