@@ -228,7 +228,7 @@ impl Engine<'_> {
         all_invariants(&self.alone(self.union.old), &self.options(None), is_wanted)
     }
 
-    /// Checks some rules of the new version as `selvedge check` does, for a new database. None may have `within`.
+    /// Checks some rules of the new version as `selvedge check` does, for a new database. With `--bound`, none may have `within`.
     pub(super) fn check_new_version(&self, rules: &[String]) -> Option<Report> {
         let mut system = self.union.new.as_declared().clone();
         // As an option, the bound would switch the other methods off.

@@ -41,11 +41,17 @@ impl From<Conclusion> for Finding {
 pub(super) struct Evidence {
     scope: String,
     bound: Option<BoundChoice>,
+    /// True if it only says that the claim holds if it did in the old version.
+    is_inherited: bool,
 }
 
 impl Evidence {
     fn given(has_succeeded: bool, scope: &str) -> Option<Self> {
-        has_succeeded.then_some(Self { scope: scope.to_owned(), bound: None })
+        has_succeeded.then_some(Self { scope: scope.to_owned(), bound: None, is_inherited: false })
+    }
+
+    fn inherited(is_unaffected: bool, tolerated: Tolerated<'_>) -> Option<Self> {
+        is_unaffected.then(|| Self { scope: as_before(tolerated), bound: None, is_inherited: true })
     }
 
     /// The proofs about single rows and messages have left no problem of this kind.
@@ -69,7 +75,7 @@ impl Evidence {
             && verdicts.all(|it| matches!(it, Verdict::Holds | Verdict::Vacuous));
 
         let scope = format!("holds within {}", bound.describe(new));
-        (holds && report.incomplete.is_none()).then_some(Self { scope, bound: Some(bound) })
+        (holds && report.incomplete.is_none()).then_some(Self { scope, bound: Some(bound), is_inherited: false })
     }
 
     /// The rule asks only for some run.
@@ -79,11 +85,11 @@ impl Evidence {
     }
 
     pub(super) fn of_untouched_rule(union: &Union<'_>, rule: &Rule, tolerated: Tolerated<'_>) -> Option<Self> {
-        Self::given(is_unaffected(union, rule, tolerated), &as_before(tolerated))
+        Self::inherited(is_unaffected(union, rule, tolerated), tolerated)
     }
 
     pub(super) fn of_untouched_resets(union: &Union<'_>) -> Option<Self> {
-        Self::given(keeps_resettable(union), &as_before(Tolerated::Nothing))
+        Self::inherited(keeps_resettable(union), Tolerated::Nothing)
     }
 
     /// Marks the success of a method in the mixed system.
@@ -93,6 +99,10 @@ impl Evidence {
 
     pub(super) fn scope(&self) -> &str {
         &self.scope
+    }
+
+    pub(super) fn is_inherited(&self) -> bool {
+        self.is_inherited
     }
 
     /// The bound beyond which it says nothing.

@@ -18,19 +18,19 @@ use super::bounds::BoundChoice;
 use super::claim::{ClaimSubject, RESETTABLE, RuleClaim, refuted};
 use super::engine::Engine;
 use super::evidence::{Conclusion, Evidence};
-use super::influence::{Cone, changed_commands};
+use super::influence::Cone;
 use super::namesakes::namesake;
 use super::phases::{Phases, Purpose};
 use super::premises::Premises;
 use super::senders::{outside_conversions, sender_in};
 use super::union::Union;
-use super::untouched::{Tolerated, is_unaffected};
+use super::untouched::Tolerated;
 use super::with_messages::MessageJudge;
 use crate::diff::command_likenesses;
 use selvedge_engine::checklist::{Checklist, EntryId};
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::unbounded::Induction;
-use selvedge_spec::ir::{Rule, RuleBody, RuleKind};
+use selvedge_spec::ir::{Rule, RuleKind};
 use selvedge_sql_schema::Migration;
 use std::cell::LazyCell;
 use std::time::Instant;
@@ -134,7 +134,7 @@ impl<'a> RuleClaims<'a> {
                 {
                     MessageJudge { engine: &engine, whole, premises: &mut self.premises }.judge(&mut self.all);
                 }
-                self.search_new_version(&engine, whole.as_ref());
+                self.search_new_version(&engine);
                 self.add_premises_of_searches(&engine);
             }
             Err(reason) => self.all.iter_mut().for_each(|claim| claim.obstacle = Some(reason.clone())),
@@ -216,8 +216,8 @@ impl<'a> RuleClaims<'a> {
     }
 
     /// Refutes the rules without a proof that the new version breaks without any old row.
-    fn search_new_version(&mut self, engine: &Engine<'_>, whole: Option<&Union<'_>>) {
-        let open: Vec<_> = self.all.iter_mut().filter(|claim| needs_check(claim, whole)).collect();
+    fn search_new_version(&mut self, engine: &Engine<'_>) {
+        let open: Vec<_> = self.all.iter_mut().filter(|claim| needs_check(claim, self.options)).collect();
         if engine.stop().is_some() || open.is_empty() {
             return;
         }
@@ -298,17 +298,15 @@ impl<'a> RuleClaims<'a> {
     }
 }
 
-/// Returns true if a check of the new version may refute a claim. One with `within` was searched in its bound.
-fn needs_check(claim: &RuleClaim<'_>, whole: Option<&Union<'_>>) -> bool {
+/// Returns true if a check of the new version may refute a claim. That the migration leaves a rule untouched saves its proof,
+/// but never this check.
+fn needs_check(claim: &RuleClaim<'_>, options: &MigrateOptions) -> bool {
     match (claim.subject, &claim.finding) {
-        _ if claim.is_restricted() => false,
+        _ if claim.is_restricted() && options.check.bound.is_some() => false,
         (ClaimSubject::LegalRows | ClaimSubject::Settled, _) => false,
-        (ClaimSubject::Rule(rule), Some(Conclusion::Established(_))) if rule.kind == RuleKind::Reach => whole
-            .is_none_or(|union| match rule.body {
-                RuleBody::World(_) | RuleBody::Step(_) => !is_unaffected(union, rule, Tolerated::Nothing),
-                _ => !changed_commands(union).is_empty(),
-            }),
-        (_, finding) => finding.is_none() || claim.is_bounded(),
+        (ClaimSubject::Rule(Rule { kind: RuleKind::Reach, .. }), Some(Conclusion::Established(_))) => true,
+        (_, Some(Conclusion::Established(evidence))) => evidence.is_inherited() || evidence.bound().is_some(),
+        (_, finding) => finding.is_none(),
     }
 }
 
