@@ -5,7 +5,7 @@ use crate::support::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use crate::support::sync::thread;
 use selvedge_smt::encoding::{LOGIC, question};
 use std::io::{BufRead, BufReader, Write};
-use std::path::Path;
+use std::path::PathBuf;
 use std::process::{Child, ChildStdin, Command, Stdio};
 use std::time::{Duration, Instant};
 
@@ -75,7 +75,7 @@ pub(super) struct SmtSolver<'a> {
 impl<'a> SmtSolver<'a> {
     /// Starts the solver for a check that began at `started`.
     pub(super) fn start(options: &'a Options, started: Instant) -> Result<Self, String> {
-        let program = options.unbounded.solver.as_deref().unwrap_or(Path::new("z3"));
+        let program = &options.unbounded.solver.clone().or_else(z3_beside_program).unwrap_or_else(|| "z3".into());
         let fail = |error: String| {
             format!(
                 "{CANNOT_RUN} `{}`: {error}. Install Z3 (`apt install z3`, `brew install z3`), or name the program with `--solver`",
@@ -226,4 +226,10 @@ impl Drop for SmtSolver<'_> {
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
+}
+
+/// Returns the Z3 in the folder of the running program. A wheel installs both there, but may link only ours into the `PATH`.
+fn z3_beside_program() -> Option<PathBuf> {
+    let program = std::env::current_exe().ok()?.canonicalize().ok()?;
+    Some(program.with_file_name(format!("z3{}", std::env::consts::EXE_SUFFIX))).filter(|solver| solver.is_file())
 }
