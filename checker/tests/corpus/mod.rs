@@ -31,6 +31,7 @@ const SLOW_RIGHT: &[&str] = &[
     "dma_scatter_gather",
     "dns_name_pointer",
     "elevator_car",
+    "ferry_deck",
     "filter",
     "gaps",
     "gas_burner",
@@ -53,11 +54,13 @@ const SLOW_RIGHT: &[&str] = &[
     "nand_block",
     "nand_read_disturb",
     "nine_darts",
+    "note_escrow",
     "owing",
     "parcel_locker",
     "payouts",
     "peer_review",
     "pharmacy",
+    "press_die",
     "print_spooler",
     "quota",
     "raft_catch_up",
@@ -68,6 +71,7 @@ const SLOW_RIGHT: &[&str] = &[
     "scrollbar_layout",
     "sctp_heartbeat_path",
     "session_rekey",
+    "synth_voices",
     "systick_delay",
     "tachograph_breaks",
     "task_executor",
@@ -93,6 +97,7 @@ const SLOW_FAULTY: &[&str] = &[
     "nand_read_disturb",
     "peer_review",
     "pharmacy",
+    "press_die",
     "raft_catch_up",
     "raid_resync",
     "recruiting",
@@ -139,7 +144,9 @@ fn faulty_designs_fail() {
 fn the_longer_search_finds_faults_that_need_several_things_at_once() {
     let others = ["arrangements", "derived bound", "ranks and hangs", "search within a bound"].map(String::from);
     let plan = without_methods(CheckPlan::new(), &others).expect("the methods exist");
-    for (name, rule) in [("write_back", "dirty_is_cached"), ("recruiting", "within_headcount")] {
+    for (name, rule) in
+        [("write_back", "dirty_is_cached"), ("recruiting", "within_headcount"), ("pharmacy", "within_authorised")]
+    {
         let text = std::fs::read_to_string(corpus().join(format!("faulty/{name}.life"))).expect("it is there");
         let report = plan.only_rules(&[rule.to_owned()]).check_interpreted(&declared(&text), &without_solver());
         let report = report.expect("it can be checked");
@@ -210,6 +217,8 @@ fn the_invariants_about_counters_can_be_kept() {
     assert_invariants_can_be_kept(&[
         "arm_literal_pool",
         "nine_darts",
+        "note_escrow",
+        "press_die",
         "tachograph_breaks",
         "utf8_decoder",
         "virtqueue",

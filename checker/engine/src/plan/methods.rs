@@ -52,7 +52,7 @@ impl<'e, 'a> Methods<'e, 'a> {
 
         let lacks_path = evidence.lacks_path();
         match method {
-            ProofMethod::Cutoffs | ProofMethod::ShortCutoffs => evidence.has_searches,
+            ProofMethod::Cutoffs => evidence.has_searches,
             ProofMethod::LongCutoffs => !self.postponed.is_empty() && evidence.stop().is_none(),
             ProofMethod::KeptPaths => !evidence.kept.paths.is_empty(),
             ProofMethod::GuidedSearch | ProofMethod::LongerSearch => lacks_path,
@@ -73,12 +73,11 @@ impl<'e, 'a> Methods<'e, 'a> {
         }
     }
 
-    /// Applies a method that searches no bound.
-    pub(super) fn apply(&mut self, method: ProofMethod) {
+    /// Applies a method that searches no bound, in the whole plan or in a part of it.
+    pub(super) fn apply(&mut self, method: ProofMethod, is_whole: bool) {
         self.evidence.setting.options.watch.begin(Stage::Worlds, None);
         match method {
-            ProofMethod::Cutoffs => self.search_arrangements(false),
-            ProofMethod::ShortCutoffs => self.search_arrangements(true),
+            ProofMethod::Cutoffs => self.search_arrangements(is_whole),
             ProofMethod::LongCutoffs => self.cutoffs().search_postponed(),
             ProofMethod::KeptPaths => self.runs().follow_kept_paths(),
             ProofMethod::GuidedSearch => self.runs().search_guided(),

@@ -5,10 +5,8 @@
 /// A source of evidence that needs no declared bound.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ProofMethod {
-    /// Searches of arrangements, which prove a rule if it has a cutoff.
+    /// Searches of arrangements, which prove a rule if it has a cutoff. The whole plan puts off one that is unlikely to finish.
     Cutoffs,
-    /// The same, but a search is put off as soon as it is unlikely to finish.
-    ShortCutoffs,
     /// The searches that were put off.
     LongCutoffs,
     Induction,
@@ -39,9 +37,8 @@ pub(super) enum ProofMethod {
 
 impl ProofMethod {
     /// All methods, the cheapest first.
-    const ALL: [Self; 21] = [
+    const ALL: [Self; 20] = [
         Self::Cutoffs,
-        Self::ShortCutoffs,
         // It precedes the runs, so that a limit which ends them leaves its proofs.
         Self::Induction,
         Self::KeptPaths,
@@ -72,8 +69,7 @@ impl ProofMethod {
     /// Lists the methods of the whole plan, or those for a caller who has chosen between a bound and the proofs.
     pub(super) fn in_order(is_whole: bool) -> impl Iterator<Item = Self> {
         Self::ALL.into_iter().filter(move |method| match method {
-            Self::Cutoffs => !is_whole,
-            Self::ShortCutoffs | Self::LongCutoffs | Self::SmallBounds | Self::OneRow => is_whole,
+            Self::LongCutoffs | Self::SmallBounds | Self::OneRow => is_whole,
             _ => true,
         })
     }
@@ -81,7 +77,7 @@ impl ProofMethod {
     /// Returns the name that the progress shows.
     pub(super) fn name(self) -> &'static str {
         match self {
-            Self::Cutoffs | Self::ShortCutoffs | Self::LongCutoffs => "arrangements",
+            Self::Cutoffs | Self::LongCutoffs => "arrangements",
             Self::Induction | Self::FailingSteps => "induction",
             Self::KeptPaths => "kept paths",
             Self::RandomRuns | Self::SkippedSteps => "random runs",

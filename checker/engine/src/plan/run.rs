@@ -224,7 +224,7 @@ impl PlanRun<'_> {
                         self.check_liveness(&mut methods.runs());
                     }
                     ProofMethod::RemainingInBound => self.search_remaining(methods.evidence)?,
-                    _ => methods.apply(method),
+                    _ => methods.apply(method, self.is_whole),
                 }
             }
             self.reports.is_empty_bound_small = methods.is_one_row_visited;

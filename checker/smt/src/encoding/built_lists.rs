@@ -36,6 +36,8 @@ pub(crate) struct BuiltList {
     /// Each element with the change of the length by its edit: 1, 0 or -1.
     edits: Vec<(ValueExpr, String)>,
     only_appends: bool,
+    /// The list after the edits, if they do more than append.
+    result: Option<ListTerm>,
     scope: TermScope,
     /// The condition under which the outcome answers.
     taken: String,
@@ -61,6 +63,8 @@ impl SmtScript<'_> {
         };
         let Some(changes) = changes else { return self.any_for_each_row(place) };
         let base_length = if self.is_list(place) { Some(self.assigned_list(place, base, scope).length) } else { None };
+        let edited = ValueExpr::List(base.clone().into(), edits.to_vec());
+        let result = if only_appends { None } else { Some(self.assigned_list(place, &edited, scope)) };
         let base = match base {
             ValueExpr::Literal(literal) => self.literal(&literal.into()),
             ValueExpr::Path(path) => self.path(path, 0, scope).1,
@@ -78,6 +82,7 @@ impl SmtScript<'_> {
             base_length,
             edits,
             only_appends,
+            result,
             scope: scope.clone(),
             taken: self.taken.clone(),
         };
@@ -163,10 +168,11 @@ impl SmtScript<'_> {
         and(&[if_empty, self.law_of_sum(function, list, answer)])
     }
 
-    /// States that a sum is negative, or less than one of its terms, only if a term is negative; and that a single term is
-    /// the sum. Among finitely many rows, which only suggest something, it states the value of the sum.
+    /// States that a sum is negative, or less than one of its terms, only if a term is negative; that it exceeds a limit times
+    /// the length only if a term exceeds that limit; and that a single term is the sum. Among finitely many rows, which only
+    /// suggest something, it states the value of the sum.
     fn law_of_sum(&self, function: usize, list: &ListTerm, sum: &str) -> String {
-        let ListFunction { query, condition, .. } = &self.list_queries[function];
+        let ListFunction { element, query, condition } = &self.list_queries[function];
         if !matches!(query, ListQuery::Sum(summand) if summand.steps == [Step::Element]) {
             return and(&[]);
         }
@@ -175,6 +181,10 @@ impl SmtScript<'_> {
             let has_any = format!("(> {} 0)", list.count("any"));
             let has_negative = format!("(exists ((any Int)) (and (< any 0) {has_any}))");
             let mut parts = vec![format!("(or (>= {sum} 0) {has_negative})")];
+            if let Some(limit) = element.as_ref().and_then(|element| self.small_limit(element)) {
+                let has_greater = format!("(exists ((any Int)) (and (> any {limit}) {has_any}))");
+                parts.push(format!("(or (<= {sum} (* {limit} {})) {has_greater})", list.length));
+            }
             if is_whole {
                 parts.push(format!("(or (forall ((any Int)) (=> {has_any} (<= any {sum}))) {has_negative})"));
                 parts.push(format!("(=> (= {} 1) (forall ((any Int)) (=> {has_any} (= any {sum}))))", list.length));
@@ -245,7 +255,13 @@ impl SmtScript<'_> {
                 let [low, high] = [INT.0, INT.1].map(integer);
                 let at_most = format!("(or (= {before} {high}) (<= {after} {total}))");
                 let at_least = format!("(or (= {before} {low}) (>= {after} {total}))");
-                Some(and(&[between(&before, INT), at_most, at_least]))
+                let mut parts = vec![between(&before, INT), at_most, at_least];
+
+                // The result is a real list too, so what remains of a sum is no less than a remaining term.
+                if let Some(result) = list.result.as_ref().filter(|_| !self.is_finite) {
+                    parts.push(self.law_of_sum(function, result, &after));
+                }
+                Some(and(&parts))
             }
         }
     }

@@ -15,13 +15,13 @@
 use super::formula::{Moment, TermScope};
 use super::records::key_sort;
 use super::script::{KEY, RowFunction, SmtScript, is_among};
-use super::{and, apply, between, has_value, or};
+use super::{and, apply, has_value, or};
 use selvedge_spec::internal::Lengths;
 use selvedge_spec::internal::places::PlaceId;
 use selvedge_spec::internal::places::{ValueSort, sort_of};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
-    Comparison, Elements, EntityId, Expr, IntRange, ListEdit, ListQuery, Path, Root, Step, Type, ValueExpr,
+    Comparison, Elements, EntityId, Expr, IntRange, ListEdit, ListQuery, Path, Root, Step, ValueExpr,
 };
 
 /// The variable for the value in the number of its occurrences.
@@ -43,7 +43,7 @@ impl ListTerm {
         format!("(let (({ELEMENT} {value})) {})", self.occurrences)
     }
 
-    fn contains(&self, value: &str) -> String {
+    pub(super) fn contains(&self, value: &str) -> String {
         format!("(> {} 0)", self.count(value))
     }
 
@@ -107,98 +107,7 @@ impl SmtScript<'_> {
         }
     }
 
-    /// Asserts the laws of all stored lists. A row that does not exist has empty ones, which obey them too.
-    pub(crate) fn assert_list_laws(&mut self) {
-        for entity in (0..self.places.entities.len()).map(EntityId) {
-            for place in self.places.entities[entity.0].iter() {
-                if !self.is_list(place) {
-                    continue;
-                }
-                let keys = if self.is_finite { self.named[entity.0].clone() } else { vec![KEY.to_owned()] };
-                for key in keys {
-                    let list = self.stored_list(entity, place, &key, Moment::Before);
-                    let laws = self.list_laws(place, &list, self.is_finite);
-                    let sort = key_sort(self.places, entity);
-                    self.assert(&if self.is_finite { laws } else { format!("(forall (({KEY} {sort})) {laws})") });
-                }
-            }
-        }
-    }
-
-    /// States what is true of every real list: no count is negative or exceeds the length, in a set none exceeds 1, and one is
-    /// positive if the length is.
-    /// If `is_typed`, each element is also within the range of its type.
-    fn list_laws(&self, place: PlaceId, list: &ListTerm, is_typed: bool) -> String {
-        let system = self.places.system;
-        let is_set = matches!(system.underlying_type(&self.places.all[place].ty), Type::Set(_));
-        let (sort, range) = self.element_sort(place);
-        let law = |element: &str| {
-            let count = list.count(element);
-            let mut parts = vec![format!("(<= 0 {count} {})", list.length)];
-            if is_set {
-                parts.push(format!("(<= {count} 1)"));
-            }
-            if is_typed && !matches!(sort, ValueSort::Unordered | ValueSort::Record) {
-                parts.push(format!("(=> (> {count} 0) {})", between(element, range)));
-            }
-            and(&parts)
-        };
-        if self.is_finite {
-            let counts: Vec<_> = self.elements.iter().map(|element| list.count(element)).collect();
-            let mut parts: Vec<_> = self.elements.iter().map(|element| law(element)).collect();
-            parts.push(format!("(= {} {})", list.length, apply("+", "0", &counts)));
-            return and(&parts);
-        }
-        let has_element = format!("(or (= {} 0) (exists ((any Int)) {}))", list.length, list.contains("any"));
-        and(&[between(&list.length, (0, i64::MAX.into())), format!("(forall ((any Int)) {})", law("any")), has_element])
-    }
-
-    /// Asserts the pigeonhole principle for a sum over an entity, and the lists of its keys in named rows. A length is the
-    /// sum of all occurrences, so it exceeds another sum only if some value occurs more often than its term says.
-    pub(crate) fn limit_lengths(&mut self, sum: usize, summed: EntityId) {
-        let places = self.places;
-        if !self.has_lists || places.is_record(places.key(summed)) {
-            return;
-        }
-        let is_key = |ty: &Type| places.system.are_interchangeable(ty, places.system.identity(summed));
-
-        let mut lists = Vec::new();
-        for (entity, keys) in self.named.clone().iter().enumerate() {
-            for place in places.entities[entity].iter().filter(|it| places.element_type(*it).is_some_and(is_key)) {
-                for key in keys {
-                    let moments = [Moment::Before, Moment::After];
-                    lists.extend(moments.map(|moment| self.stored_list(EntityId(entity), place, key, moment)));
-                }
-            }
-        }
-        lists.dedup_by(|one, other| one.length == other.length);
-
-        for list in lists {
-            let value = self.constant();
-            self.assert(&format!("(or (<= {} sum{sum}) (> {} (term{sum} {value})))", list.length, list.count(&value)));
-        }
-    }
-
-    /// States that a stored list has a negative element, if it is a required field whose type allows none. The laws of sums
-    /// need that much of its type. With finitely many rows, the laws of lists say it.
-    pub(crate) fn has_negative_element(
-        &mut self,
-        entity: EntityId,
-        place: PlaceId,
-        key: &str,
-        moment: Moment,
-    ) -> Option<String> {
-        let field = &self.places.all[place];
-        if self.is_finite || !self.is_list(place) || field.optional || field.parent.is_some() {
-            return None;
-        }
-        let (ValueSort::Int, (0.., _)) = self.element_sort(place) else { return None };
-
-        let list = self.stored_list(entity, place, key, moment);
-        Some(format!("(exists ((any Int)) (and (< any 0) {}))", list.contains("any")))
-    }
-
-    fn element_sort(&self, place: PlaceId) -> (ValueSort, (i128, i128)) {
+    pub(super) fn element_sort(&self, place: PlaceId) -> (ValueSort, (i128, i128)) {
         sort_of(self.places.system, self.places.element_type(place).expect("the place of a list"))
     }
 

@@ -7,6 +7,7 @@ pub mod basis;
 mod built_lists;
 pub mod clock;
 pub mod formula;
+mod list_laws;
 pub mod lists;
 pub mod paths;
 pub mod records;

@@ -34,7 +34,7 @@ impl SmtScript<'_> {
         for place in self.places.entities[entity.0].iter() {
             let value = self.of_row(row, RowFunction::At(place));
             parts.push(self.typed(place, &value));
-            parts.extend(self.has_negative_element(entity, place, key, moment).map(|it| has_value(it, false)));
+            parts.extend(self.has_illegal_element(entity, place, key, moment).map(|it| has_value(it, false)));
         }
         and(&parts)
     }
@@ -55,7 +55,7 @@ impl SmtScript<'_> {
                     enclosing = script.places.all[place].parent;
                 }
                 cases.push(and(&parts));
-                cases.extend(script.has_negative_element(entity, place, key, Moment::After));
+                cases.extend(script.has_illegal_element(entity, place, key, Moment::After));
             }
             or(&cases)
         })

@@ -48,8 +48,45 @@ impl<'s> Vocabulary<'s> {
                 }
             }
         }
+        for number in conserved.clone() {
+            self.with_carries(&number).into_iter().for_each(|carried| add_new(&mut conserved, carried));
+        }
         conserved.truncate(MAX_CONSERVED);
         conserved
+    }
+
+    /// Extends a conserved number by each counter of the resets of one of its parts. If `since_grind` falls from at most 500
+    /// to 0 whenever `grinds` rises, then `strokes - since_grind` becomes `strokes - since_grind - 500 * grinds`.
+    fn with_carries(&self, number: &Linear) -> Vec<Linear> {
+        let mut extended = Vec::new();
+        for (_, sets) in self.updates() {
+            let mut carries: Vec<_> = sets.iter().filter_map(|set| self.stride(set)).collect();
+            carries.retain(|carry| !number.factors.contains_key(&carry.counter));
+            for reset in sets.iter().filter_map(|set| self.longest_reset(set)) {
+                extended.extend(carries.iter().filter_map(|carry| with_carry(number, &reset, carry)));
+            }
+        }
+        extended
+    }
+
+    /// Returns the change of a counter that is set to a constant: from its limit down to 0, or from 0 up to any other.
+    fn longest_reset(&self, set: &Assignment) -> Option<Stride> {
+        let ValueExpr::Literal(literal) = &set.value else { return None };
+        let counter = self.counter(set.field)?;
+        let amount = match number(&literal.into())? {
+            0 => self.greatest_limit(&counter)?.checked_neg()?,
+            start => start.try_into().ok()?,
+        };
+        Some(Stride { counter, amount: Linear::of_constant(amount) })
+    }
+
+    /// Returns the greatest constant with which a guard or a rule compares a counter.
+    fn greatest_limit(&self, counter: &Expr) -> Option<i64> {
+        let limits = self.restated.conditions.iter().filter_map(|condition| match condition {
+            Expr::Compare(_, left, right) if self.as_int(left) == *counter => unlimited(right)?.as_constant(),
+            _ => None,
+        });
+        limits.max()
     }
 
     /// Restates a sum in the counters after each outcome with constant strides. `pc + 8` before `pc = self.pc + 4` is `pc + 4`
@@ -176,6 +213,14 @@ fn conserved_by([one, other]: [&Stride; 2], ratio: [i64; 2]) -> Option<Linear> {
     let factors = [(one.counter.clone(), of_other / divisor), (other.counter.clone(), -of_one / divisor)];
     let number = Linear { factors: factors.into(), constant: 0 };
     Linear::default().plus(number.factors.values().next()?.signum(), &number)
+}
+
+/// Adds the multiple of a carry that makes up for the reset of one part of a number.
+fn with_carry(number: &Linear, reset: &Stride, carry: &Stride) -> Option<Linear> {
+    let jump = number.factors.get(&reset.counter)?.checked_mul(reset.amount.as_constant()?)?;
+    let factor = jump.checked_div(carry.amount.as_constant()?)?;
+    let is_usable = (1..=MAX_FACTOR).contains(&factor.saturating_abs());
+    if is_usable { number.clone().plus(-factor, &Linear::of(carry.counter.clone())) } else { None }
 }
 
 /// Returns the last value of a variable that a comparison with a constant admits.

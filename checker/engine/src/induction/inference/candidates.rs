@@ -34,6 +34,9 @@ const UNREAD_PENALTY: usize = 4;
 /// existed before it, in an earlier state, and only such a clause says so.
 const NO_WITNESS_PENALTY: usize = 9;
 
+/// The increase in the rank of an equation that has failed in another spelling, or for other states. Its halves then come first.
+const FAILED_PENALTY: usize = 8;
+
 /// The fewest rows that satisfy the premises of a likely clause. With fewer, nearly every conclusion would hold.
 const MIN_SUPPORT: usize = 4;
 
@@ -49,6 +52,8 @@ pub(super) struct Candidates<'f, 'a> {
     reached: Vec<TimedWorld>,
     /// The worlds that have refuted a guess since.
     added: Vec<TimedWorld>,
+    /// The leaves of each equation with an aggregate that some step has broken.
+    failed_equations: BTreeSet<BTreeSet<Expr>>,
 }
 
 /// A space, with its table once a question has needed it.
@@ -75,6 +80,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
             of_worlds: Vec::new(),
             reached: Vec::new(),
             added: Vec::new(),
+            failed_equations: BTreeSet::new(),
         }
     }
 
@@ -150,6 +156,11 @@ impl<'f, 'a> Candidates<'f, 'a> {
         speculative.into_iter().for_each(|guess| table.add_speculative_conclusion(guess));
     }
 
+    /// Remembers the equations of a claim that some step breaks. A failed proof about a count takes seconds.
+    pub(super) fn note_failure(&mut self, claim: &Expr) {
+        claim.visit(&mut |part| self.failed_equations.extend(leaves_of_equation(part)));
+    }
+
     pub(super) fn observe(&mut self, world: TimedWorld) {
         for table in self.spaces.iter_mut().filter_map(|lazy| lazy.table.as_mut()) {
             table.observe(&world);
@@ -176,6 +187,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
     ) -> Vec<RankedClause> {
         let flow = self.flow;
         let (rows, _) = world;
+        let failed_equations = self.failed_equations.clone();
         let mut ranked = Vec::new();
         for index in 0..self.spaces.len() {
             if has_rows(&self.spaces[index].space.entities, rows) {
@@ -184,7 +196,9 @@ impl<'f, 'a> Candidates<'f, 'a> {
                     let unread = table.space.entities.iter().filter(|entity| !is_read[entity.0]).count();
                     let conclusion = &table.space.conclusions[clause.conclusion];
                     let lacks_witness = needs_witness && !asks_for_row(conclusion, true);
+                    let has_failed = leaves_of_equation(conclusion).is_some_and(|it| failed_equations.contains(&it));
                     let rank = rank(flow, table, &clause, places)
+                        + FAILED_PENALTY * usize::from(has_failed)
                         + UNREAD_PENALTY * unread
                         + NO_WITNESS_PENALTY * usize::from(lacks_witness);
                     let is_costly = brings_rows(conclusion, true);
@@ -219,6 +233,15 @@ impl<'f, 'a> Candidates<'f, 'a> {
             (invariant.contains(|part| matches!(part, Expr::Implies(..))), !invariant.contains(is_equation))
         });
         invariants
+    }
+
+    /// Lists the invariants without a premise that limit the length of a list by a constant.
+    pub(super) fn limits_of_lists(&mut self, entity: EntityId) -> BTreeSet<Expr> {
+        if !self.spaces.get(entity.0).is_some_and(|lazy| lazy.space.conclusions.iter().any(limits_list)) {
+            return BTreeSet::new();
+        }
+        let clauses = self.of_entity(entity, NO_PREMISES, &limits_list);
+        clauses.iter().map(|clause| self.table(entity.0).generalised(clause)).collect()
     }
 
     /// Lists the guesses about whole worlds, and the clauses over one row whose premise is at most a Boolean or an enum.
@@ -304,6 +327,25 @@ fn rank(flow: &ValueFlow<'_>, table: &ClauseTable<'_>, clause: &Clause, of_quest
         (if is_equation { 4 } else { 5 }, usize::from(brings_rows(conclusion, true))),
     ];
     penalties.iter().map(|(weight, count)| weight * count).sum()
+}
+
+fn limits_list(conclusion: &Expr) -> bool {
+    let Expr::Compare(Comparison::Le, length, limit) = conclusion else { return false };
+    matches!((&**length, &**limit), (Expr::Elements(_), Expr::Literal(_)))
+}
+
+/// Returns the values, constants and states in an equation with an aggregate, which are the same in any order of its parts.
+fn leaves_of_equation(condition: &Expr) -> Option<BTreeSet<Expr>> {
+    if !matches!(condition, Expr::Compare(Comparison::Eq, ..)) || !condition.contains(is_aggregate) {
+        return None;
+    }
+    let mut leaves = BTreeSet::new();
+    condition.visit(&mut |part| {
+        if matches!(part, Expr::Path(_) | Expr::Literal(_) | Expr::In(..)) {
+            leaves.insert(part.clone());
+        }
+    });
+    Some(leaves)
 }
 
 fn paths_of(condition: &Expr) -> BTreeSet<Path> {

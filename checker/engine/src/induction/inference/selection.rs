@@ -114,7 +114,10 @@ impl<'f, 'a> Selection<'f, 'a> {
             match self.support(evidence, session, claim, step, &needed)? {
                 Some(used) => _ = self.uses.entry(claim).or_default().insert(step, used),
                 None if self.is_exhausted(session) => {}
-                None => self.fail(claim),
+                None => {
+                    self.claims[claim].condition().iter().for_each(|it| self.candidates.note_failure(it));
+                    self.fail(claim);
+                }
             }
         }
 

@@ -134,14 +134,18 @@ impl<'a> Selection<'_, 'a> {
     ) -> Result<Option<ClaimSet>, String> {
         let script = &question.script;
         let mut extras: Vec<_> = (0..self.listed).filter(|it| self.claims[*it].is_costly()).collect();
+        let mut limits = Vec::new();
         for entity in (0..script.named.len()).filter(|entity| !script.named[*entity].is_empty()) {
             let aggregates = self.candidates.with_aggregates(EntityId(entity));
             extras.extend(aggregates.into_iter().map(|guess| self.add(guess)));
+            // The lists of a small world are short.
+            limits.extend(self.candidates.limits_of_lists(EntityId(entity)).into_iter().map(|guess| self.add(guess)));
         }
 
         let cheap_guesses = question.best(|it| !self.claims[it].is_costly());
-        let guesses = [question.accepted_costly.as_slice(), costly_guesses, cheap_guesses.as_slice()].concat();
+        let mut guesses = [question.accepted_costly.as_slice(), costly_guesses, cheap_guesses.as_slice()].concat();
         let mut seen: ClaimSet = guesses.iter().chain(&question.free).chain(&self.failed).copied().collect();
+        guesses.extend(limits.into_iter().filter(|limit| seen.insert(*limit)));
         let reads_summed_rows =
             |claim: usize| self.claims[claim].entities().into_iter().flatten().any(|entity| script.sums_over(entity));
         extras.retain(|claim| seen.insert(*claim) && reads_summed_rows(*claim));

@@ -24,6 +24,9 @@ const TWIN_DRAWS: usize = 12;
 /// The number of inputs with which a command is tried at a position.
 const INPUT_DRAWS: usize = 8;
 
+/// The rows that go the whole way after one has turned off, unless they bring something closer.
+const FOLLOWERS: usize = 4;
+
 impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Spends some work on twins, and the rest on further commands.
     pub(super) fn let_others_interfere(&mut self, work: usize) {
@@ -45,6 +48,50 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
                 self.try_insertions(&self.pool.run(&path), start + work);
             }
         }
+    }
+
+    /// Lets a row go the way of the last one of a path for a while and then take another turn, and further rows go the whole
+    /// way. That shows a cancellation which gives back more than its booking took.
+    pub(super) fn let_row_turn_off(&mut self, kept: &Path<'a>) {
+        let system = self.runs.setting.system;
+        let run = self.pool.run(kept);
+        let Some((from, start)) = self.creations(&run).pop() else { return };
+        let way = Stretch::new(system, &start, &run.steps[from..]).with_fresh_keys(&start.world, &kept.end.world);
+
+        // The shortest paths have the smallest numbers, which leave no room for another row.
+        let mut path = self.empty_path(run.first);
+        for step in run.steps[..from].iter().cloned() {
+            let rows = self.inputs.random.usize(1..=FOLLOWERS);
+            self.take_alike(&mut path, with_room_for(rows, system, step));
+        }
+        if self.inputs.random.bool() {
+            self.take_round(&mut path, &way);
+        }
+
+        let shared_steps = self.inputs.random.usize(1..=run.steps.len() - from);
+        for step in way.steps_after(&path.end).into_iter().take(shared_steps) {
+            self.take_alike(&mut path, step);
+        }
+        if self.change_last_row(&mut path) {
+            self.repeat(&mut path, &way, FOLLOWERS);
+        }
+    }
+
+    /// Tries commands for the row that a path has addressed last. Returns true once one has changed something.
+    fn change_last_row(&mut self, path: &mut Path<'a>) -> bool {
+        let system = self.runs.setting.system;
+        let [RunStep::Command(last, _)] = self.pool.last_steps(path, 1)[..] else { return false };
+        let commands = (0..system.commands.len()).map(CommandId);
+        self.inputs.keep_to(commands.filter(|id| system.command(*id).entity == system.command(last).entity));
+
+        for _ in 0..INPUT_DRAWS {
+            let Some(mut step) = self.next_command(&path.end) else { continue };
+            self.address_last_row(&mut step, path);
+            if self.take_alike(path, step).is_some_and(|taken| taken.has_effect) {
+                return true;
+            }
+        }
+        false
     }
 
     /// Lists the different paths to some kinds of features, the longest first.
@@ -78,7 +125,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             let mut path = self.empty_path(run.first);
             let mut steps = 0;
             for (step, twin) in run.steps.iter().cloned().zip(twins) {
-                for step in if step == twin { vec![with_room_for_two(system, step)] } else { vec![step, twin] } {
+                for step in if step == twin { vec![with_room_for(2, system, step)] } else { vec![step, twin] } {
                     self.take_alike(&mut path, step);
                     steps += 1_usize;
                 }
@@ -117,15 +164,15 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 }
 
-/// Doubles the numbers of a client's command, since they may be the capacity of a row that twins share.
-fn with_room_for_two(system: &System, mut step: RunStep) -> RunStep {
+/// Multiplies the numbers of a client's command, since they may be the capacity of a row that others share.
+fn with_room_for(rows: usize, system: &System, mut step: RunStep) -> RunStep {
     if let RunStep::Command(id, input) = &mut step
         && let command = system.command(*id)
         && command.from.is_none()
     {
         for (index, number) in number_inputs(command, input).collect::<Vec<_>>() {
             if !matches!(command.inputs[index].ty, Type::Ref(_)) {
-                set_number(system, command, input, index, 2 * i128::from(number));
+                set_number(system, command, input, index, rows as i128 * i128::from(number));
             }
         }
     }

@@ -184,7 +184,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Sends a client's command to the row that a path has addressed last, if that is of its entity. With tenants, the
     /// other inputs could then be of another one.
-    fn address_last_row(&self, step: &mut RunStep, path: &Path<'a>) {
+    pub(super) fn address_last_row(&self, step: &mut RunStep, path: &Path<'a>) {
         let system = self.runs.setting.system;
         if let RunStep::Command(id, input) = step
             && let [RunStep::Command(last_id, last_input)] = &self.pool.last_steps(path, 1)[..]
@@ -270,16 +270,23 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         inputs
     }
 
+    /// Lists the position of each step that creates a row, with the simulation before it.
+    pub(super) fn creations(&mut self, run: &Run) -> Vec<(usize, Simulation<'a>)> {
+        let mut simulation = self.empty_path(run.first).end;
+        let mut creations = Vec::new();
+        for (position, step) in run.steps.iter().enumerate() {
+            let before = simulation.clone();
+            simulation.take(step);
+            if simulation.declared_rows() > before.declared_rows() {
+                creations.push((position, before));
+            }
+        }
+        creations
+    }
+
     /// Repeats a path from each step that creates a row.
     fn try_second_rows(&mut self, run: &Run, kept: &Path<'a>) {
-        let mut simulation = self.empty_path(run.first).end;
-        for (from, step) in run.steps.iter().enumerate() {
-            let start = simulation.clone();
-            simulation.take(step);
-            if simulation.declared_rows() <= start.declared_rows() {
-                continue;
-            }
-
+        for (from, start) in self.creations(run) {
             let stretch = Stretch::new(self.runs.setting.system, &start, &run.steps[from..]);
             let stretch = stretch.with_fresh_keys(&start.world, &kept.end.world);
             self.take_round(&mut kept.clone(), &stretch);

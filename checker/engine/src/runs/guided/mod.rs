@@ -13,7 +13,7 @@
 //! | `trial` | executes the steps of a new path on the interpreter, and offers it to the pool |
 //! | `variations`, `stretch` | make a new path from kept ones, at random |
 //! | `milestones` | does so for each path that has got somewhere new, in turn |
-//! | `interference` | adds a second row to such paths, and then each command at each position |
+//! | `interference` | adds a second row to such paths, and then each command at each position; lets a row turn off |
 //! | `leaps`, `acceleration` | skip the millions of equal rounds before a counter reaches its limit |
 //! | `limit_walks` | takes one row from limit to limit, at random |
 //!
