@@ -11,7 +11,7 @@ use selvedge_engine::declaration::Declaration;
 use selvedge_engine::internal::without_methods;
 use selvedge_engine::report::internal::with_proof_text;
 use selvedge_engine::verdict::Verdict;
-use selvedge_tests::{need, scaled};
+use selvedge_tests::{first_seed, need, scaled};
 use std::path::{Path, PathBuf};
 
 /// The right designs that the check leaves incomplete.
@@ -28,6 +28,7 @@ const SLOW_RIGHT: &[&str] = &[
     "chiller_compressor",
     "ci_runners",
     "client_server",
+    "custom_domains",
     "dma_scatter_gather",
     "dns_name_pointer",
     "elevator_car",
@@ -87,6 +88,7 @@ const SLOW_RIGHT: &[&str] = &[
 const SLOW_FAULTY: &[&str] = &[
     "aircraft_maintenance",
     "chiller_compressor",
+    "custom_domains",
     "dns_name_pointer",
     "h2_credit",
     "hash_tombstones",
@@ -95,6 +97,7 @@ const SLOW_FAULTY: &[&str] = &[
     "mower_return",
     "nand_block",
     "nand_read_disturb",
+    "nutrunner",
     "peer_review",
     "pharmacy",
     "press_die",
@@ -144,9 +147,12 @@ fn faulty_designs_fail() {
 fn the_longer_search_finds_faults_that_need_several_things_at_once() {
     let others = ["arrangements", "derived bound", "ranks and hangs", "search within a bound"].map(String::from);
     let plan = without_methods(CheckPlan::new(), &others).expect("the methods exist");
-    for (name, rule) in
-        [("write_back", "dirty_is_cached"), ("recruiting", "within_headcount"), ("pharmacy", "within_authorised")]
-    {
+    for (name, rule) in [
+        ("write_back", "dirty_is_cached"),
+        ("recruiting", "within_headcount"),
+        ("pharmacy", "within_authorised"),
+        ("custom_domains", "serves_verified_domains"),
+    ] {
         let text = std::fs::read_to_string(corpus().join(format!("faulty/{name}.life"))).expect("it is there");
         let report = plan.only_rules(&[rule.to_owned()]).check_interpreted(&declared(&text), &without_solver());
         let report = report.expect("it can be checked");
@@ -188,7 +194,10 @@ fn nothing_that_is_added_to_a_design_loses_a_result() {
     let mut limited = options.clone();
     limited.limits.worlds = Some(2_000);
 
-    for name in right_designs().into_iter().take(scaled(3)) {
+    let first = usize::try_from(first_seed()).expect("the seed is small");
+    let designs = right_designs();
+    for name in designs.iter().cycle().skip(first).take(scaled(3).min(designs.len())) {
+        println!("{name}");
         let read = |folder: &str| std::fs::read_to_string(corpus().join(format!("{folder}/{name}.life"))).ok();
         let text = read("right").expect("it was listed");
         let (right, proof_file) = with_kept_proofs(&text, &options);

@@ -50,8 +50,8 @@ impl Evidence<'_> {
     /// Spends no work on what is refuted or proved for all bounds, and on the rules that are left to them.
     pub(crate) fn add_to(&mut self, known: &Report) {
         self.adds_to_bounds = true;
-        let lacks_path = |rule: &RuleReport| rule.verdict == Verdict::Vacuous || lacks_example(known, rule);
-        self.bounds_lack_examples = known.rules.iter().any(lacks_path) && !has_final_violation(known);
+        self.bounds_lack_examples =
+            known.rules.iter().any(|rule| lacks_path(known, rule)) && !has_final_violation(known);
         if self.bounds_lack_examples {
             let reached = &known.coverage.reached;
             self.found.cells.extend(&reached.cells);
@@ -85,4 +85,12 @@ impl Evidence<'_> {
     pub(crate) fn ignores(&self, rule: RuleId) -> bool {
         self.rules[rule.0].is_skipped && matches!(rule.rule(), RuleRef::Declared(_))
     }
+}
+
+/// Returns true if the bounds have not reached an example, a premise or an outcome, whether or not their search has ended.
+fn lacks_path(known: &Report, rule: &RuleReport) -> bool {
+    let is_about_coverage = COVERAGE.iter().any(|builtin| builtin.name() == rule.name);
+    rule.verdict == Verdict::Vacuous
+        || is_about_coverage && rule.verdict == Verdict::Incomplete
+        || lacks_example(known, rule)
 }

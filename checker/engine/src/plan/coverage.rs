@@ -59,7 +59,7 @@ impl PlanRun<'_> {
             }
         }
 
-        if self.is_whole && lacks_coverage(&report) {
+        if self.is_whole && (lacks_coverage(&report) || report.verdict == Verdict::Incomplete) {
             let added = self.reports.proofs.iter().filter(|beyond| add_coverage(&mut report, beyond)).count();
             if added > 0 {
                 report.method += "; coverage includes paths beyond the bounds";

@@ -122,7 +122,7 @@ fn with_twins(system: &System, run: Run, of_other_tenant: bool, is_twin_first: b
 }
 
 /// Adds a mark to each text of a value, or removes it. So doing this twice keeps a tenant.
-fn twin(value: &Value) -> Value {
+pub(super) fn twin(value: &Value) -> Value {
     match value {
         Value::Text(text) => {
             Value::Text(text.strip_suffix('2').map_or_else(|| format!("{text}2"), str::to_owned).into())

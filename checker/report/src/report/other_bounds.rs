@@ -96,12 +96,14 @@ pub fn add_coverage(report: &mut Report, other: &Report) -> bool {
     ];
 
     let mut has_added = false;
-    for rule in report.rules.iter_mut().filter(|rule| rule.verdict == Verdict::Vacuous) {
+    for rule in report.rules.iter_mut().filter(|rule| matches!(rule.verdict, Verdict::Vacuous | Verdict::Incomplete)) {
         let share = shares.iter().find(|(builtin, _)| builtin.name() == rule.name);
         let is_exercised = other.rules.iter().any(|it| it.name == rule.name && has_met_premise(it));
         let (verdict, detail) = match share.map(|(_, share)| &share.missing[..]) {
             Some([]) => (Verdict::Holds, String::new()),
-            Some(missing) => (Verdict::Vacuous, format!("never reached: {}", missing.join(", "))),
+            Some(missing) => (rule.verdict, format!("never reached: {}", missing.join(", "))),
+            // An unfinished search may hide a violation, so a premise does not settle such a rule.
+            None if rule.verdict == Verdict::Incomplete => continue,
             None if is_about_way_back(rule) && other.leaves_out_steps() && rule.worlds_exercised > 0 => continue,
             None if is_exercised && other.has_no_bound() => {
                 (Verdict::Holds, "exercised only beyond the bounds".to_owned())

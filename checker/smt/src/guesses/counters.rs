@@ -115,12 +115,15 @@ impl CounterGuesses<'_> {
             self.guess_limits(&Linear { constant: 0, ..excess.clone() });
             self.own.after_each_update(&excess).iter().for_each(|later| self.guess_sign(later));
         }
-        if !self.own.restated.of_rules.contains(condition) {
+
+        // A guard that leaves room below the limit of a rule tells where the loop begins.
+        let mut of_rules = self.own.restated.of_rules.iter().filter_map(|rule| self.difference_of_sides(rule));
+        if !of_rules.any(|of_rule| of_rule.factors.keys().eq(excess.factors.keys())) {
             return;
         }
 
         for conserved in self.conserved.clone() {
-            for sum in conserved.factors.keys().filter_map(|counter| substituted(&excess, counter, &conserved)) {
+            for sum in conserved.factors.keys().filter_map(|counter| excess.substituted(counter, &conserved)) {
                 self.guess_sign(&sum);
             }
         }
@@ -167,11 +170,4 @@ fn constants_of(own: &Vocabulary<'_>) -> BTreeSet<i64> {
         });
     }
     constants
-}
-
-/// Replaces a counter in a sum by a combination that contains it, and scales the rest to match.
-fn substituted(sum: &Linear, counter: &Expr, combination: &Linear) -> Option<Linear> {
-    let mut rest = sum.clone();
-    let factor = rest.factors.remove(counter)?;
-    Linear::default().plus(combination.factors[counter], &rest)?.plus(factor, combination)
 }

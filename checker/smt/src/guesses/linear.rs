@@ -37,6 +37,13 @@ impl Linear {
         Some(self)
     }
 
+    /// Replaces a counter by a combination that contains it, and scales the rest to match.
+    pub(super) fn substituted(&self, counter: &Expr, combination: &Self) -> Option<Self> {
+        let mut rest = self.clone();
+        let factor = rest.factors.remove(counter)?;
+        Self::default().plus(combination.factors[counter], &rest)?.plus(factor, combination)
+    }
+
     /// Returns the sum of the terms that have a sign, without it.
     fn side(&self, sign: i64) -> Expr {
         let terms = self.factors.iter().filter(|(_, factor)| factor.signum() == sign);

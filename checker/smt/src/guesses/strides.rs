@@ -22,7 +22,7 @@ struct Stride {
 }
 
 impl<'s> Vocabulary<'s> {
-    /// Lists the combinations of two counters that some outcome conserves. A copy of a counter can take its place.
+    /// Lists the combinations of counters that some outcomes conserve. A copy of a counter can take its place.
     pub(super) fn conserved_numbers(&self) -> Vec<Linear> {
         let mut conserved = Vec::new();
         for (command, sets) in self.updates() {
@@ -38,6 +38,7 @@ impl<'s> Vocabulary<'s> {
         }
         conserved.truncate(MAX_CONSERVED);
 
+        let joined = joined_pairs(&conserved);
         let copies = self.copies();
         for number in conserved.clone() {
             for (original, copy) in copies.iter().filter(|(_, copy)| !number.factors.contains_key(copy)) {
@@ -51,6 +52,7 @@ impl<'s> Vocabulary<'s> {
         for number in conserved.clone() {
             self.with_carries(&number).into_iter().for_each(|carried| add_new(&mut conserved, carried));
         }
+        joined.into_iter().for_each(|number| add_new(&mut conserved, number));
         conserved.truncate(MAX_CONSERVED);
         conserved
     }
@@ -213,6 +215,27 @@ fn conserved_by([one, other]: [&Stride; 2], ratio: [i64; 2]) -> Option<Linear> {
     let factors = [(one.counter.clone(), of_other / divisor), (other.counter.clone(), -of_one / divisor)];
     let number = Linear { factors: factors.into(), constant: 0 };
     Linear::default().plus(number.factors.values().next()?.signum(), &number)
+}
+
+/// Joins the pairs that share a counter. If one outcome conserves `tries - hits` and another `tries - misses`, both conserve
+/// `tries - hits - misses`.
+fn joined_pairs(pairs: &[Linear]) -> Vec<Linear> {
+    let mut joined = Vec::new();
+    for (index, one) in pairs.iter().enumerate() {
+        for other in &pairs[index + 1..] {
+            let shared: Vec<_> = one.factors.keys().filter(|it| other.factors.contains_key(it)).collect();
+            let [shared] = shared[..] else { continue };
+            let Some(all) = one.substituted(shared, other) else { continue };
+
+            // The other two must not change together.
+            let is_other = |counter: &Expr| counter != shared && all.factors.contains_key(counter);
+            let is_small = all.factors.values().all(|factor| factor.saturating_abs() <= MAX_FACTOR);
+            if is_small && !pairs.iter().any(|pair| pair.factors.keys().all(is_other)) {
+                joined.push(all);
+            }
+        }
+    }
+    joined
 }
 
 /// Adds the multiple of a carry that makes up for the reset of one part of a number.

@@ -8,6 +8,9 @@
 //! are in the same order at both ends, they are so in between. Then a guard, `min` and `max` take the same branch throughout,
 //! and a quotient that is the same at both ends is constant. So the row after a round is a linear function of `i` too, and it
 //! is the next on the line everywhere if it is so at both ends.
+//!
+//! A division is also linear if it leaves the same remainder in the first two rounds: each round then adds a multiple of the
+//! divisor. That is so for an outer loop around `when self.count % 500 == 0`.
 
 use crate::simulation::{RunStep, Simulation, is_isolated};
 use selvedge_spec::internal::operands;
@@ -21,8 +24,33 @@ enum RoundBranch {
     Outcome(OutcomeId),
     /// The order of the operands of a comparison, of `min` or of `max`; `None` if they are no numbers.
     Order(Option<Ordering>),
-    /// A divisor, a quotient or a factor; `None` if it has no value.
+    /// A divisor or a factor; `None` if it has no value.
     Constant(Option<i128>),
+    /// One of the two has to stay.
+    Division {
+        quotient: Option<i128>,
+        remainder: Option<i128>,
+    },
+}
+
+impl RoundBranch {
+    /// Returns true if all rounds up to a later one take this branch of the first.
+    fn lasts(&self, second: &Self, later: &Self) -> bool {
+        match (self, second, later) {
+            (
+                Self::Division { quotient, remainder },
+                Self::Division { remainder: second_remainder, .. },
+                Self::Division { quotient: later_quotient, .. },
+            ) => quotient == later_quotient || remainder == second_remainder,
+            _ => self == later,
+        }
+    }
+}
+
+/// Returns true if that is so for all branches.
+fn all_last(first: &[RoundBranch], second: &[RoundBranch], later: &[RoundBranch]) -> bool {
+    [second.len(), later.len()] == [first.len(); 2]
+        && first.iter().zip(second).zip(later).all(|((first, second), later)| first.lasts(second, later))
 }
 
 /// Commands that concern one row, and compute only with its numbers.
@@ -101,10 +129,11 @@ pub(super) fn accelerate<'r, 'a>(
     let first = start.world.row(round.entity, key)?;
     let (branches, second) = round.take(first.clone())?;
     let line = RowLine::through(first, &second)?;
+    let of_second = round.take(second).map(|(branches, _)| branches).unwrap_or_default();
 
     let is_alike = |index: u64| {
         let taken = line.at(index).and_then(|row| round.take(row));
-        taken.is_some_and(|(own, next)| own == branches && Some(next) == line.at(index + 1))
+        taken.is_some_and(|(own, next)| all_last(&branches, &of_second, &own) && Some(next) == line.at(index + 1))
     };
     let count = if is_alike(most.checked_sub(1)?) { most } else { last_where(is_alike) + 1 };
     Some(AlikeRounds { count, start, entity: round.entity, line })
@@ -193,8 +222,12 @@ fn add_branches(expr: &Expr, scope: &Scope<'_>, branches: &mut Vec<RoundBranch>)
             branches.push(RoundBranch::Order(value(left).zip(value(right)).map(|(left, right)| left.cmp(&right))));
         }
         Expr::Arithmetic(Arithmetic::Div | Arithmetic::Rem, dividend, divisor) => {
-            let quotient = value(dividend).zip(value(divisor)).and_then(|(it, by)| it.checked_div_euclid(by));
-            branches.extend([value(divisor), quotient].map(RoundBranch::Constant));
+            let operands = value(dividend).zip(value(divisor));
+            branches.push(RoundBranch::Constant(value(divisor)));
+            branches.push(RoundBranch::Division {
+                quotient: operands.and_then(|(it, by)| it.checked_div_euclid(by)),
+                remainder: operands.and_then(|(it, by)| it.checked_rem_euclid(by)),
+            });
         }
         // A product is linear if one factor is constant.
         Expr::Arithmetic(Arithmetic::Mul, left, right) => {
@@ -271,7 +304,8 @@ mod tests {
             return ["self.a", "self.b"][random.usize(..2)].to_owned();
         }
         let [left, right] = [depth - 1, random.u8(..depth)].map(|depth| number(random, depth));
-        let constant = random.u32(1..400);
+        // A round can add a multiple of a small divisor.
+        let constant = if random.u8(..3) == 0 { random.u32(1..4) } else { random.u32(1..400) };
         match random.u8(..9) {
             0 => format!("({left} + {right})"),
             1 => format!("({left} - {constant})"),

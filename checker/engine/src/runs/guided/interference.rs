@@ -24,8 +24,8 @@ const TWIN_DRAWS: usize = 12;
 /// The number of inputs with which a command is tried at a position.
 const INPUT_DRAWS: usize = 8;
 
-/// The rows that go the whole way after one has turned off, unless they bring something closer.
-const FOLLOWERS: usize = 4;
+/// The rows that go the whole way after one has turned off.
+const FOLLOWERS: usize = 3;
 
 impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Spends some work on twins, and the rest on further commands.
@@ -50,48 +50,61 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
     }
 
-    /// Lets a row go the way of the last one of a path for a while and then take another turn, and further rows go the whole
+    /// Spends some work on a variation of the path to each outcome that changes something. The variation gets the end of that work.
+    pub(super) fn vary_related_rows(&mut self, work: usize, vary: fn(&mut Self, &Path<'a>, usize)) {
+        let end = self.work + work;
+        let mut paths = self.short_paths(&[FeatureKind::Cell]);
+        let mut seen = BTreeSet::new();
+        paths.reverse();
+        paths.retain(|path| !self.needs_one_row && seen.insert(path.last_cell));
+        for kept in paths.iter().rev() {
+            if self.may_work_until(end) {
+                vary(self, kept, end);
+            }
+        }
+    }
+
+    /// Lets a second row follow the last one of a path for a while and then take another turn, and further rows go the whole
     /// way. That shows a cancellation which gives back more than its booking took.
-    pub(super) fn let_row_turn_off(&mut self, kept: &Path<'a>) {
+    pub(super) fn let_rows_turn_off(&mut self, kept: &Path<'a>, end_of_work: usize) {
         let system = self.runs.setting.system;
         let run = self.pool.run(kept);
         let Some((from, start)) = self.creations(&run).pop() else { return };
         let way = Stretch::new(system, &start, &run.steps[from..]).with_fresh_keys(&start.world, &kept.end.world);
 
-        // The shortest paths have the smallest numbers, which leave no room for another row.
-        let mut path = self.empty_path(run.first);
-        for step in run.steps[..from].iter().cloned() {
-            let rows = self.inputs.random.usize(1..=FOLLOWERS);
-            self.take_alike(&mut path, with_room_for(rows, system, step));
-        }
-        if self.inputs.random.bool() {
+        for beginning in with_one_tight_limit(system, &run.steps[..from]) {
+            let mut path = self.replayed(run.first, &beginning);
             self.take_round(&mut path, &way);
-        }
-
-        let shared_steps = self.inputs.random.usize(1..=run.steps.len() - from);
-        for step in way.steps_after(&path.end).into_iter().take(shared_steps) {
-            self.take_alike(&mut path, step);
-        }
-        if self.change_last_row(&mut path) {
-            self.repeat(&mut path, &way, FOLLOWERS);
+            for step in way.steps_after(&path.end) {
+                if !self.may_work_until(end_of_work) {
+                    return;
+                }
+                self.take_alike(&mut path, step);
+                for mut turned in self.changes_of_last_row(&path) {
+                    for _ in 0..FOLLOWERS {
+                        self.take_round(&mut turned, &way);
+                    }
+                }
+            }
         }
     }
 
-    /// Tries commands for the row that a path has addressed last. Returns true once one has changed something.
-    fn change_last_row(&mut self, path: &mut Path<'a>) -> bool {
+    /// Tries each command for the row that a path has addressed last, and lists the paths of those that change something.
+    fn changes_of_last_row(&mut self, path: &Path<'a>) -> Vec<Path<'a>> {
         let system = self.runs.setting.system;
-        let [RunStep::Command(last, _)] = self.pool.last_steps(path, 1)[..] else { return false };
-        let commands = (0..system.commands.len()).map(CommandId);
-        self.inputs.keep_to(commands.filter(|id| system.command(*id).entity == system.command(last).entity));
-
-        for _ in 0..INPUT_DRAWS {
-            let Some(mut step) = self.next_command(&path.end) else { continue };
-            self.address_last_row(&mut step, path);
-            if self.take_alike(path, step).is_some_and(|taken| taken.has_effect) {
-                return true;
-            }
+        let [RunStep::Command(last, _)] = self.pool.last_steps(path, 1)[..] else { return Vec::new() };
+        let mut changed = Vec::new();
+        for (id, _) in system.commands_on(system.command(last).entity) {
+            self.inputs.keep_to([id].into_iter());
+            changed.extend((0..INPUT_DRAWS / 2).find_map(|_| self.after_command_for_last_row(path.clone())));
         }
-        false
+        changed
+    }
+
+    fn after_command_for_last_row(&mut self, mut path: Path<'a>) -> Option<Path<'a>> {
+        let mut step = self.next_command(&path.end)?;
+        self.address_last_row(&mut step, &path);
+        self.take_alike(&mut path, step)?.has_effect.then_some(path)
     }
 
     /// Lists the different paths to some kinds of features, the longest first.
@@ -162,6 +175,19 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             }
         }
     }
+}
+
+/// Lists variants of some steps in which one leaves room for two rows, and the others for all. The shortest paths have the
+/// smallest numbers, which leave none for a second row, and one limit would hide a fault of another.
+fn with_one_tight_limit(system: &System, steps: &[RunStep]) -> Vec<Vec<RunStep>> {
+    let loose: Vec<_> = steps.iter().map(|step| with_room_for(FOLLOWERS + 2, system, step.clone())).collect();
+    let mut variants = Vec::new();
+    for (position, step) in steps.iter().enumerate().filter(|(position, step)| **step != loose[*position]) {
+        let mut variant = loose.clone();
+        variant[position] = with_room_for(2, system, step.clone());
+        variants.push(variant);
+    }
+    if variants.is_empty() { vec![loose] } else { variants }
 }
 
 /// Multiplies the numbers of a client's command, since they may be the capacity of a row that others share.

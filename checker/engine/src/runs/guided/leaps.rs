@@ -9,6 +9,7 @@ use super::acceleration::{AlikeRounds, accelerate};
 use super::pool::{Gain, Path};
 use crate::runs::FOUND_BY_RUN;
 use crate::simulation::{Run, RunStep, Simulation};
+use selvedge_spec::ir::CommandId;
 
 /// The fewest steps of a leap. The search takes fewer one by one.
 const MIN_STEPS: u128 = 200;
@@ -111,11 +112,18 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         self.empty_path(self.runs.setting.first.len() + self.leaps.len() - 1)
     }
 
-    /// Lists the short ends of a path, and then the last round of an outer loop.
+    /// Lists the short ends of a path, and then the last rounds of the next outer loop and of the outermost.
     fn possible_rounds(&self, path: &Path<'a>) -> Vec<Vec<RunStep>> {
         let steps = self.unfolded(path, 2 * MAX_OUTER_ROUND_STEPS).steps;
-        let outer = last_period(&steps).filter(|period| (MAX_ROUND_STEPS + 1..=MAX_OUTER_ROUND_STEPS).contains(period));
-        let lengths = (1..=MAX_ROUND_STEPS.min(steps.len())).chain(outer);
+        let is_outer = |period: &usize| (MAX_ROUND_STEPS + 1..=MAX_OUTER_ROUND_STEPS).contains(period);
+        let outer = steps.last().and_then(|last| last_period(&steps, |step| step == last)).filter(is_outer);
+
+        let commands = (0..self.runs.setting.system.commands.len()).map(CommandId);
+        let periods = commands
+            .filter_map(|id| last_period(&steps, |step| matches!(step, RunStep::Command(own, _) if *own == id)));
+        let outermost = periods.filter(is_outer).max().filter(|period| Some(*period) != outer);
+
+        let lengths = (1..=MAX_ROUND_STEPS.min(steps.len())).chain(outer).chain(outermost);
         lengths.map(|length| steps[steps.len() - length..].to_vec()).collect()
     }
 
@@ -149,10 +157,9 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 }
 
-/// Returns the distance between the last two times that the last command began to be repeated.
-fn last_period(steps: &[RunStep]) -> Option<usize> {
-    let last = steps.last()?;
-    let begins = |index: &usize| steps[*index] == *last && (*index == 0 || steps[index - 1] != *last);
+/// Returns the distance between the last two times that some kind of step began to be repeated.
+fn last_period(steps: &[RunStep], is_of_kind: impl Fn(&RunStep) -> bool) -> Option<usize> {
+    let begins = |index: &usize| is_of_kind(&steps[*index]) && (*index == 0 || !is_of_kind(&steps[index - 1]));
     let mut beginnings = (0..steps.len()).rev().filter(begins);
     Some(beginnings.next()? - beginnings.next()?)
 }

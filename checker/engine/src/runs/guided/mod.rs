@@ -14,6 +14,7 @@
 //! | `variations`, `stretch` | make a new path from kept ones, at random |
 //! | `milestones` | does so for each path that has got somewhere new, in turn |
 //! | `interference` | adds a second row to such paths, and then each command at each position; lets a row turn off |
+//! | `crossing` | takes such a path twice, and mixes up the rows of both |
 //! | `leaps`, `acceleration` | skip the millions of equal rounds before a counter reaches its limit |
 //! | `limit_walks` | takes one row from limit to limit, at random |
 //!
@@ -21,6 +22,7 @@
 
 mod acceleration;
 mod conditions;
+mod crossing;
 mod features;
 mod interference;
 mod leaps;
@@ -66,7 +68,7 @@ const SHORT_WALK_STEPS: u128 = 20_000;
 /// The most work of each later part of the longer search for a feature. A design that shows few has little to hide.
 const WORK_PER_FEATURE: usize = 400;
 
-/// The number of lenses of the longer search for one row.
+/// The number of lenses of the longer search.
 const LENSES: usize = 6;
 
 struct GuidedSearch<'s, 'e, 'a> {
@@ -105,6 +107,8 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
 
         let work = work.min(WORK_PER_FEATURE * search.pool.feature_counts().iter().sum::<usize>());
         search.let_others_interfere(work / 2);
+        search.vary_related_rows(work / 2, GuidedSearch::let_rows_turn_off);
+        search.vary_related_rows(work / 2, GuidedSearch::cross_copies);
         search.walk_between_limits(work / 2, SHORT_WALK_STEPS);
         search.walk_between_limits(work / 2, MAX_UNFOLDED_STEPS);
         search.go_on_with_lenses(work);
@@ -194,8 +198,7 @@ impl GuidedSearch<'_, '_, '_> {
     /// Searches through several lenses, each with a share of some work. The paths that only they have kept are then dropped.
     fn go_on_with_lenses(&mut self, work: usize) {
         let plain = self.pool.feature_counts();
-        // Several rows get no walks between limits, and have more fields to choose from.
-        for _ in 0..if self.needs_one_row { LENSES } else { 2 * LENSES } {
+        for _ in 0..LENSES {
             let RandomInputs { constants, random, .. } = &mut self.inputs;
             self.observer.lens = Lens::drawn(self.runs.setting.system, constants, random);
             self.milestones = Milestones::after(self.work / 2);

@@ -30,7 +30,6 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             0..3 if is_short => self.edit(kept),
             3 | 4 if is_short => self.repeat_own_stretch(&kept.path),
             5 if is_short => self.splice(&kept.path),
-            6 if is_short && !self.needs_one_row && !self.observer.lens.is_empty() => self.let_row_turn_off(&kept.path),
             _ => self.extend_and_retry(&kept.path),
         }
     }
