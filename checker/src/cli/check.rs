@@ -12,7 +12,7 @@ use crate::sync::Mutex;
 use clap::ValueEnum;
 use selvedge_engine::check::{CheckPlan, PlanProgress};
 use selvedge_engine::declaration::{CommandError, RefusedDeclaration};
-use selvedge_engine::internal::{require_rules, without_methods};
+use selvedge_engine::internal::{proof_file_problems, require_rules, without_methods};
 use selvedge_engine::limits::{Limits, Stop};
 use selvedge_engine::progress::Watch;
 use selvedge_engine::report::internal::{captioned_overview, proof_path, proof_text, with_proof_file};
@@ -84,6 +84,7 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
         if args.keep_proofs {
             proof_text(&target.declaration).map_err(CommandError::usage)?;
         }
+        warn_of_damaged_proofs(target, args.format);
     }
 
     let checks =
@@ -129,6 +130,15 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
     drop(signals);
     let exit = publish(&reports);
     proof_files.into_iter().try_for_each(|(target, text)| write_proof_file(target, text.as_deref())).and(exit)
+}
+
+/// Names the damaged parts of a proof file on stderr, if the format has no place for notes.
+fn warn_of_damaged_proofs(target: &Target, format: Format) {
+    if matches!(format, Format::Junit | Format::Sarif | Format::Github) {
+        for problem in proof_file_problems(&target.declaration) {
+            output::complain(&format!("warning: {problem}"));
+        }
+    }
 }
 
 fn write_proof_file(target: &Target, text: Option<&str>) -> Result<(), CommandError> {

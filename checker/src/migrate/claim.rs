@@ -76,6 +76,11 @@ impl RuleClaim<'_> {
         matches!(&self.finding, Some(Conclusion::Established(evidence)) if evidence.bound().is_some())
     }
 
+    /// Returns true if the claim is established only as in the old version.
+    pub(super) fn is_inherited(&self) -> bool {
+        matches!(&self.finding, Some(Conclusion::Established(evidence)) if evidence.is_inherited())
+    }
+
     pub(super) fn is_restricted(&self) -> bool {
         matches!(self.subject, ClaimSubject::Rule(rule) if !rule.within.is_empty())
     }

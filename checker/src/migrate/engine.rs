@@ -228,13 +228,15 @@ impl Engine<'_> {
         all_invariants(&self.alone(self.union.old), &self.options(None), is_wanted)
     }
 
-    /// Checks some rules of the new version as `selvedge check` does, for a new database. With `--bound`, none may have `within`.
+    /// Checks some rules of the new version as `selvedge check` does, for a new database.
     pub(super) fn check_new_version(&self, rules: &[String]) -> Option<Report> {
         let mut system = self.union.new.as_declared().clone();
         // As an option, the bound would switch the other methods off.
         if let Some(name) = &self.options.bound {
-            system.bounds.retain(|bound| bound.name.text == *name);
-            system.rules.retain(|rule| rule.within.is_empty());
+            let chosen = system.bounds.iter().position(|bound| bound.name.text == *name)?;
+            system.bounds = vec![system.bounds.swap_remove(chosen)];
+            system.rules.retain(|rule| rule.is_decided_within(chosen));
+            system.rules.iter_mut().filter(|rule| !rule.within.is_empty()).for_each(|rule| rule.within = vec![0]);
         }
 
         let declaration = self.declaration(system.with_messages());

@@ -15,7 +15,7 @@ use selvedge_tests::{first_seed, need, scaled};
 use std::path::{Path, PathBuf};
 
 /// The right designs that the check leaves incomplete.
-const UNDECIDED: [&str; 3] = ["hls_playlist", "ring_election", "warehouse"];
+const UNDECIDED: [&str; 4] = ["curling_match", "hls_playlist", "ring_election", "warehouse"];
 
 /// The designs that take more than about a second.
 const SLOW_RIGHT: &[&str] = &[
@@ -52,6 +52,7 @@ const SLOW_RIGHT: &[&str] = &[
     "log_batcher",
     "modbus_rtu_slave",
     "mower_return",
+    "museum_loans",
     "nand_block",
     "nand_read_disturb",
     "nine_darts",
@@ -88,6 +89,7 @@ const SLOW_RIGHT: &[&str] = &[
 const SLOW_FAULTY: &[&str] = &[
     "aircraft_maintenance",
     "chiller_compressor",
+    "curling_match",
     "custom_domains",
     "dns_name_pointer",
     "h2_credit",
@@ -95,6 +97,7 @@ const SLOW_FAULTY: &[&str] = &[
     "induction_hob",
     "jit_tiering",
     "mower_return",
+    "museum_loans",
     "nand_block",
     "nand_read_disturb",
     "nutrunner",

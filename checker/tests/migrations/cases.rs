@@ -373,3 +373,27 @@ fn a_reference_to_another_entity_is_not_the_same_column() {
     let compared = selvedge_checker::diff::compare(&super::declare(METERS).system, &super::declare(&new).system);
     assert_eq!(compared.exit(), Exit::Inconclusive);
 }
+
+#[test]
+fn no_option_lets_a_false_rule_pass_as_untouched() {
+    for within in ["", "within two"] {
+        let text = format!(
+            "context hall {{
+                entity Guest {{ key id: Int; states initial final Here; }}
+                command Enter(id: Int) on Guest[id] {{ came when absent => create; again otherwise => keep; }}
+                always alone {within}: count(guest in Guest) <= 1;
+                bound one {{ Guest: 1; }}
+                bound two {{ Guest: 2; }}
+            }}"
+        );
+        for word in ["offline", "bound two"] {
+            let mut options = options(&[word]);
+            options.check.unbounded.solver = Some("./no-solver".into());
+            for (time, exit) in [(None, Exit::Violated), (Some(Duration::ZERO), Exit::Inconclusive)] {
+                options.check.limits.time = time;
+                let judged = judge(&text, &text, &options);
+                assert_eq!(judged.checklist.exit(), exit, "{within}, {word}: {}", printed(&judged));
+            }
+        }
+    }
+}

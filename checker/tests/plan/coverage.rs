@@ -160,3 +160,18 @@ fn a_goal_about_self_is_about_each_machine_from_its_start() {
     assert_rule(&job("Start"), "runs", Verdict::Holds);
     assert_rule(&job("Finish"), "runs", Verdict::Violated);
 }
+
+#[test]
+fn an_unfinished_bound_keeps_the_coverage_beyond_it_and_does_not_pass() {
+    let text = "machine Meter {
+        count: u16 = 0;
+        states initial On, final Off;
+        tick: On when self.count < 500 => set { count = self.count + 1 };
+        stop(code: u8): On -> Off when input.code == 7;
+        bound narrow { code: {1}; }
+    }";
+    let mut options = without_solver();
+    options.limits.worlds = Some(20);
+    let report = planned(text, &options);
+    assert!(report.verdict == Verdict::Incomplete && !shown(&report).contains("never reached"), "{}", shown(&report));
+}

@@ -111,7 +111,8 @@ fn a_damaged_proof_file_is_named_by_check_and_by_migrate() {
     let scratch = Scratch::new("damaged-proof");
     scratch.file("a.life", with_items(HOTEL, &[]));
     scratch.file("a.proof", "inferred: all g in Ghost: true;\n");
-    for arguments in [&["check", "a.life"][..], &["migrate", "a.life", "a.life"]] {
+    let formats = ["text", "json", "junit", "sarif", "github"].map(|format| ["check", "a.life", "--format", format]);
+    for arguments in formats.iter().map(|it| &it[..]).chain([&["migrate", "a.life", "a.life"][..]]) {
         let ran = run_in(scratch.directory(), &[arguments, &["--solver", "./no-solver"]].concat());
         assert!(ran.text().contains("a.proof:1 is left out"), "{}", ran.text());
     }

@@ -77,7 +77,7 @@ fn command_of(step: &RunStep) -> Option<CommandId> {
 }
 
 /// Brings each number as near to 1 as its type allows, so that few further steps reach a limit.
-fn with_small_numbers(system: &System, mut run: Run) -> Run {
+pub(super) fn with_small_numbers(system: &System, mut run: Run) -> Run {
     for step in &mut run.steps {
         let RunStep::Command(id, input) = step else { continue };
         for (field, value) in system.command(*id).inputs.iter().zip(&mut input.0) {

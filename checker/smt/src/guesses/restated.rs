@@ -4,11 +4,10 @@
 //! with `set { amount }` suggests `a.amount <= a.limit`.
 
 use super::terms::{ROW, add_new, column, compare, fields_of, lookup, millis};
-use selvedge_spec::internal::compute;
-use selvedge_spec::internal::searched_condition;
+use selvedge_spec::internal::{add_fields, compute, searched_condition};
 use selvedge_spec::ir::{
     Arithmetic, Assignment, Command, Comparison, Elements, EntityId, Expr, Field, ListQuery, Outcome, Path, Root,
-    RuleBody, Slot, StateId, Step, System, Target, Time, ValueExpr,
+    RuleBody, Slot, StateId, Step, System, Target, Time, Type, ValueExpr,
 };
 use std::collections::BTreeSet;
 
@@ -53,6 +52,7 @@ pub fn restate(system: &System) -> Vec<Restated> {
         };
         searched_condition(rule).into_iter().for_each(|condition| found.condition(condition, &roots, 0));
     }
+    system.commands.iter().for_each(|command| found.at_deadline(system, command));
     found.entities
 }
 
@@ -99,6 +99,22 @@ impl Restatement {
         viewpoints.extend(Viewpoint::after_copies(command.entity, &outcome.sets));
         for guard in guarded.iter().filter_map(|outcome| outcome.guard.as_ref()) {
             self.condition(guard, &viewpoints, 0);
+        }
+    }
+
+    /// Guesses that what a rule says of `now` is true of the deadline of a timer. If a lease is seized at `lien_at`, then
+    /// `now >= a.paid_until + 60d` suggests `a.lien_at >= a.paid_until + 60d`.
+    fn at_deadline(&mut self, system: &System, command: &Command) {
+        let Some(due) = &command.due else { return };
+        let mut fields = BTreeSet::new();
+        add_fields(&due.instant, &Root::Row, &mut fields);
+        fields.retain(|field| system.entity(command.entity).fields[field.0].ty == Type::Timestamp);
+
+        let Restated { conditions, of_rules, .. } = &mut self.entities[command.entity.0];
+        for field in fields {
+            let deadline = Expr::Path(column(ROW, Slot::Field(field)));
+            let timed = of_rules.iter().filter(|it| it.reads_clock() && !it.contains(|part| *part == deadline));
+            conditions.extend(timed.map(|condition| with_now(condition, &millis(deadline.clone()))));
         }
     }
 

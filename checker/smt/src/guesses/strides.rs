@@ -38,7 +38,7 @@ impl<'s> Vocabulary<'s> {
         }
         conserved.truncate(MAX_CONSERVED);
 
-        let joined = joined_pairs(&conserved);
+        let pairs = conserved.clone();
         let copies = self.copies();
         for number in conserved.clone() {
             for (original, copy) in copies.iter().filter(|(_, copy)| !number.factors.contains_key(copy)) {
@@ -49,37 +49,44 @@ impl<'s> Vocabulary<'s> {
                 }
             }
         }
-        for number in conserved.clone() {
-            self.with_carries(&number).into_iter().for_each(|carried| add_new(&mut conserved, carried));
+        for number in joined_pairs(&pairs).into_iter().chain(self.with_carries(&pairs)) {
+            add_new(&mut conserved, number);
         }
-        joined.into_iter().for_each(|number| add_new(&mut conserved, number));
         conserved.truncate(MAX_CONSERVED);
         conserved
     }
 
-    /// Extends a conserved number by each counter of the resets of one of its parts. If `since_grind` falls from at most 500
+    /// Extends each conserved pair by whatever counts the resets of one of its parts. If `since_grind` falls from at most 500
     /// to 0 whenever `grinds` rises, then `strokes - since_grind` becomes `strokes - since_grind - 500 * grinds`.
-    fn with_carries(&self, number: &Linear) -> Vec<Linear> {
+    fn with_carries(&self, pairs: &[Linear]) -> Vec<Linear> {
         let mut extended = Vec::new();
         for (_, sets) in self.updates() {
-            let mut carries: Vec<_> = sets.iter().filter_map(|set| self.stride(set)).collect();
-            carries.retain(|carry| !number.factors.contains_key(&carry.counter));
-            for reset in sets.iter().filter_map(|set| self.longest_reset(set)) {
-                extended.extend(carries.iter().filter_map(|carry| with_carry(number, &reset, carry)));
+            let mut strides: Vec<_> = sets.iter().filter_map(|set| self.stride(set)).collect();
+            let resets: Vec<_> = sets.iter().filter_map(|set| self.longest_reset(set)).collect();
+            let is_reset = |pair: &Linear| resets.iter().any(|reset| pair.factors.contains_key(&reset.counter));
+            let (broken, mut carries): (Vec<_>, Vec<_>) = pairs.iter().cloned().partition(is_reset);
+
+            // A counter that also runs with the pair counts more than its resets.
+            let counters: Vec<_> = strides.iter().map(|stride| stride.counter.clone()).collect();
+            carries.retain(|pair| pair.factors.keys().all(|counter| counters.contains(counter)));
+            let idle = counters.into_iter().filter(|it| !broken.iter().any(|pair| pair.factors.contains_key(it)));
+            carries.extend(idle.map(Linear::of));
+
+            strides.extend(resets);
+            for pair in &broken {
+                extended.extend(carries.iter().filter_map(|carry| with_carry(pair, carry, &strides)));
             }
         }
         extended
     }
 
-    /// Returns the change of a counter that is set to a constant: from its limit down to 0, or from 0 up to any other.
+    /// Returns the change of a counter that is set to a constant: down from its limit, or else up from 0.
     fn longest_reset(&self, set: &Assignment) -> Option<Stride> {
         let ValueExpr::Literal(literal) = &set.value else { return None };
         let counter = self.counter(set.field)?;
-        let amount = match number(&literal.into())? {
-            0 => self.greatest_limit(&counter)?.checked_neg()?,
-            start => start.try_into().ok()?,
-        };
-        Some(Stride { counter, amount: Linear::of_constant(amount) })
+        let to = i64::try_from(number(&literal.into())?).ok()?;
+        let from = self.greatest_limit(&counter).filter(|limit| *limit > to).unwrap_or(0);
+        Some(Stride { counter, amount: Linear::of_constant(to.checked_sub(from)?) })
     }
 
     /// Returns the greatest constant with which a guard or a rule compares a counter.
@@ -229,8 +236,7 @@ fn joined_pairs(pairs: &[Linear]) -> Vec<Linear> {
 
             // The other two must not change together.
             let is_other = |counter: &Expr| counter != shared && all.factors.contains_key(counter);
-            let is_small = all.factors.values().all(|factor| factor.saturating_abs() <= MAX_FACTOR);
-            if is_small && !pairs.iter().any(|pair| pair.factors.keys().all(is_other)) {
+            if has_small_factors(&all) && !pairs.iter().any(|pair| pair.factors.keys().all(is_other)) {
                 joined.push(all);
             }
         }
@@ -238,12 +244,23 @@ fn joined_pairs(pairs: &[Linear]) -> Vec<Linear> {
     joined
 }
 
-/// Adds the multiple of a carry that makes up for the reset of one part of a number.
-fn with_carry(number: &Linear, reset: &Stride, carry: &Stride) -> Option<Linear> {
-    let jump = number.factors.get(&reset.counter)?.checked_mul(reset.amount.as_constant()?)?;
-    let factor = jump.checked_div(carry.amount.as_constant()?)?;
-    let is_usable = (1..=MAX_FACTOR).contains(&factor.saturating_abs());
-    if is_usable { number.clone().plus(-factor, &Linear::of(carry.counter.clone())) } else { None }
+/// Adds the multiple of a carry that makes up for the change of a number by some strides.
+fn with_carry(number: &Linear, carry: &Linear, strides: &[Stride]) -> Option<Linear> {
+    let factor = change_of(number, strides)?.checked_div(change_of(carry, strides)?)?;
+    number.clone().plus(factor.checked_neg()?, carry).filter(has_small_factors)
+}
+
+/// Returns `None` unless some strides change a number by a constant.
+fn change_of(number: &Linear, strides: &[Stride]) -> Option<i64> {
+    let mut change = Linear::default();
+    for stride in strides {
+        change = change.plus(number.factors.get(&stride.counter).copied().unwrap_or(0), &stride.amount)?;
+    }
+    change.as_constant()
+}
+
+fn has_small_factors(number: &Linear) -> bool {
+    number.factors.values().all(|factor| factor.saturating_abs() <= MAX_FACTOR)
 }
 
 /// Returns the last value of a variable that a comparison with a constant admits.

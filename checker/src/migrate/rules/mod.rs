@@ -29,6 +29,7 @@ use super::with_messages::MessageJudge;
 use crate::diff::command_likenesses;
 use selvedge_engine::checklist::{Checklist, EntryId};
 use selvedge_engine::declaration::{CommandError, Declaration};
+use selvedge_engine::limits::Stop;
 use selvedge_engine::unbounded::Induction;
 use selvedge_spec::ir::{Rule, RuleKind};
 use selvedge_sql_schema::Migration;
@@ -217,16 +218,22 @@ impl<'a> RuleClaims<'a> {
 
     /// Refutes the rules without a proof that the new version breaks without any old row.
     fn search_new_version(&mut self, engine: &Engine<'_>) {
-        let open: Vec<_> = self.all.iter_mut().filter(|claim| needs_check(claim, self.options)).collect();
-        if engine.stop().is_some() || open.is_empty() {
+        let chosen = self.default_bound.filter(|_| self.options.check.bound.is_some());
+        let open: Vec<_> = self.all.iter_mut().filter(|claim| needs_check(claim, chosen)).collect();
+        if open.is_empty() {
             return;
         }
 
         let names: Vec<_> = open.iter().map(|claim| claim.name().to_owned()).collect();
-        let Some(report) = engine.check_new_version(&names) else { return };
+        let report = if engine.stop().is_none() { engine.check_new_version(&names) } else { None };
+        let lacks_memory = report.iter().flat_map(|it| &it.incomplete).any(|it| it.contains(Stop::Memory.reason()));
+        let stop = engine.stop().or(lacks_memory.then_some(Stop::Memory));
         for claim in open {
-            if let Some(rule) = claim.violation(&report) {
+            if let Some(rule) = report.as_ref().and_then(|report| claim.violation(report)) {
                 claim.finding = Some(refuted("violated by the new version alone", engine, rule));
+            } else if let Some(stop) = stop.filter(|_| claim.is_inherited()) {
+                claim.finding = None;
+                claim.doubt = Some(format!("the new version was not checked to the end: {}", stop.reason()));
             }
         }
     }
@@ -300,13 +307,12 @@ impl<'a> RuleClaims<'a> {
 
 /// Returns true if a check of the new version may refute a claim. That the migration leaves a rule untouched saves its proof,
 /// but never this check.
-fn needs_check(claim: &RuleClaim<'_>, options: &MigrateOptions) -> bool {
+fn needs_check(claim: &RuleClaim<'_>, chosen_bound: Option<usize>) -> bool {
     match (claim.subject, &claim.finding) {
-        _ if claim.is_restricted() && options.check.bound.is_some() => false,
+        (ClaimSubject::Rule(rule), _) if chosen_bound.is_some_and(|bound| !rule.is_decided_within(bound)) => false,
         (ClaimSubject::LegalRows | ClaimSubject::Settled, _) => false,
         (ClaimSubject::Rule(Rule { kind: RuleKind::Reach, .. }), Some(Conclusion::Established(_))) => true,
-        (_, Some(Conclusion::Established(evidence))) => evidence.is_inherited() || evidence.bound().is_some(),
-        (_, finding) => finding.is_none(),
+        (_, finding) => finding.is_none() || claim.is_inherited() || claim.is_bounded(),
     }
 }
 

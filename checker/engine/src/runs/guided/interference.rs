@@ -8,6 +8,7 @@ use super::GuidedSearch;
 use super::features::FeatureKind;
 use super::pool::Path;
 use super::stretch::Stretch;
+use crate::runs::aimed::with_small_numbers;
 use crate::runs::boundaries::{number_inputs, set_number};
 use crate::simulation::{Run, RunStep};
 use selvedge_spec::internal::sort_by_key;
@@ -24,7 +25,7 @@ const TWIN_DRAWS: usize = 12;
 /// The number of inputs with which a command is tried at a position.
 const INPUT_DRAWS: usize = 8;
 
-/// The rows that go the whole way after one has turned off.
+/// The number of further rows that go the way of a path.
 const FOLLOWERS: usize = 3;
 
 impl<'a> GuidedSearch<'_, '_, 'a> {
@@ -60,6 +61,26 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         for kept in paths.iter().rev() {
             if self.may_work_until(end) {
                 vary(self, kept, end);
+            }
+        }
+    }
+
+    /// Takes a path with small numbers, and then again for rows that are all new but one. That shows a limit of the shared
+    /// row which forgets the rows in a late state.
+    pub(super) fn share_each_row(&mut self, kept: &Path<'a>, end_of_work: usize) {
+        let system = self.runs.setting.system;
+        let run = with_small_numbers(system, self.pool.run(kept));
+        let start = self.empty_path(run.first).end;
+        let path = self.replayed(run.first, &run.steps);
+        for (entity, row) in path.end.world.all_rows().filter(|(entity, _)| entity.0 < system.entities.len()) {
+            if self.may_work_until(end_of_work) {
+                let mut shared = start.world.clone();
+                shared.put(entity, row.clone());
+                let again = Stretch::new(system, &start, &run.steps).with_fresh_keys(&shared, &path.end.world);
+                let mut longer = path.clone();
+                for _ in 0..FOLLOWERS {
+                    self.take_round(&mut longer, &again);
+                }
             }
         }
     }

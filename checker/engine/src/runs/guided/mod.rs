@@ -107,6 +107,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
 
         let work = work.min(WORK_PER_FEATURE * search.pool.feature_counts().iter().sum::<usize>());
         search.let_others_interfere(work / 2);
+        search.vary_related_rows(work / 4, GuidedSearch::share_each_row);
         search.vary_related_rows(work / 2, GuidedSearch::let_rows_turn_off);
         search.vary_related_rows(work / 2, GuidedSearch::cross_copies);
         search.walk_between_limits(work / 2, SHORT_WALK_STEPS);
