@@ -51,7 +51,7 @@ impl Evidence {
     }
 
     fn inherited(is_unaffected: bool, tolerated: Tolerated<'_>) -> Option<Self> {
-        is_unaffected.then(|| Self { scope: as_before(tolerated), bound: None, is_inherited: true })
+        is_unaffected.then_some(Self { scope: as_before(tolerated), bound: None, is_inherited: true })
     }
 
     /// The proofs about single rows and messages have left no problem of this kind.

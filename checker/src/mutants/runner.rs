@@ -61,7 +61,8 @@ impl MutantRunner<'_> {
         if self.declaration.system.uses_time() {
             return self.check_with_zones(bounds, mutant);
         }
-        let (mut proofs, mut given_up) = (Vec::new(), String::new());
+        let mut proofs = Vec::new();
+        let mut given_up = String::new();
         for within in bounds.for_mutant(mutant.crosses_rows()) {
             let bound = within.name.clone();
             match compare(within, &MutatedSystem::new(within, mutant), MOST_STEPS, self.watch) {
@@ -204,7 +205,8 @@ impl MutantRunner<'_> {
 
     /// Checks a mutant that differs: first up to the depth of the first difference, and then completely.
     fn check_rules(&self, within: &BoundedSystem, mutant: &Mutant, depth: u32) -> Result<MutantResult, CommandError> {
-        let (bound, mut is_complete) = (within.name.clone(), false);
+        let bound = within.name.clone();
+        let mut is_complete = false;
         let declaration = within.declaration(self.declaration);
         for (engine, depth) in [(EngineChoice::Walk, Some(depth)), (EngineChoice::Exact, None)] {
             let options = options(within, engine, depth, self.watch);
@@ -229,6 +231,6 @@ impl MutantRunner<'_> {
         let path_length = rules.iter().filter_map(|rule| length(rule)).min();
         let shortest = rules.iter().filter(|rule| length(rule) == path_length);
         let rules: Vec<String> = shortest.map(|rule| rule.name.clone()).collect();
-        (!rules.is_empty()).then(|| MutantResult::Killed { rules, path_length, bound: bound.to_owned() })
+        if rules.is_empty() { None } else { Some(MutantResult::Killed { rules, path_length, bound: bound.to_owned() }) }
     }
 }

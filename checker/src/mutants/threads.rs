@@ -15,7 +15,7 @@ pub(super) fn for_each_mutant<T: Send>(
     check: &(impl Fn(&Declaration, &Mutant) -> Result<T, CommandError> + Sync),
 ) -> Result<Vec<Option<T>>, CommandError> {
     let next = AtomicUsize::new(0);
-    let (path, text) = (&declaration.path, &declaration.text);
+    let Declaration { path, text, .. } = declaration;
     let work = || {
         // The spans of a declaration cannot be sent to other threads, so each thread parses it again.
         let declaration = Declaration::parse(path, text, false)?;

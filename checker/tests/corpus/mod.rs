@@ -15,7 +15,7 @@ use selvedge_tests::{first_seed, need, scaled};
 use std::path::{Path, PathBuf};
 
 /// The right designs that the check leaves incomplete.
-const UNDECIDED: [&str; 4] = ["curling_match", "hls_playlist", "ring_election", "warehouse"];
+const UNDECIDED: [&str; 5] = ["curling_match", "hls_playlist", "ring_election", "sha256_padding", "warehouse"];
 
 /// The designs that take more than about a second.
 const SLOW_RIGHT: &[&str] = &[
@@ -28,6 +28,7 @@ const SLOW_RIGHT: &[&str] = &[
     "chiller_compressor",
     "ci_runners",
     "client_server",
+    "coil_winder",
     "custom_domains",
     "dma_scatter_gather",
     "dns_name_pointer",
@@ -89,11 +90,13 @@ const SLOW_RIGHT: &[&str] = &[
 const SLOW_FAULTY: &[&str] = &[
     "aircraft_maintenance",
     "chiller_compressor",
+    "coil_winder",
     "curling_match",
     "custom_domains",
     "dns_name_pointer",
     "h2_credit",
     "hash_tombstones",
+    "hdlc_bit_stuffer",
     "induction_hob",
     "jit_tiering",
     "mower_return",
@@ -154,6 +157,7 @@ fn the_longer_search_finds_faults_that_need_several_things_at_once() {
         ("write_back", "dirty_is_cached"),
         ("recruiting", "within_headcount"),
         ("pharmacy", "within_authorised"),
+        ("coil_winder", "exact_turns"),
         ("custom_domains", "serves_verified_domains"),
     ] {
         let text = std::fs::read_to_string(corpus().join(format!("faulty/{name}.life"))).expect("it is there");

@@ -391,7 +391,7 @@ fn no_option_lets_a_false_rule_pass_as_untouched() {
             options.check.unbounded.solver = Some("./no-solver".into());
             for (time, exit) in [(None, Exit::Violated), (Some(Duration::ZERO), Exit::Inconclusive)] {
                 options.check.limits.time = time;
-                let judged = judge(&text, &text, &options);
+                let judged = judge(&text, &text.replace("hall", "hall @ \"2\""), &options);
                 assert_eq!(judged.checklist.exit(), exit, "{within}, {word}: {}", printed(&judged));
             }
         }

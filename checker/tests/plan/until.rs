@@ -102,7 +102,7 @@ fn a_rule_for_shorter_runs_says_nothing_about_longer_ones() {
     }
 
     assert_eq!(exit("diff new.life old.life"), 1);
-    assert_eq!(exit("migrate old.life new.life"), 4);
+    assert_eq!(exit("migrate old.life new.life"), 1);
 
     // Without such a rule, the end promises nothing.
     for name in ["old.life", "new.life"] {

@@ -258,7 +258,9 @@ impl SmtScript<'_> {
                 let mut parts = vec![between(&before, INT), at_most, at_least];
 
                 // The result is a real list too, so what remains of a sum is no less than a remaining term.
-                if let Some(result) = list.result.as_ref().filter(|_| !self.is_finite) {
+                if !self.is_finite
+                    && let Some(result) = &list.result
+                {
                     parts.push(self.law_of_sum(function, result, &after));
                 }
                 Some(and(&parts))

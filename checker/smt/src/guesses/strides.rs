@@ -67,9 +67,8 @@ impl<'s> Vocabulary<'s> {
             let (broken, mut carries): (Vec<_>, Vec<_>) = pairs.iter().cloned().partition(is_reset);
 
             // A counter that also runs with the pair counts more than its resets.
-            let counters: Vec<_> = strides.iter().map(|stride| stride.counter.clone()).collect();
-            carries.retain(|pair| pair.factors.keys().all(|counter| counters.contains(counter)));
-            let idle = counters.into_iter().filter(|it| !broken.iter().any(|pair| pair.factors.contains_key(it)));
+            let counters = strides.iter().map(|stride| stride.counter.clone());
+            let idle = counters.filter(|it| !broken.iter().any(|pair| pair.factors.contains_key(it)));
             carries.extend(idle.map(Linear::of));
 
             strides.extend(resets);

@@ -218,7 +218,7 @@ impl<'a> RuleClaims<'a> {
 
     /// Refutes the rules without a proof that the new version breaks without any old row.
     fn search_new_version(&mut self, engine: &Engine<'_>) {
-        let chosen = self.default_bound.filter(|_| self.options.check.bound.is_some());
+        let chosen = if self.options.check.bound.is_some() { self.default_bound } else { None };
         let open: Vec<_> = self.all.iter_mut().filter(|claim| needs_check(claim, chosen)).collect();
         if open.is_empty() {
             return;
@@ -231,7 +231,9 @@ impl<'a> RuleClaims<'a> {
         for claim in open {
             if let Some(rule) = report.as_ref().and_then(|report| claim.violation(report)) {
                 claim.finding = Some(refuted("violated by the new version alone", engine, rule));
-            } else if let Some(stop) = stop.filter(|_| claim.is_inherited()) {
+            } else if claim.is_inherited()
+                && let Some(stop) = stop
+            {
                 claim.finding = None;
                 claim.doubt = Some(format!("the new version was not checked to the end: {}", stop.reason()));
             }

@@ -1,4 +1,4 @@
-//! Lets a second row, and then one more command, interfere with the kept paths.
+//! Lets other rows, one more command or an earlier life of a row interfere with the kept paths.
 //!
 //! A company hires at most as many people as a job has places, but `Resize` forgets the offers that are out. That takes two
 //! applicants who are offered the job at once, and a `Resize` before they accept. The search has `Open(places: 1), Apply, Offer,
@@ -47,6 +47,29 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         while self.may_work_until(start + work) && plain.len() + with_twins.len() > 0 {
             for path in with_twins.next().into_iter().chain(plain.next()) {
                 self.try_insertions(&self.pool.run(&path), start + work);
+            }
+        }
+    }
+
+    /// Takes the longest path to an outcome again after each short one that is back in the initial state. A field that a reset
+    /// forgets may show only thousands of steps later.
+    pub(super) fn start_over(&mut self, work: usize) {
+        let system = self.runs.setting.system;
+        let end = self.work + work;
+        let longest = self.pool.paths_of(FeatureKind::Cell).max_by_key(|path| path.length);
+        let Some(run) = longest.map(|path| self.pool.run(path)) else { return };
+        if !self.needs_one_row || run.steps.len() <= MAX_STEPS {
+            return;
+        }
+
+        for kept in self.short_paths(&[FeatureKind::Number]) {
+            let Some((entity, row)) = kept.end.world.all_rows().next() else { continue };
+            if system.entity(entity).is_initial(row.state) && self.may_work_until(end) {
+                let mut path = Path::clone(&kept);
+                for mut step in run.steps.iter().cloned() {
+                    self.address_last_row(&mut step, &path);
+                    self.take(&mut path, step);
+                }
             }
         }
     }

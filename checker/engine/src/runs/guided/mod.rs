@@ -13,7 +13,7 @@
 //! | `trial` | executes the steps of a new path on the interpreter, and offers it to the pool |
 //! | `variations`, `stretch` | make a new path from kept ones, at random |
 //! | `milestones` | does so for each path that has got somewhere new, in turn |
-//! | `interference` | adds a second row to such paths, and then each command at each position; lets a row turn off |
+//! | `interference` | lets other rows, one more command or an earlier life of its row interfere with such a path |
 //! | `crossing` | takes such a path twice, and mixes up the rows of both |
 //! | `leaps`, `acceleration` | skip the millions of equal rounds before a counter reaches its limit |
 //! | `limit_walks` | takes one row from limit to limit, at random |
@@ -107,6 +107,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
 
         let work = work.min(WORK_PER_FEATURE * search.pool.feature_counts().iter().sum::<usize>());
         search.let_others_interfere(work / 2);
+        search.start_over(work / 2);
         search.vary_related_rows(work / 4, GuidedSearch::share_each_row);
         search.vary_related_rows(work / 2, GuidedSearch::let_rows_turn_off);
         search.vary_related_rows(work / 2, GuidedSearch::cross_copies);
