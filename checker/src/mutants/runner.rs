@@ -16,7 +16,7 @@ use selvedge_engine::verdict::Verdict;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// What results have in place of the name of a bound, if they come from random runs.
+/// The name of the bound in a result that comes from random runs.
 pub(super) const NO_BOUND: &str = "none";
 
 /// The greatest number of steps to compare a mutant with the system.

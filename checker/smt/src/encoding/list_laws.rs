@@ -1,4 +1,4 @@
-//! What is true of the lengths and the occurrences of all real lists. The solver cannot derive it, because it does not know that
+//! The laws of the lengths and the occurrences of all real lists. The solver cannot derive them, because it does not know that
 //! a length is the sum of the occurrences.
 
 use super::formula::Moment;
