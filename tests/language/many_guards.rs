@@ -85,3 +85,21 @@ fn both_searches_find_the_same_outcomes_and_gaps() {
     }
     assert!(seen.iter().all(|seen| *seen > 20), "little is tried: {seen:?}");
 }
+
+#[test]
+fn nested_limits_are_analysed_once_each() {
+    let nested = (0..24).fold("input.a".to_owned(), |inner, level| {
+        format!("{}({inner} + 1, input.b + {level})", if level % 2 == 0 { "max" } else { "min" })
+    });
+    assert_eq!(analysed(&each(1, "a: u32, b: u32"), &[format!("{nested} < 500")], true).diagnostics, []);
+}
+
+#[test]
+fn a_field_at_an_end_of_all_integers_has_a_case() {
+    for (end, guard) in [(i64::MIN, "< -4"), (i64::MIN + 1, "< -4"), (i64::MAX - 1, "> 4"), (i64::MAX, "> 4")] {
+        let text = format!(
+            "machine Dial {{ x: Int = {end}; states initial final On; halve: On when self.x {guard} => set {{ x = self.x / 2 }}; }}"
+        );
+        assert_eq!(declare(source::tokens(&text).expect("tokens")).diagnostics, [], "{end}");
+    }
+}

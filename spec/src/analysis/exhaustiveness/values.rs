@@ -29,10 +29,11 @@ pub(super) fn possible(system: &System, ty: &Type, known: Known) -> Known {
     }
 }
 
-/// The ends of a known range, without those of 64-bit integers.
+/// The ends of a known range, without those that it shares with all 64-bit integers.
 pub(super) fn ends(known: &Known) -> impl Iterator<Item = i64> {
     let ranges = if let Known::Int(set) = known { &set.ranges[..] } else { &[] };
-    ranges.iter().flat_map(|(low, high)| [*low, *high]).filter(|end| ![i64::MIN, i64::MAX].contains(end))
+    let ends = ranges.iter().flat_map(|(low, high)| [(*low, i64::MIN), (*high, i64::MAX)]);
+    ends.filter(|(end, of_type)| end != of_type).map(|(end, _)| end)
 }
 
 /// The samples of a type that `known` permits. `None` if guards cannot distinguish its values.

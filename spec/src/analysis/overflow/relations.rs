@@ -158,8 +158,11 @@ impl<'s> Relations<'s> {
     pub(super) fn range(&self, number: &Expr) -> Range {
         let types = self.range_of_types(number);
         let Some(linear) = Linear::of(number) else { return types };
-        let low = self.least(&linear);
-        let high = Linear::default().plus(&linear, -1).and_then(|negated| self.least(&negated)?.checked_neg());
+        // Both limits share one proof. With one each, the work would double for each level of nested operands.
+        let proof = self.proof_about(&linear);
+        let low = proof.least(&linear, MAX_STEPS);
+        let high =
+            Linear::default().plus(&linear, -1).and_then(|negated| proof.least(&negated, MAX_STEPS)?.checked_neg());
         Range {
             low: low.map_or(types.low, |low| low.max(types.low)),
             high: high.map_or(types.high, |high| high.min(types.high)),
@@ -168,6 +171,11 @@ impl<'s> Relations<'s> {
 
     /// A lower limit of a linear expression.
     fn least(&self, linear: &Linear) -> Option<i128> {
+        self.proof_about(linear).least(linear, MAX_STEPS)
+    }
+
+    /// Collects what is known about the parts of a linear expression.
+    fn proof_about<'r>(&'r self, linear: &'r Linear) -> Proof<'r, 's> {
         let mut relations = self.known.clone();
         let parts = relations.iter().flat_map(|relation| relation.parts.keys()).chain(linear.parts.keys());
         let inherent: Vec<Linear> = parts.flat_map(inherent).collect();
@@ -178,7 +186,7 @@ impl<'s> Relations<'s> {
             let range = self.range(left).combine(*operator, self.range(right))?;
             Some((part, self.share(part).map_or(range, |share| range.within(share))))
         });
-        Proof { all: self, relations, compound: compound.collect() }.least(linear, MAX_STEPS)
+        Proof { all: self, relations, compound: compound.collect() }
     }
 
     /// The range of `amount * part / whole`, if `whole` is no constant and `0 <= part <= whole`: the result lies between
