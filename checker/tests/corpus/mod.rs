@@ -2,10 +2,13 @@
 //!
 //! `benches/scoreboard.sh` checks all of them, and measures the cost.
 
+mod left_out;
+
 use crate::commands::support::run_in;
 use crate::plan::laws::{assert_laws_of_options, assert_nothing_lost, with_kept_proofs};
 use crate::plan::{planned, without_solver};
 use crate::unbounded::support::{declared, shown};
+use left_out::{SLOW_FAULTY, SLOW_RIGHT, UNDECIDED_FAULTY, UNDECIDED_RIGHT};
 use selvedge_engine::check::{CheckPlan, Options};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::internal::without_methods;
@@ -13,110 +16,6 @@ use selvedge_engine::report::internal::with_proof_text;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::{first_seed, need, scaled};
 use std::path::{Path, PathBuf};
-
-/// The right designs that the check leaves incomplete.
-const UNDECIDED: [&str; 5] = ["curling_match", "hls_playlist", "ring_election", "sha256_padding", "warehouse"];
-
-/// The designs that take more than about a second.
-const SLOW_RIGHT: &[&str] = &[
-    "abort",
-    "aircraft_maintenance",
-    "arm_literal_pool",
-    "auction",
-    "bolus_pump",
-    "bowling_scorer",
-    "chiller_compressor",
-    "ci_runners",
-    "client_server",
-    "coil_winder",
-    "custom_domains",
-    "dma_scatter_gather",
-    "dns_name_pointer",
-    "elevator_car",
-    "ferry_deck",
-    "filter",
-    "gaps",
-    "gas_burner",
-    "grid_permits",
-    "h2_credit",
-    "h2_window",
-    "hash_tombstones",
-    "hid_keyboard",
-    "induction_hob",
-    "infusion_pump",
-    "ip_fragmenter",
-    "jit_tiering",
-    "jobs",
-    "json_nesting",
-    "lab_analyser",
-    "lock_async",
-    "log_batcher",
-    "modbus_rtu_slave",
-    "mower_return",
-    "museum_loans",
-    "nand_block",
-    "nand_read_disturb",
-    "nine_darts",
-    "note_escrow",
-    "owing",
-    "parcel_locker",
-    "payouts",
-    "peer_review",
-    "pharmacy",
-    "press_die",
-    "print_spooler",
-    "quota",
-    "raft_catch_up",
-    "raid_resync",
-    "recruiting",
-    "relink",
-    "rentals",
-    "scrollbar_layout",
-    "sctp_heartbeat_path",
-    "session_rekey",
-    "synth_voices",
-    "systick_delay",
-    "tachograph_breaks",
-    "task_executor",
-    "ticket_lock",
-    "undo_history",
-    "utf8_decoder",
-    "vending_change",
-    "virtqueue",
-    "vm_quota",
-    "waitlist",
-    "write_back",
-];
-const SLOW_FAULTY: &[&str] = &[
-    "aircraft_maintenance",
-    "chiller_compressor",
-    "coil_winder",
-    "curling_match",
-    "custom_domains",
-    "dns_name_pointer",
-    "h2_credit",
-    "hash_tombstones",
-    "hdlc_bit_stuffer",
-    "induction_hob",
-    "jit_tiering",
-    "mower_return",
-    "museum_loans",
-    "nand_block",
-    "nand_read_disturb",
-    "nutrunner",
-    "peer_review",
-    "pharmacy",
-    "press_die",
-    "raft_catch_up",
-    "raid_resync",
-    "recruiting",
-    "rentals",
-    "rentals_bounded",
-    "ring_election",
-    "toy_consensus",
-    "uart_ring",
-    "write_back",
-];
 
 fn corpus() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/corpus")
@@ -139,13 +38,13 @@ fn assert_exit(folder: &str, left_out: &[&str], expected: i32) {
 #[test]
 fn right_designs_pass() {
     need!(Z3);
-    assert_exit("right", &[UNDECIDED.as_slice(), SLOW_RIGHT].concat(), 0);
+    assert_exit("right", &[UNDECIDED_RIGHT, SLOW_RIGHT].concat(), 0);
 }
 
 #[test]
 fn faulty_designs_fail() {
     need!(Z3);
-    assert_exit("faulty", SLOW_FAULTY, 1);
+    assert_exit("faulty", &[UNDECIDED_FAULTY, SLOW_FAULTY].concat(), 1);
 }
 
 #[test]
@@ -158,6 +57,7 @@ fn the_longer_search_finds_faults_that_need_several_things_at_once() {
         ("recruiting", "within_headcount"),
         ("pharmacy", "within_authorised"),
         ("coil_winder", "exact_turns"),
+        ("dmx_fixture", "inside_universe"),
         ("custom_domains", "serves_verified_domains"),
     ] {
         let text = std::fs::read_to_string(corpus().join(format!("faulty/{name}.life"))).expect("it is there");
@@ -172,7 +72,7 @@ fn right_designs() -> Vec<String> {
     let files = std::fs::read_dir(corpus().join("right")).expect("the folder is there");
     let stems =
         files.map(|entry| entry.expect("it can be read").path().file_stem().expect("a name").display().to_string());
-    let mut names: Vec<_> = stems.filter(|name| !UNDECIDED.contains(&name.as_str())).collect();
+    let mut names: Vec<_> = stems.filter(|name| !UNDECIDED_RIGHT.contains(&name.as_str())).collect();
     names.sort_by_key(|name| (SLOW_RIGHT.contains(&name.as_str()), name.clone()));
     names
 }
@@ -221,23 +121,25 @@ fn nothing_that_is_added_to_a_design_loses_a_result() {
 }
 
 #[test]
-fn the_invariants_from_spacer_can_be_kept() {
+fn polyhedral_invariants_can_be_kept() {
     need!(Z3);
     assert_invariants_can_be_kept(&["darts_leg", "blackjack_dealer"]);
 }
 
 #[test]
 #[ignore = "slow: takes several seconds"]
-fn the_invariants_about_counters_can_be_kept() {
+fn the_invariants_of_each_kind_of_cell_and_variable_can_be_kept() {
     need!(Z3);
     assert_invariants_can_be_kept(&[
-        "arm_literal_pool",
+        "certificate_authority",
+        "flatbed_knitter",
+        "hpack_table",
         "nine_darts",
-        "note_escrow",
         "press_die",
-        "tachograph_breaks",
-        "utf8_decoder",
+        "sha256_padding",
+        "store_buffer",
         "virtqueue",
+        "xray_tube_heat",
     ]);
 }
 

@@ -40,7 +40,7 @@ pub(crate) use hang::{Hang, HangEnd};
 pub use kept::proof_file_problems;
 pub(crate) use proof_file::ProofFile;
 pub(crate) use rule::RuleEvidence;
-pub(crate) use selection::COVERAGE;
+pub(crate) use selection::is_about_coverage;
 pub(crate) use setting::Setting;
 pub use setting::{MakeSubject, interpreter};
 

@@ -8,7 +8,7 @@ use crate::rules::{Builtin, Kind, RuleId, RuleRef, rules_of};
 use crate::verdict::Verdict;
 
 /// The built-in rules that share the goals of the first.
-pub(crate) const COVERAGE: [Builtin; 4] =
+const COVERAGE: [Builtin; 4] =
     [Builtin::EveryOutcomeReached, Builtin::EveryMoveReached, Builtin::EveryStateReached, Builtin::EveryCellReached];
 
 impl Evidence<'_> {
@@ -89,8 +89,11 @@ impl Evidence<'_> {
 
 /// Returns true if the bounds have not reached an example, a premise or an outcome, whether or not their search has ended.
 fn lacks_path(known: &Report, rule: &RuleReport) -> bool {
-    let is_about_coverage = COVERAGE.iter().any(|builtin| builtin.name() == rule.name);
     rule.verdict == Verdict::Vacuous
-        || is_about_coverage && rule.verdict == Verdict::Incomplete
+        || is_about_coverage(&rule.name) && rule.verdict == Verdict::Incomplete
         || lacks_example(known, rule)
+}
+
+pub(crate) fn is_about_coverage(rule: &str) -> bool {
+    COVERAGE.iter().any(|builtin| builtin.name() == rule)
 }

@@ -12,12 +12,13 @@ use crate::rules::{RuleId, TimerRule};
 use selvedge_smt::encoding::formula::{Moment, TermScope};
 use selvedge_smt::encoding::row_step::RowStep;
 use selvedge_smt::encoding::script::SmtScript;
+use selvedge_smt::guesses::instants::whole_millisecond;
 use selvedge_spec::internal::places::ValuePlaces;
 use selvedge_spec::internal::{Aggregate, not};
 use selvedge_spec::interpret::{Scope, World};
 use selvedge_spec::ir::{
-    CommandId, EntityId, Expr, FieldId, Lookup, OutcomeId, Path, Root, Rule, RuleBody, RuleKind, Slot, Step, System,
-    Type,
+    CommandId, EntityId, Expr, FieldId, Lookup, OutcomeId, Path, Root, Rule, RuleBody, RuleKind, Slot, Step, StepBody,
+    System, Type,
 };
 use std::collections::BTreeSet;
 
@@ -96,6 +97,12 @@ impl<'a> InductiveClaim<'a> {
             ClaimBody::Facts(entity) => Some(script.facts_of_row(*entity, &row.key, Moment::Before)),
             ClaimBody::World(..) | ClaimBody::Step(_) | ClaimBody::TimersAdvance => None,
         }
+    }
+
+    /// Returns a rule about steps, with the value that its condition must have.
+    pub(super) fn about_steps(&self) -> Option<(&'a StepBody, bool)> {
+        let ClaimBody::Step(Rule { body: RuleBody::Step(step), kind, .. }) = self.body else { return None };
+        Some((step, *kind == RuleKind::Always))
     }
 
     pub(super) fn reads_basis(&self) -> bool {
@@ -288,6 +295,18 @@ pub(super) fn assume_if(script: &mut SmtScript<'_>, mut claims: Vec<(Option<usiz
     script.relate_sums();
 }
 
+/// Asserts that the world after the step satisfies the auxiliary invariants among some claims. Only the proof of a rule may
+/// assume that: their own proofs do not, so the argument has no cycle.
+pub(super) fn assume_invariants_after(script: &mut SmtScript<'_>, claims: &[InductiveClaim<'_>]) {
+    for claim in claims.iter().filter(|claim| claim.rule.is_none() && !claim.is_costly()) {
+        if claim.condition().is_some_and(|condition| !condition.reads_clock())
+            && let Some(formula) = script.attempt(|script| claim.assumption_at(script, Moment::After)).flatten()
+        {
+            script.assert(&formula);
+        }
+    }
+}
+
 /// Lists all outcomes of all commands.
 pub(super) fn steps_of(system: &System) -> impl Iterator<Item = StepId> {
     let commands = system.commands.iter().enumerate();
@@ -306,6 +325,16 @@ impl<'a> Prover<'_, 'a> {
 
         for (index, entity) in system.entities.iter().enumerate() {
             for (field, declared) in entity.fields.iter().enumerate() {
+                // A caller without a report would have to test this on stored rows.
+                if self.evidence.has_report
+                    && let Some(is_whole) = whole_millisecond(system, EntityId(index), FieldId(field))
+                {
+                    claims.push(InductiveClaim::invariant(
+                        format!("the precision of {}.{}", entity.name, declared.name),
+                        is_whole,
+                    ));
+                }
+
                 let Type::Ref(target) = declared.ty else { continue };
                 let key = Path { root: Root::Bound(0), steps: vec![Step::Slot(Slot::Field(FieldId(field)))] };
                 let is_none = Expr::Is(key.clone(), false);

@@ -46,6 +46,7 @@ pub(crate) struct ProverState<'a> {
     invariants: Vec<Expr>,
     /// The number of proved claims when ranks were last sought.
     claims_for_ranks: Option<usize>,
+    has_tried_ranks: bool,
 }
 
 /// The solver, at work on the evidence of a check.

@@ -6,7 +6,7 @@
 //! can cost a proof, but cannot produce one.
 
 use super::Prover;
-use super::claims::{InductiveClaim, StepId, assume};
+use super::claims::{InductiveClaim, StepId, assume, assume_invariants_after};
 use super::solver::{SmtSolver, Tactic};
 use crate::evidence::RuleEvidence;
 use crate::rules::RuleId;
@@ -217,5 +217,17 @@ fn refute(
             }
         }
     }
-    ask(&whole, Tactic::Models, RowLimits::new())
+    if ask(&whole, Tactic::Models, RowLimits::new())? {
+        return Ok(true);
+    }
+    if !few.has_products {
+        return Ok(false);
+    }
+
+    // Z3 sees that `heat + dose * shots <= 100` implies `heat <= 100`, but hardly that it leaves room for one more dose.
+    if claim.rule.is_some() {
+        assume_invariants_after(&mut few, all);
+    }
+    few.add_laws_of_products();
+    ask(&few, Tactic::Products, RowLimits::new())
 }

@@ -3,7 +3,7 @@
 use crate::options::Options;
 use crate::support::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use crate::support::sync::thread;
-use selvedge_smt::encoding::{LOGIC, question};
+use selvedge_smt::encoding::{LOGIC, expectation};
 use std::io::{BufRead, BufReader, Write};
 use std::path::PathBuf;
 use std::process::{Child, ChildStdin, Command, Stdio};
@@ -37,6 +37,8 @@ pub(super) enum Tactic {
     Triggers,
     /// Also with the values of its models. That is its default.
     Models,
+    /// The same, after it has taken the cases of a step out of products, and multiplied these out.
+    Products,
 }
 
 impl Tactic {
@@ -51,11 +53,23 @@ impl Tactic {
         )
     }
 
+    fn question(self) -> &'static str {
+        match self {
+            Self::Triggers | Self::Models => "(check-sat)",
+            Self::Products => "(check-sat-using (then simplify blast-term-ite (! simplify :som true) smt))",
+        }
+    }
+
     /// Returns the commands that repeat a proof.
     pub(super) fn certificate(self, script: &str, title: &str) -> String {
         let scope = if self == Self::Triggers { "(push)\n" } else { "" };
         let assertions = script.strip_prefix(LOGIC).unwrap_or(script);
-        format!("(reset)\n{}{LOGIC}{scope}{assertions}{}", self.settings(), question("unsat", title))
+        format!(
+            "(reset)\n{}{LOGIC}{scope}{assertions}{}{}\n",
+            self.settings(),
+            expectation("unsat", title),
+            self.question()
+        )
     }
 }
 
@@ -129,8 +143,8 @@ impl<'a> SmtSolver<'a> {
     /// A reset takes Z3 several times as long as a usual question, so one with triggers gets only a scope. A certificate
     /// resets, and its questions must be those that were answered.
     pub(super) fn refutes(&mut self, script: &str, tactic: Tactic) -> Result<bool, String> {
-        if tactic == Tactic::Models {
-            return Ok(self.is_satisfiable(script)? == Some(false));
+        if tactic != Tactic::Triggers {
+            return Ok(self.ask_anew(script, tactic)? == Some(false));
         }
 
         let preparation = if self.is_prepared { String::new() } else { self.reset(0) + &tactic.settings() + LOGIC };
@@ -142,8 +156,12 @@ impl<'a> SmtSolver<'a> {
 
     /// Returns true if a script can be satisfied, and `None` if the solver gives up.
     pub(super) fn is_satisfiable(&mut self, script: &str) -> Result<Option<bool>, String> {
+        self.ask_anew(script, Tactic::Models)
+    }
+
+    fn ask_anew(&mut self, script: &str, tactic: Tactic) -> Result<Option<bool>, String> {
         self.is_prepared = false;
-        self.ask(&format!("{}{}{script}(check-sat)", self.reset(MAX_WORK), Tactic::Models.settings()))
+        self.ask(&format!("{}{}{script}{}", self.reset(MAX_WORK), tactic.settings(), tactic.question()))
     }
 
     /// Sends commands that end with a question, and returns its answer.

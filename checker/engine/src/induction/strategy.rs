@@ -76,7 +76,7 @@ impl<'a> Prover<'_, 'a> {
             (SolverTask::NarrowInference, Some(state)) => self.infer_invariants(&[Breadth::Narrow], state, any)?,
             (SolverTask::PlainInference, Some(state)) => {
                 self.infer_invariants(&PLAIN, state, any)?;
-                self.infer_for_single_rows(state)?;
+                self.infer_for_single_rows(state, any)?;
             }
             (SolverTask::WideInference, Some(state)) => {
                 let goals = self.evidence.rule_goals();
@@ -103,12 +103,14 @@ impl<'a> Prover<'_, 'a> {
             Some(state) => state,
             None => induction.insert(self.start_with_induction()?),
         };
-        if self.state.claims_for_ranks.replace(state.proved.len()) == Some(state.proved.len()) {
+        // The further attempts take long to fail, and often need a rule that the inference has yet to prove.
+        let is_brief = !std::mem::replace(&mut self.state.has_tried_ranks, true) && self.evidence.has_open_rule();
+        if !is_brief && self.state.claims_for_ranks.replace(state.proved.len()) == Some(state.proved.len()) {
             return Ok(());
         }
         for rule in rules {
             if !self.evidence.fails_fast() {
-                self.decide_liveness(rule, &state.proved)?;
+                self.decide_liveness(rule, &state.proved, is_brief)?;
             }
         }
         Ok(())
@@ -130,11 +132,14 @@ impl<'a> Prover<'_, 'a> {
             if !self.evidence.has_searches {
                 self.infer_invariants(&[Breadth::Narrow], state, is_goal)?;
             }
-            if task.inference == Inference::Wide {
-                self.runs().run_longer();
-                self.infer_invariants(&[PLAIN, WIDE].concat(), state, is_goal)?;
-            } else {
-                self.infer_invariants(&[Breadth::Plain], state, is_goal)?;
+            let is_wide = task.inference == Inference::Wide;
+            if is_wide {
+                self.runs().search_guided();
+            }
+            self.infer_invariants(if is_wide { &PLAIN } else { &[Breadth::Plain] }, state, is_goal)?;
+            self.infer_for_single_rows(state, is_goal)?;
+            if is_wide {
+                self.infer_invariants(&WIDE, state, is_goal)?;
             }
         }
         let numbers = self.explain(state);

@@ -4,7 +4,7 @@
 use super::run::PlanRun;
 use super::sources::find;
 use crate::checklist::Finding;
-use crate::evidence::COVERAGE;
+use crate::evidence::is_about_coverage;
 use crate::report::internal::{add_coverage, finding_of, has_final_violation};
 use crate::report::{Extent, Report, RuleReport};
 use crate::support::numbers::grouped;
@@ -16,10 +16,6 @@ pub(super) fn lacks_coverage(report: &Report) -> bool {
         && report.verdict != Verdict::Incomplete
         && report.steps > 0
         && !has_final_violation(report)
-}
-
-pub(super) fn is_about_coverage(rule: &str) -> bool {
-    COVERAGE.iter().any(|builtin| builtin.name() == rule)
 }
 
 impl PlanRun<'_> {

@@ -65,7 +65,7 @@ impl SearchedBound {
     }
 }
 
-/// Returns true if a search has seen a run that breaks a rule. No smaller bound may then make the rule pass.
+/// Returns true if a search has seen a run that breaks a rule. No bound with fewer commands may then make the rule pass.
 fn has_failed(rule: &RuleReport) -> bool {
     rule.verdict == Verdict::Violated || rule.detail == MAY_LACK_INPUT
 }

@@ -5,14 +5,14 @@
 //! All share one time limit, so each method after the first takes its options from [`PlanRun::remaining`].
 
 use super::budget::{FOR_COVERAGE, FOR_VIOLATIONS, SHORT};
-use super::coverage::{is_about_coverage, lacks_coverage};
+use super::coverage::lacks_coverage;
 use super::methods::Methods;
 use super::next_step::add_next_step;
 use super::sources::MethodReports;
 use super::{CheckPlan, PlanProgress, ProofMethod};
 use crate::bounded::check_within_bound;
 use crate::declaration::{CommandError, Declaration};
-use crate::evidence::{Evidence, MakeSubject, ProofFile, with_evidence};
+use crate::evidence::{Evidence, MakeSubject, ProofFile, is_about_coverage, with_evidence};
 use crate::limits::Stop;
 use crate::options::{EngineChoice, Options, UnboundedOptions};
 use crate::report::internal::{has_final_violation, with_rules};

@@ -147,13 +147,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         run.shortened(|shorter| answers(shorter) == expected)
     }
 
-    /// Adds more runs while a rule is open.
-    #[cfg(feature = "solver")]
-    pub(crate) fn run_longer(&mut self) {
-        self.run_while(4 * RUNS, &mut self.random_inputs(), &|evidence| evidence.has_open_rule());
-    }
-
-    /// Adds still more runs, for a caller that has no other method.
+    /// Adds many more runs, for a caller that has no other method.
     fn run_longest(&mut self) {
         self.run_up_to(10 * RUNS);
     }

@@ -9,9 +9,9 @@ use super::lists::ListTerm;
 use super::records::key_sort;
 use super::script::{KEY, RowFunction, SmtScript};
 use super::{INT, and, apply, between, clamped, integer, or};
-use selvedge_spec::internal::places::{PlaceId, ValueSort, sort_of};
+use selvedge_spec::internal::places::{PlaceId, ValueSort, number, sort_of};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Elements, EntityId, Expr, ListEdit, ListQuery, Path, Step, Type, ValueExpr};
+use selvedge_spec::ir::{Comparison, Elements, EntityId, Expr, ListEdit, ListQuery, Path, Root, Step, Type, ValueExpr};
 
 /// The most occurrences of one value in a list that a script with finitely many rows adds up. More would need a product.
 const MAX_SUMMED_OCCURRENCES: usize = 2;
@@ -36,6 +36,7 @@ pub(crate) struct BuiltList {
     /// Each element with the change of the length by its edit: 1, 0 or -1.
     edits: Vec<(ValueExpr, String)>,
     only_appends: bool,
+    only_removes: bool,
     /// The list after the edits, if they do more than append.
     result: Option<ListTerm>,
     scope: TermScope,
@@ -56,6 +57,7 @@ impl SmtScript<'_> {
             return self.any_for_each_row(place);
         }
         let only_appends = edits.iter().all(|(edit, _)| *edit == ListEdit::Append);
+        let only_removes = edits.iter().all(|(edit, _)| *edit == ListEdit::Remove);
         let changes = if only_appends {
             Some(vec![integer(1); edits.len()])
         } else {
@@ -82,6 +84,7 @@ impl SmtScript<'_> {
             base_length,
             edits,
             only_appends,
+            only_removes,
             result,
             scope: scope.clone(),
             taken: self.taken.clone(),
@@ -100,7 +103,9 @@ impl SmtScript<'_> {
         scope: &TermScope,
     ) -> Option<Vec<String>> {
         let element = self.places.element_type(place)?;
-        if !self.is_list(place) || sort_of(self.places.system, element).0 != ValueSort::Int {
+        let are_known = sort_of(self.places.system, element).0 == ValueSort::Int
+            || edits.iter().all(|(_, value)| self.record_number(place, value, scope).is_some());
+        if !self.is_list(place) || !are_known {
             return None;
         }
 
@@ -149,7 +154,9 @@ impl SmtScript<'_> {
                         "(query{function} {})",
                         self.read(entity, RowFunction::At(place), &key, Moment::Before)
                     );
-                    let law = self.law_of_answer(function, &list, &answer);
+                    let mut laws = vec![self.law_of_answer(function, &list, &answer)];
+                    laws.extend(self.sign_of_sum(function, place, &answer));
+                    let law = and(&laws);
                     let sort = key_sort(places, entity);
                     self.assert(&if self.is_finite {
                         law
@@ -204,6 +211,39 @@ impl SmtScript<'_> {
         }
         parts.push(format!("(= {sum} {})", clamped(&apply("+", "0", &terms), INT)));
         and(&parts)
+    }
+
+    /// States that the sum of a field whose type has no negative value is not negative. That holds for each part of a stored list,
+    /// because the Rust type of an element has no other values.
+    fn sign_of_sum(&self, function: usize, place: PlaceId, sum: &str) -> Option<String> {
+        let ListQuery::Sum(summand) = &self.list_queries[function].query else { return None };
+        let [_, Step::Field(index)] = summand.steps[..] else { return None };
+        let (_, (least, _)) = sort_of(self.places.system, &self.flat_record(place)?.fields[index].ty);
+        if least >= 0 { Some(format!("(>= {sum} 0)")) } else { None }
+    }
+
+    /// States what `all e in list: e >= 32` implies, if the script has the sum of such a list: it is at least 32 times the length.
+    /// The same goes for the other orders, and for a false `some`.
+    pub(super) fn limit_of_sum(&mut self, elements: &Elements, value: bool, scope: &TermScope) -> Option<String> {
+        let Expr::Compare(order, each, limit) = &elements.condition else { return None };
+        let (Expr::Path(each), Expr::Literal(limit)) = (&**each, &**limit) else { return None };
+        let is_universal = elements.query == if value { ListQuery::All } else { ListQuery::Some };
+        if !is_universal || each.root != Root::Element(0) || !scope.elements.is_empty() || self.is_finite {
+            return None;
+        }
+
+        let limit = number(&limit.into()).filter(|limit| *limit > 0)?;
+        let (order, limit) = match if value { *order } else { order.negated() } {
+            Comparison::Lt => (Comparison::Le, limit - 1),
+            Comparison::Gt => (Comparison::Ge, limit + 1),
+            order @ (Comparison::Le | Comparison::Ge) => (order, limit),
+            Comparison::Eq | Comparison::Ne => return None,
+        };
+        let element = self.places.element_type(self.places.of_path(&elements.list, &scope.roots)?).cloned();
+        let sum = ListFunction { element, query: ListQuery::Sum(each.clone()), condition: Expr::All(Vec::new()) };
+        let function = self.list_queries.iter().position(|known| *known == sum)?;
+        let total = clamped(&format!("(* {limit} {})", self.list_at(&elements.list, 0, scope).length), INT);
+        Some(format!("({} (query{function} {}) {total})", order.symbol(), self.path(&elements.list, 0, scope).1))
     }
 
     fn assert_answer(&mut self, function: usize, list: &BuiltList) {
@@ -263,6 +303,9 @@ impl SmtScript<'_> {
                 {
                     parts.push(self.law_of_sum(function, result, &after));
                 }
+                if list.only_removes {
+                    parts.extend(self.sign_of_sum(function, list.place, &after));
+                }
                 Some(and(&parts))
             }
         }
@@ -285,7 +328,7 @@ fn with_element(condition: &Expr, element: &ValueExpr) -> Option<Expr> {
 }
 
 /// Returns a value, or a field within it.
-fn part_of(value: &ValueExpr, steps: &[Step]) -> Option<Expr> {
+pub(super) fn part_of(value: &ValueExpr, steps: &[Step]) -> Option<Expr> {
     match (value, steps) {
         (ValueExpr::Record(_, fields), [Step::Field(index), rest @ ..]) => part_of(&fields[*index], rest),
         (ValueExpr::Path(path), _) => {

@@ -7,11 +7,12 @@
 
 use super::basis::{GONE, ISSUED};
 use super::clock::NOW;
+use super::record_elements::field_of;
 use super::records::key_sort;
 use super::script::{RowFunction, SmtScript, is_among};
 use super::{and, has_value, or};
 use selvedge_spec::internal::{Aggregate, PathRoots};
-use selvedge_spec::ir::{Arithmetic, Comparison, EntityId, Expr, Path, Root};
+use selvedge_spec::ir::{Arithmetic, Comparison, EntityId, Expr, Path, Root, Step};
 
 /// One of the worlds of a step.
 #[derive(Clone, Copy, PartialEq)]
@@ -226,6 +227,11 @@ impl SmtScript<'_> {
             {
                 self.wrapped(dividend, modulus, scope)
             }
+            Expr::Arithmetic(Arithmetic::Mul, left, right)
+                if !matches!((&**left, &**right), (Expr::Literal(_), _) | (_, Expr::Literal(_))) =>
+            {
+                self.product(left, right, scope)
+            }
             Expr::Arithmetic(operator, left, right) => {
                 let left = self.operand(left, scope);
                 let right = self.operand(right, scope);
@@ -269,7 +275,10 @@ impl SmtScript<'_> {
     /// Returns the presence and the value at the place that is `offset` places after the end of a path.
     pub fn path(&mut self, path: &Path, offset: usize, scope: &TermScope) -> (String, String) {
         if let Root::Element(depth) = path.root {
-            return (and(&[]), scope.elements[depth].clone());
+            let element = &scope.elements[depth];
+            let value =
+                if let [_, Step::Field(index)] = path.steps[..] { field_of(element, index) } else { element.clone() };
+            return (and(&[]), value);
         }
         match (&path.root, self.places.of_path(path, &scope.roots).map(|place| place.plus(offset))) {
             (Root::Key(entity, key), Some(place)) if path.built_key().is_some() => {

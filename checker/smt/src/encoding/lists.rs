@@ -1,6 +1,6 @@
 //! Encodes lists and sets by their lengths, and by the number of times that each value occurs in them.
 //!
-//! That decides `v in list`, `len`, `all` and `some`, and each edit. The order, the fields of elements and most sums
+//! That decides `v in list`, `len`, `all` and `some`, and each edit. The order, nested fields of elements and most sums
 //! are not encoded: such a part gets a value that the solver is free to choose, of which the real one is a choice.
 //! If the part reads nothing but the elements, it has the same value for every copy of a list, and
 //! the module `built_lists` follows it through edits.
@@ -26,6 +26,13 @@ use selvedge_spec::ir::{
 
 /// The variable for the value in the number of its occurrences.
 pub const ELEMENT: &str = "element";
+
+/// The function from the number of a list to its first element.
+pub(super) const FIRST: &str = "first_element";
+
+/// The names of what the encoding leaves out.
+const FIELDS: &str = "the fields of elements of a list";
+const ORDER: &str = "the order of a list";
 
 /// The most elements of an input in a script with finitely many rows.
 const MAX_INPUT_LENGTH: usize = 12;
@@ -144,6 +151,7 @@ impl SmtScript<'_> {
         for (edit, element) in edits {
             let (sort, _) = self.element_sort(place);
             let value = match element {
+                _ if let Some(number) = self.record_number(place, element, scope) => number,
                 // Think of all records as numbered: the solver can choose the number of this one.
                 _ if sort == ValueSort::Record => self.any_for_each_row(place),
                 ValueExpr::Literal(literal) => self.literal(&literal.into()),
@@ -208,34 +216,47 @@ impl SmtScript<'_> {
 
     /// States that `all`, `some` or `first` has a value. Like [`SmtScript::condition`], the result may be weaker.
     pub(crate) fn over_elements(&mut self, elements: &Elements, value: bool, scope: &TermScope) -> String {
-        if reads_inside_elements(elements) {
-            let answer = self.any_value(elements, "the fields of elements of a list", scope);
-            return has_value(format!("(= 1 {answer})"), value);
+        if !reads_inside_elements(elements) {
+            let mut parts = vec![self.over_occurrences(elements, value, scope)];
+            parts.extend(self.limit_of_sum(elements, value, scope));
+            return and(&parts);
         }
+
+        // Both encodings admit the real answer, so their conjunction does.
+        let is_flat = self.flat_record_of(elements, scope).is_some();
+        let mut parts = Vec::new();
+        if !is_flat || scope.elements.is_empty() && reads_only_elements(elements) {
+            parts.push(has_value(format!("(= 1 {})", self.any_value(elements, FIELDS, scope)), value));
+        }
+        if is_flat {
+            self.approximated = Some(FIELDS);
+            parts.push(self.over_occurrences(elements, value, scope));
+        }
+        and(&parts)
+    }
+
+    /// States the same by the values that occur in the list.
+    fn over_occurrences(&mut self, elements: &Elements, value: bool, scope: &TermScope) -> String {
         let list = self.list_at(&elements.list, 0, scope);
         if let Some(sought) = sought_value(elements, scope)
             && elements.query == ListQuery::Some
         {
             return has_value(list.contains(&self.operand(sought, scope)), value);
         }
-        let is_first = elements.query == ListQuery::First;
-        // The first element is some element. If nothing else is read, the answer is also a function of the list.
-        let mut answer = and(&[]);
-        if is_first && scope.elements.is_empty() && reads_only_elements(elements) {
-            answer = has_value(format!("(= 1 {})", self.any_value(elements, "the order of a list", scope)), value);
-        } else if is_first {
-            self.approximate("the order of a list", scope);
+        if elements.query == ListQuery::First {
+            return self.of_first_element(elements, &list, value, scope);
         }
 
         // A true `all` and a false `some` speak of every element. The other cases need only a witness.
-        let is_universal = !is_first && (elements.query == ListQuery::All) == value;
+        let is_universal = (elements.query == ListQuery::All) == value;
         let instance = |script: &mut Self, element: &str| {
-            let mut inner = scope.clone();
-            inner.elements.push(element.to_owned());
-            let body = script.condition(&elements.condition, value, &inner);
-            format!("({} {} {body})", if is_universal { "=>" } else { "and" }, list.contains(element))
+            if is_universal {
+                format!("(=> {} {})", list.contains(element), script.for_element(elements, element, value, scope))
+            } else {
+                script.is_witness(elements, &list, element, value, scope)
+            }
         };
-        let formula = if self.is_finite {
+        if self.is_finite {
             let parts: Vec<_> = self.elements.clone().iter().map(|element| instance(self, element)).collect();
             if is_universal { and(&parts) } else { or(&parts) }
         } else if !is_universal && self.depth == 0 {
@@ -243,9 +264,45 @@ impl SmtScript<'_> {
             instance(self, &witness)
         } else {
             self.with_variable(is_universal, "Int", &instance)
-        };
+        }
+    }
+
+    /// States that the condition on elements has a value for one of them.
+    fn for_element(&mut self, elements: &Elements, element: &str, value: bool, scope: &TermScope) -> String {
+        let mut inner = scope.clone();
+        inner.elements.push(element.to_owned());
+        self.condition(&elements.condition, value, &inner)
+    }
+
+    /// States the same, and that the list has this element.
+    fn is_witness(
+        &mut self,
+        elements: &Elements,
+        list: &ListTerm,
+        element: &str,
+        value: bool,
+        scope: &TermScope,
+    ) -> String {
+        let mut parts = vec![list.contains(element), self.for_element(elements, element, value, scope)];
+        parts.extend(self.flat_record_of(elements, scope).map(|record| record.is_determined(element)));
+        and(&parts)
+    }
+
+    /// States that `first` has a value. Think of all lists as numbered: the first element is a function of that number, and
+    /// the solver can choose any function whose result is in the list.
+    fn of_first_element(&mut self, elements: &Elements, list: &ListTerm, value: bool, scope: &TermScope) -> String {
+        self.approximated = Some(ORDER);
+        let mut parts = Vec::new();
+        // Only such an answer is followed through `append`.
+        if scope.elements.is_empty() && reads_only_elements(elements) {
+            parts.push(has_value(format!("(= 1 {})", self.any_value(elements, ORDER, scope)), value));
+        }
+
+        let first = format!("({FIRST} {})", self.path(&elements.list, 0, scope).1);
+        let of_element = self.is_witness(elements, list, &first, value, scope);
         // `first` is also false for an empty list.
-        and(&[answer, if is_first && !value { or(&[format!("(= {} 0)", list.length), formula]) } else { formula }])
+        parts.push(if value { of_element } else { or(&[format!("(= {} 0)", list.length), of_element]) });
+        and(&parts)
     }
 
     /// Encodes a count or a sum over elements.
@@ -326,7 +383,7 @@ fn reads_only_elements(elements: &Elements) -> bool {
 fn sought_value<'e>(elements: &'e Elements, scope: &TermScope) -> Option<&'e Expr> {
     let Expr::Compare(Comparison::Eq, left, right) = &elements.condition else { return None };
     let root = Root::Element(scope.elements.len());
-    let is_element = |side: &Expr| matches!(side, Expr::Path(path) if path.root == root);
+    let is_element = |side: &Expr| matches!(side, Expr::Path(path) if path.root == root && path.steps.len() == 1);
     let value = if is_element(left) {
         right
     } else if is_element(right) {

@@ -10,6 +10,8 @@ pub mod formula;
 mod list_laws;
 pub mod lists;
 pub mod paths;
+mod products;
+mod record_elements;
 pub mod records;
 pub mod row_step;
 pub mod rows;
@@ -65,5 +67,10 @@ pub(crate) const INT: (i128, i128) = (i64::MIN as i128, i64::MAX as i128);
 
 /// Asks whether the assertions so far can be satisfied, after printing the answer that a valid proof gives.
 pub fn question(expected: &str, text: &str) -> String {
-    format!("(echo \"expect {expected}: {text}\")\n(check-sat)\n")
+    expectation(expected, text) + "(check-sat)\n"
+}
+
+/// Returns the line that announces the answer to such a question.
+pub fn expectation(expected: &str, text: &str) -> String {
+    format!("(echo \"expect {expected}: {text}\")\n")
 }

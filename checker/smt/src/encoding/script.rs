@@ -72,6 +72,8 @@ pub struct SmtScript<'a> {
     pub has_lists: bool,
     /// True if it encodes the world in which the command was issued.
     pub has_basis: bool,
+    /// True if it multiplies two numbers of which neither is a constant.
+    pub has_products: bool,
     /// True if it has defined the remainder of a counter that wraps around.
     pub(crate) has_wrapping: bool,
     /// The term for the time that the command of the step reads; `None` if the script encodes no time.
@@ -124,6 +126,7 @@ impl<'a> SmtScript<'a> {
             approximated: None,
             has_lists: has_list_operations(places.system),
             has_basis: false,
+            has_products: false,
             has_wrapping: false,
             clock: None,
             elements: Vec::new(),
@@ -136,6 +139,10 @@ impl<'a> SmtScript<'a> {
 
         script.declare_tuples();
         script.declare_world();
+        if script.has_lists {
+            script.text += &format!("(declare-fun {} (Int) Int)\n", super::lists::FIRST);
+            script.text += super::record_elements::RECORD_FUNCTIONS;
+        }
         if places.system.uses_time() {
             script.declare_clock();
         }

@@ -251,12 +251,16 @@ fn searched_list(condition: &Expr, index: usize) -> Option<&Path> {
     (input_of(value) == Some(index) && value.steps.len() == 1).then_some(list)
 }
 
-/// Takes an input to be the first element of a list, for which both of those conditions hold. Any other use of it stays.
+/// Takes an input to be the first element of a list, for which both of those conditions hold. A use that this cannot express stays.
 fn with_first_element(expr: &Expr, index: usize, list: &Path) -> Expr {
     match expr {
         _ if searched_list(expr, index) == Some(list) => all([]),
         // Within a condition on elements, the first variable is the element of the outer list.
         Expr::Elements(_) => expr.clone(),
+        // The list is not empty, so this has the value that the comparison has for its first element.
+        Expr::Compare(..) if reads_input(expr, index) && !expr.reads_elements() && !expr.reads_clock() => {
+            over(ListQuery::First, list, with_input(expr, index, &Expr::Path(element(0))))
+        }
         _ => expr.map_children(|child, _| with_first_element(child, index, list)),
     }
 }

@@ -3,7 +3,7 @@
 //! Each observation is a vector of these numbers, and the equations are the null space of the vectors. So no template
 //! limits their factors or the number of their terms.
 //!
-//! Spacer, the invariant finder of Z3, cannot express a sum over rows, which most counters need.
+//! The polyhedral analysis sees one row, so it cannot express a sum over rows, which most counters need.
 
 use super::templates::{Guesses, MAX_FACTOR, Vocabulary, times};
 use super::terms::{Aggregate, RowValue, add_new, compare, flags_of, int, is_aggregate, lookup, terms_of};
@@ -108,6 +108,19 @@ pub(crate) fn congruence(number: &Expr, values: &BTreeSet<i64>) -> Option<Expr> 
 
     let remainder = compute(Arithmetic::Rem, number.clone(), int(modulus));
     Some(compare(Comparison::Eq, &remainder, &int(first.rem_euclid(modulus))))
+}
+
+/// Returns both halves of an equation that computes. If one of its counters saturates, only one half is an invariant, and
+/// no run is long enough to show that.
+pub fn halves(equation: &Expr) -> Vec<Expr> {
+    let Expr::Compare(Comparison::Eq, left, right) = equation else { return Vec::new() };
+    let computes = equation.contains(|part| is_aggregate(part) || matches!(part, Expr::Arithmetic(..)));
+    let is_congruence = matches!(**left, Expr::Arithmetic(Arithmetic::Rem, ..));
+    if computes && !is_congruence {
+        [Comparison::Le, Comparison::Ge].map(|order| compare(order, left, right)).into()
+    } else {
+        Vec::new()
+    }
 }
 
 /// Neither number may be negative.

@@ -28,6 +28,19 @@ impl Vocabulary<'_> {
         orders
     }
 
+    /// Guesses that two numbers together are at most a third.
+    pub(super) fn guess_total(&self, one: &RowValue, other: &RowValue, guesses: &mut Guesses) {
+        if guesses.is_full() || one.ty.is_some() && other.ty.is_some() && one.ty != other.ty {
+            return;
+        }
+        let is_limit = |it: &&RowValue| ![one, other].contains(it) && it.ty == other.ty;
+        guesses.add(self.numbers().filter(is_limit).map(|limit| {
+            let [one, other, limit] =
+                [one, other, limit].map(|it| if one.ty == other.ty { it.expr.clone() } else { self.as_int(&it.expr) });
+            compare(Comparison::Le, &compute(Arithmetic::Add, one, other), &limit)
+        }));
+    }
+
     /// Guesses that two numbers of one type together stay within it, or within one of its limits. One often grows as the
     /// other falls.
     pub(crate) fn guess_limited_totals(&self, guesses: &mut Guesses) {

@@ -8,26 +8,26 @@ use std::collections::BTreeMap;
 
 /// A sum of multiples of numbers, and a constant.
 #[derive(Clone, Default, PartialEq)]
-pub(super) struct Linear {
-    pub(super) factors: BTreeMap<Expr, i64>,
-    pub(super) constant: i64,
+pub struct Linear {
+    pub factors: BTreeMap<Expr, i64>,
+    pub constant: i64,
 }
 
 impl Linear {
-    pub(super) fn of(number: Expr) -> Self {
+    pub fn of(number: Expr) -> Self {
         Self { factors: [(number, 1)].into(), constant: 0 }
     }
 
-    pub(super) fn of_constant(constant: i64) -> Self {
+    pub fn of_constant(constant: i64) -> Self {
         Self { factors: BTreeMap::new(), constant }
     }
 
-    pub(super) fn as_constant(&self) -> Option<i64> {
+    pub fn as_constant(&self) -> Option<i64> {
         self.factors.is_empty().then_some(self.constant)
     }
 
     /// Adds a multiple of another sum. Returns `None` after an overflow.
-    pub(super) fn plus(mut self, factor: i64, other: &Self) -> Option<Self> {
+    pub fn plus(mut self, factor: i64, other: &Self) -> Option<Self> {
         self.constant = self.constant.checked_add(factor.checked_mul(other.constant)?)?;
         for (number, more) in &other.factors {
             let own = self.factors.entry(number.clone()).or_default();
@@ -35,13 +35,6 @@ impl Linear {
         }
         self.factors.retain(|_, factor| *factor != 0);
         Some(self)
-    }
-
-    /// Replaces a counter by a combination that contains it, and scales the rest to match.
-    pub(super) fn substituted(&self, counter: &Expr, combination: &Self) -> Option<Self> {
-        let mut rest = self.clone();
-        let factor = rest.factors.remove(counter)?;
-        Self::default().plus(combination.factors[counter], &rest)?.plus(factor, combination)
     }
 
     /// Returns the sum of the terms that have a sign, without it.
@@ -53,11 +46,11 @@ impl Linear {
     }
 
     /// States an order of the sum and 0, with positive terms on both sides.
-    pub(super) fn compared_with_zero(&self, order: Comparison) -> Expr {
+    pub fn compared_with_zero(&self, order: Comparison) -> Expr {
         compare(order, &self.side(1), &self.side(-1))
     }
 
-    pub(super) fn to_expr(&self) -> Expr {
+    pub fn to_expr(&self) -> Expr {
         let negative = self.side(-1);
         if negative == int(0) { self.side(1) } else { compute(Arithmetic::Sub, self.side(1), negative) }
     }

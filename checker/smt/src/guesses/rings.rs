@@ -3,20 +3,39 @@
 //! The indices `head` and `tail` of a queue are in no order, and satisfy no linear equation. But their *distance*
 //! `(tail - head) % 65536` is an ordinary number: it is at most 256, and equal to `256 - free`.
 
-use super::counters::CounterGuesses;
 use super::equations::equations_of;
 use super::linear::Linear;
-use super::strides::unlimited;
+use super::templates::{Guesses, Vocabulary};
 use super::terms::{add_new, compare, int};
+use super::updates::constant_of;
 use selvedge_spec::internal::{add_fields, compute};
+use selvedge_spec::interpret::Scope;
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, Root, ValueExpr};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most counters with one modulus. The guesses grow with the cube of their number.
 const MAX_INDICES: usize = 4;
 
-impl CounterGuesses<'_> {
-    pub(super) fn guess_for_rings(&mut self) {
+/// The guesses about the rings of one entity, in the making.
+struct RingGuesses<'g> {
+    own: &'g Vocabulary<'g>,
+    /// The observed rows of each state.
+    states: &'g [Vec<Scope<'g>>],
+    /// The numbers that a guess may read, each as an `Int`.
+    numbers: Vec<Expr>,
+    guesses: Guesses,
+}
+
+/// Guesses limits and equations for the distances. `states` has the observed rows of each state.
+pub fn guess(own: &Vocabulary<'_>, states: &[Vec<Scope<'_>>], is_wanted: &dyn Fn(&Expr) -> bool) -> Vec<Expr> {
+    let numbers = own.numbers().filter(|term| is_wanted(&term.expr)).map(|term| own.as_int(&term.expr)).collect();
+    let mut rings = RingGuesses { own, states, numbers, guesses: Guesses::default() };
+    rings.guess_for_rings();
+    rings.guesses.list
+}
+
+impl RingGuesses<'_> {
+    fn guess_for_rings(&mut self) {
         for (modulus, mut indices) in self.rings() {
             indices.retain(|index| self.numbers.contains(index));
             indices.truncate(MAX_INDICES);
@@ -38,7 +57,7 @@ impl CounterGuesses<'_> {
     /// Lists the counters of each modulus: those that are stored after `%`, those that a guard reads before it, and their copies.
     fn rings(&self) -> BTreeMap<i64, Vec<Expr>> {
         let mut fields: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
-        for set in self.own.updates().into_iter().flat_map(|(_, sets)| sets) {
+        for set in self.own.updates() {
             if let ValueExpr::Number(value) = &set.value
                 && let Some(modulus) = modulus_of(value)
             {
@@ -73,7 +92,7 @@ impl CounterGuesses<'_> {
             let ends = indices.iter().filter(|end| *end != start);
             let distances: Vec<_> = ends.map(|end| remainder(&difference(end, start), modulus)).collect();
             for distance in &distances {
-                self.guess_limits(&Linear::of(distance.clone()));
+                self.guess_limits(distance);
                 let greater = distances.iter().chain(others).filter(|other| *other != distance);
                 self.guesses.add(greater.map(|other| compare(Comparison::Le, distance, other)));
                 self.guesses.add(others.iter().map(|other| compare(Comparison::Le, other, distance)));
@@ -83,6 +102,38 @@ impl CounterGuesses<'_> {
         if indices.len() > 1 {
             self.guesses.add(equations_of(self.own, columns, self.states));
         }
+    }
+
+    /// Guesses that a distance stays within its observed values, or else below the next constant of the declaration.
+    fn guess_limits(&mut self, distance: &Expr) {
+        let mut constants = BTreeSet::new();
+        for condition in &self.own.restated.conditions {
+            condition.visit(&mut |part| constants.extend(constant_of(part)));
+        }
+        for (least, greatest) in self.observed_ranges(distance) {
+            let above = constants.range(greatest..).take(1).chain([&greatest]);
+            self.guesses.add([compare(Comparison::Ge, distance, &int(least))]);
+            self.guesses.add(above.map(|limit| compare(Comparison::Le, distance, &int(*limit))));
+        }
+    }
+
+    /// Lists the sum and the difference of a combination and each number that is not in it.
+    fn with_third_number(&self, base: &Linear) -> Vec<Linear> {
+        let mut sums = Vec::new();
+        for third in self.numbers.iter().filter(|number| !base.factors.contains_key(number)) {
+            sums.extend([1, -1].into_iter().filter_map(|sign| base.clone().plus(sign, &Linear::of(third.clone()))));
+        }
+        sums
+    }
+
+    /// Lists the least and the greatest value of a number in each state.
+    fn observed_ranges(&self, number: &Expr) -> Vec<(i64, i64)> {
+        let mut ranges = Vec::new();
+        for scopes in self.states {
+            let values: Vec<_> = scopes.iter().filter_map(|scope| scope.number(number).ok()).collect();
+            ranges.extend(values.iter().copied().min().zip(values.iter().copied().max()));
+        }
+        ranges
     }
 
     /// Guesses that a sum keeps the one remainder that it has in some state.
@@ -99,7 +150,7 @@ impl CounterGuesses<'_> {
 fn modulus_of(value: &Expr) -> Option<i64> {
     match value {
         Expr::Convert(_, inner) => modulus_of(inner),
-        Expr::Arithmetic(Arithmetic::Rem, _, modulus) => unlimited(modulus)?.as_constant().filter(|it| *it > 1),
+        Expr::Arithmetic(Arithmetic::Rem, _, modulus) => constant_of(modulus).filter(|it| *it > 1),
         _ => None,
     }
 }

@@ -316,19 +316,6 @@ impl<'s> Vocabulary<'s> {
         }
     }
 
-    /// Guesses that two numbers together are at most a third.
-    fn guess_total(&self, one: &RowValue, other: &RowValue, guesses: &mut Guesses) {
-        if guesses.is_full() || one.ty.is_some() && other.ty.is_some() && one.ty != other.ty {
-            return;
-        }
-        let is_limit = |it: &&RowValue| ![one, other].contains(it) && it.ty == other.ty;
-        guesses.add(self.numbers().filter(is_limit).map(|limit| {
-            let [one, other, limit] =
-                [one, other, limit].map(|it| if one.ty == other.ty { it.expr.clone() } else { self.as_int(&it.expr) });
-            compare(Comparison::Le, &compute(Arithmetic::Add, one, other), &limit)
-        }));
-    }
-
     /// Guesses that some row names this one, and that a field or a constant limits such rows. Equations have a module of their own.
     fn guess_aggregate(&self, aggregate: &Aggregate, breadth: Breadth, guesses: &mut Guesses) {
         let system = self.row.system;
@@ -343,7 +330,7 @@ impl<'s> Vocabulary<'s> {
         for term in self.numbers().filter(|term| !total.comparisons(term, system).is_empty()) {
             // A counter that saturates falls behind the rows that it counts.
             let orders = [Comparison::Eq, Comparison::Le, Comparison::Ge];
-            let orders = &orders[..if self.ceiling(&self.as_int(&term.expr)).is_some() { 3 } else { 2 }];
+            let orders = &orders[..if self.saturates(&self.as_int(&term.expr)) { 3 } else { 2 }];
             guesses.add(orders.iter().map(|order| compare(*order, &total.expr, &term.expr)));
             if breadth == Breadth::Wide {
                 self.guess_total(&total, term, guesses);

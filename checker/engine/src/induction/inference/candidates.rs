@@ -9,9 +9,9 @@ use crate::evidence::Evidence;
 use crate::induction::claims::{InductiveClaim, asks_for_row, brings_rows};
 use selvedge_smt::guesses::candidates::{Breadth, Candidate, CandidateRows};
 use selvedge_smt::guesses::clauses::{ClauseSpace, NO_ROWS};
-use selvedge_smt::guesses::counters;
 use selvedge_smt::guesses::equations;
 use selvedge_smt::guesses::flow::{ValueFlow, roots_within};
+use selvedge_smt::guesses::rings;
 use selvedge_smt::guesses::templates::{Guesses, Vocabulary};
 use selvedge_smt::guesses::terms::{is_aggregate, not};
 use selvedge_spec::internal::PathRoots;
@@ -43,6 +43,8 @@ const MIN_SUPPORT: usize = 4;
 pub(super) struct Candidates<'f, 'a> {
     pub(super) flow: &'f ValueFlow<'a>,
     pub(super) focus: Option<Focus>,
+    /// True if the plain guesses have failed, so that dearer ones are worth making.
+    is_wide: bool,
     vocabularies: Vec<Vocabulary<'a>>,
     /// The first are the spaces of one row, by [`EntityId`].
     spaces: Vec<LazyTable<'a>>,
@@ -75,6 +77,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
         Self {
             flow,
             focus: None,
+            is_wide: false,
             vocabularies: Vec::new(),
             spaces: Vec::new(),
             of_worlds: Vec::new(),
@@ -93,7 +96,8 @@ impl<'f, 'a> Candidates<'f, 'a> {
         let system = flow.places.system;
         let first = evidence.setting.first.iter().map(|world| (Arc::new(world.clone()), system.clock_start));
         let reached = first.chain(evidence.seen_worlds.iter().cloned()).collect();
-        let mut all = Self { focus, vocabularies: Vocabulary::all(flow), reached, ..Self::none(flow) };
+        let is_wide = matches!(breadth, Breadth::Wide | Breadth::Long);
+        let mut all = Self { focus, is_wide, vocabularies: Vocabulary::all(flow), reached, ..Self::none(flow) };
 
         for mut space in ClauseSpace::all(flow, &all.vocabularies, breadth) {
             space.premises.retain(|it| all.is_in_focus(it, &space.entities));
@@ -106,7 +110,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
         let worlds = [scopes.collect::<Vec<_>>()];
         let mut guesses = Guesses::default();
         all.vocabularies.iter().for_each(|vocabulary| vocabulary.guess_unique(&mut guesses));
-        if matches!(breadth, Breadth::Wide | Breadth::Long) {
+        if is_wide {
             guess_wider_limits(system, &mut guesses);
             equations::guess_for_worlds(&all.vocabularies, &worlds, &mut guesses);
         }
@@ -146,9 +150,12 @@ impl<'f, 'a> Candidates<'f, 'a> {
         let mut guesses = Guesses::default();
         equations::guess_for_rows(own, &self.vocabularies, &states, &is_wanted, &mut guesses);
 
-        let mut speculative: Vec<_> = guesses.list.iter().flat_map(counters::halves).collect();
+        let mut speculative: Vec<_> = guesses.list.iter().flat_map(equations::halves).collect();
         if !table.has_speculative_conclusions() {
-            speculative.extend(counters::guess(own, &states, &is_wanted));
+            speculative.extend(rings::guess(own, &states, &is_wanted));
+            if self.is_wide {
+                speculative.extend(super::polyhedra::inequalities(self.flow.places.system, entity));
+            }
         }
 
         let table = self.table(entity.0);

@@ -9,7 +9,7 @@
 //! | `selection` | keeps track of the invariants that a rule needs |
 //! | `support` | finds those for one step, by excluding one counterexample after the other |
 //! | `question`, `small_worlds` | ask the solver for it: about any number of rows, and about a few |
-//! | `single_rows`, `intervals` | derive the guesses for a rule about one row: by Spacer, or by an interval analysis |
+//! | `single_rows`, `polyhedra` | derive the invariant for a rule about one row from the commands |
 //! | `assumed`, `screening` | find the invariants that a migration has to test |
 //!
 //! A *guess* is a condition that may be an invariant. Most are *clauses*: rows in certain states that satisfy some
@@ -22,7 +22,7 @@
 mod assumed;
 mod candidates;
 mod focus;
-mod intervals;
+mod polyhedra;
 mod question;
 mod screening;
 mod selection;

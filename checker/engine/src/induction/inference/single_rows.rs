@@ -1,75 +1,78 @@
-//! Proves rules about one row with the invariants that [Spacer](selvedge_smt::guesses::horn) or an
-//! [interval analysis](super::intervals) derives from the commands.
+//! Proves rules about one row with the invariants that the [polyhedral analysis](super::polyhedra) derives from the commands.
 
-use super::intervals;
+use super::polyhedra;
 use crate::induction::Prover;
 use crate::induction::claims::InductiveClaim;
-use crate::induction::solver::SmtSolver;
 use crate::induction::strategy::InductionState;
-use selvedge_smt::guesses::horn::RowTuple;
+use crate::runs::constants_of;
+use selvedge_smt::guesses::horn::{RowFacts, RowGoal, RowTuple};
 use selvedge_spec::internal::not;
+use selvedge_spec::internal::places::number;
 use selvedge_spec::ir::{EntityId, Expr};
 
-/// The work for one rule, in the solver's units.
-const RULE_WORK: u32 = 1_000_000;
-
-/// The most invariants of an answer. More would rather list the rows than explain them.
-const MAX_LEMMAS: usize = 40;
-
 impl<'a> Prover<'_, 'a> {
-    pub(in crate::induction) fn infer_for_single_rows(&mut self, state: &mut InductionState<'a>) -> Result<(), String> {
-        let failed: Vec<_> = state.failures.iter().map(|failure| failure.claim.clone()).collect();
-        for goal in failed {
-            let Some((entity, condition)) = about_each_row(&goal) else { continue };
-            let is_open = |prover: &Self| goal.rule.is_some_and(|rule| prover.evidence.is_open(rule));
-
-            if is_open(self) {
-                let lemmas = self.lemmas_of_spacer(entity, &condition, &state.proved)?;
-                self.confirm_for_each_row(state, entity, lemmas, &goal)?;
-            }
-            if is_open(self) {
-                let invariant = intervals::invariant_for(self.setting.places.system, entity, &condition);
-                self.confirm_for_each_row(state, entity, invariant.into_iter().collect(), &goal)?;
-            }
-        }
-        Ok(())
-    }
-
-    /// Tries to prove a goal together with some conditions on each row of an entity.
-    fn confirm_for_each_row(
+    pub(in crate::induction) fn infer_for_single_rows(
         &mut self,
         state: &mut InductionState<'a>,
-        entity: EntityId,
-        lemmas: Vec<Expr>,
-        goal: &InductiveClaim<'a>,
+        is_goal: &dyn Fn(usize) -> bool,
     ) -> Result<(), String> {
-        if (1..=MAX_LEMMAS).contains(&lemmas.len()) {
-            let conditions = lemmas.into_iter().map(|lemma| Expr::Quantified { all: true, entity, body: lemma.into() });
-            let guessed = conditions.map(|condition| InductiveClaim::invariant(String::new(), condition));
-            let mut claims = state.proved.iter().cloned().chain(guessed).chain([goal.clone()]).collect();
-            self.confirm(state, &mut claims, goal)?;
+        let failed: Vec<_> = state.failures.iter().map(|failure| failure.claim.clone()).collect();
+        for goal in failed {
+            if goal.rule.is_some_and(|rule| is_goal(rule) && self.evidence.is_open(rule))
+                && let Some((entity, row_goal)) = goal_for_each_row(&goal)
+                && let Some(conditions) = self.conditions_for(entity, &row_goal, &state.proved)
+            {
+                let invariants =
+                    conditions.into_iter().map(|it| Expr::Quantified { all: true, entity, body: it.into() });
+                let guessed = invariants.map(|invariant| InductiveClaim::invariant(String::new(), invariant));
+                let mut claims = state.proved.iter().cloned().chain(guessed).chain([goal.clone()]).collect();
+                self.confirm(state, &mut claims, &goal)?;
+            }
         }
         Ok(())
     }
 
-    fn lemmas_of_spacer(
-        &self,
-        entity: EntityId,
-        goal: &Expr,
-        proved: &[InductiveClaim<'a>],
-    ) -> Result<Vec<Expr>, String> {
-        let Some(tuple) = RowTuple::new(self.setting.places.system, entity) else { return Ok(Vec::new()) };
-        let known = proved.iter().filter_map(about_each_row).filter(|(of, _)| *of == entity);
-        let known: Vec<_> = known.map(|(_, condition)| condition).collect();
-
-        // Spacer reports some limits as errors, so any other answer only means that it has found nothing.
-        let mut solver = SmtSolver::start(self.setting.options, self.setting.started)?;
-        let question = format!("{}{}(check-sat)", solver.reset(RULE_WORK), tuple.script(&known, goal));
-        if solver.send(&question)? != ["sat"] {
-            return Ok(Vec::new());
+    /// Returns conditions on a row that are inductive together with a goal.
+    fn conditions_for(&self, entity: EntityId, goal: &RowGoal<'_>, proved: &[InductiveClaim<'a>]) -> Option<Vec<Expr>> {
+        let system = self.setting.places.system;
+        let tuple = RowTuple::new(system, entity)?;
+        let proved = proved.iter().filter_map(about_each_row).filter(|(of, _)| *of == entity);
+        let mut known = RowFacts { conditions: proved.map(|(_, condition)| condition).collect(), limits: Vec::new() };
+        if let Some(invariant) = self.invariant_for(&tuple, &known, goal) {
+            return Some(vec![invariant]);
         }
 
-        Ok(tuple.lemmas(&solver.send("(get-model)")?.join("\n")))
+        // The goal may need limits of the elements in lists, each of which needs an invariant of its own.
+        let rows: Vec<_> = self.evidence.seen_worlds.iter().flat_map(|(world, _)| world.rows(entity)).collect();
+        let mut conditions = Vec::new();
+        for limit in tuple.element_limits(&rows, &constants_of(system).iter().filter_map(number).collect()) {
+            known.limits.push(limit);
+            match self.invariant_for(&tuple, &known, &RowGoal::Elements(limit)) {
+                Some(invariant) => conditions.push(invariant),
+                None => _ = known.limits.pop(),
+            }
+        }
+        if known.limits.is_empty() {
+            return None;
+        }
+
+        conditions.push(self.invariant_for(&tuple, &known, goal)?);
+        conditions.dedup();
+        // They come last, because the solver relates them only to the sums that it has seen.
+        conditions.extend(known.limits.iter().map(|limit| limit.condition()));
+        Some(conditions)
+    }
+
+    fn invariant_for(&self, tuple: &RowTuple<'_>, known: &RowFacts, goal: &RowGoal<'_>) -> Option<Expr> {
+        polyhedra::invariant_for(tuple, &tuple.clauses(known, goal), &|| self.evidence.stop().is_some())
+    }
+}
+
+fn goal_for_each_row<'a>(claim: &InductiveClaim<'a>) -> Option<(EntityId, RowGoal<'a>)> {
+    match claim.about_steps() {
+        Some((rule, _)) if rule.condition.relates_rows() || rule.condition.reads_clock() || rule.reads_basis() => None,
+        Some((rule, value)) => Some((rule.entity, RowGoal::Step(rule, value))),
+        None => about_each_row(claim).map(|(entity, condition)| (entity, RowGoal::Condition(condition))),
     }
 }
 

@@ -49,11 +49,12 @@ enum Attempt {
 }
 
 impl<'a> Prover<'_, 'a> {
-    /// Proves a rule, or else seeks a hang with the solver's help.
+    /// Proves a rule, or else seeks a hang with the solver's help. If `is_brief`, it makes only the first attempt.
     pub(super) fn decide_liveness(
         &mut self,
         rule: RowLiveness<'a>,
         proved: &[InductiveClaim<'a>],
+        is_brief: bool,
     ) -> Result<(), String> {
         // The row may satisfy the goal only within a transaction, where no rule sees it.
         let has_routed_steps = self.setting.system.commands.iter().any(|command| {
@@ -78,6 +79,10 @@ impl<'a> Prover<'_, 'a> {
             // Most hangs are found in less time than the further attempts need.
             let solver = &mut TrapSolver::new(rule, &mut questions, &[]);
             if self.runs().seek_hang_briefly(rule, solver) {
+                return Ok(());
+            }
+            if is_brief {
+                self.record_missing_rank(rule);
                 return Ok(());
             }
             guesses = self.guess_facts(rule);

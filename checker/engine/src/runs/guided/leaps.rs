@@ -10,6 +10,7 @@ use super::pool::{Gain, Path};
 use crate::runs::FOUND_BY_RUN;
 use crate::simulation::{Run, RunStep, Simulation};
 use selvedge_spec::ir::CommandId;
+use std::collections::BTreeSet;
 
 /// The fewest steps of a leap. The search takes fewer one by one.
 const MIN_STEPS: u128 = 200;
@@ -124,7 +125,22 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let outermost = periods.filter(is_outer).max().filter(|period| Some(*period) != outer);
 
         let lengths = (1..=MAX_ROUND_STEPS.min(steps.len())).chain(outer).chain(outermost);
-        lengths.map(|length| steps[steps.len() - length..].to_vec()).collect()
+        let ends = lengths.map(|length| steps[steps.len() - length..].to_vec());
+        ends.chain(steps.last().and_then(|last| self.round_of_one_command(path, last))).collect()
+    }
+
+    /// Repeats a step until its outcomes repeat, if it has one left to reach. A single `clock` can drive nested loops.
+    fn round_of_one_command(&self, path: &Path<'a>, step: &RunStep) -> Option<Vec<RunStep>> {
+        if !matches!(step, RunStep::Command(id, _) if self.observer.seeks_outcome_of(*id)) {
+            return None;
+        }
+
+        let mut simulation = path.end.clone();
+        let repeats =
+            std::iter::from_fn(|| simulation.take(step).filter(|taken| taken.has_effect)?.cells.first().copied());
+        let cells: Vec<_> = repeats.take(MAX_OUTER_ROUND_STEPS).collect();
+        let periods = BTreeSet::from_iter(&cells).into_iter().filter_map(|cell| last_period(&cells, |it| it == cell));
+        Some(vec![step.clone(); periods.max()?])
     }
 
     /// Executes the steps after the last leap of a run. If they decide a rule, it executes the whole run, or notes that this
@@ -158,7 +174,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 }
 
 /// Returns the distance between the last two times that some kind of step began to be repeated.
-fn last_period(steps: &[RunStep], is_of_kind: impl Fn(&RunStep) -> bool) -> Option<usize> {
+fn last_period<T>(steps: &[T], is_of_kind: impl Fn(&T) -> bool) -> Option<usize> {
     let begins = |index: &usize| is_of_kind(&steps[*index]) && (*index == 0 || !is_of_kind(&steps[index - 1]));
     let mut beginnings = (0..steps.len()).rev().filter(begins);
     Some(beginnings.next()? - beginnings.next()?)

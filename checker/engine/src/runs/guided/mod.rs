@@ -114,6 +114,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         search.walk_between_limits(work / 2, SHORT_WALK_STEPS);
         search.walk_between_limits(work / 2, MAX_UNFOLDED_STEPS);
         search.go_on_with_lenses(work);
+        search.nudge_near_misses(work / 2);
         search.go_on_by_leaps();
     }
 

@@ -20,6 +20,9 @@ const TRIES: usize = 4;
 /// The most steps of a path that is executed again from its start. A longer one only repeats a stretch.
 const MAX_REPLAYED: usize = 200;
 
+/// The number of steps at the beginning of a near miss whose numbers are changed.
+const MAX_NUDGED: usize = 8;
+
 /// The choices for the number of rounds that a stretch gets without bringing anything closer.
 const IDLE_ROUNDS: [usize; 8] = [1, 1, 1, 2, 2, 3, 5, 12];
 
@@ -151,6 +154,35 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
                 *value = Value::instant(i128::from(old) + i128::from(shift));
             }
             _ => {}
+        }
+    }
+
+    /// Changes each number of a path that just misses a violation by one, however long the path is. If a guard is off by one,
+    /// it admits that number, and the last step can be taken once more.
+    pub(super) fn nudge_near_misses(&mut self, work: usize) {
+        let system = self.runs.setting.system;
+        let end = self.work + work;
+        for kept in self.pool.near_misses() {
+            let run = self.pool.run(&kept);
+            for (position, step) in run.steps.iter().enumerate().take(MAX_NUDGED) {
+                let RunStep::Command(id, input) = step else { continue };
+                let command = system.command(*id);
+                for (index, number) in
+                    number_inputs(command, input).flat_map(|(index, it)| [1, -1].map(|by| (index, i128::from(it) + by)))
+                {
+                    if command.from.is_some() || !self.may_work_until(end) {
+                        break;
+                    }
+                    let mut nudged = input.clone();
+                    set_number(system, command, &mut nudged, index, number);
+                    let mut path = self.replayed(run.first, &run.steps[..position]);
+                    if self.take_alike(&mut path, RunStep::Command(*id, nudged)).is_some_and(|taken| taken.has_effect) {
+                        for step in run.steps[position + 1..].iter().chain(run.steps.last()) {
+                            self.take_alike(&mut path, step.clone());
+                        }
+                    }
+                }
+            }
         }
     }
 

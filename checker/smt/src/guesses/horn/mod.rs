@@ -1,41 +1,53 @@
-//! Lets Spacer, the invariant finder of Z3, guess the facts about one row that a rule needs.
+//! States what the commands do to one row as *Horn clauses* over integers, from which the engine derives invariants.
 //!
 //! A turn has three darts of at most 60 points, and a rule says `start - left <= 180`. No template has the invariant
-//! `start - left <= 60 * darts`. Spacer derives it from *Horn clauses*, each of which says that an outcome leads from one
-//! reachable row to another.
+//! `start - left <= 60 * darts`. It follows from the clauses, each of which says that an outcome leads from one reachable row
+//! to another.
 //!
 //! | module | job |
 //! |---|---|
-//! | `clauses` | writes the clauses, over one integer for each number and each flag of the row |
-//! | `terms` | reads Spacer's answer |
-//! | `lemmas` | turns it into conditions |
+//! | `formula` | the clauses |
+//! | `clauses`, `builder` | write them, over one integer for each number and each flag of the row |
+//! | `elements` | the limits of the numbers in a list |
+//! | `products`, `remainders` | add variables in which more invariants are linear |
 //!
 //! A part without an encoding gets any value. The clauses need not be right, since the induction proves each guess.
 
+mod builder;
 mod clauses;
-mod lemmas;
-mod terms;
+mod elements;
+mod formula;
+mod products;
+mod remainders;
+
+pub use clauses::{RowFacts, RowGoal};
+pub use elements::ElementLimit;
+pub use formula::{Formula, HornClause, Number};
 
 use super::terms::{ROW, column, compare, element, not, over};
 use selvedge_spec::internal::has_list_operations;
 use selvedge_spec::internal::places::{ValueSort, sort_of};
-use selvedge_spec::ir::{Comparison, Elements, EntityId, Expr, FieldId, ListQuery, Literal, Slot, System, Type};
+use selvedge_spec::ir::{
+    Arithmetic, Comparison, Elements, EntityId, Expr, FieldId, ListQuery, Literal, Slot, System, Type,
+};
 
 /// The most values of an enum that the clauses follow.
 const MAX_VARIANTS: i128 = 16;
 
 /// The rows of an entity as tuples of integers.
+#[derive(Clone)]
 pub struct RowTuple<'s> {
     system: &'s System,
     entity: EntityId,
     /// The first is the state.
-    variables: Vec<Variable>,
+    pub variables: Vec<Variable>,
 }
 
-struct Variable {
+#[derive(Clone)]
+pub struct Variable {
     part: RowPart,
-    range: (i128, i128),
-    meaning: Meaning,
+    pub range: (i128, i128),
+    pub meaning: Meaning,
 }
 
 /// Something that is known of a row.
@@ -47,23 +59,21 @@ enum RowPart {
     Length(FieldId),
     /// The sum of the elements of a list.
     Sum(FieldId),
+    /// A number that is computed from other parts.
+    Derived,
 }
 
 /// The way in which a condition reads a variable.
-enum Meaning {
+#[derive(Clone)]
+pub enum Meaning {
     Number(Expr),
     /// The condition for each value, from 0 on.
     Cases(Vec<Expr>),
 }
 
 impl<'s> RowTuple<'s> {
-    /// Returns `None` if an `also` changes the entity, or its rows have no number.
+    /// Returns `None` if the rows have no number.
     pub fn new(system: &'s System, entity: EntityId) -> Option<Self> {
-        let mut related = system.commands.iter().flat_map(|it| &it.outcomes).flat_map(|outcome| &outcome.also);
-        if related.any(|also| also.entity() == entity) {
-            return None;
-        }
-
         let declared = system.entity(entity);
         let states = declared.state_ids().map(|state| Expr::In(ROW, [state].into())).collect();
         let mut tuple = Self { system, entity, variables: vec![Variable::with_cases(RowPart::State, states)] };
@@ -108,16 +118,17 @@ impl<'s> RowTuple<'s> {
                     && !system.is_duration(item)
                 {
                     let sum = over(ListQuery::Sum(element(0)), &path, Expr::All(Vec::new()));
-                    parts.push(Variable::number(
-                        RowPart::Sum(id),
-                        (i64::MIN.into(), i64::MAX.into()),
-                        as_int(sum, item),
-                    ));
+                    let least = if sort_of(system, item).1.0 < 0 { i64::MIN } else { 0 };
+                    parts.push(Variable::number(RowPart::Sum(id), (least.into(), i64::MAX.into()), as_int(sum, item)));
                 }
                 parts
             }
             _ => Vec::new(),
         });
+    }
+
+    pub fn is_number(&self, variable: usize) -> bool {
+        matches!(self.variables.get(variable), Some(Variable { meaning: Meaning::Number(_), .. }))
     }
 
     fn index_of(&self, part: RowPart) -> Option<usize> {
@@ -126,6 +137,12 @@ impl<'s> RowTuple<'s> {
 }
 
 impl Variable {
+    /// Returns the divisor if this is a remainder.
+    pub fn divisor(&self) -> Option<i64> {
+        let Meaning::Number(Expr::Arithmetic(Arithmetic::Rem, ..)) = self.meaning else { return None };
+        (self.range.1 + 1).try_into().ok()
+    }
+
     fn number(part: RowPart, range: (i128, i128), number: Expr) -> Self {
         Self { part, range, meaning: Meaning::Number(number) }
     }

@@ -1,0 +1,89 @@
+//! Sums of multiples of variables and a constant, and the inequalities that they give.
+
+use super::cone::{Vector, combination, common_divisor, negated, unit};
+use selvedge_smt::guesses::horn::Number;
+use selvedge_spec::ir::Arithmetic;
+
+/// The constant, and then the factor of each variable: `[7, 0, 2]` is `7 + 2 * v1`. The last factor is not 0.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Affine(Vector);
+
+/// A sum without a constant, whose factors have no common divisor.
+pub(super) type Direction = Affine;
+
+impl Affine {
+    pub(super) fn new(mut parts: Vector) -> Self {
+        parts.truncate(parts.iter().rposition(|part| *part != 0).unwrap_or(0) + 1);
+        Self(parts)
+    }
+
+    pub(super) fn constant(value: i64) -> Self {
+        Self(vec![value])
+    }
+
+    pub(super) fn variable(index: usize) -> Self {
+        Self(unit(index + 1))
+    }
+
+    /// Returns `None` unless a number is a variable, or a constant that fits.
+    pub(super) fn of(number: &Number) -> Option<Self> {
+        match number {
+            Number::Constant(value) => (*value).try_into().ok().map(Self::constant),
+            Number::Variable(index) => Some(Self::variable(*index)),
+            Number::Computed(..) | Number::Choice(..) => None,
+        }
+    }
+
+    /// Returns `None` unless the result is linear.
+    pub(super) fn computed(&self, operation: Arithmetic, other: &Self) -> Option<Self> {
+        match (operation, self.as_constant(), other.as_constant()) {
+            (Arithmetic::Add, ..) => self.plus(1, other),
+            (Arithmetic::Sub, ..) => self.plus(-1, other),
+            (Arithmetic::Mul, Some(factor), _) => Self::constant(0).plus(factor, other),
+            (Arithmetic::Mul, _, Some(factor)) => Self::constant(0).plus(factor, self),
+            _ => None,
+        }
+    }
+
+    pub(super) fn as_vector(&self) -> &[i64] {
+        &self.0
+    }
+
+    pub(super) fn as_constant(&self) -> Option<i64> {
+        (self.0.len() == 1).then_some(self.0[0])
+    }
+
+    /// Lists the variables with their factors.
+    pub(super) fn terms(&self) -> impl Iterator<Item = (usize, i64)> {
+        self.0[1..].iter().copied().enumerate().filter(|(_, factor)| *factor != 0)
+    }
+
+    /// Adds a multiple of another sum. Returns `None` after an overflow.
+    pub(super) fn plus(&self, factor: i64, other: &Self) -> Option<Self> {
+        let sum = combination(1, &self.0, factor.into(), &other.0)?;
+        sum.into_iter().map(|part| part.try_into().ok()).collect::<Option<_>>().map(Self::new)
+    }
+
+    pub(super) fn negated(&self) -> Self {
+        Self(negated(&self.0))
+    }
+
+    /// Returns the quotient of the terms that are multiples of a divisor, and the other terms.
+    pub(super) fn divided(&self, divisor: i64) -> (Self, Self) {
+        let parts = self.0.iter().map(|part| if part % divisor == 0 { (part / divisor, 0) } else { (0, *part) });
+        let (quotient, rest) = parts.unzip();
+        (Self::new(quotient), Self::new(rest))
+    }
+
+    /// Replaces each variable by a sum.
+    pub(super) fn substituted(&self, values: &[Self]) -> Option<Self> {
+        self.terms().try_fold(Self::constant(self.0[0]), |sum, (variable, factor)| sum.plus(factor, &values[variable]))
+    }
+
+    /// Restates `self <= limit` for a direction. The variables are integers, so `2 * x + 1 <= 6` becomes `x <= 2`.
+    pub(super) fn at_most(&self, limit: i64) -> Option<(Direction, i64)> {
+        let divisor = i64::try_from(common_divisor(self.terms().map(|(_, factor)| factor.into()))).ok()?;
+        let limit = limit.checked_sub(self.0[0])?.checked_div_euclid(divisor)?;
+        Some((Self([0].into_iter().chain(self.0[1..].iter().map(|factor| factor / divisor)).collect()), limit))
+    }
+}

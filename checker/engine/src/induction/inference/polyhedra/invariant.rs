@@ -1,0 +1,150 @@
+//! Turns regions into a short condition. People read it, and Z3 has to prove it.
+
+use super::affine::Direction;
+use super::directions::weight;
+use super::fixpoint::{CellRegions, Region, contains, rows_of};
+use super::polyhedron::Interval;
+use super::steps::{RowCell, Steps};
+use selvedge_smt::guesses::horn::{Meaning, RowTuple};
+use selvedge_smt::guesses::linear::Linear;
+use selvedge_smt::guesses::terms::conjunction;
+use selvedge_spec::internal::any;
+use selvedge_spec::ir::{Comparison, Expr, Root, StateId};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Drops the limits that neither the goal nor another limit needs, as long as the work lasts.
+pub(super) fn weaken(steps: &Steps<'_>, regions: &mut CellRegions) {
+    let directions = regions.values().flat_map(Region::keys);
+    let by_weight: BTreeSet<_> = directions.map(|direction| (weight(direction), direction.clone())).collect();
+    // A limit that only a lighter one needed goes in the second pass.
+    for (_, direction) in by_weight.iter().rev().chain(by_weight.iter().rev()) {
+        drop_where_needless(steps, regions, direction);
+    }
+}
+
+/// Drops the limit in a direction from all regions, since it may be needed only for itself. Restores it where that fails.
+fn drop_where_needless(steps: &Steps<'_>, regions: &mut CellRegions, direction: &Direction) {
+    let limits = regions.iter_mut().filter_map(|(cell, region)| Some((cell.clone(), region.remove(direction)?)));
+    let mut dropped: Vec<_> = limits.collect();
+    loop {
+        let count = dropped.len();
+        for (cell, limit) in std::mem::take(&mut dropped).into_iter().rev() {
+            if is_closed(steps, regions, &cell) {
+                dropped.push((cell, limit));
+            } else {
+                regions.entry(cell).or_default().insert(direction.clone(), limit);
+            }
+        }
+        if dropped.len() == count {
+            return;
+        }
+    }
+}
+
+/// Returns true if the rows of a region satisfy the goal, and no step leads from them out of the regions.
+fn is_closed(steps: &Steps<'_>, regions: &CellRegions, cell: &RowCell) -> bool {
+    if steps.work.is_used_up() {
+        return false;
+    }
+    let Some(rows) = rows_of(steps, cell, &regions[cell]) else { return true };
+    let clauses: Vec<_> = steps.changing.values().flatten().copied().collect();
+    let Some(successors) = steps.successors(&clauses, cell, &rows) else { return false };
+    steps.are_safe(cell, &rows)
+        && successors.iter().all(|it| regions.get(&it.cell).is_some_and(|region| contains(steps, region, &it.rows)))
+}
+
+/// States that the row is in one of some regions.
+pub(super) fn condition_of(steps: &Steps<'_>, regions: &CellRegions) -> Expr {
+    let mut states_of: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+    for (cell, region) in merged(regions) {
+        let values: Vec<_> =
+            cell.flags.iter().map(|value| usize::try_from(*value).expect("flags count from 0")).collect();
+        let mut parts = Vec::new();
+        for (flag, value) in steps.precision.flags.iter().zip(&values).skip(1) {
+            if let Meaning::Cases(conditions) = &steps.tuple.variables[*flag].meaning {
+                parts.push(conditions[*value].clone());
+            }
+        }
+        for (sum, interval) in intervals_of(steps, &cell, region) {
+            parts.extend(comparisons(steps.tuple, &sum, interval));
+        }
+        states_of.entry(parts).or_default().insert(StateId(values[0]));
+    }
+
+    let cases = states_of.into_iter().map(|(parts, states)| [vec![Expr::In(Root::Bound(0), states)], parts].concat());
+    let mut cases: Vec<_> = cases.map(conjunction).collect();
+    if cases.len() == 1 { cases.remove(0) } else { any(cases) }
+}
+
+/// Joins the neighbouring cells that have the same region.
+fn merged(regions: &CellRegions) -> Vec<(RowCell, &Region)> {
+    let mut merged: Vec<(RowCell, &Region)> = Vec::new();
+    for (cell, region) in regions {
+        let mut cell = cell.clone();
+        while let Some((index, both)) = neighbour(&merged, &cell, region) {
+            merged.remove(index);
+            cell = both;
+        }
+        merged.push((cell, region));
+    }
+    merged
+}
+
+/// Finds a cell with the same region that ends where another begins. Returns its position, and the cell of both.
+fn neighbour(earlier: &[(RowCell, &Region)], cell: &RowCell, region: &Region) -> Option<(usize, RowCell)> {
+    let alike =
+        earlier.iter().enumerate().filter(|(_, (other, limits))| other.flags == cell.flags && *limits == region);
+    for (index, (other, _)) in alike {
+        let differing: Vec<_> =
+            (0..cell.intervals.len()).filter(|it| other.intervals[*it] != cell.intervals[*it]).collect();
+        if let [partition] = differing[..]
+            && other.intervals[partition].1.checked_add(1) == Some(cell.intervals[partition].0)
+        {
+            let mut both = other.clone();
+            both.intervals[partition].1 = cell.intervals[partition].1;
+            return Some((index, both));
+        }
+    }
+    None
+}
+
+/// Returns the interval of each sum that a cell or its region limits.
+fn intervals_of(steps: &Steps<'_>, cell: &RowCell, region: &Region) -> BTreeMap<Direction, Interval> {
+    let sums = steps.precision.partitions.iter().map(|partition| partition.sum.clone());
+    let mut intervals: BTreeMap<_, _> = sums.zip(cell.intervals.iter().copied()).collect();
+    for (direction, limit) in region {
+        let opposite = direction.negated();
+        let (low, high) = intervals.entry(direction.max(&opposite).clone()).or_insert((i64::MIN, i64::MAX));
+        if *direction > opposite {
+            *high = (*high).min(*limit);
+        } else {
+            *low = (*low).max(limit.saturating_neg());
+        }
+    }
+    intervals
+}
+
+/// States that a sum lies in an interval, as far as a type does not say so.
+pub(super) fn comparisons(tuple: &RowTuple<'_>, sum: &Direction, (low, high): Interval) -> Vec<Expr> {
+    let variables = &tuple.variables;
+    let (least, greatest) = match sum.terms().collect::<Vec<_>>()[..] {
+        [(variable, 1)] => variables[variable].range,
+        _ => (i64::MIN.into(), i64::MAX.into()),
+    };
+    let mut limits = Vec::new();
+    if low == high {
+        limits.push((Comparison::Eq, low));
+    } else {
+        limits.extend((i128::from(low) > least).then_some((Comparison::Ge, low)));
+        limits.extend((i128::from(high) < greatest).then_some((Comparison::Le, high)));
+    }
+
+    let mut factors = BTreeMap::new();
+    for (variable, factor) in sum.terms() {
+        if let Meaning::Number(number) = &variables[variable].meaning {
+            factors.insert(number.clone(), factor);
+        }
+    }
+    let excess = |limit: i64| Linear { factors: factors.clone(), constant: limit.saturating_neg() };
+    limits.into_iter().map(|(order, limit)| excess(limit).compared_with_zero(order)).collect()
+}

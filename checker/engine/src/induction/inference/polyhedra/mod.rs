@@ -1,0 +1,123 @@
+//! Guesses an invariant for a rule about one row by abstract interpretation with convex polyhedra (Cousot and Halbwachs).
+//!
+//! A hash function pads its input until a block has 56 bytes, and a rule says that it adds at most 64. The reason is
+//! `padding <= fill - 56` while `fill > 56`, and `padding <= fill + 8` in the next block. No template has that. The analysis divides
+//! the rows into *cells*, here at `fill == 56`, and computes for each a convex *region* with all rows that can be reached.
+//!
+//! | module | job |
+//! |---|---|
+//! | `cone`, `affine`, `polyhedron` | the geometry |
+//! | `evaluation`, `steps` | apply the [Horn clauses](selvedge_smt::guesses::horn) of the row to a polyhedron |
+//! | `precision` | the variables and the cells of an analysis |
+//! | `directions` | the sums that a region limits |
+//! | `fixpoint` | the regions that the clauses reach |
+//! | `invariant` | turns them into a condition |
+//! | `work` | limits the effort |
+//!
+//! The result need not be right, since the induction proves it like any guess.
+
+mod affine;
+mod cone;
+mod directions;
+mod evaluation;
+mod fixpoint;
+mod invariant;
+mod polyhedron;
+mod precision;
+mod steps;
+#[cfg(test)]
+mod tests;
+mod work;
+
+use directions::weight;
+use fixpoint::{CellRegions, reachable};
+use precision::{AnalysisPrecision, precisions, precisions_without_goal};
+use selvedge_smt::guesses::horn::{HornClause, RowFacts, RowGoal, RowTuple};
+use selvedge_spec::internal::sort_by_key;
+use selvedge_spec::ir::{EntityId, Expr, System};
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+use steps::Steps;
+use work::Work;
+
+/// The work of an analysis at one precision.
+const SHORT_WORK: usize = 1_500_000;
+
+/// The work of a second attempt, if that was not enough and no other precision has succeeded.
+const LONG_WORK: usize = 25_000_000;
+
+/// The work after which no further first attempt begins. The second attempts get as much.
+const PASS_WORK: usize = 50_000_000;
+
+/// The most inequalities from the analyses without a goal.
+const MAX_INEQUALITIES: usize = 200;
+
+/// Lists inequalities between the numbers of a row that hold in some state. Rules about lists or several rows may need them.
+pub(super) fn inequalities(system: &System, entity: EntityId) -> Vec<Expr> {
+    let Some(tuple) = &RowTuple::new(system, entity) else { return Vec::new() };
+    let clauses = tuple.clauses(&RowFacts::default(), &RowGoal::Condition(Expr::All(Vec::new())));
+    let work = Work::default();
+    let mut found = BTreeSet::new();
+    for precision in precisions_without_goal(tuple, &clauses).into_iter().take_while(|_| work.spent() < LONG_WORK) {
+        work.allow(SHORT_WORK);
+        let regions = reachable(&Steps::new(tuple, &clauses, precision, &work)).unwrap_or_default();
+        found.extend(
+            regions.into_values().flatten().map(|(sum, limit)| (sum.terms().count(), weight(&sum), sum, limit)),
+        );
+    }
+    let plainest = found.into_iter().take(MAX_INEQUALITIES);
+    plainest.flat_map(|(.., sum, limit)| invariant::comparisons(tuple, &sum, (i64::MIN, limit))).collect()
+}
+
+/// Returns a condition on a row that some clauses keep, and that implies their goal.
+pub(super) fn invariant_for(
+    tuple: &RowTuple<'_>,
+    clauses: &[HornClause],
+    is_stopped: &dyn Fn() -> bool,
+) -> Option<Expr> {
+    let work = Work::default();
+    let mut open: Vec<_> = precisions(tuple, clauses).into_iter().map(|it| (tuple, clauses, it)).collect();
+    let restated: Vec<_> = tuple.with_products(clauses).into_iter().chain(tuple.with_remainders(clauses)).collect();
+    for (wider, clauses) in &restated {
+        let follows_more = |precision: &AnalysisPrecision| precision.numbers.last() >= Some(&tuple.variables.len());
+        open.extend(precisions(wider, clauses).into_iter().filter(follows_more).map(|it| (wider, &clauses[..], it)));
+    }
+    sort_by_key(&mut open, |(.., precision)| precision.cost());
+
+    for budget in [SHORT_WORK, LONG_WORK] {
+        let end = work.spent() + PASS_WORK;
+        for (tuple, clauses, precision) in std::mem::take(&mut open) {
+            if work.spent() > end || is_stopped() {
+                break;
+            }
+
+            let mut steps = Steps::new(tuple, clauses, precision, &work);
+            work.allow(budget);
+            if let Some(mut regions) = reachable(&steps) {
+                coarsen(&mut steps, &mut regions, budget);
+                work.allow(LONG_WORK);
+                invariant::weaken(&steps, &mut regions);
+                return Some(invariant::condition_of(&steps, &regions));
+            }
+            if work.is_used_up() {
+                open.push((tuple, clauses, steps.precision));
+            }
+        }
+        // An analysis with many cells needs the work. One with few has more likely lost itself in facets.
+        sort_by_key(&mut open, |(.., precision)| (precision.numbers.len(), Reverse(precision.partitions.len())));
+    }
+    None
+}
+
+/// Gives up each partition that the goal does not need.
+fn coarsen(steps: &mut Steps<'_>, regions: &mut CellRegions, budget: usize) {
+    steps.work.allow(2 * budget);
+    for index in (0..steps.precision.partitions.len()).rev() {
+        let finer = steps.precision.clone();
+        steps.precision.partitions.remove(index);
+        match reachable(steps) {
+            Some(fewer) => *regions = fewer,
+            None => steps.precision = finer,
+        }
+    }
+}

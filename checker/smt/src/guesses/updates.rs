@@ -1,0 +1,66 @@
+//! The ways in which outcomes change the counters of a row.
+
+use super::templates::Vocabulary;
+use super::terms::{ROW, add_new, column};
+use selvedge_spec::internal::places::number;
+use selvedge_spec::ir::{Arithmetic, Assignment, Elements, Expr, FieldId, Path, Root, Slot, Step, ValueExpr};
+
+impl<'s> Vocabulary<'s> {
+    /// Lists the assignments that outcomes make to a row of the entity.
+    pub(super) fn updates(&self) -> Vec<&'s Assignment> {
+        let mut updates = Vec::new();
+        for command in &self.row.system.commands {
+            let changes = command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity));
+            updates.extend(changes.filter(|it| it.entity == self.row.entity).flat_map(|change| change.sets));
+        }
+        updates
+    }
+
+    /// Returns the number in a field as an `Int`, or the length of its list.
+    pub(super) fn counter(&self, field: FieldId) -> Option<Expr> {
+        let path = column(ROW, Slot::Field(field));
+        let forms = [Expr::Path(path.clone()), Elements::length(path).into()];
+        self.numbers().find(|term| forms.contains(&term.expr)).map(|term| self.as_int(&term.expr))
+    }
+
+    /// Returns the field of this entity that a value in a command reads.
+    fn field_in(&self, value: &Expr) -> Option<FieldId> {
+        let Expr::Path(Path { root, steps }) = value else { return None };
+        let [Step::Slot(Slot::Field(field))] = steps[..] else { return None };
+        let is_foreign = matches!(root, Root::Other(row) if row.entity != self.row.entity);
+        if is_foreign { None } else { Some(field) }
+    }
+
+    /// Lists the pairs of counters of which the first is stored in the second.
+    pub(super) fn copies(&self) -> Vec<(Expr, Expr)> {
+        let mut copies = Vec::new();
+        for set in self.updates() {
+            if let ValueExpr::Path(path) = &set.value
+                && let Some(original) = self.field_in(&Expr::Path(path.clone()))
+                && let Some(pair) = self.counter(original).zip(self.counter(set.field))
+            {
+                add_new(&mut copies, pair);
+            }
+        }
+        copies
+    }
+
+    /// Returns true if some outcome limits a counter by `min` and a constant.
+    pub(super) fn saturates(&self, counter: &Expr) -> bool {
+        let mut own = self.updates().into_iter().filter(|set| self.counter(set.field).as_ref() == Some(counter));
+        own.any(|set| match &set.value {
+            ValueExpr::Number(value) if let Expr::Arithmetic(Arithmetic::Min, one, other) = &**value => {
+                constant_of(one).or(constant_of(other)).is_some()
+            }
+            _ => false,
+        })
+    }
+}
+
+pub(super) fn constant_of(value: &Expr) -> Option<i64> {
+    match value {
+        Expr::Literal(literal) => number(&literal.into())?.try_into().ok(),
+        Expr::Convert(_, inner) => constant_of(inner),
+        _ => None,
+    }
+}
