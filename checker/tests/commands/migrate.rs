@@ -54,7 +54,9 @@ fn a_signal_ends_in_a_partial_answer_without_steps() {
     scratch.file("old.life", &old);
     scratch.file("new.life", new.replace("// More rules come here.", "always few: count(d in Door) < 9;"));
     for signal in ["INT", "TERM"] {
-        let solver = scratch.file(signal, format!("#!/bin/sh\nkill -{signal} $PPID\nwhile read -r line; do :; done\n"));
+        // The solver is started again, and a second Ctrl-C would end the command at once.
+        let once = format!("[ -e {signal}.sent ] || {{ : >{signal}.sent; kill -{signal} $PPID; }}");
+        let solver = scratch.file(signal, format!("#!/bin/sh\n{once}\nwhile read -r line; do :; done\n"));
         std::fs::set_permissions(&solver, std::fs::Permissions::from_mode(0o755)).expect("a file of our own");
         let mut command =
             selvedge(scratch.directory(), &["migrate", "old.life", "new.life", "-o", "steps", "--solver"]);
