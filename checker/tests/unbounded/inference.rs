@@ -197,7 +197,7 @@ fn a_path_that_no_search_found_is_not_called_the_shortest() {
 #[test]
 fn a_list_limits_only_the_rules_that_depend_on_it() {
     need!(Z3);
-    let short = "record Line { price: Int }\nfields a: Int; lines: List<Line>;
+    let short = "record Line { price: Int, gift: Bool? }\nfields a: Int; lines: List<Line>;
         make(a: Int) when input.a > 0 => set { a, lines = [] }
         step(line: Line) when len(self.lines) < 2 && sum(l.price for l in self.lines) < 9 && input.line.price < 5 => set { lines = append(self.lines, input.line) }
         step(line: Line) when len(self.lines) == 1 => set { lines = remove(self.lines, input.line) }

@@ -88,7 +88,7 @@ fn is_suggested(steps: &Steps<'_>, direction: &Direction) -> bool {
 fn is_simple(direction: &Direction) -> bool {
     let factors: BTreeSet<_> =
         direction.terms().map(|(_, factor)| factor.unsigned_abs()).filter(|it| *it > 1).collect();
-    let has_unit = direction.terms().any(|(_, factor)| factor.abs() == 1);
+    let has_unit = direction.terms().any(|(_, factor)| factor.unsigned_abs() == 1);
     factors.len() <= 2 && weight(direction) <= if has_unit { MAX_WEIGHT } else { MAX_WEIGHT_OF_RATIO }
 }
 

@@ -16,10 +16,14 @@ fn cube(low: i64, high: i64, work: &Work) -> Polyhedron<'_> {
     VARIABLES.iter().fold(whole, |part, it| part.within(&Affine::variable(*it), (low, high)).expect("it has points"))
 }
 
+/// Returns the part at a point. `within` would keep the fractions around it, so that part could lack the point and not be empty.
 fn at<'w>(polyhedron: &Polyhedron<'w>, point: [i64; 3]) -> Option<Polyhedron<'w>> {
-    VARIABLES
-        .iter()
-        .try_fold(polyhedron.clone(), |part, it| part.within(&Affine::variable(*it), (point[*it], point[*it])))
+    let mut part = polyhedron.clone();
+    for (variable, value) in VARIABLES.map(Affine::variable).iter().zip(point) {
+        part.cut(variable, value);
+        part.cut(&variable.negated(), -value);
+    }
+    part.generators().rays.iter().any(|ray| ray[0] > 0).then_some(part)
 }
 
 fn value_at(sum: &Affine, point: [i64; 3]) -> i64 {
