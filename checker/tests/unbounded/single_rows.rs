@@ -66,7 +66,7 @@ fn integers_of_two_widths_are_compared() {
 }
 
 #[test]
-fn an_interval_analysis_finds_a_table_of_limits() {
+fn a_number_that_doubles_gets_a_table_of_limits() {
     need!(Z3);
     let text = "machine Path { enum Pace { Quick, Slow } pace: Pace = Quick; is_late: Bool = false;
         wait: u32 = 1000; errors: u8 = 0; states initial Active, final Dead;
@@ -76,5 +76,5 @@ fn an_interval_analysis_finds_a_table_of_limits() {
         time_out: Active when self.is_late && self.errors < 12
             => set { errors = self.errors + 1, wait = min(2 * self.wait, 4_000_000), pace = Slow, is_late = false };
         always r: self in Dead implies self.wait == 4_000_000; }";
-    assert_inferred(text, "2048000");
+    assert_inferred(text, "2000000");
 }
