@@ -17,7 +17,7 @@ const MAX_CELLS: usize = 600;
 /// A step that closes a cycle widens each time that it has enlarged a region so often. In between, the hull shows new facets.
 const WIDENING_PERIOD: usize = 3;
 
-/// After so many times it always widens, so that the analysis ends.
+/// The widening delay after which such a step always widens, so that the analysis ends.
 const MAX_JOINS: usize = 12;
 
 /// The least limit that a hull ignores. It is the end of a type, and would only give facets with huge factors.
@@ -36,7 +36,7 @@ struct Reached<'a> {
     rows: Option<Polyhedron<'a>>,
 }
 
-/// The clauses with so many resets, applied to one region.
+/// The clauses with the same number of resets, applied to one region.
 ///
 /// Those with fewer resets go first. They are the inner loops, and the facet `total <= 300 * rounds` shows only after a round
 /// has got to 300.
