@@ -1,7 +1,7 @@
 //! Items for the other crates of Selvedge. They may change in any release.
 
 pub use crate::derived_bounds::with_derived_bound;
-pub use crate::evidence::proof_file_problems;
+pub use crate::evidence::{is_about_coverage, proof_file_problems, with_kept_paths_only};
 #[cfg(all(target_family = "wasm", feature = "solver"))]
 pub use crate::induction::solver::hosted::{EvaluateSmt, supply_solver};
 pub use crate::plan::{RefutationPlan, require_rules, without_methods};
@@ -42,4 +42,9 @@ pub fn check_with_clocks_last(
     let make =
         |_: &Arc<System>, commands: &[_]| Ok(Opaque::new(Interpreted::new(Arc::clone(executed), commands.into())));
     check_with_engine(&ClocksLast, declaration, options, Box::new(make))
+}
+
+/// Resets the counters of a watch, before work that counts no worlds.
+pub fn reset_progress(watch: &crate::progress::Watch) {
+    watch.begin(crate::progress::Stage::Worlds, None);
 }

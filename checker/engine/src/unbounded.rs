@@ -18,4 +18,5 @@ pub mod internal {
     #[cfg(feature = "solver")]
     pub use crate::induction::alone::{Inference, ProofTask, Proofs, all_invariants, prove_with_invariants};
     pub use crate::runs::alone::{ChangedCommands, RunEffort, example_steps, seek_violation, seek_violations_together};
+    pub use crate::runs::exchange::{TimedCommand, TimedRun, runs_to_outcomes, seek_violation_from};
 }

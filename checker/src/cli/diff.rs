@@ -1,13 +1,17 @@
 //! `selvedge diff`.
 
+use super::ProgressArgs;
 use super::output::{self, OutputFormat};
+use super::progress::ProgressReporter;
 use super::signals::CaughtSignals;
 use super::target::Targets;
 use crate::diff;
 use clap::Args;
 use selvedge_engine::check::Options;
 use selvedge_engine::declaration::{CommandError, Declaration, utf8_text};
+use selvedge_engine::internal::proof_file_problems;
 use selvedge_engine::limits::Limits;
+use selvedge_engine::report::internal::{proof_path, with_proof_text};
 use selvedge_engine::unbounded::UnboundedOptions;
 use selvedge_engine::verdict::Exit;
 use std::path::{Path, PathBuf};
@@ -33,12 +37,14 @@ pub(super) struct DiffArgs {
     /// End proofs and searches after this time, and report what is left as undecided
     #[arg(long, value_name = "SECONDS")]
     timeout: Option<u64>,
+    #[command(flatten)]
+    progress: ProgressArgs,
 }
 
 /// Compares two declarations.
 pub(super) fn diff(args: &DiffArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
-    let old = read_declaration(&args.old, targets)?;
-    let new = read_declaration(&args.new, targets)?;
+    let old = read_version(&args.old, targets)?;
+    let new = read_version(&args.new, targets)?;
     let signals = CaughtSignals::new()?;
     let options = Options {
         limits: Limits { worlds: args.max_worlds, time: args.timeout.map(Duration::from_secs), ..Limits::default() },
@@ -46,7 +52,9 @@ pub(super) fn diff(args: &DiffArgs, targets: Targets<'_>) -> Result<Exit, Comman
         unbounded: UnboundedOptions { solver: args.solver.clone(), ..UnboundedOptions::default() },
         ..Options::default()
     };
-    let compared = diff::compare_with(&old.system, &new.system, &options);
+    let progress = ProgressReporter::start(&new.system.name.text, &options.watch, &args.progress);
+    let compared = diff::compare_observed([&old, &new], &options, &|part| progress.show_method("comparison", &[part]));
+    drop(progress);
     drop(signals);
     let render = match args.format {
         OutputFormat::Text => diff::text,
@@ -56,11 +64,23 @@ pub(super) fn diff(args: &DiffArgs, targets: Targets<'_>) -> Result<Exit, Comman
     Ok(if options.watch.is_interrupted() { Exit::Interrupted } else { compared.exit() })
 }
 
-pub(super) fn read_declaration(name: &str, targets: Targets<'_>) -> Result<Declaration, CommandError> {
+/// Reads one of two versions with its proof file, and reports the damaged lines of that.
+pub(super) fn read_version(name: &str, targets: Targets<'_>) -> Result<Declaration, CommandError> {
+    let declaration = read_declaration(name, targets)?;
+    for problem in proof_file_problems(&declaration) {
+        output::complain(&format!("note: {problem}"));
+    }
+    Ok(declaration)
+}
+
+fn read_declaration(name: &str, targets: Targets<'_>) -> Result<Declaration, CommandError> {
     match name.split_once(':') {
         // A single letter before the colon is the drive of a Windows path.
         Some((revision, path)) if revision.len() > 1 && !Path::new(name).exists() => {
-            Declaration::parse(path, &file_at_revision(revision, path)?, targets.colour)
+            let declaration = Declaration::parse(path, &file_at_revision(revision, path)?, targets.colour)?;
+            // A declaration needs no proof file.
+            let proofs = file_at_revision(revision, &proof_path(&declaration).to_string_lossy()).unwrap_or_default();
+            Ok(with_proof_text(declaration, &proofs))
         }
         _ => Ok(targets.find(name)?.declaration),
     }

@@ -1,15 +1,16 @@
 //! `selvedge migrate`.
 
-use super::diff::read_declaration;
+use super::ProgressArgs;
+use super::diff::read_version;
 use super::output;
+use super::progress::ProgressReporter;
 use super::signals::CaughtSignals;
 use super::target::Targets;
 use super::watchdog::guarded;
-use crate::migrate::{MigrateOptions, judge_migration};
+use crate::migrate::{MigrateOptions, judge_observed};
 use clap::{Args, ValueEnum};
 use selvedge_engine::check::Options;
 use selvedge_engine::declaration::CommandError;
-use selvedge_engine::internal::proof_file_problems;
 use selvedge_engine::limits::{Limits, Stop};
 use selvedge_engine::unbounded::UnboundedOptions;
 use selvedge_engine::verdict::Exit;
@@ -73,6 +74,8 @@ pub(super) struct MigrateArgs {
     /// Write the steps to this new or empty folder [default: only prove]
     #[arg(long, short, value_name = "FOLDER")]
     output: Option<PathBuf>,
+    #[command(flatten)]
+    progress: ProgressArgs,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -92,10 +95,8 @@ impl From<DialectChoice> for Dialect {
 
 /// Judges a migration and writes its steps.
 pub(super) fn migrate(args: MigrateArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
-    let (old, new) = (read_declaration(&args.old, targets)?, read_declaration(&args.new, targets)?);
-    for problem in [&old, &new].into_iter().flat_map(proof_file_problems) {
-        output::complain(&format!("note: {problem}"));
-    }
+    let old = read_version(&args.old, targets)?;
+    let new = read_version(&args.new, targets)?;
 
     let signals = CaughtSignals::new()?;
     let limits = Limits {
@@ -127,7 +128,10 @@ pub(super) fn migrate(args: MigrateArgs, targets: Targets<'_>) -> Result<Exit, C
         let _ = output::print(&format!("{}: undecided: {reason}\n", new.system.name));
         std::process::exit(if stop == Stop::Interrupted { Exit::Interrupted } else { Exit::Inconclusive } as i32);
     };
-    let judged = guarded(limits, &options.check.watch, || judge_migration(&old, &new, &options), give_up)?;
+    let progress = ProgressReporter::start(&new.system.name.text, &options.check.watch, &args.progress);
+    let judge = || judge_observed(&old, &new, &options, &|method, rules| progress.show_method(method, rules));
+    let judged = guarded(limits, &options.check.watch, judge, give_up)?;
+    drop(progress);
     drop(signals);
     let exit = if options.check.watch.is_interrupted() { Exit::Interrupted } else { judged.checklist.exit() };
     let mut text = format!("{}: {}\n{}", new.system.name, judged.headline(), judged.details());

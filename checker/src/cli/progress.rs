@@ -88,6 +88,11 @@ impl ProgressReporter {
         Self { end: Some(end), thread: Some(thread), news }
     }
 
+    /// Names the method that begins, and the rules or other parts that it is applied to.
+    pub(super) fn show_method(&self, method: &str, subjects: &[&str]) {
+        self.news.lock().unwrap_or_else(PoisonError::into_inner).method = method_text(method, subjects);
+    }
+
     /// Names the method that begins and the open rules. A terminal also gets the violations that are new.
     pub(super) fn show(&self, state: &PlanProgress<'_>, style: Style) {
         let mut news = self.news.lock().unwrap_or_else(PoisonError::into_inner);

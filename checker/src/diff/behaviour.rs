@@ -15,17 +15,22 @@ use super::{Comparison, Paired, Versions, paired};
 use selvedge_spec::ir::{Command, CommandId, Entity, Expr, Root, Slot, System, View};
 
 pub(super) fn command<'a>(comparison: &mut Comparison<'a>, before: &'a Command, after: &'a Command, notes: &mut Notes) {
+    let mut goal = None;
     let (breaks, accepts) = match Differences::new(comparison.versions, before, after) {
         Ok(Differences { breaks, accepts, .. }) => {
-            let mut ask = |condition| comparison.prover.answer(&Question::about_command(before, condition));
             // A timer or a delivery that accepts more acts in more cases, and no client has asked for that.
-            if runs_unasked(after) { (ask(any([breaks, accepts])), ask(FALSE)) } else { (ask(breaks), ask(accepts)) }
+            let (breaks, accepts) =
+                if runs_unasked(after) { (any([breaks, accepts]), FALSE) } else { (breaks, accepts) };
+            goal = Some(breaks.clone());
+
+            let mut ask = |condition| comparison.prover.answer(&Question::about_command(before, condition));
+            (ask(breaks), ask(accepts))
         }
         Err(gap) => (ProofResult::Unknown(gap.cause()), ProofResult::Unknown(gap.cause())),
     };
     let id = |system: &System| system.commands.iter().take_while(|other| other.name.text != before.name.text).count();
     let subject = ComparedItem::Command(CommandId(id(comparison.versions.old)), CommandId(id(comparison.versions.new)));
-    settle(comparison, subject, &breaks, &accepts, notes);
+    settle(comparison, subject, goal.as_ref(), &breaks, &accepts, notes);
     if matches!(breaks, ProofResult::Never(_)) && !matches!(accepts, ProofResult::Never(_)) && notes.changes.is_empty()
     {
         notes.fits(format!("`{}` may accept what was rejected, although no example was found", before.name), None);
@@ -38,7 +43,14 @@ pub(super) fn view_rows<'a>(comparison: &mut Comparison<'a>, before: &'a View, a
         Ok(condition) => comparison.prover.answer(&Question::about_row(versions.old, before.entity, condition)),
         Err(gap) => ProofResult::Unknown(gap.cause()),
     };
-    settle(comparison, ComparedItem::View(before, after), &breaks, &ProofResult::Never(Method::NormalForm), notes);
+    settle(
+        comparison,
+        ComparedItem::View(before, after),
+        None,
+        &breaks,
+        &ProofResult::Never(Method::NormalForm),
+        notes,
+    );
 }
 
 /// States that a row is in only one of two views. Both must take their common columns from the same fields.
@@ -63,10 +75,12 @@ fn rows_differ(versions @ Versions { old, new }: Versions<'_>, before: &View, af
     Ok(all([Expr::Exists(Root::Row, true), differ(filter(old, before)?, filter(new, after)?)]))
 }
 
-/// Searches for examples of what the proofs left open, and notes what remains open after that.
+/// Searches for examples of what the proofs left open, and notes what remains open after that. `goal` is the condition
+/// under which a command breaks clients.
 fn settle<'a>(
     comparison: &Comparison<'a>,
     subject: ComparedItem<'a>,
+    goal: Option<&Expr>,
     breaks: &ProofResult,
     accepts: &ProofResult,
     notes: &mut Notes,
@@ -83,7 +97,7 @@ fn settle<'a>(
         ProofResult::Never(_) | ProofResult::Unknown(_) => None,
     });
     let may_break = !matches!(breaks, ProofResult::Never(_));
-    let searched = ExampleSearch::new(comparison, subject, may_break).run(&hints.collect::<Vec<_>>(), notes);
+    let searched = ExampleSearch::new(comparison, subject, may_break).run(goal, &hints.collect::<Vec<_>>(), notes);
     let unproved = match breaks {
         ProofResult::Never(_) => return,
         ProofResult::Possible(_) => "Z3 does not exclude a difference, perhaps only in worlds that no run reaches",

@@ -13,7 +13,7 @@
 //! | `logic`, `translate`, `outcomes` | write both declarations in one normal form, and state when they differ |
 //! | `proof` | show that they never do, by the analysis of guards or by Z3 |
 //! | `likeness` | the same proofs for `migrate` and `mutants` |
-//! | `walk`, `draw`, `clock`, `observe` | search for a run after which they do, on the interpreter |
+//! | `walk`, `paths`, `draw`, `clock`, `observe` | search for a run after which they do, on the interpreter |
 //! | `render` | text and JSON |
 //!
 //! Structs of the declaration are destructured without `..`, so a new field does not compile until it is compared.
@@ -30,6 +30,7 @@ mod logic;
 mod notes;
 mod observe;
 mod outcomes;
+mod paths;
 mod promises;
 mod proof;
 mod render;
@@ -44,13 +45,17 @@ mod wire;
 pub(crate) use bindings::owner_in;
 pub(crate) use bounds::covers_bound;
 pub(crate) use likeness::{CommandLikeness, command_likenesses};
+pub(crate) use observe::convert_input;
+pub(crate) use paths::KnownPaths;
 pub use render::{json, text};
 pub(crate) use wire::exchanged_meaning;
 
 use proof::Prover;
 use selvedge_engine::check::Options;
 use selvedge_engine::checklist::{Checklist, Finding};
+use selvedge_engine::declaration::Declaration;
 use selvedge_engine::limits::Stop;
+use selvedge_engine::report::internal::without_text;
 use selvedge_engine::verdict::Exit;
 use selvedge_spec::ir::System;
 use serde::Serialize;
@@ -113,16 +118,27 @@ pub fn compare(old: &System, new: &System) -> Compared {
 /// which applies to each search for an example.
 #[must_use]
 pub fn compare_with(old: &System, new: &System, options: &Options) -> Compared {
-    let (old, new) = (&*old.service(), &*new.service());
+    compare_observed([&without_text(old.clone()), &without_text(new.clone())], options, &|_| ())
+}
+
+/// Does the same with the paths of the proof files, and calls a function with the subject of each claim that it begins.
+pub(crate) fn compare_observed(
+    declarations: [&Declaration; 2],
+    options: &Options,
+    observer: &dyn Fn(&str),
+) -> Compared {
+    let [old, new] = &declarations.map(|declaration| declaration.system.service());
+    let paths = &declarations.map(KnownPaths::new);
     let versions = Versions { old, new };
     let deadline = Deadline { options, started: Instant::now() };
     let claims = claims::list(versions);
     let mut checklist = Checklist::default();
     let entries: Vec<_> = claims.iter().map(|claim| checklist.add(claim.subject())).collect();
 
-    let mut comparison = Comparison { versions, deadline, prover: Prover::new(versions, deadline) };
+    let mut comparison = Comparison { versions, paths, deadline, prover: Prover::new(versions, deadline) };
     let mut changes = Vec::new();
     for (claim, entry) in claims.iter().zip(entries) {
+        observer(&claim.subject());
         let notes = claim.examine(&mut comparison);
         checklist.record(entry, notes.finding());
         changes.extend(notes.changes);
@@ -149,6 +165,13 @@ struct Deadline<'a> {
 }
 
 impl Deadline<'_> {
+    /// The options with the time that is left.
+    fn remaining(self) -> Options {
+        let mut options = Options { bound: None, ..self.options.clone() };
+        options.limits.time = options.limits.time.map(|time| time.saturating_sub(self.started.elapsed()));
+        options
+    }
+
     fn stop(self) -> Option<Stop> {
         self.options.limits.over(self.started, &self.options.watch)
     }
@@ -157,6 +180,8 @@ impl Deadline<'_> {
 /// A comparison in progress.
 struct Comparison<'a> {
     versions: Versions<'a>,
+    /// Those of the old version, and of the new one.
+    paths: &'a [KnownPaths; 2],
     deadline: Deadline<'a>,
     prover: Prover<'a>,
 }

@@ -59,6 +59,12 @@ fn convert(from: (&System, &[Field]), values: &[Option<Value>], to: (&System, &[
     to.1.iter().map(value).collect()
 }
 
+/// Converts the inputs of a command to those of a command of another declaration.
+pub(crate) fn convert_input(from: (&System, CommandId), input: &Input, to: (&System, CommandId)) -> Option<Input> {
+    let [from, to] = [from, to].map(|(system, id)| (system, system.command(id).inputs.as_slice()));
+    convert(from, &input.0, to).map(Input)
+}
+
 pub(super) fn convert_row(
     (from, source): (&System, &Entity),
     row: &Row,
@@ -162,7 +168,7 @@ fn observe_step(
     input: &Input,
 ) -> Option<ObservedResult> {
     let command = old.command(before);
-    let converted = Input(convert((old, &command.inputs), &input.0, (new, &new.command(after).inputs))?);
+    let converted = convert_input((old, before), input, (new, after))?;
     let step = interpret::step_at(old, &worlds.old, before, input, worlds.now).ok()?;
     let one = Visible::new(versions, old, &worlds.old, &step);
     let other = interpret::step_at(new, &worlds.new, after, &converted, worlds.now);

@@ -1,4 +1,4 @@
-//! Searches for a run after which the declarations differ, by random walks on the interpreter.
+//! Searches for a run after which the declarations differ, by random walks and along [known paths](super::paths).
 //!
 //! One declaration, the *leader*, executes the commands of a walk from one of its first worlds. Each world is converted
 //! for the other declaration, and the subject is tried in both. A breadth-first search would need a bound, and a bound
@@ -8,19 +8,24 @@ use super::clock::{instant_json, next_instant};
 use super::draw::{Habits, constants};
 use super::notes::Notes;
 use super::observe::{
-    ComparedItem, ObservedResult, Worlds, changed_rows, convert_row, convert_value, entity_named, rows_json,
+    ComparedItem, ObservedResult, Worlds, changed_rows, convert_input, convert_row, convert_value, entity_named,
+    rows_json,
 };
-use super::{Comparison, Deadline, Versions};
+use super::{Comparison, Deadline, KnownPaths, Versions};
 use fastrand::Rng;
 use selvedge_engine::support::numbers::grouped;
+use selvedge_engine::unbounded::internal::{TimedCommand, TimedRun};
 use selvedge_spec::interpret::{self, Input, RowChange, Value, World, wire};
-use selvedge_spec::ir::{Bound, CommandId, EntityId, System, Type};
+use selvedge_spec::ir::{Bound, CommandId, EntityId, Expr, System, Type};
 
 /// The number of worlds in which a search tries its subject, unless the options say otherwise.
 const DEFAULT_WORLDS: usize = 100_000;
 
 /// The number of worlds that a search visits after its first example, to find those of other states and outcomes.
 const FURTHER_WORLDS: usize = 1_000;
+
+/// The number of walks after which the known paths are tried. Most examples are found before that.
+const FIRST_WALKS: u32 = 64;
 
 /// The number of first walks that the old declaration leads. Its paths are the more convincing examples.
 const OLD_WALKS: u32 = 32;
@@ -43,22 +48,26 @@ struct Run<'a> {
 
 pub(super) struct ExampleSearch<'a> {
     versions: Versions<'a>,
+    paths: &'a [KnownPaths; 2],
     deadline: Deadline<'a>,
     subject: ComparedItem<'a>,
     /// False if it is proved that only compatible changes can be found.
     may_break: bool,
     /// The number of worlds that the search may still visit.
     left: usize,
+    /// True once the verdict has its example.
+    has_example: bool,
 }
 
 impl<'a> ExampleSearch<'a> {
     pub(super) fn new(comparison: &Comparison<'a>, subject: ComparedItem<'a>, may_break: bool) -> Self {
-        let &Comparison { versions, deadline, .. } = comparison;
-        Self { versions, deadline, subject, may_break, left: deadline.options.limits.worlds.unwrap_or(DEFAULT_WORLDS) }
+        let &Comparison { versions, paths, deadline, .. } = comparison;
+        let left = deadline.options.limits.worlds.unwrap_or(DEFAULT_WORLDS);
+        Self { versions, paths, deadline, subject, may_break, left, has_example: false }
     }
 
     /// Notes the differences that it finds, and returns the reason why it ended. `hints` are models of Z3.
-    pub(super) fn run(mut self, hints: &[&[(String, Value)]], notes: &mut Notes) -> String {
+    pub(super) fn run(mut self, goal: Option<&Expr>, hints: &[&[(String, Value)]], notes: &mut Notes) -> String {
         let exhausted = format!("no example was found in {} worlds", grouped(self.left as u64));
         let constants = constants(self.versions);
         let leaders = [self.versions.old, self.versions.new].map(|system| (system, first_worlds(system)));
@@ -82,6 +91,9 @@ impl<'a> ExampleSearch<'a> {
             };
             self.left -= 1;
             self.walk(run, bound, &mut Habits::new(random.fork(), leader, &constants, hints, length), notes);
+            if walks == FIRST_WALKS && self.left > 0 {
+                self.try_known_paths(goal, notes);
+            }
         }
         self.deadline.stop().map_or(exhausted, |stop| stop.reason().to_owned())
     }
@@ -119,14 +131,8 @@ impl<'a> ExampleSearch<'a> {
                     (habits.random.usize(..=worlds.old.all_rows().count()) < 8).then(|| Input(Vec::new()))
                 }
             };
-            if let Some(input) = input
-                && let Some(seen) = self.subject.observe(self.versions, &worlds, &input)
-                && notes.changes.iter().all(|change| change.what != seen.what)
-            {
-                if seen.breaking || !self.may_break {
-                    self.left = self.left.min(FURTHER_WORLDS);
-                }
-                self.note(run.clone(), &input, seen, notes);
+            if let Some(input) = input {
+                self.try_subject(&run, &worlds, &input, notes);
             }
             self.left = self.left.checked_sub(1).filter(|_| self.deadline.stop().is_none())?;
             has_changed = self.advance(leader, &mut worlds, next.as_ref()?)?;
@@ -134,6 +140,78 @@ impl<'a> ExampleSearch<'a> {
             run.instants.resize(run.path.len(), run.now);
         }
         Some(())
+    }
+
+    fn try_known_paths(&mut self, goal: Option<&Expr>, notes: &mut Notes) {
+        let Versions { old, new } = self.versions;
+        let [of_old, of_new] = self.paths;
+        if !self.has_example {
+            for path in of_old.to_outcomes(&self.deadline.remaining()) {
+                self.follow(old, path, notes);
+            }
+        }
+        if self.may_break
+            && !self.has_example
+            && let (ComparedItem::Command(id, _), Some(goal)) = (self.subject, goal)
+        {
+            for path in of_old.to_condition(id, goal, &self.deadline.remaining()) {
+                self.follow(old, &path, notes);
+            }
+        }
+        if !self.has_example {
+            for path in of_new.to_outcomes(&self.deadline.remaining()) {
+                self.follow(new, path, notes);
+            }
+        }
+    }
+
+    /// Tries a command wherever a path has it, or a view after each change. `None` if the path ends early.
+    fn follow(&mut self, leader: &'a System, path: &TimedRun, notes: &mut Notes) -> Option<()> {
+        let Versions { old, new } = self.versions;
+        let (_, starts) = first_worlds(leader).swap_remove(0);
+        let first = starts.into_iter().nth(path.first)?;
+        let mut run = Run { leader, first, path: Vec::new(), instants: Vec::new(), now: leader.clock_start };
+        let mut worlds = self.replay(&run)?;
+
+        // The commands of outside systems have the last ids. Only their messages reach the service.
+        for TimedCommand { at, id, input } in path.commands.iter().filter(|it| it.id.0 < leader.commands.len()) {
+            run.now = *at;
+            worlds.now = *at;
+            let probe = match self.subject {
+                ComparedItem::Command(before, _) if self.is_old(leader) && *id == before => Some(input.clone()),
+                ComparedItem::Command(before, after) if !self.is_old(leader) && *id == after => {
+                    convert_input((new, after), input, (old, before))
+                }
+                _ => None,
+            };
+            if let Some(probe) = probe {
+                self.try_subject(&run, &worlds, &probe, notes);
+            }
+
+            let command = (*id, input.clone());
+            if self.advance(leader, &mut worlds, &command)? {
+                run.path.push(command);
+                run.instants.push(*at);
+                if let ComparedItem::View(..) = self.subject {
+                    self.try_subject(&run, &worlds, &Input(Vec::new()), notes);
+                }
+            }
+        }
+        Some(())
+    }
+
+    /// Compares the results of the subject at the end of a run, and notes a difference that is new.
+    fn try_subject(&mut self, run: &Run<'_>, worlds: &Worlds, input: &Input, notes: &mut Notes) {
+        let Some(seen) = self.subject.observe(self.versions, worlds, input) else { return };
+        if notes.changes.iter().any(|change| change.what == seen.what) {
+            return;
+        }
+
+        if seen.breaking || !self.may_break {
+            self.has_example = true;
+            self.left = self.left.min(FURTHER_WORLDS);
+        }
+        self.note(run.clone(), input, seen, notes);
     }
 
     fn is_old(&self, system: &System) -> bool {

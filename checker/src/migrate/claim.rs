@@ -11,7 +11,7 @@ use super::union::Union;
 use selvedge_engine::checklist::EntryId;
 use selvedge_engine::report::{Report, RuleReport};
 use selvedge_engine::verdict::Verdict;
-use selvedge_spec::ir::{Rule, RuleKind};
+use selvedge_spec::ir::{Rule, RuleBody, RuleKind};
 
 /// The built-in rule for entities that are `resettable`.
 pub(super) const RESETTABLE: &str = "rows_come_back";
@@ -38,6 +38,8 @@ pub(super) struct RuleClaim<'a> {
     pub(super) searched: Option<Evidence>,
     /// True if the last search visited all worlds of its bound.
     pub(super) is_search_complete: bool,
+    /// True if an induction has proved the claim, even if only as a lemma.
+    pub(super) is_inductive: bool,
     /// The reason why induction did not prove the claim.
     pub(super) doubt: Option<String>,
     /// True for a rule about outside items, which no phased system has.
@@ -104,10 +106,23 @@ impl RuleClaim<'_> {
         self.finding.is_none() && self.claims_safety() && !self.is_outside
     }
 
-    /// Returns true if a search can refute the claim. It sends no command that has a sender.
+    pub(super) fn needs_messages(&self) -> bool {
+        self.is_outside || self.sender.is_some()
+    }
+
+    /// Returns true if a bounded search is to seek a counterexample. It sends no command that has a sender, so a claim that
+    /// depends on one is left to the runs, unless it needs a bound or late commands.
     pub(super) fn can_be_searched(&self, union: &Union<'_>) -> bool {
-        let has_real_paths = self.sender.is_none() || self.purpose() == Purpose::Safety && !limits_delays(union);
-        self.finding.is_none() && !self.is_outside && has_real_paths
+        let reads_basis =
+            matches!(self.subject, ClaimSubject::Rule(Rule { body: RuleBody::Step(step), .. }) if step.reads_basis());
+        let has_real_paths = self.purpose() == Purpose::Safety && !limits_delays(union);
+        let is_useful = self.sender.is_none() || has_real_paths && (self.is_restricted() || reads_basis);
+        self.finding.is_none() && !self.is_outside && is_useful
+    }
+
+    /// The words with which a counterexample begins.
+    pub(super) fn failure(&self) -> &'static str {
+        if matches!(self.subject, ClaimSubject::LegalRows) { "the step fails on an illegal row" } else { "violated" }
     }
 
     /// Adds what the claim reads to a cone.
@@ -157,12 +172,7 @@ pub(super) fn read(
             return Err(format!("it fails within {within}, but the runs of a migration go on beyond `until`"));
         }
         (Some((Verdict::Violated, rule)), _) => {
-            let words = if matches!(claim.subject, ClaimSubject::LegalRows) {
-                "the step fails on an illegal row"
-            } else {
-                "violated"
-            };
-            claim.finding = Some(refuted(&format!("{words} within {within}"), engine, rule));
+            claim.finding = Some(refuted(&format!("{} within {within}", claim.failure()), engine, rule));
         }
         _ if claim.sender.is_some() => {}
         (_, Some(reason)) => return Err(format!("the search within {within} is incomplete: {reason}")),

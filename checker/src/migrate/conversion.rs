@@ -201,12 +201,14 @@ impl<'a> Conversion<'a> {
 
 /// The value of a constant default; absent for a computed one.
 pub(super) fn constant(union: &Union<'_>, conversion: &RowConversion, default: &FieldDefault) -> ValueExpr {
-    fn built(literal: Option<Literal>) -> ValueExpr {
-        match literal {
-            Some(Literal::Record(id, fields)) => ValueExpr::Record(id, fields.into_iter().map(built).collect()),
-            other => other.map_or(ValueExpr::Absent, ValueExpr::Literal),
-        }
-    }
     let DefaultValue::Constant(value) = &default.value else { return ValueExpr::Absent };
     built(Some(literal(union.new, &union.new.entity(conversion.new).field(default.field).ty, value)))
+}
+
+/// A constant as the value of an assignment.
+pub(super) fn built(literal: Option<Literal>) -> ValueExpr {
+    match literal {
+        Some(Literal::Record(id, fields)) => ValueExpr::Record(id, fields.into_iter().map(built).collect()),
+        other => other.map_or(ValueExpr::Absent, ValueExpr::Literal),
+    }
 }

@@ -7,25 +7,39 @@ use super::phases::{MIGRATION, Phases};
 use super::premises::needs_test;
 use super::senders::with_any_inputs;
 use super::union::Union;
-use selvedge_engine::check::{CheckPlan, Options, check_interpreted};
-use selvedge_engine::declaration::Declaration;
+use crate::diff::KnownPaths;
+use selvedge_engine::check::{CheckPlan, Options, PlanProgress, check_interpreted};
+use selvedge_engine::declaration::{CommandError, Declaration};
+use selvedge_engine::internal::{reset_progress, with_kept_paths_only};
 use selvedge_engine::limits::{Limits, Stop};
+use selvedge_engine::report::internal::{proof_text, with_proof_text, with_rules, with_system};
 use selvedge_engine::report::{ChangedRow, Report, RuleReport, StepReport, first_rows_text, skew_text};
 use selvedge_engine::unbounded::Induction;
 use selvedge_engine::unbounded::internal::{Inference, ProofTask, Proofs, all_invariants, prove_with_invariants};
 use selvedge_spec::ir::{Expr, Rule, RuleKind, System};
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
-use std::sync::Arc;
 use std::time::Instant;
 
 /// The number of lemmas that cost less than a further induction without them.
 const FEW_LEMMAS: usize = 4;
 
+/// A function that gets the name of each method that begins, and the rules for which it runs.
+pub(crate) type MethodObserver<'a> = &'a dyn Fn(&str, &[&str]);
+
 pub(super) struct Engine<'a> {
     pub(super) union: &'a Union<'a>,
-    pub(super) new: &'a Declaration,
+    /// The union of both versions with their outside items, if there is one.
+    pub(super) whole: Option<&'a Union<'a>>,
+    old: &'a Declaration,
+    new: &'a Declaration,
+    /// Those of the old version, and of the new one.
+    pub(super) paths: [KnownPaths; 2],
+    /// The proof file that the check of the new version would write.
+    checked_proofs: OnceCell<String>,
     pub(super) options: &'a Options,
-    pub(super) started: Instant,
+    observer: MethodObserver<'a>,
+    started: Instant,
 }
 
 /// The extent of one search.
@@ -52,24 +66,60 @@ fn unproved(rules: &[Rule], proofs: &Proofs) -> BTreeSet<String> {
     failed.map(|(rule, _)| rule.name.to_string()).collect()
 }
 
-impl Engine<'_> {
+fn reason(error: &CommandError) -> String {
+    error.message.trim_start_matches("error: ").to_owned()
+}
+
+impl<'a> Engine<'a> {
+    pub(super) fn new(
+        [old, new]: [&'a Declaration; 2],
+        union: &'a Union<'a>,
+        whole: Option<&'a Union<'a>>,
+        observer: MethodObserver<'a>,
+    ) -> Self {
+        let paths = [old, new].map(KnownPaths::new);
+        let options = &union.options.check;
+        Self {
+            union,
+            whole,
+            old,
+            new,
+            paths,
+            checked_proofs: OnceCell::new(),
+            options,
+            observer,
+            started: Instant::now(),
+        }
+    }
+
     /// Returns the reason to start nothing more, if there is one.
     pub(super) fn stop(&self) -> Option<Stop> {
         let is_late = self.options.limits.time.is_some_and(|limit| self.started.elapsed() >= limit);
         self.options.watch.is_interrupted().then_some(Stop::Interrupted).or(is_late.then_some(Stop::Time))
     }
 
-    fn options(&self, worlds: Option<usize>) -> Options {
+    pub(super) fn announce<'r>(&self, method: &str, rules: impl Iterator<Item = &'r str>) {
+        reset_progress(&self.options.watch);
+        (self.observer)(method, &rules.collect::<Vec<_>>());
+    }
+
+    pub(super) fn options(&self, worlds: Option<usize>) -> Options {
         let given = self.options.limits;
         let time = given.time.map(|limit| limit.saturating_sub(self.started.elapsed()));
         let limits = Limits { time, worlds: worlds.into_iter().chain(given.worlds).min(), ..given };
         Options { bound: None, limits, ..self.options.clone() }
     }
 
+    /// The entries that are known for the new version, as the text of a proof file.
+    pub(super) fn known_proofs(&self) -> &str {
+        match self.checked_proofs.get() {
+            Some(text) => text,
+            None => proof_text(self.new).unwrap_or_default(),
+        }
+    }
+
     pub(super) fn declaration(&self, system: System) -> Declaration {
-        let mut declaration = self.new.clone();
-        declaration.system = Arc::new(system);
-        declaration
+        with_proof_text(with_system(self.new, system), self.known_proofs())
     }
 
     fn phased(
@@ -98,8 +148,7 @@ impl Engine<'_> {
 
     /// Searches a system within its only bound.
     pub(super) fn check(&self, declaration: &Declaration, worlds: Option<usize>) -> Result<Report, String> {
-        let report = check_interpreted(declaration, &self.options(worlds))
-            .map_err(|error| error.message.trim_start_matches("error: ").to_owned())?;
+        let report = check_interpreted(declaration, &self.options(worlds)).map_err(|error| reason(&error))?;
         // The search does not go on after a command that has no result, so it may have missed worlds.
         match report.rules.iter().find(|rule| rule.name == "one_outcome" && rule.path.is_some()) {
             Some(fault) => Err(format!("a command has no result: {}", self.describe(fault))),
@@ -176,8 +225,11 @@ impl Engine<'_> {
         };
 
         let goal_of = |rule: &Rule| goals.iter().position(|goal| goal.name.text == rule.name.text);
-        let task =
-            ProofTask { inference, is_goal: &|it| goal_of(it).is_some(), is_costly: &|it| needs_test(self.union, it) };
+        let task = ProofTask {
+            is_goal: &|it| goal_of(it).is_some(),
+            is_costly: &|it| needs_test(self.union, it),
+            ..ProofTask::new(inference)
+        };
         let mut proofs = prove_with_invariants(&declaration, &self.options(None), task)?;
 
         // A goal can have copies for old commands, and is proved only with all of them.
@@ -190,10 +242,10 @@ impl Engine<'_> {
         Ok(proofs)
     }
 
-    /// Proves the rules of a mixed system, with as few invariants as possible.
-    pub(super) fn prove_with_messages(&self, system: System) -> Result<Proofs, String> {
-        let task = ProofTask { inference: Inference::Wide, is_goal: &|_| true, is_costly: &|_| true };
-        prove_with_invariants(&self.declaration(system), &self.options(None), task)
+    /// Proves the rules of a mixed system. The invariants of both versions are its first guesses.
+    pub(super) fn prove_with_messages(&self, system: System, task: ProofTask<'_>) -> Result<Proofs, String> {
+        let both = [self.known_proofs(), proof_text(self.old).unwrap_or_default()].join("\n");
+        prove_with_invariants(&with_proof_text(self.declaration(system), &both), &self.options(None), task)
     }
 
     /// One version by itself, for an induction.
@@ -203,7 +255,7 @@ impl Engine<'_> {
         if system.bounds.is_empty() {
             system.bounds.push(empty_bound(&system));
         }
-        self.declaration(system)
+        if std::ptr::eq(version, self.union.old) { with_system(self.old, system) } else { self.declaration(system) }
     }
 
     /// Proves some rules of one version as `selvedge check` does. Returns the invariants, and the rules that stay open.
@@ -215,7 +267,7 @@ impl Engine<'_> {
             return Default::default();
         }
 
-        let task = ProofTask { inference: Inference::Wide, is_goal: &is_goal, is_costly: &|_| false };
+        let task = ProofTask { is_goal: &is_goal, ..ProofTask::new(Inference::Wide) };
         let Ok(proofs) = prove_with_invariants(&declaration, &self.options(None), task) else {
             return Default::default();
         };
@@ -229,18 +281,33 @@ impl Engine<'_> {
     }
 
     /// Checks some rules of the new version as `selvedge check` does, for a new database.
-    pub(super) fn check_new_version(&self, rules: &[String]) -> Option<Report> {
+    pub(super) fn check_new_version(&self, rules: &[String]) -> Result<Report, String> {
+        if let Some(stop) = self.stop() {
+            return Err(stop.reason().to_owned());
+        }
+
         let mut system = self.union.new.as_declared().clone();
         // As an option, the bound would switch the other methods off.
         if let Some(name) = &self.options.bound {
-            let chosen = system.bounds.iter().position(|bound| bound.name.text == *name)?;
+            let (chosen, _) = self.new.bound(Some(name)).map_err(|error| reason(&error))?;
             system.bounds = vec![system.bounds.swap_remove(chosen)];
             system.rules.retain(|rule| rule.is_decided_within(chosen));
             system.rules.iter_mut().filter(|rule| !rule.within.is_empty()).for_each(|rule| rule.within = vec![0]);
         }
 
-        let declaration = self.declaration(system.with_messages());
-        CheckPlan::new().only_rules(rules).check_interpreted(&declaration, &self.options(None)).ok()
+        let mut declaration = self.declaration(system.with_messages());
+        let observer = |state: &PlanProgress<'_>| {
+            (self.observer)(&format!("check of the new version: {}", state.method), &state.open_rules());
+        };
+        let keeper = |text: &str| _ = self.checked_proofs.set(text.to_owned());
+        let mut plan = CheckPlan::new().only_rules(rules).observed_by(&observer);
+        if declaration.system.rules.iter().any(|rule| rules.contains(&rule.name.text)) {
+            plan = plan.keeping_proofs(&keeper);
+        } else {
+            // The check would prove all rules and invariants again, as lemmas.
+            declaration = with_kept_paths_only(with_rules(&declaration, &|rule| rule.end_of_runs().is_some()));
+        }
+        plan.check_interpreted(&declaration, &self.options(None)).map_err(|error| reason(&error))
     }
 
     /// Describes the counterexample of a rule: its explanation, and a line for each step.

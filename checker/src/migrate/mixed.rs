@@ -4,18 +4,26 @@
 //! migration is one of its runs, with every message that waits during the step. It also has runs that are not real, so
 //! it can establish a rule, but cannot refute one.
 //!
+//! The step may also fill new fields, if a proof reads none of them in its rules and invariants. Filling then changes the
+//! truth of none, and the induction has allowed each legal value there.
+//!
 //! A real run ends with new commands only, so it is fair to the commands, timers and messages of this system. Old timers
 //! are ordinary commands here, and no `delay` is assumed.
 
 use super::analysis::forget_analysis;
 use super::bounds::{BoundBuilder, BoundChoice, empty_bound};
+use super::conversion::built;
+use super::events::{has_single_messages, with_new_events};
 use super::influence::{Cone, changed_commands};
+use super::namesakes::{Namesake, namesake};
 use super::phases::Purpose;
-use super::renumber::Renumber;
+use super::samples::literal;
 use super::senders::has_sender;
 use super::union::{Union, as_old};
+use selvedge_spec::internal::values::nth;
 use selvedge_spec::ir::{
-    Bound, Command, Effect, Emission, EventId, Field, Outcome, Rule, SpanId, Start, System, Target, TypeKind,
+    Assignment, Bound, Command, CommandId, Effect, EntityId, FieldId, Rule, RuleBody, Slot, SpanId, Start, StepBody,
+    System,
 };
 use selvedge_sql_schema::RowConversion;
 use std::collections::BTreeSet;
@@ -48,6 +56,12 @@ impl<'a> MixedSystem<'a> {
             clock_start: new.clock_start.min(union.old.clock_start),
             ..union.system.clone()
         };
+        for conversion in union.conversions {
+            for field in filled_fields(conversion) {
+                system.entities[conversion.new.0].fields[field.0] = new.entity(conversion.new).field(field).clone();
+            }
+        }
+
         let changed = changed_commands(union);
         for index in changed.iter().filter(|index| union.is_old(**index)) {
             system.commands.push(old_command(union, *index)?);
@@ -60,6 +74,34 @@ impl<'a> MixedSystem<'a> {
         forget_analysis(&mut system);
         system.entities.iter_mut().for_each(|entity| entity.is_resettable = false);
         Ok(Self { union, system, changed })
+    }
+
+    /// Returns true if something reads a field that the step fills.
+    pub(super) fn reads_filled_field(&self, reads: &Cone<'_>) -> bool {
+        let mut conversions = self.union.conversions.iter();
+        conversions.any(|it| it.defaults.iter().any(|default| reads.has(it.new, Slot::Field(default.field))))
+    }
+
+    /// Returns a safety rule, and its copies for the old command that it judges too; `None` if a proof in this system would
+    /// not establish it.
+    pub(super) fn goals(&self, rule: &Rule) -> Option<Vec<Rule>> {
+        let mut reads = Cone::new(self.union);
+        reads.add_rule(rule);
+        if self.reads_filled_field(&reads) {
+            return None;
+        }
+
+        let mut goals = vec![rule.clone()];
+        let RuleBody::Step(step) = &rule.body else { return Some(goals) };
+        let mut old_commands = self.changed.iter().filter(|index| self.union.is_old(**index));
+        if let Some(Namesake { command, outcomes }) = namesake(self.union, rule).ok()?
+            && let Some(position) = old_commands.position(|index| *index == command.0)
+        {
+            let command = Some(CommandId(self.union.new.commands.len() + position));
+            let copies = outcomes.into_iter().map(|it| StepBody { command, outcome: Some(it), ..step.clone() });
+            goals.extend(copies.map(|copy| Rule { body: RuleBody::Step(copy), ..rule.clone() }));
+        }
+        Some(goals)
     }
 
     /// The system for an induction. That lets each command get a message any number of times, or never, so it does not
@@ -92,6 +134,9 @@ impl<'a> MixedSystem<'a> {
     /// The system for a search within a bound of the new version. A search delivers a message to all its commands, so
     /// both versions need the same.
     pub(super) fn for_search(&self, rules: Vec<Rule>, bound: usize, cone: &Cone<'_>) -> Result<System, String> {
+        if let Some(conversion) = self.union.conversions.iter().find(|it| !it.defaults.is_empty()) {
+            return Err(format!("the rows of `{}` are converted", self.system.entity(conversion.new).name));
+        }
         let mut changed = self.changed.iter().map(|index| self.union.declared(*index).1);
         if let Some(command) = changed.find(|command| has_sender(command)) {
             return Err(format!("the versions differ in `{}`, which has `from` or `reads`", command.name));
@@ -123,83 +168,50 @@ impl<'a> MixedSystem<'a> {
     }
 }
 
-/// Returns true if an old row is a new one as it is.
+/// Returns true if an old row is a new one as it is, once its new fields are filled.
 fn keeps_rows(union: &Union<'_>, conversion: &RowConversion) -> bool {
-    let mut fields = union.new.entity(conversion.new).fields.iter().zip(&conversion.sources);
+    let filled = filled_fields(conversion);
+    let mut fields = union.new.entity(conversion.new).fields.iter().zip(&conversion.sources).enumerate();
     let has_initial_state =
         conversion.states[union.old.entity(conversion.old).initial.0] == Some(union.new.entity(conversion.new).initial);
 
     has_initial_state
         && union.keeps_states(conversion)
-        && conversion.defaults.is_empty()
-        && fields.all(|(field, source)| field.optional || source.is_some())
+        && filled.iter().all(|field| conversion.sources[field.0].is_none())
+        && fields.all(|(index, (field, source))| field.optional || source.is_some() || filled.contains(&FieldId(index)))
 }
 
-/// Returns true if an outcome emits each message at most once. The engine relies on that, and the analysis ensures it
-/// only for the commands of the same version.
-fn has_single_messages(union: &Union<'_>, outcome: &Outcome) -> bool {
-    let is_message = |emission: &&Emission| union.sends_command(&union.new.events[emission.event.0].name);
-    let for_each_row = outcome.also.iter().filter(|also| matches!(also.target, Target::Each { .. }));
-    let mut emitted = BTreeSet::new();
-
-    !for_each_row.flat_map(|also| &also.emits).any(|emission| is_message(&emission))
-        && outcome.emissions().filter(is_message).all(|emission| emitted.insert(emission.event.0))
+/// Lists the new fields that the step fills.
+fn filled_fields(conversion: &RowConversion) -> BTreeSet<FieldId> {
+    conversion.defaults.iter().map(|default| default.field).collect()
 }
 
-/// An old command that emits and receives the events of the new version.
-fn old_command(union: &Union<'_>, index: usize) -> Result<Command, String> {
-    let mut command = union.system.commands[index].clone();
-    command.name = as_old(&command.name);
-    if let Some(event) = command.from.as_mut().and_then(|from| from.event.as_mut()) {
-        *event = new_event(union, *event)?;
+/// Gives a row that an old command creates a value in each required new field. No proof reads it, so any will do.
+fn add_placeholders(union: &Union<'_>, entity: EntityId, effect: &Effect, sets: &mut Vec<Assignment>) {
+    for conversion in union.conversions.iter().filter(|it| effect.creates() && it.new == entity) {
+        for field in filled_fields(conversion) {
+            let declared = union.new.entity(entity).field(field);
+            if !declared.optional {
+                let value = built(Some(literal(union.new, &declared.ty, &nth(union.new, &declared.ty, 0))));
+                sets.push(Assignment { field, value, at: SpanId::default() });
+            }
+        }
     }
+}
 
+fn old_command(union: &Union<'_>, index: usize) -> Result<Command, String> {
+    let mut command = with_new_events(union, index)?;
+    command.name = as_old(&command.name);
     for outcome in &mut command.outcomes {
         // A rejection differs from `keep` only for a message in a search, and no search has an old receiver.
         if outcome.is_rejection() {
             outcome.effect = Effect::Keep;
         }
 
-        let mut own = messages(union, outcome.own_emissions())?.into_iter();
-        outcome.emits = own.next();
-        outcome.more_emits = own.collect();
+        add_placeholders(union, command.entity, &outcome.effect, &mut outcome.sets);
         for also in &mut outcome.also {
-            also.emits = messages(union, also.emits.iter())?;
+            add_placeholders(union, also.entity(), &also.effect, &mut also.sets);
         }
     }
     Ok(command)
-}
-
-/// Keeps the old emissions that send a command in either version, with the ids of the new events.
-fn messages<'e>(union: &Union<'_>, emissions: impl Iterator<Item = &'e Emission>) -> Result<Vec<Emission>, String> {
-    let mut kept = Vec::new();
-    for emission in emissions {
-        if union.sends_command(&union.old.events[emission.event.0].name) {
-            kept.push(Emission { event: new_event(union, emission.event)?, ..emission.clone() });
-        }
-    }
-    Ok(kept)
-}
-
-/// Finds the new event whose fields have the positions and the values of an old one's.
-fn new_event(union: &Union<'_>, id: EventId) -> Result<EventId, String> {
-    let system = &union.system;
-    let old = &union.old.events[id.0];
-    let is_same = |(old, new): (&Field, &Field)| {
-        let ty = Renumber::new(union).ty(&old.ty);
-        let has_same_values = match (system.underlying_kind(&ty), system.underlying_kind(&new.ty)) {
-            (Some(TypeKind::Enum(old)), Some(TypeKind::Enum(new))) => {
-                old.iter().map(|it| &it.0.text).eq(new.iter().map(|it| &it.0.text))
-            }
-            _ => system.underlying_type(&ty) == system.underlying_type(&new.ty),
-        };
-        has_same_values && old.wire == new.wire && old.optional == new.optional
-    };
-
-    let found = union.new.events.iter().position(|new| {
-        new.name.text == old.name.text
-            && new.fields.len() == old.fields.len()
-            && old.fields.iter().zip(&new.fields).all(is_same)
-    });
-    found.map(EventId).ok_or_else(|| format!("the fields of `{}` may differ between the versions", old.name))
 }

@@ -11,8 +11,9 @@
 //! | `namesakes` | the old steps that a rule about one command judges |
 //! | `time` | timers, and the assumptions about them |
 //! | `senders`, `by_hand` | commands with `from` or `reads`, and rows that no command creates |
-//! | `mixed`, `with_messages` | both versions at once with their messages, for the rules that need these |
+//! | `events`, `mixed`, `with_messages` | both versions at once with their messages, for the rules that need these |
 //! | `samples`, `bounds` | the bound of a search |
+//! | `spliced` | runs across the migration, from the paths of both versions |
 //! | `influence`, `inputs`, `untouched` | rules that the migration cannot affect |
 //! | `engine`, `lemmas`, `claim`, `rules` | the searches and the induction, and the finding for each rule |
 //! | `evidence` | the only ways to establish a claim |
@@ -25,6 +26,7 @@ mod by_hand;
 mod claim;
 mod conversion;
 mod engine;
+mod events;
 mod evidence;
 mod influence;
 mod inputs;
@@ -39,12 +41,14 @@ mod renumber;
 mod rules;
 mod samples;
 mod senders;
+mod spliced;
 mod time;
 mod union;
 mod untouched;
 mod with_messages;
 
 use crate::diff::{exchanged_meaning, owner_in};
+use engine::MethodObserver;
 use evidence::{Conclusion, Evidence};
 use premises::Premises;
 use selvedge_engine::check::Options;
@@ -122,6 +126,16 @@ pub fn judge_migration(
     new: &Declaration,
     options: &MigrateOptions,
 ) -> Result<JudgedMigration, CommandError> {
+    judge_observed(old, new, options, &|_, _| ())
+}
+
+/// Does the same, and reports its progress.
+pub(crate) fn judge_observed(
+    old: &Declaration,
+    new: &Declaration,
+    options: &MigrateOptions,
+    observer: MethodObserver<'_>,
+) -> Result<JudgedMigration, CommandError> {
     let (old, new) = (&old.service(), &new.service());
     let request = MigrationRequest {
         options: &options.migration,
@@ -193,7 +207,7 @@ pub fn judge_migration(
         checklist.record(entry, Finding::LeftOut { cause: "`--skip-event` names them".to_owned() });
     }
 
-    let is_bounded = checklist.verdict() != Verdict::Violated && claims.examine(old, &steps, &mut checklist);
+    let is_bounded = checklist.verdict() != Verdict::Violated && claims.examine(old, &steps, &mut checklist, observer);
     let Premises { tested, assumed, row_limits, obstacles, without_inference } = claims.premises;
     if !obstacles.is_empty() {
         let cause = obstacles.join("\n");
@@ -301,7 +315,7 @@ impl JudgedMigration {
             let (subject, detail) = (&entry.subject, entry.finding.detail());
             let lines = match (&entry.finding, STAGES.contains(&subject.as_str())) {
                 (Finding::Established { .. }, true) => continue,
-                (Finding::NotExamined { .. }, _) if has_ended => continue,
+                (Finding::NotExamined { cause }, _) if has_ended || cause == rules::REFUSED_ALREADY => continue,
                 (_, true) => detail.replace("\n    ", "\n  "),
                 (Finding::Established { .. } | Finding::Refuted { .. }, false) => format!("{subject}: {detail}"),
                 (Finding::LeftOut { .. }, false) => format!("{subject}: left out: {detail}"),

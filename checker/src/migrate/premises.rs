@@ -40,6 +40,13 @@ pub(super) fn needs_test(union: &Union<'_>, invariant: &Expr) -> bool {
     OldRows::new(union).expr(invariant) != Some(TRUE)
 }
 
+/// Returns true for an invariant of a mixed system that is about the service's rows alone, and that no step can test.
+pub(super) fn is_obstacle(union: &Union<'_>, invariant: &Expr) -> bool {
+    let is_stored = |entity: EntityId| entity.0 < union.new.entities.len() && !union.new.is_outside(entity);
+    Cone::of_condition(union, invariant).entities().all(is_stored)
+        && OldRows::new(union).expr(invariant).is_none_or(|it| Premises::default().add(union, it).is_err())
+}
+
 impl Premises {
     pub(super) fn assume(&mut self, words: String) {
         if !self.assumed.contains(&words) {

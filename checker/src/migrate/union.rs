@@ -7,7 +7,7 @@ use super::MigrateOptions;
 use super::renumber::Renumber;
 use selvedge_spec::internal::{Lengths, range};
 use selvedge_spec::ir::{
-    Command, Due, Entity, EntityId, Field, FieldId, IntRange, Name, StateId, System, Type, TypeId, TypeKind,
+    Command, Due, Entity, EntityId, Field, FieldId, IntRange, Name, StateId, System, Type, TypeDef, TypeId, TypeKind,
 };
 use selvedge_sql_schema::{DefaultValue, RowConversion};
 
@@ -57,6 +57,7 @@ impl<'a> Union<'a> {
         let (timers, entities) = Default::default();
         let mut union =
             Self { old, new, conversions, options, offline, system, timers, entities, types: copies.collect() };
+        union.merge_equal_newtypes();
         for conversion in conversions {
             union.merge_stored_types(conversion)?;
         }
@@ -72,6 +73,16 @@ impl<'a> Union<'a> {
             union.timers.extend(command.due.take().map(|due| (index, due)));
         }
         Ok(union)
+    }
+
+    /// Lets both versions share each unchanged newtype, so that a tenant in an old command is known as one.
+    fn merge_equal_newtypes(&mut self) {
+        for (old, place) in self.old.types.iter().zip(&mut self.types) {
+            let Some(index) = self.new.types.iter().position(|new| new.name.text == old.name.text) else { continue };
+            if is_same_newtype(old, &self.new.types[index]) {
+                place.id = TypeId(index);
+            }
+        }
     }
 
     fn merge_stored_types(&mut self, conversion: &RowConversion) -> Result<(), String> {
@@ -288,6 +299,15 @@ impl<'a> Union<'a> {
             None => (self.new, &self.new.commands[command]),
         }
     }
+}
+
+/// Returns true for two newtypes with the same numbers or the same texts.
+fn is_same_newtype(old: &TypeDef, new: &TypeDef) -> bool {
+    let (TypeKind::Newtype(old_base, old_range), TypeKind::Newtype(base, range)) = (&old.kind, &new.kind) else {
+        return false;
+    };
+    matches!(base, Type::Int | Type::String)
+        && (old_base, old_range, old.length, old.is_duration) == (base, range, new.length, new.is_duration)
 }
 
 /// No declared name contains a space, so this one collides with none.

@@ -6,11 +6,12 @@ use super::engine::Engine;
 use super::evidence::{Conclusion, Evidence};
 use super::influence::Cone;
 use super::mixed::MixedSystem;
-use super::premises::Premises;
+use super::premises::{Premises, is_obstacle};
 use super::union::Union;
 use selvedge_engine::unbounded::Induction;
+use selvedge_engine::unbounded::internal::{Inference, ProofTask, Proofs};
 use selvedge_engine::verdict::Verdict;
-use selvedge_spec::ir::{Rule, RuleBody};
+use selvedge_spec::ir::{Rule, RuleBody, RuleKind};
 use std::collections::BTreeMap;
 
 /// What a search assumes. Tests of the stored rows alone would not show that they fit the rest.
@@ -28,47 +29,59 @@ pub(super) struct MessageJudge<'j> {
 }
 
 impl MessageJudge<'_> {
-    /// Establishes some open claims, and gives the others a reason.
-    pub(super) fn judge(&mut self, claims: &mut [RuleClaim<'_>]) {
-        let mut open: Vec<_> = claims.iter_mut().filter_map(open_rule).collect();
-        if open.is_empty() {
+    /// Proves some open safety rules, and gives the others a reason.
+    pub(super) fn prove(&mut self, claims: &mut [RuleClaim<'_>], inference: Inference) {
+        if !claims.iter().any(is_goal) {
             return;
         }
-        let mixed = match MixedSystem::new(self.whole) {
-            Ok(mixed) => mixed,
-            Err(reason) => {
-                give_up(&mut open, &reason);
-                return;
-            }
-        };
+        self.engine.announce("induction with messages", claims.iter().filter(|it| is_goal(it)).map(RuleClaim::name));
 
-        let (mut provable, mut bounded): (Vec<_>, Vec<_>) = open.into_iter().partition(|it| it.0.claims_safety());
-        if let Err(reason) = self.prove(&mixed, &mut provable) {
-            give_up(&mut provable, &reason);
+        if let Err(reason) = self.induction(claims, inference) {
+            claims.iter_mut().filter(|claim| is_goal(claim)).for_each(|claim| give_up(claim, &reason));
         }
-        if self.engine.options.bound.is_some() {
-            bounded.extend(provable.into_iter().filter(|(claim, _)| claim.finding.is_none()));
-        }
+    }
+
+    /// Establishes some open claims within their bounds, and gives the others a reason.
+    pub(super) fn search_bounds(&mut self, claims: &mut [RuleClaim<'_>]) {
+        let mut bounded: Vec<_> = claims.iter_mut().filter_map(open_rule).collect();
+        bounded.retain(|(claim, _)| !claim.claims_safety() || self.engine.options.bound.is_some());
 
         let mut by_bound: BTreeMap<_, Vec<_>> = BTreeMap::new();
         bounded.into_iter().for_each(|open| by_bound.entry(open.0.bound).or_default().push(open));
         for (bound, mut open) in by_bound {
-            if let Err(reason) = self.search(&mixed, bound, &mut open) {
-                give_up(&mut open, &reason);
+            if let Err(reason) = self.search(bound, &mut open) {
+                open.iter_mut().for_each(|(claim, _)| give_up(claim, &reason));
             }
         }
     }
 
-    fn prove(&mut self, mixed: &MixedSystem<'_>, open: &mut [OpenRule<'_, '_>]) -> Result<(), String> {
-        if open.is_empty() {
-            return Ok(());
+    /// Tries all safety rules. Those that are no goals serve as lemmas.
+    fn induction(&mut self, claims: &mut [RuleClaim<'_>], inference: Inference) -> Result<(), String> {
+        let mixed = MixedSystem::new(self.whole)?;
+        let rules: Vec<_> =
+            claims.iter().filter_map(safety_rule).filter_map(|rule| mixed.goals(rule)).flatten().collect();
+        let is_wanted = |rule: &Rule| claims.iter().any(|claim| is_goal(claim) && claim.name() == rule.name.text);
+        if !rules.iter().any(is_wanted) {
+            return Err("it reads a field that the step fills, or an input that the old command lacks".to_owned());
         }
-        let proofs = self.engine.prove_with_messages(mixed.for_induction(rules_of(open))?)?;
 
-        for ((claim, _), result) in open.iter_mut().zip(&proofs.rules) {
-            claim.finding = Evidence::of_induction(result).map(established);
-            if let Induction::Failed { reason, .. } = result {
-                claim.message_doubt = Some(format!("with the commands of both versions at once, {reason}"));
+        // To find the fewest invariants takes twice as long as the proof. It is worth that if it can remove a premise that
+        // the user has left out, one that makes the step undecided, or all that are untested.
+        let needs_fewest = !self.whole.options.skipped_rules.is_empty()
+            || !claims.iter().any(|claim| is_goal(claim) && claim.is_outside);
+        let task = ProofTask {
+            inference,
+            is_goal: &is_wanted,
+            is_costly: &|invariant| needs_fewest || is_obstacle(self.whole, invariant),
+            is_forbidden: &|invariant| mixed.reads_filled_field(&Cone::of_condition(self.whole, invariant)),
+        };
+        let proofs = self.engine.prove_with_messages(mixed.for_induction(rules.clone())?, task)?;
+
+        for claim in claims {
+            // A rule is proved only with all its copies.
+            let results = rules.iter().zip(&proofs.rules).filter(|(rule, _)| rule.name.text == claim.name());
+            if let Some((_, weakest)) = results.min_by_key(|(_, result)| **result == Induction::Proved) {
+                record(claim, weakest, &proofs);
             }
         }
         self.premises.add_proof(self.whole, &proofs);
@@ -76,12 +89,8 @@ impl MessageJudge<'_> {
         Ok(())
     }
 
-    fn search(
-        &mut self,
-        mixed: &MixedSystem<'_>,
-        bound: Option<usize>,
-        open: &mut [OpenRule<'_, '_>],
-    ) -> Result<(), String> {
+    fn search(&mut self, bound: Option<usize>, open: &mut [OpenRule<'_, '_>]) -> Result<(), String> {
+        let mixed = MixedSystem::new(self.whole)?;
         let bound = bound.ok_or("the new version has no bound; `selvedge check` prints one")?;
         let choice = BoundChoice::Declared(bound);
         let within = choice.describe(self.whole.new);
@@ -89,6 +98,7 @@ impl MessageJudge<'_> {
         open.iter().for_each(|(_, rule)| cone.add_rule(rule));
         cone.close();
 
+        self.engine.announce(&within, open.iter().map(|(claim, _)| claim.name()));
         let system = mixed.for_search(rules_of(open), bound, &cone)?;
         let report = self.engine.check(&self.engine.declaration(system), None)?;
         for (claim, _) in open.iter_mut() {
@@ -117,7 +127,33 @@ impl MessageJudge<'_> {
     }
 }
 
-/// Selects a claim that the mixed system can establish.
+/// Returns the rule of a claim that an induction may prove, as a goal or a lemma.
+fn safety_rule<'a>(claim: &RuleClaim<'a>) -> Option<&'a Rule> {
+    let ClaimSubject::Rule(rule) = claim.subject else { return None };
+    let is_suitable = matches!(rule.kind, RuleKind::Always | RuleKind::Never) && !claim.is_restricted();
+    (is_suitable && matches!(claim.finding, None | Some(Conclusion::Established(_)))).then_some(rule)
+}
+
+fn is_goal(claim: &RuleClaim<'_>) -> bool {
+    claim.finding.is_none() && claim.needs_messages() && safety_rule(claim).is_some()
+}
+
+fn record(claim: &mut RuleClaim<'_>, result: &Induction, proofs: &Proofs) {
+    claim.is_inductive |= *result == Induction::Proved;
+    if !is_goal(claim) {
+        return;
+    }
+
+    let conclusion = if proofs.beyond_service.is_empty() { Conclusion::Established } else { established };
+    claim.finding = Evidence::of_induction(result).map(conclusion);
+    if let Induction::Failed { reason, .. } = result
+        && !reason.is_empty()
+    {
+        claim.message_doubt = Some(format!("with the commands of both versions at once, {reason}"));
+    }
+}
+
+/// Selects a claim that a search of the mixed system can establish.
 fn open_rule<'c, 'a>(claim: &'c mut RuleClaim<'a>) -> Option<OpenRule<'c, 'a>> {
     let ClaimSubject::Rule(rule) = claim.subject else { return None };
 
@@ -128,8 +164,7 @@ fn open_rule<'c, 'a>(claim: &'c mut RuleClaim<'a>) -> Option<OpenRule<'c, 'a>> {
         RuleBody::Run(run) => run.premise.is_some() && run.nested.is_empty(),
         RuleBody::Step(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => false,
     };
-    let needs_messages = claim.is_outside || claim.sender.is_some();
-    (is_suitable && needs_messages && claim.finding.is_none())
+    (is_suitable && claim.needs_messages() && claim.finding.is_none())
         .then(|| (claim, Rule { within: Vec::new(), ..rule.clone() }))
 }
 
@@ -141,8 +176,6 @@ fn established(evidence: Evidence) -> Conclusion {
     Conclusion::Established(evidence.with_messages())
 }
 
-fn give_up(open: &mut [OpenRule<'_, '_>], reason: &str) {
-    for (claim, _) in open {
-        claim.message_doubt = Some(format!("its messages are not followed across this migration: {reason}"));
-    }
+fn give_up(claim: &mut RuleClaim<'_>, reason: &str) {
+    claim.message_doubt = Some(format!("its messages are not followed across this migration: {reason}"));
 }

@@ -5,6 +5,7 @@ mod brute_force;
 pub(crate) mod edits;
 mod forum;
 mod pairs;
+mod paths;
 mod queries;
 mod random;
 mod time;

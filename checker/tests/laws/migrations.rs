@@ -1,69 +1,58 @@
 //! `migrate` against `check`.
 
 use super::edits::{first_version, next_versions};
-use super::{run, seeds};
+use super::{json, run, seeds};
 use fastrand::Rng;
-use selvedge_engine::check::{CheckPlan, Options};
-use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::{Extent, Report};
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::rules::rules_of;
 use selvedge_tests::generator::Drawn;
 use selvedge_tests::{Scratch, need};
 
-fn check(drawn: &Drawn, bound: Option<&str>) -> Report {
-    let declaration = Declaration::parse("drawn.life", &drawn.text, false).expect("it is valid");
-    let mut options = Options { threads: Some(1), bound: bound.map(str::to_owned), ..Options::default() };
-    options.limits.worlds = Some(300);
-    let rules: Vec<_> = drawn.system.rules.iter().map(|rule| rule.name.to_string()).collect();
-    CheckPlan::new().only_rules(&rules).check_interpreted(&declaration, &options).expect("it can be checked")
+/// Lists the rules that `check` refutes in a file, built-in ones too.
+fn refuted(scratch: &Scratch, file: &str) -> Vec<String> {
+    let report = json(&run(scratch, &["check", file, "--format", "json", "--threads", "1", "--max-worlds", "300"]));
+    let rules = report["systems"][0]["rules"].as_array().unwrap_or_else(|| panic!("{report}"));
+    let violated = rules.iter().filter(|rule| rule["verdict"] == "violated");
+    violated.map(|rule| rule["name"].as_str().expect("a name").to_owned()).collect()
 }
 
-/// The rules that a short search refutes. Most edits lose no rule, and this spares them a proof.
-fn refuted(drawn: &Drawn) -> Vec<String> {
-    let rules = check(drawn, Some("drawn")).rules.into_iter();
-    rules.filter(|rule| rule.verdict == Verdict::Violated).map(|rule| rule.name).collect()
-}
-
-fn is_proved(drawn: &Drawn, name: &str) -> bool {
-    let report = check(drawn, None);
-    report.rules.iter().any(|rule| rule.name == name && rule.verdict == Verdict::Holds)
-        && report.scope(name).is_some_and(|scope| scope.extent == Extent::Unbounded)
-}
-
-/// The declaration with one rule, so that no other is the reason for a refusal.
+/// The declaration with at most one of its rules, so that no other is the reason for a refusal.
 fn with_rule(drawn: &Drawn, name: &str) -> Drawn {
     drawn
         .edited(|outline| outline.rules.retain(|rule| rule.split([' ', ':']).nth(1) == Some(name)))
         .expect("a declaration needs no rule")
 }
 
+/// Many of these rules are false in both versions and untouched. `--unproved` accepts all that is not refuted.
 #[test]
 #[ignore = "slow: needs Z3"]
-fn no_migration_passes_that_loses_a_proved_rule() {
+fn no_migration_passes_to_a_version_that_a_check_refutes() {
     need!(Z3);
     let scratch = Scratch::new("migration-law");
-    let mut lost = 0;
+    let mut refused = 0;
 
-    for seed in seeds(5) {
+    for seed in seeds(4) {
         let random = &mut Rng::with_seed(seed);
         let old = first_version(seed, random);
-        let false_before = refuted(&old);
+        let versions = next_versions(&old, random);
+        let Some(new) = random.choice(&versions) else { continue };
+        scratch.file("whole.life", &new.text);
 
-        for new in next_versions(&old, random) {
-            for name in refuted(&new).iter().filter(|name| !false_before.contains(name)) {
-                let [old, new] = [&old, &new].map(|drawn| with_rule(drawn, name));
-                if old.system.rules.is_empty() || !is_proved(&old, name) {
-                    continue;
-                }
+        let names = refuted(&scratch, "whole.life");
+        for name in &names {
+            let [old, new] = [&old, new].map(|drawn| with_rule(drawn, name));
+            scratch.file("old.life", &old.text);
+            scratch.file("new.life", &new.text);
 
-                scratch.file("old.life", &old.text);
-                scratch.file("new.life", &new.text);
-                let ran = run(&scratch, &["migrate", "old.life", "new.life", "--offline", "--memory", "8"]);
-                assert!(matches!(ran.exit, 1 | 4), "case {seed} loses {name:?}: {old}\n{new}\n{}", ran.text());
-                lost += 1;
+            let mut arguments = vec!["migrate", "old.life", "new.life", "--offline", "--unproved", "--memory", "8"];
+            let remaining = rules_of(&new.system);
+            for other in remaining.iter().filter(|it| it.name != *name && names.contains(&it.name)) {
+                arguments.extend(["--skip-rule", &other.name]);
             }
+            let ran = run(&scratch, &arguments);
+            assert_eq!(ran.exit, 1, "case {seed} breaks {name:?}: {old}\n{new}\n{}", ran.text());
+            refused += usize::from(ran.out.contains(&format!("rule `{name}`: violated")));
         }
     }
-    println!("lost rules: {lost}");
-    assert!(lost > 0);
+    println!("refuted rules: {refused}");
+    assert!(refused > 0);
 }

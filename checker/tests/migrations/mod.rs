@@ -4,6 +4,7 @@ mod brute_force;
 mod cases;
 mod pairs;
 mod random;
+mod runs;
 mod time;
 mod unproved;
 

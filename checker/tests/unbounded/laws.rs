@@ -12,7 +12,7 @@ use selvedge_tests::need;
 
 /// A whole check would hide a wrong proof behind the counterexample, so this asks the induction alone.
 fn is_inductive(short: &str) -> bool {
-    let task = ProofTask { inference: Inference::Wide, is_goal: &|_| true, is_costly: &|_| false };
+    let task = ProofTask::new(Inference::Wide);
     let proofs = prove_with_invariants(&declared(&expanded(short)), &Options::default(), task);
     proofs.expect("Z3 answers").rules == [Induction::Proved]
 }

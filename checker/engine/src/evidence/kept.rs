@@ -56,6 +56,10 @@ pub(crate) struct KeptInvariant {
 }
 
 impl KeptProofs {
+    fn has(&self, condition: &Expr) -> bool {
+        self.invariants.iter().any(|kept| kept.condition == *condition)
+    }
+
     /// Returns the index of the lemma that a claim stands for.
     #[cfg(feature = "solver")]
     pub(crate) fn lemma(&self, name: &str) -> Option<usize> {
@@ -90,6 +94,7 @@ impl Evidence<'_> {
             let parse = lemma_parser(self.setting.declaration, self.setting.places.system);
             for (line, text) in &file.claims {
                 match self.read_claim(*line, text, &parse) {
+                    Ok(invariant) if !invariant.is_lemma && self.kept.has(&invariant.condition) => {}
                     Ok(invariant) => self.kept.invariants.push(invariant),
                     Err(problem) => file.problems.push((*line, problem)),
                 }

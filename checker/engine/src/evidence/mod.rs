@@ -39,8 +39,9 @@ pub(crate) use goals::PathGoal;
 pub(crate) use hang::{Hang, HangEnd};
 pub use kept::proof_file_problems;
 pub(crate) use proof_file::ProofFile;
+pub use proof_file::with_kept_paths_only;
 pub(crate) use rule::RuleEvidence;
-pub(crate) use selection::is_about_coverage;
+pub use selection::is_about_coverage;
 pub(crate) use setting::Setting;
 pub use setting::{MakeSubject, interpreter};
 

@@ -3,7 +3,7 @@
 //! The format is made of lines, so that a damaged one costs only its own entry.
 
 use crate::declaration::Declaration;
-use crate::report::internal::proof_text;
+use crate::report::internal::{proof_text, with_proof_text};
 
 const HEADER: [&str; 2] = [
     "// Each check proves the entries of this file again. Add your own lemmas as `always name: condition;`.",
@@ -143,6 +143,14 @@ impl ProofFile {
             sections.iter().map(|section| section.trim_matches('\n')).filter(|section| !section.is_empty()).collect();
         sections.join("\n\n") + "\n"
     }
+}
+
+/// The same declaration with only the paths of its proof file, for a check that needs no invariants.
+#[must_use]
+pub fn with_kept_paths_only(declaration: Declaration) -> Declaration {
+    let mut entries = ProofFile::of(&declaration).unwrap_or_default().written;
+    entries.retain(|entry| entry.starts_with("path:"));
+    with_proof_text(declaration, &entries.join("\n"))
 }
 
 /// Returns true for `wait 5`, `from 1` and `Pay {...}`.

@@ -94,6 +94,8 @@ fn lacks_path(known: &Report, rule: &RuleReport) -> bool {
         || lacks_example(known, rule)
 }
 
-pub(crate) fn is_about_coverage(rule: &str) -> bool {
+/// Returns true for the name of a built-in rule that asks for outcomes, moves or states to be reached.
+#[must_use]
+pub fn is_about_coverage(rule: &str) -> bool {
     COVERAGE.iter().any(|builtin| builtin.name() == rule)
 }

@@ -33,7 +33,7 @@ pub enum Induction {
 /// # Errors
 /// If the solver is missing or fails, or a limit ends the work. Nothing is proved then.
 pub fn prove_by_induction(declaration: &Declaration, options: &Options) -> Result<Vec<Induction>, String> {
-    let task = ProofTask { inference: Inference::Plain, is_goal: &|_| true, is_costly: &|_| false };
+    let task = ProofTask::new(Inference::Plain);
 
     let is_lowered = declaration.system.commands.iter().any(|command| command.inbox.is_some());
     let written = if is_lowered { declaration.system.as_declared() } else { &declaration.system };
@@ -51,6 +51,8 @@ pub fn prove_by_induction(declaration: &Declaration, options: &Options) -> Resul
 pub enum Inference {
     /// None.
     None,
+    /// Only those of the proof file.
+    Kept,
     /// The plain ones. A rule that they leave open is often false.
     Plain,
     /// All that `selvedge check` tries.
@@ -67,6 +69,16 @@ pub struct ProofTask<'a> {
     pub is_goal: &'a dyn Fn(&Rule) -> bool,
     /// True for the invariants that the proofs should do without where they can.
     pub is_costly: &'a dyn Fn(&Expr) -> bool,
+    /// True for the conditions about worlds that the proofs must neither claim nor assume.
+    pub is_forbidden: &'a dyn Fn(&Expr) -> bool,
+}
+
+impl ProofTask<'_> {
+    /// The task to prove all rules, with any invariants.
+    #[must_use]
+    pub fn new(inference: Inference) -> Self {
+        Self { inference, is_goal: &|_| true, is_costly: &|_| false, is_forbidden: &|_| false }
+    }
 }
 
 /// The results of an induction.
@@ -135,7 +147,8 @@ fn with_prover<T>(
     })
 }
 
-fn proofs(mut prover: Prover<'_, '_>, task: ProofTask<'_>) -> Result<Proofs, String> {
+fn proofs(prover: Prover<'_, '_>, task: ProofTask<'_>) -> Result<Proofs, String> {
+    let mut prover = Prover { is_forbidden: task.is_forbidden, ..prover };
     let hints = prover.prove_alone(task)?;
     let result = |rule: usize| {
         let evidence = &prover.evidence.rules[RuleId::declared(rule).0];

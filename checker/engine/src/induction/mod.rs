@@ -55,6 +55,8 @@ pub(crate) struct Prover<'e, 'a> {
     evidence: &'e mut Evidence<'a>,
     corpus: &'e mut RunCorpus,
     state: &'e mut ProverState<'a>,
+    /// See [`alone::ProofTask::is_forbidden`].
+    is_forbidden: &'e dyn Fn(&Expr) -> bool,
 }
 
 impl<'e, 'a> Prover<'e, 'a> {
@@ -63,7 +65,7 @@ impl<'e, 'a> Prover<'e, 'a> {
         corpus: &'e mut RunCorpus,
         state: &'e mut ProverState<'a>,
     ) -> Self {
-        Self { setting: evidence.setting, evidence, corpus, state }
+        Self { setting: evidence.setting, evidence, corpus, state, is_forbidden: &|_| false }
     }
 
     /// The random runs, which continue the solver's paths and refute its guesses.

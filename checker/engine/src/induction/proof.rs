@@ -42,6 +42,7 @@ impl<'a> Prover<'_, 'a> {
         is_goal: &dyn Fn(&InductiveClaim<'a>) -> bool,
     ) -> Result<Vec<FailedClaim<'a>>, String> {
         claims.retain(|claim| claim.holds_at_first(self.setting));
+        claims.retain(|claim| !claim.condition().as_ref().is_some_and(self.is_forbidden));
 
         // `next` goes round the claims, and `proofs` has the proofs of those just before it.
         let mut failures = Vec::new();

@@ -124,6 +124,11 @@ impl<'a> Prover<'_, 'a> {
         }
         let state = &mut self.start_with_induction()?;
 
+        if task.inference == Inference::Kept {
+            // The caller has further attempts, which explain a failure.
+            return Ok(Vec::new());
+        }
+
         let rules = &self.setting.places.system.rules;
         let is_goal = &|rule: usize| (task.is_goal)(&rules[rule]);
         if task.inference != Inference::None && state.failures.iter().filter_map(|it| it.claim.rule).any(is_goal) {

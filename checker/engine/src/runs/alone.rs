@@ -21,7 +21,7 @@ const PLAIN_SHARE: usize = 8;
 /// The most runs in which a mutant has another result, and yet breaks no rule.
 const MAX_MISSES: usize = 50;
 
-/// The number of runs for one mutant.
+/// The number of runs that seek a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RunEffort {
     /// Those with which a check begins.

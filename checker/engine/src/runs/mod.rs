@@ -10,6 +10,7 @@
 //! | `shrinking` | makes a long run shorter by other numbers |
 //! | `skipped_steps` | try the rules over steps where they do not apply |
 //! | `alone` | the runs without other methods, for `selvedge mutants` and the test vectors |
+//! | `exchange` | the runs that `selvedge diff` and `selvedge migrate` take from one version to another |
 //! | `comparison`, `edges` | the runs as a test of generated code |
 
 mod aimed;
@@ -17,6 +18,7 @@ pub(crate) mod alone;
 mod boundaries;
 pub(crate) mod comparison;
 mod edges;
+pub(crate) mod exchange;
 mod guided;
 mod hangs;
 mod inputs;
@@ -202,9 +204,15 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         run
     }
 
-    /// Executes the paths of the file. Random runs can then continue them.
+    /// Executes the paths of the proof file.
     pub(crate) fn follow_kept_paths(&mut self) {
-        for run in std::mem::take(&mut self.evidence.kept.paths) {
+        let paths = std::mem::take(&mut self.evidence.kept.paths);
+        self.follow_all(paths, FOUND_IN_FILE);
+    }
+
+    /// Executes some runs, which random runs can then continue.
+    fn follow_all(&mut self, runs: Vec<Run>, origin: &'static str) {
+        for run in runs {
             if self.evidence.stop().is_some() {
                 return;
             }
@@ -216,7 +224,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
                     self.corpus.beginnings.push(Run { first: run.first, steps: run.steps[..=index].to_vec() });
                 }
             }
-            self.evidence.follow(run, FOUND_IN_FILE);
+            self.evidence.follow(run, origin);
         }
     }
 }

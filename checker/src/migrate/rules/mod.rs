@@ -10,13 +10,15 @@
 //!
 //! A constraint establishes nothing: a command that would break it fails, and its message then holds back its row.
 
+mod new_version;
+mod runs;
 mod searches;
 
 use super::MigrateOptions;
 use super::backfill;
 use super::bounds::BoundChoice;
-use super::claim::{ClaimSubject, RESETTABLE, RuleClaim, refuted};
-use super::engine::Engine;
+use super::claim::{ClaimSubject, RESETTABLE, RuleClaim};
+use super::engine::{Engine, MethodObserver};
 use super::evidence::{Conclusion, Evidence};
 use super::influence::Cone;
 use super::namesakes::namesake;
@@ -29,12 +31,15 @@ use super::with_messages::MessageJudge;
 use crate::diff::command_likenesses;
 use selvedge_engine::checklist::{Checklist, EntryId};
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::limits::Stop;
+use selvedge_engine::rules::rules_of;
 use selvedge_engine::unbounded::Induction;
-use selvedge_spec::ir::{Rule, RuleKind};
+use selvedge_engine::unbounded::internal::Inference;
+use selvedge_spec::ir::Rule;
 use selvedge_sql_schema::Migration;
 use std::cell::LazyCell;
-use std::time::Instant;
+
+/// The cause for a claim on which no further work was spent.
+pub(super) const REFUSED_ALREADY: &str = "the migration is refused already";
 
 /// The entries of a checklist that need both versions as one system.
 pub(super) struct RuleClaims<'a> {
@@ -43,6 +48,8 @@ pub(super) struct RuleClaims<'a> {
     options: &'a MigrateOptions,
     default_bound: Option<usize>,
     all: Vec<RuleClaim<'a>>,
+    /// The findings about built-in rules, each with its subject. These have an entry only if they are not established.
+    further: Vec<(String, Conclusion)>,
     /// The problems that [`ClaimSubject::LegalRows`] takes over.
     undecided_rows: String,
     /// What the findings assume of the stored rows.
@@ -60,18 +67,22 @@ impl<'a> RuleClaims<'a> {
         let chosen = options.check.bound.as_deref();
         let has_bound = chosen.is_some() || !system.bounds.is_empty();
         let default_bound = if has_bound { Some(new.bound(chosen)?.0) } else { None };
-        let (all, undecided_rows, premises) = Default::default();
-        let mut own = Self { new, options, default_bound, all, undecided_rows, premises };
+        let (all, further, undecided_rows, premises) = Default::default();
+        let mut own = Self { new, options, default_bound, all, further, undecided_rows, premises };
         for rule in &system.as_declared().rules {
             own.add(checklist.add(format!("rule `{}`", rule.name)), ClaimSubject::Rule(rule));
         }
         if system.entities.iter().any(|entity| entity.is_resettable) {
             own.add(checklist.add(format!("rule `{RESETTABLE}`")), ClaimSubject::Resettable);
         }
-        match options.skipped_rules.iter().find(|name| own.all.iter().all(|claim| claim.name() != *name)) {
-            Some(name) => Err(CommandError::usage(format!("--skip-rule {name}: the new declaration has no such rule"))),
-            None => Ok(own),
+
+        for name in options.skipped_rules.iter().filter(|name| own.all.iter().all(|claim| claim.name() != *name)) {
+            if rules_of(system.as_declared()).iter().all(|rule| rule.name != *name) {
+                return Err(CommandError::usage(format!("--skip-rule {name}: the new declaration has no such rule")));
+            }
+            own.further.push((format!("rule `{name}`"), skipped()));
         }
+        Ok(own)
     }
 
     /// Takes over the entry of the rows, with the problems that are left.
@@ -94,6 +105,7 @@ impl<'a> RuleClaims<'a> {
             finding: None,
             searched: None,
             is_search_complete: false,
+            is_inductive: false,
             doubt: None,
             is_outside: false,
             sender: None,
@@ -113,13 +125,19 @@ impl<'a> RuleClaims<'a> {
         }
 
         if self.options.skipped_rules.iter().any(|name| name == claim.name()) {
-            claim.finding = Some(Conclusion::LeftOut { cause: "`--skip-rule` names it".to_owned() });
+            claim.finding = Some(skipped());
         }
         self.all.push(claim);
     }
 
     /// Records a finding for each claim. Returns true if one is established only within a bound.
-    pub(super) fn examine(&mut self, old: &Declaration, steps: &Migration, checklist: &mut Checklist) -> bool {
+    pub(super) fn examine(
+        &mut self,
+        old: &Declaration,
+        steps: &Migration,
+        checklist: &mut Checklist,
+        observer: MethodObserver<'_>,
+    ) -> bool {
         // A message can leave the service, and its answer come back.
         let declared = [old.system.as_declared(), self.new.system.as_declared()];
         let conversions = [&steps.conversions[..], &outside_conversions(declared)].concat();
@@ -127,18 +145,15 @@ impl<'a> RuleClaims<'a> {
 
         match Union::new([&old.system, &self.new.system], &steps.conversions, self.options) {
             Ok(union) => {
-                let engine =
-                    Engine { union: &union, new: self.new, options: &self.options.check, started: Instant::now() };
-                self.decide(&engine, whole.as_ref());
-                if let Some(whole) = &whole
-                    && !self.has_refuted_claim()
-                {
-                    MessageJudge { engine: &engine, whole, premises: &mut self.premises }.judge(&mut self.all);
-                }
-                self.search_new_version(&engine);
+                let engine = Engine::new([old, self.new], &union, whole.as_ref(), observer);
+                self.decide(&engine);
                 self.add_premises_of_searches(&engine);
             }
-            Err(reason) => self.all.iter_mut().for_each(|claim| claim.obstacle = Some(reason.clone())),
+            Err(reason) => {
+                self.all.iter_mut().for_each(|claim| claim.obstacle = Some(reason.clone()));
+                let apart = Union::new([&old.system, &self.new.system], &[], self.options).expect("no rows are merged");
+                self.check_new_version(&Engine::new([old, self.new], &apart, None, observer));
+            }
         }
 
         let mut is_bounded = false;
@@ -146,19 +161,59 @@ impl<'a> RuleClaims<'a> {
             let within = self.sufficient_search(claim);
             is_bounded |= within.is_some() || claim.is_bounded();
             let finding = claim.finding.clone().or(within.map(Conclusion::Established));
-            let is_accepted = |it: &Conclusion| {
-                self.options.unproved
-                    && matches!((claim.subject, it), (ClaimSubject::LegalRows, Conclusion::Refuted { .. }))
-            };
-            checklist.record(
-                claim.entry,
-                finding.filter(|it| !is_accepted(it)).unwrap_or_else(|| self.without_verdict(claim)).into(),
-            );
+            let finding = if self.accepts_refutation(claim) { None } else { finding };
+            checklist.record(claim.entry, finding.unwrap_or_else(|| self.without_verdict(claim)).into());
+        }
+        for (subject, finding) in self.further.drain(..) {
+            let entry = checklist.add(subject);
+            checklist.record(entry, finding.into());
         }
         is_bounded
     }
 
-    fn decide(&mut self, engine: &Engine<'_>, whole: Option<&Union<'_>>) {
+    /// Applies the methods, the cheapest first. Each runs only for the claims that the earlier ones have left open.
+    fn decide(&mut self, engine: &Engine<'_>) {
+        self.classify(engine);
+        self.search_briefly(engine);
+        if let Some(whole) = engine.whole {
+            self.keep_unaffected(whole);
+        }
+        self.replay_known_paths(engine);
+
+        let numbers = self.prove(engine, |claim| !claim.needs_messages());
+        self.search_small_bounds(engine, &numbers);
+        self.search_declared_bounds(engine);
+
+        // The proof file usually has all the invariants. If not, the check of the new version infers them.
+        if !engine.known_proofs().is_empty() {
+            self.judge_with_messages(engine, |judge, claims| judge.prove(claims, Inference::Kept));
+        }
+        if !self.is_refused() {
+            self.check_new_version(engine);
+        }
+        self.judge_with_messages(engine, |judge, claims| judge.prove(claims, Inference::Kept));
+
+        // The solver needs far longer to give up on a false rule than this to break it.
+        self.search_guided(engine);
+        if !self.is_refused() {
+            self.prove(engine, |claim| claim.sender.is_some());
+        }
+        self.judge_with_messages(engine, |judge, claims| {
+            judge.prove(claims, Inference::Wide);
+            judge.search_bounds(claims);
+        });
+    }
+
+    fn judge_with_messages(&mut self, engine: &Engine<'_>, work: fn(&mut MessageJudge<'_>, &mut [RuleClaim<'_>])) {
+        if let Some(whole) = engine.whole
+            && !self.is_refused()
+        {
+            work(&mut MessageJudge { engine, whole, premises: &mut self.premises }, &mut self.all);
+        }
+    }
+
+    /// Finds the claims that depend on messages, and settles those that need no method or suit none.
+    fn classify(&mut self, engine: &Engine<'_>) {
         for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none() && !claim.is_outside) {
             claim.sender = sender_in(engine.union, &cone_of(engine.union, &[claim]));
             claim.finding = match claim.subject {
@@ -173,13 +228,6 @@ impl<'a> RuleClaims<'a> {
                 ClaimSubject::Resettable | ClaimSubject::LegalRows => None,
             };
         }
-        self.search_briefly(engine);
-        if let Some(whole) = whole {
-            self.keep_unaffected(whole);
-        }
-        let numbers = self.prove(engine);
-        self.search_small_bounds(engine, &numbers);
-        self.search_declared_bounds(engine);
     }
 
     /// Establishes the claims that the migration cannot affect.
@@ -204,48 +252,34 @@ impl<'a> RuleClaims<'a> {
         }
     }
 
-    fn has_refuted_claim(&self) -> bool {
-        self.all.iter().any(|claim| matches!(claim.finding, Some(Conclusion::Refuted { .. })))
+    /// Returns true if a claim is refuted, and the user expects that.
+    fn accepts_refutation(&self, claim: &RuleClaim<'_>) -> bool {
+        self.options.unproved
+            && matches!((claim.subject, &claim.finding), (ClaimSubject::LegalRows, Some(Conclusion::Refuted { .. })))
+    }
+
+    fn is_refused(&self) -> bool {
+        let binding = self.all.iter().filter(|claim| !self.accepts_refutation(claim));
+        let mut findings = binding.flat_map(|claim| &claim.finding).chain(self.further.iter().map(|(_, it)| it));
+        findings.any(|finding| matches!(finding, Conclusion::Refuted { .. }))
     }
 
     fn add_premises_of_searches(&mut self, engine: &Engine<'_>) {
         let searched: Vec<_> = self.all.iter().filter(|claim| self.sufficient_search(claim).is_some()).collect();
-        if !searched.is_empty() && !self.has_refuted_claim() {
+        if !searched.is_empty() && !self.is_refused() {
             let cone = cone_of(engine.union, &searched);
             self.premises.add_search(engine, &cone);
         }
     }
 
-    /// Refutes the rules without a proof that the new version breaks without any old row.
-    fn search_new_version(&mut self, engine: &Engine<'_>) {
-        let chosen = if self.options.check.bound.is_some() { self.default_bound } else { None };
-        let open: Vec<_> = self.all.iter_mut().filter(|claim| needs_check(claim, chosen)).collect();
-        if open.is_empty() {
-            return;
-        }
-
-        let names: Vec<_> = open.iter().map(|claim| claim.name().to_owned()).collect();
-        let report = if engine.stop().is_none() { engine.check_new_version(&names) } else { None };
-        let lacks_memory = report.iter().flat_map(|it| &it.incomplete).any(|it| it.contains(Stop::Memory.reason()));
-        let stop = engine.stop().or(lacks_memory.then_some(Stop::Memory));
-        for claim in open {
-            if let Some(rule) = report.as_ref().and_then(|report| claim.violation(report)) {
-                claim.finding = Some(refuted("violated by the new version alone", engine, rule));
-            } else if claim.is_inherited()
-                && let Some(stop) = stop
-            {
-                claim.finding = None;
-                claim.doubt = Some(format!("the new version was not checked to the end: {}", stop.reason()));
-            }
-        }
-    }
-
-    /// Tries induction. Returns the numbers of the steps for which it fails.
-    fn prove(&mut self, engine: &Engine<'_>) -> Vec<i64> {
-        let mut open: Vec<_> = self.all.iter_mut().filter(|claim| claim.wants_proof()).collect();
+    /// Tries induction without messages for some claims. Returns the numbers of the steps for which it fails.
+    fn prove(&mut self, engine: &Engine<'_>, is_due: fn(&RuleClaim<'_>) -> bool) -> Vec<i64> {
+        let mut open: Vec<_> = self.all.iter_mut().filter(|claim| claim.wants_proof() && is_due(claim)).collect();
         if open.is_empty() {
             return Vec::new();
         }
+        engine.announce("induction", open.iter().map(|claim| claim.name()));
+
         let phases = Phases::new(engine.union, Purpose::Induction);
         let goals: Vec<_> = open.iter().filter_map(|claim| claim.phased(&phases)).collect();
         let is_listed = |rule: &Rule| open.iter().any(|claim| claim.name() == rule.name.text);
@@ -256,6 +290,7 @@ impl<'a> RuleClaims<'a> {
         for (index, claim) in open.iter_mut().enumerate() {
             match proofs.as_ref().map(|proofs| &proofs.rules[index]) {
                 Ok(proved @ Induction::Proved) => {
+                    claim.is_inductive = true;
                     claim.finding = Evidence::of_induction(proved).map(Conclusion::Established);
                 }
                 Ok(Induction::Failed { numbers, reason }) => {
@@ -286,6 +321,10 @@ impl<'a> RuleClaims<'a> {
     }
 
     fn without_verdict(&self, claim: &RuleClaim<'_>) -> Conclusion {
+        if claim.needs_messages() && self.is_refused() {
+            return Conclusion::NotExamined { cause: REFUSED_ALREADY.to_owned() };
+        }
+
         let searched = claim.searched.as_ref().map(|evidence| format!("it {}", evidence.scope()));
         let is_done = claim.bound.is_none() && searched.is_some();
         let mut reasons: Vec<_> = searched.into_iter().chain(claim.doubt.clone()).collect();
@@ -303,19 +342,16 @@ impl<'a> RuleClaims<'a> {
             ClaimSubject::LegalRows => self.undecided_rows.clone(),
             _ => reasons.join("; "),
         };
+        self.undecided(cause)
+    }
+
+    fn undecided(&self, cause: String) -> Conclusion {
         if self.options.unproved { Conclusion::LeftOut { cause } } else { Conclusion::NotExamined { cause } }
     }
 }
 
-/// Returns true if a check of the new version may refute a claim. That the migration leaves a rule untouched saves its proof,
-/// but never this check.
-fn needs_check(claim: &RuleClaim<'_>, chosen_bound: Option<usize>) -> bool {
-    match (claim.subject, &claim.finding) {
-        (ClaimSubject::Rule(rule), _) if chosen_bound.is_some_and(|bound| !rule.is_decided_within(bound)) => false,
-        (ClaimSubject::LegalRows | ClaimSubject::Settled, _) => false,
-        (ClaimSubject::Rule(Rule { kind: RuleKind::Reach, .. }), Some(Conclusion::Established(_))) => true,
-        (_, finding) => finding.is_none() || claim.is_inherited() || claim.is_bounded(),
-    }
+fn skipped() -> Conclusion {
+    Conclusion::LeftOut { cause: "`--skip-rule` names it".to_owned() }
 }
 
 /// All on which some claims depend, the step included.

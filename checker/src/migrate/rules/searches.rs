@@ -79,6 +79,7 @@ impl RuleClaims<'_> {
                 continue;
             }
 
+            engine.announce(&search.bound.describe(engine.union.new), due.iter().map(|claim| claim.name()));
             let cone = cone_of(engine.union, &due.iter().map(|claim| &**claim).collect::<Vec<_>>());
             let run = |phases: Phases<'_>| match engine.stop() {
                 Some(stop) => Err(stop.reason().to_owned()),

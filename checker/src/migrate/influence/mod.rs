@@ -2,6 +2,10 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
+mod changes;
+
+pub(super) use changes::changed_commands;
+
 use super::inputs::values;
 use super::legal::all_rows;
 use super::renumber::Renumber;
@@ -104,6 +108,10 @@ impl<'a> Cone<'a> {
 
     pub(super) fn has(&self, entity: EntityId, slot: Slot) -> bool {
         self.columns.contains(&(entity, slot))
+    }
+
+    pub(super) fn entities(&self) -> impl Iterator<Item = EntityId> {
+        self.columns.iter().map(|(entity, _)| *entity)
     }
 
     /// Adds what the step reads.
@@ -380,19 +388,4 @@ impl<'a> Cone<'a> {
             _ => {}
         }
     }
-}
-
-/// Lists the commands of the union that do something to rows or messages which no command of the other version does.
-pub(super) fn changed_commands(union: &Union<'_>) -> Vec<usize> {
-    let mut cone = Cone { has_messages: true, ..Cone::new(union) };
-    cone.add_everything();
-
-    let commands = &union.system.commands;
-    let texts: Vec<_> = commands.iter().enumerate().map(|(index, command)| cone.slice(index, command)).collect();
-    let (new, old) = texts.split_at(union.new.commands.len());
-    let is_changed = |index: &usize| {
-        let others = if union.is_old(*index) { new } else { old };
-        texts[*index].is_some() && !others.contains(&texts[*index])
-    };
-    (0..commands.len()).filter(is_changed).collect()
 }

@@ -11,20 +11,25 @@
 //!
 //! A [backfill](super::backfill) adds the phase `Written`, and commands.
 
+mod messages;
+mod rules;
+
+pub(super) use messages::RunSystem;
+pub(super) use rules::always;
+
 use super::analysis::forget_analysis;
 use super::backfill;
 use super::bounds::BoundChoice;
 use super::by_hand;
 use super::conversion::{Conversion, constant};
-use super::legal::{all_rows, invariant, legal_row, legal_world};
+use super::legal::{all_rows, legal_world};
 use super::namesakes::{Namesake, namesake};
 use super::renumber::Renumber;
 use super::time::{punctual, without_calendar};
 use super::union::{Union, as_old};
 use selvedge_spec::ir::{
-    Assignment, Command, CommandId, Effect, EntityId, Expr, Fairness, Literal, Lookup, Move, MoveId, Name, Outcome,
-    OutcomeId, Path, RelatedChange, Root, Rule, RuleBody, RuleKind, RunBody, Slot, SpanId, State, StateId, Step,
-    StepBody, System, Target,
+    Assignment, Command, Effect, EntityId, Expr, Literal, Lookup, Move, MoveId, Name, Outcome, OutcomeId,
+    Path, RelatedChange, Root, Rule, RuleBody, Slot, SpanId, State, StateId, Step, StepBody, System, Target,
 };
 use selvedge_spec::{declare_model, source};
 
@@ -135,10 +140,15 @@ impl<'a> Phases<'a> {
 
     /// Builds the system with these rules, which [`Phases::rule`] and its like have made. It has no bound yet.
     pub(super) fn system(&self, rules: Vec<Rule>) -> Result<System, String> {
-        let tokens = source::tokens(TEMPLATE).expect("the template consists of tokens");
-        let mut template = declare_model(tokens).system.expect("the template is a declaration");
         let mut system = self.union.system.clone();
         system.commands.iter_mut().for_each(without_messages);
+        self.add_phases(system, rules)
+    }
+
+    /// Adds the phase, the step and the rules to a system with the commands of the union.
+    fn add_phases(&self, mut system: System, rules: Vec<Rule>) -> Result<System, String> {
+        let tokens = source::tokens(TEMPLATE).expect("the template consists of tokens");
+        let mut template = declare_model(tokens).system.expect("the template is a declaration");
         let mut phase = template.entities.remove(0);
         MIGRATION.clone_into(&mut phase.name.text);
         if self.union.has_backfill() {
@@ -305,72 +315,6 @@ impl<'a> Phases<'a> {
             }
         }
     }
-
-    /// A rule of the new version, restricted to the time from the step on.
-    pub(super) fn rule(&self, rule: &Rule) -> Rule {
-        let (kind, body) = match &rule.body {
-            RuleBody::Step(step) => (RuleKind::Always, RuleBody::Step(self.step_rule(step, rule.kind))),
-            RuleBody::Run(run) => (rule.kind, RuleBody::Run(self.run_rule(run))),
-            _ => {
-                return always(
-                    rule.name.as_str(),
-                    self.has_started(),
-                    invariant(rule).unwrap_or(Expr::Any(Vec::new())),
-                );
-            }
-        };
-        Rule { kind, body, within: Vec::new(), ..rule.clone() }
-    }
-
-    fn step_rule(&self, step: &StepBody, kind: RuleKind) -> StepBody {
-        let written = self.union.has_backfill().then(|| self.is_in([WRITTEN]));
-        let mut premise = vec![written.map_or_else(|| self.is_running(), |it| Expr::Any(vec![self.is_running(), it]))];
-        // The new code can have based a command only on a row that it can read.
-        premise.extend(step.reads_basis().then(|| legal_row(self.union.new, step.entity, &Root::Basis)));
-        let claim =
-            if kind == RuleKind::Always { step.condition.clone() } else { Expr::Not(step.condition.clone().into()) };
-        let condition = Expr::Implies(Expr::All(premise).into(), claim.into());
-        StepBody { condition, outcome: step.outcome.map(|it| self.after_gates(it)), ..step.clone() }
-    }
-
-    fn run_rule(&self, run: &RunBody) -> RunBody {
-        let mut own = run.clone();
-        let nested = own.nested.iter_mut().flat_map(|it| it.trigger.iter_mut().chain([&mut it.condition]));
-        for condition in own.premise.iter_mut().chain(nested).chain([&mut own.goal]) {
-            *condition = Expr::All(vec![self.is_running(), condition.clone()]);
-        }
-        let has_failed = Expr::All(vec![self.is_in([CONVERTED]), Expr::Not(self.new_legal.clone().into())]);
-        own.goal = Expr::Any(vec![own.goal, has_failed]);
-        for fair in &mut own.fair {
-            fair.outcome = fair.outcome.map(|it| self.after_gates(it));
-            fair.alternatives.iter_mut().for_each(|(_, outcome)| *outcome = outcome.map(|it| self.after_gates(it)));
-        }
-        // The migration does not stop halfway.
-        let command = CommandId(self.union.system.commands.len());
-        let advances = Fairness { strong: false, command, outcome: None, alternatives: Vec::new(), any_row: false };
-        let stops = Fairness { strong: true, outcome: Some(SWITCHED), ..advances.clone() };
-        // A timer that stays due fires.
-        let timers = self.union.timers.iter().filter(|(index, _)| !self.union.is_old(*index));
-        own.fair.extend(timers.map(|(index, _)| Fairness { command: CommandId(*index), ..advances.clone() }));
-        own.fair.extend([advances].into_iter().chain(self.union.has_backfill().then_some(stops)));
-        own
-    }
-
-    /// The rule that the step makes every row legal, and that old commands keep it so.
-    pub(super) fn legal_rows(&self, name: &str) -> Rule {
-        always(name, self.is_in([CONVERTED, BOTH]), self.new_legal.clone())
-    }
-
-    /// The rule that the triggers of a backfill find nothing to convert, except after an old command.
-    pub(super) fn settled(&self, name: &str) -> Option<Rule> {
-        Some(always(name, self.has_started(), backfill::settled(self.union)?))
-    }
-}
-
-pub(super) fn always(name: &str, when: Expr, claim: Expr) -> Rule {
-    let name = Name { text: name.to_owned(), at: SpanId::default() };
-    let body = RuleBody::World(Expr::Implies(when.into(), claim.into()));
-    Rule { name, docs: String::new(), kind: RuleKind::Always, within: Vec::new(), body }
 }
 
 /// Removes events and errors, which no rule reads, and lets anybody send the command.

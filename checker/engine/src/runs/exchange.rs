@@ -1,0 +1,94 @@
+//! Runs that one system hands to another. `selvedge diff` replays them on a second version, and `selvedge migrate` puts
+//! its step into them.
+
+use super::{FOUND_BY_RUN, with_runs};
+use crate::declaration::{CommandError, Declaration};
+use crate::evidence::{Setting, interpreter, is_about_coverage};
+use crate::options::Options;
+use crate::report::Report;
+use crate::runs::alone::RunEffort;
+use crate::simulation::{Run, RunStep};
+use selvedge_spec::interpret::Input;
+use selvedge_spec::ir::CommandId;
+
+/// A run with the instant of each command, so that it does not depend on where a system's clock starts.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TimedRun {
+    /// The index of its first world among those of the bound.
+    pub first: usize,
+    /// The commands, in their order.
+    pub commands: Vec<TimedCommand>,
+}
+
+/// A command of a [`TimedRun`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TimedCommand {
+    /// The instant, in milliseconds.
+    pub at: i64,
+    /// The command.
+    pub id: CommandId,
+    /// Its inputs.
+    pub input: Input,
+}
+
+/// Returns a short run to each outcome, in each state, that the proof file, random runs or the guided search reach. There
+/// are none if the declaration is too large.
+#[must_use]
+pub fn runs_to_outcomes(declaration: &Declaration, options: &Options) -> Vec<TimedRun> {
+    let found = with_runs(declaration, options, &interpreter, |mut runs| {
+        runs.evidence.read_proof_file();
+        runs.evidence.select(&is_about_coverage);
+        runs.evidence.has_searches = false;
+
+        runs.follow_kept_paths();
+        runs.run_randomly();
+        runs.search_guided();
+        runs.short_runs().iter().map(|run| timed(runs.setting, run)).collect()
+    });
+    found.unwrap_or_default()
+}
+
+/// Executes the possible steps of some runs, and varies them, until a declared safety rule breaks. Only the violations of
+/// the report have a meaning.
+///
+/// # Errors
+/// If the declaration is too large.
+pub fn seek_violation_from(
+    declaration: &Declaration,
+    options: &Options,
+    seeds: &[TimedRun],
+    effort: RunEffort,
+) -> Result<Report, CommandError> {
+    with_runs(declaration, options, &interpreter, |mut runs| {
+        runs.evidence.seek_only(&|name| declaration.system.rules.iter().any(|rule| rule.name.text == name));
+        runs.follow_all(seeds.iter().map(|seed| with_waits(runs.setting, seed)).collect(), FOUND_BY_RUN);
+        if effort == RunEffort::Longest {
+            runs.run_randomly();
+            runs.search_guided_longer();
+        }
+        runs.evidence.report()
+    })
+}
+
+fn timed(setting: &Setting<'_>, run: &Run) -> TimedRun {
+    let mut simulation = setting.simulation(run.first);
+    let mut commands = Vec::new();
+    for step in &run.steps {
+        let executed = simulation.take(step).unwrap_or_default().commands;
+        commands.extend(executed.into_iter().map(|(id, input)| TimedCommand { at: simulation.now, id, input }));
+    }
+    TimedRun { first: run.first, commands }
+}
+
+fn with_waits(setting: &Setting<'_>, run: &TimedRun) -> Run {
+    let mut now = setting.system.clock_start;
+    let mut steps = Vec::new();
+    for command in &run.commands {
+        if command.at > now {
+            steps.push(RunStep::Wait(command.at - now));
+            now = command.at;
+        }
+        steps.push(RunStep::Command(command.id, command.input.clone()));
+    }
+    Run { first: run.first % setting.first.len(), steps }
+}

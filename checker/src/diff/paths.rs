@@ -1,0 +1,48 @@
+//! Takes the paths of a check to the comparison: those of the proof file, and those of the guided search.
+//!
+//! Suppose that a share rises from 80 to 85 percent. A random walk hardly gets as far as the settlement, but a check has a
+//! path to each outcome. If that path settles a rent of 1, both shares are 0. So the command gets a further outcome, whose
+//! guard is the condition for a difference, and the guided search seeks that like any other.
+
+use selvedge_engine::check::Options;
+use selvedge_engine::declaration::Declaration;
+use selvedge_engine::report::internal::with_system;
+use selvedge_engine::unbounded::internal::{TimedRun, runs_to_outcomes};
+use selvedge_spec::ir::{CommandId, ExemptPart, Expr, System};
+use std::cell::OnceCell;
+
+/// The paths of one version, which are sought when they are first needed.
+pub(crate) struct KnownPaths {
+    /// The declaration with its outside systems.
+    declaration: Declaration,
+    to_outcomes: OnceCell<Vec<TimedRun>>,
+}
+
+impl KnownPaths {
+    pub(crate) fn new(declaration: &Declaration) -> Self {
+        let whole = System { declared: None, ..declaration.system.as_declared().clone() };
+        Self { declaration: with_system(declaration, whole), to_outcomes: OnceCell::new() }
+    }
+
+    /// Returns a path to each outcome that is reached.
+    pub(crate) fn to_outcomes(&self, options: &Options) -> &[TimedRun] {
+        self.to_outcomes.get_or_init(|| runs_to_outcomes(&self.declaration, options))
+    }
+
+    /// Seeks paths whose last command satisfies a condition in the scope of its guards. It returns others too.
+    pub(super) fn to_condition(&self, id: CommandId, condition: &Expr, options: &Options) -> Vec<TimedRun> {
+        let mut system = System::clone(&self.declaration.system);
+        let command = &mut system.commands[id.0];
+        let sought = command.with_only_guard(condition.clone()).outcomes;
+        command.outcomes.splice(..0, sought);
+
+        // All of these refer to outcomes by their positions.
+        for outcome in command.answers.states.iter_mut().flatten().chain(&mut command.answers.absent) {
+            outcome.0 += 1;
+        }
+        system.rules.clear();
+        system.exemptions.retain(|it| !matches!(it.part, ExemptPart::Outcome(command, _) if command == id));
+
+        runs_to_outcomes(&with_system(&self.declaration, system), options)
+    }
+}

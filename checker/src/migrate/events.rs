@@ -1,0 +1,69 @@
+//! Lets the commands of both versions share the events of the new one, so that each can receive the messages of the other.
+
+use super::renumber::Renumber;
+use super::union::Union;
+use selvedge_spec::ir::{Command, Emission, EventId, Field, Outcome, Target, TypeKind};
+use std::collections::BTreeSet;
+
+/// Returns an old command of the union that emits and receives the events of the new version.
+pub(super) fn with_new_events(union: &Union<'_>, index: usize) -> Result<Command, String> {
+    let mut command = union.system.commands[index].clone();
+    if let Some(event) = command.from.as_mut().and_then(|from| from.event.as_mut()) {
+        *event = new_event(union, *event)?;
+    }
+
+    for outcome in &mut command.outcomes {
+        let mut own = messages(union, outcome.own_emissions())?.into_iter();
+        outcome.emits = own.next();
+        outcome.more_emits = own.collect();
+        for also in &mut outcome.also {
+            also.emits = messages(union, also.emits.iter())?;
+        }
+    }
+    Ok(command)
+}
+
+/// Returns true if an outcome emits each message at most once. The engine relies on that, and the analysis ensures it
+/// only for the commands of the same version.
+pub(super) fn has_single_messages(union: &Union<'_>, outcome: &Outcome) -> bool {
+    let is_message = |emission: &&Emission| union.sends_command(&union.new.events[emission.event.0].name);
+    let for_each_row = outcome.also.iter().filter(|also| matches!(also.target, Target::Each { .. }));
+    let mut emitted = BTreeSet::new();
+
+    !for_each_row.flat_map(|also| &also.emits).any(|emission| is_message(&emission))
+        && outcome.emissions().filter(is_message).all(|emission| emitted.insert(emission.event.0))
+}
+
+/// Keeps the old emissions that send a command in either version, with the ids of the new events.
+fn messages<'e>(union: &Union<'_>, emissions: impl Iterator<Item = &'e Emission>) -> Result<Vec<Emission>, String> {
+    let mut kept = Vec::new();
+    for emission in emissions {
+        if union.sends_command(&union.old.events[emission.event.0].name) {
+            kept.push(Emission { event: new_event(union, emission.event)?, ..emission.clone() });
+        }
+    }
+    Ok(kept)
+}
+
+/// Finds the new event whose fields have the positions and the values of an old one's.
+fn new_event(union: &Union<'_>, id: EventId) -> Result<EventId, String> {
+    let system = &union.system;
+    let old = &union.old.events[id.0];
+    let is_same = |(old, new): (&Field, &Field)| {
+        let ty = Renumber::new(union).ty(&old.ty);
+        let has_same_values = match (system.underlying_kind(&ty), system.underlying_kind(&new.ty)) {
+            (Some(TypeKind::Enum(old)), Some(TypeKind::Enum(new))) => {
+                old.iter().map(|it| &it.0.text).eq(new.iter().map(|it| &it.0.text))
+            }
+            _ => system.underlying_type(&ty) == system.underlying_type(&new.ty),
+        };
+        has_same_values && old.wire == new.wire && old.optional == new.optional
+    };
+
+    let found = union.new.events.iter().position(|new| {
+        new.name.text == old.name.text
+            && new.fields.len() == old.fields.len()
+            && old.fields.iter().zip(&new.fields).all(is_same)
+    });
+    found.map(EventId).ok_or_else(|| format!("the fields of `{}` may differ between the versions", old.name))
+}

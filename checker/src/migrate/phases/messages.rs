@@ -1,0 +1,164 @@
+//! A phased system with messages and outside systems, for runs. Each of its runs is a real one, so it can refute a rule.
+//!
+//! An outside system sends its messages in any order and any number of times, so the old and the new receiver can each get
+//! theirs as they like. The outbox is stricter: it hands a message to one version, and keeps it until that accepts. So the
+//! two receivers become one command, which has the old outcomes before the step and the new ones after it, and rejects in between.
+//! That leaves out the runs in which an old worker takes such a message after the step.
+
+use super::{OLD, Phases, guarded};
+use crate::migrate::analysis::forget_analysis;
+use crate::migrate::bounds::{BoundBuilder, BoundChoice, empty_bound};
+use crate::migrate::events::{has_single_messages, with_new_events};
+use crate::migrate::influence::Cone;
+use crate::migrate::senders::has_sender;
+use crate::migrate::union::Union;
+use selvedge_spec::ir::{Bound, Command, CommandId, Effect, ErrorId, Expr, Outcome, Payload, Rule, RuleBody, System};
+
+/// A phased system for runs.
+pub(in crate::migrate) struct RunSystem {
+    pub(in crate::migrate) system: System,
+    /// The command that stands for each one of the union, and then that which advances the phase.
+    pub(in crate::migrate) places: Vec<Option<CommandId>>,
+}
+
+/// The commands of the union that take one message of the outbox in the two versions.
+struct Receivers {
+    new: usize,
+    old: Option<usize>,
+}
+
+impl Phases<'_> {
+    /// Builds the system for runs. If the versions cannot share their messages, it delivers none.
+    pub(in crate::migrate) fn for_runs(&self, rules: Vec<Rule>) -> Result<RunSystem, String> {
+        let union = self.union;
+        let Some((shared, receivers)) = with_messages(union) else {
+            let commands = 0..union.system.commands.len();
+            let with_sender: Vec<_> = commands.filter(|it| has_sender(union.declared(*it).1)).collect();
+            return Ok(self.without_commands(self.system(rules)?, &with_sender));
+        };
+
+        let mut system = self.add_phases(shared, rules)?;
+        for pair in &receivers {
+            system.commands[pair.new] = self.merged(&system, pair);
+        }
+        forget_analysis(&mut system);
+
+        let mut runs = self.without_commands(system, &receivers.iter().filter_map(|it| it.old).collect::<Vec<_>>());
+        for Receivers { new, old } in receivers {
+            if let Some(old) = old {
+                runs.places[old] = runs.places[new];
+            }
+        }
+        Ok(runs)
+    }
+
+    /// Joins two receivers that have got their gates. The new outcomes keep their positions, by which rules name them.
+    fn merged(&self, system: &System, receivers: &Receivers) -> Command {
+        let declared = &self.union.system.commands;
+        let gates = |index: usize| system.commands[index].outcomes.len() - declared[index].outcomes.len();
+        let mut command = system.commands[receivers.new].clone();
+        command.name = declared[receivers.new].name.clone();
+
+        // The last gate answers whenever the new code does not run, and would swallow the message.
+        let new_outcomes = command.outcomes.split_off(gates(receivers.new) - 1);
+        let idle = Outcome { guard: None, ..new_outcomes[0].clone() };
+        command.outcomes.extend(new_outcomes.iter().map(|outcome| only_if(self.is_running(), outcome)));
+
+        let old_outcomes = match receivers.old {
+            Some(old) => &system.commands[old].outcomes[gates(old)..],
+            None => std::slice::from_ref(&idle),
+        };
+        let is_before_step = self.assuming(self.is_in([OLD]), &[]);
+        command.outcomes.extend(old_outcomes.iter().map(|outcome| only_if(is_before_step.clone(), outcome)));
+        command.outcomes.push(Outcome { effect: REJECTION, ..idle });
+        command
+    }
+
+    /// Removes some commands with the rules about them, and adds a bound that has the first worlds.
+    fn without_commands(&self, mut system: System, removed: &[usize]) -> RunSystem {
+        let union = self.union;
+        let cone = &Cone::new(union);
+        let builder = BoundBuilder { union, choice: BoundChoice::Small(1), purpose: self.purpose, cone, numbers: &[] };
+        let Bound { start, skew, .. } = builder.build(&system);
+
+        let mut places = Vec::new();
+        for (index, command) in std::mem::take(&mut system.commands).into_iter().enumerate() {
+            if removed.contains(&index) {
+                places.push(None);
+            } else {
+                places.push(Some(CommandId(system.commands.len())));
+                system.commands.push(command);
+            }
+        }
+        system.rules.retain_mut(|rule| match &mut rule.body {
+            RuleBody::Step(step) if let Some(command) = step.command => {
+                step.command = places[command.0];
+                step.command.is_some()
+            }
+            _ => true,
+        });
+
+        system.bounds = vec![Bound { skew, start, ..empty_bound(&system) }];
+        RunSystem { system, places }
+    }
+}
+
+/// A rejection with the only error of the system. No rule reads errors.
+const REJECTION: Effect = Effect::Reject { error: ErrorId(0), payload: Vec::new() };
+
+fn only_if(condition: Expr, outcome: &Outcome) -> Outcome {
+    guarded(outcome, Expr::All([condition].into_iter().chain(outcome.guard.clone()).collect()))
+}
+
+/// Returns the union with the events of the new version, if it has senders and the old messages fit them.
+fn with_messages(union: &Union<'_>) -> Option<(System, Vec<Receivers>)> {
+    let new = union.new;
+    union.system.command_with_sender()?;
+    // A removed entity follows the outside ones, and its messages would lose their order.
+    if new.boundary.is_some() && union.system.entities.len() > new.entities.len() {
+        return None;
+    }
+
+    let error = Payload {
+        name: new.name.clone(),
+        docs: String::new(),
+        fields: Vec::new(),
+        is_internal: false,
+        is_unordered: false,
+    };
+    let mut system =
+        System { events: new.events.clone(), errors: vec![error], boundary: new.boundary, ..union.system.clone() };
+    for (index, command) in system.commands.iter_mut().enumerate() {
+        if union.is_old(index) {
+            *command = with_new_events(union, index).ok()?;
+        }
+        for outcome in command.outcomes.iter_mut().filter(|outcome| outcome.is_rejection()) {
+            outcome.effect = REJECTION;
+        }
+        if !command.outcomes.iter().all(|outcome| has_single_messages(union, outcome)) {
+            return None;
+        }
+    }
+
+    let receivers = receivers(union, &system)?;
+    Some((system, receivers))
+}
+
+/// Pairs the receivers of the outbox by their names; `None` if an old one has no successor with the same inputs, or their
+/// order changes.
+fn receivers(union: &Union<'_>, system: &System) -> Option<Vec<Receivers>> {
+    let own_events = system.boundary.map_or(system.events.len(), |boundary| boundary.events);
+    let source = |index: usize| system.commands[index].from.as_ref().and_then(|from| from.event);
+    let all = (0..system.commands.len()).filter(|index| source(*index).is_some_and(|event| event.0 < own_events));
+    let (old, new): (Vec<_>, Vec<_>) = all.partition(|index| union.is_old(*index));
+
+    let signature = |index: usize| {
+        let command = &system.commands[index];
+        (command.name.as_str(), command.entity, command.key_input, union.sending(index))
+    };
+    let mut pairs: Vec<_> = new.into_iter().map(|new| Receivers { new, old: None }).collect();
+    for old in old {
+        pairs.iter_mut().find(|pair| signature(pair.new) == signature(old))?.old = Some(old);
+    }
+    Some(pairs)
+}

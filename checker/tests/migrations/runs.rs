@@ -1,0 +1,93 @@
+//! Runs across a migration with messages, and what `migrate` takes from a check.
+
+use super::cases::{expect, next, without_solver};
+use super::options;
+use selvedge_engine::verdict::Exit;
+use selvedge_tests::need;
+
+const SHOP: &str = r#"#[allow(events_rebuild_rows, reason = "the events only notify")]
+context test.shop @ "1" {
+    const FEE = 100;
+    newtype Cents(Int in 0..=9999);
+    entity Order { key id: Int; paid: Cents; states initial Placed, final Paid; move pay: Placed -> Paid; }
+    event Asked { id: Int, amount: Cents }
+    command Place(id: Int) on Order[id] {
+        placed when absent => create, set { paid = 0 }, emit Asked { amount = FEE };
+        again otherwise => keep;
+    }
+    command Pay(id: Int, amount: Cents) on Order[id] from Charged {
+        paid when in Placed => move pay, set { paid = input.amount };
+        stale otherwise => keep;
+    }
+    outside bank {
+        entity Charge { key id: Int; amount: Cents; states initial final Made; }
+        event Charged { id: Int, amount: Cents }
+        command Debit(id: Int, amount: Cents) on Charge[id] from Asked {
+            made when absent => create, set { amount }, emit Charged;
+            again otherwise => keep;
+        }
+    }
+    always exact: step of Order by Pay.paid: after.paid == FEE;
+    always charged: all o in Order: o in Paid implies Charge[o.id] is some;
+}"#;
+
+#[test]
+fn a_message_that_waits_during_the_step_refutes_a_rule() {
+    let new = next(SHOP, &[("FEE = 100", "FEE = 120")]);
+    let path = ["rule `exact`: violated in this run", "old Place(", "before.sql", "new Pay(", "amount: 100"];
+    expect(SHOP, &new, &without_solver(&["offline"]), Exit::Violated, &path);
+}
+
+#[test]
+fn a_rule_over_steps_is_proved_with_the_messages_of_both_versions() {
+    need!(Z3);
+    let old = SHOP.replace("== FEE", ">= 100");
+    let new = next(&old, &[("FEE = 100", "FEE = 120")]);
+    expect(&old, &new, &options(&[""]), Exit::Holds, &["rule `exact`: proved", "with the messages of both"]);
+
+    let careless = old.replace("paid = input.amount", "paid = 1");
+    expect(&careless, &new, &options(&[""]), Exit::Violated, &["rule `exact`: violated", "old Pay("]);
+}
+
+#[test]
+fn a_filled_field_costs_only_the_proofs_that_read_it() {
+    need!(Z3);
+    let edits = [("paid: Cents;", "paid: Cents; tip: Cents;"), ("paid = 0", "paid = 0, tip = 0")];
+    let filled = options(&["offline", "default Order.tip=1"]);
+
+    let guarded = next(SHOP, &edits).replace("when in Placed", "when in Placed && self.tip < input.amount");
+    expect(SHOP, &guarded, &filled, Exit::Holds, &["rule `exact`: proved", "rule `charged`: proved"]);
+    let added = next(SHOP, &edits).replace("paid = input.amount", "paid = min(input.amount + self.tip, 9999)");
+    expect(SHOP, &added, &filled, Exit::Violated, &["rule `exact`: violated in this run", "(tip = 1)"]);
+}
+
+/// The rule breaks if the first message is lost, or if both versions execute it.
+#[test]
+fn one_version_takes_each_message_of_the_outbox_once() {
+    let old = r#"#[allow(events_rebuild_rows, reason = "the events only notify")]
+    context test.relay @ "1" {
+        newtype Count(Int in 0..=9);
+        entity Job { key id: Int; runs: Count; states initial Open, final Shut; move shut: Open -> Shut; }
+        event Started { id: Int }
+        event Ended { id: Int }
+        command Start(id: Int) on Job[id] { started when absent => create, set { runs = 0 }, emit Started; ended otherwise => keep, emit Ended; }
+        command Work(id: Int) on Job[id] from Started { ran when present && self.runs < 8 => set { runs = self.runs + 1 }; stays otherwise => keep; }
+        command Close(id: Int) on Job[id] from Ended { closed when in Open => move shut; stays otherwise => keep; }
+        always once: count(j in Job: j in Shut && j.runs != 1) == 0;
+    }"#;
+    let new = next(old, &[("< 8", "< 7")]);
+    expect(old, &new, &without_solver(&[]), Exit::Inconclusive, &["rule `once`: undecided"]);
+    expect(&old.replace("+ 1", "+ 2"), &new, &without_solver(&[]), Exit::Violated, &["violated in this run"]);
+}
+
+#[test]
+fn a_built_in_rule_that_the_new_version_breaks_refuses_the_migration() {
+    let old = r#"context test.bell @ "1" {
+        entity Bell { key id: Int; at: Timestamp; states initial final Hung; }
+        command Hang(id: Int) on Bell[id] { hung when absent => create, set { at = now + 1h }; again otherwise => keep; }
+        command Ring(id: Int) on Bell[id] due self.at { rung otherwise => set { at = now + 1d }; }
+    }"#;
+    let new = next(old, &[("now + 1d", "self.at - 1d")]);
+    expect(old, &new, &without_solver(&[]), Exit::Violated, &["`timers_advance`: violated by the new version alone"]);
+    expect(old, &new, &without_solver(&["skip timers_advance"]), Exit::Holds, &["`timers_advance`: left out"]);
+}
