@@ -3,12 +3,14 @@
 //! A check has found `Reserve`, `PickUp`, `ChargeLateFee`. One of the results is `old Reserve`, `old PickUp`, the step,
 //! `new ChargeLateFee`. The engine skips the commands that are not possible, so a result that makes no sense does no harm.
 
+use super::influence::changed_commands;
 use super::phases::RunSystem;
 use super::union::Union;
 use crate::diff::convert_input;
 use selvedge_engine::unbounded::internal::{TimedCommand, TimedRun};
 use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::{CommandId, System};
+use std::collections::BTreeSet;
 
 /// The most places of the step in one path, apart from its beginning.
 const MAX_PLACES: usize = 16;
@@ -16,29 +18,21 @@ const MAX_PLACES: usize = 16;
 /// The commands that convert the rows, and commit the step.
 const ADVANCES: usize = 2;
 
-/// Returns the runs for the paths of a version.
-pub(super) fn spliced_runs(
-    union: &Union<'_>,
-    phased: &RunSystem,
-    version: &System,
-    paths: &[TimedRun],
-) -> Vec<TimedRun> {
-    let splicer = Splicer { union, phased, version };
+/// Returns the runs for the paths of the old version and of the new one.
+pub(super) fn spliced_runs(union: &Union<'_>, phased: &RunSystem, paths: [&[TimedRun]; 2]) -> Vec<TimedRun> {
+    let changed = changed_commands(union).into_iter().map(|index| union.declared(index).1.name.as_str());
+    let changed = &changed.collect();
+
     let mut runs = Vec::new();
-    for path in paths {
-        let [old, new] = [true, false].map(|is_old| splicer.commands(path, is_old));
-        let length = path.commands.len();
-        for place in (1..=length).rev().step_by(length.div_ceil(MAX_PLACES).max(1)).chain([0]) {
-            let commands = old[..place].iter().flatten().cloned().chain(splicer.step());
-            let commands = commands.chain(new[place..].iter().flatten().cloned()).collect();
-            runs.push(TimedRun { first: path.first, commands });
-        }
+    for (version, paths) in [union.old, union.new].into_iter().zip(paths) {
+        let splicer = Splicer { union, phased, version, changed };
+        runs.extend(paths.iter().flat_map(|path| splicer.runs(path)));
     }
-    runs
+    without_prefixes(runs)
 }
 
 /// Drops each run with which another one begins, and puts the short ones first.
-pub(super) fn without_prefixes(mut runs: Vec<TimedRun>) -> Vec<TimedRun> {
+fn without_prefixes(mut runs: Vec<TimedRun>) -> Vec<TimedRun> {
     runs.sort_by_key(|run| run.commands.len());
     let mut kept: Vec<TimedRun> = Vec::new();
     for run in runs.into_iter().rev() {
@@ -53,10 +47,45 @@ pub(super) fn without_prefixes(mut runs: Vec<TimedRun>) -> Vec<TimedRun> {
 struct Splicer<'a> {
     union: &'a Union<'a>,
     phased: &'a RunSystem,
+    /// The version whose paths are spliced.
     version: &'a System,
+    /// The names of the commands in which the versions differ.
+    changed: &'a BTreeSet<&'a str>,
 }
 
 impl Splicer<'_> {
+    fn runs(&self, path: &TimedRun) -> Vec<TimedRun> {
+        let [old, new] = [true, false].map(|is_old| self.commands(path, is_old));
+        let step = vec![Some(self.advance()); ADVANCES];
+
+        let mut orders = vec![[&step[..], &new].concat()];
+        for place in self.places(path) {
+            orders.push([&old[..place], &step, &new[place..]].concat());
+            // Online, old code also goes on with the rows of new code.
+            let last = place - 1;
+            if !self.union.offline && self.is_changed(&path.commands[last]) {
+                orders.push([&step, &new[..last], &old[last..]].concat());
+            }
+        }
+        let commands = orders.into_iter().map(|order| order.into_iter().flatten().collect());
+        commands.map(|commands| TimedRun { first: path.first, commands }).collect()
+    }
+
+    /// Lists the numbers of commands after which the step comes. Unless it converts rows, it is the same whether it
+    /// precedes or follows an unchanged command.
+    fn places(&self, path: &TimedRun) -> Vec<usize> {
+        let converts = self.union.conversions.iter().any(|it| !it.defaults.is_empty() || !self.union.keeps_states(it));
+        let mut places: Vec<_> = (1..=path.commands.len()).rev().collect();
+        places.retain(|place| converts || self.is_changed(&path.commands[place - 1]));
+
+        let distance = places.len().div_ceil(MAX_PLACES).max(1);
+        places.into_iter().step_by(distance).collect()
+    }
+
+    fn is_changed(&self, command: &TimedCommand) -> bool {
+        self.changed.contains(self.version.command(command.id).name.as_str())
+    }
+
     /// Returns each command of a path as the old or the new code executes it, if that has it.
     fn commands(&self, path: &TimedRun, is_old: bool) -> Vec<Option<TimedCommand>> {
         path.commands.iter().map(|command| self.command(command, is_old)).collect()
@@ -74,10 +103,9 @@ impl Splicer<'_> {
         Some(TimedCommand { at: command.at, id, input })
     }
 
-    /// The commands of the step, for which no time passes.
-    fn step(&self) -> impl Iterator<Item = TimedCommand> {
+    /// The command that advances the phase. No time passes for it.
+    fn advance(&self) -> TimedCommand {
         let id = self.phased.places[self.union.system.commands.len()].expect("the migration itself has no sender");
-        let advance = TimedCommand { at: self.phased.system.clock_start, id, input: Input(vec![Some(Value::Int(1))]) };
-        std::iter::repeat_n(advance, ADVANCES)
+        TimedCommand { at: self.phased.system.clock_start, id, input: Input(vec![Some(Value::Int(1))]) }
     }
 }

@@ -5,7 +5,7 @@
 
 use super::MigrateOptions;
 use super::renumber::Renumber;
-use selvedge_spec::internal::{Lengths, range};
+use selvedge_spec::internal::{Lengths, TypeOrigin, range};
 use selvedge_spec::ir::{
     Command, Due, Entity, EntityId, Field, FieldId, IntRange, Name, StateId, System, Type, TypeDef, TypeId, TypeKind,
 };
@@ -308,6 +308,7 @@ fn is_same_newtype(old: &TypeDef, new: &TypeDef) -> bool {
     };
     matches!(base, Type::Int | Type::String)
         && (old_base, old_range, old.length, old.is_duration) == (base, range, new.length, new.is_duration)
+        && TypeOrigin::of(old) == TypeOrigin::of(new)
 }
 
 /// No declared name contains a space, so this one collides with none.

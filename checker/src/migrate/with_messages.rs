@@ -26,6 +26,8 @@ pub(super) struct MessageJudge<'j> {
     /// The union of both versions with their outside items.
     pub(super) whole: &'j Union<'j>,
     pub(super) premises: &'j mut Premises,
+    /// True once an induction has proved that built-in rule for the new timers.
+    pub(super) timers_advance: bool,
 }
 
 impl MessageJudge<'_> {
@@ -84,6 +86,7 @@ impl MessageJudge<'_> {
                 record(claim, weakest, &proofs);
             }
         }
+        self.timers_advance |= proofs.timers_advance;
         self.premises.add_proof(self.whole, &proofs);
         proofs.beyond_service.iter().for_each(|invariant| self.premises.assume(format!("`{invariant}`")));
         Ok(())

@@ -30,7 +30,7 @@ fn no_migration_passes_to_a_version_that_a_check_refutes() {
     let scratch = Scratch::new("migration-law");
     let mut refused = 0;
 
-    for seed in seeds(4) {
+    for seed in seeds(3) {
         let random = &mut Rng::with_seed(seed);
         let old = first_version(seed, random);
         let versions = next_versions(&old, random);

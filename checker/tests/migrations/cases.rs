@@ -153,13 +153,9 @@ fn with_limit(limit: &str) -> String {
 fn a_violation_beyond_the_bound_does_not_pass() {
     let old = with_limit("9");
     let new = next(&with_limit("8"), &[]);
-    expect(
-        &old,
-        &new,
-        &without_solver(&[]),
-        Exit::Inconclusive,
-        &["(1 not examined)", "holds within the bound `two`", "Install Z3"],
-    );
+    expect(&old, &new, &without_solver(&[]), Exit::Violated, &["violated in this run"]);
+    let unproved = ["(1 not examined)", "holds within the bound `two`", "Install Z3"];
+    expect(&with_limit("8"), &next(&old, &[]), &without_solver(&[]), Exit::Inconclusive, &unproved);
     expect(&old, &new, &without_solver(&["bound two"]), Exit::Holds, &["holds within a bound"]);
     expect(&old, &next(&with_limit("2"), &[]), &without_solver(&[]), Exit::Violated, &["3 rows of each entity"]);
 }
@@ -169,7 +165,7 @@ fn induction_proves_a_higher_limit_and_no_lower_one() {
     need!(Z3);
     let old = with_limit("9");
     let new = next(&with_limit("8"), &[]);
-    expect(&old, &new, &options(&[""]), Exit::Inconclusive, &["induction does not prove it"]);
+    expect(&old, &new, &options(&[""]), Exit::Violated, &["violated in this run"]);
     expect(&with_limit("8"), &next(&old, &[]), &options(&[""]), Exit::Holds, &["rule `few`: proved"]);
 }
 

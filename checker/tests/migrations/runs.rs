@@ -27,26 +27,26 @@ context test.shop @ "1" {
             again otherwise => keep;
         }
     }
-    always exact: step of Order by Pay.paid: after.paid == FEE;
+    always enough: step of Order by Pay.paid: after.paid >= FEE;
     always charged: all o in Order: o in Paid implies Charge[o.id] is some;
 }"#;
 
 #[test]
 fn a_message_that_waits_during_the_step_refutes_a_rule() {
     let new = next(SHOP, &[("FEE = 100", "FEE = 120")]);
-    let path = ["rule `exact`: violated in this run", "old Place(", "before.sql", "new Pay(", "amount: 100"];
+    let path = ["rule `enough`: violated in this run", "old Place(", "before.sql", "new Pay(", "amount: 100"];
     expect(SHOP, &new, &without_solver(&["offline"]), Exit::Violated, &path);
 }
 
 #[test]
 fn a_rule_over_steps_is_proved_with_the_messages_of_both_versions() {
     need!(Z3);
-    let old = SHOP.replace("== FEE", ">= 100");
+    let old = SHOP.replace(">= FEE", ">= 100");
     let new = next(&old, &[("FEE = 100", "FEE = 120")]);
-    expect(&old, &new, &options(&[""]), Exit::Holds, &["rule `exact`: proved", "with the messages of both"]);
+    expect(&old, &new, &options(&[""]), Exit::Holds, &["rule `enough`: proved", "with the messages of both"]);
 
     let careless = old.replace("paid = input.amount", "paid = 1");
-    expect(&careless, &new, &options(&[""]), Exit::Violated, &["rule `exact`: violated", "old Pay("]);
+    expect(&careless, &new, &options(&[""]), Exit::Violated, &["rule `enough`: violated", "old Pay("]);
 }
 
 #[test]
@@ -56,9 +56,9 @@ fn a_filled_field_costs_only_the_proofs_that_read_it() {
     let filled = options(&["offline", "default Order.tip=1"]);
 
     let guarded = next(SHOP, &edits).replace("when in Placed", "when in Placed && self.tip < input.amount");
-    expect(SHOP, &guarded, &filled, Exit::Holds, &["rule `exact`: proved", "rule `charged`: proved"]);
-    let added = next(SHOP, &edits).replace("paid = input.amount", "paid = min(input.amount + self.tip, 9999)");
-    expect(SHOP, &added, &filled, Exit::Violated, &["rule `exact`: violated in this run", "(tip = 1)"]);
+    expect(SHOP, &guarded, &filled, Exit::Holds, &["rule `enough`: proved", "rule `charged`: proved"]);
+    let reduced = next(SHOP, &edits).replace("paid = input.amount", "paid = max(input.amount - self.tip, 0)");
+    expect(SHOP, &reduced, &filled, Exit::Violated, &["rule `enough`: violated in this run", "(tip = 1)"]);
 }
 
 /// The rule breaks if the first message is lost, or if both versions execute it.
@@ -90,4 +90,16 @@ fn a_built_in_rule_that_the_new_version_breaks_refuses_the_migration() {
     let new = next(old, &[("now + 1d", "self.at - 1d")]);
     expect(old, &new, &without_solver(&[]), Exit::Violated, &["`timers_advance`: violated by the new version alone"]);
     expect(old, &new, &without_solver(&["skip timers_advance"]), Exit::Holds, &["`timers_advance`: left out"]);
+}
+
+#[test]
+fn a_command_that_its_version_no_longer_runs_is_no_step() {
+    let old = r#"context test.upsert @ "1" {
+        entity Cell { key id: Int; value: u8; states initial final Set; }
+        command Put(id: Int, value: u8) on Cell[id] { made when absent => create, set { value }; put otherwise => set { value }; }
+        always there: every step of Cell: after is some;
+    }"#;
+    for mode in ["", "offline", "hold back", "backfill"] {
+        expect(old, &next(old, &[]), &without_solver(&[mode]), Exit::Holds, &["rule `there`: as in the old version"]);
+    }
 }

@@ -26,18 +26,19 @@ fn a_rule_that_the_new_version_breaks_beyond_its_bound_is_refuted() {
 #[test]
 fn a_bound_that_nobody_asked_for_establishes_no_safety_rule() {
     need!(Z3);
-    // Induction does not cover the first, and does not prove the second for a new database either.
+    // A run refutes the first. The counterexample of the second is too long for one.
     let with_record_keys = BUS
         .replace("id: Int", "id: Pass")
         .replace("entity", "record Pass { number: Int } entity")
         .replace("Rider: 2;", "Rider: {Pass { number = 1 }};");
-    let pairs = [
-        (with_record_keys.replace('7', "90"), with_record_keys.replace('7', "80")),
-        (BUS.replace('7', "900000"), BUS.replace("< 7", "< 900001").replace('7', "900000")),
+    let undecided = (Exit::Inconclusive, "undecided: it holds within the bound `two`");
+    let cases = [
+        (with_record_keys.replace('7', "40"), with_record_keys.replace('7', "30"), (Exit::Violated, "in this run")),
+        (BUS.replace('7', "900000"), BUS.replace("< 7", "< 900001").replace('7', "900000"), undecided),
     ];
-    for (old, new) in pairs {
+    for (old, new, (exit, words)) in cases {
         let new = next(&new, &[]);
-        expect(&old, &new, &options(NO_OPTIONS), Exit::Inconclusive, &["undecided: it holds within the bound `two`"]);
+        expect(&old, &new, &options(NO_OPTIONS), exit, &[words]);
         expect(&old, &new, &without_solver(&["bound two"]), Exit::Holds, &["holds within a bound"]);
     }
 }

@@ -51,8 +51,8 @@ pub fn prove_by_induction(declaration: &Declaration, options: &Options) -> Resul
 pub enum Inference {
     /// None.
     None,
-    /// Only those of the proof file.
-    Kept,
+    /// Those of the proof file, and the few about the values that matter most to a rule.
+    Narrow,
     /// The plain ones. A rule that they leave open is often false.
     Plain,
     /// All that `selvedge check` tries.
@@ -93,6 +93,8 @@ pub struct Proofs {
     pub beyond_service: Vec<String>,
     /// The limits on the numbers of rows with which the sums of the proofs are exact, in words.
     pub row_limits: Option<String>,
+    /// True if the built-in rule `timers_advance` is proved too. It may need further invariants.
+    pub timers_advance: bool,
 }
 
 impl Proofs {
@@ -100,7 +102,13 @@ impl Proofs {
     #[must_use]
     pub fn none(rules: usize, reason: String) -> Self {
         let failed = Induction::Failed { reason, numbers: Vec::new() };
-        Self { rules: vec![failed; rules], invariants: Vec::new(), beyond_service: Vec::new(), row_limits: None }
+        Self {
+            rules: vec![failed; rules],
+            invariants: Vec::new(),
+            beyond_service: Vec::new(),
+            row_limits: None,
+            timers_advance: false,
+        }
     }
 }
 
@@ -178,5 +186,5 @@ fn proofs(prover: Prover<'_, '_>, task: ProofTask<'_>) -> Result<Proofs, String>
             reads.0.iter().any(|entity| system.is_outside(*entity) || system.is_hidden(*entity))
         });
     let beyond_service = beyond.iter().map(|invariant| Printer::new(system).expr(invariant)).collect();
-    Ok(Proofs { rules, invariants, beyond_service, row_limits })
+    Ok(Proofs { rules, invariants, beyond_service, row_limits, timers_advance: prover.state.timers_advance })
 }

@@ -59,6 +59,10 @@ impl<'a> InductiveClaim<'a> {
         Self::auxiliary(name, ClaimBody::World(condition, true))
     }
 
+    pub(super) fn timers_advance() -> Self {
+        Self::auxiliary(TimerRule::TimersAdvance.name().to_owned(), ClaimBody::TimersAdvance)
+    }
+
     /// The condition that the claim states of every world, unless it is about types, facts or steps.
     pub(super) fn condition(&self) -> Option<Expr> {
         match &self.body {
@@ -361,8 +365,7 @@ impl<'a> Prover<'_, 'a> {
         }
 
         if let Some(index) = self.evidence.timer_rule().filter(|index| self.evidence.is_open(*index)) {
-            let name = TimerRule::TimersAdvance.name().to_owned();
-            claims.push(InductiveClaim { name, rule: Some(index), is_proved: false, body: ClaimBody::TimersAdvance });
+            claims.push(InductiveClaim { rule: Some(index), ..InductiveClaim::timers_advance() });
         }
 
         for (index, entity) in system.entities.iter().enumerate() {

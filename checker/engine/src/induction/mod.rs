@@ -47,6 +47,8 @@ pub(crate) struct ProverState<'a> {
     /// The number of proved claims when ranks were last sought.
     claims_for_ranks: Option<usize>,
     has_tried_ranks: bool,
+    /// True if an induction without a report has proved that built-in rule.
+    timers_advance: bool,
 }
 
 /// The solver, at work on the evidence of a check.

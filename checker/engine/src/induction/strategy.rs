@@ -124,31 +124,46 @@ impl<'a> Prover<'_, 'a> {
         }
         let state = &mut self.start_with_induction()?;
 
-        if task.inference == Inference::Kept {
-            // The caller has further attempts, which explain a failure.
-            return Ok(Vec::new());
-        }
-
         let rules = &self.setting.places.system.rules;
         let is_goal = &|rule: usize| (task.is_goal)(&rules[rule]);
         if task.inference != Inference::None && state.failures.iter().filter_map(|it| it.claim.rule).any(is_goal) {
-            self.runs().follow_kept_paths();
-            self.runs().explore();
-            if !self.evidence.has_searches {
-                self.infer_invariants(&[Breadth::Narrow], state, is_goal)?;
+            self.infer_alone(task.inference, state, is_goal)?;
+        }
+        if self.setting.system.has_timers() {
+            let mut claims = [&state.proved[..], &[InductiveClaim::timers_advance()]].concat();
+            self.state.timers_advance = self.prove_all(&mut state.solver, &mut claims, &|_| true)?.is_empty();
+        }
+
+        // After a narrow inference, the caller has further attempts, which explain a failure.
+        let numbers = if task.inference == Inference::Narrow { Vec::new() } else { self.explain(state) };
+        self.evidence.stop().map_or(Ok(numbers), |stop| Err(stop.reason().to_owned()))
+    }
+
+    fn infer_alone(
+        &mut self,
+        inference: Inference,
+        state: &mut InductionState<'a>,
+        is_goal: &dyn Fn(usize) -> bool,
+    ) -> Result<(), String> {
+        self.runs().follow_kept_paths();
+        self.runs().explore();
+        if !self.evidence.has_searches {
+            self.infer_invariants(&[Breadth::Narrow], state, is_goal)?;
+        }
+
+        match inference {
+            Inference::None | Inference::Narrow => Ok(()),
+            Inference::Plain => {
+                self.infer_invariants(&[Breadth::Plain], state, is_goal)?;
+                self.infer_for_single_rows(state, is_goal)
             }
-            let is_wide = task.inference == Inference::Wide;
-            if is_wide {
+            Inference::Wide => {
                 self.runs().search_guided();
-            }
-            self.infer_invariants(if is_wide { &PLAIN } else { &[Breadth::Plain] }, state, is_goal)?;
-            self.infer_for_single_rows(state, is_goal)?;
-            if is_wide {
-                self.infer_invariants(&WIDE, state, is_goal)?;
+                self.infer_invariants(&PLAIN, state, is_goal)?;
+                self.infer_for_single_rows(state, is_goal)?;
+                self.infer_invariants(&WIDE, state, is_goal)
             }
         }
-        let numbers = self.explain(state);
-        self.evidence.stop().map_or(Ok(numbers), |stop| Err(stop.reason().to_owned()))
     }
 
     fn start_with_induction(&mut self) -> Result<InductionState<'a>, String> {

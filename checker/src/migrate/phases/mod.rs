@@ -28,8 +28,8 @@ use super::renumber::Renumber;
 use super::time::{punctual, without_calendar};
 use super::union::{Union, as_old};
 use selvedge_spec::ir::{
-    Assignment, Command, Effect, EntityId, Expr, Literal, Lookup, Move, MoveId, Name, Outcome, OutcomeId,
-    Path, RelatedChange, Root, Rule, RuleBody, Slot, SpanId, State, StateId, Step, StepBody, System, Target,
+    Assignment, Command, Effect, EntityId, Expr, Literal, Lookup, Move, MoveId, Name, Outcome, OutcomeId, Path,
+    RelatedChange, Root, Rule, RuleBody, Slot, SpanId, State, StateId, Step, StepBody, System, Target,
 };
 use selvedge_spec::{declare_model, source};
 
@@ -294,8 +294,7 @@ impl<'a> Phases<'a> {
     fn ending(&self, closed: &Outcome, is_refused: Expr) -> Outcome {
         let is_judged =
             if self.union.has_backfill() { self.is_in([BOTH, NEW, WRITTEN]) } else { self.is_in([BOTH, NEW]) };
-        let mut ends = guarded(closed, Expr::All(vec![Expr::Exists(Root::Row, true), is_judged, is_refused]));
-        ends.effect = Effect::Update;
+        let mut ends = guarded(closed, Expr::All(vec![is_judged, is_refused]));
         ends.also = vec![change(Target::One(self.row()), Effect::Delete)];
         ends
     }

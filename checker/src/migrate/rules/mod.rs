@@ -50,6 +50,8 @@ pub(super) struct RuleClaims<'a> {
     all: Vec<RuleClaim<'a>>,
     /// The findings about built-in rules, each with its subject. These have an entry only if they are not established.
     further: Vec<(String, Conclusion)>,
+    /// True if an induction has proved that built-in rule.
+    timers_advance: bool,
     /// The problems that [`ClaimSubject::LegalRows`] takes over.
     undecided_rows: String,
     /// What the findings assume of the stored rows.
@@ -68,7 +70,8 @@ impl<'a> RuleClaims<'a> {
         let has_bound = chosen.is_some() || !system.bounds.is_empty();
         let default_bound = if has_bound { Some(new.bound(chosen)?.0) } else { None };
         let (all, further, undecided_rows, premises) = Default::default();
-        let mut own = Self { new, options, default_bound, all, further, undecided_rows, premises };
+        let mut own =
+            Self { new, options, default_bound, all, further, timers_advance: false, undecided_rows, premises };
         for rule in &system.as_declared().rules {
             own.add(checklist.add(format!("rule `{}`", rule.name)), ClaimSubject::Rule(rule));
         }
@@ -186,12 +189,13 @@ impl<'a> RuleClaims<'a> {
 
         // The proof file usually has all the invariants. If not, the check of the new version infers them.
         if !engine.known_proofs().is_empty() {
-            self.judge_with_messages(engine, |judge, claims| judge.prove(claims, Inference::Kept));
+            self.judge_with_messages(engine, |judge, claims| judge.prove(claims, Inference::Narrow));
         }
-        if !self.is_refused() {
+        // With messages, the check of a faulty version is long, and a refusal should not wait for further reasons.
+        if !self.is_refused() || !self.all.iter().any(RuleClaim::needs_messages) {
             self.check_new_version(engine);
         }
-        self.judge_with_messages(engine, |judge, claims| judge.prove(claims, Inference::Kept));
+        self.judge_with_messages(engine, |judge, claims| judge.prove(claims, Inference::Narrow));
 
         // The solver needs far longer to give up on a false rule than this to break it.
         self.search_guided(engine);
@@ -208,7 +212,9 @@ impl<'a> RuleClaims<'a> {
         if let Some(whole) = engine.whole
             && !self.is_refused()
         {
-            work(&mut MessageJudge { engine, whole, premises: &mut self.premises }, &mut self.all);
+            let mut judge = MessageJudge { engine, whole, premises: &mut self.premises, timers_advance: false };
+            work(&mut judge, &mut self.all);
+            self.timers_advance |= judge.timers_advance;
         }
     }
 

@@ -10,7 +10,7 @@ use crate::migrate::evidence::Conclusion;
 use selvedge_engine::internal::is_about_coverage;
 use selvedge_engine::limits::Stop;
 use selvedge_engine::report::Report;
-use selvedge_engine::rules::{Kind, rules_of};
+use selvedge_engine::rules::{Kind, TimerRule, rules_of};
 use selvedge_engine::verdict::Verdict;
 
 const VIOLATED: &str = "violated by the new version alone";
@@ -19,7 +19,10 @@ impl RuleClaims<'_> {
     /// Refutes the rules that the new version breaks without any old row.
     pub(super) fn check_new_version(&mut self, engine: &Engine<'_>) {
         let due: Vec<_> = (0..self.all.len()).filter(|index| self.needs_check(&self.all[*index], engine)).collect();
-        let built_in = self.built_in_rules();
+        let mut built_in = self.built_in_rules();
+        if self.timers_advance && !has_first_rows(engine) {
+            built_in.retain(|name| name != TimerRule::TimersAdvance.name());
+        }
         let names = due.iter().map(|index| self.all[*index].name().to_owned()).chain(built_in.clone());
 
         let report = engine.check_new_version(&names.collect::<Vec<_>>());
@@ -59,17 +62,20 @@ impl RuleClaims<'_> {
 
     fn needs_check(&self, claim: &RuleClaim<'_>, engine: &Engine<'_>) -> bool {
         let chosen = if self.options.check.bound.is_some() { self.default_bound } else { None };
-        // An induction starts from the first rows of the old version, and a check from those of the new one.
-        let mut bounds = [engine.union.old, engine.union.new].into_iter().flat_map(|it| &it.as_declared().bounds);
-        let has_first_rows = bounds.any(|bound| bound.start.iter().any(|start| !start.rows.is_empty()));
 
         match (claim.subject, &claim.finding) {
             (ClaimSubject::Rule(rule), _) if chosen.is_some_and(|bound| !rule.is_decided_within(bound)) => false,
             (ClaimSubject::LegalRows | ClaimSubject::Settled, _)
             | (_, Some(Conclusion::LeftOut { .. } | Conclusion::Refuted { .. })) => false,
-            _ => !claim.is_inductive || has_first_rows,
+            _ => !claim.is_inductive || has_first_rows(engine),
         }
     }
+}
+
+/// Returns true if an induction and a check may start in different worlds: the first rows of the old version, and of the new.
+fn has_first_rows(engine: &Engine<'_>) -> bool {
+    let mut bounds = [engine.union.old, engine.union.new].into_iter().flat_map(|it| &it.as_declared().bounds);
+    bounds.any(|bound| bound.start.iter().any(|start| !start.rows.is_empty()))
 }
 
 fn stop_of(report: &Report, engine: &Engine<'_>) -> Option<Stop> {

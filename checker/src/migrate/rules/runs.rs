@@ -7,10 +7,11 @@ use crate::migrate::engine::Engine;
 use crate::migrate::phases::Phases;
 use crate::migrate::renumber::Renumber;
 use crate::migrate::senders::limits_delays;
-use crate::migrate::spliced::{spliced_runs, without_prefixes};
+use crate::migrate::spliced::spliced_runs;
 use crate::migrate::union::Union;
 use selvedge_engine::unbounded::internal::{RunEffort, seek_violation_from};
 use selvedge_spec::ir::Supplied;
+use std::collections::BTreeMap;
 
 impl RuleClaims<'_> {
     /// Replays the paths of both versions for the claims that no bounded search reaches, before any proof is tried.
@@ -40,15 +41,24 @@ impl RuleClaims<'_> {
 
         let phases = Phases::punctual(whole, BoundChoice::Small(1));
         let rules = due.iter().filter_map(|index| self.all[*index].phased(&phases)).collect();
-        let Ok(phased) = phases.for_runs(rules) else { return };
-        let mut seeds = Vec::new();
-        for (version, paths) in [whole.old, whole.new].into_iter().zip(&engine.paths) {
-            seeds.extend(spliced_runs(whole, &phased, version, paths.to_outcomes(&engine.options(None))));
+        let Ok(mut phased) = phases.for_runs(rules) else { return };
+        let paths = engine.paths.each_ref().map(|paths| paths.to_outcomes(&engine.options(None)));
+        let seeds = spliced_runs(whole, &phased, paths);
+
+        // A report of runs knows a rule by its name, which the copies for old commands share.
+        let mut names = BTreeMap::new();
+        for (index, rule) in phased.system.rules.iter_mut().enumerate() {
+            let unique = format!("{} {index}", rule.name);
+            names.insert(unique.clone(), std::mem::replace(&mut rule.name.text, unique));
+        }
+        let declaration = engine.declaration(phased.system);
+        let Ok(mut report) = seek_violation_from(&declaration, &engine.options(None), &seeds, effort) else { return };
+        for rule in &mut report.rules {
+            if let Some(name) = names.remove(&rule.name) {
+                rule.name = name;
+            }
         }
 
-        let declaration = engine.declaration(phased.system);
-        let seeds = without_prefixes(seeds);
-        let Ok(report) = seek_violation_from(&declaration, &engine.options(None), &seeds, effort) else { return };
         for index in due {
             let claim = &mut self.all[*index];
             if let Some(rule) = claim.violation(&report) {
