@@ -6,15 +6,24 @@ use super::layout::{WIDTH, wrapped};
 use super::node::{SyntaxKind, SyntaxNode};
 use super::statement::Statement;
 
-/// Maximum length of an outcome with `also` on one line, and of each line of an outcome that is broken.
+/// Maximum length of a line with the effects of an outcome.
 const LONGEST: usize = 140;
 
-/// Maximum length of effects without `also` after their guard. It is generous, because aligned outcomes read as a table,
-/// and because files that an earlier release has formatted should stay formatted.
+/// Maximum length of the effects in a [wide](RowStyle::Wide) row.
 const LONGEST_EFFECTS: usize = 150;
+
+/// The treatment of a long outcome without `also`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum RowStyle {
+    /// It stays on one line, as in the files that earlier releases have formatted.
+    Wide,
+    /// It is broken like any other.
+    Narrow,
+}
 
 /// The column widths of a command's outcomes.
 pub(super) struct Alignment {
+    style: RowStyle,
     indent: usize,
     /// The width of the longest name.
     name: usize,
@@ -35,11 +44,11 @@ struct OutcomeParts<'n, 't> {
 
 impl Alignment {
     /// Measures the outcomes among these statements.
-    pub(super) fn new(statements: &[Statement], indent: usize) -> Self {
+    pub(super) fn new(statements: &[Statement], indent: usize, style: RowStyle) -> Self {
         let outcomes: Vec<OutcomeParts> =
             statements.iter().filter_map(|statement| OutcomeParts::split(statement.body)).collect();
         let name = outcomes.iter().map(|outcome| width(&outcome.name)).max().unwrap_or_default();
-        let mut columns = Self { indent, name, guard: 0 };
+        let mut columns = Self { style, indent, name, guard: 0 };
         let rows = outcomes.iter().filter(|outcome| columns.is_row(outcome));
         let short = rows.map(|outcome| width(&outcome.guard_text)).filter(|guard| columns.takes(*guard));
         columns.guard = short.max().unwrap_or_default();
@@ -57,7 +66,9 @@ impl Alignment {
         };
         let name = format!("{:name$}", outcome.name, name = self.name);
         if is_row {
-            return Some(format!("{name} {guard:width$} {}", outcome.effects_text, width = self.guard));
+            let room = LONGEST.saturating_sub(self.indent + self.name + 2 + width(&outcome.effects_text));
+            let column = if self.style == RowStyle::Wide { self.guard } else { self.guard.min(room) };
+            return Some(format!("{name} {guard:column$} {}", outcome.effects_text));
         }
         let mut out = format!("{name} {guard}");
         for (index, effects) in outcome.effects.iter().enumerate() {
@@ -71,7 +82,7 @@ impl Alignment {
         let guard = width(&outcome.guard_text);
         let effects = width(&outcome.effects_text);
         let is_short = self.indent + self.name + 1 + guard + 1 + effects <= LONGEST;
-        is_short || outcome.effects.len() == 1 && effects <= LONGEST_EFFECTS
+        is_short || self.style == RowStyle::Wide && outcome.effects.len() == 1 && effects <= LONGEST_EFFECTS
     }
 
     /// Returns true if a guard of this width fits on its line.
