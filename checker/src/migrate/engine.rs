@@ -12,7 +12,7 @@ use selvedge_engine::check::{CheckPlan, Options, PlanProgress, check_interpreted
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::internal::{reset_progress, with_kept_paths_only};
 use selvedge_engine::limits::{Limits, Stop};
-use selvedge_engine::report::internal::{proof_text, with_proof_text, with_rules, with_system};
+use selvedge_engine::report::internal::{PathPart, folded, proof_text, with_proof_text, with_rules, with_system};
 use selvedge_engine::report::{ChangedRow, Report, RuleReport, StepReport, first_rows_text, skew_text};
 use selvedge_engine::unbounded::Induction;
 use selvedge_engine::unbounded::internal::{Inference, ProofTask, Proofs, all_invariants, prove_with_invariants};
@@ -316,6 +316,15 @@ impl<'a> Engine<'a> {
         let mut lines = vec![rule.detail.clone()];
         lines.extend((!first.is_empty()).then(|| format!("  from {}", first_rows_text(&first))));
         let path = rule.path.as_deref().unwrap_or_default();
+        if rule.loop_from.is_none() {
+            let shown: Vec<_> = path.iter().filter(|step| self.describe_step(step).is_some()).cloned().collect();
+            lines.extend(folded(&shown).into_iter().map(|part| match part {
+                PathPart::Step(number, step) => format!("  {number}. {}", self.describe_step(step).unwrap_or_default()),
+                PathPart::Repeats(sentence) => format!("  {sentence}"),
+            }));
+            return lines.join("\n");
+        }
+
         let mut number = 0;
         for (index, step) in path.iter().enumerate() {
             lines.extend((rule.loop_from == Some(index)).then(|| "  then again and again:".to_owned()));

@@ -1,18 +1,24 @@
 //! The assumptions of `selvedge migrate`, as `docs/internals/soundness.md` lists them. `pairs.txt` describes its own format.
 
+use super::runs::with_short_runs;
 use super::{judge, options, printed};
 use crate::unbounded::support::pairs;
+use selvedge_checker::migrate::MigrateOptions;
 use selvedge_engine::verdict::Exit;
 use selvedge_tests::need;
 
 /// Returns the exit code and the output.
 fn migrate(text: &str) -> (Exit, String) {
+    migrate_with(text, std::convert::identity)
+}
+
+fn migrate_with(text: &str, adjust: fn(MigrateOptions) -> MigrateOptions) -> (Exit, String) {
     let [_, words, both] = text.splitn(3, '\n').collect::<Vec<_>>()[..] else { panic!("{text}") };
     let [old, new] = [0, 1].map(|version| {
         let body: String = both.split(['‹', '›']).map(|part| part.split('¬').nth(version).unwrap_or(part)).collect();
         format!("context test.pair @ \"{}\" {{\n{body}}}", version + 1)
     });
-    let judged = judge(&old, &new, &options(&words.split("; ").collect::<Vec<_>>()));
+    let judged = judge(&old, &new, &adjust(options(&words.split("; ").collect::<Vec<_>>())));
     (judged.checklist.exit(), printed(&judged))
 }
 
@@ -30,7 +36,9 @@ fn each_assumption_is_made_only_where_it_is_true() {
     for (title, sides) in pairs(&text).skip(1) {
         let refusal = sides[0].lines().next().expect("a line");
         let [(first, broken), (second, kept)] = sides.each_ref().map(|side| migrate(side));
-        if first == Exit::Holds || !broken.contains(refusal) || second != Exit::Holds {
+        let passes_without_run =
+            refusal.ends_with("in this run") && migrate_with(&sides[0], with_short_runs).0 == Exit::Holds;
+        if first == Exit::Holds || passes_without_run || !broken.contains(refusal) || second != Exit::Holds {
             failures.push(format!("{title}:\n{broken}{kept}"));
         }
     }

@@ -2,6 +2,7 @@
 
 use super::cases::{expect, next, without_solver};
 use super::options;
+use selvedge_checker::migrate::MigrateOptions;
 use selvedge_engine::verdict::Exit;
 use selvedge_tests::need;
 
@@ -31,6 +32,12 @@ context test.shop @ "1" {
     always charged: all o in Order: o in Paid implies Charge[o.id] is some;
 }"#;
 
+/// Options with which no run gets far enough, so that only the proofs stand between a fault and a pass.
+pub(super) fn with_short_runs(mut options: MigrateOptions) -> MigrateOptions {
+    options.check.limits.depth = Some(1);
+    options
+}
+
 #[test]
 fn a_message_that_waits_during_the_step_refutes_a_rule() {
     let new = next(SHOP, &[("FEE = 100", "FEE = 120")]);
@@ -47,6 +54,7 @@ fn a_rule_over_steps_is_proved_with_the_messages_of_both_versions() {
 
     let careless = old.replace("paid = input.amount", "paid = 1");
     expect(&careless, &new, &options(&[""]), Exit::Violated, &["rule `enough`: violated", "old Pay("]);
+    expect(&careless, &new, &with_short_runs(options(&[""])), Exit::Inconclusive, &["rule `enough`: undecided"]);
 }
 
 #[test]
@@ -59,6 +67,7 @@ fn a_filled_field_costs_only_the_proofs_that_read_it() {
     expect(SHOP, &guarded, &filled, Exit::Holds, &["rule `enough`: proved", "rule `charged`: proved"]);
     let reduced = next(SHOP, &edits).replace("paid = input.amount", "paid = max(input.amount - self.tip, 0)");
     expect(SHOP, &reduced, &filled, Exit::Violated, &["rule `enough`: violated in this run", "(tip = 1)"]);
+    expect(SHOP, &reduced, &with_short_runs(filled), Exit::Inconclusive, &["rule `enough`: undecided"]);
 }
 
 /// The rule breaks if the first message is lost, or if both versions execute it.

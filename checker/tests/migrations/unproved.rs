@@ -83,3 +83,10 @@ fn the_quotes_of_a_default_do_not_make_it_long_enough() {
         assert_eq!(judge_migration(&old, &new, &options).is_ok(), is_accepted, "{value}");
     }
 }
+
+#[test]
+fn the_texts_of_an_illegal_row_are_plain_letters() {
+    let old = BUS.replace("id: Int", "id: Name").replace("entity", "newtype Name(String in 1..=9); entity");
+    let new = next(&old, &[("always seated", "always long: all r in Rider: len(r.id) > 1; always seated")]);
+    expect(&old, &new, &without_solver(&[]), Exit::Violated, &[r#""id":"a""#]);
+}

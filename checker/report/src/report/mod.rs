@@ -61,6 +61,7 @@ pub mod internal {
     pub use super::other_bounds::{add_coverage, excuse_missing_way_back};
     pub use super::path::command_text;
     pub use super::permanent_rows::PermanentRows;
+    pub use super::repeats::{PathPart, folded};
     pub use super::text::outline::{Outline, OutlinedPath, OutlinedRule, OutlinedStep};
     pub use super::text::wording::written_part;
     pub use super::text::{Blame, Caption, Cause, captioned_overview, hazard_text, violation_text};

@@ -11,8 +11,11 @@ const MAX_PERIOD: usize = 12;
 const MIN_HIDDEN: usize = 12;
 
 /// A step with its number from 1, or the sentence that stands for several.
-pub(super) enum PathPart<'a> {
+#[derive(Debug)]
+pub enum PathPart<'a> {
+    /// One step.
     Step(usize, &'a StepReport),
+    /// The further rounds of a stretch.
     Repeats(String),
 }
 
@@ -22,7 +25,8 @@ pub(super) fn unfolded(path: &[StepReport]) -> Vec<PathPart<'_>> {
 }
 
 /// Lists the steps, but only the first round of a stretch whose commands and outcomes repeat. The last step always shows.
-pub(super) fn folded(path: &[StepReport]) -> Vec<PathPart<'_>> {
+#[must_use]
+pub fn folded(path: &[StepReport]) -> Vec<PathPart<'_>> {
     let kind = |step: &StepReport| if step.passes_ms.is_some() { String::new() } else { short_step(step) };
     let kinds: Vec<_> = path.iter().map(kind).collect();
 

@@ -144,8 +144,15 @@ impl Solver {
             let Variable::Length(place) = variable else { continue };
             let length = i64::try_from(number).ok().filter(|length| *length <= LONGEST_EXAMPLE)?;
             let before = model.values.get(place).cloned();
-            let text =
-                IntRange { low: length, high: length }.fitted(before.as_ref().and_then(Value::as_str).unwrap_or("a b"));
+            let exact = IntRange { low: length, high: length };
+            let made_up = before.as_ref().and_then(Value::as_str).unwrap_or("a b");
+            let mut text = exact.fitted(made_up);
+            if IntRange::length_of(made_up) > length {
+                // People read this text, so it is an unused letter where there is one.
+                let is_unused =
+                    |it: &String| !self.texts.contains(it) && model.values.values().all(|other| other != it);
+                text = ('a'..='z').map(|letter| exact.fitted(&letter.to_string())).find(is_unused).unwrap_or(text);
+            }
 
             if let Some(before) = before.filter(|before| *before != text) {
                 if self.texts.contains(&text) || model.values.values().any(|other| *other == text) {
