@@ -11,7 +11,7 @@ use selvedge_engine::declaration::CommandError;
 use selvedge_engine::progress::Watch;
 use selvedge_engine::verdict::Exit;
 use selvedge_trace::internal::{
-    Condition, DateOrder, Follower, Mapping, Pair, TraceRequest, csv, html, time_zone, trace_stream,
+    Condition, DateOrder, Follower, Mapping, Pair, Ties, TraceRequest, csv, html, time_zone, trace_stream,
 };
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag::{register, register_conditional_default};
@@ -49,6 +49,12 @@ pub(super) struct TraceArgs {
     /// Begin with the last line; keeps the log in memory
     #[arg(long, conflicts_with_all = ["follow", "reordered"])]
     newest_first: bool,
+    /// Check the lines in the order of their `at`; keeps the log in memory
+    #[arg(long, conflicts_with_all = ["follow", "reordered"])]
+    sort: bool,
+    /// Order of lines with equal instants [default: unordered in an export, ordered in the log of a service]
+    #[arg(long, value_enum, value_name = "ORDER", conflicts_with = "reordered")]
+    ties: Option<Ties>,
     /// Order of day and month in dates such as `01/02/2026`
     #[arg(long, value_enum, value_name = "ORDER")]
     date_order: Option<DateOrder>,
@@ -156,6 +162,9 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> 
         before: args.before.clone(),
         deletions: args.deletion.clone(),
         is_newest_first: args.newest_first,
+        sorts: args.sort,
+        // A live log is written in order, and its findings must not wait for the next line.
+        ties: args.ties.or(args.follow.then_some(Ties::Ordered)),
         has_only_successes: args.succeeded,
         tolerance: args.tolerance,
     };

@@ -24,7 +24,7 @@ pub(crate) const ORDERS: &str = "context shop.orders {
 }";
 
 #[track_caller]
-fn assert_followed(declaration: &str, log: &str, given: &[&str], exit: i32, words: &str) {
+pub(super) fn assert_followed(declaration: &str, log: &str, given: &[&str], exit: i32, words: &str) {
     let (found, transcript) = follow_proposals(declaration, log, given);
     assert!(found == exit && transcript.contains(words), "exit {found}: {transcript}");
 }

@@ -18,6 +18,7 @@ mod log_cases;
 mod log_exports;
 mod log_forms;
 pub(crate) mod log_histories;
+mod log_orders;
 mod log_rules;
 mod machines;
 mod migrate;

@@ -25,7 +25,7 @@ mod render;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::findings::summary::LogSummary;
-    pub use crate::read::mapping::{Mapping, Pair};
+    pub use crate::read::mapping::{Mapping, Pair, Ties};
     pub use crate::read::selection::Condition;
     pub use crate::read::spelling::DateOrder;
     pub use crate::read::tail::Follower;

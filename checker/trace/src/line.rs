@@ -1,6 +1,7 @@
 //! The content of a line: a command with its reply, an observed row, or a deletion.
 
 use selvedge_engine::rules::facts::contradiction;
+use selvedge_engine::support::fast_map::Map;
 use selvedge_instant::millis::{FIRST, LAST};
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, Row, Value};
@@ -13,6 +14,14 @@ pub(crate) type RowId = (EntityId, Value);
 /// The least time in milliseconds by which `at` may be later than the step, where lines are reordered.
 const LEAST_LAG: i64 = 60_000;
 
+/// The time of a line: an instant, or a whole day.
+#[derive(Clone, Copy)]
+pub(crate) struct Moment {
+    pub(crate) last: jiff::Timestamp,
+    /// The milliseconds from the first instant to the last.
+    pub(crate) span: i64,
+}
+
 /// The content of a line, with its number and its timestamp.
 pub(crate) struct LogLine {
     pub(crate) number: u64,
@@ -22,6 +31,12 @@ pub(crate) struct LogLine {
     pub(crate) at: Option<jiff::Timestamp>,
     /// The milliseconds by which `at` may be later than the step.
     pub(crate) lag: i64,
+    /// The part of `lag` that is due to a date without a time. `at` is then the end of the day.
+    pub(crate) span: i64,
+    /// True if its place among the lines with the same instant says nothing.
+    pub(crate) may_tie: bool,
+    /// True if `window` applies only if the line comes first among those of its row in a tie.
+    pub(crate) shares_window: bool,
     /// True if the line is read as a deletion, but its number may be a count.
     pub(crate) may_be_count: bool,
     /// The instants of the steps that the line shows.
@@ -38,20 +53,55 @@ impl LogLine {
             before: None,
             at: None,
             lag: 0,
+            span: 0,
+            may_tie: false,
+            shares_window: false,
             may_be_count: false,
             window: Window::default(),
             waited_until: None,
         }
     }
 
+    pub(crate) fn row_id(&self, system: &System) -> Option<RowId> {
+        self.record.row(system).map(|(entity, key)| (entity, key.clone()))
+    }
+
+    /// Returns true if the next line continues the tie of this one. A row confirms the commands above it, and stays there.
+    pub(crate) fn ties_with(&self, next: &Self) -> bool {
+        use LogRecord::{Command, Row};
+        next.may_tie
+            && self.at == next.at
+            && !matches!((&self.record, &next.record), (Command(_), Row(_)) | (Row(_), Command(_)))
+    }
+
+    pub(crate) fn says_same_as(&self, other: &Self) -> bool {
+        self.record == other.record && self.before == other.before
+    }
+
     /// Returns true if the timestamps show that the step of this line came after that of another line of its row.
     pub(crate) fn is_clearly_after(&self, other: &Self, system: &System) -> bool {
         let gap = self.at.zip(other.at).map(|(own, other)| own.as_millisecond() - other.as_millisecond());
-        gap.is_some_and(|gap| gap > self.lag.max(LEAST_LAG)) && self.record.row(system) == other.record.row(system)
+        gap.is_some_and(|gap| gap > (self.lag - self.span).max(LEAST_LAG))
+            && self.record.row(system) == other.record.row(system)
     }
 }
 
+/// The positions of the lines of each row, in the order of the rows' first lines.
+pub(crate) fn positions_by_row<'l>(system: &System, lines: impl Iterator<Item = &'l LogLine>) -> Vec<Vec<usize>> {
+    let mut indexes = Map::default();
+    let mut rows: Vec<Vec<usize>> = Vec::new();
+    for (position, line) in lines.enumerate() {
+        let index = *indexes.entry(line.record.row(system)).or_insert(rows.len());
+        match rows.get_mut(index) {
+            Some(positions) => positions.push(position),
+            None => rows.push(vec![position]),
+        }
+    }
+    rows
+}
+
 /// The content of the column that `--before` names.
+#[derive(PartialEq)]
 pub(crate) enum Before {
     /// That is so for a creation, but some sources also leave it empty for a change.
     Empty,
@@ -68,6 +118,7 @@ pub(crate) struct BrokenChain {
 }
 
 /// The content of a line.
+#[derive(PartialEq)]
 pub(crate) enum LogRecord {
     Command(Exchange),
     Row(Observation),
@@ -87,6 +138,7 @@ impl LogRecord {
 }
 
 /// A command, and its reply if the log contains it.
+#[derive(PartialEq)]
 pub(crate) struct Exchange {
     pub(crate) command: CommandId,
     pub(crate) entity: EntityId,
@@ -145,8 +197,8 @@ impl Window {
         (self.first == self.last).then_some(self.last)
     }
 
-    /// The last instant alone, at which the line shows its rows.
-    pub(crate) fn end(self) -> Self {
-        if self.last == LAST { self } else { Self { first: self.last, ..self } }
+    /// The instants at which the line shows its rows: the last one, and `span` milliseconds before it.
+    pub(crate) fn end(self, span: i64) -> Self {
+        if self.last == LAST { self } else { Self { first: self.last - span, ..self } }
     }
 }

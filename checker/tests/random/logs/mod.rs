@@ -8,6 +8,7 @@ mod brute_force;
 mod line;
 mod rules;
 mod run;
+mod ties;
 
 use brute_force::{BruteForce, is_about_one_row};
 use fastrand::Rng;

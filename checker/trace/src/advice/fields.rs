@@ -7,9 +7,11 @@
 
 use super::sample::{Column, words};
 use super::states::EARLIER;
-use super::{Guess, column_option};
+use super::{Guess, STATE_NAMES, column_option};
+use crate::read::keyless::ImpliedKey;
 use crate::read::spelling::{is_field, is_same_name};
 use crate::read::table;
+use selvedge_spec::internal::has_added_key;
 use selvedge_spec::ir::{Entity, Field, Type};
 use selvedge_spec::storage::record_fields;
 
@@ -28,6 +30,15 @@ impl<'a> Guess<'a> {
             self.propose_column("command", &column.name);
         }
         self.take(column);
+
+        // Without the option, a rejection would explain any activity.
+        let coverage = self.coverage;
+        if coverage.assumptions.rejected.count > 0
+            && coverage.without_reply == coverage.commands
+            && coverage.has_exported_lines
+        {
+            self.options.push("--succeeded".to_owned());
+        }
 
         let commands: Vec<_> = column.values().filter_map(|value| reading.command(value)).collect();
         let Some(first) = commands.first().copied().or(reading.system.commands.first()) else { return };
@@ -50,6 +61,9 @@ impl<'a> Guess<'a> {
         let known: Vec<_> = fields.iter().map(|field| self.take_known(field, path)).collect();
         self.key = self.key_columns(entity, key, path);
         self.key.clone().iter().for_each(|column| self.take(column));
+        if ImpliedKey::of(self.reading).is_some() {
+            self.one_machine(key);
+        }
 
         let system = self.reading.system;
         for (field, known) in fields.iter().zip(known) {
@@ -63,6 +77,36 @@ impl<'a> Guess<'a> {
             if *system.underlying_type(&field.ty) == Type::Timestamp && !table::is_in_utc(field) {
                 self.instants.extend(column);
             }
+        }
+    }
+
+    /// Decides whether the log of a machine has no key, or one that the reader has not found.
+    fn one_machine(&mut self, key: &Field) {
+        let is_settled = self.reading.mapping.names_column_of(key);
+        let is_candidate = |it: &&Column| it.has_word(&KEY_WORDS) && it.counts.len() > 1 && it.repeats();
+        let other = if is_settled { None } else { self.unassigned.iter().copied().find(is_candidate) };
+        let candidate = self.key.first().copied().or(other);
+        let Some(column) = candidate else {
+            self.is_one_machine = true;
+            return;
+        };
+
+        let name = key.name.as_str();
+        let mut question = format!(
+            "if `{}` tells machines apart, add {}; if the log is that of one machine, `--column {name}=`",
+            column.name.escape_debug(),
+            column_option(name, &column.name)
+        );
+        let has_no_key = has_added_key(self.reading.system);
+        if has_no_key && !column.mostly(|text| text.parse::<i64>().is_ok()) {
+            question += &format!("; a key of text needs `key {name}: String;` in the machine");
+            self.questions.push(question.clone());
+        } else if has_no_key && column.is_called("id") && !column.repeats() {
+            // It may only number the lines.
+            self.questions.push(question.clone());
+        }
+        if self.coverage.is_keyless {
+            self.withdraw(question);
         }
     }
 
@@ -201,6 +245,15 @@ impl<'a> Guess<'a> {
         let name = key.name.as_str();
         let near: Vec<_> =
             self.unassigned.iter().copied().filter(|it| it.name.starts_with(path) && !it.has_word(&EARLIER)).collect();
+        if let Some(nested) = nested_key(entity, key, &near) {
+            if let Some(known) = known {
+                let option = column_option(name, within(path, known));
+                self.doubt =
+                    Some(format!("`{}` seems to be the key; if not, add {option}", nested.name.escape_debug()));
+            }
+            return Some(nested);
+        }
+
         let ranked = near.iter().filter_map(|column| Some((Self::key_rank(entity, key, column)?, *column)));
         let likeliest = ranked.min_by_key(|(rank, column)| (!column.repeats(), *rank)).map(|(_, column)| column);
 
@@ -218,8 +271,15 @@ impl<'a> Guess<'a> {
             _ => known.or(likeliest)?,
         };
 
-        if chosen.is_called("id") && !chosen.repeats() {
-            let others: Vec<_> = near.into_iter().filter(|it| it.repeats() && it.has_word(&KEY_WORDS)).collect();
+        // An event also has the `id` of its actor, for one. That of an object with a state is likelier, even if it is unique.
+        let is_of_other_object = chosen.path() != path;
+        if chosen.is_called("id") && (!chosen.repeats() || is_of_other_object) {
+            let has_state = |path: &str| self.all.iter().any(|it| it.path() == path && it.has_word(&STATE_NAMES));
+            let (mut others, rest): (Vec<_>, Vec<_>) = near
+                .into_iter()
+                .filter(|it| it.name != chosen.name)
+                .partition(|it| it.is_called("id") && it.path() != path && has_state(it.path()));
+            others.extend(rest.into_iter().filter(|it| it.repeats() && it.has_word(&KEY_WORDS)));
             if !others.is_empty() {
                 self.ask(name, &[&others[..], &[chosen]].concat());
             }
@@ -245,6 +305,15 @@ impl<'a> Guess<'a> {
         }
         columns.into_iter().collect::<Option<_>>().unwrap_or_default()
     }
+}
+
+/// Finds the key in the outermost object that is named after the entity, such as `payload.issue.id`.
+fn nested_key<'c>(entity: &Entity, key: &Field, columns: &[&'c Column]) -> Option<&'c Column> {
+    let is_own = |column: &&Column| {
+        column.name.rsplit('.').nth(1).is_some_and(|object| is_same_name(object, entity.name.as_str()))
+            && (is_field(column.own_name(), key) || column.is_called("id"))
+    };
+    columns.iter().copied().filter(is_own).min_by_key(|it| (it.path().len(), !is_field(it.own_name(), key)))
 }
 
 /// The name of a column for a reader of the object at a path.

@@ -11,6 +11,7 @@
 //! | `fields` | the key, the fields and the inputs |
 //! | `values` | other spellings of names, and unrelated lines |
 //! | `order` | the time, and its direction |
+//! | `sequence` | the need to sort, and the order of ties |
 //!
 //! A [`Guess`] has four kinds of results. *Options* are proposed. Any *question* withdraws all options. *Notes* are
 //! only shown. A *doubt* keeps the check from establishing anything. The order of the guesses matters: each takes
@@ -21,6 +22,7 @@ mod deletions;
 mod fields;
 mod order;
 mod sample;
+mod sequence;
 mod states;
 mod values;
 
@@ -28,6 +30,7 @@ pub(crate) use sample::Sample;
 
 use crate::findings::Traced;
 use crate::findings::advice::{Advice, ColumnValues};
+use crate::findings::claims::Coverage;
 use crate::options::TraceOptions;
 use crate::read::reading::Reading;
 use crate::read::spelling::{for_shell, is_same_name};
@@ -43,17 +46,23 @@ const STATE_NAMES: [&str; 6] = ["state", "status", "newstatus", "newstate", "pha
 const COMMAND_NAMES: [&str; 4] = ["command", "activity", "concept:name", "action"];
 
 /// Adds the advice to the result of a check, if there is any.
-pub(crate) fn advise(sample: &Sample, reading: Reading, options: TraceOptions, traced: &mut Traced) {
+pub(crate) fn advise(
+    sample: &Sample,
+    reading: Reading,
+    options: TraceOptions,
+    coverage: &Coverage,
+    traced: &mut Traced,
+) {
     let is_readable = traced.read > 0 && traced.unreadable.is_empty();
     let (format, columns) = sample.columns(reading);
-    let mut guess = Guess::new(reading, &columns, options, is_readable);
+    let mut guess = Guess::new(reading, &columns, options, coverage, is_readable);
     guess.run();
 
     // Unrelated lines blur all other guesses.
     let related: Vec<_>;
     if let Some((condition, lines)) = guess.selection.take() {
         related = columns.iter().map(|column| column.only(&lines)).collect();
-        guess = Guess::new(reading, &related, options, is_readable);
+        guess = Guess::new(reading, &related, options, coverage, is_readable);
         guess.run();
         guess.propose("--where", &condition);
     }
@@ -67,7 +76,7 @@ pub(crate) fn advise(sample: &Sample, reading: Reading, options: TraceOptions, t
             guess.notes.append(&mut guess.questions);
         }
     }
-    if guess.is_read_backwards && guess.doubt.is_some() && traced.broken.is_empty() {
+    if (guess.is_read_backwards || guess.is_misread) && guess.doubt.is_some() && traced.broken.is_empty() {
         traced.withdraw_unexplained();
     }
     traced.summary.notes.append(&mut guess.notes);
@@ -92,9 +101,11 @@ struct Candidate<'a> {
 
 /// A guess in progress.
 #[derive(Clone)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts about a log")]
 struct Guess<'a> {
     reading: Reading<'a>,
     given: TraceOptions,
+    coverage: &'a Coverage,
     /// True if every line was read. Then no field is missed.
     is_readable: bool,
     all: &'a [Column],
@@ -106,6 +117,10 @@ struct Guess<'a> {
     is_newest_first: bool,
     /// True if the newest line comes first, and no option says so.
     is_read_backwards: bool,
+    /// True if the doubt also concerns every unexplained line.
+    is_misread: bool,
+    /// True if the log has no key, and needs none.
+    is_one_machine: bool,
     /// An argument of `--where`, and for each line whether it selects it.
     selection: Option<(String, Vec<bool>)>,
     options: Vec<String>,
@@ -115,10 +130,17 @@ struct Guess<'a> {
 }
 
 impl<'a> Guess<'a> {
-    fn new(reading: Reading<'a>, all: &'a [Column], given: TraceOptions, is_readable: bool) -> Self {
+    fn new(
+        reading: Reading<'a>,
+        all: &'a [Column],
+        given: TraceOptions,
+        coverage: &'a Coverage,
+        is_readable: bool,
+    ) -> Self {
         Self {
             reading,
             given,
+            coverage,
             is_readable,
             all,
             unassigned: all.iter().collect(),
@@ -126,6 +148,8 @@ impl<'a> Guess<'a> {
             instants: Vec::new(),
             is_newest_first: reading.mapping.is_newest_first,
             is_read_backwards: false,
+            is_misread: false,
+            is_one_machine: false,
             selection: None,
             options: Vec::new(),
             questions: Vec::new(),
@@ -210,7 +234,8 @@ impl<'a> Guess<'a> {
         let entity = self.find("entity");
         let mut last = BTreeMap::new();
         let mut steps = Vec::new();
-        for line in self.key.first().map_or(0..0, |column| column.lines()) {
+        let any = if self.is_one_machine { self.all.first() } else { self.key.first().copied() };
+        for line in any.map_or(0..0, |column| column.lines()) {
             let Some(key) = self.key.iter().chain(&entity).map(|it| it.at(line)).collect::<Option<Vec<_>>>() else {
                 continue;
             };
@@ -219,6 +244,12 @@ impl<'a> Guess<'a> {
             }
         }
         steps
+    }
+
+    /// Raises a doubt that takes back the unexplained lines.
+    fn withdraw(&mut self, doubt: String) {
+        self.is_misread = true;
+        self.doubt.get_or_insert(doubt);
     }
 
     fn propose_column(&mut self, name: &str, column: &str) {

@@ -5,7 +5,8 @@
 
 use super::sample::{Column, words};
 use super::states::EARLIER;
-use super::{Guess, column_option};
+use super::{Guess, STATE_NAMES, column_option};
+use crate::read::dates;
 use crate::read::spelling::{self, DateOrder};
 use jiff::tz::TimeZone;
 use std::cmp::Ordering;
@@ -13,20 +14,21 @@ use std::cmp::Ordering;
 /// Words in the names of columns with the time of a change, and of those that may have it.
 const CHANGE_WORDS: [&str; 9] =
     ["changed", "updated", "modified", "occurred", "logged", "recorded", "timestamp", "ts", "when"];
-const TIME_WORDS: [&str; 8] = ["at", "on", "time", "date", "datetime", "created", "event", "utc"];
+const TIME_WORDS: [&str; 9] = ["day", "at", "on", "time", "date", "datetime", "created", "event", "utc"];
 
 /// The usual names of a column that numbers the lines.
-const SERIALS: [&str; 9] = ["id", "rev", "revision", "seq", "sequence", "historyid", "auditid", "eventid", "lsn"];
+pub(super) const SERIALS: [&str; 9] =
+    ["id", "rev", "revision", "seq", "sequence", "historyid", "auditid", "eventid", "lsn"];
 
 /// The numbers of steps in which the value of a column rises, and falls.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-struct Trend {
+pub(super) struct Trend {
     rises: usize,
-    falls: usize,
+    pub(super) falls: usize,
 }
 
 impl Trend {
-    fn of(steps: &[[usize; 2]], value: impl Fn(usize) -> Option<i128>) -> Self {
+    pub(super) fn of(steps: &[[usize; 2]], value: impl Fn(usize) -> Option<i128>) -> Self {
         let mut trend = Self::default();
         for (older, newer) in steps.iter().filter_map(|[older, newer]| value(*older).zip(value(*newer))) {
             trend.rises += usize::from(older < newer);
@@ -48,14 +50,24 @@ impl<'a> Guess<'a> {
         let time = if read.is_some() || mapping.column("at").is_some() { read } else { self.guess_time(&steps) };
         self.instants.extend(time);
         self.read_instants();
-        if mapping.is_newest_first || self.given.reordered > 0 {
+        if self.given.reordered > 0 {
             return;
         }
 
+        if !mapping.is_newest_first && !mapping.sorts {
+            self.direction(time, read.is_some(), &steps);
+        }
+        if let Some(time) = time {
+            self.sequence(time, read.is_some());
+        }
+    }
+
+    /// Finds out whether the newest line comes first. `is_read` is true if the check has taken `time` for `at`.
+    fn direction(&mut self, time: Option<&Column>, is_read: bool, steps: &[[usize; 2]]) {
         // In a long log, the first lines may all be of different rows.
         let lines = self.all.first().map_or(0..0, Column::lines);
         let neighbours: Vec<_> = lines.skip(1).map(|line| [line - 1, line]).collect();
-        let pairs = if steps.is_empty() { &neighbours } else { &steps };
+        let pairs = if steps.is_empty() { &neighbours[..] } else { steps };
         let of_time = time.map(|column| self.trend(column, pairs)).unwrap_or_default();
         self.is_newest_first = match of_time {
             Trend { rises: 0, falls: 0 } => self.has_falling_serial(&neighbours),
@@ -76,7 +88,7 @@ impl<'a> Guess<'a> {
                 self.doubt = Some(format!(
                     "by `{name}` the newest line comes first: add `--newest-first`, or `--column at=` if that is not the time of a line"
                 ));
-            } else if read.is_none() {
+            } else if !is_read {
                 self.doubt = Some(format!(
                     "`{name}` goes back within a row: sort the log, or add `--column at=` if that is not the time of a line"
                 ));
@@ -102,15 +114,20 @@ impl<'a> Guess<'a> {
         // A due date may go any way, and the creation of a row is the same in all its lines.
         let varies =
             |column: &Column| steps.is_empty() || steps.iter().any(|[one, other]| column.at(*one) != column.at(*other));
-        let is_of_line = |column: &Column| {
-            column.has_word(&CHANGE_WORDS)
-                || words(column.own_name()).iter().all(|word| TIME_WORDS.contains(&word.as_str()))
-        };
-        let likely: Vec<_> =
-            found.iter().copied().filter(|it| is_of_line(it) && varies(it) && !self.is_watch()).collect();
+        let mut likely: Vec<_> = found.iter().copied().filter(|it| is_of_line(it) && !self.is_watch()).collect();
+        if likely.iter().any(|it| varies(it)) {
+            likely.retain(|it| varies(it));
+        } else {
+            // All changes of each row may have one instant, unless another column says otherwise.
+            likely.retain(|it| it.has_word(&CHANGE_WORDS) && !found.iter().any(|other| varies(other)));
+        }
+        // A date would leave open an order that a time settles.
+        if likely.iter().any(|it| !it.mostly(is_date)) {
+            likely.retain(|it| !it.mostly(is_date));
+        }
         if !likely.is_empty() {
             found = likely;
-        } else if !self.reading.system.reads_clock() {
+        } else if !self.reading.reads_clock {
             // The declaration needs no time, so an unlikely column matters only if it goes back.
             if let Some(column) = found.iter().find(|it| !self.is_watch() && self.trend(it, steps).falls > 0) {
                 let option = column_option("at", &column.name);
@@ -119,6 +136,11 @@ impl<'a> Guess<'a> {
                     "if `{}` is the time of a line, add {option}; if not, `--column at=`",
                     column.name.escape_debug()
                 ));
+            }
+            if let Some(column) =
+                self.unassigned.iter().find(|it| is_of_line(it) && varies(it) && it.mostly(is_unclear_date))
+            {
+                self.doubt_unread_dates(column);
             }
             return None;
         }
@@ -129,12 +151,39 @@ impl<'a> Guess<'a> {
             return None;
         }
         self.propose_column("at", &first.name);
+        let goes_back = |order| Trend::of(steps, |line| instant(first.at(line)?, Some(order))).falls > 0;
+        if self.trend(first, steps) == Trend::default()
+            && self.reading.mapping.date_order.is_none()
+            && (goes_back(DateOrder::Dmy) || goes_back(DateOrder::Mdy))
+            && self.is_readable
+        {
+            self.withdraw(format!("the dates in `{}` {}", first.name.escape_debug(), dates::AMBIGUOUS));
+        }
         Some(first)
     }
 
+    fn doubt_unread_dates(&mut self, column: &Column) {
+        let words = format!(
+            "the dates in `{}` cannot be read: write them as `2026-01-31`, or add `--column at=` to trust the order of the lines",
+            column.name.escape_debug()
+        );
+        // A report with a deviation shows no doubt.
+        if self.coverage.deviating_keys.is_empty() {
+            self.doubt.get_or_insert(words);
+        } else {
+            self.notes.push(words);
+        }
+    }
+
     fn trend(&self, column: &Column, steps: &[[usize; 2]]) -> Trend {
+        let instants = self.instants_of(column);
+        Trend::of(steps, |line| instants[line])
+    }
+
+    /// The instant that a column has in each line.
+    pub(super) fn instants_of(&self, column: &Column) -> Vec<Option<i128>> {
         let order = self.reading.mapping.date_order.or_else(|| date_order(&[column]));
-        Trend::of(steps, |line| instant(column.at(line)?, order))
+        column.lines().map(|line| instant(column.at(line)?, order)).collect()
     }
 
     /// Proposes the options without which some instants are ambiguous.
@@ -148,7 +197,12 @@ impl<'a> Guess<'a> {
         }
 
         let order = order.or(Some(DateOrder::Dmy));
-        let is_local = |text: &str| instant(text, order).is_some() && spelling::instant(text, None, order).is_err();
+        let reads_clock = self.reading.reads_clock;
+        let is_local = |text: &str| {
+            (reads_clock || !is_date(text))
+                && instant(text, order).is_some()
+                && spelling::instant(text, None, order).is_err()
+        };
         if mapping.zone.is_none() && self.instants.iter().any(|column| column.count(is_local) > 0) {
             self.propose("--time-zone", "UTC");
         }
@@ -166,13 +220,36 @@ fn date_order(columns: &[&Column]) -> Option<DateOrder> {
     }
 }
 
+/// Returns true if the name of a column suggests the time of a line, as `changed_on` and `status_date` do.
+fn is_of_line(column: &Column) -> bool {
+    let is_neutral = |word: &String| TIME_WORDS.iter().chain(&STATE_NAMES).chain(&["change"]).any(|it| it == word);
+    (column.has_word(&CHANGE_WORDS) && !column.has_word(&["by"])) || words(column.own_name()).iter().all(is_neutral)
+}
+
+fn is_date(text: &str) -> bool {
+    dates::date(text, None) != Ok(None)
+}
+
+/// Returns true for a date with a short year, and for the number of a day as spreadsheets count them.
+fn is_unclear_date(text: &str) -> bool {
+    let parts: Vec<_> = text.split(' ').take(1).flat_map(|date| date.split(['-', '/', '.'])).collect();
+    match parts[..] {
+        [first, _, last] => first.parse::<u8>().is_ok() && last.parse::<u8>().is_ok(),
+        [days] | [days, _] => days.parse::<u32>().is_ok_and(|days| (36_526..55_000).contains(&days)),
+        _ => false,
+    }
+}
+
 fn may_be_instant(text: &str) -> bool {
     instant(text, Some(DateOrder::Dmy)).is_some() || instant(text, Some(DateOrder::Mdy)).is_some()
 }
 
 fn instant(text: &str, order: Option<DateOrder>) -> Option<i128> {
-    if !text.starts_with(|own: char| own.is_ascii_digit()) {
+    if !text.contains(|own: char| own.is_ascii_digit()) {
         return None;
+    }
+    if let Ok(Some(date)) = dates::date(text, order) {
+        return dates::whole_day(date, &TimeZone::UTC).map(|day| day.last.as_nanosecond());
     }
     spelling::instant(text, Some(&TimeZone::UTC), order).ok().map(jiff::Timestamp::as_nanosecond)
 }

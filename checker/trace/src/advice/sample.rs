@@ -14,7 +14,7 @@ use std::ops::Range;
 /// The greatest numbers of lines, bytes and columns that are looked at.
 const MAX_LINES: usize = 1_000;
 const MOST_BYTES: usize = 1 << 20;
-const MAX_COLUMNS: usize = 300;
+const MAX_COLUMNS: usize = 1_000;
 
 /// The greatest number of objects around a value that counts as a column.
 const MAX_DEPTH: usize = 3;
@@ -54,6 +54,10 @@ impl Sample {
         (format, columns_of(reading, &lines))
     }
 
+    fn has_one_column(&self) -> bool {
+        !self.lines.iter().any(|line| line.contains(SEPARATORS) || line.contains(['{', '=']))
+    }
+
     /// Takes a line for a header if it has as many cells as most records after it. Returns those records too.
     fn table_at<'r>(&self, reading: Reading<'r>, index: usize) -> Option<(Header<'r>, Vec<String>)> {
         let line = &self.lines[index];
@@ -73,7 +77,8 @@ impl Sample {
 
             let names = header.columns.iter().filter(|name| !name.is_empty()).count();
             let fitting = found.iter().filter(|line| header.members(line).is_ok()).count();
-            (names > 1 && fitting * 2 > found.len()).then_some((header, found))
+            ((names > 1 || (index == 0 && self.has_one_column())) && fitting * 2 > found.len())
+                .then_some((header, found))
         });
         tables.max_by_key(|(header, _)| header.columns.len())
     }

@@ -3,7 +3,7 @@
 
 use super::sample::{Column, words};
 use super::{Guess, STATE_NAMES};
-use crate::read::spelling::{for_shell, is_same_name};
+use crate::read::spelling::{for_shell, is_same_name, quoted_value};
 use selvedge_core::internal::sort_by_key;
 use selvedge_spec::ir::Entity;
 use std::cmp::Reverse;
@@ -41,10 +41,8 @@ impl Guess<'_> {
         }
 
         sort_by_key(&mut undeclared, |(_, count)| Reverse(**count));
-        let shown = undeclared
-            .iter()
-            .take(MAX_LISTED)
-            .map(|(value, count)| format!("`{:.40}` ({count})", value.escape_debug().to_string()));
+        let shown =
+            undeclared.iter().take(MAX_LISTED).map(|(value, count)| format!("{} ({count})", quoted_value(value)));
         let name = column.name.escape_debug();
         self.notes.push(format!(
             "undeclared values of `{name}` in the first lines: {}; `--value NAME=TEXT` reads one as a declared name, and `--where {}` leaves it out",

@@ -10,6 +10,7 @@ use crate::follow::knowledge::has_first_rows;
 use crate::follow::messages::{Messages, has_own_event};
 use crate::follow::standing::{Standing, Standings};
 use crate::follow::timeline::{Timeline, Tolerance};
+use crate::follow::track::assumptions::Assumptions;
 use crate::options::TraceOptions;
 use selvedge_engine::checklist::{Checklist, EntryId, Finding};
 use selvedge_engine::support::numbers::{grouped, plural};
@@ -17,13 +18,23 @@ use selvedge_spec::ir::{CommandId, EntityId, Rule, RuleKind, System};
 
 /// The facts about a log that limit what it can show.
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts about a log")]
 pub(crate) struct Coverage {
     pub(crate) commands: u64,
     /// The number of commands that lack a reply, without those of unknown effect.
     pub(crate) without_reply: u64,
-    /// The number of those that the declaration rejects, and the first.
-    pub(crate) rejected: u64,
-    pub(crate) first_rejected: Option<u64>,
+    /// The number of commands whose reply is a rejection.
+    pub(crate) error_replies: u64,
+    pub(crate) assumptions: Assumptions,
+    /// True if lines without a key were read as those of one machine.
+    pub(crate) is_keyless: bool,
+    /// True unless the lines have the form in which a service writes them.
+    pub(crate) has_exported_lines: bool,
+    pub(crate) deviating_keys: Vec<String>,
+    /// True if sorting the lines may change some finding.
+    pub(crate) needs_sorting: bool,
+    /// True if it may change the findings of every row that deviates.
+    pub(crate) deviates_only_unsorted: bool,
     /// The number of lines that `--where` has not selected.
     pub(crate) unselected: u64,
     /// True if a `row` or `deleted` line may stand for a step.
@@ -35,6 +46,26 @@ pub(crate) struct Coverage {
     pub(crate) lacks_creations: bool,
     /// The reason why the log was not read to its end.
     pub(crate) stop: Option<String>,
+}
+
+impl Coverage {
+    /// Says in which ways the log was not taken literally.
+    pub(crate) fn notes(&self, system: &System) -> Vec<String> {
+        let mut notes = Vec::new();
+        if self.is_keyless {
+            let key = &system.entities[0].key.name;
+            notes.push(format!(
+                "the log has no key, so it is read as one machine: if it has several, add `--column {key}=COLUMN`"
+            ));
+        }
+        if let Some(first) = self.assumptions.reordered.first {
+            let places = plural(self.assumptions.reordered.count, "place");
+            notes.push(format!(
+                "lines with equal instants were reordered in {places}, first at line {first}: if the log has their true order, add `--ties ordered`"
+            ));
+        }
+        notes
+    }
 }
 
 /// The entries of the checklist. The first is about the lines.
@@ -130,8 +161,8 @@ impl<'a> Claims<'a> {
                     plural(coverage.commands, "command")
                 )
             };
-            if let Some(first) = coverage.first_rejected {
-                let count = grouped(coverage.rejected);
+            if let Some(first) = coverage.assumptions.rejected.first {
+                let count = grouped(coverage.assumptions.rejected.count);
                 cause += &format!(
                     "; the declaration rejects {count}, first in line {first}: if all took place, add `--succeeded`"
                 );
@@ -139,7 +170,7 @@ impl<'a> Claims<'a> {
             let entry = self.list.add("the replies");
             self.list.record(entry, Finding::LeftOut { cause });
         }
-        if coverage.lacks_creations {
+        if coverage.lacks_creations || coverage.assumptions.has_started_machine {
             let entry = self.list.add("the creations");
             self.list.record(entry, left_out("the first line of a row begins in an initial state"));
         }
@@ -262,7 +293,8 @@ impl<'a> Claims<'a> {
 
         let lines = if traced.unexplained.is_none() && traced.unreadable.is_empty() { "" } else { "explained " };
         let parts = if matches!(subject, Subject::Step(_)) { "steps" } else { "rows" };
-        let order = if self.options.reordered > 0 { ", in an order that explains them" } else { "" };
+        let is_reordered = self.options.reordered > 0 || coverage.assumptions.reordered.count > 0;
+        let order = if is_reordered { ", in an order that explains them" } else { "" };
         log.establishes(&format!("for the {parts} that the {lines}lines show{order}"))
     }
 }

@@ -4,7 +4,7 @@ use super::Traced;
 use super::claims::Coverage;
 use selvedge_engine::checklist::Finding;
 
-/// Shows that a log was read to its end, that it has a valid line, and that its own columns do not speak against the way
+/// Shows that a log was read to its end, that it has a valid line that is no rejection, and that its own columns do not speak against the way
 /// in which it was read.
 #[derive(Clone, Copy)]
 pub(crate) struct WholeLog(());
@@ -19,9 +19,25 @@ impl WholeLog {
             return Err(Finding::Vacuous { cause: "the log has no valid line".to_owned() });
         }
 
-        match traced.summary.advice.as_ref().and_then(|advice| advice.doubt.clone()) {
-            Some(cause) => Err(Finding::NotExamined { cause }),
-            None => Ok(Self(())),
+        if let Some(cause) = traced.summary.advice.as_ref().and_then(|advice| advice.doubt.clone()) {
+            return Err(Finding::NotExamined { cause });
+        }
+
+        let assumed = coverage.assumptions;
+        if assumed.rejected.count + coverage.error_replies == traced.read && traced.unexplained.is_none() {
+            let help = if assumed.rejected.count > 0 { ": if the rows existed before it, add `--midway`" } else { "" };
+            return Err(Finding::Vacuous {
+                cause: format!("every command is rejected, so the log shows no step{help}"),
+            });
+        }
+        // Both the start and the rejection would be guesses, and together they explain any log.
+        match assumed.rejected.first {
+            Some(line) if assumed.has_started_machine => Err(Finding::NotExamined {
+                cause: format!(
+                    "the machine refuses line {line}: add `--succeeded` if it took place, or `--midway` if the machine ran before the log; or log the replies"
+                ),
+            }),
+            _ => Ok(Self(())),
         }
     }
 

@@ -6,6 +6,7 @@ use crate::follow::symbolic::RowRef;
 use crate::follow::{Broken, LogFinding};
 use crate::line::RowId;
 use crate::read::parse::UNDECLARED_STATE;
+use crate::read::reading::text_of;
 use selvedge_core::internal::sort_by_key;
 use selvedge_engine::support::fast_map::{Map, Set};
 use selvedge_spec::interpret::wire;
@@ -154,6 +155,17 @@ impl<'a> Counter<'a> {
         if !self.deviating.contains_key(row) {
             self.rows.remove(row);
         }
+    }
+
+    /// The rows that have deviated, in no particular order.
+    pub(crate) fn deviating_rows(&self) -> impl Iterator<Item = &RowId> {
+        self.deviating.keys()
+    }
+
+    /// Their keys, as a cell has them.
+    pub(crate) fn deviating_keys(&self) -> Vec<String> {
+        let encoded = |(entity, key): &RowId| wire::encode_value(self.system, &self.system.entity(*entity).key.ty, key);
+        self.deviating_rows().map(|row| text_of(&encoded(row)).into_owned()).collect()
     }
 
     pub(crate) fn add(&mut self, finding: &LogFinding) {

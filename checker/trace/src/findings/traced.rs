@@ -67,7 +67,7 @@ impl Traced {
         self.read == 0 && self.lines > 0
     }
 
-    /// Takes back the unexplained lines of a log that was read from its end.
+    /// Takes back the unexplained lines of a log that was probably misread.
     pub(crate) fn withdraw_unexplained(&mut self) {
         self.unexplained = None;
         self.further = 0;

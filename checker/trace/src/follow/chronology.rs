@@ -3,7 +3,7 @@
 
 use crate::line::{LogLine, RowId};
 use jiff::Timestamp;
-use selvedge_engine::support::fast_map::Map;
+use selvedge_engine::support::fast_map::{Map, Set};
 use selvedge_spec::ir::System;
 use std::collections::VecDeque;
 
@@ -12,6 +12,7 @@ struct RecentLine {
     /// `None` if all lines have one order.
     row: Option<RowId>,
     at: Timestamp,
+    tie: u64,
 }
 
 pub(crate) struct Chronology<'a> {
@@ -22,13 +23,28 @@ pub(crate) struct Chronology<'a> {
     reordered: u64,
     /// The lines whose step may still come after that of the next line.
     recent: VecDeque<RecentLine>,
-    /// The latest instant of the other lines: for each row, or under `None` for all.
-    latest: Map<Option<RowId>, Timestamp>,
+    /// The latest instant of the other lines: for each row, or under `None` for all. It has the number of its tie.
+    latest: Map<Option<RowId>, (Timestamp, u64)>,
+    /// The number of the current tie.
+    tie: u64,
+    /// The rows of an export whose time goes back, or whose lines of one instant have other instants between them.
+    unsorted: Set<Option<RowId>>,
+    /// True if the time of such a row goes back.
+    pub(crate) goes_back: bool,
 }
 
 impl<'a> Chronology<'a> {
     pub(crate) fn new(system: &'a System, are_rows_related: bool, reordered: u64) -> Self {
-        Self { system, are_rows_related, reordered, recent: VecDeque::new(), latest: Map::default() }
+        Self {
+            system,
+            are_rows_related,
+            reordered,
+            recent: VecDeque::new(),
+            latest: Map::default(),
+            tie: 0,
+            unsorted: Set::default(),
+            goes_back: false,
+        }
     }
 
     /// Takes a line, and describes its problem if it has one.
@@ -38,17 +54,33 @@ impl<'a> Chronology<'a> {
         let row = row.map(|(entity, key)| (entity, key.clone()));
 
         let is_settled = |recent: &mut RecentLine| line.number.abs_diff(recent.number) > self.reordered;
-        while let Some(RecentLine { row, at, .. }) = self.recent.pop_front_if(is_settled) {
-            let latest = self.latest.entry(row).or_insert(at);
-            *latest = at.max(*latest);
+        while let Some(RecentLine { row, at, tie, .. }) = self.recent.pop_front_if(is_settled) {
+            let latest = self.latest.entry(row).or_insert((at, tie));
+            *latest = (at, tie).max(*latest);
         }
 
         let latest = self.latest.get(&row).copied();
-        self.recent.push_back(RecentLine { number: line.number, row, at });
+        if line.may_tie && latest.is_some_and(|(latest, tie)| at < latest || (at == latest && tie != self.tie)) {
+            self.unsorted.insert(row.clone());
+        }
+        self.recent.push_back(RecentLine { number: line.number, row, at, tie: self.tie });
 
-        let latest = latest.filter(|latest| at < *latest)?;
+        let (latest, _) = latest.filter(|(latest, _)| at < *latest)?;
+        self.goes_back |= line.may_tie;
         let whose = if self.are_rows_related { "line, and the rows depend on each other" } else { "line of its row" };
+        if line.span > 0 {
+            return Some(format!("its date is earlier than that of a previous {whose}: sort the log by `at`"));
+        }
         Some(format!("its timestamp {at} is earlier than {latest}, that of a previous {whose}: sort the log by `at`"))
+    }
+
+    pub(crate) fn end_tie(&mut self) {
+        self.tie += 1;
+    }
+
+    /// Returns true if sorting the log may change the findings for a row.
+    pub(crate) fn is_unsorted(&self, row: &RowId) -> bool {
+        self.unsorted.contains(&None) || self.unsorted.contains(&Some(row.clone()))
     }
 
     /// Forgets a row that no longer exists.

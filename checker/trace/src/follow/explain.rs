@@ -169,6 +169,18 @@ impl<'a> Explainer<'a> {
         best
     }
 
+    /// The rows that a creation can leave, with any input and at any instant up to `last`.
+    pub(crate) fn created(&self, entity: EntityId, key: &Value, last: i64) -> Vec<Possibility> {
+        let window = self.window.replace(Window { last, ..Window::default() });
+        let mut variables = Variables::new(self.system);
+        let absent = Possibility::certain(None);
+
+        let rows = self.causes(entity).iter().flat_map(|cause| self.successors(&mut variables, cause, 1, key, &absent));
+        let rows = rows.filter(|after| after.row.is_some()).collect();
+        self.window.set(window);
+        rows
+    }
+
     /// The rows that a cause can leave, with any input. `depth` gives each step of a path its own `now`.
     fn successors(
         &self,

@@ -155,13 +155,15 @@ pub(crate) struct Judge<'a> {
     pub(crate) standings: Standings<'a>,
     /// The instants of the step of the current line.
     pub(crate) window: Cell<Window>,
+    /// The length of its day, if it has only a date.
+    pub(crate) span: Cell<i64>,
 }
 
 impl<'a> Judge<'a> {
     /// Creates a judge, and adds the indexes of its rules to `plans`.
     pub(crate) fn new(system: &'a System, plans: &mut IndexPlans<'a>) -> Self {
         let rules = system.rules.iter().enumerate().filter_map(|(id, rule)| Watched::new(id, rule, plans)).collect();
-        Self { system, rules, standings: Standings::new(system), window: Cell::default() }
+        Self { system, rules, standings: Standings::new(system), window: Cell::default(), span: Cell::default() }
     }
 
     /// The rules that read several rows.
@@ -238,7 +240,8 @@ impl<'a> Judge<'a> {
         if matches!(row, RowRef::Absent) {
             return;
         }
-        let outside = Evaluator::new(self.system, None, &[], RowRef::Unknown).during(self.window.get().end());
+        let outside =
+            Evaluator::new(self.system, None, &[], RowRef::Unknown).during(self.window.get().end(self.span.get()));
         for rule in &self.rules {
             match rule.subject {
                 Subject::Row(own, _) if own == entity && row.state().is_none() => {
@@ -322,7 +325,8 @@ impl<'a> Judge<'a> {
 
     /// Evaluates the rules over several rows.
     pub(crate) fn world(&'a self, line: u64, knowledge: &Knowledge, failures: &mut Failures<'a>) {
-        let world = Evaluator::new(self.system, Some(knowledge), &[], RowRef::Unknown).during(self.window.get().end());
+        let world = Evaluator::new(self.system, Some(knowledge), &[], RowRef::Unknown)
+            .during(self.window.get().end(self.span.get()));
         for rule in &self.rules {
             if let Subject::World(body) = rule.subject {
                 failures.extend(self.evaluate(rule, line, &world, body));

@@ -104,6 +104,18 @@ impl<'a> Knowledge<'a> {
         }
     }
 
+    /// Copies all that another explanation knows of a row. That is no move, and no index may depend on the row.
+    pub(crate) fn copy_row(&mut self, system: &System, from: &Self, entity: EntityId, key: &Value) {
+        let moves = std::mem::take(&mut self.moves);
+        match from.row(entity, key) {
+            RowRef::Known(row) => self.put(entity, key, Some(row.clone())),
+            RowRef::Absent => self.put(entity, key, None),
+            _ => self.put_partial(entity, key, from.possibilities(system, entity, key)),
+        }
+        self.set_uid(entity, key, from.uid(entity, key));
+        self.moves = moves;
+    }
+
     fn known_rows(&self, entity: EntityId) -> impl Iterator<Item = &Row> {
         self.world.rows(entity).chain(self.entities[entity.0].parked.values().map(Arc::as_ref))
     }
@@ -267,6 +279,12 @@ impl<'a> Knowledge<'a> {
         own.absent.remove(key);
         own.uids.remove(key);
         own.partial.insert(key.clone(), possibilities);
+    }
+}
+
+pub(crate) fn add_moves(sum: &mut Moves, more: &Moves) {
+    for (change, count) in more {
+        *sum.entry(*change).or_default() += count;
     }
 }
 

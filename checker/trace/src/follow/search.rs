@@ -1,10 +1,11 @@
 //! Feeds the lines of a log to its possible explanations: to those of each row, or to those of all rows together.
 
 use super::LogFinding;
-use super::knowledge::{Knowledge, Moves};
+use super::knowledge::{Knowledge, Moves, add_moves};
 use super::order::Histories;
+use super::track::assumptions::Assumptions;
 use super::track::{Searched, TraceSetup, Tracker};
-use crate::line::{LogLine, LogRecord};
+use crate::line::{LogLine, LogRecord, RowId};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::EntityId;
 use std::collections::{BTreeMap, VecDeque};
@@ -15,30 +16,47 @@ type Partition = Option<(EntityId, Value)>;
 
 pub(crate) struct Search<'a> {
     setup: &'a TraceSetup<'a>,
+    /// The setup for a row without the others, if commands or rules relate rows.
+    alone: Option<&'a TraceSetup<'a>>,
+    /// The independent rows that a tie has left with several explanations.
+    lent: BTreeMap<RowId, Histories<'a>>,
     histories: BTreeMap<Partition, Histories<'a>>,
     /// The numbers of the lines that may still be too early.
     waiting: VecDeque<(u64, Partition)>,
     /// The moves of the rows that no longer have histories.
     past_moves: Moves,
+    past_assumptions: Assumptions,
     pub(crate) findings: Vec<LogFinding>,
 }
 
 impl<'a> Search<'a> {
-    pub(crate) fn new(setup: &'a TraceSetup<'a>) -> Self {
+    pub(crate) fn new(setup: &'a TraceSetup<'a>, alone: Option<&'a TraceSetup<'a>>) -> Self {
         Self {
             setup,
+            alone,
+            lent: BTreeMap::new(),
             histories: BTreeMap::new(),
             waiting: VecDeque::new(),
             past_moves: Moves::new(),
+            past_assumptions: Assumptions::default(),
             findings: Vec::new(),
         }
     }
 
     pub(crate) fn add(&mut self, line: &Rc<LogLine>) {
         let setup = self.setup;
-        if matches!(line.record, LogRecord::Command(_)) {
-            setup.note_command(line.number);
+        self.note_command(line);
+        if !self.lent.is_empty() {
+            match line.row_id(setup.system) {
+                Some(row) if let Some(mut own) = self.lent.remove(&row) => {
+                    own.add_to_row(line, &mut self.findings);
+                    return self.keep(row, own);
+                }
+                Some(_) => {}
+                None => self.take_back_all(),
+            }
         }
+
         let partition = match (setup.searched, line.record.row(setup.system)) {
             (Searched::EachRow, Some((entity, key))) => Some((entity, key.clone())),
             (Searched::EachRow, None) => {
@@ -56,6 +74,53 @@ impl<'a> Search<'a> {
         }
     }
 
+    /// Adds lines that may have happened in any order. Unless rows are related, they are of one row.
+    pub(crate) fn add_tie(&mut self, lines: &[Rc<LogLine>]) {
+        lines.iter().for_each(|line| self.note_command(line));
+        let lines: Vec<&LogLine> = lines.iter().map(Rc::as_ref).collect();
+        let all = self.histories.entry(None).or_insert_with(|| Histories::new(self.setup));
+
+        match lines[0].row_id(self.setup.system) {
+            Some(row) if self.alone.is_none() => {
+                let mut own = self.lent.remove(&row).unwrap_or_else(|| all.of_row(&row));
+                own.add_tie(lines, None, &mut self.findings);
+                self.keep(row, own);
+            }
+            _ => all.add_tie(lines, self.alone, &mut self.findings),
+        }
+    }
+
+    pub(crate) fn relates_rows(&self) -> bool {
+        self.alone.is_some()
+    }
+
+    fn note_command(&self, line: &LogLine) {
+        if matches!(line.record, LogRecord::Command(_)) {
+            self.setup.note_command(line.number);
+            if let Some(alone) = self.alone {
+                alone.note_command(line.number);
+            }
+        }
+    }
+
+    /// Keeps the histories of a row apart for as long as they disagree.
+    fn keep(&mut self, row: RowId, own: Histories<'a>) {
+        let Some(all) = self.histories.get_mut(&None) else { return };
+        if own.certain().is_some() {
+            all.take_back(&row, own);
+        } else {
+            all.only().lend(&row, own.first());
+            self.lent.insert(row, own);
+        }
+    }
+
+    fn take_back_all(&mut self) {
+        let Some(all) = self.histories.get_mut(&None) else { return };
+        for (row, own) in std::mem::take(&mut self.lent) {
+            all.take_back(&row, own);
+        }
+    }
+
     /// Explains the waiting lines up to this number.
     pub(crate) fn settle(&mut self, last: u64) {
         while let Some((number, partition)) = self.waiting.pop_front_if(|(number, _)| *number <= last) {
@@ -64,6 +129,7 @@ impl<'a> Search<'a> {
             // With `--midway`, a row without a history would be unknown again instead of absent.
             if partition.is_some() && !self.setup.options.midway && histories.is_empty() {
                 add_moves(&mut self.past_moves, &histories.first().knowledge.moves);
+                self.past_assumptions.merge(histories.first().assumptions);
                 self.histories.remove(&partition);
             }
         }
@@ -71,12 +137,19 @@ impl<'a> Search<'a> {
 
     /// Evaluates the rules that read `now` on each row at the last instant of the log.
     pub(crate) fn judge_idle_rows(&mut self, instant: i64) {
-        self.histories.values_mut().for_each(|histories| histories.judge_idle_rows(instant));
+        self.histories
+            .values_mut()
+            .chain(self.lent.values_mut())
+            .for_each(|histories| histories.judge_idle_rows(instant));
     }
 
     /// Evaluates the rules after the last line.
     pub(crate) fn finish(&mut self) {
-        self.histories.values_mut().for_each(|histories| histories.finish(&mut self.findings));
+        self.histories
+            .values_mut()
+            .chain(self.lent.values_mut())
+            .for_each(|histories| histories.finish(&mut self.findings));
+        self.take_back_all();
     }
 
     /// Evaluates the rules over several rows on the last contents that a search of each row has found. Those do not
@@ -116,9 +189,11 @@ impl<'a> Search<'a> {
         (parts, moves)
     }
 
-    /// Returns true if the declaration rejects the command of this line, which was the last and has no reply.
-    pub(crate) fn has_rejected(&self, line: u64) -> bool {
-        self.histories.get(&None).is_some_and(|histories| histories.first().rejected_line == Some(line))
+    /// The assumptions of those explanations.
+    pub(crate) fn assumptions(&self) -> Assumptions {
+        let mut sum = self.past_assumptions;
+        self.histories.values().for_each(|histories| sum.merge(histories.first().assumptions));
+        sum
     }
 
     /// Returns true if the last step lacks the lines of some rows that it changed.
@@ -129,11 +204,5 @@ impl<'a> Search<'a> {
     /// Returns true if not all orders were tried.
     pub(crate) fn is_cut(&self) -> bool {
         self.histories.values().any(Histories::is_cut)
-    }
-}
-
-fn add_moves(sum: &mut Moves, more: &Moves) {
-    for (change, count) in more {
-        *sum.entry(*change).or_default() += count;
     }
 }

@@ -12,6 +12,7 @@ pub(crate) enum Doubt {
     UnfinishedStep,
     OpenTransaction,
     TooManyOrders,
+    TooManyTies,
     UnreadableLine,
     /// Each explanation of the log breaks a rule, but not all break the same.
     OneOfSeveral,
@@ -28,6 +29,9 @@ impl Doubt {
                 "breaks it while only some commands of an event have their line, and nobody may have seen these rows"
             }
             Self::TooManyOrders => "breaks it or fits none of the orders that were tried, and there are more orders",
+            Self::TooManyTies => {
+                "breaks it, unless lines with equal instants had an order that was not tried; if the log has their true order, add `--ties ordered`"
+            }
             Self::UnreadableLine => "breaks it, unless a line that could not be read has changed the rows",
             Self::OneOfSeveral => "breaks it in one explanation of the log, and every explanation breaks some rule",
             Self::Cost => {

@@ -74,6 +74,8 @@ pub(crate) struct Timeline<'a> {
     latest: Option<i64>,
     /// The greatest error of a timestamp: the skew of any actor, and the lag of a line.
     skew: i64,
+    /// The longest day of a line that has only a date. It is a part of `skew`.
+    span: i64,
     /// The instant of the last line of each row that exists.
     seen: BTreeMap<(EntityId, Value), i64>,
     /// The commands whose delay is watched, with its limit.
@@ -97,6 +99,7 @@ impl<'a> Timeline<'a> {
             reads_clock: system.commands.iter().any(Command::reads_clock) || system.rules.iter().any(Rule::uses_time),
             latest: None,
             skew: system.bounds.iter().flat_map(|bound| &bound.skew).copied().max().unwrap_or(0) + lag,
+            span: 0,
             seen: BTreeMap::new(),
             watched: commands.filter_map(|id| Some((id, Tolerance::of(system, id)?))).collect(),
             timers: BTreeMap::new(),
@@ -117,6 +120,10 @@ impl<'a> Timeline<'a> {
             return true;
         }
         let Some(now) = millis(line) else { return false };
+        if line.span > self.span {
+            self.skew += line.span - self.span;
+            self.span = line.span;
+        }
 
         if matches!(&line.record, LogRecord::Command(exchange) if !exchange.is_uncertain) {
             // With clocks that are wrong, an earlier line may have had its step later than it says.
@@ -133,10 +140,11 @@ impl<'a> Timeline<'a> {
             }
             LogRecord::Row(seen) => {
                 let row = (seen.entity, seen.key.clone());
-                let previous = if seen.row.is_some() { self.seen.insert(row, now) } else { self.seen.remove(&row) };
+                let previous =
+                    if seen.row.is_some() { self.seen.insert(row, now - line.span) } else { self.seen.remove(&row) };
                 // The steps came after the previous line of the row.
                 let first = match previous {
-                    Some(previous) if previous <= now => previous - line.lag,
+                    Some(previous) if previous <= now => previous - (line.lag - line.span),
                     _ => Window::default().first,
                 };
                 Window { first, last: now }

@@ -8,8 +8,7 @@ use super::reading::Reading;
 use super::spelling::{is_field, is_same_name, is_slip};
 use super::table;
 use super::unread::RESULTS;
-use crate::line::{LogRecord, Observation};
-use jiff::Timestamp;
+use crate::line::{LogRecord, Moment, Observation};
 use selvedge_spec::interpret::{Row, Value, admits, wire};
 use selvedge_spec::ir::{Entity, EntityId, Field, StateId, Type};
 use std::cell::RefCell;
@@ -89,7 +88,7 @@ impl<'a> RowColumns<'a> {
     }
 
     /// The record of a line, and its instant.
-    pub(crate) fn decode(&self, line: &Members, notes: &mut PassedOver) -> Option<(LogRecord, Option<Timestamp>)> {
+    pub(crate) fn decode(&self, line: &Members, notes: &mut PassedOver) -> Option<(LogRecord, Option<Moment>)> {
         let entity = self.reading.system.entity(self.entity);
         let cell = |position: usize| {
             let (_, cell) = &line.0[position];
@@ -110,7 +109,7 @@ impl<'a> RowColumns<'a> {
             });
         }
 
-        let at = self.at.map(|position| self.reading.instant_of_text(&cell(position).text())).transpose().ok()?;
+        let at = self.at.map(|position| self.reading.moment(&cell(position).text())).transpose().ok()?;
         let row = Some(Row { key: key.clone(), state, fields });
         Some((LogRecord::Row(Observation { entity: self.entity, key, row, uid: None }), at))
     }

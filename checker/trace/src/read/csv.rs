@@ -4,6 +4,7 @@
 //! value. And it lets a quote that is not closed take in the rest of the file.
 
 use super::columns::is_read;
+use super::keyless::ImpliedKey;
 use super::members::{Member, Members, Quotes};
 use super::reading::Reading;
 use super::spelling::is_field;
@@ -33,7 +34,7 @@ pub(crate) enum Misquoted {
 }
 
 impl<'r> Header<'r> {
-    /// Takes any line with several cells for a header.
+    /// Takes any line with several cells for a header. The log of one machine needs only one column.
     pub(crate) fn split(reading: Reading<'r>, line: &str, separator: char) -> Option<Self> {
         let line = line.trim_end_matches(['\r', '\n']);
         let mut columns = Vec::new();
@@ -41,7 +42,9 @@ impl<'r> Header<'r> {
             cells(line, separator, true, |_| true, |_, cell| columns.push(cell.text().trim().to_owned())).ok()?;
 
         let is_padded = line.split(separator).skip(1).all(|name| name.starts_with(' '));
-        let is_header = count > 1 && columns.iter().all(|name| !name.contains("\":"));
+        let is_name = !line.is_empty() && line.chars().all(|own| own.is_alphabetic() || matches!(own, '_' | '"'));
+        let is_header = (count > 1 || (is_name && ImpliedKey::of(reading).is_some()))
+            && columns.iter().all(|name| !name.contains("\":"));
         is_header.then_some(Self {
             reading,
             separator,
@@ -73,7 +76,8 @@ impl<'r> Header<'r> {
             let has_key = system.entities.iter().any(|entity| table::has(system, &entity.key, &names))
                 || inputs.any(|input| names.0.iter().any(|(name, _)| is_field(name, input)));
             let has_only_names = header.columns.iter().all(|name| !name.contains(['{', ':', '=']));
-            has_record && (has_key || (is_first && has_only_names))
+            let needs_no_key = header.columns.len() > 1 && ImpliedKey::of(reading).is_some();
+            has_record && (has_key || ((is_first || needs_no_key) && has_only_names))
         })?;
 
         let is_read = header.columns.iter().map(|name| is_read(reading, name)).collect();

@@ -5,9 +5,13 @@
 //! the fields. Ordinary lines are skipped, so a line that only seems to have a record must be a [`Problem`] instead.
 //! `plain` and `columns` are short cuts, which must give the same record as the general way through `parse`.
 
+mod doubts;
+
 use super::columns::RowColumns;
 use super::forms::{Form, content, is_suspect, ordinary, shows_row, split};
+use super::keyless::ImpliedKey;
 use super::lenient::PassedOver;
+use super::mapping::Ties;
 use super::members::{Member, Members};
 use super::parse::{Decoder, Shape};
 use super::precision::ComputedInstants;
@@ -15,9 +19,9 @@ use super::reading::Reading;
 use super::selection::Selection;
 use super::spelling::is_same_name;
 use super::{plain, table};
-use crate::line::{Before, LogLine, LogRecord, RowId};
-use jiff::Timestamp;
-use selvedge_spec::ir::{Entity, EntityId, Expr, Step};
+use crate::line::{Before, LogLine, LogRecord, Moment, RowId};
+use doubts::Doubts;
+use selvedge_spec::ir::{Entity, EntityId};
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
@@ -34,27 +38,17 @@ const ABOUT_RECORD: [&str; 3] = ["at", "uid", "entity"];
 pub(crate) struct Problem {
     pub(crate) words: String,
     pub(crate) row: Option<RowId>,
+    pub(crate) at: Option<Moment>,
 }
 
 impl From<String> for Problem {
     fn from(words: String) -> Self {
-        Self { words, row: None }
+        Self { words, row: None, at: None }
     }
 }
 
 /// The record of a line, or `None` for an ordinary one.
 pub(crate) type LineRecord = Result<Option<LogLine>, Problem>;
-
-/// The columns of an entity in which a log of bare rows or of activities may be misread.
-#[derive(Default)]
-pub(crate) struct Doubts {
-    /// A column such as `order_id` that differs from `id`. In a history table, it is the key.
-    pub(crate) other_key: Option<String>,
-    /// The optional fields for which a CSV file has no column.
-    pub(crate) lacking: Vec<String>,
-    /// An optional input for which it has none, and which a guard of a command in it tests.
-    pub(crate) lacking_input: Option<String>,
-}
 
 /// The findings of `--deletion` and `--before` in a line.
 struct ChangeMarks<'m> {
@@ -63,6 +57,7 @@ struct ChangeMarks<'m> {
 }
 
 /// Reads the lines of one log.
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts about a log")]
 pub(crate) struct LineReader<'a> {
     reading: Reading<'a>,
     computed: ComputedInstants,
@@ -76,6 +71,10 @@ pub(crate) struct LineReader<'a> {
     /// True if a line had the key `row` or `command`. Then a bare row is more likely a quotation than a record.
     has_keyed_records: bool,
     pub(crate) has_bare_rows: bool,
+    /// The key of lines that have none, until a line has its own.
+    implied_key: Option<ImpliedKey<'a>>,
+    /// True if a line has been given that key.
+    pub(crate) is_keyless: bool,
 }
 
 impl<'a> LineReader<'a> {
@@ -90,6 +89,8 @@ impl<'a> LineReader<'a> {
             columns: OnceCell::new(),
             has_keyed_records: false,
             has_bare_rows: false,
+            implied_key: ImpliedKey::of(reading),
+            is_keyless: false,
         }
     }
 
@@ -100,6 +101,7 @@ impl<'a> LineReader<'a> {
         };
 
         self.has_keyed_records = true;
+        self.demand_keys()?;
         Ok(Some(self.line(number, record, at)))
     }
 
@@ -122,9 +124,13 @@ impl<'a> LineReader<'a> {
         }
 
         self.reading.mapping.rename(self.reading.system, &mut members, false);
-        match self.shape(&members, Form::Csv, &marks) {
+        match self.shape_with_key(&mut members, Form::Csv, &marks)? {
             Some(shape) => self.decode(number, members, shape, Form::Csv, &marks),
-            None => Err("the header has no column for the key of a row".to_owned().into()),
+            None => {
+                let key = &self.reading.system.entity(self.reading.entity(None).unwrap_or(EntityId(0))).key.name;
+                Err(format!("the header has no column for the key of a row: name it with `--column {key}=COLUMN`")
+                    .into())
+            }
         }
     }
 
@@ -140,7 +146,8 @@ impl<'a> LineReader<'a> {
         if let LogRecord::Row(seen) = &line.record
             && let Some(member) = &marks.before
         {
-            let problem = |words| Problem { words, row: Some((seen.entity, seen.key.clone())) };
+            let at = line.at.map(|last| Moment { last, span: line.span });
+            let problem = |words| Problem { words, row: Some((seen.entity, seen.key.clone())), at };
             line.before = Decoder::earlier(self.reading, seen.entity, member).map_err(problem)?;
             if let Some(Before::Row(row)) = &mut line.before {
                 self.computed.round_row(seen.entity, row);
@@ -171,7 +178,7 @@ impl<'a> LineReader<'a> {
         let inherited: Vec<_> = outer.0.iter().filter(|(key, _)| members.get(key).is_none()).cloned().collect();
         members.0.extend(inherited);
 
-        if let Some(shape) = self.shape(&members, form, &marks) {
+        if let Some(shape) = self.shape_with_key(&mut members, form, &marks)? {
             return self.decode(number, members, shape, form, &marks);
         }
         if let Some(line) = self.read_wrapped(number, &members, wrappers)? {
@@ -190,6 +197,31 @@ impl<'a> LineReader<'a> {
             return Ok(None);
         }
         ordinary(self.reading, text)
+    }
+
+    /// Finds the place of the record, and gives it a key if the log is that of one machine.
+    fn shape_with_key(
+        &mut self,
+        members: &mut Members,
+        form: Form,
+        marks: &ChangeMarks,
+    ) -> Result<Option<Shape>, String> {
+        let is_supplied = self.implied_key.as_ref().is_some_and(|key| key.supply(members, form, self.is_keyless));
+        let shape = self.shape(members, form, marks);
+        match shape {
+            Some(_) if is_supplied => self.is_keyless = true,
+            Some(_) => self.demand_keys()?,
+            None => {}
+        }
+        Ok(shape)
+    }
+
+    /// Notes a line with a key of its own. All later lines need one too.
+    fn demand_keys(&mut self) -> Result<(), String> {
+        if self.implied_key.take().is_some() && self.is_keyless {
+            return Err("it has a key, unlike the lines before it: give every line one".to_owned());
+        }
+        Ok(())
     }
 
     /// The place of the record, if the line itself has one.
@@ -261,7 +293,11 @@ impl<'a> LineReader<'a> {
 
         let mut decoder = Decoder::new(self.reading);
         decoder.before.clone_from(&marks.before);
-        let (record, at) = decoder.line(members, shape).map_err(|words| Problem { words, row: decoder.row.take() })?;
+        let (record, at) = decoder.line(members, shape).map_err(|words| Problem {
+            words,
+            row: decoder.row.take(),
+            at: decoder.moment().ok().flatten(),
+        })?;
         self.has_bare_rows |= is_bare;
         self.passed_over.add(&decoder.passed_over);
 
@@ -269,10 +305,24 @@ impl<'a> LineReader<'a> {
         self.with_before(LogLine { may_be_count, ..self.line(number, record, at) }, marks)
     }
 
-    fn line(&self, number: u64, mut record: LogRecord, at: Option<Timestamp>) -> LogLine {
+    /// Returns true unless the records have the form in which a service writes them, one after another.
+    pub(crate) fn is_export(&self) -> bool {
+        !self.has_keyed_records || self.reading.mapping.column("row").is_some()
+    }
+
+    pub(crate) fn line(&self, number: u64, mut record: LogRecord, at: Option<Moment>) -> LogLine {
+        let mapping = self.reading.mapping;
         self.computed.round(&mut record);
-        let lag = self.reading.mapping.tolerance.unwrap_or(0);
-        LogLine { at, lag, ..LogLine::new(number, record) }
+        let Some(Moment { last, span }) = at else { return LogLine::new(number, record) };
+
+        // The events of replies are followed in the order of the log.
+        let may_tie = match &record {
+            LogRecord::Command(exchange) if exchange.reply.is_some() => false,
+            LogRecord::Unreadable(None) => false,
+            _ => mapping.ties.map_or_else(|| self.is_export(), |ties| ties == Ties::Unordered),
+        };
+        let lag = mapping.tolerance.unwrap_or(0) + span;
+        LogLine { at: Some(last), lag, span, may_tie, ..LogLine::new(number, record) }
     }
 
     /// Returns true if a number under `deleted` stands beside a logger's message, and nothing says whose key it is.
@@ -281,49 +331,6 @@ impl<'a> LineReader<'a> {
             && WRAPPERS.iter().any(|key| members.get(key).is_some())
             && members.get("entity").is_none()
             && self.reading.mapping.column("deleted").is_none()
-    }
-
-    /// Notes the columns of a bare row that may be misread. They matter only if a line is unexplained.
-    fn note_doubts(&mut self, members: &Members, form: Form) {
-        let Reading { system, mapping, .. } = self.reading;
-        let Ok(id) = self.reading.entity(members.get("entity").map(Member::text).as_deref()) else { return };
-        let entity = system.entity(id);
-
-        let doubts = self.doubts.entry(id).or_insert_with(|| {
-            let fields = entity.fields.iter().filter(|field| field.optional && form == Form::Csv);
-            let lacking = fields.filter(|field| !table::has(system, field, members) && !mapping.names_column_of(field));
-            Doubts { lacking: lacking.map(|field| field.name.text.clone()).collect(), ..Doubts::default() }
-        });
-
-        let is_settled = mapping.names_column_of(&entity.key) || table::column(&entity.key).is_some();
-        if doubts.other_key.is_none() && !is_settled {
-            let name = format!("{}{}", entity.name, entity.key.name);
-            let key = members.get(&entity.key.wire).map(Member::text);
-            let other =
-                members.0.iter().find(|(column, member)| is_same_name(column, &name) && Some(member.text()) != key);
-            if let Some((column, _)) = other {
-                let is_declared = entity.fields.iter().any(|field| is_same_name(&field.wire, &name));
-                if !is_declared {
-                    doubts.other_key = Some(column.to_string());
-                }
-            }
-        }
-    }
-
-    fn note_lacking_input(&mut self, members: &Members) {
-        let Reading { system, mapping, .. } = self.reading;
-        let Some(command) = members.get("command").and_then(|name| self.reading.command(&name.text())) else { return };
-
-        let is_tested = |index: usize| {
-            let tests = |part: &Expr| matches!(part, Expr::Is(path, _) if path.steps == [Step::Input(index)]);
-            command.outcomes.iter().flat_map(|outcome| &outcome.guard).any(|guard| guard.contains(tests))
-        };
-        let tested = command.inputs.iter().enumerate().filter(|(index, input)| input.optional && is_tested(*index));
-        let mut optional = tested.map(|(_, input)| input);
-        if let Some(input) = optional.find(|it| !table::has(system, it, members) && !mapping.names_column_of(it)) {
-            let doubts = self.doubts.entry(command.entity).or_default();
-            doubts.lacking_input.get_or_insert_with(|| input.name.text.clone());
-        }
     }
 
     /// Reads the one record among the values of wrappers.

@@ -14,6 +14,15 @@ use std::collections::BTreeSet;
 /// The keys that describe a line, and are no part of a row.
 pub(crate) const LINE_KEYS: [&str; 8] = ["command", "reply", "row", "deleted", "uid", "entity", "effect", "at"];
 
+/// The meaning of the order of lines that have equal instants.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
+pub enum Ties {
+    /// They happened in the order of the log
+    Ordered,
+    /// They may have happened in any order
+    Unordered,
+}
+
 /// The way in which the lines of a log are read.
 #[derive(Default)]
 pub struct Mapping {
@@ -35,6 +44,10 @@ pub struct Mapping {
     pub deletions: Vec<Pair>,
     /// True if the last line is the oldest.
     pub is_newest_first: bool,
+    /// True if the lines are checked in the order of their instants.
+    pub sorts: bool,
+    /// The order of lines with equal instants. Without it, the form of a line decides.
+    pub ties: Option<Ties>,
     /// True if no command without a reply was rejected.
     pub has_only_successes: bool,
     /// The milliseconds by which `at` may be later than the step.

@@ -2,16 +2,18 @@
 //!
 //! ```text
 //! tail, gzip -> records -> members (keys and values, from JSON, logfmt or csv)
-//!            -> mapping, table, columns (which is what) -> selection, forms, envelope -> plain, parse, lenient
+//!            -> mapping, table, columns, keyless (which is what) -> selection, forms, envelope -> plain, parse, lenient
 //! ```
 //!
-//! `reading`, `spelling`, `zone` and `precision` recognise names, instants and integers as other programs write them.
+//! `reading`, `spelling`, `dates`, `zone` and `precision` recognise names, instants and integers as other programs write them.
 
 mod columns;
 pub(crate) mod csv;
+pub(crate) mod dates;
 pub(crate) mod envelope;
 pub(crate) mod forms;
 mod gzip;
+pub(crate) mod keyless;
 pub(crate) mod lenient;
 pub(crate) mod mapping;
 pub(crate) mod members;

@@ -3,8 +3,7 @@
 //! splits a line before it decodes the parts, reads it or says what is wrong.
 
 use super::reading::Reading;
-use crate::line::{Exchange, LogRecord, Observation};
-use jiff::Timestamp;
+use crate::line::{Exchange, LogRecord, Moment, Observation};
 use selvedge_spec::interpret::wire::{self, Reply};
 use selvedge_spec::interpret::{Input, Row};
 use selvedge_spec::ir::{CommandId, EntityId, System};
@@ -12,7 +11,7 @@ use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, Visitor};
 use std::fmt;
 
 /// The record of a plain line, and its instant.
-pub(crate) fn read(reading: Reading, text: &str) -> Option<(LogRecord, Option<Timestamp>)> {
+pub(crate) fn read(reading: Reading, text: &str) -> Option<(LogRecord, Option<Moment>)> {
     if !reading.mapping.takes_lines_as_they_are() || !text.starts_with('{') {
         return None;
     }
@@ -22,7 +21,7 @@ pub(crate) fn read(reading: Reading, text: &str) -> Option<(LogRecord, Option<Ti
     json.deserialize_map(LineVisitor { reading, parts: &mut parts }).ok()?;
     json.end().ok()?;
 
-    let at = parts.at.map(|at| reading.instant(&at.into())).transpose().ok()?;
+    let at = parts.at.map(|at| reading.moment(at)).transpose().ok()?;
     Some((parts.into_record(reading)?, at))
 }
 

@@ -1,7 +1,9 @@
 //! Finds the declared name or the instant for which a text of a log stands, given the user's options.
 
+use super::dates;
 use super::mapping::Mapping;
 use super::spelling::{self, is_same_name};
+use crate::line::Moment;
 use jiff::tz::TimeZone;
 use selvedge_spec::ir::{Command, Entity, EntityId, System};
 use serde_json::Value as Json;
@@ -16,11 +18,12 @@ pub(crate) struct Reading<'a> {
     pub(crate) mapping: &'a Mapping,
     /// The time zone of instants that have none.
     zone: Option<&'a TimeZone>,
+    pub(crate) reads_clock: bool,
 }
 
 impl<'a> Reading<'a> {
     pub(crate) fn new(system: &'a System, mapping: &'a Mapping) -> Self {
-        Self { system, mapping, zone: mapping.zone.as_ref() }
+        Self { system, mapping, zone: mapping.zone.as_ref(), reads_clock: system.reads_clock() }
     }
 
     /// The same reading, for a column whose instants are in UTC.
@@ -29,11 +32,22 @@ impl<'a> Reading<'a> {
     }
 
     pub(crate) fn instant(self, json: &Json) -> Result<jiff::Timestamp, String> {
-        self.instant_of_text(&text_of(json))
+        spelling::instant(&text_of(json), self.zone, self.mapping.date_order)
     }
 
-    pub(crate) fn instant_of_text(self, text: &str) -> Result<jiff::Timestamp, String> {
-        spelling::instant(text, self.zone, self.mapping.date_order)
+    /// Reads the `at` of a line, which may be a date.
+    pub(crate) fn moment(self, text: &str) -> Result<Moment, String> {
+        let order = self.mapping.date_order;
+        let problem = |words: &str| format!("{} {words}", spelling::abridged(&Json::from(text).to_string(), 60));
+        let Some(date) = dates::date(text, order).map_err(problem)? else {
+            return spelling::instant(text, self.zone, order).map(|last| Moment { last, span: 0 });
+        };
+
+        // The order of days is the same in every time zone.
+        if self.zone.is_none() && self.reads_clock {
+            return Err(problem("has no time zone: name it with `--time-zone`"));
+        }
+        dates::whole_day(date, self.zone.unwrap_or(&UTC)).ok_or_else(|| problem("is too far in the future"))
     }
 
     /// The position of the declared name for which a text stands: by the user's word, exactly, as a table stores it,

@@ -2,7 +2,7 @@
 
 use super::mapping::Pair;
 use super::members::{Member, Members};
-use super::spelling::{for_shell, is_same_name};
+use super::spelling::{for_shell, is_same_name, quoted_value};
 use std::collections::BTreeSet;
 
 /// The greatest number of values of a column that a message names.
@@ -73,7 +73,7 @@ impl<'a> Selection<'a> {
                 continue;
             }
             if let Some(values) = unmatched.as_mut().filter(|values| values.len() < MAX_VALUES) {
-                values.insert(format!("`{:.40}`", text.escape_debug().to_string()));
+                values.insert(quoted_value(&text));
             }
 
             // The conditions that want a value of the same column are alternatives.

@@ -1,5 +1,6 @@
 //! Recognises names, instants and integers in the spellings that other programs give them.
 
+use super::dates;
 use jiff::tz::TimeZone;
 use selvedge_spec::ir::Field;
 use serde_json::Value as Json;
@@ -117,7 +118,7 @@ pub(crate) fn instant(
     zone: Option<&TimeZone>,
     order: Option<DateOrder>,
 ) -> Result<jiff::Timestamp, String> {
-    let shown = || format!("{:.60}", Json::from(text).to_string());
+    let shown = || abridged(&Json::from(text).to_string(), 60);
     if !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {
         return since_epoch(text).ok_or_else(|| format!("the unit of {text:.60} is unclear: write it in RFC 3339"));
     }
@@ -144,21 +145,10 @@ pub(crate) fn instant(
 /// Writes the date of an instant with the year first, and its time on the 24-hour clock.
 fn in_usual_form(text: &str, order: Option<DateOrder>) -> Result<String, &'static str> {
     let text = text.replace(" UTC", "Z").replace(" +", "+").replace(" -", "-");
-    let Some((date, time)) = text.split_once([' ', 'T']) else { return Ok(text) };
-    let date = date.trim_end_matches(',');
+    let Some((start, rest)) = text.split_once(':') else { return Ok(text) };
+    let Some((date, hour)) = start.rsplit_once([' ', 'T']) else { return Ok(text) };
+    let Some(date) = dates::date(date, order)? else { return Ok(text) };
 
-    let (year, month, day) = match (&date.split(['-', '/', '.']).collect::<Vec<_>>()[..], order) {
-        (&[year, month, day], _) if year.len() == 4 => (year, month, day),
-        (&[month, day, year], Some(DateOrder::Mdy)) if year.len() == 4 => (year, month, day),
-        // Nobody puts the month first in a date with dots.
-        (&[day, month, year], _) if year.len() == 4 && (order.is_some() || date.contains('.')) => (year, month, day),
-        (&[_, _, year], None) if year.len() == 4 => {
-            return Err("may begin with the day or the month: say which with `--date-order dmy` or `--date-order mdy`");
-        }
-        _ => return Ok(text),
-    };
-
-    let Some((hour, rest)) = time.trim_start().split_once(':') else { return Ok(text) };
     let rest = rest.to_ascii_uppercase();
     let (hour, rest) = match (hour.parse::<u8>(), rest.split_once("AM"), rest.split_once("PM")) {
         (Ok(hour @ 1..=12), Some((before, after)), _) => (hour % 12, [before.trim_end(), after].concat()),
@@ -166,7 +156,7 @@ fn in_usual_form(text: &str, order: Option<DateOrder>) -> Result<String, &'stati
         (Ok(hour), ..) => (hour, rest.clone()),
         (Err(_), ..) => return Ok(text),
     };
-    Ok(format!("{year}-{month:0>2}-{day:0>2}T{hour:02}:{rest}"))
+    Ok(format!("{date}T{hour:02}:{rest}"))
 }
 
 /// From 2001 to 2286, the seconds since 1970 have ten digits. So 13, 16 and 19 digits are the smaller units.
@@ -182,6 +172,24 @@ fn since_epoch(text: &str) -> Option<jiff::Timestamp> {
 
     let nanoseconds = format!("{whole}{fraction:0<width$}", width = NANOSECOND_DIGITS - whole.len());
     jiff::Timestamp::from_nanosecond(nanoseconds.parse().ok()?).ok()
+}
+
+/// The greatest number of characters that a report shows of a value which the user may have to copy into an option.
+pub(crate) const LONGEST_VALUE: usize = 500;
+
+/// The first characters of a text, with a mark if it has more.
+pub(crate) fn abridged(text: &str, most: usize) -> String {
+    match text.char_indices().nth(most) {
+        Some((end, _)) => format!("{}...", &text[..end]),
+        None => text.to_owned(),
+    }
+}
+
+/// A value of the log in backticks, to be copied into an option. Only characters that cannot be seen are escaped.
+pub(crate) fn quoted_value(text: &str) -> String {
+    let shown =
+        |own: char| if matches!(own, '\'' | '"' | '\\') { own.to_string() } else { own.escape_debug().to_string() };
+    format!("`{}`", abridged(text, LONGEST_VALUE).chars().map(shown).collect::<String>())
 }
 
 /// A word as a POSIX shell reads it.

@@ -53,6 +53,15 @@ impl LogReader<'_> {
         let mut settled = last.saturating_sub(reordered);
         if read.is_ok() {
             settled = self.replay(kept, watch, notify).unwrap_or(settled);
+            self.take_sorted(watch, notify);
+        }
+
+        // So may a tie that is not complete. But a single line is no tie so far.
+        if self.tie.len() == 1 || (read.is_ok() && !watch.is_interrupted()) {
+            self.end_tie();
+            self.settle(settled, notify);
+        } else if let Some(first) = self.tie.first().or(self.unsorted.first()) {
+            settled = first.number - 1;
         }
 
         match read {

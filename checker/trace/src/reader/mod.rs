@@ -3,7 +3,9 @@
 //! `record` decodes a line and adds it, `settle` explains the lines that can no longer be too early, and `finish` does
 //! what needs the whole log. An unreadable line is added too, so that the searches forget what it may have changed.
 
+mod doubts;
 mod input;
+mod sequence;
 
 use crate::advice::{Sample, advise};
 use crate::findings::Traced;
@@ -19,7 +21,6 @@ use crate::follow::search::Search;
 use crate::follow::standing::Doubt;
 use crate::follow::timeline::Timeline;
 use crate::follow::track::{Searched, TraceSetup};
-use crate::follow::why::Deviation;
 use crate::line::{Before, LogLine, LogRecord, RowId};
 use crate::options::TraceOptions;
 use crate::read::csv::Header;
@@ -27,13 +28,11 @@ use crate::read::envelope::{LineReader, LineRecord, Problem};
 use crate::read::mapping::Mapping;
 use crate::read::reading::Reading;
 use crate::read::records::{LONGEST, RecordEnd};
-use crate::read::spelling::for_shell;
 use selvedge_engine::progress::Watch;
 use selvedge_spec::ir::{Effect, System};
 use std::borrow::Cow;
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::io::{self, BufRead, BufReader, Read};
-use std::rc::Rc;
 
 /// What the user asks of a check.
 #[derive(Clone, Copy)]
@@ -89,17 +88,16 @@ pub(crate) fn trace_live(
     let main = if is_split { setup(&no_plans, Searched::EachRow) } else { setup(&plans, Searched::Everything) };
     let for_rules =
         if is_split && judge.relating().next().is_some() { Some(setup(&plans, Searched::ForRules)) } else { None };
+    let alone = TraceSetup::new(&explainer, &judge, &no_plans, 0..0, options, Searched::EachRow);
+    let reads_other_rows = explainer.relates_rows() || judge.relating().next().is_some();
 
     let timeline = Timeline::new(system, options.is_complete(), mapping.tolerance.unwrap_or(0));
-    let are_rows_related = explainer.relates_rows()
-        || judge.relating().next().is_some()
-        || timeline.relates_rows()
-        || system.commands.iter().any(has_own_event);
+    let are_rows_related = reads_other_rows || timeline.relates_rows() || system.commands.iter().any(has_own_event);
     let reading = Reading::new(system, mapping);
     let mut reader = LogReader {
         setup: &main,
-        search: Search::new(&main),
-        for_rules: for_rules.as_ref().map(Search::new),
+        search: Search::new(&main, reads_other_rows.then_some(&alone)),
+        for_rules: for_rules.as_ref().map(|setup| Search::new(setup, None)),
         mapping,
         lines: LineReader::new(reading),
         header: None,
@@ -110,26 +108,32 @@ pub(crate) fn trace_live(
         coverage: Coverage::default(),
         tally: Counter::new(system, keeps_findings),
         deleted: VecDeque::new(),
+        tie: Vec::new(),
+        unsorted: Vec::new(),
+        unplaced: BTreeSet::new(),
         traced: Traced::default(),
     };
 
     reader.read_all(log, watch, notify)?;
+    reader.complete_coverage();
 
-    let LogReader { mut traced, mut coverage, search, mut lines, header, sample, timeline, messages, tally, .. } =
-        reader;
+    let LogReader { mut traced, coverage, search, mut lines, header, sample, timeline, messages, tally, .. } = reader;
     let (rows, moves) = search.totals();
     traced.summary = tally.finish(&rows, &moves);
     if traced.read > 0 {
         header.iter().flat_map(Header::unread_columns).for_each(|column| lines.passed_over.key(column));
     }
     traced.summary.notes = lines.selection.idle_conditions();
-    let is_export = header.is_some() || lines.has_bare_rows || !mapping.columns.is_empty();
+    traced.summary.notes.extend(coverage.notes(system));
+    let is_export = header.is_some()
+        || (traced.read > 0 && lines.is_export())
+        || lines.has_bare_rows
+        || lines.is_keyless
+        || !mapping.columns.is_empty();
     if is_export || traced.is_of_another_system() || !traced.unreadable.is_empty() {
-        advise(&sample, reading, options, &mut traced);
+        advise(&sample, reading, options, &coverage, &mut traced);
     }
 
-    coverage.unselected = lines.selection.excluded;
-    coverage.lacks_creations = main.lacks_creations.get();
     let checklist = claims.conclude(&traced, &coverage, &judge.standings, &timeline, &messages);
     let skipped_world_rules = judge.rules.iter().any(|rule| judge.standings.get(rule.id).was_skipped);
     let has_overdue_message = !messages.overdue.is_empty();
@@ -153,6 +157,12 @@ struct LogReader<'a> {
     tally: Counter<'a>,
     /// The lines that leave their row absent, until their findings are counted.
     deleted: VecDeque<(u64, RowId)>,
+    /// The last lines, if they have one instant and may have happened in any order.
+    tie: Vec<LogLine>,
+    /// The lines that wait for `--sort`.
+    unsorted: Vec<LogLine>,
+    /// The rows with a line that `--sort` cannot place. `None` stands for all.
+    unplaced: BTreeSet<Option<RowId>>,
     traced: Traced,
 }
 
@@ -170,19 +180,12 @@ impl LogReader<'_> {
             other => other,
         };
         match found {
-            Ok(Some(mut line)) => {
-                self.count(&line);
-                if !self.timeline.place(&mut line) {
-                    let problem = "it has no `at`, and the declaration reads `now`".to_owned();
-                    self.search.findings.push(LogFinding::Unchecked(number, problem));
-                }
-                self.add(line);
-            }
+            Ok(Some(line)) => self.enqueue(line),
             Ok(None) => {
                 self.traced.ordinary += 1;
                 self.coverage.first_ordinary.get_or_insert(number);
             }
-            Err(Problem { words, row }) => {
+            Err(Problem { words, row, at }) => {
                 let cut = if end == RecordEnd::Cut { "the log ends in the middle of a line: " } else { "" };
                 self.search.findings.push(LogFinding::Unchecked(number, format!("{cut}{words}")));
 
@@ -190,7 +193,7 @@ impl LogReader<'_> {
                 let row = if end == RecordEnd::Cut { None } else { row };
                 let hides_all = row.is_none() || !self.setup.loses_only_its_row();
                 self.tally.summary.lines_that_hide_all_rows += u64::from(hides_all && end != RecordEnd::Cut);
-                self.add(LogLine::new(number, LogRecord::Unreadable(row)));
+                self.enqueue(self.lines.line(number, LogRecord::Unreadable(row), at));
             }
         }
     }
@@ -210,6 +213,7 @@ impl LogReader<'_> {
                     Err(Problem {
                         words,
                         row: cells.and_then(|cells| row_of(system, self.lines.read_cells(number, cells))),
+                        at: None,
                     })
                 }
             },
@@ -220,17 +224,22 @@ impl LogReader<'_> {
         }
 
         let row = row_of(system, found);
-        Some(Err(Problem { words: "it is not UTF-8: convert the log, for example with `iconv`".to_owned(), row }))
+        Some(Err(Problem {
+            words: "it is not UTF-8: convert the log, for example with `iconv`".to_owned(),
+            row,
+            at: None,
+        }))
     }
 
     /// Refuses a line that would delete a row which no command can delete, if its number may be a count.
-    fn refuse_count(&self, line: LogLine) -> Result<LogLine, Problem> {
+    fn refuse_count(&mut self, line: LogLine) -> Result<LogLine, Problem> {
         let system = self.setup.system;
         if !line.may_be_count {
             return Ok(line);
         }
         let Some((entity, key)) = line.record.row(system) else { return Ok(line) };
 
+        self.end_tie();
         let is_deletable =
             system.changes().any(|change| change.entity == entity && matches!(change.effect, Effect::Delete));
         if is_deletable || self.search.certain().is_none_or(|rows| rows.is_absent(entity, key)) {
@@ -238,7 +247,7 @@ impl LogReader<'_> {
         }
 
         let words = "no command deletes such a row: if `deleted` is a count, add `--column deleted=`; if it is a key, `--column deleted=deleted`";
-        Err(Problem { words: words.to_owned(), row: Some((entity, key.clone())) })
+        Err(Problem { words: words.to_owned(), row: Some((entity, key.clone())), at: None })
     }
 
     fn count(&mut self, line: &LogLine) {
@@ -249,6 +258,8 @@ impl LogReader<'_> {
 
         if let LogRecord::Command(exchange) = &line.record {
             self.coverage.commands += 1;
+            self.coverage.error_replies +=
+                u64::from(exchange.reply.as_ref().is_some_and(|reply| reply.error.is_some()));
             self.coverage.without_reply += u64::from(exchange.reply.is_none() && !exchange.is_uncertain);
         } else {
             self.coverage.has_steps_without_command |= self.setup.most_steps(line.number) > 0;
@@ -258,25 +269,19 @@ impl LogReader<'_> {
         }
     }
 
-    /// Hands a line to the searches. Delays are checked on the rows before it, and updated from those after it.
-    fn add(&mut self, line: LogLine) {
-        let line = Rc::new(line);
-        let mut overdue = self.timeline.before(&line, self.search.certain());
-        overdue.extend(self.messages.before(&line));
-        self.search.add(&line);
-        overdue.extend(self.messages.after(&line, self.search.certain()));
-        overdue.extend(self.timeline.after(&line, self.search.certain()));
-        self.search.findings.extend(overdue.into_iter().map(LogFinding::Overdue));
-        self.search.findings.extend(self.messages.take_misdelivery().map(LogFinding::Misdelivered));
-        if let Some(search) = &mut self.for_rules {
-            search.add(&line);
-        }
+    /// Adds the facts that are known only after the last line.
+    fn complete_coverage(&mut self) {
+        let coverage = &mut self.coverage;
+        coverage.unselected = self.lines.selection.excluded;
+        coverage.assumptions = self.search.assumptions();
+        coverage.lacks_creations = self.setup.lacks_creations.get();
+        coverage.is_keyless = self.lines.is_keyless;
+        coverage.has_exported_lines = self.lines.is_export();
+        coverage.deviating_keys = self.tally.deviating_keys();
 
-        if self.search.has_rejected(line.number) {
-            self.coverage.rejected += 1;
-            self.coverage.first_rejected.get_or_insert(line.number);
-        }
-        self.count_row(&line);
+        let unsorted = self.tally.deviating_rows().filter(|row| self.chronology.is_unsorted(row)).count();
+        coverage.needs_sorting = self.chronology.goes_back || unsorted > 0;
+        coverage.deviates_only_unsorted = unsorted > 0 && unsorted == coverage.deviating_keys.len();
     }
 
     fn count_row(&mut self, line: &LogLine) {
@@ -294,30 +299,6 @@ impl LogReader<'_> {
         } else {
             self.tally.row((entity, key.clone()));
         }
-    }
-
-    /// Says how the way in which the log is read could be at fault for an unexplained line, and how to settle that.
-    fn doubt_about(&self, deviation: &Deviation) -> Option<String> {
-        if deviation.is_slightly_early && self.mapping.tolerance.is_none() {
-            let help = "if `at` is taken after the step, add `--tolerance 1s`; if not, `--tolerance 0s`";
-            return Some(format!("{}: {help}", deviation.why.found));
-        }
-
-        let doubts = self.lines.doubts.get(&deviation.entity())?;
-        if let Some(other) = &doubts.other_key {
-            let key = &self.setup.system.entity(deviation.entity()).key.name;
-            let option = for_shell(&format!("{key}={other}"));
-            return Some(format!(
-                "it is unexplained if `{key}` is the key: if `{other}` is, add `--column {option}`; if not, `--column {key}={key}`"
-            ));
-        }
-
-        let lacking = deviation.fields.iter().find(|field| doubts.lacking.contains(field));
-        let lacking = lacking.or(doubts.lacking_input.as_ref())?;
-        Some(format!(
-            "it needs `{lacking}`, and the log has no such column: export it, name it with `--column {lacking}=COLUMN`, \
-             or say with `--column {lacking}=` that it is absent"
-        ))
     }
 
     /// Explains the waiting lines up to this number, and reports the findings.
@@ -345,7 +326,10 @@ impl LogReader<'_> {
 
         while let Some((_, row)) = self.deleted.pop_front_if(|(number, _)| *number <= last) {
             self.tally.forget(&row);
-            self.chronology.forget(row);
+            // In an export, an older line of the row may still follow.
+            if self.tie.is_empty() {
+                self.chronology.forget(row);
+            }
         }
     }
 
@@ -383,7 +367,7 @@ impl LogReader<'_> {
 
 fn row_of(system: &System, found: LineRecord) -> Option<RowId> {
     match found {
-        Ok(line) => line?.record.row(system).map(|(entity, key)| (entity, key.clone())),
+        Ok(line) => line?.row_id(system),
         Err(problem) => problem.row,
     }
 }

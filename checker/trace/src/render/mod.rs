@@ -14,6 +14,7 @@ use crate::findings::summary::{FindingReport, LogSummary};
 use crate::follow::why::Why;
 use crate::follow::{Broken, LogFinding};
 use crate::read::lenient::{MAX_NAMED, PassedOver, first_of, unknown_keys};
+use crate::read::spelling::abridged;
 use selvedge_core::internal::sort_by_key;
 use selvedge_engine::checklist::{Checklist, Finding};
 use selvedge_engine::support::numbers::{grouped, plural};
@@ -103,7 +104,7 @@ fn deviations(out: &mut String, summary: &LogSummary) -> bool {
         let row = entity
             .as_ref()
             .zip(key.as_ref())
-            .map_or_else(String::new, |(entity, key)| format!(", {entity} {:.40}", key.to_string()));
+            .map_or_else(String::new, |(entity, key)| format!(", {entity} {}", abridged(&key.to_string(), 40)));
         let rows = if kind.rows == 0 { String::new() } else { grouped(kind.rows) };
         table.push([rows, grouped(kind.lines), format!("line {line}{row}")]);
         words.push(kind.example.kind.clone());
@@ -148,7 +149,7 @@ fn more_kinds(out: &mut String, count: usize) {
 /// Lists the options that probably fit a log, and perhaps its columns.
 fn proposal(out: &mut String, advice: &Advice, has_columns: bool) {
     if has_columns && !advice.columns.is_empty() {
-        let shown = |text: &str| format!("{:.40}", text.escape_debug().to_string());
+        let shown = |text: &str| abridged(&text.escape_debug().to_string(), 40);
         let columns = &advice.columns[..advice.columns.len().min(MAX_NAMED)];
         let width = columns.iter().map(|column| shown(&column.name).chars().count()).max().unwrap_or(0);
 

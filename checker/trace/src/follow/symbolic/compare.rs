@@ -44,6 +44,8 @@ impl Term {
                 or_negated(if *value { self.clone() } else { self.clone().negated() })
             }
             (_, Self::Int(number)) => self.compare_number(comparison, *number),
+            _ if self.is_below(other) => Self::Bool(matches!(comparison, Lt | Le | Ne)),
+            _ if other.is_below(self) => Self::Bool(matches!(comparison, Gt | Ge | Ne)),
             _ => Self::Node(Operator::Compare(comparison), [self.clone(), other.clone()].into()),
         }
     }
@@ -105,6 +107,13 @@ impl Term {
         }
     }
 
+    /// Returns true if all values of a number are less than those of another, as for instants on different days.
+    fn is_below(&self, other: &Self) -> bool {
+        let (_, high) = self.range();
+        let (low, _) = other.range();
+        high < low
+    }
+
     /// Inclusive limits of a number.
     fn range(&self) -> (i128, i128) {
         match self {
@@ -114,6 +123,13 @@ impl Term {
             Self::Node(Operator::Arithmetic(Rem), sides) => {
                 let (_, greatest_divisor) = sides[1].range();
                 (0, greatest_divisor - 1)
+            }
+            Self::Node(Operator::Arithmetic(Add), sides) if let [left, Self::Int(offset)] = &sides[..] => {
+                let (low, high) = left.range();
+                let shifted = |limit: i128| {
+                    if matches!(limit, i128::MIN | i128::MAX) { limit } else { limit.saturating_add(*offset) }
+                };
+                (shifted(low), shifted(high))
             }
             _ => (i128::MIN, i128::MAX),
         }

@@ -83,6 +83,9 @@ impl<'a> Tracker<'a> {
             if is_known && !executions.iter().all(Execution::is_certain) {
                 self.interpret(exchange)
             } else {
+                if !executions.is_empty() && executions.iter().all(|it| it.outcome.is_rejection()) {
+                    self.note_rejection(exchange);
+                }
                 self.apply_executions(exchange, best, &executions, &before, is_optional)
             }
         };
@@ -106,12 +109,18 @@ impl<'a> Tracker<'a> {
         if exchange.has_succeeded && is_refusal(self.setup.system.command(exchange.command), step.outcome) {
             return false;
         }
-        if step.error.is_some() && exchange.reply.is_none() && !exchange.is_uncertain {
-            self.rejected_line = Some(self.line);
+        if step.error.is_some() {
+            self.note_rejection(exchange);
         }
 
         self.apply(step, exchange);
         true
+    }
+
+    fn note_rejection(&mut self, exchange: &Exchange) {
+        if exchange.reply.is_none() && !exchange.is_uncertain {
+            self.assumptions.rejected.add(self.line);
+        }
     }
 
     fn evaluator<'e>(&'e self, input: &'e [Term], row: RowRef<'e>) -> Evaluator<'e> {
@@ -326,5 +335,9 @@ fn merge_failures<'a>(by_execution: &[Failures<'a>]) -> Failures<'a> {
 
 /// Returns true for an outcome that no event log would list as an activity: a rejection, or a timer that is not due.
 fn is_refusal(command: &Command, outcome: OutcomeId) -> bool {
-    command.outcome(outcome).is_rejection() || (command.due.is_some() && outcome == Due::NOT_DUE)
+    command.outcome(outcome).is_rejection() || is_not_due(command, outcome)
+}
+
+pub(super) fn is_not_due(command: &Command, outcome: OutcomeId) -> bool {
+    command.due.is_some() && outcome == Due::NOT_DUE
 }

@@ -6,11 +6,14 @@
 //! `check_line` must not apply an unexplained line, because `why` describes it from the rows before it, and another
 //! order may try it again. Only `accept` applies it.
 
+pub(crate) mod assumptions;
 mod before;
 mod commands;
+mod one_row;
 mod replies;
 mod rows;
 mod rules;
+mod start;
 mod transactions;
 
 use super::explain::Explainer;
@@ -19,15 +22,20 @@ use super::judge::Judge;
 use super::knowledge::Knowledge;
 use super::symbolic::Satisfiable;
 use super::why::{self, Deviation};
-use crate::line::{LogLine, LogRecord, Observation};
+use crate::line::{LogLine, LogRecord, Observation, RowId, Window};
 use crate::options::TraceOptions;
+use assumptions::Assumptions;
 use rules::Breach;
+use selvedge_spec::internal::is_machine;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, System};
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use transactions::Transactions;
+
+/// The number of times that lines of ties may be tried in advance.
+const FIRST_TRIES: usize = 50_000;
 
 /// The purpose of a search for explanations.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -54,6 +62,9 @@ pub(crate) struct TraceSetup<'a> {
     ignores_others: bool,
     /// True if the lines are in order, and nothing reads another row than that of the line.
     reads_one_row: bool,
+    is_machine: bool,
+    /// The number of times that lines of ties may still be tried.
+    pub(crate) tries_left: Cell<usize>,
     /// The number of the first line with a command.
     first_command: Cell<Option<u64>>,
     /// True if a search of each row has met a line that could not be read and may belong to any row.
@@ -85,6 +96,8 @@ impl<'a> TraceSetup<'a> {
                 && judge.relating().next().is_none()
                 && !judge.reads_clock()
                 && explainer.system.commands.iter().all(|command| command.due.is_none() && command.from.is_none()),
+            is_machine: is_machine(explainer.system),
+            tries_left: FIRST_TRIES.into(),
             first_command: Cell::new(None),
             has_lost_line: false.into(),
             lacks_creations: false.into(),
@@ -95,11 +108,6 @@ impl<'a> TraceSetup<'a> {
     pub(crate) fn note_command(&self, line: u64) {
         let first = self.first_command.get().unwrap_or(line);
         self.first_command.set(Some(first.min(line)));
-    }
-
-    fn set_clock(&self, line: &LogLine) {
-        self.explainer.window.set(line.window);
-        self.judge.window.set(line.window);
     }
 
     /// Returns true if an unreadable line with a readable key cannot have changed other rows.
@@ -153,13 +161,14 @@ pub(crate) struct Tracker<'a> {
     transactions: Transactions,
     /// An instant until which the rows were as they are before the current line.
     waited_until: Option<i64>,
-    /// The last line with a command that lacks a reply, and that the declaration rejects.
-    pub(crate) rejected_line: Option<u64>,
+    pub(crate) assumptions: Assumptions,
+    /// The window for the further lines of each row that has had a line in the current tie.
+    pub(crate) tied_rows: BTreeMap<RowId, Window>,
     /// The number of the current line.
     pub(crate) line: u64,
     /// The number of lines that were checked.
     position: u64,
-    /// True if a line with an empty `--before` has created a row.
+    /// True if a line with `New`, or with an empty `--before`, has created a row.
     shows_creations: bool,
     /// True once a line has had a state in the column of `--before`.
     shows_old_states: bool,
@@ -180,7 +189,8 @@ impl<'a> Tracker<'a> {
             sighted: BTreeMap::new(),
             transactions: Transactions::default(),
             waited_until: None,
-            rejected_line: None,
+            assumptions: Assumptions::default(),
+            tied_rows: BTreeMap::new(),
             line: 0,
             position: 0,
             shows_creations: false,
@@ -200,16 +210,26 @@ impl<'a> Tracker<'a> {
         !self.shown.is_empty()
     }
 
+    fn set_clock(&self, line: &LogLine) {
+        let setup = self.setup;
+        let row = if line.shares_window { line.row_id(setup.system) } else { None };
+        let window = row.and_then(|row| self.tied_rows.get(&row).copied()).unwrap_or(line.window);
+        setup.explainer.window.set(window);
+        setup.judge.window.set(window);
+        setup.judge.span.set(line.span);
+    }
+
     /// Checks a line, and updates the rows if it is explained. With `may_branch`, a command of unknown effect is ambiguous.
     pub(crate) fn check_line(&mut self, line: &LogLine, may_branch: bool) -> LineResult<'a> {
         self.line = line.number;
         self.position += 1;
-        self.setup.set_clock(line);
+        self.set_clock(line);
         if self.setup.reads_one_row
             && let Some((entity, key)) = line.record.row(self.setup.system)
         {
             self.knowledge.focus(entity, key);
         }
+        self.start_machine(line);
         self.knowledge.refresh(self.setup.system, self.setup.guard_indexes.clone(), &Meter::new(usize::MAX));
         self.waited_until = if self.setup.shows_each_step(line.number) { line.waited_until } else { None };
         self.leave_transaction(&line.record);
@@ -222,7 +242,14 @@ impl<'a> Tracker<'a> {
                     }
                     self.begin_with(seen, before);
                 }
-                self.observe(seen)
+                let result = self.observe(seen);
+                if line.shares_window && !matches!(result, LineResult::Unexplained) {
+                    // As in `timeline`, a deleted row leaves no instant behind.
+                    let unlimited = Window { last: line.window.last, ..Window::default() };
+                    let window = if seen.row.is_some() { line.window.end(line.lag) } else { unlimited };
+                    self.tied_rows.insert((seen.entity, seen.key.clone()), window);
+                }
+                result
             }
             LogRecord::Unreadable(row) => {
                 self.lose_track(row.as_ref());
@@ -251,7 +278,7 @@ impl<'a> Tracker<'a> {
 
     /// Describes why a line is unexplained. A line that could not be read accuses nobody.
     pub(crate) fn why(&self, line: &LogLine) -> Option<Deviation> {
-        self.setup.set_clock(line);
+        self.set_clock(line);
         let explainer = self.setup.explainer;
         let most = self.setup.most_steps(line.number);
         if let LogRecord::Row(seen) = &line.record
@@ -274,7 +301,7 @@ impl<'a> Tracker<'a> {
     /// Accepts an unexplained line, so that later lines are checked against it. Returns true if missing lines explain it.
     pub(crate) fn accept(&mut self, line: &LogLine) -> bool {
         self.line = line.number;
-        self.setup.set_clock(line);
+        self.set_clock(line);
         self.store_lines();
         match &line.record {
             LogRecord::Row(seen) => self.accept_row(seen),

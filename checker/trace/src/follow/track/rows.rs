@@ -59,7 +59,8 @@ impl<'a> Tracker<'a> {
         } else {
             Satisfiable::No
         };
-        let must_be_one_step = is_known && most == 1 && !setup.options.gaps;
+        // For a row alone, only a path finds the `also` of a command on another row.
+        let must_be_one_step = is_known && most == 1 && !setup.options.gaps && !setup.explainer.has_also;
         // Rules over steps are not evaluated on the two ends of a path.
         let is_step = !is_unchanged && (must_be_one_step || answer == Satisfiable::Yes);
         if answer != Satisfiable::Yes && !must_be_one_step {

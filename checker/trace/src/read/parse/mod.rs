@@ -10,10 +10,10 @@ mod rows;
 use super::lenient::PassedOver;
 use super::mapping::LINE_KEYS;
 use super::members::{Member, Members};
-use super::reading::Reading;
-use super::spelling::{is_field, is_same_name};
+use super::reading::{Reading, text_of};
+use super::spelling::{LONGEST_VALUE, abridged, is_field, is_same_name};
 use super::{table, unread};
-use crate::line::{Exchange, LogRecord, Observation, RowId};
+use crate::line::{Exchange, LogRecord, Moment, Observation, RowId};
 use selvedge_spec::interpret::wire::{self, Reply, WireError};
 use selvedge_spec::interpret::{Input, Row, Value};
 use selvedge_spec::ir::{CommandId, EntityId, Field};
@@ -66,11 +66,7 @@ impl<'a> Decoder<'a> {
     }
 
     /// Returns the record of a line, and its instant.
-    pub(crate) fn line(
-        &mut self,
-        members: Members<'a>,
-        shape: Shape,
-    ) -> Result<(LogRecord, Option<jiff::Timestamp>), String> {
+    pub(crate) fn line(&mut self, members: Members<'a>, shape: Shape) -> Result<(LogRecord, Option<Moment>), String> {
         self.separate(members, shape)?;
         let record = match shape {
             Shape::Keyed => self.keyed(),
@@ -81,10 +77,14 @@ impl<'a> Decoder<'a> {
         if let Some((entity, key)) = record.row(self.reading.system) {
             self.row = Some((entity, key.clone()));
         }
+        Ok((record, self.moment()?))
+    }
 
-        let Some(at) = self.take("at").filter(|at| !at.is_null()) else { return Ok((record, None)) };
-        let at = at.json(self.reading.system, None).and_then(|at| self.reading.instant(&at));
-        Ok((record, Some(at.map_err(|problem| format!("`at`: {problem}"))?)))
+    /// Takes the time of the line. It can be read after an error in the record too.
+    pub(crate) fn moment(&mut self) -> Result<Option<Moment>, String> {
+        let Some(at) = self.take("at").filter(|at| !at.is_null()) else { return Ok(None) };
+        let at = at.json(self.reading.system, None).and_then(|at| self.reading.moment(&text_of(&at)));
+        at.map(Some).map_err(|problem| format!("`at`: {problem}"))
     }
 
     /// Separates the keys that describe the line from the other members. A field or an input keeps its name.
@@ -229,9 +229,9 @@ impl<'a> Decoder<'a> {
                 self.note_row(EntityId(0), &entity.key, &members);
             }
             return Err(format!(
-                "it is not a command of {}: {:.60}{}",
+                "it is not a command of {}: {}{}",
                 system.name,
-                Json::from(&*name).to_string(),
+                abridged(&Json::from(&*name).to_string(), LONGEST_VALUE),
                 self.similar(&name)
             ));
         };
@@ -367,7 +367,7 @@ type JsonText<'t> = serde_json::Deserializer<serde_json::de::StrRead<'t>>;
 fn with_value(error: &WireError, json: &Json) -> String {
     let found = error.path.split('.').try_fold(json, |outer, key| outer.get(key));
     match found.filter(|found| error.words.ends_with("expected") && (found.is_string() || found.is_number())) {
-        Some(found) => format!("{error}, not {:.60}", found.to_string()),
+        Some(found) => format!("{error}, not {}", abridged(&found.to_string(), LONGEST_VALUE)),
         None => error.to_string(),
     }
 }

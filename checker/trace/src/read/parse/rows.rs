@@ -4,6 +4,7 @@ use super::{Decoder, with_value};
 use crate::line::{Before, LogRecord};
 use crate::read::members::{Member, Members, Quotes};
 use crate::read::reading::Reading;
+use crate::read::spelling::{LONGEST_VALUE, abridged};
 use crate::read::{table, unread};
 use selvedge_spec::interpret::{Row, wire};
 use selvedge_spec::ir::{EntityId, StateId};
@@ -90,7 +91,11 @@ impl<'a> Decoder<'a> {
         let entity = reading.system.entity(id);
         let state = |text: &str| match reading.state(entity, text) {
             Some(index) => Ok(Before::State(StateId(index))),
-            None => Err(format!("`--before`: {:.60} is no state of {}", format!("{text:?}"), entity.name)),
+            None => Err(format!(
+                "`--before`: {} is no state of {}",
+                abridged(&format!("{text:?}"), LONGEST_VALUE),
+                entity.name
+            )),
         };
 
         let Some(object) = member.object() else { return state(&member.text()).map(Some) };

@@ -4,7 +4,10 @@
 //! leaves, and the lines that it has not explained yet.
 //!
 //! A line is unexplained, or a rule broken, only if that is so in every history. So a limit that drops or skips a
-//! history must set `is_cut`, after which both are reported as not decided.
+//! history must set `is_cut` or `has_untried_ties`, after which both are reported as not decided.
+
+mod permutations;
+mod ties;
 
 use super::LogFinding;
 use super::knowledge::Knowledge;
@@ -47,11 +50,17 @@ pub(crate) struct Histories<'a> {
     all: Vec<History<'a>>,
     /// True if not all possibilities were followed.
     is_cut: bool,
+    /// True if an order of a tie that was not tried may have left other rows.
+    has_untried_ties: bool,
 }
 
 impl<'a> Histories<'a> {
     pub(crate) fn new(setup: &'a TraceSetup<'a>) -> Self {
-        Self { setup, all: vec![History { tracker: Tracker::new(setup), waiting: Vec::new() }], is_cut: false }
+        Self::starting_with(setup, Tracker::new(setup))
+    }
+
+    fn starting_with(setup: &'a TraceSetup<'a>, tracker: Tracker<'a>) -> Self {
+        Self { setup, all: vec![History { tracker, waiting: Vec::new() }], is_cut: false, has_untried_ties: false }
     }
 
     /// Returns true if no line waits and no row exists.
@@ -67,7 +76,7 @@ impl<'a> Histories<'a> {
     /// The rows, if all explanations agree on them.
     pub(crate) fn certain(&self) -> Option<&Knowledge<'a>> {
         match &self.all[..] {
-            [only] if !self.is_cut => Some(&only.tracker.knowledge),
+            [only] if !self.is_cut && !self.has_untried_ties => Some(&only.tracker.knowledge),
             _ => None,
         }
     }
@@ -92,6 +101,14 @@ impl<'a> Histories<'a> {
             history.tracker.finish();
         }
         self.report_common(findings);
+        self.conclude();
+    }
+
+    /// Puts the best history first, and a rule in doubt if every history breaks some rule.
+    fn conclude(&mut self) {
+        if self.all.iter().any(|history| history.tracker.assumptions.reordered.count > 0) {
+            sort_by_key(&mut self.all, |history| history.tracker.rank());
+        }
 
         // This is `None` if some history keeps all rules.
         let first_breaches: Option<Vec<_>> = self.all.iter().map(|history| history.tracker.first_breach).collect();
@@ -104,6 +121,8 @@ impl<'a> Histories<'a> {
     fn doubt(&self) -> Option<Doubt> {
         if self.setup.has_lost_line.get() {
             Some(Doubt::UnreadableLine)
+        } else if self.has_untried_ties {
+            Some(Doubt::TooManyTies)
         } else if self.is_cut {
             Some(Doubt::TooManyOrders)
         } else {
@@ -113,6 +132,14 @@ impl<'a> Histories<'a> {
 
     /// Adds a line of a log in which no line is too early.
     pub(crate) fn add_in_order(&mut self, line: &LogLine, findings: &mut Vec<LogFinding>) {
+        if !self.try_line(line) {
+            self.accept(line, self.doubt(), findings);
+        }
+        self.report_common(findings);
+    }
+
+    /// Keeps the histories that explain a line. If none does, it keeps all and returns false.
+    fn try_line(&mut self, line: &LogLine) -> bool {
         let may_branch = self.all.len() <= MAX_DOUBLED;
         let mut others = Vec::new();
         let fails = |history: &mut History<'a>| match history.tracker.check_line(line, may_branch) {
@@ -126,7 +153,7 @@ impl<'a> Histories<'a> {
         let failed: Vec<_> = self.all.extract_if(.., fails).collect();
         if self.all.is_empty() {
             self.all = failed;
-            self.accept(line, findings);
+            return false;
         }
 
         // The line may have made histories equal, which `insert` merges.
@@ -135,7 +162,7 @@ impl<'a> Histories<'a> {
                 self.insert(history);
             }
         }
-        self.report_common(findings);
+        true
     }
 
     /// Adds a line that may be too early.
@@ -166,7 +193,7 @@ impl<'a> Histories<'a> {
             for history in &mut self.all {
                 history.waiting.remove(0);
             }
-            self.accept(&line, findings);
+            self.accept(&line, self.doubt(), findings);
         }
         self.report_common(findings);
     }
@@ -221,6 +248,10 @@ impl<'a> Histories<'a> {
     /// Adds a history, or merges it with an equal one.
     fn insert(&mut self, history: History<'a>) {
         if let Some(History { tracker, .. }) = self.all.iter_mut().find(|other| other.is_same(&history)) {
+            if history.tracker.rank() < tracker.rank() {
+                tracker.assumptions = history.tracker.assumptions;
+                tracker.knowledge.moves.clone_from(&history.tracker.knowledge.moves);
+            }
             tracker.merge_breaches(&history.tracker);
             // `None` is the least: one history that assumes nothing is enough.
             tracker.undecided = tracker.undecided.min(history.tracker.undecided);
@@ -232,11 +263,11 @@ impl<'a> Histories<'a> {
     }
 
     /// Reports a line that no history explains, and continues with the one that came closest.
-    fn accept(&mut self, line: &LogLine, findings: &mut Vec<LogFinding>) {
+    fn accept(&mut self, line: &LogLine, doubt: Option<Doubt>, findings: &mut Vec<LogFinding>) {
         sort_by_key(&mut self.all, |history| (history.tracker.is_within_step(), history.waiting.len()));
         self.all.truncate(1);
-        let doubt = self.doubt();
         let tracker = &mut self.all[0].tracker;
+        tracker.start_machine(line);
         let why = tracker.why(line);
         // The histories that were dropped may have kept these rules.
         for breach in tracker.breaches.values_mut() {
@@ -252,6 +283,7 @@ impl<'a> Histories<'a> {
         findings.extend(match doubt {
             None => why.map(|why| LogFinding::Unexplained(line.number, Box::new(why))),
             Some(Doubt::UnreadableLine) => Some(undecided("only a line that could not be read can explain it")),
+Some(Doubt::TooManyTies) => Some(undecided("lines with equal instants have too many orders to try; if the log has their true order, add `--ties ordered`")),
             _ => Some(undecided("too many orders of the lines before it are possible; lower `--reordered`")),
         });
     }

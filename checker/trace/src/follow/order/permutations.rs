@@ -1,0 +1,96 @@
+//! Tries the orders of a tie, depth first. The order of the log comes first.
+//!
+//! Orders that have taken the same lines and left the same rows are continued once, and equal lines keep their order.
+
+use crate::follow::track::{LineResult, TraceSetup, Tracker};
+use crate::line::LogLine;
+use std::collections::BTreeMap;
+
+/// A set of lines of a tie, with one bit for each position.
+type LineSet = u64;
+
+/// The greatest number of lines whose orders are searched.
+pub(super) const MAX_LINES: usize = LineSet::BITS as usize;
+
+/// The greatest number of times that one search tries a line.
+const MAX_TRIES: usize = 5_000;
+
+/// An order of some lines that the declaration explains.
+#[derive(Clone)]
+pub(super) struct Permutation<'a> {
+    pub(super) tracker: Tracker<'a>,
+    pub(super) positions: Vec<usize>,
+}
+
+pub(super) struct Permutations<'a> {
+    /// The orders of all lines, one for each result.
+    pub(super) complete: Vec<Permutation<'a>>,
+    /// The first of the longest orders that no line continues.
+    pub(super) longest: Option<Permutation<'a>>,
+    /// True if some orders were not tried.
+    pub(super) is_cut: bool,
+    visited: BTreeMap<LineSet, Vec<Tracker<'a>>>,
+    tries_left: usize,
+}
+
+impl<'a> Permutations<'a> {
+    pub(super) fn search(setup: &TraceSetup, starts: impl Iterator<Item = Tracker<'a>>, lines: &[&LogLine]) -> Self {
+        let granted = setup.tries_left.get().min(MAX_TRIES);
+        let is_cut = lines.len() > MAX_LINES;
+        let mut search =
+            Self { complete: Vec::new(), longest: None, is_cut, visited: BTreeMap::new(), tries_left: granted };
+
+        for tracker in starts {
+            if search.is_cut {
+                break;
+            }
+            search.extend(lines, 0, Permutation { tracker, positions: Vec::new() });
+        }
+        setup.tries_left.update(|tries| tries - (granted - search.tries_left));
+        search
+    }
+
+    fn extend(&mut self, lines: &[&LogLine], taken: LineSet, mut order: Permutation<'a>) {
+        if order.positions.len() == lines.len() {
+            if !order.positions.is_sorted() {
+                order.tracker.assumptions.reordered.add(lines[0].number);
+            }
+            return self.complete.push(order);
+        }
+        if self.visited.get(&taken).is_some_and(|all| all.iter().any(|other| other.subsumes(&order.tracker))) {
+            return;
+        }
+
+        let waiting = (0..lines.len()).filter(|position| taken & (1 << position) == 0);
+        for position in waiting.clone() {
+            let line = lines[position];
+            if waiting.clone().take_while(|other| *other < position).any(|other| lines[other].says_same_as(line)) {
+                continue;
+            }
+            if self.tries_left == 0 {
+                self.is_cut = true;
+                return;
+            }
+            self.tries_left -= 1;
+
+            let mut next = order.clone();
+            next.positions.push(position);
+            let other = match next.tracker.check_line(line, true) {
+                LineResult::Explained => None,
+                LineResult::Ambiguous(other) => {
+                    Some(Permutation { tracker: *other, positions: next.positions.clone() })
+                }
+                LineResult::Unexplained => continue,
+            };
+            for next in std::iter::once(next).chain(other) {
+                self.extend(lines, taken | (1 << position), next);
+            }
+        }
+
+        let is_longest = self.longest.as_ref().is_none_or(|other| other.positions.len() < order.positions.len());
+        if is_longest && self.complete.is_empty() {
+            self.longest = Some(order.clone());
+        }
+        self.visited.entry(taken).or_default().push(order.tracker);
+    }
+}

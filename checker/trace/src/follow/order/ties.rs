@@ -1,0 +1,199 @@
+//! Explains a *tie*: lines with one instant, which may have happened in any order.
+//!
+//! All orders are searched if that is affordable. Otherwise one likely order is followed. If it fits, it is an
+//! explanation like any other. If it does not, only a row whose lines fit no order whatever the other rows are is accused.
+
+use super::permutations::{MAX_LINES, Permutation, Permutations};
+use super::{Histories, History, MAX_INDEPENDENT_ROWS};
+use crate::follow::LogFinding;
+use crate::follow::judge::Subject;
+use crate::follow::standing::Doubt;
+use crate::follow::track::{TraceSetup, Tracker};
+use crate::line::{LogLine, LogRecord, RowId, positions_by_row};
+use std::collections::BTreeSet;
+
+/// The number of tries that each line of a tie adds to the budget. So the time stays linear in the length of the log.
+const TRIES_PER_LINE: usize = 32;
+
+/// The greatest number of times that a likely order returns to the lines that did not fit.
+const MAX_PASSES: usize = 8;
+
+/// The conclusions from the lines of each row alone.
+#[derive(Default)]
+struct RowOrders {
+    /// The rows whose lines fit no order.
+    refuted: BTreeSet<RowId>,
+    /// The rows whose steps may depend on the order.
+    searched: BTreeSet<RowId>,
+    /// True if different orders may leave different rows.
+    is_open: bool,
+}
+
+impl<'a> Histories<'a> {
+    /// Adds a tie. If rows are related, `alone` is the setup in which a row knows nothing of the others.
+    pub(crate) fn add_tie(
+        &mut self,
+        mut lines: Vec<&LogLine>,
+        alone: Option<&'a TraceSetup<'a>>,
+        findings: &mut Vec<LogFinding>,
+    ) {
+        for setup in alone.into_iter().chain([self.setup]) {
+            setup.tries_left.update(|tries| tries.saturating_add(TRIES_PER_LINE * lines.len()));
+        }
+        self.all.iter_mut().for_each(|history| history.tracker.tied_rows.clear());
+
+        while !lines.is_empty() {
+            if lines.len() > MAX_LINES || self.first().knowledge.size() > MAX_INDEPENDENT_ROWS {
+                return self.follow_likely_order(lines, alone, findings);
+            }
+            let found = Permutations::search(self.setup, self.all.iter().map(|it| it.tracker.clone()), &lines);
+            if found.is_cut && (found.complete.is_empty() || alone.is_some()) {
+                return self.follow_likely_order(lines, alone, findings);
+            }
+
+            self.has_untried_ties |= found.is_cut;
+            self.all.clear();
+            if found.complete.is_empty()
+                && let Some(Permutation { tracker, positions }) = found.longest
+            {
+                self.all.push(History { tracker, waiting: Vec::new() });
+                lines = (0..lines.len()).filter(|it| !positions.contains(it)).map(|it| lines[it]).collect();
+                self.accept(lines.remove(0), self.doubt(), findings);
+            } else {
+                for Permutation { tracker, .. } in found.complete {
+                    self.insert(History { tracker, waiting: Vec::new() });
+                }
+                self.has_untried_ties |= self.is_cut;
+                lines.clear();
+            }
+            self.report_common(findings);
+        }
+    }
+
+    fn follow_likely_order(
+        &mut self,
+        mut lines: Vec<&LogLine>,
+        alone: Option<&'a TraceSetup<'a>>,
+        findings: &mut Vec<LogFinding>,
+    ) {
+        let logged: Vec<_> = lines.iter().map(|line| line.number).collect();
+        let has_only_rows = lines.iter().all(|line| matches!(line.record, LogRecord::Row(_)));
+        // With `also`, a command changes rows that its line does not name.
+        let alone = if has_only_rows || self.setup.loses_only_its_row() { alone } else { None };
+        let mut orders = self.order_each_row(&mut lines, alone);
+
+        let mut taken = Vec::new();
+        for _ in 0..MAX_PASSES {
+            let before = taken.len();
+            taken.extend(lines.extract_if(.., |line| self.try_line(line)).map(|line| line.number));
+            if taken.len() == before {
+                break;
+            }
+        }
+        if lines.is_empty() && taken != logged {
+            self.all.iter_mut().for_each(|history| history.tracker.assumptions.reordered.add(logged[0]));
+        }
+
+        for line in lines {
+            if self.try_line(line) {
+                continue;
+            }
+            let row = line.row_id(self.setup.system);
+            let is_refuted = row.as_ref().is_some_and(|row| {
+                if orders.searched.contains(row) {
+                    return orders.refuted.contains(row);
+                }
+                self.search_row(row, &[line], alone).is_some_and(|found| found.complete.is_empty())
+            });
+            // The line is taken after the others of its row, which may not be its place.
+            orders.is_open |= !is_refuted && row.is_some_and(|row| orders.searched.contains(&row));
+            self.accept(line, if is_refuted { self.doubt() } else { Some(Doubt::TooManyTies) }, findings);
+        }
+
+        self.doubt_breaches(&orders, has_only_rows);
+        self.report_common(findings);
+        self.has_untried_ties |= orders.is_open || self.is_within_step();
+    }
+
+    /// Puts the lines of each row into an order that fits the row alone.
+    fn order_each_row(&self, lines: &mut [&LogLine], alone: Option<&'a TraceSetup<'a>>) -> RowOrders {
+        let mut orders = RowOrders::default();
+        for positions in positions_by_row(self.setup.system, lines.iter().copied()) {
+            let own: Vec<_> = positions.iter().map(|position| lines[*position]).collect();
+            let Some(row) = own[0].row_id(self.setup.system) else { continue };
+            if matches!(own[..], [LogLine { record: LogRecord::Row(_), .. }]) {
+                continue;
+            }
+
+            orders.searched.insert(row.clone());
+            let Some(found) = self.search_row(&row, &own, alone) else {
+                orders.is_open = true;
+                continue;
+            };
+            let Some(best) = found.complete.iter().min_by_key(|order| order.tracker.rank()) else {
+                orders.refuted.insert(row);
+                continue;
+            };
+
+            let (entity, key) = &row;
+            orders.is_open |= !best.tracker.knowledge.knows_row(*entity, key)
+                || found.complete.iter().any(|other| !other.tracker.has_same_rows(&best.tracker));
+            for (position, index) in positions.iter().zip(&best.positions) {
+                lines[*position] = own[*index];
+            }
+        }
+        orders
+    }
+
+    /// Searches the orders of one row's lines, whatever the other rows are. Returns `None` unless all were tried.
+    fn search_row(
+        &self,
+        row: &RowId,
+        lines: &[&LogLine],
+        alone: Option<&'a TraceSetup<'a>>,
+    ) -> Option<Permutations<'a>> {
+        let alone = alone?;
+        let starts = self.all.iter().map(|history| history.tracker.of_row(alone, row));
+        Some(Permutations::search(alone, starts, lines)).filter(|found| !found.is_cut)
+    }
+
+    /// Puts in doubt the breaches that another order may avoid.
+    fn doubt_breaches(&mut self, orders: &RowOrders, has_only_rows: bool) {
+        for rule in &self.setup.judge.rules {
+            for breach in self.all.iter_mut().filter_map(|history| history.tracker.breaches.get_mut(&rule.id)) {
+                if !matches!(rule.subject, Subject::Row(..)) {
+                    breach.rows.retain(|row| !orders.searched.contains(row));
+                }
+                if rule.relates || !has_only_rows || breach.rows.is_empty() {
+                    breach.doubt.get_or_insert(Doubt::TooManyTies);
+                }
+            }
+        }
+    }
+
+    /// Begins the histories of one independent row, which are cheap to copy.
+    pub(crate) fn of_row(&self, row: &RowId) -> Self {
+        Self::starting_with(self.setup, self.first().of_row(self.setup, row))
+    }
+
+    /// The explanation of independent rows. Nothing but a tie makes a second one, and that in the histories of its row.
+    pub(crate) fn only(&mut self) -> &mut Tracker<'a> {
+        &mut self.all[0].tracker
+    }
+
+    /// Adds a line to the histories of its independent row.
+    pub(crate) fn add_to_row(&mut self, line: &LogLine, findings: &mut Vec<LogFinding>) {
+        self.add_in_order(line, findings);
+        // The line shows the whole row, so the orders that were not tried no longer matter.
+        if matches!(line.record, LogRecord::Row(_)) {
+            self.has_untried_ties = false;
+            self.is_cut = false;
+        }
+    }
+
+    /// Ends the histories of one row, and takes over the best of them.
+    pub(crate) fn take_back(&mut self, row: &RowId, mut own: Self) {
+        own.conclude();
+        self.only().take_back(row, own.first());
+    }
+}

@@ -1,0 +1,57 @@
+//! The things that an explanation assumes and its log does not say. Of two explanations, a report describes the one
+//! that assumes less.
+
+use super::Tracker;
+
+/// A number of lines, with the first of them.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct LineCount {
+    pub(crate) count: u64,
+    pub(crate) first: Option<u64>,
+}
+
+impl LineCount {
+    pub(crate) fn add(&mut self, line: u64) {
+        self.merge(Self { count: 1, first: Some(line) });
+    }
+
+    fn merge(&mut self, other: Self) {
+        self.count += other.count;
+        self.first = self.first.into_iter().chain(other.first).min();
+    }
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Assumptions {
+    /// The commands without a reply that the declaration rejects.
+    pub(crate) rejected: LineCount,
+    /// The first lines of the ties that are taken in another order than that of the log.
+    pub(crate) reordered: LineCount,
+    /// True if a machine was started without a line for `New`.
+    pub(crate) has_started_machine: bool,
+}
+
+impl Assumptions {
+    pub(crate) fn merge(&mut self, other: Self) {
+        self.rejected.merge(other.rejected);
+        self.reordered.merge(other.reordered);
+        self.has_started_machine |= other.has_started_machine;
+    }
+}
+
+impl Tracker<'_> {
+    /// The key by which the best explanation sorts first.
+    pub(crate) fn rank(&self) -> (bool, Assumptions) {
+        (self.first_breach.is_some(), self.assumptions)
+    }
+
+    /// Returns true if no further lines can make the other explanation better than this one.
+    pub(crate) fn subsumes(&self, other: &Self) -> bool {
+        self.rank() <= other.rank()
+            && self.undecided <= other.undecided
+            && self.breaches.iter().all(|(rule, own)| {
+                other.breaches.get(rule).is_some_and(|other| own.doubt == other.doubt && own.rows == other.rows)
+            })
+            && self.has_same_rows(other)
+    }
+}

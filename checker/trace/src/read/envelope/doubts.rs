@@ -1,0 +1,65 @@
+//! Notes the columns that may be misread, so that a line which they could explain accuses nobody.
+
+use super::LineReader;
+use crate::read::forms::Form;
+use crate::read::members::{Member, Members};
+use crate::read::reading::Reading;
+use crate::read::spelling::is_same_name;
+use crate::read::table;
+use selvedge_spec::ir::{Expr, Step};
+
+/// The columns of an entity in which a log of bare rows or of activities may be misread.
+#[derive(Default)]
+pub(crate) struct Doubts {
+    /// A column such as `order_id` that differs from `id`. In a history table, it is the key.
+    pub(crate) other_key: Option<String>,
+    /// The optional fields for which a CSV file has no column.
+    pub(crate) lacking: Vec<String>,
+    /// An optional input for which it has none, and which a guard of a command in it tests.
+    pub(crate) lacking_input: Option<String>,
+}
+
+impl LineReader<'_> {
+    /// Notes the columns of a bare row that may be misread. They matter only if a line is unexplained.
+    pub(super) fn note_doubts(&mut self, members: &Members, form: Form) {
+        let Reading { system, mapping, .. } = self.reading;
+        let Ok(id) = self.reading.entity(members.get("entity").map(Member::text).as_deref()) else { return };
+        let entity = system.entity(id);
+
+        let doubts = self.doubts.entry(id).or_insert_with(|| {
+            let fields = entity.fields.iter().filter(|field| field.optional && form == Form::Csv);
+            let lacking = fields.filter(|field| !table::has(system, field, members) && !mapping.names_column_of(field));
+            Doubts { lacking: lacking.map(|field| field.name.text.clone()).collect(), ..Doubts::default() }
+        });
+
+        let is_settled = mapping.names_column_of(&entity.key) || table::column(&entity.key).is_some();
+        if doubts.other_key.is_none() && !is_settled {
+            let name = format!("{}{}", entity.name, entity.key.name);
+            let key = members.get(&entity.key.wire).map(Member::text);
+            let other =
+                members.0.iter().find(|(column, member)| is_same_name(column, &name) && Some(member.text()) != key);
+            if let Some((column, _)) = other {
+                let is_declared = entity.fields.iter().any(|field| is_same_name(&field.wire, &name));
+                if !is_declared {
+                    doubts.other_key = Some(column.to_string());
+                }
+            }
+        }
+    }
+
+    pub(super) fn note_lacking_input(&mut self, members: &Members) {
+        let Reading { system, mapping, .. } = self.reading;
+        let Some(command) = members.get("command").and_then(|name| self.reading.command(&name.text())) else { return };
+
+        let is_tested = |index: usize| {
+            let tests = |part: &Expr| matches!(part, Expr::Is(path, _) if path.steps == [Step::Input(index)]);
+            command.outcomes.iter().flat_map(|outcome| &outcome.guard).any(|guard| guard.contains(tests))
+        };
+        let tested = command.inputs.iter().enumerate().filter(|(index, input)| input.optional && is_tested(*index));
+        let mut optional = tested.map(|(_, input)| input);
+        if let Some(input) = optional.find(|it| !table::has(system, it, members) && !mapping.names_column_of(it)) {
+            let doubts = self.doubts.entry(command.entity).or_default();
+            doubts.lacking_input.get_or_insert_with(|| input.name.text.clone());
+        }
+    }
+}

@@ -1,0 +1,81 @@
+//! Gives a key to the lines of a log that is about one machine, and so has none.
+
+use super::forms::Form;
+use super::members::{Member, Members, Quotes, parsed};
+use super::reading::Reading;
+use super::spelling::is_field;
+use super::table;
+use selvedge_spec::internal::{has_added_key, is_machine};
+use selvedge_spec::ir::{Field, Type};
+
+/// The key of the only machine.
+pub(crate) struct ImpliedKey<'a> {
+    reading: Reading<'a>,
+    field: &'a Field,
+    json: &'static str,
+    /// True if the author has declared the key. Outside CSV, a line without it is then some other message.
+    is_expected: bool,
+}
+
+impl<'a> ImpliedKey<'a> {
+    /// Returns `None` if every line needs its own key.
+    pub(crate) fn of(reading: Reading<'a>) -> Option<Self> {
+        let Reading { system, mapping, .. } = reading;
+        let field = &system.entities.first()?.key;
+        let is_waived = mapping.column(field.name.as_str()) == Some("");
+        if !is_machine(system) || (mapping.names_column_of(field) && !is_waived) {
+            return None;
+        }
+
+        let json = match system.underlying_type(&field.ty) {
+            Type::Int => "0",
+            Type::String => "\"0\"",
+            _ => return None,
+        };
+        Some(Self { reading, field, json, is_expected: !is_waived && !has_added_key(system) })
+    }
+
+    /// Adds the key to a line that has a record without one, and returns true then. `is_usual` says that earlier lines
+    /// were such.
+    pub(crate) fn supply(&self, members: &mut Members, form: Form, is_usual: bool) -> bool {
+        let reading @ Reading { system, .. } = self.reading;
+        if (self.is_expected && form != Form::Csv) || table::has(system, self.field, members) {
+            return false;
+        }
+        for (name, member) in &mut members.0 {
+            if matches!(&**name, "row" | "command")
+                && let Some(object) = member.object()
+            {
+                let Some(text) = self.within(&object, name == "command") else { return false };
+                *member = Member::Cell(text.into(), Quotes::None);
+                return true;
+            }
+        }
+
+        // Other messages have a `state` or a `command` too. But among records, an undeclared one must not be skipped.
+        let takes_any = is_usual || form == Form::Csv;
+        let entity = &system.entities[0];
+        let is_state = |name: &Member| takes_any || reading.state(entity, &name.text()).is_some();
+        let is_command = |name: &Member| takes_any || reading.command(&name.text()).is_some();
+        let has_record =
+            table::state(entity, members).is_some_and(is_state) || members.get("command").is_some_and(is_command);
+        if has_record && let Ok(raw) = serde_json::from_str(self.json) {
+            members.0.push((self.field.wire.clone().into(), Member::Json(raw)));
+        }
+        has_record
+    }
+
+    /// A row or a command with the key, if it lacks that.
+    fn within(&self, text: &str, is_command: bool) -> Option<String> {
+        let mut json = parsed(self.reading.system, text).ok()?;
+        let mut object = json.as_object_mut()?;
+        if is_command {
+            object = object.values_mut().next()?.as_object_mut()?;
+        }
+        if object.keys().any(|key| is_field(key, self.field)) {
+            return None;
+        }
+        object.insert(self.field.wire.clone(), self.json.parse().ok()?);
+        Some(json.to_string())
+    }
+}

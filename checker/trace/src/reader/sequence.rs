@@ -1,0 +1,119 @@
+//! Hands the lines to the searches in the order of their instants, and those of a tie together.
+//!
+//! A line that may be part of a tie is held until a line with another instant comes. With `--sort`, all lines are.
+
+use super::LogReader;
+use crate::follow::LogFinding;
+use crate::line::{LogLine, LogRecord, Window, positions_by_row};
+use selvedge_core::internal::sort_by_key;
+use selvedge_engine::progress::Watch;
+use std::rc::Rc;
+
+impl LogReader<'_> {
+    /// Takes the next line of the file.
+    pub(super) fn enqueue(&mut self, line: LogLine) {
+        if self.mapping.sorts {
+            self.unsorted.push(line);
+        } else {
+            self.take(line);
+        }
+    }
+
+    /// Takes the lines that `--sort` has kept.
+    pub(super) fn take_sorted(&mut self, watch: &Watch, notify: &mut dyn FnMut(&LogFinding)) {
+        let mut lines = std::mem::take(&mut self.unsorted);
+        let has_times = lines.iter().any(|line| line.at.is_some() && line.span == 0);
+        for line in lines.iter_mut().filter(|line| line.at.is_none() || (has_times && line.span > 0)) {
+            let row = line.row_id(self.setup.system);
+            if !matches!(line.record, LogRecord::Unreadable(_)) {
+                let problem = match line.at {
+                    Some(_) => "`--sort` cannot place a date among times of day: add its time",
+                    None => "`--sort` needs its `at`: fill it in, or name it with `--column at=COLUMN`",
+                };
+                self.search.findings.push(LogFinding::Unchecked(line.number, problem.to_owned()));
+                line.record = LogRecord::Unreadable(row.clone());
+            }
+            self.unplaced.insert(if self.search.relates_rows() { None } else { row });
+        }
+
+        sort_by_key(&mut lines, |line| (line.at.is_none(), line.at));
+        for line in lines.into_iter().take_while(|_| !watch.is_interrupted()) {
+            self.take(line);
+            self.settle(u64::MAX, notify);
+        }
+    }
+
+    fn take(&mut self, mut line: LogLine) {
+        line.may_tie &= self.setup.options.reordered == 0;
+        if self.tie.last().is_some_and(|last| !last.ties_with(&line)) {
+            self.end_tie();
+        }
+
+        if !matches!(line.record, LogRecord::Unreadable(_)) {
+            self.count(&line);
+            if !self.timeline.place(&mut line) {
+                let problem = "it has no `at`, and the declaration reads `now`".to_owned();
+                self.search.findings.push(LogFinding::Unchecked(line.number, problem));
+            }
+        }
+        if line.may_tie {
+            self.tie.push(line);
+        } else {
+            self.add(&[Rc::new(line)]);
+        }
+    }
+
+    /// Adds the lines that are held. Those of independent rows are a tie for each row.
+    pub(super) fn end_tie(&mut self) {
+        self.chronology.end_tie();
+        if self.tie.len() <= 1 {
+            if let Some(line) = self.tie.pop() {
+                self.add(&[Rc::new(line)]);
+            }
+            return;
+        }
+
+        let mut lines = std::mem::take(&mut self.tie);
+        let rows = positions_by_row(self.setup.system, lines.iter());
+        for positions in &rows {
+            // Any line of a row may be the first after its previous instant.
+            let window = lines[positions[0]].window;
+            let has_only_rows = positions.iter().all(|it| matches!(lines[*it].record, LogRecord::Row(_)));
+            if has_only_rows && positions.len() > 1 && window != Window::default() {
+                for position in positions {
+                    lines[*position].window = window;
+                    lines[*position].shares_window = true;
+                }
+            }
+        }
+
+        let lines: Vec<_> = lines.into_iter().map(Rc::new).collect();
+        if self.search.relates_rows() {
+            return self.add(&lines);
+        }
+        for positions in rows {
+            self.add(&positions.iter().map(|position| Rc::clone(&lines[*position])).collect::<Vec<_>>());
+        }
+    }
+
+    /// Hands a line or a tie to the searches. Delays are checked on the rows before it, and updated from those after it.
+    fn add(&mut self, lines: &[Rc<LogLine>]) {
+        let mut overdue = self.timeline.before(&lines[0], self.search.certain());
+        overdue.extend(self.messages.before(&lines[0]));
+        match lines {
+            [line] => self.search.add(line),
+            _ => self.search.add_tie(lines),
+        }
+
+        for line in lines {
+            overdue.extend(self.messages.after(line, self.search.certain()));
+            overdue.extend(self.timeline.after(line, self.search.certain()));
+            if let Some(search) = &mut self.for_rules {
+                search.add(line);
+            }
+            self.count_row(line);
+        }
+        self.search.findings.extend(overdue.into_iter().map(LogFinding::Overdue));
+        self.search.findings.extend(self.messages.take_misdelivery().map(LogFinding::Misdelivered));
+    }
+}
