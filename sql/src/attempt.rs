@@ -301,8 +301,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
             }
             cell::check_readable("event", event)?;
             let (entity, key) = row.unwrap_or((table.entity, key));
-            let values = [S::SYSTEM, entity, &key.to_string(), &event.to_string()];
-            writes.record("selvedge_outbox (system, entity, key, event)", &values);
+            writes.message(S::SYSTEM, entity, key, event);
         }
 
         if !is_reply_stored {
@@ -318,7 +317,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
                 &changed.chain(emitting).chain([(table.entity, key)]).map(row_hashes::row_hash).collect(),
             )
         });
-        let reply = reply.to_string();
+        let reply = cell::json_text(&reply);
 
         if self.history == History::Recorded {
             cell::check_readable("command", &wire::to_value(&self.command).expect(ENCODES))?;

@@ -99,22 +99,32 @@ macro_rules! backend {
                 text: String,
                 parameters: Vec<Parameter>,
             ) -> sqlx::Result<Vec<Cells>> {
-                use sqlx::{Executor, Row};
+                use futures_util::TryStreamExt;
+                use sqlx::{Arguments, Executor, Row};
                 let jsons = jsonb_parameters(&text);
                 // The text contains names from the declaration and numbers. All other values are parameters.
                 let text = sqlx::AssertSqlSafe(text);
-                let rows = if parameters.is_empty() {
-                    connection.fetch_all(sqlx::raw_sql(text))
+                let mut results = if parameters.is_empty() {
+                    connection.fetch_many(sqlx::raw_sql(text))
                 } else {
-                    connection.fetch_all((1..).zip(parameters).fold(sqlx::query(text), |query, (place, parameter)| {
-                        match parameter {
-                            Parameter::Text(text) if jsons.contains(&place) => query.bind(text.map($json)),
-                            Parameter::Text(text) => query.bind(text),
-                            Parameter::Integer(number) => query.bind(number),
-                        }
-                    }))
+                    let mut arguments = Self::Arguments::default();
+                    arguments.reserve(parameters.len(), 64 * parameters.len());
+                    for (place, parameter) in (1..).zip(parameters) {
+                        let added = match parameter {
+                            Parameter::Text(text) if jsons.contains(&place) => arguments.add(text.map($json)),
+                            Parameter::Text(text) => arguments.add(text),
+                            Parameter::Integer(number) => arguments.add(number),
+                        };
+                        added.map_err(sqlx::Error::Encode)?;
+                    }
+                    connection.fetch_many(sqlx::query_with::<Self, _>(text, arguments))
                 };
-                let rows = rows.await?;
+
+                // `fetch_all` would wrap this stream in two others.
+                let mut rows = Vec::new();
+                while let Some(result) = results.try_next().await? {
+                    rows.extend(result.right());
+                }
                 rows.iter().map(|row| (0..row.len()).map(|index| row.try_get_unchecked(index)).collect()).collect()
             }
         }

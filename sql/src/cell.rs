@@ -25,14 +25,19 @@ pub fn now() -> Timestamp {
     Timestamp::from_unix(time.as_secs().cast_signed(), time.subsec_micros() * 1000).expect("the clock is before 10000")
 }
 
+/// The same text as that of `to_string`, which passes each token through a formatter, and grows its buffer step by step.
+pub(crate) fn json_text(value: &Value) -> String {
+    serde_json::to_string(value).expect("a vector accepts any JSON")
+}
+
 /// JSON text that is equal for equal values.
 pub(crate) fn canonical(value: &Value) -> String {
     if !value.is_object() && !value.is_array() {
-        return value.to_string();
+        return json_text(value);
     }
     let mut sorted = value.clone();
     sorted.sort_all_objects();
-    sorted.to_string()
+    json_text(&sorted)
 }
 
 /// Refuses a value whose JSON text could be written but not parsed to the same value.
@@ -83,7 +88,7 @@ impl serde_json::ser::Formatter for DecimalPoints {
 }
 
 fn jsonb_text(value: &Value) -> String {
-    let mut serializer = serde_json::Serializer::with_formatter(Vec::new(), DecimalPoints);
+    let mut serializer = serde_json::Serializer::with_formatter(Vec::with_capacity(128), DecimalPoints);
     value.serialize(&mut serializer).expect("a vector accepts any JSON");
     String::from_utf8(serializer.into_inner()).expect("JSON is UTF-8")
 }
@@ -131,14 +136,16 @@ fn contains_nul(value: &Value) -> bool {
 /// Converts the cells of a row to its wire format, and passes that to `load`. Errors name the row.
 pub(crate) fn load_row<T>(
     table: &Table,
-    cells: impl Iterator<Item = Option<String>>,
+    mut cells: impl Iterator<Item = Option<String>>,
     load: impl FnOnce(Value) -> Result<T, selvedge::wire::WireError>,
 ) -> Result<T, Error> {
-    let cells: Vec<_> = cells.collect();
     let parts = mapping::leaves(key_column(table)).len();
-    let key = cells.iter().take(parts).flatten().map(String::as_str).collect::<Vec<_>>().join(", ");
-    let illegal = |problem| Error::Row { table: table.name, key: key.clone(), problem };
-    let row = decode_object(table.columns, &mut cells.into_iter()).map_err(illegal)?;
+    let key: Vec<_> = cells.by_ref().take(parts).collect();
+    let illegal = |problem| {
+        let key = key.iter().flatten().map(String::as_str).collect::<Vec<_>>().join(", ");
+        Error::Row { table: table.name, key, problem }
+    };
+    let row = decode_object(table.columns, &mut key.iter().cloned().chain(cells)).map_err(illegal)?;
     load(row.into()).map_err(|error| illegal(error.to_string()))
 }
 

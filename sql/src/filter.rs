@@ -58,7 +58,15 @@ pub(crate) fn reads_of(layout: &StorageLayout, table: usize) -> impl Iterator<It
     layout.commands.iter().flat_map(|command| command.reads).filter(move |read| read.table == table)
 }
 
+/// The index of the column by which a read selects its rows; `None` if it selects all.
+pub(crate) fn tested_column(read: &TableRead) -> Option<usize> {
+    match read.filter {
+        RowFilter::Equal(column, _) => Some(column),
+        RowFilter::All => None,
+    }
+}
+
 /// Returns true if the exported schema has an index on the column.
 pub(crate) fn is_indexed(layout: &StorageLayout, table: usize, column: usize) -> bool {
-    column == KEY || reads_of(layout, table).any(|read| matches!(read.filter, RowFilter::Equal(it, _) if it == column))
+    column == KEY || reads_of(layout, table).any(|read| tested_column(read) == Some(column))
 }

@@ -24,11 +24,10 @@
 
 use crate::backend::driver::Dialect;
 use crate::cell::canonical;
-use crate::filter::{Filter, reads_of};
+use crate::filter::{Filter, reads_of, tested_column};
 use selvedge::storage::{RowChange, Selection, StorageLayout};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use std::fmt::Write;
 
 /// With more locks than this, a command locks the whole system: the server reserves 64 for each transaction.
 const MAX_LOCKS: usize = 48;
@@ -101,10 +100,10 @@ impl LockCall {
 /// The statement that makes the calls from left to right; empty without calls. A column of its result is `f` if a lock
 /// was not free.
 pub(crate) fn statement(calls: &[LockCall]) -> String {
-    let mut text = String::new();
+    let mut text = String::with_capacity(64 * calls.len());
     for call in calls {
-        let lead = if text.is_empty() { "SELECT" } else { "," };
-        write!(text, "{lead} {}({})", call.function(), call.number()).expect("a string accepts any text");
+        let lead = if text.is_empty() { "SELECT " } else { ", " };
+        text.extend([lead, call.function(), "(", itoa::Buffer::new().format(call.number()), ")"]);
     }
     text
 }
@@ -185,7 +184,15 @@ impl Locks {
             self.want(*table, Filter::Key(key), Mode::Exclusive);
             // A row can leave one set and enter another, so both of its versions count. The layout lists the reads of
             // every command, so no other set can have a reader.
+            let mut columns = Vec::new();
             for read in reads_of(layout, *table) {
+                // Many commands read by the same column, and so have the same sets.
+                let column = tested_column(read);
+                if columns.contains(&column) {
+                    continue;
+                }
+                columns.push(column);
+
                 for row in before.iter().chain(after) {
                     if let Some(set @ (Filter::Set(..) | Filter::All)) =
                         Filter::around(&layout.tables[*table], read, row)

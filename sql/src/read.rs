@@ -50,7 +50,7 @@ impl Query {
             _ => "NULL",
         };
         self.select().push(VERSION).push("', version, ").push(level);
-        self.pad(2).push(" FROM selvedge_schema WHERE system = ").bind(system);
+        self.pad(2).push(" FROM selvedge_schema WHERE system = ").constant(system);
     }
 
     pub(crate) fn request(&mut self, system: &str, owner: &str, key: &str, alias: Option<&str>) {

@@ -5,7 +5,6 @@ use crate::backend::driver::Dialect;
 use crate::{Error, cell, mapping};
 use selvedge::storage::{Column, ColumnType, SqlType};
 use serde_json::Value;
-use std::fmt::Write;
 
 /// The greatest number of reads or writes in one statement. It limits the number of distinct prepared statements.
 pub(crate) const MAX_PARTS: usize = 16;
@@ -18,7 +17,7 @@ pub(crate) struct Statement {
 
 impl Statement {
     pub(crate) fn new(dialect: Dialect) -> Self {
-        Self { dialect, text: String::with_capacity(1024), parameters: Vec::new() }
+        Self { dialect, text: String::with_capacity(1024), parameters: Vec::with_capacity(16) }
     }
 
     /// Appends SQL.
@@ -33,8 +32,17 @@ impl Statement {
     }
 
     pub(crate) fn number(&mut self, number: usize) -> &mut Self {
-        write!(self.text, "{number}").expect("a string accepts any text");
-        self
+        self.push(itoa::Buffer::new().format(number))
+    }
+
+    /// Appends a text of the declaration, such as the name of an entity. A parameter would be sent and decoded for each
+    /// execution, so only a text that might need escaping becomes one.
+    pub(crate) fn constant(&mut self, text: &str) -> &mut Self {
+        if text.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'_')) {
+            self.push("'").push(text).push("'")
+        } else {
+            self.bind(text)
+        }
     }
 
     /// Appends a condition that always has this value.
@@ -49,6 +57,11 @@ impl Statement {
 
     /// Appends a parameter with the type of a column.
     pub(crate) fn value(&mut self, column: &Column, value: Option<&Value>) -> Result<&mut Self, Error> {
+        if let (ColumnType::Int, None, Some(number)) =
+            (column.ty, mapping::sql_type(column), value.and_then(Value::as_i64))
+        {
+            return Ok(self.integer(number));
+        }
         let text = value.map(|value| cell::encode(self.dialect, column, value)).transpose()?;
         Ok(self.cell(column, text))
     }
@@ -68,7 +81,9 @@ impl Statement {
         });
         // SQLite converts the text by the affinity of the column.
         match (self.dialect, mapping::sql_type(column), column.ty) {
-            (Dialect::Sqlite, ..) | (_, None | Some(SqlType::Text | SqlType::Varchar(_)), ColumnType::Text) => self,
+            (Dialect::Sqlite, ..)
+            | (_, None, ColumnType::Int)
+            | (_, None | Some(SqlType::Text | SqlType::Varchar(_)), ColumnType::Text) => self,
             (_, Some(SqlType::Enum(name)), _) => self.push("::").name(name),
             _ => self.push("::").push(&mapping::type_name(Dialect::Postgres, column)),
         }
@@ -99,5 +114,17 @@ impl Statement {
         self.parameters.push(parameter);
         let number = self.parameters.len();
         self.push("$").number(number)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_constant_that_might_need_escaping_is_a_parameter() {
+        for (text, expected) in [("shop.Item_2", "'shop.Item_2'"), ("it's", "$1"), ("a\\", "$1"), ("$2::jsonb", "$1")] {
+            assert_eq!(Statement::new(Dialect::Postgres).constant(text).text, expected);
+        }
     }
 }

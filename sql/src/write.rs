@@ -5,7 +5,7 @@ use crate::backend::{Backend, fetch};
 use crate::filter::key_column;
 use crate::locks::LockCall;
 use crate::statement::{MAX_PARTS, Statement};
-use crate::{Error, mapping};
+use crate::{Error, cell, mapping};
 use selvedge::Timestamp;
 use selvedge::storage::{Column, ColumnType, Mapping, RowChange, Table};
 use serde_json::Value;
@@ -75,13 +75,16 @@ impl Writes {
         Ok(())
     }
 
-    /// Inserts texts into one of Selvedge's own tables. `target` is its name with a list of columns.
-    pub(crate) fn record(&mut self, target: &'static str, values: &[&str]) {
-        self.open_values(target, values).push(")");
+    /// Inserts an event of a row into the outbox.
+    pub(crate) fn message(&mut self, system: &str, entity: &str, key: &Value, event: &Value) {
+        let sql = self.next().push("INSERT INTO selvedge_outbox (system, entity, key, event) VALUES (");
+        sql.constant(system).push(", ").constant(entity).push(", ");
+        sql.bind(cell::json_text(key)).push(", ").bind(cell::json_text(event)).push(")");
     }
 
-    /// Like [`record`](Self::record), for a `target` whose last column is `created_at`. The default of that column has
-    /// another format than all other timestamps in `SQLite` files of the first release.
+    /// Inserts texts into one of Selvedge's own tables. `target` is its name with a list of columns, of which the last is
+    /// `created_at`. The default of that column has another format than all other timestamps in `SQLite` files of the
+    /// first release.
     pub(crate) fn record_with_time(&mut self, target: &'static str, values: &[&str]) -> Result<(), Error> {
         if let Some(now) = self.now {
             let column = Column { name: "created_at", wire: "", ty: ColumnType::Timestamp, mapping: Mapping::Plain };
