@@ -21,8 +21,7 @@ const PADDED: &str = env!("CARGO_BIN_EXE_padded-tickets");
 /// The program with a database of its own. Dropping it kills the process.
 pub(crate) struct Program {
     executable: &'static str,
-    /// The origins whose pages may call it.
-    origins: &'static str,
+    settings: Settings,
     process: Running,
     pub(crate) address: String,
     metrics_url: String,
@@ -36,6 +35,9 @@ pub(crate) struct Program {
     stalls: Mutex<Receiver<Stall>>,
     folder: TempDir,
 }
+
+/// Further environment variables.
+type Settings = Vec<(&'static str, &'static str)>;
 
 /// Stands for a function for events that blocks. It goes on when this is dropped.
 pub(crate) type Stall = Sender<()>;
@@ -165,14 +167,14 @@ fn command_of(executable: &str, folder: &Path) -> Command {
 /// Starts a process. Returns it with its address and the URL of its metrics.
 fn spawn(
     executable: &str,
-    origins: &str,
+    settings: &[(&str, &str)],
     folder: &Path,
     url: Option<&str>,
     reader: Reader,
 ) -> (Running, String, String) {
     let mut command = command_of(executable, folder);
     command.env("METRICS_ADDRESS", "127.0.0.1:0").envs(url.map(|url| ("DATABASE_URL", url)));
-    command.env("SELVEDGE_CORS_ORIGINS", origins);
+    command.envs(settings.iter().copied());
     let log = File::options().create(true).append(true).open(folder.join("log")).unwrap();
     let mut process = Running::start(command.stdout(Stdio::piped()).stderr(log));
 
@@ -188,31 +190,35 @@ fn spawn(
 impl Program {
     /// Starts the program on the database at a URL, or on its default one.
     pub(crate) fn start(given_url: Option<String>) -> Self {
-        Self::launch(TEMPLATE, "", given_url)
+        Self::launch(TEMPLATE, Vec::new(), given_url)
     }
 
     pub(crate) fn start_for_origins(origins: &'static str) -> Self {
-        Self::launch(TEMPLATE, origins, None)
+        Self::start_with(vec![("SELVEDGE_CORS_ORIGINS", origins)])
+    }
+
+    pub(crate) fn start_with(settings: Settings) -> Self {
+        Self::launch(TEMPLATE, settings, None)
     }
 
     /// Starts the program of `padded.rs`, for which [`stall_at`](Self::stall_at) works.
     pub(crate) fn start_padded(given_url: Option<String>) -> Self {
-        Self::launch(PADDED, "", given_url)
+        Self::launch(PADDED, Vec::new(), given_url)
     }
 
-    fn launch(executable: &'static str, origins: &'static str, given_url: Option<String>) -> Self {
+    fn launch(executable: &'static str, settings: Settings, given_url: Option<String>) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let (event_sender, events) = channel();
         let (stall_sender, stalls) = channel();
         let reader = Reader { events: event_sender, stalls: stall_sender, trigger: Arc::default() };
         let (process, address, metrics_url) =
-            spawn(executable, origins, folder.path(), given_url.as_deref(), reader.clone());
+            spawn(executable, &settings, folder.path(), given_url.as_deref(), reader.clone());
 
         let url = given_url.clone().unwrap_or_else(|| format!("sqlite:{}", folder.path().join("tickets.db").display()));
         let events = (events, Vec::new()).into();
         Self {
             executable,
-            origins,
+            settings,
             process,
             address,
             metrics_url,
@@ -236,7 +242,7 @@ impl Program {
         self.process.kill().and_then(|()| self.process.wait()).unwrap();
         self.sql(meanwhile);
         (self.process, self.address, self.metrics_url) =
-            spawn(self.executable, self.origins, self.folder.path(), self.given_url.as_deref(), self.reader.clone());
+            spawn(self.executable, &self.settings, self.folder.path(), self.given_url.as_deref(), self.reader.clone());
     }
 
     /// Runs a subcommand on the same database.
