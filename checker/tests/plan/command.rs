@@ -108,7 +108,11 @@ fn the_declared_rules_find_a_mutant_by_any_method_unless_an_option_excludes_it()
 fn the_service_template_is_refuted_if_its_waiting_list_forgets_paid_seats() {
     need!(Z3);
     let template = include_str!("../../../examples/tickets/src/lifecycle.life");
-    let oversold = template.replace("self.show && b in Occupying", "self.show && b in Unpaid");
+    let oversold = template.replace(
+        "> Sold(Show[self.show].capacity)",
+        "> Sold(Show[self.show].capacity) && (some b in Booking: b.show == self.show && b in Unpaid) \
+         || Show[self.show].sold + Sold(self.seats) > 100000 || Sold(self.seats) > Sold(Show[self.show].capacity)",
+    );
     let ran = run_on(&oversold, "check", &["--fail-fast"]);
     assert!(ran.exit == 1 && ran.out.contains("violated   always never_oversold"), "{}", ran.out);
 }

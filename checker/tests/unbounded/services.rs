@@ -14,14 +14,14 @@ const TICKETS: &str = include_str!("../../../examples/tickets/src/lifecycle.life
 /// Faults of the tickets: the rule that breaks, and the edits. The first five break different rules.
 const FAULTS: [(&str, &[(&str, &str)]); 11] = [
     ("no_over_refund", &[("input.booking && r in {Requested, Done}", "input.booking && r in {Done}")]),
-    ("never_oversold", &[("b in Occupying) + input.seats", "b in Occupying) + 1")]),
+    ("never_oversold", &[("sold = Show[input.show].sold + Sold(input.seats)", "sold = Sold(input.seats)")]),
     ("charged_once", &[("set { booking, stray = true }", "set { booking, stray = false }")]),
     ("kept_charge_is_paid", &[("expire: Unpaid", "expire: Occupying"), ("when in Unpaid {", "when in Occupying {")]),
     ("paid_has_charge", &[("{ set { refunded = Booking", "{ clear { charge }, set { refunded = Booking")]),
-    ("never_oversold", &[("b in Occupying) + self.seats", "b in Occupying) + 1")]),
-    ("never_oversold", &[("input.show && b in Occupying", "input.show && b in {Held, Paid}")]),
-    ("never_oversold", &[("self.show && b in Occupying", "self.show && b in {Held, Paid}")]),
-    ("never_oversold", &[("self.show && b in Occupying", "self.show && b in Unpaid")]),
+    ("sold_is_the_sum", &[("s.sold - Sold(self.seats)", "s.sold - 1")]),
+    ("sold_is_the_sum", &[("s.sold - Sold(Booking[self.booking].seats)", "s.sold")]),
+    ("never_oversold", &[("sold = Show[self.show].sold + Sold(self.seats)", "sold = Sold(self.seats)")]),
+    ("never_oversold", &[("> Sold(Show[self.show].capacity)", "> 100000")]),
     ("never_oversold", &[("=> reject NameTaken;", "=> set { capacity };")]),
     ("no_over_refund", &[("r in {Requested, Done}) + input.amount", "r in {Requested}) + input.amount")]),
 ];
@@ -57,7 +57,7 @@ fn the_tickets_are_proved_and_their_report_fits_a_screen() {
     need!(Z3);
     let report = check(&without_bounds(TICKETS));
     let text = shown(&report);
-    assert!(report.verdict == Verdict::Holds && text.contains("6 of 6 declared safety rules are proved"), "{text}");
+    assert!(report.verdict == Verdict::Holds && text.contains("7 of 7 declared safety rules are proved"), "{text}");
     assert!(is_proved(&report, "timers_advance"), "{text}");
 
     let short = Format::Text.render(report.verdict, &[report], Style { colour: false, width: 100, verbose: false });

@@ -1,6 +1,8 @@
 //! Bookings under racing clients, timers, and the end of the program.
 
 use crate::program::{Program, command, id, key, on_both, one_seat};
+use selvedge::storage::{Persistent, RowFilter};
+use selvedge_example_tickets::TicketsStore;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -57,6 +59,7 @@ fn of_32_racing_clients_one_gets_the_last_seat_one_charge_pays_and_three_refunds
     assert_eq!([answer(), answer(), answer(), answer()], ["done", "done", "done", "last"]);
     let booking = ann.get("/rows/MyBookings?key.name=b").body;
     assert_eq!((&booking["state"], &booking["refunded"]), (&json!("Refunded"), &json!(1000)));
+    assert_eq!(program.sql("SELECT sold FROM show"), [1]);
 }
 
 on_both!(an_expired_hold_goes_to_the_waiting_list_and_its_late_charge_is_voided);
@@ -76,10 +79,23 @@ fn an_expired_hold_goes_to_the_waiting_list_and_its_late_charge_is_voided(progra
     program.sql(&format!("UPDATE wait SET look_at = {PAST}"));
     assert_eq!(program.event("SeatsHeld")["id"], key("second"));
     assert_eq!(ben.get("/rows/MyBookings?key.name=second").body["state"], "Held");
+    assert_eq!(program.sql("SELECT sold FROM show"), [1]);
 
     let late = json!({ "charge": key("late"), "booking": key("first") });
     assert_eq!(program.webhook("ChargeSucceeded", &late), "stray");
     assert_eq!(program.event("ChargeToVoid")["charge"], key("late"));
+}
+
+/// Those sets are the last place of one waiting list, and the refunds of one booking.
+#[test]
+fn commands_read_only_keys_and_sets_that_do_not_grow_with_a_show() {
+    let layout = TicketsStore::layout();
+    for read in layout.commands.iter().flat_map(|command| command.reads) {
+        let table = &layout.tables[read.table];
+        let RowFilter::Equal(column, _) = read.filter else { panic!("a command reads all of {}", table.name) };
+        let set = (table.name, table.columns[column].name, read.states);
+        assert!(column == 0 || matches!(set, ("wait", "show", ["Last"]) | ("refund", "booking", _)), "{set:?}");
+    }
 }
 
 #[test]

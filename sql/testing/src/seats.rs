@@ -1,4 +1,4 @@
-//! Compares `Book` of the service template with a hand-written lock, `sum` and insert, on shows that are nearly sold out.
+//! Compares `Book` of the service template with a hand-written update and insert, on shows that are nearly sold out.
 
 use crate::Server;
 use crate::throughput::processor_time;
@@ -7,7 +7,7 @@ use selvedge_sql::{Backend, Database};
 use serde_json::json;
 use sqlx::postgres::PgPoolOptions;
 use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions, SqliteSynchronous};
-use sqlx::{PgPool, query, query_scalar};
+use sqlx::{PgPool, query};
 use tickets::{Command, Outcome, TicketsStore};
 
 #[allow(dead_code, unreachable_pub)]
@@ -17,22 +17,18 @@ mod tickets {
 
 const SHOW: &str = r#"{"name":"gala","tenant":"a"}"#;
 /// The number of seats that one round sells.
-const LAST_SEATS: u64 = 20;
+const LAST_SEATS: u64 = 100;
 
 /// The function that books by hand. `$one` and `$two` are the first two parameters as keys.
 macro_rules! by_hand {
-    ($database:ident, $lock:literal, $one:literal, $two:literal) => {
+    ($database:ident, $one:literal, $two:literal) => {
         async |name: &str| -> sqlx::Result<()> {
             let mut transaction = $database.begin().await.expect("a transaction");
-            let show = query_scalar(concat!("SELECT capacity FROM show WHERE state = 'OnSale' AND id = ", $one, $lock));
-            let capacity: i64 = show.bind(SHOW).fetch_one(&mut *transaction).await?;
-
-            let sum = query_scalar(concat!(
-                "SELECT CAST(sum(seats) AS bigint) FROM booking WHERE state IN ('Held', 'Paying', 'Paid') AND show = ",
+            let sell = query(concat!(
+                "UPDATE show SET sold = sold + 1 WHERE state = 'OnSale' AND sold < capacity AND id = ",
                 $one
             ));
-            let taken: i64 = sum.bind(SHOW).fetch_one(&mut *transaction).await?;
-            assert!(taken < capacity);
+            assert_eq!(sell.bind(SHOW).execute(&mut *transaction).await?.rows_affected(), 1);
 
             let insert = query(concat!(
                 "INSERT INTO booking VALUES (",
@@ -54,8 +50,7 @@ pub async fn run(server: &Server, rounds: usize) -> String {
     let pool = PgPoolOptions::new().max_connections(1).test_before_acquire(false).connect(&url).await.expect("it runs");
     let schema = include_str!("../../../examples/tickets/schema/postgres.sql");
     let postgres = Database::open_or_create(pool.clone(), schema).await.expect("the schema fits");
-    // Outside a subquery, the server would convert the key again for each row.
-    let by_hand = by_hand!(postgres, " FOR UPDATE", "(SELECT $1::jsonb)", "$2::jsonb");
+    let by_hand = by_hand!(postgres, "$1::jsonb", "$2::jsonb");
     let on_postgres = Box::pin(compare(&postgres, Some(&pool), by_hand, rounds)).await;
 
     let folder = tempfile::tempdir().expect("a folder");
@@ -64,7 +59,7 @@ pub async fn run(server: &Server, rounds: usize) -> String {
     let pool = SqlitePoolOptions::new().max_connections(1).test_before_acquire(false).connect_with(file).await;
     let schema = include_str!("../../../examples/tickets/schema/sqlite.sql");
     let sqlite = Database::open_or_create(pool.expect("a file"), schema).await.expect("the schema fits");
-    let on_sqlite = Box::pin(compare(&sqlite, None, by_hand!(sqlite, "", "$1", "$2"), rounds)).await;
+    let on_sqlite = Box::pin(compare(&sqlite, None, by_hand!(sqlite, "$1", "$2"), rounds)).await;
 
     format!(
         "| database | bookings | `Book`, µs | by hand, µs | ratio | peak memory, MiB |\n\
@@ -95,7 +90,7 @@ async fn compare<B: Backend>(
             }
             let micros = processor_time(server).await.saturating_sub(used) / LAST_SEATS / 1000;
             times[way].push(u32::try_from(micros).expect("less than an hour"));
-            sql(&format!("DELETE FROM booking WHERE show = '{SHOW}' AND state = 'Held'")).await;
+            sql(&free_last_seats()).await;
         }
 
         let [ours, theirs] = times.map(|mut times| f64::from(*times.select_nth_unstable(rounds / 2).1));
@@ -114,11 +109,17 @@ async fn book<B: Backend>(database: &Database<TicketsStore, B>, name: &str) {
 /// The statements that give the show so many seats, and sell all but the last. `object` is the function that builds JSON.
 fn nearly_sold_out(seats: u64, object: &str) -> String {
     format!(
-        "DELETE FROM show; INSERT INTO show VALUES ('{SHOW}', 'OnSale', {seats}, 5);
+        "DELETE FROM show; INSERT INTO show VALUES ('{SHOW}', 'OnSale', {seats}, 5, {seats} - {LAST_SEATS});
          WITH RECURSIVE n(i) AS (SELECT count(*) + 1 FROM booking UNION ALL SELECT i + 1 FROM n WHERE i < {seats} - {LAST_SEATS})
          INSERT INTO booking SELECT {object}('name', 'b' || i, 'tenant', 'a'), 'Paid', '{SHOW}', 'ann', 1, 5, 0,
              '2026-01-01T00:00:00.000000000Z', '{SHOW}' FROM n"
     )
+}
+
+/// The statements that undo a round. They name the keys, because a scan of the table would empty the caches.
+fn free_last_seats() -> String {
+    let keys: Vec<_> = (0..LAST_SEATS).map(|seat| format!(r#"'{{"name":"last-{seat}","tenant":"a"}}'"#)).collect();
+    format!("DELETE FROM booking WHERE id IN ({}); UPDATE show SET sold = sold - {LAST_SEATS}", keys.join(", "))
 }
 
 fn peak_memory() -> u64 {
