@@ -15,3 +15,4 @@ measure sql throughput "$rounds"
 measure seats seats $((rounds / 10 + 1))
 measure timers timer-throughput $((rounds / 5 + 1)) 1000000
 measure outbox outbox-throughput $((rounds / 5 + 1)) 1000000
+measure pages pages $((rounds / 5 + 1))

@@ -3,6 +3,7 @@
 //! Only a copy of a stored field counts. The caller has sent the inputs itself, and a computed number is no field.
 
 use selvedge_spec::interface::{Action, operations};
+use selvedge_spec::internal::{declared_actors, permits};
 use selvedge_spec::ir::{
     ActorId, Command, Emission, EntityId, EventId, Expr, FieldId, Path, Root, Slot, Step, System, ValueExpr,
 };
@@ -19,15 +20,17 @@ pub(crate) fn notes(system: &System, only_actor: Option<&str>) -> Vec<String> {
     let mut hidden_fields: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
     for operation in operations(system) {
         let Action::Command(command) = operation.action else { continue };
-        let Some(actor) = least_actor(system, command, only_actor) else { continue };
+        let senders = least_senders(system, command, only_actor);
 
         for (emission, each) in emissions(command).filter(|(it, _)| !system.events[it.event.0].is_internal) {
             let mut copied = Vec::new();
             emission.payload.iter().for_each(|value| add_copied_paths(value, &mut copied));
 
             let fields = copied.into_iter().filter_map(|path| stored_field(path, command.entity, each));
-            for field in fields.filter(|field| !is_shown(system, actor, *field)) {
-                hidden_fields.entry((emission.event, actor)).or_default().insert(field);
+            for field in fields {
+                for sender in senders.iter().filter(|sender| !is_shown(system, **sender, field)) {
+                    hidden_fields.entry((emission.event, *sender)).or_default().insert(field);
+                }
             }
         }
     }
@@ -44,12 +47,14 @@ enum Sender {
     Actor(ActorId),
 }
 
-/// The sender of a command that has the fewest views; `None` if the actor that is asked for cannot send it.
-fn least_actor(system: &System, command: &Command, only_actor: Option<&str>) -> Option<Sender> {
-    let Some(name) = only_actor else { return Some(command.actor.map_or(Sender::Anybody, Sender::Actor)) };
+/// The senders of a command that have the fewest views; none if the actor that is asked for cannot send it.
+fn least_senders(system: &System, command: &Command, only_actor: Option<&str>) -> Vec<Sender> {
+    if only_actor.is_none() && command.actor.is_none() {
+        return vec![Sender::Anybody];
+    }
 
-    let asked = ActorId(system.actors.iter().position(|actor| actor.name.text == name)?);
-    command.actor.is_none_or(|actor| actor == asked).then_some(Sender::Actor(asked))
+    let asked = declared_actors(system).filter(|(_, actor)| only_actor.is_none_or(|name| actor.name.text == name));
+    asked.filter(|(id, _)| permits(system, command.actor, *id)).map(|(id, _)| Sender::Actor(id)).collect()
 }
 
 /// The events of all outcomes, each with the entity of its `also` if it is in one.
@@ -95,7 +100,10 @@ fn stored_field(path: &Path, addressed: EntityId, each: Option<EntityId>) -> Opt
 }
 
 fn is_shown(system: &System, sender: Sender, (entity, field): (EntityId, FieldId)) -> bool {
-    let readable = system.views.iter().filter(|view| view.actor.is_none_or(|actor| sender == Sender::Actor(actor)));
+    let readable = system.views.iter().filter(|view| match sender {
+        Sender::Anybody => view.actor.is_none(),
+        Sender::Actor(actor) => permits(system, view.actor, actor),
+    });
     let mut columns = readable.filter(|view| view.entity == entity).flat_map(|view| &view.fields);
     columns.any(|column| column.slot == Slot::Field(field))
 }

@@ -276,12 +276,12 @@ fn with_status(reply: &Value) -> Response {
 fn permit(session: &dyn Session, operation: &Operation, span: &Span) -> Result<(), Problem> {
     let own = session.actor(operation);
     span.record("actor", own);
-    match operation.actor {
-        Some(actor) if own != Some(actor) => {
-            Err(Problem::forbidden(format!("only `{actor}` may use `{}`", operation.name)))
-        }
-        _ => Ok(()),
+
+    let permitted = session.permitted_actors(operation);
+    if permitted.is_empty() || own.is_some_and(|own| permitted.contains(&own)) {
+        return Ok(());
     }
+    Err(Problem::forbidden(format!("only `{}` may use `{}`", permitted.join("` or `"), operation.name)))
 }
 
 fn json(status: StatusCode, value: &Value) -> Response {

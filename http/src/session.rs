@@ -16,7 +16,8 @@ type Answer<'a> = BoxFuture<'a, Result<Value, Problem>>;
 
 /// A database together with the sender of a request. The router has checked the actor before it calls an operation.
 pub(crate) trait Session: Send + Sync {
-    /// The actor as which the sender uses an operation: that of the operation if it has this role, and else its last.
+    fn permitted_actors<'a>(&self, operation: &'a Operation) -> &'a [&'static str];
+    /// The actor as which the sender uses an operation: the first after `by` whose role it has, and else its last role.
     fn actor(&self, operation: &Operation) -> Option<&str>;
     /// Returns true if a parameter of a URL only repeats what the server supplies, as a key from a reply does.
     fn repeats_supplied(&self, operation: &Operation, name: &str, text: &str) -> bool;
@@ -27,9 +28,14 @@ pub(crate) trait Session: Send + Sync {
 }
 
 impl<S: Served<Reply: Decode>> Session for (AnyDatabase<S>, Identity<S>) {
+    fn permitted_actors<'a>(&self, operation: &'a Operation) -> &'a [&'static str] {
+        S::permitted_actors(operation)
+    }
+
     fn actor(&self, operation: &Operation) -> Option<&str> {
         let actors = &self.1.actors;
-        actors.iter().find(|actor| operation.actor == Some(actor.as_str())).or(actors.last()).map(String::as_str)
+        let permitted = S::permitted_actors(operation).iter().find_map(|name| actors.iter().find(|own| own == name));
+        permitted.or(actors.last()).map(String::as_str)
     }
 
     fn repeats_supplied(&self, operation: &Operation, name: &str, text: &str) -> bool {

@@ -7,7 +7,7 @@ pub trait Authorize: Sized {
     /// An enum with one variant for each declared actor.
     type Actor: Copy + Eq + Debug + Display;
 
-    /// Returns the actor after `by`. `None` means that any actor can issue the command.
+    /// Returns the first actor after `by`. `None` means that any actor can issue the command.
     fn actor(&self) -> Option<Self::Actor>;
 
     /// Returns the command if this actor may issue it.
@@ -30,7 +30,7 @@ pub type ActorOf<C> = <C as Authorize>::Actor;
 pub struct Forbidden<A> {
     /// The actor that issued the command.
     pub actor: A,
-    /// The actor to which the command belongs.
+    /// The first actor to which the command belongs.
     pub required: A,
 }
 

@@ -11,7 +11,7 @@ pub struct Operation {
     pub entity: &'static str,
     /// What it does.
     pub action: Action,
-    /// The only actor that may call it. `None` is every actor.
+    /// The first of the [actors that may call it](crate::serve::Served::permitted_actors). `None` is every actor.
     pub actor: Option<&'static str>,
     /// The values in its URL, apart from `limit` and `cursor`.
     pub parameters: &'static [UrlParameter],

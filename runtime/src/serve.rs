@@ -45,6 +45,12 @@ pub trait Served: Persistent {
     /// The access to the rows of each table.
     #[doc(hidden)]
     const ROWS: &'static [RowAccess];
+
+    /// The actors after the `by` of an operation. If there are none, every caller may use it.
+    #[must_use]
+    fn permitted_actors(operation: &Operation) -> &[&'static str] {
+        operation.actor.as_slice()
+    }
 }
 
 /// The wire names that lead to a place, and the wire name of the caller's value for it. A list on the way stands for

@@ -1,5 +1,6 @@
 //! The trait of all generated stores, for code that works with any system.
 
+use crate::query::internal::Subquery;
 use crate::query::{Page, PageRequest, QueryLayout};
 use crate::wire::{Decode, WireError};
 use crate::{Timer, Timestamp};
@@ -108,6 +109,9 @@ pub trait Store: Clone + Default + Eq + Hash + Debug + Send + Sync {
 
     /// The views that are read in pages, in declared order.
     const QUERIES: &'static [QueryLayout] = &[];
+
+    /// The `some` and `all` of those views, for a database. A store that wraps another passes both constants on.
+    const SUBQUERIES: &'static [Subquery] = &[];
 
     /// Returns a page of one of the [`QUERIES`](Store::QUERIES), with its rows as JSON.
     fn read_page(&self, request: &PageRequest) -> Page<Value> {

@@ -98,7 +98,7 @@ pub(crate) struct ConstDecl {
     pub(crate) value: Operand,
 }
 
-/// `actor name;`.
+/// `actor name;`, or a list of several after `by`.
 #[derive(Debug)]
 pub(crate) struct ActorDecl {
     pub(crate) attributes: Attributes,
@@ -244,8 +244,8 @@ pub(crate) struct CommandDecl {
     pub(crate) inputs: Vec<FieldDecl>,
     pub(crate) entity: Name,
     pub(crate) key: KeyDecl,
-    /// The actor that issues the command; `None` is any actor.
-    pub(crate) actor: Option<Name>,
+    /// The actors that issue the command. Without any, every actor does.
+    pub(crate) actors: Vec<Name>,
     pub(crate) due: Option<DueDecl>,
     /// The event after `from`.
     pub(crate) from: Option<Name>,
@@ -308,7 +308,7 @@ pub(crate) struct ViewDecl {
     pub(crate) name: Name,
     pub(crate) parameters: Vec<FieldDecl>,
     pub(crate) entity: Name,
-    pub(crate) actor: Option<Name>,
+    pub(crate) actors: Vec<Name>,
     pub(crate) filter: Option<ConditionDecl>,
     /// Empty for `order none`.
     pub(crate) order: Vec<SortDecl>,

@@ -92,7 +92,7 @@ codes! {
     BadTrigger = "bad_trigger", false,
         "A command does not fit its `from` or `reads`. Each input of a command with `from` needs a field of the event with its name and type, and one step emits that event at most once. Each input after `reads` needs such a field in the row. A command has only one of `due`, `from` and `reads`.";
     BadQuery = "bad_query", false,
-        "No index can give the pages of this view, or a parameter selects nothing. Compare each parameter with a column of the row, by `==` or, for the first column of the order, by `<`, `<=`, `>` or `>=`. Read neither `now` nor lists, and other rows only by a stored reference. Sort by single values that are present, and show them and the key.";
+        "A database cannot give the pages of this view, or a parameter selects nothing. Compare each parameter directly with a field. Read neither `now` nor lists. Reach other rows by a stored reference, or search them with one level of `some` or `all` that requires an equality. Sort by single values that are present, and show them and the key.";
     BadSupplied = "bad_supplied", false,
         "A `supplied` value is optional or no single value, an input with its name has another type, or the server could not fill it in. At most one value `isolates`, and its type is a newtype of `String` or `Int`.";
     BreaksIsolation = "breaks_isolation", false,

@@ -98,7 +98,7 @@ pub fn operations(system: &System) -> Vec<Operation<'_>> {
     operations
 }
 
-/// Returns true if a view shows the key, and one row alone decides whether the view has it.
+/// Returns true if a view shows the key, has no filter after its index, and one row alone decides whether it has it.
 fn has_single_rows(view: &View) -> bool {
     view.fields.iter().any(|shown| shown.slot == Slot::Key)
         && view.related().is_none()

@@ -90,8 +90,11 @@ pub mod internal {
     pub use crate::extras::{Extras, Seal, ShortForm};
     #[cfg(feature = "checks")]
     pub use crate::search_condition::parse_lemma;
-    pub use crate::storage::related::RelatedTest;
-    pub use crate::storage::totals::{ColumnTest, StoredTotal, StoredTotalKind, loading_notes, stored_totals};
+    pub use crate::storage::related::{RelatedTest, Search, filter_notes, is_searched, reads_searched_row};
+    pub use crate::storage::searches::{StoredSearch, stored_searches};
+    pub use crate::storage::totals::{
+        ColumnTest, StoredTotal, StoredTotalKind, loading_notes, stored_totals, summing_notes,
+    };
     #[cfg(feature = "checks")]
     pub use crate::without_clocks::{NeedsClocks, WithoutClocks};
     pub use selvedge_core::internal::*;

@@ -10,6 +10,7 @@ use crate::transaction::Owner;
 use crate::write::Writes;
 use crate::write_faults::WriteFaults;
 use selvedge::__private::time;
+use selvedge::query::internal::Subquery;
 use selvedge::query::{Page, PageRequest, QueryLayout};
 use selvedge::storage::Persistent;
 use selvedge::wire::{self, Decode, WireError};
@@ -161,6 +162,7 @@ impl<T: Schema> Store for InSqlite<T> {
     }
 
     const QUERIES: &'static [QueryLayout] = T::Store::QUERIES;
+    const SUBQUERIES: &'static [Subquery] = T::Store::SUBQUERIES;
 
     fn read_page(&self, request: &PageRequest) -> Page<Value> {
         crate::block::block_on(self.page(request)).unwrap_or_else(|error| panic!("{error}"))

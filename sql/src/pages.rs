@@ -1,7 +1,8 @@
 //! The calls that read a page of a view.
 //!
 //! The schema has an SQL view for each query. It applies the filter, and has a column for each value that selects or
-//! sorts, in a form that every database compares alike. An index has the same expressions.
+//! sorts, in a form that every database compares alike. An index has the same expressions. Each `some` and `all` has
+//! such a view too. No two of these columns have the same name, so a subquery needs no alias.
 
 use crate::backend::{Backend, fetch};
 use crate::read::select_cell;
@@ -9,6 +10,7 @@ use crate::rows::checked;
 use crate::statement::Statement;
 use crate::transaction::Guard;
 use crate::{Database, Error, cell, mapping};
+use selvedge::query::internal::Subquery;
 use selvedge::query::{Comparison, Condition, Page, PageRequest, Query, RelatedTest, SortValue};
 use selvedge::storage::{Column, ColumnType, Mapping, Persistent, Table};
 use selvedge::wire::Decode;
@@ -60,14 +62,20 @@ pub(crate) async fn read<S: Persistent, B: Backend>(
         return Ok(request.finish(Vec::new()));
     }
     let mut sql = Statement::new(B::DIALECT);
-    select(&mut sql, table, request, &ranges)?;
+    select(&mut sql, table, request, S::SUBQUERIES, &ranges)?;
     let rows = fetch::<B>(connection, sql).await?.into_iter();
     let rows = rows.map(|cells| cell::load_row(table, cells.into_iter().skip(1), |row| checked::<S>(table, row)));
     Ok(request.finish(rows.collect::<Result<_, _>>()?))
 }
 
 /// Selects the first rows of each range, and the first of all these.
-fn select(sql: &mut Statement, table: &Table, request: &PageRequest, ranges: &[Vec<Condition>]) -> Result<(), Error> {
+fn select(
+    sql: &mut Statement,
+    table: &Table,
+    request: &PageRequest,
+    subqueries: &[Subquery],
+    ranges: &[Vec<Condition>],
+) -> Result<(), Error> {
     sql.push("SELECT NULL");
     mapping::all_leaves(table).for_each(|column| select_cell(sql, column));
     sql.push(" FROM (");
@@ -78,7 +86,7 @@ fn select(sql: &mut Statement, table: &Table, request: &PageRequest, ranges: &[V
             compare(sql.push(if index == 0 { " WHERE " } else { " AND " }), request, condition)?;
         }
         if let Some(test) = &request.layout().related {
-            test_related(sql.push(if range.is_empty() { " WHERE " } else { " AND " }), request, test)?;
+            test_related(sql.push(if range.is_empty() { " WHERE " } else { " AND " }), request, subqueries, test)?;
         }
         first_rows(sql, request, range).push(") t");
     }
@@ -86,18 +94,23 @@ fn select(sql: &mut Statement, table: &Table, request: &PageRequest, ranges: &[V
     Ok(())
 }
 
-/// Appends the condition on the rows to which a row refers.
-fn test_related(sql: &mut Statement, request: &PageRequest, test: &RelatedTest) -> Result<(), Error> {
+/// Appends the filter after the index.
+fn test_related(
+    sql: &mut Statement,
+    request: &PageRequest,
+    subqueries: &[Subquery],
+    test: &RelatedTest,
+) -> Result<(), Error> {
     match test {
         RelatedTest::All(parts) | RelatedTest::Any(parts) => {
             let is_all = matches!(test, RelatedTest::All(_));
             sql.push("(").truth(is_all);
             for part in *parts {
-                test_related(sql.push(if is_all { " AND " } else { " OR " }), request, part)?;
+                test_related(sql.push(if is_all { " AND " } else { " OR " }), request, subqueries, part)?;
             }
             sql.push(")")
         }
-        RelatedTest::Column(index) => sql.push("t.selvedge_test_").number(*index),
+        RelatedTest::Column(number) => return test_numbered(sql, request, subqueries, *number),
         RelatedTest::Given(path, is_some) => sql.truth(request.parameter(path).is_some() == *is_some),
         RelatedTest::Compares(selector) => match request.condition(selector) {
             Some(condition) => return compare(sql, request, &condition),
@@ -107,14 +120,38 @@ fn test_related(sql: &mut Statement, request: &PageRequest, test: &RelatedTest) 
     Ok(())
 }
 
-fn compare(sql: &mut Statement, request: &PageRequest, condition: &Condition) -> Result<(), Error> {
-    sql.push("t.selvedge_").number(condition.value).push(match condition.comparison {
+/// Appends a subquery, one of its comparisons with the outer row, or a condition that an SQL view computes.
+fn test_numbered(
+    sql: &mut Statement,
+    request: &PageRequest,
+    subqueries: &[Subquery],
+    number: usize,
+) -> Result<(), Error> {
+    let own = || subqueries.iter().filter(|it| it.query == request.index());
+    if let Some(subquery) = own().find(|it| it.number == number) {
+        sql.push(if subquery.exists { "" } else { "NOT " }).push("EXISTS (SELECT 1 FROM ").name(subquery.sql_view);
+        test_related(sql.push(" WHERE "), request, subqueries, &subquery.test)?;
+        sql.push(")");
+    } else if let Some(it) = own().flat_map(|it| it.correlations).find(|it| it.number == number) {
+        sql.push("selvedge_").number(it.searched).push(operator(it.comparison)).push("selvedge_").number(it.own);
+    } else {
+        sql.push("selvedge_test_").number(number);
+    }
+    Ok(())
+}
+
+fn operator(comparison: Comparison) -> &'static str {
+    match comparison {
         Comparison::Eq => " = ",
         Comparison::Lt => " < ",
         Comparison::Le => " <= ",
         Comparison::Gt => " > ",
         Comparison::Ge => " >= ",
-    });
+    }
+}
+
+fn compare(sql: &mut Statement, request: &PageRequest, condition: &Condition) -> Result<(), Error> {
+    sql.push("selvedge_").number(condition.value).push(operator(condition.comparison));
     let (ty, value) = match &condition.operand {
         SortValue::Int(number) => (ColumnType::Int, Value::from(*number)),
         SortValue::Text(text) => (ColumnType::Text, text.as_str().into()),

@@ -85,6 +85,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         });
 
         let views = S::timer_views().iter().map(|it| it.name).chain(S::QUERIES.iter().map(|it| it.sql_view));
+        let views = views.chain(S::SUBQUERIES.iter().map(|it| it.sql_view));
         tables.chain(views.map(|name| format!("SELECT 1 FROM \"{name}\" LIMIT 0"))).collect()
     }
 

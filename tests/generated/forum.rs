@@ -86,7 +86,7 @@ fn a_mistake_gives_one_error() {
         ("Like(user: User", "Like(user: User?", "may be absent"),
         ("Like(user: User", "Like(id: Int, user: User", "the built key is the input `id`"),
         ("state: PostState", "state: VoteState", "is not a state of this row"),
-        ("self.state == input.state", "self.state != input.state", "no index finds"),
+        ("self.state == input.state", "self.state != input.state", "cannot be filtered by"),
     ] {
         let errors = analysed(&SOURCE.replace(right, wrong)).diagnostics;
         assert!(matches!(&errors[..], [error] if error.message.contains(words)), "{wrong}: {errors:?}");

@@ -8,6 +8,7 @@ use clap::{Args, ValueEnum};
 use selvedge_engine::declaration::CommandError;
 use selvedge_engine::verdict::Exit;
 use selvedge_spec::export::{self, Unexportable};
+use selvedge_spec::internal::{filter_notes, loading_notes, summing_notes};
 use selvedge_spec::ir::System;
 use selvedge_sql_schema::{Dialect, Script, adoption, audit};
 use serde_json::Value;
@@ -155,8 +156,9 @@ fn bounded(args: &ExportArgs, target: &Target, write: Exporter) -> Result<String
 
 fn sql(args: &ExportArgs, system: &System) -> Result<String, CommandError> {
     let schema = selvedge_sql_schema::schema(system, dialect(args)?)?;
-    let loaded = selvedge_spec::internal::loading_notes(&system.service());
-    for note in [selvedge_spec::storage::whole_table_notes(system), loaded].concat() {
+    let service = system.service();
+    let costs = [loading_notes(&service), summing_notes(&service), filter_notes(&service)].concat();
+    for note in [selvedge_spec::storage::whole_table_notes(system), costs].concat() {
         output::complain(&format!("note: {note}"));
     }
     Ok(schema)

@@ -1,7 +1,7 @@
 //! The definitions of a declaration, by the position of their names.
 
 use selvedge_spec::References;
-use selvedge_spec::internal::RustType;
+use selvedge_spec::internal::{RustType, declared_actors};
 use selvedge_spec::ir::{Command, Entity, EntityId, Field, Name, SpanId, System, TypeKind};
 use selvedge_spec::print::Printer;
 use std::collections::BTreeMap;
@@ -26,7 +26,7 @@ pub(super) fn definitions(system: &System, uses: &References) -> BTreeMap<SpanId
     let mut found = DefinitionCollector { printer: Printer::new(system), definitions: BTreeMap::new() };
     let version = system.version.as_ref().map_or(String::new(), |version| format!(" @ {version:?}"));
     found.add(&system.name, format!("context {}{version}", system.name), &system.docs);
-    system.actors.iter().for_each(|actor| found.add(&actor.name, format!("actor {}", actor.name), &actor.docs));
+    declared_actors(system).for_each(|(_, actor)| found.add(&actor.name, format!("actor {}", actor.name), &actor.docs));
     for value in &system.supplied {
         found.add(&value.field.name, found.printer.supplied(value), &value.field.docs);
     }

@@ -13,7 +13,9 @@ fn only_the_commands_without_an_equality_are_named() {
                 `==` on a whole field, and name a built key with `let`\n";
     assert!(run(&["check", STOCK]).out.ends_with(note));
     assert_eq!(run(&["export", "sql", STOCK, "--dialect", "sqlite"]).err, note);
-    assert_eq!(run(&["export", "sql", TICKETS, "--dialect", "postgres"]).err, "");
+
+    let notes = run(&["export", "sql", TICKETS, "--dialect", "postgres"]).err;
+    assert_eq!(notes.lines().map(|note| note.contains("A total in a field")).collect::<Vec<_>>(), [true; 3], "{notes}");
 }
 
 #[test]

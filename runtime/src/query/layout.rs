@@ -11,7 +11,7 @@ use serde_json::Value;
 pub struct QueryLayout {
     /// The declared name.
     pub name: &'static str,
-    /// The name of the actor that may read it. `None` is any actor.
+    /// The name of the first actor that may read it. `None` is any actor.
     pub actor: Option<&'static str>,
     /// The parameters that a client sends.
     pub parameters: &'static [QueryParameter],
@@ -23,7 +23,7 @@ pub struct QueryLayout {
     pub values: &'static [SortedValue],
     /// The comparisons with parameters.
     pub selectors: &'static [Selector],
-    /// The condition on the rows to which a row refers.
+    /// The condition that is tested on each row that the index finds.
     #[doc(hidden)]
     pub related: Option<RelatedTest>,
     /// The order: indices of values, each with true if it descends.
@@ -73,7 +73,7 @@ pub enum RelatedTest {
     All(&'static [Self]),
     /// Some part holds.
     Any(&'static [Self]),
-    /// The column `selvedge_test_n` with this number is true.
+    /// The column `selvedge_test_n` with this number is true, or the part of a subquery that has the number.
     Column(usize),
     /// The parameter at these wire names is present (true) or absent (false).
     Given(&'static [&'static str], bool),

@@ -5,6 +5,8 @@
 //! unchanged, whatever happens to other rows meanwhile.
 
 mod cursor;
+#[doc(hidden)]
+pub mod internal;
 mod layout;
 mod request;
 

@@ -178,7 +178,7 @@ impl PageRequest {
         (0..self.order.len()).map(range).collect()
     }
 
-    /// Makes the page from all rows of the entity that pass the filter of the view and its condition on other rows,
+    /// Makes the page from all rows of the entity that pass the parts of the condition that are no selectors,
     /// in any order.
     #[must_use]
     pub fn select(&self, rows: Vec<Value>) -> Page<Value> {

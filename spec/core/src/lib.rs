@@ -31,8 +31,9 @@ pub mod internal {
     pub use crate::ir::known_type::{KnownType, is_narrowed_integer, rust_integer_range};
     pub use crate::ir::lifecycle::{entered_state, initial_names};
     pub use crate::ir::origin::{
-        ADDED_KEY_DOCS, ExemptionOrigin, RuleOrigin, StepOrigin, TypeOrigin, certain_existence, every_step_condition,
-        forbids_outcome, has_added_key, implicit_refusal, impossible_rule, is_implicit_refusal, is_machine, until_name,
+        ADDED_KEY_DOCS, ExemptionOrigin, RuleOrigin, StepOrigin, TypeOrigin, actor_list_name, actor_names,
+        certain_existence, declared_actors, every_step_condition, forbids_outcome, has_added_key, implicit_refusal,
+        impossible_rule, is_actor_list, is_implicit_refusal, is_machine, permits, until_name,
     };
     pub use crate::ir::records::RecordComparison;
     pub use crate::ir::rust_type::{Entering, Legality, RustType};

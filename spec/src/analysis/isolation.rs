@@ -1,4 +1,4 @@
-//! Proves that a command of one tenant neither reads nor changes a row of another.
+//! Proves that a command of one tenant neither reads nor changes a row of another, and that its queries read none.
 //!
 //! The claim is that every value of the tenant's type that a command meets is the caller's. By induction over the
 //! commands, every such value in a row is then that of its key, and those in an event are equal.
@@ -8,6 +8,7 @@
 //! - So a key that the command looks up contains the caller's tenant, and so does every value in that row.
 //! - A row that a quantifier, an aggregate or `also each` binds counts only if one of its tenants equals a known one.
 //! - A row without a tenant in its key contains none.
+//! - A query selects the rows of the caller's tenant, and the server fills in its parameters. So the same holds for it.
 //!
 //! So nothing is tested at run time. The tenant is in the key because with shared keys, "already exists" would tell one
 //! tenant of the rows of another.
@@ -49,16 +50,22 @@ pub(super) fn check(context: &Context, system: &System, scope: &GlobalScope<'_>)
     }
     for command in &system.commands {
         for outcome in &command.outcomes {
-            IsolationCheck { system, scope, at: outcome.name.at }.outcome(command, outcome);
+            IsolationCheck { system, scope, at: outcome.name.at, noun: "outcome" }.outcome(command, outcome);
+        }
+    }
+    for view in &system.views {
+        if let Some(condition) = view.query.as_ref().and_then(|query| query.condition.as_ref()) {
+            IsolationCheck { system, scope, at: view.name.at, noun: "view" }.expr(condition, 0);
         }
     }
 }
 
-/// Checks one outcome. A method that returns `None` has reported an error.
+/// Checks one outcome or view. A method that returns `None` has reported an error.
 struct IsolationCheck<'a> {
     system: &'a System,
     scope: &'a GlobalScope<'a>,
     at: SpanId,
+    noun: &'static str,
 }
 
 impl IsolationCheck<'_> {
@@ -68,7 +75,7 @@ impl IsolationCheck<'_> {
     }
 
     fn refuse_invented(&self) -> Option<()> {
-        let message = "this outcome makes a tenant of a constant or a computed number".to_owned();
+        let message = format!("this {} makes a tenant of a constant or a computed number", self.noun);
         self.refuse(message, "take the tenant from the input or from a row")
     }
 
@@ -206,6 +213,6 @@ impl IsolationCheck<'_> {
         }
         let help = "require that a value which contains the tenant equals one of the input or of `self`, as in \
                     `b.show == input.show && ...`; after `all`, write `b.show == input.show implies ...`";
-        self.refuse(format!("this outcome reads the rows of `{}` of every tenant", entity.name), help)
+        self.refuse(format!("this {} reads the rows of `{}` of every tenant", self.noun, entity.name), help)
     }
 }

@@ -4,6 +4,7 @@ use super::scope::GlobalScope;
 use crate::ast::{Attributes, Context, EffectDecl, EntityDecl, OutcomeDecl};
 use crate::code::Code;
 use crate::diagnostics::Problem;
+use crate::internal::is_actor_list;
 use crate::ir::{
     CommandId, EntityId, Expr, Field, Name, Outcome, Path, Root, Slot, StateId, Step, System, Time, Type, TypeId,
     TypeKind, ValueExpr, View,
@@ -171,9 +172,11 @@ fn drifting_months(context: &Context, system: &System, scope: &GlobalScope<'_>) 
 
 /// Reports actors that issue no command and read no view.
 fn unused_actors(context: &Context, scope: &GlobalScope<'_>) {
-    let actors = context.commands.iter().map(|it| &it.actor).chain(context.views.iter().map(|it| &it.actor));
+    let actors = context.commands.iter().map(|it| &it.actors).chain(context.views.iter().map(|it| &it.actors));
     let issuing: NameSet = actors.flatten().map(Name::as_str).collect();
-    for actor in context.actors.iter().filter(|actor| !issuing.contains(actor.name.as_str())) {
+    for actor in
+        context.actors.iter().filter(|actor| !is_actor_list(&actor.name) && !issuing.contains(actor.name.as_str()))
+    {
         let message = format!("no command is issued by the actor `{}`", actor.name);
         lint(scope, &actor.attributes, Code::UnusedActor, &actor.name, message);
     }

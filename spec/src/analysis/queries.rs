@@ -1,7 +1,7 @@
 //! Queries: splits the condition of a view by its use of parameters, and completes the order.
 //!
-//! Everything that is accepted here can be answered by reading one range of an index, so a page costs the same anywhere.
-//! Only a condition on the rows that a row refers to is tested for each row of that range.
+//! One range of an index serves the order and as much of the condition as it can. The rest is tested for each row of
+//! that range.
 //!
 //! Searches and proofs see only the part without parameters, as for any view. The interpreter evaluates the whole
 //! condition, and the checker compares the pages with that.
@@ -11,16 +11,15 @@ use super::wire_names::check_distinct_fields;
 use crate::ast::{PathDecl, SortDecl, ViewDecl};
 use crate::code::Code;
 use crate::diagnostics::Problem;
-use crate::internal::{Aggregate, RelatedTest, not};
+use crate::internal::{Aggregate, RelatedTest};
 use crate::ir::{Comparison, Expr, Field, Name, Path, Query, Root, Selector, Slot, SortKey, SpanId, Step, View};
 use crate::print::Printer;
-use crate::storage::conjuncts;
+use crate::storage::related::parts;
+use crate::storage::searches::MAX_INDEX_COLUMNS;
 use std::collections::BTreeSet;
 
 /// The most optional parameters that are compared by `==`. Each doubles the number of indexes.
 const MAX_OPTIONAL: usize = 3;
-/// The most columns that an index of `PostgreSQL` has.
-const MAX_COLUMNS: usize = 32;
 /// The names that a request for a page uses besides the parameters.
 const RESERVED: [&str; 2] = ["limit", "cursor"];
 
@@ -85,12 +84,12 @@ struct QueryResolver<'a> {
 impl QueryResolver<'_> {
     fn complete(&mut self, decls: &[SortDecl], sorted: Vec<Path>) -> Option<Filter> {
         self.add_tenant();
-        let filter = self.split()?;
-        self.check_parameters()?;
         for (decl, path) in decls.iter().zip(sorted) {
             self.sort_by(&path, decl.is_descending, decl.names[0].at)?;
         }
         self.sort_by(&column(Slot::Key), decls.last().is_some_and(|last| last.is_descending), self.view.name.at)?;
+        let filter = self.split()?;
+        self.check_parameters()?;
         self.check_index()?;
         Some(filter)
     }
@@ -119,7 +118,7 @@ impl QueryResolver<'_> {
         self.query.selectors.push(Selector { column, comparison: Comparison::Eq, parameter });
     }
 
-    /// Makes selectors of the parts of the condition that read parameters, and returns the others.
+    /// Divides the condition into selectors, the tests after the index, and the rest, which it returns.
     fn split(&mut self) -> Option<Filter> {
         let Some(condition) = self.query.condition.clone() else { return Some(Filter(None)) };
         if let Some((what, help)) = beyond_an_index(&condition) {
@@ -129,49 +128,87 @@ impl QueryResolver<'_> {
         if !condition.reads_input() && !condition.relates_rows() {
             return Some(Filter(Some(condition)));
         }
+
+        let parts = parts(&condition);
+        let ranges = self.range_columns(&parts);
+        let is_served = |it: &Selector| it.comparison == Comparison::Eq || ranges.contains(&it.column);
         let mut filter = Vec::new();
-        let (related, own) = parts(&condition).into_iter().partition::<Vec<_>, _>(Expr::relates_rows);
-        if !related.is_empty() {
-            self.follow_references(Expr::All(related))?;
-        }
-        for part in own {
-            if !part.reads_input() {
+        let mut tested = Vec::new();
+        for part in parts {
+            if !part.reads_input() && !part.relates_rows() {
                 filter.push(part);
-            } else if let Some(selectors) = self.selectors(&part) {
+            } else if let Some(selectors) = self.selectors(&part).filter(|it| it.iter().all(is_served)) {
                 self.query.selectors.extend(selectors);
-            } else {
-                let message = format!("no index finds the rows with `{}`", self.printer().expr(&part));
-                let help = "join comparisons such as `self.a == input.a` by `&&`; for an optional parameter, write \
-                            `(input.a is none || self.a == input.a)`";
+            } else if matches!(&part, Expr::Is(Path { root: Root::Input, .. }, _)) {
+                let message = format!("`{}` has no rows unless `{}`", self.view.name, self.printer().expr(&part));
+                let help = "for an optional parameter, write `(input.a is none || self.a == input.a)`";
                 return self.refuse(self.view.name.at, message, help);
+            } else {
+                tested.push(part);
             }
+        }
+
+        if !tested.is_empty() {
+            self.test_after_index(Expr::All(tested))?;
         }
         Some(Filter(if filter.len() > 1 { Some(Expr::All(filter)) } else { filter.pop() }))
     }
 
-    /// Sets the condition on other rows. Their keys are stored values, so these rows belong to the same tenant.
-    fn follow_references(&mut self, condition: Expr) -> Option<()> {
+    /// The columns of which the index finds a range. It has those that `==` fixes, and then the order, so these are the
+    /// fixed ones and the first other one.
+    fn range_columns(&self, parts: &[Expr]) -> Vec<Path> {
+        let written = parts.iter().filter_map(|part| self.selectors(part)).flatten();
+        let selectors = self.query.selectors.iter().cloned().chain(written);
+        let fixing = selectors.filter(|it| it.comparison == Comparison::Eq && !self.query.is_optional(it));
+        let mut columns: Vec<_> = fixing.map(|it| it.column).collect();
+
+        let first = self.query.order.iter().map(|key| &key.column).find(|column| !columns.contains(column));
+        columns.extend(first.cloned());
+        columns
+    }
+
+    /// Sets the condition that no index serves. The keys that it looks up are stored values, so their rows belong to
+    /// the same tenant. The proof of isolation examines its searches.
+    fn test_after_index(&mut self, condition: Expr) -> Option<()> {
         let name = &self.view.name;
-        if let Some(lookup) = condition.lookups().iter().find(|it| !matches!(it.key.root, Root::Row | Root::Other(_))) {
+        let is_stored = |key: &Path| matches!(key.root, Root::Row | Root::Bound(_) | Root::Other(_));
+        if let Some(lookup) = condition.lookups().iter().find(|it| !is_stored(&it.key)) {
             let entity = &self.local.system.entity(lookup.entity).name;
-            let message = format!("`{name}` is read in pages, and can reach other rows only by a stored reference");
-            return self.refuse(
-                name.at,
-                message,
-                &format!("write `{entity}[self.field]`, and compare that field with a parameter"),
-            );
+            let message = format!("`{name}` is read in pages, and can look up a row only by a stored reference");
+            let help = format!("write `{entity}[self.field]`, and compare that field with a parameter");
+            return self.refuse(name.at, message, &help);
         }
-        if let Err(part) = RelatedTest::of(&condition, true) {
-            let message = format!("`{}` is not allowed in a condition on other rows", self.printer().expr(part));
-            return self.refuse(
-                name.at,
-                message,
-                "compare the parameter with a field, or join this part to the rest by `&&`",
-            );
+
+        let test = match RelatedTest::of(&condition, true) {
+            Ok(test) => test,
+            Err(part) => {
+                let message = format!("the pages of `{name}` cannot be filtered by `{}`", self.quote(part, &condition));
+                return self.refuse(name.at, message, remedy(part));
+            }
+        };
+        for search in test.searches() {
+            if search.indexed().iter().all(|(_, comparison)| *comparison != Comparison::Eq) {
+                let entity = &self.local.system.entity(search.entity).name;
+                let message = format!("`{name}` would search all rows of `{entity}` for each of its own");
+                let help = "require that a field equals one of `self` or a parameter, as in `r.car == self.id && ...`; \
+                            after `all`, write `r.car == self.id implies ...`";
+                return self.refuse(name.at, message, help);
+            }
         }
 
         self.query.related = Some(condition);
         Some(())
+    }
+
+    /// Formats a part of a condition, or the search around it, without which its row has no name.
+    fn quote(&self, part: &Expr, condition: &Expr) -> String {
+        let mut search = None;
+        condition.visit(&mut |outer| {
+            if search.is_none() && Aggregate::of(outer).is_some() && outer.contains(|it| std::ptr::eq(it, part)) {
+                search = Some(outer.clone());
+            }
+        });
+        self.printer().expr(search.as_ref().unwrap_or(part))
     }
 
     /// The selectors that mean the same as a part of the condition, if there are such.
@@ -259,19 +296,11 @@ impl QueryResolver<'_> {
         Some(())
     }
 
-    /// An index has the columns that are compared by `==`, and then the order. So only the first of that has a range.
+    /// Refuses too many indexes, and too wide ones.
     fn check_index(&self) -> Option<()> {
         let (query, at) = (&self.query, self.view.name.at);
-        let (equal, ranges): (Vec<_>, Vec<_>) = query.selectors.iter().partition(|it| it.comparison == Comparison::Eq);
-        let is_fixed = |column: &Path| equal.iter().any(|it| it.column == *column && !query.is_optional(it));
-        let first = query.order.iter().map(|key| &key.column).find(|column| !is_fixed(column));
-        if let Some(range) = ranges.iter().find(|it| Some(&it.column) != first && !is_fixed(&it.column)) {
-            let column = self.printer().path(&range.column);
-            let message = format!("no index finds a range of `{column}` in the order of `{}`", self.view.name);
-            return self.refuse(at, message, "name that column first after `order by`");
-        }
-        let optional: BTreeSet<_> =
-            equal.iter().filter(|it| query.is_optional(it)).map(|it| it.parameter.steps[0]).collect();
+        let equal = query.selectors.iter().filter(|it| it.comparison == Comparison::Eq);
+        let optional: BTreeSet<_> = equal.filter(|it| query.is_optional(it)).map(|it| it.parameter.steps[0]).collect();
         if optional.len() > MAX_OPTIONAL {
             let message = format!(
                 "`{}` needs an index for each combination of {} optional parameters",
@@ -281,27 +310,29 @@ impl QueryResolver<'_> {
             return self.refuse(at, message, "keep at most 3 that are compared by `==`, and declare another view");
         }
         let columns = query.selectors.iter().map(|it| &it.column).chain(query.order.iter().map(|key| &key.column));
-        if columns.collect::<BTreeSet<_>>().len() > MAX_COLUMNS {
-            let message = format!("the index of `{}` would have more than {MAX_COLUMNS} columns", self.view.name);
+        if columns.collect::<BTreeSet<_>>().len() > MAX_INDEX_COLUMNS {
+            let message = format!("the index of `{}` would have more than {MAX_INDEX_COLUMNS} columns", self.view.name);
             return self.refuse(at, message, "select and sort by fewer values");
         }
         Some(())
     }
 }
 
-/// Conditions that all hold exactly if this one does, in the order of their evaluation.
-fn parts(condition: &Expr) -> Vec<Expr> {
-    let mut found = Vec::new();
-    conjuncts(condition, true, &mut found);
-    found.into_iter().map(|(part, truth)| if truth { part.clone() } else { not(part.clone()) }).collect()
+/// The remedy for a part that the statement of a page cannot test.
+fn remedy(part: &Expr) -> &'static str {
+    if part.contains(|inner| Aggregate::of(inner).is_some()) {
+        "search with `some` or `all`, and not one inside another; keep a count or a sum in a field"
+    } else if part.contains(|inner| matches!(inner, Expr::Path(path) if path.steps == [Step::Slot(Slot::State)])) {
+        "write `self.state == input.state`, and join it to the rest by `&&`"
+    } else {
+        "compare a field directly with a parameter or with another row's field; pass or store a computed value"
+    }
 }
 
 /// Describes what a condition reads that is not in an index of its row, with a remedy.
 fn beyond_an_index(condition: &Expr) -> Option<(&'static str, &'static str)> {
     if condition.reads_clock() {
         Some(("`now`", "compare with a parameter, or let a command with `due` change the state"))
-    } else if condition.contains(|part| Aggregate::of(part).is_some()) {
-        Some(("other rows", "follow a reference, as in `Entity[self.field]`, or copy the value into the row"))
     } else {
         condition
             .reads_elements()

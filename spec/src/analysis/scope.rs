@@ -5,6 +5,7 @@ use crate::code::Code;
 use crate::diagnostics::{Problem, ProblemCode, Sink};
 use crate::extras::Extras;
 use crate::foreign_words;
+use crate::internal::actor_list_name;
 use crate::ir::{ActorId, EntityId, ErrorId, EventId, Name, SpanId, Type, TypeDef, TypeId};
 use crate::name_map::{NameMap, NameSet};
 use crate::references::References;
@@ -225,6 +226,15 @@ impl<'a> GlobalScope<'a> {
         };
         self.add_reference(name, *declared);
         Some(*id)
+    }
+
+    /// Resolves the names after `by`.
+    pub(super) fn actor(&self, members: &[Name]) -> Option<ActorId> {
+        self.check_distinct("actor", &mut members.iter());
+        for member in members {
+            self.find("actor", member, &self.actors);
+        }
+        self.actors.get(&actor_list_name(members)).map(|(id, _)| *id)
     }
 
     /// Records that a name refers to a declaration.

@@ -50,7 +50,7 @@ fn view(
         filter,
         fields,
         freshness: freshness(decl, scope),
-        actor: decl.actor.as_ref().and_then(|name| scope.find("actor", name, &scope.actors)),
+        actor: scope.actor(&decl.actors),
         query: None,
     };
 

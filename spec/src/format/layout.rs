@@ -98,8 +98,9 @@ fn signature(nodes: &[SyntaxNode], indent: usize) -> String {
         return line;
     }
     let key = nodes.iter().position(|node| node.group("[").is_some()).unwrap_or(nodes.len());
+    let is_actor = |at: usize| nodes[at - 1].is_word("by") || nodes[at - 1].is_operator(",");
     if let Some(due) = (key..nodes.len())
-        .find(|at| ["due", "from", "reads"].iter().any(|word| nodes[*at].is_word(word)) && !nodes[at - 1].is_word("by"))
+        .find(|at| ["due", "from", "reads"].iter().any(|word| nodes[*at].is_word(word)) && !is_actor(*at))
         && let Some(timer) = inline(&nodes[due..]).filter(|_| !nodes[due - 1].leads())
     {
         return format!("{}\n{}{timer}", signature(&nodes[..due], indent), " ".repeat(indent + STEP));

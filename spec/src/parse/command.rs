@@ -35,7 +35,7 @@ pub(super) fn command(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
     };
     inside.end_of_key()?;
 
-    let actor = by(cursor, "the actor that issues it")?;
+    let actors = by(cursor, "the actor that issues it")?;
     cursor.ends_with_block = true;
     let due = due(cursor)?;
     let from = trigger(cursor)?;
@@ -59,24 +59,23 @@ pub(super) fn command(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
 
     let whole = parser.problems() == before;
     bindings::end_command(parser, whole);
-    Ok(CommandDecl { attributes, name, inputs, entity, key, actor, due, from, reads, lets, outcomes, whole })
+    Ok(CommandDecl { attributes, name, inputs, entity, key, actors, due, from, reads, lets, outcomes, whole })
 }
 
-/// `by actor`, if it is next.
-pub(super) fn by(cursor: &mut Cursor<'_>, what: &str) -> Parsed<Option<Name>> {
+/// `by actor, actor`, if it is next.
+pub(super) fn by(cursor: &mut Cursor<'_>, what: &str) -> Parsed<Vec<Name>> {
     if cursor.take_word("by").is_none() {
-        return Ok(None);
+        return Ok(Vec::new());
     }
-    let actor = cursor.name(what)?;
-    let Some(at) = [",", "||", "|"].into_iter().find_map(|separator| cursor.take_punct(separator)) else {
-        return Ok(Some(actor));
-    };
+    let mut actors = vec![cursor.name(what)?];
+    while cursor.take_punct(",").is_some() {
+        actors.push(cursor.name("another actor")?);
+    }
 
-    let help = format!(
-        "a caller can act as several actors, so keep `by {actor}` and give the others this role too; without `by`, \
-         every actor is allowed"
-    );
-    Err(Problem::new(Code::Syntax, at, "`by` names only one actor").help(help).into())
+    let Some(at) = ["||", "|"].into_iter().find_map(|separator| cursor.take_punct(separator)) else {
+        return Ok(actors);
+    };
+    Err(Problem::new(Code::Syntax, at, "commas separate the actors after `by`").help("write `,`").into())
 }
 
 /// `due instant` or `due instant when condition`, if it is next.

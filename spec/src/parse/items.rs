@@ -7,7 +7,8 @@ use crate::ast::{ActorDecl, Attributes, Context, FieldDecl, SuppliedDecl, TypeDe
 use crate::code::Code;
 use crate::diagnostics::Problem;
 use crate::foreign_words;
-use crate::ir::RuleKind;
+use crate::internal::actor_list_name;
+use crate::ir::{Name, RuleKind};
 use crate::spelling::nearest;
 
 /// The keywords of all items.
@@ -97,8 +98,16 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
         "table" => context.tables.push(table::table(cursor)?),
         "error" => context.errors.push(types::error(cursor, attributes)?),
         "event" => context.events.push(types::event(cursor, attributes)?),
-        "command" => context.commands.push(command::command(cursor, attributes)?),
-        "view" => context.views.push(view::view(cursor, attributes)?),
+        "command" => {
+            let command = command::command(cursor, attributes)?;
+            declare_actor_list(&command.actors, context);
+            context.commands.push(command);
+        }
+        "view" => {
+            let view = view::view(cursor, attributes)?;
+            declare_actor_list(&view.actors, context);
+            context.views.push(view);
+        }
         "bound" => context.bounds.push(bound::bound(cursor, attributes, &mut context.rules)?),
         "always" => context.rules.push(rule::rule(cursor, attributes, RuleKind::Always)?),
         "never" => context.rules.push(rule::rule(cursor, attributes, RuleKind::Never)?),
@@ -148,4 +157,13 @@ fn supplied(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<SuppliedD
 /// `actor name;`
 fn actor(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<ActorDecl> {
     Ok(ActorDecl { attributes, name: cursor.name("an actor")? })
+}
+
+/// Declares a list of several actors at its first use, so that those of the service precede the outside ones.
+fn declare_actor_list(members: &[Name], context: &mut Context) {
+    let [first, _, ..] = members else { return };
+    let text = actor_list_name(members);
+    if context.actors.iter().all(|actor| actor.name.text != text) {
+        context.actors.push(ActorDecl { attributes: Attributes::default(), name: Name { text, at: first.at } });
+    }
 }

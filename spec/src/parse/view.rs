@@ -17,7 +17,7 @@ pub(super) fn view(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<Vi
     let parameters = if has_parameters { types::fields(cursor, Delimiter::Parenthesis)? } else { Vec::new() };
     cursor.word("of")?;
     let entity = cursor.name("the entity it reads")?;
-    let actor = super::command::by(cursor, "the actor that reads it")?;
+    let actors = super::command::by(cursor, "the actor that reads it")?;
     let body = cursor.group(Delimiter::Brace, "`{` and the view's clauses")?;
 
     let mut view = ViewDecl {
@@ -25,7 +25,7 @@ pub(super) fn view(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<Vi
         name,
         parameters,
         entity,
-        actor,
+        actors,
         filter: None,
         order: Vec::new(),
         show: None,

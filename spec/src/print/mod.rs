@@ -12,6 +12,7 @@ mod view;
 
 pub use fact::{int_set, presence};
 
+use crate::internal::is_actor_list;
 use crate::ir::{
     Bound, Command, EntityId, Field, IntRange, Literal, Path, Root, Slot, Step, System, Type, TypeDef, TypeId, TypeKind,
 };
@@ -103,7 +104,12 @@ impl<'a> Printer<'a> {
         let delays = self.system.commands.iter().zip(&bound.delay);
         let delays =
             delays.filter_map(|(command, delay)| Some(format!("{}.delay: {}", command.name, duration((*delay)?))));
-        let skews = self.system.actors.iter().zip(&bound.skew).filter(|(_, skew)| **skew > 0);
+        let skews = self
+            .system
+            .actors
+            .iter()
+            .zip(&bound.skew)
+            .filter(|(actor, skew)| **skew > 0 && !is_actor_list(&actor.name));
         delays.chain(skews.map(|(actor, skew)| format!("{}.skew: {}", actor.name, duration(*skew)))).collect()
     }
 

@@ -54,3 +54,23 @@ pub(super) fn value_at(system: &System, path: &Path, ty: &Type, equalities: &[[E
     }
     if values.is_empty() { None } else { Some(Expr::Record(*id, values)) }
 }
+
+/// The operator and the operands of the marked comparisons of which a condition consists, if it has nothing else.
+pub(super) fn compared_parts(condition: &Expr) -> Option<(Comparison, Vec<[Expr; 2]>)> {
+    if let Some(part) = marked(condition) {
+        return part.as_comparison().map(|(comparison, sides)| (comparison, vec![sides]));
+    }
+
+    let (Expr::All(parts) | Expr::Any(parts)) = condition else { return None };
+    let comparison = if matches!(condition, Expr::All(_)) { Comparison::Eq } else { Comparison::Ne };
+    let mut found = Vec::new();
+    for part in parts {
+        found.extend(compared_parts(part).filter(|(inner, _)| *inner == comparison)?.1);
+    }
+    Some((comparison, found))
+}
+
+/// The number of equalities of which [`value_at`] has built a value.
+pub(super) fn count_parts(value: &Expr) -> usize {
+    if let Expr::Record(_, fields) = value { fields.iter().flatten().map(count_parts).sum() } else { 1 }
+}

@@ -6,6 +6,7 @@ pub(crate) mod key_parts;
 mod query;
 mod reads;
 pub(crate) mod related;
+pub(crate) mod searches;
 pub(crate) mod totals;
 
 pub use columns::{Spelling, StoredColumn, column, columns, state_column};

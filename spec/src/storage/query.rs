@@ -1,7 +1,7 @@
 //! The values by which a query selects and sorts, and the indexes that it needs.
 
 use super::{StoredType, hash, stored_type};
-use crate::internal::RelatedTest;
+use crate::internal::{RelatedTest, is_searched};
 use crate::ir::{Comparison, Entity, Path, Query, Selector, System, TypeKind, View};
 use crate::print::Printer;
 use crate::spelling::snake;
@@ -14,9 +14,9 @@ pub struct StoredQuery<'a> {
     pub query: &'a Query,
     /// The name of the SQL view that has the rows of the filter, with the value of index `n` as `selvedge_n`.
     pub name: String,
-    /// The distinct values of the selectors, of the order, and of the condition on other rows.
+    /// The distinct values of the selectors, of the order, and of the filter, except those of searched rows.
     pub values: Vec<SortedValue<'a>>,
-    /// The condition on other rows.
+    /// The filter after the index.
     #[doc(hidden)]
     pub related: Option<RelatedTest<'a>>,
 }
@@ -57,7 +57,7 @@ pub fn query<'a>(system: &'a System, view: &'a View) -> Option<StoredQuery<'a>> 
     let mut seen = BTreeSet::new();
     let paths = query.selectors.iter().map(|it| &it.column).chain(query.order.iter().map(|key| &key.column));
     let related = query.related.as_ref().map(|condition| RelatedTest::of(condition, true)).transpose().ok()?;
-    let paths = paths.chain(related.iter().flat_map(RelatedTest::comparisons).map(|(value, _)| value));
+    let paths = paths.chain(related.iter().flat_map(RelatedTest::values).filter(|value| !is_searched(&value.root)));
     let entity = system.entity(view.entity);
     let values: Vec<_> = paths.filter(|path| seen.insert(*path)).map(|path| value(system, entity, path)).collect();
 
@@ -67,18 +67,22 @@ pub fn query<'a>(system: &'a System, view: &'a View) -> Option<StoredQuery<'a>> 
     let version = system.version.as_deref().unwrap_or_default();
     let mut parts = vec![system.name.as_str(), version, view.name.as_str(), entity.name.as_str()];
     parts.extend(conditions.iter().map(String::as_str));
-    for value in &values {
-        parts.extend([""].iter().chain(&value.wire));
-        if let SortKind::Choice(names) = &value.kind {
-            parts.extend(names.iter().map(|(_, wire)| wire));
-        }
-    }
+    parts.extend(values.iter().flat_map(hashed_names));
     let name = snake(view.name.as_str());
     let name = format!("selvedge_view_{}_{:08x}", &name[..name.floor_char_boundary(40)], hash(parts) >> 32);
     Some(StoredQuery { query, name, values, related })
 }
 
-fn value<'a>(system: &'a System, entity: &'a Entity, path: &'a Path) -> SortedValue<'a> {
+/// The names of a value on which the name of its SQL view depends.
+pub(super) fn hashed_names<'a>(value: &SortedValue<'a>) -> Vec<&'a str> {
+    let mut names = [&[""], &value.wire[..]].concat();
+    if let SortKind::Choice(choices) = &value.kind {
+        names.extend(choices.iter().map(|(_, wire)| wire));
+    }
+    names
+}
+
+pub(super) fn value<'a>(system: &'a System, entity: &'a Entity, path: &'a Path) -> SortedValue<'a> {
     let fields = system.fields_along(entity, &[], path);
     let Some(last) = fields.last() else {
         let states = entity.states.iter().map(|state| (state.name.as_str(), state.wire.as_str()));

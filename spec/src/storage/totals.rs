@@ -6,9 +6,10 @@
 #![deny(clippy::wildcard_enum_match_arm)]
 
 use super::reads::ReadCollector;
-use super::{ReadValue, RowRead, StoredType, column, is_known_before};
+use super::{ReadValue, RowRead, StoredType, column, is_known_before, key_parts};
 use crate::internal::{Aggregate, RustType, range};
 use crate::ir::{Command, Comparison, Entity, Expr, Field, Literal, Path, Root, Slot, SqlType, StateId, Step, System};
+use std::collections::BTreeSet;
 
 /// The row of an aggregate that no other row encloses.
 const ROW: Root = Root::Bound(0);
@@ -99,6 +100,32 @@ pub fn loading_notes(system: &System) -> Vec<String> {
     notes
 }
 
+/// One sentence for each command and entity of which a guard sums a set, with the remedy.
+#[must_use]
+pub fn summing_notes(system: &System) -> Vec<String> {
+    let mut notes = Vec::new();
+    for command in &system.commands {
+        let mut summed = BTreeSet::new();
+        for guard in command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref()) {
+            guard.visit(&mut |part| {
+                if let Expr::Sum(_, rows) = part {
+                    summed.insert(rows.entity);
+                }
+            });
+        }
+
+        notes.extend(summed.into_iter().map(|entity| {
+            format!(
+                "a guard of `{}` sums rows of `{}`, so its time grows with their number; to avoid that, see \"A total in \
+                 a field\" in the guide",
+                command.name,
+                system.entity(entity).name
+            )
+        }));
+    }
+    notes
+}
+
 fn is_by_key(read: &RowRead) -> bool {
     matches!(read.filter, Some((Slot::Key, _)))
 }
@@ -135,7 +162,9 @@ impl Translator<'_, '_> {
 
     /// The test that a condition has this value.
     fn test(&mut self, condition: &Expr, truth: bool) -> Option<ColumnTest> {
-        if let Some((comparison, [left, right])) = condition.as_comparison() {
+        if let Some((comparison, [left, right])) =
+            condition.as_comparison().or_else(|| self.built_comparison(condition))
+        {
             let comparison = if truth { comparison } else { comparison.negated() };
             return match slot_of(&left) {
                 Some(slot) => self.comparison(slot, comparison, &right),
@@ -183,6 +212,21 @@ impl Translator<'_, '_> {
             | Expr::Time(_)
             | Expr::Record(..) => return None,
         })
+    }
+
+    /// The comparison of a whole column with a record that `let` builds, which the analysis has taken apart.
+    fn built_comparison(&self, condition: &Expr) -> Option<(Comparison, [Expr; 2])> {
+        let (comparison, parts) = key_parts::compared_parts(condition)?;
+        let [Expr::Path(first), _] = parts.first()? else { return None };
+        let whole = Path { root: first.root.clone(), steps: vec![first.steps[0]] };
+        let value = key_parts::value_at(self.collector.system, &whole, &self.field(slot_at(&whole)?).ty, &parts)?;
+
+        // With further parts, the condition is a chain of several comparisons.
+        if key_parts::count_parts(&value) == parts.len() {
+            Some((comparison, [Expr::Path(whole), value]))
+        } else {
+            None
+        }
     }
 
     fn comparison(&mut self, slot: Slot, comparison: Comparison, other: &Expr) -> Option<ColumnTest> {

@@ -2,13 +2,14 @@
 //!
 //! The database computes both from the rows. So no command writes them, and no hand-written statement loses an entry.
 
+mod pages;
+
 use crate::dialect::{Dialect, name, text};
 use crate::query::{Scope, Translated, Translator};
 use crate::table::{Table, tables};
 use selvedge_spec::export::Unexportable;
-use selvedge_spec::internal::RelatedTest;
-use selvedge_spec::ir::{Due, Expr, Lookup, Path, Root, SqlType, System, View};
-use selvedge_spec::storage::{self, SortedValue, StoredColumn, StoredQuery};
+use selvedge_spec::ir::{Due, Expr, SqlType, System};
+use selvedge_spec::storage::{self, StoredColumn};
 use std::collections::BTreeMap;
 
 /// The views and indexes for the timers and queries of one version of a system.
@@ -59,93 +60,6 @@ impl ViewSchema {
             })?;
         }
         Ok(schema)
-    }
-
-    fn add_query(&mut self, view: &View, query: &StoredQuery<'_>, translator: &Translator<'_>) -> Translated<()> {
-        let table = &translator.tables[view.entity.0];
-        let dialect = translator.dialect;
-        let scope = Scope::of_index(translator, view.entity);
-        let lookups: Vec<_> = view.related().into_iter().flat_map(Expr::lookups).collect();
-        let mut qualified = Scope::new(translator).bind_as(view.entity, &name(&table.name));
-        let joins = lookups.iter().map(|lookup| qualified.join(lookup)).collect::<Translated>()?;
-
-        let values = query.values.iter().map(|value| {
-            if value.path.root.is_other() {
-                qualified.sorted(value)
-            } else {
-                Ok(without_enum_casts(table, scope.sorted(value)?))
-            }
-        });
-        let values = values.collect::<Translated<Vec<_>>>()?;
-        let filter = view.filter.as_ref().map(|filter| scope.is(filter, true)).transpose()?;
-        let filter = filter.map_or(String::new(), |it| format!("\n    WHERE {}", without_enum_casts(table, it)));
-        let source = name(&table.name);
-        for index in query.indexes().iter().filter(|index| !index.is_empty()) {
-            let column = |(value, descends): &(usize, bool)| {
-                format!("({}){}", values[*value], if *descends { " DESC" } else { "" })
-            };
-            self.add_index(
-                "pages",
-                table,
-                format!("{source} ({}){filter}", index.iter().map(column).collect::<Vec<_>>().join(", ")),
-            );
-        }
-        for lookup in &lookups {
-            self.add_join_indexes(view, lookup, translator)?;
-        }
-
-        let stored = table.columns.iter().flat_map(StoredColumn::leaves).map(|column| name(&column.name));
-        let mut own = stored.collect::<Vec<_>>().join(", ");
-        let mut related = String::new();
-        for (index, (value, sql)) in query.values.iter().zip(&values).enumerate() {
-            let column = format!(",\n        {sql} AS selvedge_{index}");
-            let Root::Other(lookup) = &value.path.root else {
-                own += &column;
-                continue;
-            };
-            related += &column;
-
-            let path = Path { root: Root::Row, steps: value.path.steps.clone() };
-            let compared =
-                Scope::of_index(translator, lookup.entity).sorted(&SortedValue { path: &path, ..value.clone() })?;
-            self.add_search_index(&translator.tables[lookup.entity.0], &[compared]);
-        }
-        for (index, (condition, truth)) in query.related.iter().flat_map(RelatedTest::conditions).enumerate() {
-            related += &format!(",\n        ({}) AS selvedge_test_{index}", qualified.is(condition, truth)?);
-        }
-
-        let mut select = format!("SELECT {own}\n    FROM {source}{filter}");
-        if !related.is_empty() {
-            // Beside a join, the bare names of the indexed expressions could be those of another row's columns.
-            select = format!("SELECT {source}.*{related}\n    FROM ({select}) AS {source}{joins}");
-        }
-
-        // Otherwise the view would show what row-level security hides from its reader.
-        let options = dialect.choose(" WITH (security_invoker)", "");
-        let view = name(&query.name);
-        self.views.insert(view.clone(), format!("CREATE VIEW {view}{options} AS\n    {select};\n"));
-        Ok(())
-    }
-
-    /// Adds the indexes that follow a reference in both directions.
-    fn add_join_indexes(&mut self, view: &View, lookup: &Lookup, translator: &Translator<'_>) -> Translated<()> {
-        if let Some(key) = Scope::of_index(translator, view.entity).compared_key(lookup)? {
-            self.add_search_index(&translator.tables[lookup.entity.0], &key);
-        }
-
-        let referring = match &lookup.key.root {
-            Root::Row => view.entity,
-            Root::Other(earlier) => earlier.entity,
-            _ => return Ok(()),
-        };
-        let reference = Scope::of_index(translator, referring).compared_reference(lookup)?;
-        self.add_search_index(&translator.tables[referring.0], &reference);
-        Ok(())
-    }
-
-    fn add_search_index(&mut self, table: &Table<'_>, values: &[String]) {
-        let values = without_enum_casts(table, values.join("), ("));
-        self.add_index("pages", table, format!("{} (({values}))", name(&table.name)));
     }
 
     fn add_index(&mut self, purpose: &str, table: &Table<'_>, definition: String) {

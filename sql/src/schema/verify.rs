@@ -23,12 +23,14 @@ pub(super) async fn tables<S: Persistent, B: Backend>(connection: &mut B::Connec
         found.extend(problems.into_iter().map(|problem| (table.name, problem)));
     }
     found.extend(missing_views::<S, B>(connection).await?);
-    for query in S::QUERIES {
-        if columns::<B>(connection, query.sql_view).await?.is_empty() {
+    let searched = S::SUBQUERIES.iter().map(|it| (&S::QUERIES[it.query], it.sql_view));
+    let views: Vec<_> = S::QUERIES.iter().map(|query| (query, query.sql_view)).chain(searched).collect();
+    for (query, view) in views {
+        if columns::<B>(connection, view).await?.is_empty() {
             let problem = format!(
-                "lacks the SQL view `{}` for the pages of `{}` (a new or changed view needs a new version, and only \
+                "lacks the SQL view `{view}` for the pages of `{}` (a new or changed view needs a new version, and only \
                  `selvedge migrate` leads to one)",
-                query.sql_view, query.name
+                query.name
             );
             found.push((S::layout().tables[query.table].name, problem));
         }

@@ -21,13 +21,21 @@ const DRIVER: &str = include_str!("../tests/databases/driven/driver.rs");
 /// Runs this many declarations, and returns a summary. `program` is a file in `target/debug`.
 #[must_use]
 pub fn run(server: &Server, program: &Path, count: usize) -> String {
-    use Construct::{Also, AnswersWithoutRow, ConditionalAlso, Documents, Queries, Timers, Totals};
+    use Construct::{Also, AnswersWithoutRow, ConditionalAlso, Documents, FollowedReferences, Queries, Timers, Totals};
 
     let generator = Generator::all()
         .without(Construct::Outside, "no code is generated for it")
         .without(Construct::FirstRows, "only commands write to the database");
-    let sets: [&[Construct]; 7] =
-        [&[], &[AnswersWithoutRow, Also], &[Documents], &[ConditionalAlso], &[Timers], &[Queries], &[Totals]];
+    let sets: [&[Construct]; 8] = [
+        &[],
+        &[AnswersWithoutRow, Also],
+        &[Documents],
+        &[ConditionalAlso],
+        &[Timers],
+        &[Queries],
+        &[Totals],
+        &[FollowedReferences],
+    ];
 
     // The schema enforces some rules, and would refuse the commands that break them.
     let declarations = generator.declarations_with_each(&sets).map(Drawn::for_compiler);

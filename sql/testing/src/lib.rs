@@ -6,6 +6,8 @@ pub mod compiled;
 pub mod kills;
 pub mod load;
 pub mod outbox;
+#[cfg(any(clippy, feature = "seats"))]
+pub mod pages;
 mod pgbouncer;
 mod process;
 #[cfg(any(clippy, feature = "seats"))]

@@ -116,7 +116,7 @@ constructs! {
     TextLengths needs Lists;
     /// A view that takes a state as a parameter.
     StateParameters needs Queries;
-    /// A query that reads the row to which its row refers.
+    /// A query with a filter after its index: on the row to which its row refers, on its own, or with `some` or `all`.
     FollowedReferences needs Queries, References, RelatedRows;
     /// A key that is built after `on`.
     BuiltAddresses needs RecordKeys;

@@ -330,7 +330,8 @@ impl Draft {
         }
         outline.bounds.push(self.bound);
 
-        let actors: BTreeSet<&String> = outline.commands.iter().filter_map(|command| command.actor.as_ref()).collect();
+        let lists = outline.commands.iter().filter_map(|command| command.actor.as_ref());
+        let actors: BTreeSet<&str> = lists.flat_map(|list| list.split(", ")).collect();
         outline.definitions.extend(actors.into_iter().map(|actor| format!("actor {actor};")));
 
         let mut text = outline.to_string();

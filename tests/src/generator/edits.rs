@@ -145,17 +145,30 @@ fn follow_reference(outline: &mut Outline, random: &mut Rng) {
     let other = outline.entity(ty["ref ".len()..].trim_end_matches('?'));
     let Some(level) = other.fields.iter().find(|field| field.name == "level") else { return };
 
-    let (mark, condition) = one_of(
-        random,
-        &[
-            ("", "$ is some && $.level == input.level"),
-            ("", "($ is none || input.level != $.level)"),
-            ("", "!($ in S0 && $.level < input.level)"),
-            ("?", "(input.level is some implies $ in S1 && $.level >= input.level)"),
-        ],
-    );
+    let mut filters = vec![
+        ("", "$ is some && $.level == input.level"),
+        ("", "($ is none || input.level != $.level)"),
+        ("", "!($ in S0 && $.level < input.level)"),
+        ("?", "(input.level is some implies $ in S1 && $.level >= input.level)"),
+        ("", "!(some o in OTHER: o.id == self.FIELD && o in S0 && o.level > input.level)"),
+        (
+            "?",
+            "(all o in OTHER: self.FIELD == o.id implies (input.level is none || o.level != input.level || $ in S1))",
+        ),
+        (
+            "",
+            "(some o in OWN: o.FIELD == self.FIELD && o.id != self.id && OTHER[o.FIELD] is some \
+             && OTHER[o.FIELD].level <= input.level)",
+        ),
+    ];
+    if outline.entity(entity).fields.iter().any(|own| own.name == level.name && own.ty == level.ty) {
+        filters.push(("", "$ is some && (self.level != input.level || in S0) && self.level <= input.level"));
+    }
+
+    let (mark, condition) = one_of(random, &filters);
     let presence = if ty.ends_with('?') { format!("self.{name} is some && ") } else { String::new() };
-    let condition = presence + &condition.replace('$', &format!("{}[self.{name}]", other.name));
+    let condition = presence + &condition.replace('$', "OTHER[self.FIELD]");
+    let condition = condition.replace("OTHER", &other.name).replace("OWN", entity).replace("FIELD", name);
     outline.views.push(format!("view Referring(level: {}{mark}) of {entity} {{ rows when {condition}; order none; fresh read_your_writes; show all; }}", level.ty));
 }
 

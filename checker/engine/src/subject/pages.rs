@@ -1,6 +1,6 @@
 //! Compares the pages of views with the interpreter.
 //!
-//! A query reads only the rows of its entity and of those that it refers to, so each set of such rows is compared once.
+//! A query reads only the rows of its entity and of those that it refers to or searches, so each set of such rows is compared once.
 //! Each parameter takes the values that these rows have in its columns, and is also left out if it is optional.
 
 use crate::subject::{Fault, Observed};
@@ -8,9 +8,11 @@ use crate::support::fast_map::Set;
 use crate::support::sync::RwLock;
 use selvedge::Store;
 use selvedge::query::{Page, PageRequest};
-use selvedge_spec::internal::{RelatedTest, inserted, values};
+use selvedge_spec::internal::{Aggregate, RelatedTest, inserted, is_searched, values};
 use selvedge_spec::interpret::{self, Input, Row, Scope, Value, World, wire as reference};
-use selvedge_spec::ir::{EntityId, Expr, Field, Freshness, Path, Query, Step, System, Type, TypeKind, View};
+use selvedge_spec::ir::{
+    EntityId, Expr, Field, Freshness, Lookup, Path, Query, Root, Step, System, Type, TypeKind, View,
+};
 use selvedge_spec::storage;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
@@ -62,8 +64,8 @@ impl PageCheck {
             {
                 continue;
             }
-            let others = view.related().map(Expr::lookups).unwrap_or_default();
-            let is_read = |entity| entity == view.entity || others.iter().any(|other| other.entity == entity);
+            let others = view.related().map(other_entities).unwrap_or_default();
+            let is_read = |entity| entity == view.entity || others.contains(&entity);
             let rows = observed.rows.shared_rows().filter(|(entity, _)| is_read(*entity));
             let key = (index, rows.map(|(entity, row)| (entity, Arc::clone(row))).collect());
             if !self.0.read().unwrap_or_else(PoisonError::into_inner).contains(&key) {
@@ -74,6 +76,13 @@ impl PageCheck {
         }
         Ok(())
     }
+}
+
+/// The entities whose rows a condition looks up or searches.
+fn other_entities(condition: &Expr) -> Vec<EntityId> {
+    let mut entities: Vec<_> = condition.lookups().iter().map(|lookup| lookup.entity).collect();
+    condition.visit(&mut |part| entities.extend(Aggregate::of(part).map(|search| search.entity)));
+    entities
 }
 
 /// Reads all pages of a view for all parameters, and describes the first difference.
@@ -146,27 +155,54 @@ fn inputs(system: &System, view: &View, query: &Query, world: &World) -> BTreeSe
 
 /// For each row, the parameters that have the values of the columns with which they are compared.
 fn matching_inputs(system: &System, view: &View, query: &Query, world: &World) -> BTreeSet<Input> {
-    let related = storage::query(system, view).and_then(|stored| stored.related);
-    let related: Vec<(&Path, &Path)> = related.iter().flat_map(RelatedTest::comparisons).collect();
+    let test = storage::query(system, view).and_then(|stored| stored.related);
+    let comparisons = test.iter().flat_map(RelatedTest::comparisons);
+    let related: Vec<_> = comparisons.filter(|(column, _)| !is_searched(&column.root)).collect();
+    let selectors: Vec<_> = query.selectors.iter().map(|it| (&it.column, &it.parameter)).collect();
+
+    let mut searched = vec![Vec::new()];
+    for search in test.iter().flat_map(RelatedTest::searches) {
+        let mut compared = search.test.comparisons();
+        compared.retain(|(column, _)| is_searched(&column.root));
+        let scopes = world.rows(search.entity).map(|row| Scope::row(system, world, search.entity, row));
+        searched.extend(scopes.map(|scope| compared_values(&scope, &compared)));
+    }
 
     let mut matching = BTreeSet::new();
     for row in world.rows(view.entity) {
         let scope = Scope::row(system, world, view.entity, row);
-        // A parameter can be compared with several values of other rows. Each of them comes first once.
-        for first in 0..related.len().max(1) {
-            let compared_value = |steps: &[Step]| {
-                let own = query.selectors.iter().map(|it| (&it.column, &it.parameter));
-                let mut compared = own.chain(related[first..].iter().chain(&related).copied());
-                let (column, _) = compared.find(|(_, parameter)| parameter.steps == steps)?;
-                Some(scope.find(column).ok()??.into_owned())
-            };
-            let values = query.parameters.iter().enumerate().map(|(index, parameter)| {
-                Some(value(system, &parameter.ty, &mut vec![Step::Input(index)], &compared_value))
-            });
-            matching.insert(Input(values.collect()));
+        let selecting = compared_values(&scope, &selectors);
+        for of_searched_row in &searched {
+            let tested = [compared_values(&scope, &related), of_searched_row.clone()].concat();
+            // A parameter can be compared with several values after the index. Each of them comes first once.
+            for first in 0..tested.len().max(1) {
+                let compared_value = |steps: &[Step]| {
+                    let mut compared = selecting.iter().chain(&tested[first..]).chain(&tested);
+                    compared.find(|(parameter, _)| parameter.steps == steps)?.1.clone()
+                };
+                let values = query.parameters.iter().enumerate().map(|(index, parameter)| {
+                    Some(value(system, &parameter.ty, &mut vec![Step::Input(index)], &compared_value))
+                });
+                matching.insert(Input(values.collect()));
+            }
         }
     }
     matching
+}
+
+/// For each column and its parameter, that parameter with the value that the row of the scope has.
+fn compared_values<'a>(scope: &Scope<'_>, compared: &[(&Path, &'a Path)]) -> Vec<(&'a Path, Option<Value>)> {
+    let stored = |column: &Path| Some(scope.find(&from_own_row(column)).ok()??.into_owned());
+    compared.iter().map(|(column, parameter)| (*parameter, stored(column))).collect()
+}
+
+/// The same path from `self`, if it starts at a searched row.
+fn from_own_row(path: &Path) -> Path {
+    let root = match &path.root {
+        Root::Other(lookup) => Root::Other(Box::new(Lookup { entity: lookup.entity, key: from_own_row(&lookup.key) })),
+        _ => Root::Row,
+    };
+    Path { root, steps: path.steps.clone() }
 }
 
 fn without_optional(query: &Query, input: &Input) -> Input {

@@ -4,6 +4,7 @@ use crate::numbers::grouped;
 use crate::report::{Extent, Report, RuleReport, StepReport};
 use crate::rules::Kind;
 use crate::verdict::Verdict;
+use selvedge_spec::internal::is_actor_list;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Bound, CLOCK_START};
 use selvedge_spec::print::duration;
@@ -64,7 +65,13 @@ impl Report {
     }
 
     fn skews(&self, bound: &Bound) -> impl Iterator<Item = String> {
-        let skewed = self.declaration.system.actors.iter().zip(&bound.skew).filter(|(_, skew)| **skew > 0);
+        let skewed = self
+            .declaration
+            .system
+            .actors
+            .iter()
+            .zip(&bound.skew)
+            .filter(|(actor, skew)| **skew > 0 && !is_actor_list(&actor.name));
         skewed.map(|(actor, skew)| format!("the clock of {} is off by at most {}", actor.name, duration(*skew)))
     }
 

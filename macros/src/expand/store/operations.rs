@@ -4,8 +4,9 @@ use crate::expand::scope::Scope;
 use proc_macro2::TokenStream;
 use quote::quote;
 use selvedge_spec::interface::{self, Action, UrlForm, UrlParameter};
+use selvedge_spec::internal::actor_names;
 
-/// The item of `impl Served`.
+/// The items of `impl Served`.
 pub(super) fn expand_operations(scope: &Scope<'_>) -> TokenStream {
     let (krate, system) = (scope.krate(), scope.system);
     let operations = interface::operations(system).into_iter().map(|operation| {
@@ -17,7 +18,7 @@ pub(super) fn expand_operations(scope: &Scope<'_>) -> TokenStream {
             Action::Row(view) => (quote!(Row), view.entity),
         };
         let entity = system.entity(entity).name.as_str();
-        let actor = operation.actor.map(|id| system.actors[id.0].name.as_str());
+        let actor = actor_names(system, operation.actor).first().copied();
         let actor = actor.map_or(quote!(None), |actor| quote!(Some(#actor)));
         let parameters = operation.parameters.iter().map(|UrlParameter { path, form, .. }| {
             let is_text = *form == UrlForm::Text;
@@ -36,11 +37,37 @@ pub(super) fn expand_operations(scope: &Scope<'_>) -> TokenStream {
         }
     });
 
+    let permitted_actors = expand_permitted_actors(scope);
     quote! {
         const OPERATIONS: &'static [#krate::serve::Operation] = {
             #[allow(unused_imports)]
             use #krate::serve as s;
             &[#(#operations),*]
         };
+
+        #permitted_actors
     }
+}
+
+/// `fn permitted_actors`, if an operation has several.
+fn expand_permitted_actors(scope: &Scope<'_>) -> Option<TokenStream> {
+    let mut arms = Vec::new();
+    for operation in interface::operations(scope.system) {
+        let actors = actor_names(scope.system, operation.actor);
+        if actors.len() > 1 {
+            let path = operation.path();
+            arms.push(quote!(#path => &[#(#actors),*],));
+        }
+    }
+    arms.first()?;
+
+    let krate = scope.krate();
+    Some(quote! {
+        fn permitted_actors(operation: &#krate::serve::Operation) -> &[&'static ::core::primitive::str] {
+            match operation.path {
+                #(#arms)*
+                _ => operation.actor.as_slice(),
+            }
+        }
+    })
 }

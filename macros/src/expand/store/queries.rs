@@ -10,7 +10,7 @@ use crate::expand::types::expand_struct;
 use crate::expand::types::struct_field::StructField;
 use proc_macro2::{Ident, TokenStream};
 use quote::quote;
-use selvedge_spec::internal::RelatedTest;
+use selvedge_spec::internal::{RelatedTest, StoredSearch, actor_names, is_searched, stored_searches};
 use selvedge_spec::ir::{Comparison, Path, Slot, View};
 use selvedge_spec::storage::{self, SortKind, SortedValue, StoredQuery};
 
@@ -45,15 +45,17 @@ pub(super) fn expand_query_structs(store: &Ident, scope: &Scope<'_>) -> TokenStr
     each.collect()
 }
 
-/// `QUERIES` and `read_page` of `impl Store`, if a view is a query.
+/// `QUERIES`, `SUBQUERIES` and `read_page` of `impl Store`, if a view is a query.
 pub(super) fn expand_store_items(scope: &Scope<'_>) -> Option<TokenStream> {
     let (krate, private, queries) = (scope.krate(), scope.private(), queries(scope));
     queries.first()?;
     let layouts = queries.iter().map(|(view, stored)| expand_query_layout(view, stored, scope));
     let indices = 0..queries.len();
     let rows = queries.iter().map(|(view, stored)| expand_candidates(view, stored, scope));
+    let subqueries = expand_subqueries(&queries, scope);
     Some(quote! {
         const QUERIES: &'static [#krate::query::QueryLayout] = &[#(#layouts),*];
+        #subqueries
 
         fn read_page(&self, request: &#krate::query::PageRequest) -> #krate::query::Page<#private::Value> {
             request.select(match request.index() {
@@ -64,7 +66,21 @@ pub(super) fn expand_store_items(scope: &Scope<'_>) -> Option<TokenStream> {
     })
 }
 
-/// An iterator over the rows that pass the filter, and the condition on the rows to which they refer.
+/// `SUBQUERIES`, if a query searches other rows.
+fn expand_subqueries(queries: &[(&View, StoredQuery<'_>)], scope: &Scope<'_>) -> Option<TokenStream> {
+    let mut subqueries = Vec::new();
+    for (index, (view, stored)) in queries.iter().enumerate() {
+        for search in &stored_searches(scope.system, view, stored) {
+            subqueries.push(TestExpander { view, stored, search: Some(search), scope }.subquery(index, search));
+        }
+    }
+    subqueries.first()?;
+
+    let krate = scope.krate();
+    Some(quote!(const SUBQUERIES: &'static [#krate::query::internal::Subquery] = &[#(#subqueries),*];))
+}
+
+/// An iterator over the rows that pass all parts of the condition that are no selectors.
 fn expand_candidates(view: &View, stored: &StoredQuery<'_>, scope: &Scope<'_>) -> TokenStream {
     let rows = expand_filtered_rows(view, scope);
     let Some(related) = view.related() else { return rows };
@@ -87,6 +103,8 @@ fn expand_candidates(view: &View, stored: &StoredQuery<'_>, scope: &Scope<'_>) -
 struct TestExpander<'a> {
     view: &'a View,
     stored: &'a StoredQuery<'a>,
+    /// The search that encloses the comparisons.
+    search: Option<&'a StoredSearch<'a>>,
     scope: &'a Scope<'a>,
 }
 
@@ -98,15 +116,53 @@ impl TestExpander<'_> {
         quote!(&[#(#names),*])
     }
 
+    fn position(&self, value: &Path) -> usize {
+        match self.search {
+            Some(search) if is_searched(&value.root) => search.first_value + search.position(value),
+            _ => self.stored.position(value),
+        }
+    }
+
+    fn subquery(&self, query: usize, stored: &StoredSearch<'_>) -> TokenStream {
+        let krate = self.scope.krate();
+        let StoredSearch { search, name, number, .. } = stored;
+        let exists = search.exists;
+        let test = self.related(&search.test, &mut (number + 1));
+
+        let correlations = (number + 1..).zip(search.test.numbered()).filter_map(|(number, part)| {
+            let RelatedTest::Correlates(searched, comparison, own) = part else { return None };
+            let [searched, own] = [searched, own].map(|value| self.position(value));
+            let comparison = variant(comparison);
+            Some(quote! {
+                #krate::query::internal::Correlation {
+                    number: #number,
+                    searched: #searched,
+                    comparison: #krate::query::Comparison::#comparison,
+                    own: #own,
+                }
+            })
+        });
+        quote! {
+            #krate::query::internal::Subquery {
+                query: #query,
+                number: #number,
+                sql_view: #name,
+                exists: #exists,
+                test: #test,
+                correlations: &[#(#correlations),*],
+            }
+        }
+    }
+
     fn selector(&self, value: &Path, comparison: Comparison, parameter: &Path) -> TokenStream {
         let krate = self.scope.krate();
-        let value = self.stored.position(value);
+        let value = self.position(value);
         let comparison = variant(&comparison);
         let parameter = self.parameter(parameter);
         quote!(#krate::query::Selector { value: #value, comparison: #krate::query::Comparison::#comparison, parameter: #parameter })
     }
 
-    /// `columns` counts the conditions without parameters that precede this test.
+    /// `columns` counts the numbered parts that precede this test.
     fn related(&self, test: &RelatedTest<'_>, columns: &mut usize) -> TokenStream {
         let test = match test {
             RelatedTest::All(parts) | RelatedTest::Any(parts) => {
@@ -114,8 +170,8 @@ impl TestExpander<'_> {
                 let parts = parts.iter().map(|part| self.related(part, columns));
                 quote!(#chain(&[#(#parts),*]))
             }
-            RelatedTest::Is(..) => {
-                let index = std::mem::replace(columns, *columns + 1);
+            RelatedTest::Is(..) | RelatedTest::Correlates(..) | RelatedTest::Search(_) => {
+                let index = std::mem::replace(columns, *columns + test.numbered().len());
                 quote!(Column(#index))
             }
             RelatedTest::Given(parameter, is_some) => {
@@ -137,7 +193,7 @@ fn expand_query_layout(view: &View, stored: &StoredQuery<'_>, scope: &Scope<'_>)
     let (krate, private, system, query) = (scope.krate(), scope.private(), scope.system, stored.query);
     let entity = system.entity(view.entity);
     let (name, table, sql_view, ident) = (view.name.as_str(), view.entity.0, &stored.name, query_struct(view, scope));
-    let actor = view.actor.map(|id| system.actors[id.0].name.as_str());
+    let actor = actor_names(system, view.actor).first().copied();
     let actor = actor.map_or_else(|| quote!(None), |name| quote!(Some(#name)));
 
     let parameters = query.parameters.iter().filter(|it| system.supplier(it).is_none()).map(|it| {
@@ -145,8 +201,10 @@ fn expand_query_layout(view: &View, stored: &StoredQuery<'_>, scope: &Scope<'_>)
         quote!(#krate::query::QueryParameter { wire: #wire, ty: #krate::storage::ColumnType::#ty, optional: #optional })
     });
 
-    let values = stored.values.iter().map(|value| expand_value(value, scope));
-    let tests = TestExpander { view, stored, scope };
+    let searches = stored_searches(system, view, stored);
+    let values = stored.values.iter().chain(searches.iter().flat_map(|it| &it.values));
+    let values = values.map(|value| expand_value(value, scope));
+    let tests = TestExpander { view, stored, search: None, scope };
     let selectors = query.selectors.iter().map(|it| tests.selector(&it.column, it.comparison, &it.parameter));
     let related = stored.related.as_ref().map(|test| tests.related(test, &mut 0));
     let related = related.map_or_else(|| quote!(None), |test| quote!(Some(#test)));

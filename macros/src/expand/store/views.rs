@@ -9,7 +9,7 @@ use crate::expand::types::expand_struct;
 use crate::expand::types::struct_field::StructField;
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
-use selvedge_spec::ir::{Field, Slot, View};
+use selvedge_spec::ir::{Expr, Field, Slot, View};
 
 /// The views of the system, each with the store's method that returns it. The view that a store is named after has the
 /// method `view`.
@@ -52,7 +52,7 @@ pub(super) fn expand_view_method(view: &View, method: &Ident, scope: &Scope<'_>)
     });
     let filtered = expand_filtered_rows(view, scope);
     let name = &view.name;
-    let others = if view.related().is_some() { ", other rows" } else { "" };
+    let others = if view.related().is_some_and(Expr::relates_rows) { ", other rows" } else { "" };
     let pages =
         format!(" Neither parameters{others} nor a tenant select them here: `{name}Query` does that, and sorts them.");
     let pages = if view.query.is_some() { pages.as_str() } else { "" };

@@ -5,6 +5,7 @@ use crate::expand::scope::{Scope, docs};
 use proc_macro2::TokenStream;
 use quote::{format_ident, quote};
 use selvedge_spec::NameSet;
+use selvedge_spec::internal::{actor_names, declared_actors};
 use selvedge_spec::spelling::pascal;
 
 /// `impl Authorize for Command`. Only the trait names the enum, because programs may have an `Actor` of their own.
@@ -12,19 +13,27 @@ pub(crate) fn expand_actors(scope: &Scope<'_>) -> Option<TokenStream> {
     let (krate, system) = (scope.krate(), scope.system);
     system.actors.first()?;
     // The variants keep the declared names if Pascal case would make some of them equal or invalid.
-    let (mut names, mut seen) = (system.actors.iter().map(|actor| pascal(actor.name.as_str())), NameSet::default());
+    let (mut names, mut seen) =
+        (declared_actors(system).map(|(_, actor)| pascal(actor.name.as_str())), NameSet::default());
     let are_valid = names.all(|name| name.starts_with(char::is_alphabetic) && name != "Self" && seen.insert(name));
     let variant = |name| if are_valid { scope.pascal(name) } else { scope.ident(name) };
     let variants: Vec<_> =
-        system.actors.iter().map(|it| (variant(&it.name), it.name.as_str(), it.docs.as_str())).collect();
+        declared_actors(system).map(|(_, it)| (variant(&it.name), it.name.as_str(), it.docs.as_str())).collect();
     let actor_enum =
         expand_unit_enum(&format_ident!("Actor"), &docs("", "A declared actor."), &quote!(), &variants, scope);
-    let arms = system.commands.iter().map(|command| {
+
+    let mut arms = Vec::new();
+    let mut further = Vec::new();
+    for command in &system.commands {
         let ident = scope.ident(&command.name);
-        let Some(actor) = command.actor else { return quote!(Self::#ident(_) => ::core::option::Option::None,) };
-        let actor = &variants[actor.0].0;
-        quote!(Self::#ident(_) => ::core::option::Option::Some(Actor::#actor),)
-    });
+        let names = actor_names(system, command.actor).into_iter();
+        let mut actors = names.filter_map(|name| variants.iter().find(|it| it.1 == name)).map(|it| &it.0);
+        let first = actors.next().map_or_else(|| quote!(None), |actor| quote!(Some(Actor::#actor)));
+        arms.push(quote!(Self::#ident(_) => ::core::option::Option::#first,));
+        further.extend(actors.map(|actor| quote!((Self::#ident(_), Actor::#actor))));
+    }
+    let issued_by = expand_issued_by(&further, scope);
+
     Some(quote! {
         #[allow(non_camel_case_types)]
         const _: () = {
@@ -37,7 +46,27 @@ pub(crate) fn expand_actors(scope: &Scope<'_>) -> Option<TokenStream> {
                 fn actor(&self) -> ::core::option::Option<Actor> {
                     match *self { #(#arms)* }
                 }
+
+                #issued_by
             }
         };
+    })
+}
+
+/// `fn issued_by`, if a command has several actors. `further` has a pattern for each command with each but its first.
+fn expand_issued_by(further: &[TokenStream], scope: &Scope<'_>) -> Option<TokenStream> {
+    further.first()?;
+    let krate = scope.krate();
+    Some(quote! {
+        fn issued_by(self, actor: Actor) -> ::core::result::Result<Self, #krate::Forbidden<Actor>> {
+            match #krate::Authorize::actor(&self) {
+                ::core::option::Option::Some(required)
+                    if required != actor && !::core::matches!((&self, actor), #(#further)|*) =>
+                {
+                    ::core::result::Result::Err(#krate::Forbidden { actor, required })
+                }
+                _ => ::core::result::Result::Ok(self),
+            }
+        }
     })
 }

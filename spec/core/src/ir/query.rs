@@ -19,8 +19,8 @@ pub struct Query {
     pub selectors: Vec<Selector>,
     /// The order. It includes all parts of the key, so no two rows are equal in it.
     pub order: Vec<SortKey>,
-    /// The parts of the condition that read the rows to which a row refers. They are in neither the filter nor the
-    /// selectors, and are tested after both.
+    /// The parts of the condition that no index serves, such as those on other rows. They are in neither the filter
+    /// nor the selectors, and are tested after both.
     pub related: Option<Expr>,
 }
 
@@ -45,7 +45,7 @@ pub struct SortKey {
 }
 
 impl View {
-    /// The condition of a query on the rows to which its rows refer.
+    /// The part of the condition of a query that no index serves.
     #[must_use]
     pub fn related(&self) -> Option<&Expr> {
         self.query.as_ref()?.related.as_ref()

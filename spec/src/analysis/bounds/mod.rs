@@ -137,7 +137,7 @@ fn bound(
     let mut inputs = resolver.inputs(&keys, &start, &mut derived);
     resolver.add_timers_of_created_rows(&mut inputs);
     let delay = system.commands.iter().map(|command| resolver.delay(command)).collect();
-    let skew = system.actors.iter().map(|actor| resolver.skew(actor)).collect();
+    let skew = resolver.skews();
     let messages = system.commands.iter().map(|command| resolver.messages(command, &keys)).collect();
 
     Bound {

@@ -2,8 +2,9 @@
 
 use super::{BoundResolver, Values};
 use crate::ast::{DomainDecl, LiteralDecl, Operand};
+use crate::internal::{declared_actors, permits};
 use crate::ir::{
-    Actor, Arithmetic, Command, Effect, Expr, Literal, Lookup, Name, Root, SpanId, Step, Target, Type, TypeKind,
+    ActorId, Arithmetic, Command, Effect, Expr, Literal, Lookup, Name, Root, SpanId, Step, Target, Type, TypeKind,
 };
 use selvedge_instant::Instant;
 
@@ -91,9 +92,18 @@ impl BoundResolver<'_> {
         Some(delay)
     }
 
-    /// `replica.skew: 3s`
-    pub(super) fn skew(&self, actor: &Actor) -> i64 {
-        self.assumption(&actor.name, "skew").map_or(0, |(_, skew)| skew)
+    /// `replica.skew: 3s`, for each actor. A list of actors has the worst clock of its members.
+    pub(super) fn skews(&self) -> Vec<i64> {
+        let mut skews = vec![0; self.system.actors.len()];
+        for (id, actor) in declared_actors(self.system) {
+            let Some((_, stated)) = self.assumption(&actor.name, "skew") else { continue };
+            for (index, skew) in skews.iter_mut().enumerate() {
+                if permits(self.system, Some(ActorId(index)), id) {
+                    *skew = stated.max(*skew);
+                }
+            }
+        }
+        skews
     }
 
     fn assumption(&self, owner: &Name, word: &str) -> Option<(SpanId, i64)> {

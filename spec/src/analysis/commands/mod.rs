@@ -66,7 +66,7 @@ fn command(
     let entity = scope.entity(&decl.entity)?;
     let key = key::KeyResolver { decl, entity, world: LocalScope::world(system, scope, members) };
     let key::KeyedInputs { inputs, key_input, key_parts } = key.resolve(inputs, styles.command_inputs)?;
-    let actor = decl.actor.as_ref().and_then(|name| scope.find("actor", name, &scope.actors));
+    let actor = scope.actor(&decl.actors);
 
     let elsewhere = elsewhere(decl, system, members, entity);
     let named = Inputs::new(&inputs).with_key_parts(key_input, &key_parts);

@@ -2,7 +2,8 @@
 
 use super::table::{Table, code, codes};
 use super::{differing, paragraph};
-use crate::ir::{ActorId, Command, CommandId, Effect, Entity, EntityId, Outcome, OutcomeId, StateId, System};
+use crate::internal::{actor_names, declared_actors, permits};
+use crate::ir::{Command, CommandId, Effect, Entity, EntityId, Outcome, OutcomeId, StateId, System};
 use crate::print::Printer;
 use std::fmt::Write as _;
 
@@ -26,11 +27,11 @@ fn actors(out: &mut String, system: &System) {
         return;
     }
     let mut table = Table::new(["Issued by", "Commands", "Meaning"]);
-    let issued = |id| codes(system.commands.iter().filter(|command| command.actor == id).map(|it| it.name.as_str()));
-    for (index, actor) in system.actors.iter().enumerate() {
-        table.row([code(actor.name.as_str()), issued(Some(ActorId(index))), actor.docs.clone()]);
+    for (id, actor) in declared_actors(system) {
+        let issued = system.commands.iter().filter(|it| it.actor.is_some() && permits(system, it.actor, id));
+        table.row([code(actor.name.as_str()), codes(issued.map(|it| it.name.as_str())), actor.docs.clone()]);
     }
-    let by_anybody = issued(None);
+    let by_anybody = codes(system.commands.iter().filter(|it| it.actor.is_none()).map(|it| it.name.as_str()));
     if !by_anybody.is_empty() {
         table.row(["anybody".to_owned(), by_anybody, String::new()]);
     }
@@ -78,8 +79,8 @@ fn section(out: &mut String, system: &System, command: &Command) {
     let signature = format!("{}({})", command.name, inputs.join(", "));
     let key = code(command.inputs[command.key_input].name.as_str());
     let entity_name = code(entity.name.as_str());
-    let by =
-        system.actor_of(command).map_or(String::new(), |actor| format!(" {} issues it.", code(actor.name.as_str())));
+    let actors: Vec<_> = actor_names(system, command.actor).into_iter().map(code).collect();
+    let by = if actors.is_empty() { String::new() } else { format!(" {} issues it.", actors.join(" or ")) };
     let timer =
         command.due.as_ref().map_or(String::new(), |due| format!(" A timer sends it: {}.", code(&printer.due(due))));
     let sender =

@@ -2,6 +2,7 @@
 
 use super::json_object::{JsonObject, list};
 use super::{DeclarationWriter, state_name};
+use crate::internal::actor_names;
 use crate::ir::{Command, Effect, Entity, ErrorId, EventId, Outcome, OutcomeId};
 use crate::print::Printer;
 use serde_json::{Map, Value};
@@ -15,7 +16,7 @@ impl DeclarationWriter<'_> {
             .with("inputs", self.fields(&command.inputs))
             .with("key", command.inputs[command.key_input].name.as_str())
             .with_some("key_parts", (!command.key_parts.is_empty()).then(|| self.fields(&command.key_parts)))
-            .with_some("actor", self.system.actor_of(command).map(|actor| actor.name.as_str()))
+            .with_actors(&actor_names(self.system, command.actor))
             .with_some("sender", printer.sender(command))
             .with_some("outside", self.system.is_outside(command.entity).then_some(true))
             .with_some("timer", command.due.as_ref().map(|due| printer.due(due)))

@@ -28,6 +28,12 @@ impl JsonObject {
             None => self,
         }
     }
+
+    /// Adds the names after `by`. A reader that knows only `actor` admits too few callers, and never too many.
+    pub(super) fn with_actors(self, names: &[&str]) -> Self {
+        let object = self.with_some("actor", names.first().copied());
+        if names.len() > 1 { object.with("actors", names) } else { object }
+    }
 }
 
 impl From<JsonObject> for Value {

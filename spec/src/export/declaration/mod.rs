@@ -5,6 +5,7 @@
 mod command;
 mod json_object;
 
+use crate::internal::{actor_names, declared_actors};
 use crate::ir::{
     Bound, Entity, EntityId, Facts, Field, Freshness, Payload, Rule, Slot, Start, State, StateId, System, TypeDef,
     TypeKind, View,
@@ -24,7 +25,7 @@ pub fn declaration(system: &System) -> Value {
     JsonObject::named(&system.name, &system.docs)
         .with("selvedge", SHAPE)
         .with_some("version", system.version.as_deref())
-        .with("actors", list(&system.actors, |actor| JsonObject::named(&actor.name, &actor.docs)))
+        .with("actors", list(declared_actors(system), |(_, actor)| JsonObject::named(&actor.name, &actor.docs)))
         .with_some("supplied", (!system.supplied.is_empty()).then(|| writer.supplied()))
         .with_some("tenant", system.tenant().map(|tenant| tenant.field.name.as_str()))
         .with("types", list(&system.types, |def| writer.type_def(def)))
@@ -139,7 +140,7 @@ impl DeclarationWriter<'_> {
             .with("fields", fields)
             .with("fresh", fresh)
             .with_some("rows", self.printer.view_condition(view))
-            .with_some("actor", view.actor.map(|id| self.system.actors[id.0].name.as_str()))
+            .with_actors(&actor_names(self.system, view.actor))
             .with_some("parameters", view.query.as_ref().map(|query| self.fields(&query.parameters)))
             .with_some("order", view.query.as_ref().map(|_| self.printer.view_order(view)))
     }

@@ -8,6 +8,7 @@ use super::Unexportable;
 use super::required::with_required_fields;
 use super::schema::{Schema, SchemaUse, documented};
 use crate::interface::{Action, Operation, UrlForm, UrlParameter, operations};
+use crate::internal::{actor_names, declared_actors, permits};
 use crate::ir::{ActorId, Command, System};
 use components::{COMPONENTS, reference};
 use serde_json::{Map, Value, json};
@@ -25,8 +26,8 @@ pub fn openapi(system: &System) -> Result<Value, Unexportable> {
 /// # Errors
 /// As [`openapi`], and if no actor has the name.
 pub fn openapi_for_actor(system: &System, actor: &str) -> Result<Value, Unexportable> {
-    let Some(index) = system.actors.iter().position(|declared| declared.name.text == actor) else {
-        let names: Vec<_> = system.actors.iter().map(|actor| format!("`{}`", actor.name)).collect();
+    let Some((id, _)) = declared_actors(system).find(|(_, declared)| declared.name.text == actor) else {
+        let names: Vec<_> = declared_actors(system).map(|(_, actor)| format!("`{}`", actor.name)).collect();
         let remedy = if names.is_empty() {
             "it declares none".to_owned()
         } else {
@@ -37,11 +38,11 @@ pub fn openapi_for_actor(system: &System, actor: &str) -> Result<Value, Unexport
             format!("no actor is called `{actor}`: {remedy}"),
         ));
     };
-    describe(system, Some(ActorId(index)))
+    describe(system, Some(id))
 }
 
-fn describe(system: &System, actor: Option<ActorId>) -> Result<Value, Unexportable> {
-    let system = &*system.service();
+fn describe(whole: &System, actor: Option<ActorId>) -> Result<Value, Unexportable> {
+    let system = &*whole.service();
     let version = system.version.as_deref().ok_or_else(|| {
         let words = "an OpenAPI description requires a version: declare one behind the name, such as `@ \"1\"`";
         Unexportable::new(format!("context {}", system.name), words)
@@ -49,7 +50,7 @@ fn describe(system: &System, actor: Option<ActorId>) -> Result<Value, Unexportab
     refuse_names(system)?;
     let system = &with_required_fields(system);
     let mut operations = operations(system);
-    operations.retain(|operation| actor.is_none() || operation.actor.is_none() || operation.actor == actor);
+    operations.retain(|operation| actor.is_none_or(|actor| permits(whole, operation.actor, actor)));
     let paths: Map<_, _> = operations.iter().map(|operation| (operation.path(), path(system, operation))).collect();
     let info = documented(json!({ "title": system.name.text, "version": version }), &system.docs);
     let mut description = json!({
@@ -115,8 +116,12 @@ fn path(system: &System, operation: &Operation<'_>) -> Value {
     if !parameters.is_empty() {
         described["parameters"] = parameters.into();
     }
-    if let Some(actor) = operation.actor {
-        described["x-actor"] = system.actors[actor.0].name.as_str().into();
+    let actors = actor_names(system, operation.actor);
+    if let Some(first) = actors.first() {
+        described["x-actor"] = (*first).into();
+    }
+    if actors.len() > 1 {
+        described["x-actors"] = actors.into();
     }
     json!({ method: documented(described, docs) })
 }

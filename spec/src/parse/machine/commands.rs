@@ -72,7 +72,7 @@ fn empty_command(name: Name, entity: &EntityDecl, key: &FieldDecl) -> CommandDec
         inputs: vec![input_for(key, key.name.clone())],
         entity: entity.name.clone(),
         key: KeyDecl::Input(key.name.clone()),
-        actor: None,
+        actors: Vec::new(),
         due: None,
         from: None,
         reads: Vec::new(),

@@ -3,7 +3,7 @@
 use crate::support::{declare, on_both, open};
 use selvedge::storage::Persistent;
 use selvedge::wire;
-use selvedge_spec::internal::loading_notes;
+use selvedge_spec::internal::{loading_notes, summing_notes};
 use selvedge_sql::Backend;
 use serde_json::json;
 use sqlx::Pool;
@@ -11,13 +11,19 @@ use std::collections::BTreeSet;
 use system::{Command, EntryStore};
 
 const SOURCE: &str = include_str!("totals.life");
+const BUILT: &str = include_str!("built_totals.life");
 
 #[allow(dead_code, unreachable_pub)]
 mod system {
     selvedge::lifecycle!(file = "tests/databases/totals.life");
 }
 
-on_both!(both_ways_agree);
+#[allow(dead_code, unreachable_pub)]
+mod built {
+    selvedge::lifecycle!(file = "tests/databases/built_totals.life");
+}
+
+on_both!(both_ways_agree, both_ways_agree_on_built_keys);
 
 async fn both_ways_agree<B: Backend>(pool: Pool<B>) {
     const NUMBERS: [i64; 7] = [i64::MIN, i64::MIN + 1, -1, 0, 1 << 32, i64::MAX - 1, i64::MAX];
@@ -67,4 +73,48 @@ fn only_a_read_whose_rows_nothing_else_needs_has_totals() {
 
     let notes = loading_notes(&declare(SOURCE).system);
     assert!(matches!(&notes[..], [note] if note.starts_with("`Load` loads each row of `Entry`")), "{notes:?}");
+}
+
+async fn both_ways_agree_on_built_keys<B: Backend>(pool: Pool<B>) {
+    let database = open::<built::LoanStore, B>(&pool, BUILT).await;
+    let mut store = built::LoanStore::new();
+    let mut rng = fastrand::Rng::with_seed(1);
+    let mut positive = BTreeSet::new();
+
+    for name in ["Lend", "Ask"].repeat(60) {
+        let [id, reader, backer] =
+            [9, 3, 3].map(|end| json!({ "place": { "team": rng.u8(..2) }, "number": rng.u8(1..end) }));
+        let input = match name {
+            "Ask" => json!({ "id": id, "team": rng.u8(..2), "digit": rng.u8(..2) }),
+            _ if rng.bool() => json!({ "id": id, "reader": reader, "size": rng.u8(..10) }),
+            _ => json!({ "id": id, "reader": reader, "size": rng.u8(..10), "backer": backer }),
+        };
+
+        let command: built::Command = wire::from_value(&json!({ name: input })).unwrap();
+        let reply = database.run(command.clone()).await.unwrap();
+        assert_eq!(reply, store.execute(command), "{input} on {store:?}");
+
+        let reply = wire::to_value(&reply).unwrap();
+        let totals = reply["error"]["Found"].as_object().into_iter().flatten();
+        positive.extend(totals.filter(|(_, total)| **total != 0).map(|(name, _)| name.clone()));
+    }
+    assert_eq!(positive.len(), 6, "{positive:?}");
+}
+
+#[test]
+fn a_built_key_keeps_the_totals() {
+    assert_eq!(loading_notes(&declare(BUILT).system), [""; 0]);
+    assert_eq!(built::LoanStore::totals(1).len(), 8);
+}
+
+#[test]
+fn only_a_sum_in_a_guard_points_to_a_total_in_a_field() {
+    assert_eq!(summing_notes(&declare(BUILT).system), [""; 0]);
+
+    let summing =
+        BUILT.replace("!(some l in Loan: nested == l.reader)", "sum(l.size for l in Loan: l.reader == nested) > 9");
+    let notes = summing_notes(&declare(&summing).system);
+    assert!(
+        matches!(&notes[..], [note] if note.contains("`Ask` sums rows of `Loan`") && note.contains("A total in a field"))
+    );
 }

@@ -6,7 +6,10 @@ use crate::generator::outline::Sender;
 
 pub(super) fn add(draft: &mut Draft) {
     if draft.one_in(5) {
-        draft.command_mut("Go").actor = Some("client".to_owned());
+        // Only one of the two has a skew.
+        let actors =
+            if draft.has(Construct::Skew) || draft.has(Construct::Views) { "client, worker" } else { "client" };
+        draft.command_mut("Go").actor = Some(actors.to_owned());
     }
     if draft.has(Construct::Skew) {
         add_skew(draft);

@@ -11,14 +11,17 @@
 //! | `impossible` | the rule `never COMMAND.OUTCOME` over steps | the same |
 //! | `every step` | a test of whether `before` and `after` exist | no other rule may have one |
 //! | a machine's `refused` | an exemption from coverage without a reason | `#[allow]` needs a reason |
+//! | `by a, b` | one more actor, which is called `a, b` | no declared name has a comma |
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
+mod actors;
 mod exemptions;
 mod machine;
 mod rules;
 mod types;
 
+pub use actors::{actor_list_name, actor_names, declared_actors, is_actor_list, permits};
 pub use exemptions::{ExemptionOrigin, implicit_refusal};
 pub use machine::{ADDED_KEY_DOCS, has_added_key, is_implicit_refusal, is_machine};
 pub use rules::{

@@ -1,6 +1,8 @@
 //! Views that are read in pages, and values that the server supplies.
 
+mod actors;
 mod callers;
+mod filters;
 mod references;
 mod scale;
 mod versions;
@@ -24,6 +26,12 @@ mod desk {
     selvedge::lifecycle!(file = "tests/databases/queries/desk.life");
 }
 
+#[allow(dead_code, unreachable_pub)]
+mod rentals {
+    selvedge::lifecycle!(file = "tests/databases/queries/rentals.life");
+}
+
+const RENTALS: &str = include_str!("rentals.life");
 const TEXT: &str = include_str!("desk.life");
 /// Texts that collations, `LIKE`, JSON and SQL treat in their own ways.
 const WORDS: [&str; 12] =
