@@ -3,6 +3,7 @@
 use super::Versions;
 use super::notes::Notes;
 use super::observe::{row_json, with_entity};
+use selvedge_spec::internal::is_actor_list;
 use selvedge_spec::interpret::{self, Value, wire};
 use selvedge_spec::ir::{Bound, FirstRow, Literal, Start, System, Type};
 use selvedge_spec::print::Printer;
@@ -100,7 +101,8 @@ impl Extent {
         starts.extend(start.is_empty().then(|| FirstWorlds(Vec::new())));
         let delays = system.commands.iter().zip(delay);
         let delays = delays.map(|(command, delay)| (format!("{}.delay", command.name), delay.unwrap_or(i64::MAX)));
-        let skews = system.actors.iter().zip(skew).map(|(actor, skew)| (format!("{}.skew", actor.name), *skew));
+        let skews = system.actors.iter().zip(skew).filter(|(actor, _)| !is_actor_list(&actor.name));
+        let skews = skews.map(|(actor, skew)| (format!("{}.skew", actor.name), *skew));
 
         let index = system.bounds.iter().position(|it| it.name.text == bound.name.text);
         let end = index.and_then(|index| system.end_of_runs(index)).map(|end| Printer::new(system).expr(end));

@@ -1,23 +1,46 @@
 //! Compares actors, lifecycles, the columns and the freshness of views, and exemptions from built-in rules.
 
 use super::notes::Notes;
+use super::timers::runs_unasked;
 use super::{Paired, Versions, covers_bound, paired};
-use selvedge_spec::internal::initial_names;
+use selvedge_spec::internal::{actor_names, initial_names};
 use selvedge_spec::ir::{
-    ALLOWABLE_RULES, Actor, Command, CommandId, Entity, Freshness, Move, Rule, RuleBody, State, System, View, ViewField,
+    ALLOWABLE_RULES, ActorId, Command, CommandId, Entity, Freshness, Move, Rule, RuleBody, State, System, View,
+    ViewField,
 };
 use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
 
-pub(super) fn actor(Versions { old, new }: Versions<'_>, before: &Command, after: &Command, notes: &mut Notes) {
-    let describe = |actor: Option<&Actor>| match actor {
-        Some(Actor { name, docs: _ }) => format!("`{name}`"),
-        None => "any actor".to_owned(),
-    };
-    let (first, second) = (describe(old.actor_of(before)), describe(new.actor_of(after)));
-    if first != second {
-        let what = format!("`{}` was issued by {first} and is now issued by {second}", before.name);
-        notes.add(after.actor.is_some(), what, None);
+/// A change of the names after `by`.
+pub(super) struct ActorChange {
+    pub(super) before: String,
+    pub(super) after: String,
+    /// True if a caller loses its access.
+    pub(super) excludes: bool,
+}
+
+impl ActorChange {
+    pub(super) fn of(versions: Versions<'_>, before: Option<ActorId>, after: Option<ActorId>) -> Option<Self> {
+        let before = actor_names(versions.old, before);
+        let after = actor_names(versions.new, after);
+        let keeps_all = before.iter().all(|name| after.contains(name));
+        if keeps_all && before.len() == after.len() {
+            return None;
+        }
+
+        let describe = |names: &[&str]| {
+            if names.is_empty() { "any actor".to_owned() } else { format!("`{}`", names.join("` or `")) }
+        };
+        let excludes = !after.is_empty() && (before.is_empty() || !keeps_all);
+        Some(Self { before: describe(&before), after: describe(&after), excludes })
+    }
+}
+
+pub(super) fn actor(versions: Versions<'_>, before: &Command, after: &Command, notes: &mut Notes) {
+    if let Some(change) = ActorChange::of(versions, before.actor, after.actor) {
+        let what = format!("`{}` was issued by {} and is now issued by {}", before.name, change.before, change.after);
+        // One more actor can give a timer or a message a worse clock.
+        notes.add(change.excludes || (after.actor.is_some() && runs_unasked(after)), what, None);
     }
     let (first, second) = (sender(before), sender(after));
     if first != second {

@@ -1,10 +1,11 @@
 //! Compares what a request leaves to the server, and the parameters, the order and the actor of a view.
 
 use super::notes::Notes;
+use super::promises::ActorChange;
 use super::timers::runs_unasked;
 use super::{Paired, Versions, paired};
 use selvedge_spec::internal::PathRoots;
-use selvedge_spec::ir::{Expr, Field, Literal, Path, Query, Step, System, TypeKind, View};
+use selvedge_spec::ir::{Expr, Field, Literal, Path, Query, Root, Step, System, TypeKind, View};
 use selvedge_spec::print::Printer;
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
@@ -50,12 +51,8 @@ fn filled(Versions { old, new }: Versions<'_>, [before, after]: [&[Field]; 2], o
 
 pub(super) fn query(versions @ Versions { old, new }: Versions<'_>, before: &View, after: &View, notes: &mut Notes) {
     let view = format!("the view `{}`", before.name);
-    let actor = |system: &System, view: &View| {
-        view.actor.map_or("any actor".to_owned(), |id| format!("`{}`", system.actors[id.0].name))
-    };
-    let (first, second) = (actor(old, before), actor(new, after));
-    if first != second {
-        notes.add(after.actor.is_some(), format!("{view} was read by {first} and is now read by {second}"), None);
+    if let Some(ActorChange { before, after, excludes }) = ActorChange::of(versions, before.actor, after.actor) {
+        notes.add(excludes, format!("{view} was read by {before} and is now read by {after}"), None);
     }
     let (first, second) = match (&before.query, &after.query) {
         (None, None) => return,
@@ -69,8 +66,7 @@ pub(super) fn query(versions @ Versions { old, new }: Versions<'_>, before: &Vie
         notes.breaks(format!("{view} has another order: `{}`", Printer::new(new).view_order(after).join(", ")), None);
     }
     if old_form.related() != new_form.related() {
-        notes.gap =
-            Some(format!("{view} asks something else of the rows that it refers to; compare the two conditions"));
+        notes.gap = Some(format!("{view} has another filter after its index; compare the two conditions"));
     }
     filled(versions, [&first.parameters, &second.parameters], &view, notes);
     for parameter in paired(&first.parameters, &second.parameters, |it| it.wire.as_str()) {
@@ -104,31 +100,34 @@ impl WireForm<'_> {
         fields.iter().map(|field| field.wire.as_str()).collect()
     }
 
-    /// The condition on other rows as text, with the wire names of all that it reads.
+    /// The filter after the index as text, with the wire names of all that it reads.
     fn related(&self) -> Option<(String, Vec<&str>)> {
         let condition = self.query.related.as_ref()?;
-        let mut names = Vec::new();
-        condition.visit_paths(&mut |path| names.extend(self.path(path)));
+        let printer = Printer::new(self.system).on(self.view.entity).with_inputs(&self.query.parameters);
+        Some((printer.expr(condition), self.wire_names(condition, &PathRoots::new(Some(self.view.entity), None))))
+    }
 
-        // Two states can swap their declared names, and keep those on the wire.
-        let roots = PathRoots::new(Some(self.view.entity), None);
-        condition.visit(&mut |part| match part {
-            Expr::In(root, states) => {
-                let entity = self.system.entity(roots.entity_of(root));
-                names.extend(states.iter().map(|state| entity.state(*state).wire.as_str()));
-            }
+    /// Two fields or states can swap their declared names, and keep those on the wire.
+    fn wire_names(&self, part: &Expr, roots: &PathRoots) -> Vec<&str> {
+        let mut names = Vec::new();
+        let entity = |root: &Root| self.system.entity(roots.entity_of(root));
+        if matches!(part, Expr::Path(_) | Expr::Is(..) | Expr::In(..) | Expr::Exists(..)) {
+            part.visit_paths(&mut |path| {
+                let fields = self.system.fields_along(entity(&path.root), &self.query.parameters, path);
+                names.extend(fields.iter().map(|field| field.wire.as_str()));
+            });
+        }
+
+        match part {
+            Expr::In(root, states) => names.extend(states.iter().map(|state| entity(root).state(*state).wire.as_str())),
             Expr::Literal(Literal::Variant(id, index)) => {
                 if let TypeKind::Enum(variants) = &self.system.type_def(*id).kind {
                     names.push(&variants[*index].1);
                 }
             }
-            _ => {}
-        });
-
-        Some((
-            Printer::new(self.system).on(self.view.entity).with_inputs(&self.query.parameters).expr(condition),
-            names,
-        ))
+            _ => part.for_each_child(|child, role| names.extend(self.wire_names(child, &roots.bind(role.bound)))),
+        }
+        names
     }
 
     /// Variants and states sort as declared, so their order is a part of the view's.

@@ -5,6 +5,7 @@
 
 use super::notes::Notes;
 use super::{Paired, Versions, paired};
+use selvedge_spec::internal::{actor_names, is_actor_list};
 use selvedge_spec::ir::{Command, Effect, Name, Outcome, System};
 use selvedge_spec::print::duration;
 
@@ -105,14 +106,14 @@ fn delay(system: &System, command: &Command) -> Option<i64> {
 /// timers and messages come earlier and later.
 pub(super) fn skews(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
     let actors = paired(&old.actors, &new.actors, |actor| actor.name.as_str());
-    for (actor, _) in actors.into_iter().filter_map(Paired::both) {
+    for (actor, _) in actors.into_iter().filter_map(Paired::both).filter(|(it, _)| !is_actor_list(&it.name)) {
         let name = &actor.name;
         let [before, after] = [old, new].map(|system| {
             let index = system.actors.iter().position(|other| other.name.text == name.text);
             system.bounds.iter().filter_map(|bound| Some(bound.skew[index?])).max().unwrap_or(0)
         });
         let mut unasked = new.commands.iter().filter(|command| runs_unasked(command));
-        let acts_unasked = unasked.any(|command| new.actor_of(command).is_some_and(|it| it.name.text == name.text));
+        let acts_unasked = unasked.any(|command| actor_names(new, command.actor).contains(&name.as_str()));
         if before != after {
             let what = format!("the skew of `{name}` was {} and is now {}", duration(before), duration(after));
             notes.add(after < before || acts_unasked, what, None);

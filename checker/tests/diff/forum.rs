@@ -18,7 +18,7 @@ fn each_change_is_noticed() {
             "Like(user: User, post: ref Post as \"of\"",
             "a request for `Like` lacks `of`",
         ),
-        ("|| in Own", "|| in Given", "the rows that it refers to"),
+        ("|| in Own", "|| in Given", "another filter after its index"),
     ] {
         assert!(SOURCE.contains(before) && !unchanged.contains(words), "{before}");
         let notes = notes(&SOURCE.replace(before, after));

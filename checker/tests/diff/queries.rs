@@ -48,6 +48,35 @@ fn a_change_of_what_a_request_means_is_reported() {
 }
 
 #[test]
+fn only_an_actor_that_loses_its_access_is_broken() {
+    for place in ["Cart[id]", "of Cart"] {
+        let with = |actors: &str| {
+            let declared: String = actors.split(", ").map(|actor| format!("actor {actor};")).collect();
+            let text = SOURCE.replace(" by till", "").replace("actor till;", &declared);
+            parse(&text.replace(place, &format!("{place} by {actors}"))).unwrap()
+        };
+
+        for (new, exit) in
+            [("b, a", Exit::Holds), ("a, b, c", Exit::Holds), ("a", Exit::Violated), ("a, c", Exit::Violated)]
+        {
+            assert_eq!(compare(&with("a, b"), &with(new), false, 2_000).exit(), exit, "{place} by {new}");
+        }
+    }
+}
+
+#[test]
+fn a_changed_search_never_passes() {
+    let search = "some c in Cart: c.id.tenant == self.id.tenant && c in Open && c.size >= input.least";
+    let old = SOURCE.replace("self.size >= input.least", search);
+    let exit = |new: &str| compare(&parse(&old).unwrap(), &parse(new).unwrap(), false, 2_000).exit();
+
+    assert_eq!(exit(&old), Exit::Holds);
+    for new in ["c.size > input", "self.size >= input", "c.id.number >= input"] {
+        assert_ne!(exit(&old.replace("c.size >= input", new)), Exit::Holds, "{new}");
+    }
+}
+
+#[test]
 fn comparisons_with_one_parameter_count_together() {
     let with = |operators: &[&str]| {
         let parts: Vec<_> = operators.iter().map(|operator| format!("self.size {operator} input.least")).collect();
