@@ -78,19 +78,35 @@ fn select(
 ) -> Result<(), Error> {
     sql.push("SELECT NULL");
     mapping::all_leaves(table).for_each(|column| select_cell(sql, column));
+    if let [range] = ranges {
+        return from_range(sql, request, subqueries, range);
+    }
+
     sql.push(" FROM (");
     for (index, range) in ranges.iter().enumerate() {
         sql.push(if index == 0 { "" } else { " UNION ALL " });
-        sql.push("SELECT * FROM (SELECT * FROM ").name(request.layout().sql_view).push(" t");
-        for (index, condition) in range.iter().enumerate() {
-            compare(sql.push(if index == 0 { " WHERE " } else { " AND " }), request, condition)?;
-        }
-        if let Some(test) = &request.layout().related {
-            test_related(sql.push(if range.is_empty() { " WHERE " } else { " AND " }), request, subqueries, test)?;
-        }
-        first_rows(sql, request, range).push(") t");
+        from_range(sql.push("SELECT * FROM (SELECT *"), request, subqueries, range)?;
+        sql.push(") t");
     }
     first_rows(sql.push(") t"), request, &[]);
+    Ok(())
+}
+
+/// Appends the clauses from `FROM` to `LIMIT` for the first rows of one range.
+fn from_range(
+    sql: &mut Statement,
+    request: &PageRequest,
+    subqueries: &[Subquery],
+    range: &[Condition],
+) -> Result<(), Error> {
+    sql.push(" FROM ").name(request.layout().sql_view).push(" t");
+    for (index, condition) in range.iter().enumerate() {
+        compare(sql.push(if index == 0 { " WHERE " } else { " AND " }), request, condition)?;
+    }
+    if let Some(test) = &request.layout().related {
+        test_related(sql.push(if range.is_empty() { " WHERE " } else { " AND " }), request, subqueries, test)?;
+    }
+    first_rows(sql, request, range);
     Ok(())
 }
 

@@ -2,9 +2,9 @@
 
 use crate::Server;
 use crate::throughput::processor_time;
-use rentals::RentalsStore;
-use selvedge::Store;
+use rentals::{CalendarRow, FreeCarsRow, RentalsStore};
 use selvedge::query::PageRequest;
+use selvedge::{Store, wire};
 use selvedge_sql::{Backend, Database};
 use selvedge_sql_schema::Dialect;
 use serde_json::{Value, json};
@@ -96,7 +96,8 @@ pub async fn run(server: &Server, rounds: usize) -> String {
     let on_sqlite = Box::pin(compare(&sqlite, None, by_hand, rounds)).await;
 
     format!(
-        "| database | view | page, µs | by hand, µs | ratio |\n| --- | --- | ---: | ---: | ---: |\n{on_postgres}{on_sqlite}"
+        "| database | view | page, µs | by hand, µs | ratio | by hand with typed rows, µs | ratio |\n\
+         | --- | --- | ---: | ---: | ---: | ---: | ---: |\n{on_postgres}{on_sqlite}"
     )
 }
 
@@ -150,19 +151,33 @@ async fn compare<B: Backend>(
     for (view, layout) in RentalsStore::QUERIES.iter().enumerate() {
         assert_eq!(page(view).await, by_hand(view).await);
 
-        let mut times = [Vec::new(), Vec::new()];
-        for way in (0..rounds).flat_map(|round| [round % 2, 1 - round % 2]) {
+        let mut times = [Vec::new(), Vec::new(), Vec::new()];
+        for way in (0..rounds).flat_map(|round| [0, 1, 2].map(|way| (way + round) % 3)) {
             let used = processor_time(server).await;
             for _ in 0..PAGES_A_ROUND {
                 let rows = if way == 0 { page(view).await } else { by_hand(view).await };
                 assert_eq!(rows.len(), ROWS);
+                if way == 2 {
+                    assert!(rows.iter().all(|row| decodes(view, row)));
+                }
             }
             let micros = processor_time(server).await.saturating_sub(used) / PAGES_A_ROUND / 1000;
             times[way].push(u32::try_from(micros).expect("less than an hour"));
         }
 
-        let [ours, theirs] = times.map(|mut times| f64::from(*times.select_nth_unstable(rounds / 2).1));
-        table += &format!("| {} | `{}` | {ours} | {theirs} | {:.2} |\n", B::NAME, layout.name, ours / theirs);
+        let [ours, plain, typed] = times.map(|mut times| f64::from(*times.select_nth_unstable(rounds / 2).1));
+        table += &format!(
+            "| {} | `{}` | {ours} | {plain} | {:.2} | {typed} | {:.2} |\n",
+            B::NAME,
+            layout.name,
+            ours / plain,
+            ours / typed
+        );
     }
     table
+}
+
+/// Decodes a row of the view with this index. A page does so too, to refuse illegal rows.
+fn decodes(view: usize, row: &Value) -> bool {
+    if view == 0 { wire::from_value::<CalendarRow>(row).is_ok() } else { wire::from_value::<FreeCarsRow>(row).is_ok() }
 }
