@@ -1,6 +1,6 @@
 //! Compares the pages of views with the interpreter.
 //!
-//! A query reads only the rows of its entity and of those that it refers to or searches, so each set of such rows is compared once.
+//! A query reads only the rows of the entities that it names, so each set of such rows is compared once.
 //! Each parameter takes the values that these rows have in its columns, and is also left out if it is optional.
 
 use crate::subject::{Fault, Observed};
