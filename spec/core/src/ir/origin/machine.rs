@@ -17,7 +17,7 @@ pub fn is_implicit_refusal(system: &System, command: CommandId, outcome: Outcome
     system.exemptions.iter().any(|it| it.part == ExemptPart::Outcome(command, outcome) && it.reason.is_empty())
 }
 
-/// Returns true for a machine that declares no key. Only the wording of reports may depend on that.
+/// Returns true for a machine that declares no key. Only the wording of reports and the reading of logs may depend on that.
 #[must_use]
 pub fn has_added_key(system: &System) -> bool {
     is_machine(system) && system.entities[0].key.docs == ADDED_KEY_DOCS
