@@ -214,12 +214,20 @@ impl PageRequest {
                 self.order.iter().map(|(index, _)| part(last, self.layout.values[*index].path)).collect();
             cursor::write(&self.context, &json!(position).to_string())
         });
-        let shown = rows.iter_mut().take(self.limit).map(|row| {
-            let columns =
-                self.layout.shown.iter().filter_map(|(name, stored)| Some((*name, row.get_mut(stored)?.take())));
-            columns.collect::<Value>()
-        });
-        Page { rows: shown.collect(), next }
+        rows.truncate(self.limit);
+        rows.iter_mut().for_each(|row| self.show(row));
+        Page { rows, next }
+    }
+
+    /// Turns a stored row into one of the view. Without renamed columns, that allocates nothing.
+    fn show(&self, row: &mut Value) {
+        let shown = self.layout.shown;
+        match row {
+            Value::Object(fields) if shown.iter().all(|(name, stored)| name == stored) => {
+                fields.retain(|field, _| shown.iter().any(|(name, _)| name == field));
+            }
+            _ => *row = shown.iter().filter_map(|(name, stored)| Some((*name, row.get_mut(stored)?.take()))).collect(),
+        }
     }
 }
 
