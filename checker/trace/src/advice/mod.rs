@@ -235,7 +235,7 @@ impl<'a> Guess<'a> {
         let mut last = BTreeMap::new();
         let mut steps = Vec::new();
         let any = if self.is_one_machine { self.all.first() } else { self.key.first().copied() };
-        for line in any.map_or(0..0, |column| column.lines()) {
+        for line in any.map_or(0..0, Column::lines) {
             let Some(key) = self.key.iter().chain(&entity).map(|it| it.at(line)).collect::<Option<Vec<_>>>() else {
                 continue;
             };

@@ -124,14 +124,13 @@ impl<'a> LineReader<'a> {
         }
 
         self.reading.mapping.rename(self.reading.system, &mut members, false);
-        match self.shape_with_key(&mut members, Form::Csv, &marks)? {
-            Some(shape) => self.decode(number, members, shape, Form::Csv, &marks),
-            None => {
-                let key = &self.reading.system.entity(self.reading.entity(None).unwrap_or(EntityId(0))).key.name;
-                Err(format!("the header has no column for the key of a row: name it with `--column {key}=COLUMN`")
-                    .into())
-            }
-        }
+        let Some(shape) = self.shape_with_key(&mut members, Form::Csv, &marks)? else {
+            let key = &self.reading.system.entity(self.reading.entity(None).unwrap_or(EntityId(0))).key.name;
+            return Err(
+                format!("the header has no column for the key of a row: name it with `--column {key}=COLUMN`").into()
+            );
+        };
+        self.decode(number, members, shape, Form::Csv, &marks)
     }
 
     fn marks<'m>(&self, members: &mut Members<'m>) -> ChangeMarks<'m> {
