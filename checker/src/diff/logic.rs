@@ -7,7 +7,7 @@
 use selvedge_spec::ir::{Arithmetic, Comparison, EntityId, Expr, Literal, Root, StateId};
 
 pub(super) const TRUE: Expr = constant(true);
-pub(super) const FALSE: Expr = constant(false);
+pub(crate) const FALSE: Expr = constant(false);
 
 pub(super) const fn constant(value: bool) -> Expr {
     Expr::Literal(Literal::Bool(value))
@@ -99,7 +99,7 @@ pub(super) fn compute(operator: Arithmetic, left: Expr, right: Expr) -> Expr {
 }
 
 /// Simplifies a normal form for an addressed row that is in this state, or absent.
-pub(super) fn in_state(condition: &Expr, place: Option<StateId>) -> Expr {
+pub(crate) fn in_state(condition: &Expr, place: Option<StateId>) -> Expr {
     match condition {
         Expr::In(Root::Row, states) => constant(place.is_some_and(|state| states.contains(&state))),
         Expr::Exists(Root::Row, exists) => constant(place.is_some() == *exists),

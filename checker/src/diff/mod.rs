@@ -45,6 +45,7 @@ mod wire;
 pub(crate) use bindings::owner_in;
 pub(crate) use bounds::covers_bound;
 pub(crate) use likeness::{CommandLikeness, command_likenesses};
+pub(crate) use logic::{FALSE, in_state};
 pub(crate) use observe::convert_input;
 pub(crate) use paths::KnownPaths;
 pub use render::{json, text};

@@ -7,8 +7,13 @@
 use super::bounds::BoundChoice;
 use super::legal::all_rows;
 use super::union::Union;
+use crate::diff::{FALSE, in_state};
+use selvedge_engine::rules::TimerRule;
 use selvedge_spec::internal::{compare, compute, implies};
-use selvedge_spec::ir::{Arithmetic, Bound, Comparison, Due, Expr, Literal, Root, System, Time};
+use selvedge_spec::ir::{
+    Arithmetic, Bound, CommandId, Comparison, Due, Effect, Expr, Literal, Name, Root, Rule, RuleBody, RuleKind,
+    StepBody, System, Time,
+};
 use selvedge_spec::print::Printer;
 
 impl<'a> Union<'a> {
@@ -80,9 +85,9 @@ pub(super) fn punctual(union: &Union<'_>, choice: BoundChoice, is_old: bool) -> 
     let own = union.delays(choice).into_iter().filter(|(index, ..)| union.is_old(*index) == is_old);
     let each = own.map(|(index, due, delay)| {
         let margin = Expr::Literal(Literal::Int(delay - skew));
-        let latest = compute(Arithmetic::Add, of_bound_row(&due.instant), margin);
+        let latest = compute(Arithmetic::Add, of_row(&due.instant, &Root::Bound(0)), margin);
         let is_in_time = compare(Comparison::Le, Expr::Time(Time::Now), latest);
-        let body = implies(of_bound_row(&due.condition), is_in_time);
+        let body = implies(of_row(&due.condition, &Root::Bound(0)), is_in_time);
         all_rows(union.system.commands[index].entity, body)
     });
     Expr::All(each.collect())
@@ -102,15 +107,52 @@ pub(super) fn without_calendar(union: &Union<'_>, system: &mut System) {
     }
 }
 
-/// Rewrites a part of a timer, which reads nothing but `self`, for the row of a quantifier.
-fn of_bound_row(expr: &Expr) -> Expr {
-    let mut own = expr.map_children(|child, _| of_bound_row(child));
+/// Rewrites a part of a timer, which reads nothing but `self`, for another row.
+fn of_row(expr: &Expr, row: &Root) -> Expr {
+    let mut own = expr.map_children(|child, _| of_row(child, row));
     match &mut own {
-        Expr::Path(path) | Expr::Is(path, _) if path.root == Root::Row => path.root = Root::Bound(0),
-        Expr::In(root, _) | Expr::Exists(root, _) => *root = Root::Bound(0),
+        Expr::Path(path) | Expr::Is(path, _) if path.root == Root::Row => path.root = row.clone(),
+        Expr::In(root, _) | Expr::Exists(root, _) => *root = row.clone(),
         _ => {}
     }
     own
+}
+
+/// States `timers_advance` as a rule over steps, for each outcome of a timer that may leave its condition true.
+pub(super) fn advancing_timers(system: &System) -> Vec<Rule> {
+    let mut rules = Vec::new();
+    for (index, command) in system.commands.iter().enumerate() {
+        let Some(due) = &command.due else { continue };
+        let [before, after] = [Root::Before, Root::After].map(|row| of_row(&due.instant, &row));
+        let condition = implies(of_row(&due.condition, &Root::After), compare(Comparison::Lt, before, after));
+
+        for outcome in command.outcome_ids().filter(|outcome| *outcome != Due::NOT_DUE) {
+            let ends_timer = match command.outcome(outcome).effect {
+                Effect::Delete => true,
+                Effect::Move(id) => in_state(&due.condition, Some(system.entity(command.entity).move_(id).to)) == FALSE,
+                _ => false,
+            };
+            if ends_timer {
+                continue;
+            }
+
+            let step = StepBody {
+                entity: command.entity,
+                command: Some(CommandId(index)),
+                outcome: Some(outcome),
+                condition: condition.clone(),
+            };
+            let name = Name { text: TimerRule::TimersAdvance.name().to_owned(), at: command.name.at };
+            rules.push(Rule {
+                name,
+                docs: String::new(),
+                kind: RuleKind::Always,
+                within: Vec::new(),
+                body: RuleBody::Step(step),
+            });
+        }
+    }
+    rules
 }
 
 /// Describes each timer that is new, changed or removed.

@@ -112,3 +112,42 @@ fn a_command_that_its_version_no_longer_runs_is_no_step() {
         expect(old, &next(old, &[]), &without_solver(&[mode]), Exit::Holds, &["rule `there`: as in the old version"]);
     }
 }
+
+#[test]
+fn a_timer_that_stays_due_only_for_old_rows_refuses_the_migration() {
+    let old = r#"context test.bell @ "1" {
+        entity Bell { key id: Int; at: Timestamp; states initial final Hung; }
+        command Hang(id: Int) on Bell[id] { hung when absent => create, set { at = now + 1h }; again otherwise => keep; }
+        command Ring(id: Int) on Bell[id] due self.at { rung otherwise => set { at = self.at + 1d }; }
+    }"#;
+    let edits = [
+        ("at: Timestamp;", "at: Timestamp; days: u8;"),
+        ("Hang(id: Int)", "Hang(id: Int, days: u8)"),
+        ("absent => create, set {", "absent && input.days + input.days > 0 => create, set { days,"),
+        ("again otherwise", "again when absent || present"),
+        ("+ 1d", "+ self.days * 1d"),
+    ];
+    let new = next(old, &edits);
+    expect(old, &new, &without_solver(&["default Bell.days=0"]), Exit::Violated, &["`timers_advance`", "old Hang("]);
+    expect(old, &new, &without_solver(&["default Bell.days=1"]), Exit::Holds, &[]);
+}
+
+#[test]
+fn no_run_passes_the_step_with_a_message_that_makes_it_fail() {
+    let receiver = "event Placed { id: Int }
+        command Bill(id: Int) on Invoice[id] from Placed { billed when absent => create; again otherwise => keep; }";
+    let old = format!(
+        r#"context test.billing @ "1" {{
+        entity Order {{ key id: Int; states initial final Made; }}
+        entity Invoice {{ key id: Int; states initial final Made; }}
+        command Place(id: Int) on Order[id] {{
+            again when present || Invoice[input.id] is some => keep;
+            placed otherwise => create, emit Placed;
+        }}
+        {receiver}
+    }}"#
+    );
+    let rule = "always billed: all o in Order: Invoice[o.id] is some;";
+    let new = next(&old, &[(receiver, rule), ("emit Placed", "also Invoice[input.id] { create }")]);
+    expect(&old, &new, &without_solver(&["offline"]), Exit::Inconclusive, &["rule `billed`: undecided"]);
+}

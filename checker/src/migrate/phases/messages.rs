@@ -12,7 +12,9 @@ use crate::migrate::events::{has_single_messages, with_new_events};
 use crate::migrate::influence::Cone;
 use crate::migrate::senders::has_sender;
 use crate::migrate::union::Union;
-use selvedge_spec::ir::{Bound, Command, CommandId, Effect, ErrorId, Expr, Outcome, Payload, Rule, RuleBody, System};
+use selvedge_spec::ir::{
+    Bound, Command, CommandId, Effect, ErrorId, Expr, Name, Outcome, Payload, Rule, RuleBody, System,
+};
 
 /// A phased system for runs.
 pub(in crate::migrate) struct RunSystem {
@@ -33,8 +35,9 @@ impl Phases<'_> {
         let union = self.union;
         let Some((shared, receivers)) = with_messages(union) else {
             let commands = 0..union.system.commands.len();
-            let with_sender: Vec<_> = commands.filter(|it| has_sender(union.declared(*it).1)).collect();
-            return Ok(self.without_commands(self.system(rules)?, &with_sender));
+            let removed: Vec<_> =
+                commands.filter(|it| has_sender(union.declared(*it).1) || may_block_step(union, *it)).collect();
+            return Ok(self.without_commands(self.system(rules)?, &removed));
         };
 
         let mut system = self.add_phases(shared, rules)?;
@@ -61,7 +64,8 @@ impl Phases<'_> {
 
         // The last gate answers whenever the new code does not run, and would swallow the message.
         let new_outcomes = command.outcomes.split_off(gates(receivers.new) - 1);
-        let idle = Outcome { guard: None, ..new_outcomes[0].clone() };
+        let name = Name { text: "not executed, because the new code does not run yet".to_owned(), at: command.name.at };
+        let idle = Outcome { wire: name.text.clone(), name, guard: None, ..new_outcomes[0].clone() };
         command.outcomes.extend(new_outcomes.iter().map(|outcome| only_if(self.is_running(), outcome)));
 
         let old_outcomes = match receivers.old {
@@ -108,6 +112,20 @@ const REJECTION: Effect = Effect::Reject { error: ErrorId(0), payload: Vec::new(
 
 fn only_if(condition: Expr, outcome: &Outcome) -> Outcome {
     guarded(outcome, Expr::All([condition].into_iter().chain(outcome.guard.clone()).collect()))
+}
+
+/// Returns true for an old command with a message that new code may be unable to take. The step fails while that waits.
+fn may_block_step(union: &Union<'_>, index: usize) -> bool {
+    if !union.is_old(index) {
+        return false;
+    }
+
+    let is_kept =
+        |old: &Command| union.new.commands.iter().any(|new| new.name.text == old.name.text && new.from.is_some());
+    let mut emissions = union.declared(index).1.outcomes.iter().flat_map(Outcome::emissions);
+    with_new_events(union, index).is_err()
+        || emissions
+            .any(|emission| union.old.commands.iter().any(|old| old.comes_from(emission.event) && !is_kept(old)))
 }
 
 /// Returns the union with the events of the new version, if it has senders and the old messages fit them.

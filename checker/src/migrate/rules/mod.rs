@@ -206,6 +206,7 @@ impl<'a> RuleClaims<'a> {
             judge.prove(claims, Inference::Wide);
             judge.search_bounds(claims);
         });
+        self.search_stuck_timers(engine);
     }
 
     fn judge_with_messages(&mut self, engine: &Engine<'_>, work: fn(&mut MessageJudge<'_>, &mut [RuleClaim<'_>])) {

@@ -4,13 +4,18 @@ use super::RuleClaims;
 use crate::migrate::bounds::BoundChoice;
 use crate::migrate::claim::{RuleClaim, refuted};
 use crate::migrate::engine::Engine;
+use crate::migrate::influence::Cone;
 use crate::migrate::phases::Phases;
 use crate::migrate::renumber::Renumber;
 use crate::migrate::senders::limits_delays;
 use crate::migrate::spliced::spliced_runs;
+use crate::migrate::time::advancing_timers;
 use crate::migrate::union::Union;
+use selvedge_engine::report::Report;
+use selvedge_engine::rules::TimerRule;
 use selvedge_engine::unbounded::internal::{RunEffort, seek_violation_from};
-use selvedge_spec::ir::Supplied;
+use selvedge_engine::verdict::Verdict;
+use selvedge_spec::ir::{Rule, Supplied};
 use std::collections::BTreeMap;
 
 impl RuleClaims<'_> {
@@ -32,32 +37,11 @@ impl RuleClaims<'_> {
     }
 
     fn run(&mut self, engine: &Engine<'_>, due: &[usize], effort: RunEffort) {
-        let Some(whole) = engine.whole.filter(|whole| has_real_runs(whole)) else { return };
-        if due.is_empty() || self.is_refused() || engine.stop().is_some() {
+        if due.is_empty() || self.is_refused() {
             return;
         }
-        let method = if effort == RunEffort::First { "paths of both versions" } else { "guided search" };
-        engine.announce(method, due.iter().map(|index| self.all[*index].name()));
-
-        let phases = Phases::punctual(whole, BoundChoice::Small(1));
-        let rules = due.iter().filter_map(|index| self.all[*index].phased(&phases)).collect();
-        let Ok(mut phased) = phases.for_runs(rules) else { return };
-        let paths = engine.paths.each_ref().map(|paths| paths.to_outcomes(&engine.options(None)));
-        let seeds = spliced_runs(whole, &phased, paths);
-
-        // A report of runs knows a rule by its name, which the copies for old commands share.
-        let mut names = BTreeMap::new();
-        for (index, rule) in phased.system.rules.iter_mut().enumerate() {
-            let unique = format!("{} {index}", rule.name);
-            names.insert(unique.clone(), std::mem::replace(&mut rule.name.text, unique));
-        }
-        let declaration = engine.declaration(phased.system);
-        let Ok(mut report) = seek_violation_from(&declaration, &engine.options(None), &seeds, effort) else { return };
-        for rule in &mut report.rules {
-            if let Some(name) = names.remove(&rule.name) {
-                rule.name = name;
-            }
-        }
+        let rules = |phases: &Phases<'_>| due.iter().filter_map(|index| self.all[*index].phased(phases)).collect();
+        let Some(report) = report_of_runs(engine, &rules, effort) else { return };
 
         for index in due {
             let claim = &mut self.all[*index];
@@ -66,6 +50,59 @@ impl RuleClaims<'_> {
             }
         }
     }
+
+    /// Seeks an old row for which a new timer stays due.
+    pub(super) fn search_stuck_timers(&mut self, engine: &Engine<'_>) {
+        let name = TimerRule::TimersAdvance.name();
+        if self.timers_advance || self.is_refused() || self.options.skipped_rules.iter().any(|it| it == name) {
+            return;
+        }
+        let mut touched = advancing_timers(engine.union.new);
+        touched.retain(|rule| is_touched(engine.union, rule));
+        if touched.is_empty() {
+            return;
+        }
+
+        let rules = |phases: &Phases<'_>| touched.iter().map(|rule| phases.rule(rule)).collect();
+        let Some(report) = report_of_runs(engine, &rules, RunEffort::Longest) else { return };
+        if let Some(rule) = report.rules.iter().find(|rule| rule.name == name && rule.verdict == Verdict::Violated) {
+            self.further.push((format!("rule `{name}`"), refuted("violated in this run", engine, rule)));
+        }
+    }
+}
+
+fn is_touched(union: &Union<'_>, rule: &Rule) -> bool {
+    let mut cone = Cone::new(union);
+    cone.add_rule(rule);
+    !cone.close()
+}
+
+/// Executes runs until one of some phased rules breaks; `None` if there can be none.
+fn report_of_runs(engine: &Engine<'_>, rules: &dyn Fn(&Phases<'_>) -> Vec<Rule>, effort: RunEffort) -> Option<Report> {
+    let whole = engine.whole.filter(|whole| has_real_runs(whole) && engine.stop().is_none())?;
+    let phases = Phases::punctual(whole, BoundChoice::Small(1));
+    let rules = rules(&phases);
+    let method = if effort == RunEffort::First { "paths of both versions" } else { "guided search" };
+    engine.announce(method, rules.iter().map(|rule| rule.name.as_str()));
+
+    let mut phased = phases.for_runs(rules).ok()?;
+    let paths = engine.paths.each_ref().map(|paths| paths.to_outcomes(&engine.options(None)));
+    let seeds = spliced_runs(whole, &phased, paths);
+
+    // A report of runs knows a rule by its name, which the copies for old commands share.
+    let mut names = BTreeMap::new();
+    for (index, rule) in phased.system.rules.iter_mut().enumerate() {
+        let unique = format!("{} {index}", rule.name);
+        names.insert(unique.clone(), std::mem::replace(&mut rule.name.text, unique));
+    }
+    let mut report =
+        seek_violation_from(&engine.declaration(phased.system), &engine.options(None), &seeds, effort).ok()?;
+    for rule in &mut report.rules {
+        if let Some(name) = names.remove(&rule.name) {
+            rule.name = name;
+        }
+    }
+    Some(report)
 }
 
 /// Returns false if a run could deliver a message later than its `delay`, or give an old command several tenants.
