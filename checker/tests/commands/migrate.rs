@@ -70,3 +70,34 @@ fn a_signal_ends_in_a_partial_answer_without_steps() {
         assert!(text.contains("interrupted") && !scratch.directory().join("steps").exists(), "{text}");
     }
 }
+
+/// The solver never answers, so the line comes however fast the machine is.
+#[cfg(unix)]
+#[test]
+fn long_work_shows_its_progress_in_a_pipe() {
+    use std::io::{BufRead, BufReader};
+    use std::os::unix::fs::PermissionsExt;
+    let scratch = Scratch::new("migrate-progress");
+    let old = r#"context bus @ "1" {
+        entity Rider { key id: Int; states initial final Aboard; }
+        command Board(id: Int) on Rider[id] { left when present || count(r in Rider) >= 7 => keep; boarded otherwise => create; }
+        always seated: count(r in Rider) <= 7;
+    }"#;
+    scratch.file("old.life", old);
+    scratch.file("new.life", old.replace('1', "2").replace('7', "8"));
+    let solver = scratch.file("mute", "#!/bin/sh\nwhile read -r line; do :; done\n");
+    std::fs::set_permissions(&solver, std::fs::Permissions::from_mode(0o755)).expect("a file of our own");
+
+    let arguments =
+        ["diff", "migrate"].map(|name| [name, "old.life", "new.life", "--progress-every=1", "--timeout=60"]);
+    for (arguments, words) in arguments.iter().zip(["the behaviour of `Board`", "for seated"]) {
+        let mut command = selvedge(scratch.directory(), arguments);
+        let mut child =
+            command.arg("--solver").arg(&solver).stderr(std::process::Stdio::piped()).spawn().expect("it starts");
+        let lines = BufReader::new(child.stderr.take().expect("a pipe")).lines();
+        let has_line = lines.map_while(Result::ok).any(|line| line.contains(words));
+        child.kill().expect("it is ours");
+        child.wait().expect("it ends");
+        assert!(has_line, "{arguments:?}");
+    }
+}

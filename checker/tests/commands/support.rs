@@ -34,7 +34,12 @@ pub(crate) fn run_in_root(arguments: &[&str]) -> Ran {
 
 #[track_caller]
 pub(crate) fn run_in(directory: &Path, arguments: &[&str]) -> Ran {
-    Ran::of(&mut selvedge(directory, arguments))
+    let mut command = selvedge(directory, arguments);
+    // Their lines of progress depend on the load of the machine.
+    if matches!(arguments, ["diff" | "migrate", _, _, ..]) {
+        command.arg("--quiet");
+    }
+    Ran::of(&mut command)
 }
 
 /// Runs the command with this text on stdin.

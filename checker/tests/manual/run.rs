@@ -92,11 +92,17 @@ impl Folder {
 
     /// Runs a command with the built `selvedge`. Returns its exit code and everything that a terminal would show.
     fn shell(&mut self, command: &str) -> (i32, String) {
+        // Lines of progress would depend on the load of the machine.
+        const SCRIPT: &str = r#"exec 2>&1
+            trap 'pwd >"$PLACE"' EXIT
+            selvedge() { case ${1:-} in diff | migrate) set -- "$@" --quiet ;; esac; command selvedge "$@"; }
+            eval "$COMMAND""#;
+
         let place = self.root.directory().with_extension("place");
         let program = Path::new(SELVEDGE).parent().expect("a folder");
         let others = std::env::var("PATH").unwrap_or_default();
         let output = selvedge_tests::command("bash")
-            .args(["-c", "exec 2>&1\ntrap 'pwd >\"$PLACE\"' EXIT\neval \"$COMMAND\""])
+            .args(["-c", SCRIPT])
             .env("COMMAND", command)
             .env("PLACE", &place)
             .env("PATH", format!("{}:{others}", program.display()))

@@ -87,6 +87,10 @@ fn the_quotes_of_a_default_do_not_make_it_long_enough() {
 #[test]
 fn the_texts_of_an_illegal_row_are_plain_letters() {
     let old = BUS.replace("id: Int", "id: Name").replace("entity", "newtype Name(String in 1..=9); entity");
-    let new = next(&old, &[("always seated", "always long: all r in Rider: len(r.id) > 1; always seated")]);
+    let old = old
+        .replace("Name;", "Name; age: Int;")
+        .replace("Name)", "Name, age: Int)")
+        .replace("create", "create, set { age }");
+    let new = next(&old, &[("always seated", "always adult: all r in Rider: r.age > 17; always seated")]);
     expect(&old, &new, &without_solver(&[]), Exit::Violated, &[r#""id":"a""#]);
 }
