@@ -192,7 +192,9 @@ pub(super) fn read(
 
 pub(super) fn refuted(words: &str, engine: &Engine<'_>, rule: &RuleReport) -> Conclusion {
     let path = engine.describe(rule);
-    Conclusion::Refuted { example: format!("{words}{}{path}", if path.starts_with('\n') { "" } else { ": " }) }
+    Conclusion::Refuted {
+        example: format!("{words}{}{path}", if path.is_empty() || path.starts_with('\n') { "" } else { ": " }),
+    }
 }
 
 fn has_started(rule: &RuleReport) -> bool {

@@ -94,3 +94,15 @@ fn the_texts_of_an_illegal_row_are_plain_letters() {
     let new = next(&old, &[("always seated", "always adult: all r in Rider: r.age > 17; always seated")]);
     expect(&old, &new, &without_solver(&[]), Exit::Violated, &[r#""id":"a""#]);
 }
+
+#[test]
+fn a_mended_guard_does_not_mend_the_stored_rows() {
+    need!(Z3);
+    let old = r#"context test.bus @ "1" {
+        entity Rider { key id: Int; states initial final Aboard; }
+        error Full {}
+        command Board(id: Int) on Rider[id] { full when present || count(r in Rider) > 8 => reject Full; boarded otherwise => create; }
+        always seated: count(r in Rider) <= 8;
+    }"#;
+    expect(old, &next(old, &[("> 8", ">= 8")]), &options(NO_OPTIONS), Exit::Violated, &["`seated`", "old Board("]);
+}

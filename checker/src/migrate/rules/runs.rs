@@ -2,7 +2,7 @@
 
 use super::RuleClaims;
 use crate::migrate::bounds::BoundChoice;
-use crate::migrate::claim::{RuleClaim, refuted};
+use crate::migrate::claim::{ClaimSubject, RuleClaim, refuted};
 use crate::migrate::engine::Engine;
 use crate::migrate::influence::Cone;
 use crate::migrate::phases::Phases;
@@ -21,19 +21,21 @@ use std::collections::BTreeMap;
 impl RuleClaims<'_> {
     /// Replays the paths of both versions for the claims that no bounded search reaches, before any proof is tried.
     pub(super) fn replay_known_paths(&mut self, engine: &Engine<'_>) {
-        let due = self.open_safety_claims(RuleClaim::needs_messages);
+        let due = self.safety_claims(|claim| claim.finding.is_none() && claim.needs_messages());
         self.run(engine, &due, RunEffort::First);
     }
 
     /// Lets the guided search vary those paths, for the claims that are still undecided.
     pub(super) fn search_guided(&mut self, engine: &Engine<'_>) {
-        let due = self.open_safety_claims(|claim| self.sufficient_search(claim).is_none());
+        let due = self.safety_claims(|claim| {
+            claim.finding.is_none() && self.sufficient_search(claim).is_none() || may_be_mended(claim, engine)
+        });
         self.run(engine, &due, RunEffort::Longest);
     }
 
-    fn open_safety_claims<'c>(&'c self, is_due: impl Fn(&RuleClaim<'c>) -> bool) -> Vec<usize> {
-        let open = self.all.iter().enumerate().filter(|(_, claim)| claim.finding.is_none() && claim.claims_safety());
-        open.filter(|(_, claim)| is_due(claim)).map(|(index, _)| index).collect()
+    fn safety_claims<'c>(&'c self, is_due: impl Fn(&RuleClaim<'c>) -> bool) -> Vec<usize> {
+        let due = self.all.iter().enumerate().filter(|(_, claim)| claim.claims_safety() && is_due(claim));
+        due.map(|(index, _)| index).collect()
     }
 
     fn run(&mut self, engine: &Engine<'_>, due: &[usize], effort: RunEffort) {
@@ -69,6 +71,13 @@ impl RuleClaims<'_> {
             self.further.push((format!("rule `{name}`"), refuted("violated in this run", engine, rule)));
         }
     }
+}
+
+/// Returns true for a rule that holds as in the old version although its commands have changed. The old ones may have broken
+/// it, and a check of the new version would not show that.
+fn may_be_mended(claim: &RuleClaim<'_>, engine: &Engine<'_>) -> bool {
+    let (ClaimSubject::Rule(rule), Some(whole)) = (claim.subject, engine.whole) else { return false };
+    claim.is_inherited() && !claim.is_inductive && is_touched(whole, rule)
 }
 
 fn is_touched(union: &Union<'_>, rule: &Rule) -> bool {
