@@ -133,10 +133,17 @@ fn a_misuse_is_one_error_at_its_place() {
     ] {
         assert_refused(&text(statements), code);
     }
-    assert_refused(
-        &text("it when self.low => keep").replace("Id?) on Item[id]", "Id?) on Item[id] by a^, b"),
-        Code::Syntax,
-    );
+}
+
+#[test]
+fn an_unknown_actor_in_a_list_gets_the_declared_ones_as_help() {
+    let marked = text("it when self.low => keep")
+        .replace("Id?) on Item[id]", "Id?) on Item[id] by clerk, ^nobody")
+        .replace("newtype Tenant", "actor clerk; newtype Tenant");
+    assert_refused(&marked, Code::UnknownName);
+
+    let analysis = declare(source::tokens(&marked.replace('^', "")).expect("tokens"));
+    assert_eq!(analysis.diagnostics[0].help.as_deref(), Some("known here: `clerk`"));
 }
 
 #[test]

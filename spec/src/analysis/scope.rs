@@ -5,7 +5,7 @@ use crate::code::Code;
 use crate::diagnostics::{Problem, ProblemCode, Sink};
 use crate::extras::Extras;
 use crate::foreign_words;
-use crate::internal::actor_list_name;
+use crate::internal::{actor_list_name, is_actor_list};
 use crate::ir::{ActorId, EntityId, ErrorId, EventId, Name, SpanId, Type, TypeDef, TypeId};
 use crate::name_map::{NameMap, NameSet};
 use crate::references::References;
@@ -232,7 +232,12 @@ impl<'a> GlobalScope<'a> {
     pub(super) fn actor(&self, members: &[Name]) -> Option<ActorId> {
         self.check_distinct("actor", &mut members.iter());
         for member in members {
-            self.find("actor", member, &self.actors);
+            if let Some((_, declared)) = self.actors.get(&member.text) {
+                self.add_reference(member, *declared);
+            } else {
+                let is_declared = |name: &&str| !is_actor_list(&Name { text: (*name).to_owned(), at: member.at });
+                self.report_unknown("actor", member, &mut self.actors.names().filter(is_declared));
+            }
         }
         self.actors.get(&actor_list_name(members)).map(|(id, _)| *id)
     }
