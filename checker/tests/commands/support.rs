@@ -36,7 +36,7 @@ pub(crate) fn run_in_root(arguments: &[&str]) -> Ran {
 pub(crate) fn run_in(directory: &Path, arguments: &[&str]) -> Ran {
     let mut command = selvedge(directory, arguments);
     // Their lines of progress depend on the load of the machine.
-    if matches!(arguments, ["diff" | "migrate", _, _, ..]) {
+    if matches!(arguments, ["diff" | "migrate", _, _, ..]) && !arguments.contains(&"--") {
         command.arg("--quiet");
     }
     Ran::of(&mut command)
