@@ -85,6 +85,28 @@ fn a_large_tie_is_decided_row_by_row_or_not_at_all() {
 }
 
 #[test]
+fn a_line_that_reports_a_refusal_is_not_taken_for_a_success() {
+    for [column, yes, no] in [
+        ["result", "ok", "refused"],
+        ["status", "SUCCESS", "FAILED"],
+        ["http_status", "200", "409"],
+        ["ok", "true", "false"],
+    ] {
+        let log = |early, late| format!("id,command,{column}\n1,ship,{early}\n1,pay,{yes}\n1,ship,{late}");
+        assert_followed(MACHINE, &log(no, yes), &[], 0, &format!("{column}!={no}"));
+        assert_followed(MACHINE, &log(no, yes), &["--succeeded"], 0, "`--where` excludes 1");
+        assert_followed(MACHINE, &log(yes, no), &[], 1, "`Ship` on a row that was Placed");
+    }
+}
+
+#[test]
+fn a_declared_state_or_an_input_is_no_refusal() {
+    let charge = "machine Charge { key id: Int; states initial Open, final Failed; settle(ok: Bool): Open -> Failed; }";
+    let log = "id,action,ok,result\n1,settle,false,failed\n1,settle,true,done";
+    assert_followed(charge, log, &["--succeeded"], 1, "line 3 is unexplained");
+}
+
+#[test]
 fn a_machine_starts_at_its_first_command() {
     assert_followed(MACHINE, "order_id,action\n1,pay\n1,ship", &["--succeeded"], 0, "left out: the creations");
     assert_followed(MACHINE, "order_id,action\n1,ship\n1,pay", &[], 1, "`Ship` on a row that was Placed");

@@ -31,15 +31,6 @@ impl<'a> Guess<'a> {
         }
         self.take(column);
 
-        // Without the option, a rejection would explain any activity.
-        let coverage = self.coverage;
-        if coverage.assumptions.rejected.count > 0
-            && coverage.without_reply == coverage.commands
-            && coverage.has_exported_lines
-        {
-            self.options.push("--succeeded".to_owned());
-        }
-
         let commands: Vec<_> = column.values().filter_map(|value| reading.command(value)).collect();
         let Some(first) = commands.first().copied().or(reading.system.commands.first()) else { return };
         let key = &first.inputs[first.key_input];

@@ -9,6 +9,7 @@
 //! | `states` | the state after a change and before it |
 //! | `deletions` | the mark of a deletion |
 //! | `fields` | the key, the fields and the inputs |
+//! | `results` | the commands that took place |
 //! | `values` | other spellings of names, and unrelated lines |
 //! | `order` | the time, and its direction |
 //! | `sequence` | the need to sort, and the order of ties |
@@ -21,6 +22,7 @@
 mod deletions;
 mod fields;
 mod order;
+mod results;
 mod sample;
 mod sequence;
 mod states;
@@ -179,12 +181,13 @@ impl<'a> Guess<'a> {
             (Some((states, entity)), _) if commands.is_none_or(|commands| commands.fitting <= states.fitting) => {
                 self.rows(entity, states.column);
             }
-            (Some(_), _) if self.is_readable => {}
+            (Some((states, _)), _) if self.is_readable && states.fitting > 0 => {}
             (rows, Some(commands)) => {
-                if rows.is_some_and(|(states, _)| states.column.is_called("state")) {
+                if !self.is_readable && rows.is_some_and(|(states, _)| states.column.is_called("state")) {
                     self.propose_column("state", "");
                 }
                 self.activities(commands.column);
+                self.results();
                 self.order();
             }
             _ => self.order(),

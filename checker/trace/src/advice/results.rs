@@ -1,0 +1,80 @@
+//! Guesses which commands of an event log took place. Without replies, a rejection would explain any line.
+//!
+//! A log with the columns `id,command` probably lists only what happened, so it gets `--succeeded`. In one with
+//! `id,command,result`, that option would accuse each line that says `refused`, so it also gets `--where result!=refused`.
+
+use super::Guess;
+use super::sample::Column;
+use crate::read::spelling::is_same_name;
+use selvedge_spec::ir::{Outcome, System};
+
+/// Words in the names of columns that have the result of a command.
+const RESULT_WORDS: [&str; 10] =
+    ["result", "outcome", "status", "response", "reply", "verdict", "ok", "success", "succeeded", "accepted"];
+
+/// The usual results of a command that has changed nothing.
+const REFUSALS: [&str; 12] = [
+    "refused",
+    "rejected",
+    "denied",
+    "forbidden",
+    "conflict",
+    "invalid",
+    "error",
+    "fail",
+    "failed",
+    "failure",
+    "false",
+    "no",
+];
+
+impl Guess<'_> {
+    /// Proposes the options that tell the commands which took place from the others.
+    pub(super) fn results(&mut self) {
+        let coverage = self.coverage;
+        if coverage.without_reply < coverage.commands || !coverage.has_exported_lines {
+            return;
+        }
+
+        let exclusions = self.exclusions();
+        let is_needed = coverage.assumptions.rejected.count > 0 || !exclusions.is_empty();
+        if is_needed && !self.reading.mapping.has_only_successes {
+            self.options.push("--succeeded".to_owned());
+        }
+        for exclusion in exclusions {
+            self.propose("--where", &exclusion);
+        }
+    }
+
+    /// Lists the arguments of `--where` that leave out the lines which report a refusal.
+    fn exclusions(&self) -> Vec<String> {
+        let mut exclusions = Vec::new();
+        for column in self.unassigned.iter().filter(|column| column.has_word(&RESULT_WORDS)) {
+            let refusals = column.values().filter(|value| is_refusal(self.reading.system, column, value));
+            exclusions.extend(refusals.map(|value| format!("{}!={value}", column.name)));
+        }
+        exclusions
+    }
+}
+
+/// Returns true if a value says that its command was refused. The declaration decides what its own names mean: a payment
+/// that ends in the state `Failed` did take place.
+fn is_refusal(system: &System, column: &Column, value: &str) -> bool {
+    let mut states = system.entities.iter().flat_map(|entity| &entity.states);
+    if states.any(|state| is_same_name(&state.wire, value)) {
+        return false;
+    }
+
+    let outcomes = system.commands.iter().flat_map(|command| &command.outcomes);
+    let namesakes: Vec<_> = outcomes.filter(|outcome| is_same_name(&outcome.wire, value)).collect();
+    if !namesakes.is_empty() {
+        return namesakes.into_iter().all(Outcome::is_rejection);
+    }
+
+    let is_error = system.errors.iter().any(|error| is_same_name(error.name.as_str(), value));
+    is_error || REFUSALS.iter().any(|word| is_same_name(word, value)) || (has_http_statuses(column) && value >= "400")
+}
+
+fn has_http_statuses(column: &Column) -> bool {
+    column.values().all(|value| value.len() == 3 && matches!(value.parse::<u16>(), Ok(100..600)))
+}
