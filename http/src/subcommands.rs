@@ -8,6 +8,7 @@ use selvedge::wire::Decode;
 use selvedge_sql::Erasure;
 use selvedge_sql::internal::{self, ErasureMode, Mention, Person, Remedy};
 use serde_json::{Map, Value, json};
+use std::fmt;
 use std::io::{self, Write};
 
 const USAGE: &str = "Without arguments, the program serves. Its subcommands use the same database:
@@ -33,6 +34,22 @@ const PAGE: u32 = 1000;
 
 type Failure = Box<dyn std::error::Error + Send + Sync>;
 
+/// The failure of a subcommand that has done all that it could, and printed that.
+#[derive(Debug)]
+struct Unfinished(String);
+
+impl fmt::Display for Unfinished {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+impl std::error::Error for Unfinished {}
+
+fn unfinished(rest: impl Into<String>) -> Result<(), Failure> {
+    Err(Unfinished(rest.into()).into())
+}
+
 /// Executes the subcommand that the arguments name.
 pub(crate) async fn run<S: Persistent<Reply: Decode>>(
     database: &AnyDatabase<S>,
@@ -55,10 +72,13 @@ pub(crate) async fn run<S: Persistent<Reply: Decode>>(
         ["erase-person", ref words @ ..] => erase_person(database, words).await,
         _ => Err(format!("no subcommand has this form\n\n{USAGE}").into()),
     };
-    result.map_err(|failure| StartError::new(format!("run {:?}", arguments.join(" ")), failure))
+    let Err(failure) = result else { return Ok(()) };
+
+    let verb = if failure.is::<Unfinished>() { "finish" } else { "run" };
+    Err(StartError::new(format!("{verb} {:?}", arguments.join(" ")), failure))
 }
 
-fn print(line: &dyn std::fmt::Display) -> Result<(), Failure> {
+fn print(line: &dyn fmt::Display) -> Result<(), Failure> {
     match writeln!(io::stdout(), "{line}") {
         // A reader such as `head` has seen enough.
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
@@ -169,7 +189,7 @@ async fn history<S: Persistent<Reply: Decode>>(
         return Err("the history is empty: a database records it after `with_history`".into());
     }
     if search.undecoded > 0 {
-        return Err(format!("the list may be incomplete: {} commands are of another version", search.undecoded).into());
+        return unfinished(format!("the list may be incomplete: {} commands are of another version", search.undecoded));
     }
     if !is_found {
         return Err("no recorded command has this row: KEY is its whole key, as a reply shows it".into());
@@ -195,12 +215,12 @@ async fn erase<S: Persistent<Reply: Decode>>(
     print(&json!({ "history": history, "requests": requests, "waiting": waiting }))?;
 
     if !waiting.is_empty() {
-        return Err("waiting messages keep their data until they are sent, or you `discard` them".into());
+        return unfinished("waiting messages keep their data until they are sent, or you `discard` them");
     }
     if undecoded > 0 {
-        return Err(
-            format!("{undecoded} commands of another version may be of this row, and stay until they expire").into()
-        );
+        return unfinished(format!(
+            "{undecoded} commands of another version may be of this row, and stay until they expire"
+        ));
     }
     if history + requests == 0 {
         return Err("no stored command has this row: KEY is its whole key, as a reply shows it".into());
@@ -254,9 +274,10 @@ fn report_erasure(mentions: &[Mention], mode: ErasureMode) -> Result<(), Failure
         // A closed stderr is no reason to fail.
         let _ = writeln!(io::stderr(), "note: nothing has changed: add `--confirm` to erase");
     } else if remaining > 0 {
-        return Err("mentions remain: clear rows with your own commands, let messages go out or `discard` them, \
-                    and erase other commands by the listed fields"
-            .into());
+        return unfinished(
+            "mentions remain: clear rows with your own commands, let messages go out or `discard` them, \
+             and erase other commands by the listed fields",
+        );
     }
     Ok(())
 }

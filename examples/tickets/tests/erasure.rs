@@ -134,7 +134,9 @@ fn only_a_whole_value_in_the_named_field_erases_a_command() {
         (&["user=ann", "tennant=a"], "mentions remain"),
     ] {
         let output = program.subcommand(&[&["erase-person", "--confirm"], words].concat());
-        assert!(!output.status.success() && String::from_utf8_lossy(&output.stderr).contains(remedy), "{output:?}");
+        let error = String::from_utf8_lossy(&output.stderr);
+        assert!(!output.status.success() && error.contains(remedy), "{output:?}");
+        assert_eq!(error.contains("cannot finish"), remedy == "mentions remain", "{error}");
     }
     assert_eq!(program.listed(&["erase-person", "caller=ann", "--confirm"])[1], json!({ "erased": 1, "remains": 0 }));
 }
