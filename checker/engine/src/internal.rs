@@ -8,6 +8,7 @@ pub use crate::plan::{RefutationPlan, require_rules, without_methods};
 pub use crate::random_testing::driven_store::{DrivenStore, ExecutedStore, StoreContents};
 pub use crate::random_testing::driver::drive_store;
 pub use crate::random_values::DrawValues;
+pub use crate::simulation::tenants::share_tenant;
 
 use crate::bounded::check_with_engine;
 use crate::declaration::{CommandError, Declaration};

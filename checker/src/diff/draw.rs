@@ -6,7 +6,7 @@
 use super::Versions;
 use crate::inputs::Candidates;
 use fastrand::Rng;
-use selvedge_engine::internal::DrawValues;
+use selvedge_engine::internal::{DrawValues, share_tenant};
 use selvedge_spec::internal::places::{ValueSort, sort_of};
 use selvedge_spec::internal::values::{doubts, nth};
 use selvedge_spec::internal::{constants_in, outcome_conditions, range};
@@ -99,7 +99,9 @@ impl<'a> Habits<'a> {
                 None => self.field(system, field, world),
             }
         };
-        Input(command.inputs.iter().enumerate().map(value).collect())
+        let mut input = Input(command.inputs.iter().enumerate().map(value).collect());
+        share_tenant(system, id, &mut input);
+        input
     }
 
     /// Draws an input that leaves the habits unchanged, and keeps to them only loosely.

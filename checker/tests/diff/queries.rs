@@ -135,3 +135,33 @@ fn a_condition_on_another_row_is_compared_by_wire_names() {
         assert_ne!(compare(&old, &with("Far", "Near", condition), false, 2_000).exit(), Exit::Holds, "{condition}");
     }
 }
+
+#[test]
+fn no_command_of_an_example_mixes_tenants() {
+    let old = "context test.shelves {
+        newtype Tenant(String);
+        supplied tenant: Tenant isolates;
+        error Full {}
+        record Id { tenant: Tenant, number: Int }
+        entity Shelf { key id: Id; states initial final Open; }
+        entity Book { key id: Id; shelf: Id; states initial final Kept; }
+        command Build(id: Id) on Shelf[id] { built when absent => create; again otherwise => keep; }
+        command Put(id: Id, shelf: Id) on Book[id] {
+            full when count(b in Book: b.shelf == input.shelf) >= 4 => reject Full;
+            put when absent => create, set { shelf };
+            again otherwise => keep;
+        }
+    }";
+    let new = old.replace(">= 4", ">= 3");
+    let changes = compare(&parse(old).unwrap(), &parse(&new).unwrap(), false, 5_000).changes;
+
+    let witnesses: Vec<_> = changes.iter().filter_map(|change| change.witness.as_deref()).collect();
+    assert!(!witnesses.is_empty(), "{changes:?}");
+    for witness in witnesses {
+        let witness: serde_json::Value = witness.parse().unwrap();
+        let commands = witness["path"].as_array().unwrap().iter().chain([&witness["command"]]);
+        for put in commands.filter_map(|command| command.get("Put")) {
+            assert_eq!(put["id"]["tenant"], put["shelf"]["tenant"], "{witness}");
+        }
+    }
+}

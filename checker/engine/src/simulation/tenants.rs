@@ -27,6 +27,18 @@ pub(crate) fn edit_tenants(system: &System, ty: &Type, value: &mut Value, edit: 
     }
 }
 
+/// Gives all inputs of a command the tenant of its key, or else the first one, as a server does.
+pub fn share_tenant(system: &System, command: CommandId, input: &mut Input) {
+    let command = system.command(command);
+    let mut tenant = None;
+    for index in std::iter::once(command.key_input).chain(0..command.inputs.len()) {
+        if let Some(value) = &mut input.0[index] {
+            let mut replace = |own: &mut Value| *own = tenant.get_or_insert_with(|| own.clone()).clone();
+            edit_tenants(system, &command.inputs[index].ty, value, &mut replace);
+        }
+    }
+}
+
 /// Returns true for inputs that no server supplies, because they mix tenants.
 pub(crate) fn has_several_tenants(system: &System, command: CommandId, input: &Input) -> bool {
     let mut tenants = BTreeSet::new();
