@@ -26,6 +26,7 @@ all_runs() {
     run logs 40 '`trace` and brute force' tests checker random::logs::
     run diff 36 '`diff` and brute force' tests checker diff::random::
     run migrations 34 '`migrate` and brute force' tests checker migrations::random
+    run refusals 40 '`migrate` passes no version that `check` refutes' tests checker laws::migrations
     run chains 30 'the rows after two migrations under load, on both databases' tests databases oracle::migrations
     run running 38 'real workers on both databases, the checker, its proofs, and `trace`' tests databases oracle:: --skip oracle::migrations
     run kills 60 'no command, timer or charge is lost or doubled when a process is killed' kills

@@ -113,8 +113,8 @@ fn a_command_that_its_version_no_longer_runs_is_no_step() {
     }
 }
 
-#[test]
-fn a_timer_that_stays_due_only_for_old_rows_refuses_the_migration() {
+/// Two versions of a timer. The new one advances by a new field, which new commands never set to 0.
+fn bells() -> (&'static str, String) {
     let old = r#"context test.bell @ "1" {
         entity Bell { key id: Int; at: Timestamp; states initial final Hung; }
         command Hang(id: Int) on Bell[id] { hung when absent => create, set { at = now + 1h }; again otherwise => keep; }
@@ -127,9 +127,24 @@ fn a_timer_that_stays_due_only_for_old_rows_refuses_the_migration() {
         ("again otherwise", "again when absent || present"),
         ("+ 1d", "+ self.days * 1d"),
     ];
-    let new = next(old, &edits);
+    (old, next(old, &edits))
+}
+
+#[test]
+fn a_timer_that_stays_due_only_for_old_rows_refuses_the_migration() {
+    let (old, new) = bells();
     expect(old, &new, &without_solver(&["default Bell.days=0"]), Exit::Violated, &["`timers_advance`", "old Hang("]);
-    expect(old, &new, &without_solver(&["default Bell.days=1"]), Exit::Holds, &[]);
+
+    let doubt = ["not proved: ", "`timers_advance`: left out: no induction proves"];
+    expect(old, &new, &without_solver(&["default Bell.days=1"]), Exit::Holds, &doubt);
+}
+
+#[test]
+fn a_timer_is_proved_to_advance_for_old_rows() {
+    need!(Z3);
+    let (old, new) = bells();
+    expect(old, &new, &options(&["default Bell.days=0"]), Exit::Violated, &["`timers_advance`", "old Hang("]);
+    expect(old, &new, &options(&["default Bell.days=1"]), Exit::Holds, &["proved: every row is legal in both"]);
 }
 
 #[test]

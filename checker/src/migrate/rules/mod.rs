@@ -13,6 +13,7 @@
 mod new_version;
 mod runs;
 mod searches;
+mod timers;
 
 use super::MigrateOptions;
 use super::backfill;
@@ -206,7 +207,7 @@ impl<'a> RuleClaims<'a> {
             judge.prove(claims, Inference::Wide);
             judge.search_bounds(claims);
         });
-        self.search_stuck_timers(engine);
+        self.judge_timers(engine);
     }
 
     fn judge_with_messages(&mut self, engine: &Engine<'_>, work: fn(&mut MessageJudge<'_>, &mut [RuleClaim<'_>])) {

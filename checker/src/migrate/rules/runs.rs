@@ -9,12 +9,9 @@ use crate::migrate::phases::Phases;
 use crate::migrate::renumber::Renumber;
 use crate::migrate::senders::limits_delays;
 use crate::migrate::spliced::spliced_runs;
-use crate::migrate::time::advancing_timers;
 use crate::migrate::union::Union;
 use selvedge_engine::report::Report;
-use selvedge_engine::rules::TimerRule;
 use selvedge_engine::unbounded::internal::{RunEffort, seek_violation_from};
-use selvedge_engine::verdict::Verdict;
 use selvedge_spec::ir::{Rule, Supplied};
 use std::collections::BTreeMap;
 
@@ -52,25 +49,6 @@ impl RuleClaims<'_> {
             }
         }
     }
-
-    /// Seeks an old row for which a new timer stays due.
-    pub(super) fn search_stuck_timers(&mut self, engine: &Engine<'_>) {
-        let name = TimerRule::TimersAdvance.name();
-        if self.timers_advance || self.is_refused() || self.options.skipped_rules.iter().any(|it| it == name) {
-            return;
-        }
-        let mut touched = advancing_timers(engine.union.new);
-        touched.retain(|rule| is_touched(engine.union, rule));
-        if touched.is_empty() {
-            return;
-        }
-
-        let rules = |phases: &Phases<'_>| touched.iter().map(|rule| phases.rule(rule)).collect();
-        let Some(report) = report_of_runs(engine, &rules, RunEffort::Longest) else { return };
-        if let Some(rule) = report.rules.iter().find(|rule| rule.name == name && rule.verdict == Verdict::Violated) {
-            self.further.push((format!("rule `{name}`"), refuted("violated in this run", engine, rule)));
-        }
-    }
 }
 
 /// Returns true for a rule that holds as in the old version although its commands have changed. The old ones may have broken
@@ -80,14 +58,18 @@ fn may_be_mended(claim: &RuleClaim<'_>, engine: &Engine<'_>) -> bool {
     claim.is_inherited() && !claim.is_inductive && is_touched(whole, rule)
 }
 
-fn is_touched(union: &Union<'_>, rule: &Rule) -> bool {
+pub(super) fn is_touched(union: &Union<'_>, rule: &Rule) -> bool {
     let mut cone = Cone::new(union);
     cone.add_rule(rule);
     !cone.close()
 }
 
 /// Executes runs until one of some phased rules breaks; `None` if there can be none.
-fn report_of_runs(engine: &Engine<'_>, rules: &dyn Fn(&Phases<'_>) -> Vec<Rule>, effort: RunEffort) -> Option<Report> {
+pub(super) fn report_of_runs(
+    engine: &Engine<'_>,
+    rules: &dyn Fn(&Phases<'_>) -> Vec<Rule>,
+    effort: RunEffort,
+) -> Option<Report> {
     let whole = engine.whole.filter(|whole| has_real_runs(whole) && engine.stop().is_none())?;
     let phases = Phases::punctual(whole, BoundChoice::Small(1));
     let rules = rules(&phases);
