@@ -70,6 +70,17 @@ fn the_longer_search_finds_faults_that_need_several_things_at_once() {
     }
 }
 
+/// A question that Z3 gives up on can make a true fact look false. `lz4_block` has dozens of them.
+#[test]
+#[ignore = "slow: takes several seconds"]
+fn a_rank_is_found_although_many_questions_are_hard() {
+    need!(Z3);
+    for name in ["h2_credit", "lz4_block", "raft_catch_up"] {
+        let ran = run_in(&corpus().join("right"), &["check", "-q", "--threads", "1", &format!("{name}.life")]);
+        assert!(ran.exit == 0 && !ran.out.contains("not proved"), "{}", ran.text());
+    }
+}
+
 /// Lists the names of the designs in a folder, in alphabetical order.
 fn designs_in(folder: &str, left_out: &[&str]) -> Vec<String> {
     let files = std::fs::read_dir(corpus().join(folder)).expect("the folder is there");

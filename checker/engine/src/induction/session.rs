@@ -79,8 +79,8 @@ impl<'a> SmtSession<'a> {
         let question = format!("(set-option :rlimit {work})\n(check-sat-assuming ({}))", literals.join(" "));
         let answer = self.solver.ask(&question)?;
         self.solver.check_time()?;
-        let count = self.solver.send("(set-option :rlimit 0)\n(get-info :rlimit)")?.concat();
-        self.spent = numbers(&count).next().ok_or_else(|| format!("the solver answered `{count}`"))? as u64;
+        self.solver.execute("(set-option :rlimit 0)")?;
+        self.spent = self.solver.spent_work()?;
         Ok(answer)
     }
 

@@ -19,17 +19,27 @@ const QUESTION_WORK: u32 = 300_000;
 /// The work for each case of a question that this was not enough for.
 const CASE_WORK: u32 = 1_000_000;
 
+/// The work for all questions of one attempt.
+const ATTEMPT_WORK: u64 = 60_000_000;
+
 /// The questions that may still be asked.
 #[derive(Clone, Copy)]
 pub(super) struct QuestionBudget {
     pub(super) questions: usize,
-    /// Those that are asked again, case by case.
-    pub(super) hard_questions: usize,
+    /// The work for all of them together.
+    work: u64,
+    /// True if a question that needs more work is asked again, case by case.
+    splits_hard_questions: bool,
 }
 
 impl QuestionBudget {
     /// The budget of an attempt at a proof. The question that ends a loop is often far harder than those before it.
-    pub(super) const FOR_PROOF: Self = Self { questions: 1_500, hard_questions: 24 };
+    pub(super) const FOR_PROOF: Self = Self { questions: 1_500, work: ATTEMPT_WORK, splits_hard_questions: true };
+
+    /// The budget for questions that are not worth a second try.
+    pub(super) fn brief(questions: usize) -> Self {
+        Self { questions, work: ATTEMPT_WORK, splits_hard_questions: false }
+    }
 }
 
 /// The reason why an attempt ends without a result.
@@ -69,6 +79,8 @@ pub(super) struct RowQuestions<'a> {
     /// The questions without an example, on which a proof may rest.
     refuted: Vec<String>,
     pub(super) budget: QuestionBudget,
+    /// The work that the solver has done since it started.
+    spent: u64,
 }
 
 impl<'a> RowQuestions<'a> {
@@ -103,6 +115,7 @@ impl<'a> RowQuestions<'a> {
             sent: String::new(),
             refuted: Vec::new(),
             budget: QuestionBudget::FOR_PROOF,
+            spent: 0,
         }))
     }
 
@@ -153,7 +166,7 @@ impl<'a> RowQuestions<'a> {
 
     /// Returns the values of some terms for a world and a step that may satisfy all these formulas. True is 1.
     pub(super) fn example(&mut self, parts: &[String], terms: &[String]) -> Result<Option<Vec<i128>>, Abort> {
-        if self.script.unsupported.is_some() || self.budget.questions == 0 {
+        if self.script.unsupported.is_some() || self.budget.questions == 0 || self.budget.work == 0 {
             return Err(Abort::GaveUp);
         }
         self.budget.questions -= 1;
@@ -165,8 +178,7 @@ impl<'a> RowQuestions<'a> {
         }
 
         let mut answer = self.ask(&and(parts), terms, QUESTION_WORK)?;
-        if answer.needs_more_work && self.budget.hard_questions > 0 {
-            self.budget.hard_questions -= 1;
+        if answer.needs_more_work && self.budget.splits_hard_questions {
             // One outcome at a time is far easier than all at once.
             for case in self.step.cases() {
                 answer = self.ask(&and(&[parts, &[case]].concat()), terms, CASE_WORK)?;
@@ -191,6 +203,9 @@ impl<'a> RowQuestions<'a> {
         let terms: Vec<_> = terms.iter().map(String::as_str).collect();
         let values = if is_possible { self.solver.evaluate_all(&terms) } else { None };
         self.solver.execute("(pop)")?;
+
+        let earlier = std::mem::replace(&mut self.spent, self.solver.spent_work()?);
+        self.budget.work = self.budget.work.saturating_sub(self.spent.saturating_sub(earlier));
 
         if !is_possible {
             self.refuted.push(assertion);

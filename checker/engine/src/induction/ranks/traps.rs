@@ -75,7 +75,7 @@ impl HangSolver for TrapSolver<'_, '_> {
 
         let is_alike = questions.condition(&Expr::All(alike), true, Moment::Before);
         let executes = questions.step.is_answered_by(|command, outcome| covers(fair, command, outcome));
-        questions.budget = QuestionBudget { questions: 1, hard_questions: 0 };
+        questions.budget = QuestionBudget::brief(1);
         matches!(questions.is_possible(&[is_alike, executes, questions.step.has_effect.clone()]), Ok(false))
     }
 
@@ -84,7 +84,7 @@ impl HangSolver for TrapSolver<'_, '_> {
             return None;
         }
 
-        self.questions.budget = QuestionBudget { questions: MAX_QUESTIONS_PER_TRAP, hard_questions: 0 };
+        self.questions.budget = QuestionBudget::brief(MAX_QUESTIONS_PER_TRAP);
         let states = self.close(rows).ok().flatten();
         self.asked += MAX_QUESTIONS_PER_TRAP - self.questions.budget.questions;
         states

@@ -97,7 +97,7 @@ impl<'a> SmtSolver<'a> {
     /// The commands that clear the solver, and limit its work for each question.
     pub(super) fn reset(&self, work: u32) -> String {
         let mebibytes = (self.options.limits.max_bytes() >> 20).clamp(MIN_MEBIBYTES, u32::MAX.into());
-        // Z3 measures the time on a thread, which it cannot start in a browser.
+        // Z3 measures the time on a thread, which it cannot start in a browser. There the page does it.
         let timeout = if cfg!(target_family = "wasm") { u32::MAX } else { MAX_MILLISECONDS };
         format!(
             "(reset)\n(set-option :rlimit {work})\n(set-option :timeout {timeout})\n\
@@ -142,6 +142,11 @@ impl<'a> SmtSolver<'a> {
                 self.has_timed_out |= asked.elapsed().as_millis() >= MAX_MILLISECONDS.into();
                 Ok(None)
             }
+            // A host that keeps the time for Z3 answers in its place.
+            "timeout" => {
+                self.has_timed_out = true;
+                Ok(None)
+            }
             other => Err(format!("the solver answered `{other}`")),
         }
     }
@@ -149,6 +154,13 @@ impl<'a> SmtSolver<'a> {
     /// Returns true if more work might answer the last question. Z3 also gives up if it knows no method for one.
     pub(super) fn has_used_up_work(&mut self) -> Result<bool, String> {
         Ok(!self.send("(get-info :reason-unknown)")?.concat().contains("incomplete"))
+    }
+
+    /// Returns the work that Z3 has done since the last reset.
+    pub(super) fn spent_work(&mut self) -> Result<u64, String> {
+        let answer = self.send("(get-info :rlimit)")?.concat();
+        let digits = answer.trim_matches(|letter: char| !letter.is_ascii_digit());
+        digits.parse().map_err(|_| format!("the solver answered `{answer}`"))
     }
 
     /// Fails if Z3 has given up on a question because of the time. A faster machine might have got an answer.
