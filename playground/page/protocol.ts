@@ -85,13 +85,17 @@ export interface WorkerRequest {
   checker: WebAssembly.Module;
   /** Absent until a check has asked for it. */
   z3?: Z3Module;
+  /** The numbers of the questions to Z3 that took too long when this task was tried before. */
+  abandoned: number[];
 }
 
 export type WorkerReply =
   | { kind: "answer"; json: string }
   | { kind: "failure"; message: string }
   | { kind: "progress"; json: string }
-  | { kind: "needs-z3" };
+  | { kind: "needs-z3" }
+  | { kind: "z3-works"; question: number }
+  | { kind: "z3-rests" };
 
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);

@@ -2,22 +2,38 @@
 
 import { api, check, describe, initSync } from "checker";
 import { messageOf, type WorkerReply, type WorkerRequest, type Z3Module } from "./protocol";
-import { Solver, startZ3, type Z3 } from "./z3";
+import { type QuestionTimer, Solver, startZ3, type Z3 } from "./z3";
 
 const TASKS = { api, check, describe };
 
 /** The running Z3, or the reason why there is none. */
 let z3: Z3 | string | undefined;
 let panic: string | undefined;
+let timer = timerWithout([]);
 
 function reply(message: WorkerReply): void {
   postMessage(message);
 }
 
+/** Numbers the questions of one task, and lets the page time each. A task that is tried again asks the same ones. */
+function timerWithout(abandoned: number[]): QuestionTimer {
+  let question = 0;
+  return {
+    time(answer) {
+      question += 1;
+      if (abandoned.includes(question)) return undefined;
+      reply({ kind: "z3-works", question });
+      const text = answer();
+      reply({ kind: "z3-rests" });
+      return text;
+    },
+  };
+}
+
 /** The functions that `src/browser.rs` calls. */
 const host = {
   startSolver(): Solver {
-    if (typeof z3 === "object") return new Solver(z3);
+    if (typeof z3 === "object") return new Solver(z3, timer);
     // A check cannot wait for a download. The page ends this worker, and asks again when it has Z3.
     if (z3 === undefined) reply({ kind: "needs-z3" });
     throw z3;
@@ -49,6 +65,7 @@ addEventListener("message", async ({ data: request }: MessageEvent<WorkerRequest
   try {
     initSync({ module: request.checker });
     if (request.z3 !== undefined) z3 ??= await tryToStart(request.z3);
+    timer = timerWithout(request.abandoned);
     reply({ kind: "answer", json: TASKS[request.task](request.text) });
   } catch (error) {
     reply({ kind: "failure", message: explain(error) });

@@ -34,17 +34,28 @@ export async function startZ3(module: WebAssembly.Module): Promise<Z3> {
   });
 }
 
+/** The command that asks a question. No other one can take long. */
+const QUESTION = /\(check-sat.*$/m;
+
+/** The time limit of questions. Z3 would measure it on a thread, so the page does that. */
+export interface QuestionTimer {
+  /** Runs a function that answers the next question. Returns nothing if that one is known to take too long. */
+  time(answer: () => string): string | undefined;
+}
+
 /** A context of Z3, which stands for one process of it. */
 export class Solver {
   /** Z3 has one set of options for all contexts. They are those of this solver. */
   static #current: Solver | undefined;
 
   readonly #z3: Z3;
+  readonly #timer: QuestionTimer;
   readonly #context: number;
   readonly #options = new Map<string, string>();
 
-  constructor(z3: Z3) {
+  constructor(z3: Z3, timer: QuestionTimer) {
     this.#z3 = z3;
+    this.#timer = timer;
     this.#restoreOptions();
     this.#context = z3._Z3_mk_context(0);
     // An error is then a line of the answer, as with the program.
@@ -57,6 +68,18 @@ export class Solver {
       this.#options.set(name, value);
     }
 
+    if (!QUESTION.test(commands)) return this.#execute(commands);
+
+    // The other commands still run, because later questions rely on their declarations and scopes.
+    const answer = this.#timer.time(() => this.#execute(commands));
+    return answer ?? this.#execute(commands.replace(QUESTION, '(echo "timeout")'));
+  }
+
+  close(): void {
+    this.#z3._Z3_del_context(this.#context);
+  }
+
+  #execute(commands: string): string {
     // `ccall` would copy a string to the stack, for which a script can be too long.
     const script = new TextEncoder().encode(`${commands}\0`);
     const pointer = this.#z3._malloc(script.length);
@@ -64,10 +87,6 @@ export class Solver {
     const answer = this.#z3.ccall("Z3_eval_smtlib2_string", "string", ["number", "number"], [this.#context, pointer]);
     this.#z3._free(pointer);
     return answer;
-  }
-
-  close(): void {
-    this.#z3._Z3_del_context(this.#context);
   }
 
   #restoreOptions(): void {

@@ -141,6 +141,37 @@ for (const file of ["z3-built.wasm", "z3-built.js"]) {
   });
 }
 
+test("a question that Z3 never answers is given up, and the check goes on", async () => {
+  // This Z3 hangs at its first question, unless the page has left one out.
+  const hangingZ3 = `;{
+    const start = initZ3;
+    initZ3 = async (options) => {
+      const z3 = await start(options);
+      const { ccall } = z3;
+      let hasSkipped = false;
+      z3.ccall = (name, result, types, values) => {
+        const [, pointer] = values;
+        if (name === "Z3_eval_smtlib2_string") {
+          const script = new TextDecoder().decode(z3.HEAPU8.slice(pointer, z3.HEAPU8.indexOf(0, pointer)));
+          if (script.includes('(echo "timeout")')) {
+            hasSkipped = true;
+            console.log("skipped");
+          }
+          while (!hasSkipped && script.includes("(check-sat"));
+        }
+        return ccall(name, result, types, values);
+      };
+      return z3;
+    };
+  }`;
+  faults.set("/playground/z3-built.js", (content) => `${content}\n${hangingZ3}`);
+  await open(PLAYGROUND);
+  const skipped = page.waitForEvent("console", { predicate: (it) => it.text() === "skipped", timeout: 600_000 });
+  await page.selectOption("#examples", "tcp");
+  await skipped;
+  assert.equal(await status(page), "holds");
+});
+
 test("an edit ends the worker of a running check", async () => {
   await open(PLAYGROUND);
   await page.selectOption("#examples", "loomAgent");
