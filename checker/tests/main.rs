@@ -26,6 +26,9 @@ mod verdicts;
 mod witnesses;
 mod worker_deployment;
 
+// Most tests run the engine in this process, and it is faster with the allocator of the command.
+use selvedge_allocator as _;
+
 // A crate of procedural macros exports no function, and a law compares what the macro writes for two versions.
 #[allow(dead_code, unused_imports)]
 #[path = "../../macros/src/expand/mod.rs"]
