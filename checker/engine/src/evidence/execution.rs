@@ -8,7 +8,7 @@ use super::executed_path::{ExecutedPath, PlannedPath};
 use crate::limits::Limits;
 use crate::report::RuleReport;
 use crate::rules::{Builtin, RuleId, Ruling, TimerRule};
-use crate::simulation::{Run, RunStep, Simulation};
+use crate::simulation::{MAX_SHORTENED, Run, RunStep, Simulation};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, PathStep, SystemState};
 use crate::step::Lockstep;
 use crate::subject::{Interpreted, Opaque};
@@ -24,6 +24,12 @@ use std::sync::Arc;
 
 /// The most worlds that are kept of one run.
 const MAX_KEPT: usize = 64;
+
+/// The most steps that are tried to rid a long run of its detours.
+const MAX_DETOUR_WORK: usize = 500_000;
+
+/// Each counts once more for this many rows and messages.
+const SIZE_PER_STEP: usize = 8;
 
 /// The length of the path of a rule that has none. Every path is shorter.
 pub(super) const NO_PATH: usize = usize::MAX;
@@ -270,7 +276,16 @@ impl Evidence<'_> {
         let Some(Rule { body: RuleBody::World(condition), kind, .. }) = self.setting.declared_rule(rule) else {
             return run;
         };
-        run.without_detours(|shorter| {
+        if run.steps.len() <= MAX_SHORTENED {
+            return run;
+        }
+
+        // A guard that counts rows makes each step as dear as the world is large.
+        let max_work = MAX_DETOUR_WORK / (1 + self.setting.end_of(&run).size() / SIZE_PER_STEP);
+        run.without_detours(max_work, |shorter| {
+            if self.stop_at_once().is_some() {
+                return false;
+            }
             let end = self.setting.end_of(shorter);
             let value = Scope::world(self.setting.system, &end.world).at(end.now).holds(condition);
             value.ok() == Some(*kind != RuleKind::Always)

@@ -8,7 +8,7 @@ mod run;
 pub(crate) mod tenants;
 
 pub(crate) use message_log::MessageLogs;
-pub(crate) use run::Run;
+pub(crate) use run::{MAX_SHORTENED, Run};
 
 use crate::state_graph::Cell;
 use selvedge_spec::internal::{CLOCK_END, sends_message};

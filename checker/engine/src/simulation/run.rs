@@ -3,10 +3,7 @@
 use super::RunStep;
 
 /// The most steps of a run that is shortened. The time for that is quadratic.
-const MAX_SHORTENED: usize = 200;
-
-/// The most steps that are tried to rid a longer one of its detours.
-const MAX_DETOUR_WORK: usize = 500_000;
+pub(crate) const MAX_SHORTENED: usize = 200;
 
 /// Steps from a first world.
 #[derive(Clone)]
@@ -49,15 +46,15 @@ impl Run {
     }
 
     /// Drops the detours of a run that is too long for [`Self::shortened`], as long as the rest `is_enough`. It treats equal steps
-    /// in a row as one block, and drops ever fewer blocks at once (delta debugging).
-    pub(crate) fn without_detours(mut self, mut is_enough: impl FnMut(&Self) -> bool) -> Self {
+    /// in a row as one block, and drops ever fewer blocks at once (delta debugging). All tries together have about `max_work` steps.
+    pub(crate) fn without_detours(mut self, max_work: usize, mut is_enough: impl FnMut(&Self) -> bool) -> Self {
         let mut work = 0;
         let mut blocks: Vec<_> = self.steps.chunk_by(RunStep::eq).map(<[_]>::to_vec).collect();
         let mut size = blocks.len();
         while size > 1 && self.steps.len() > MAX_SHORTENED {
             size = size.div_ceil(2);
             let mut start = 0;
-            while start + size <= blocks.len() && work < MAX_DETOUR_WORK {
+            while start + size <= blocks.len() && work < max_work {
                 let kept = blocks[..start].iter().chain(&blocks[start + size..]);
                 let shorter = Self { first: self.first, steps: kept.flatten().cloned().collect() };
                 work += shorter.steps.len();
