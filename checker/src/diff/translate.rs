@@ -14,7 +14,7 @@ use selvedge_spec::ir::{
 
 /// The reason why something has no translation.
 pub(super) enum Gap {
-    /// It is an optional input that the old declaration lacks, so old clients leave it absent.
+    /// It is an optional input that clients choose and the old declaration lacks, so old clients leave it absent.
     NotSent,
     /// The old declaration lacks it, or has it in another form. The text names it.
     Unknown(String),
@@ -198,6 +198,28 @@ impl<'a> Translator<'a> {
         })
     }
 
+    /// Returns the reason why a path has no translation, if the old declaration lacks this field of it.
+    fn gap_at(&self, first: Step, field: &Field) -> Gap {
+        match (self.command, first) {
+            (Some((_, command)), Step::Input(input)) if field.optional => {
+                if self.is_filled_in(command, input, field) {
+                    Gap::Unknown(format!("a value that the service fills in for `{}`", field.wire))
+                } else {
+                    Gap::NotSent
+                }
+            }
+            _ => Gap::Unknown(format!("the field `{}`", field.wire)),
+        }
+    }
+
+    /// Returns true if no client chooses a field, which is an input or a part of it. It then has a value for old clients too.
+    fn is_filled_in(&self, command: &Command, input: usize, field: &Field) -> bool {
+        command.from.is_some()
+            || command.reads.iter().any(|(read, _)| *read == input)
+            || self.source.supplier(&command.inputs[input]).is_some()
+            || self.source.is_tenant(&field.ty)
+    }
+
     pub(super) fn item_types(&self, list: Types<'a>) -> Result<Types<'a>, Gap> {
         match (self.versions.old.underlying_type(list.old), self.source.underlying_type(list.source)) {
             (Type::List(old), Type::List(source)) | (Type::Set(old), Type::Set(source)) => Ok(Types { old, source }),
@@ -307,12 +329,7 @@ impl<'a> Translator<'a> {
                 _ => return Err(self.other_type(place.types.source)),
             };
             let Some(index) = fields.iter().position(|old| old.wire == field.wire) else {
-                let is_not_sent = place.path.root == Root::Input && field.optional;
-                return Err(if is_not_sent {
-                    Gap::NotSent
-                } else {
-                    Gap::Unknown(format!("the field `{}`", field.wire))
-                });
+                return Err(self.gap_at(steps[0], field));
             };
             place.path.steps.push(step_to(index));
             place.types = Types { old: &fields[index].ty, source: &field.ty };

@@ -165,3 +165,31 @@ fn no_command_of_an_example_mixes_tenants() {
         }
     }
 }
+
+#[test]
+fn a_new_optional_input_is_absent_only_if_clients_choose_it() {
+    let old = "context test.orders {
+        #[allow(no_isolation, reason = \"there is one tenant\")]
+        supplied user: String;
+        entity Order { key id: Int; note: String?; states initial Open, final Paid; move pay: Open -> Paid; }
+        event Placed { id: Int, note: String? }
+        command Place(id: Int, note: String?) on Order[id] {
+            placed when absent => create, set { note }, emit Placed;
+            again otherwise => keep;
+        }
+        command Pay(id: Int) on Order[id] SOURCE { paid when in Open => move pay; stale when absent || present => keep; }
+    }";
+    for (input, [before, after], is_compatible) in [
+        ("note", ["", ""], true),
+        ("user", ["", ""], false),
+        ("note", ["from Placed", "from Placed"], false),
+        ("note", ["", "reads note"], false),
+    ] {
+        let new = old
+            .replace("Pay(id: Int)", &format!("Pay(id: Int, {input}: String?)"))
+            .replace("when in Open", &format!("when in Open && input.{input} is none"));
+        let [old, new] = [old.replace("SOURCE", before), new.replace("SOURCE", after)].map(|it| parse(&it).unwrap());
+        let compared = compare(&old, &new, false, 500);
+        assert_eq!(compared.exit() == Exit::Holds, is_compatible, "{input} {after}: {compared:?}");
+    }
+}
