@@ -54,7 +54,7 @@ fn a_tie_has_any_order_unless_its_sequence_is_known() {
     assert_exit(MACHINE, &[&apart], &[], 4);
     assert_followed(MACHINE, &apart, &[], 0, "--sort");
 
-    for [column, first, second] in [["seq", "1", "2"], ["time", "9:30", "10:00"]] {
+    for [column, first, second] in [["seq", "1", "2"], ["version", "1", "2"], ["time", "9:30", "10:00"]] {
         let numbered = format!("id,state,at,{column}\n1,paid,2026-01-01,{first}\n1,placed,2026-01-01,{second}");
         assert_exit(MACHINE, &[&numbered], &[], 4);
         assert_followed(MACHINE, &numbered, &[], 1, "--ties ordered");
@@ -90,13 +90,32 @@ fn a_line_that_reports_a_refusal_is_not_taken_for_a_success() {
         ["result", "ok", "refused"],
         ["status", "SUCCESS", "FAILED"],
         ["http_status", "200", "409"],
+        ["http_code", "201", "422"],
         ["ok", "true", "false"],
+        ["success", "1", "0"],
+        ["is_accepted", "t", "f"],
+        ["refused", "false", "true"],
+        ["response_error", "false", "true"],
+        ["error", "", "conflict"],
     ] {
         let log = |early, late| format!("id,command,{column}\n1,ship,{early}\n1,pay,{yes}\n1,ship,{late}");
         assert_followed(MACHINE, &log(no, yes), &[], 0, &format!("{column}!={no}"));
         assert_followed(MACHINE, &log(no, yes), &["--succeeded"], 0, "`--where` excludes 1");
         assert_followed(MACHINE, &log(yes, no), &[], 1, "`Ship` on a row that was Placed");
     }
+}
+
+#[test]
+fn a_history_without_a_required_field_is_told_what_to_do() {
+    let priced = MACHINE.replace("key id: Int;", "key id: Int; cents: Int;");
+    assert_followed(&priced, "id,state\n1,placed\n1,paid", &[], 2, "`--column cents=COLUMN`");
+}
+
+#[test]
+fn a_column_that_names_the_case_may_tell_machines_apart() {
+    let keyless = MACHINE.replace("key id: Int;", "");
+    let log = "case_name,state\nprinter,placed\nvpn,placed\nprinter,paid\nvpn,shipped";
+    assert!(assert_exit(&keyless, &[log], &[], 4).contains("if `case_name` tells machines apart"));
 }
 
 #[test]

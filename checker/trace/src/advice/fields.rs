@@ -18,7 +18,7 @@ use selvedge_spec::storage::record_fields;
 /// The usual names of a key, the likeliest first.
 const KEY_NAMES: [&str; 7] = ["caseid", "case", "case:concept:name", "recordid", "objectid", "entityid", "id"];
 /// Words in the names of other columns that may be a key.
-const KEY_WORDS: [&str; 8] = ["id", "key", "pk", "no", "number", "ref", "reference", "uuid"];
+const KEY_WORDS: [&str; 9] = ["id", "key", "case", "pk", "no", "number", "ref", "reference", "uuid"];
 /// The usual names of a column within whose values a key is unique.
 const SCOPES: [&str; 3] = ["namespace", "tenant", "tenantid"];
 

@@ -17,8 +17,8 @@ const CHANGE_WORDS: [&str; 9] =
 const TIME_WORDS: [&str; 9] = ["day", "at", "on", "time", "date", "datetime", "created", "event", "utc"];
 
 /// The usual names of a column that numbers the lines.
-pub(super) const SERIALS: [&str; 9] =
-    ["id", "rev", "revision", "seq", "sequence", "historyid", "auditid", "eventid", "lsn"];
+pub(super) const SERIALS: [&str; 10] =
+    ["id", "rev", "revision", "version", "seq", "sequence", "historyid", "auditid", "eventid", "lsn"];
 
 /// The numbers of steps in which the value of a column rises, and falls.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]

@@ -8,25 +8,17 @@ use super::sample::Column;
 use crate::read::spelling::is_same_name;
 use selvedge_spec::ir::{Outcome, System};
 
-/// Words in the names of columns that have the result of a command.
-const RESULT_WORDS: [&str; 10] =
-    ["result", "outcome", "status", "response", "reply", "verdict", "ok", "success", "succeeded", "accepted"];
-
 /// The usual results of a command that has changed nothing.
-const REFUSALS: [&str; 12] = [
-    "refused",
-    "rejected",
-    "denied",
-    "forbidden",
-    "conflict",
-    "invalid",
-    "error",
-    "fail",
-    "failed",
-    "failure",
-    "false",
-    "no",
-];
+const REFUSALS: [&str; 10] =
+    ["refused", "rejected", "denied", "forbidden", "conflict", "invalid", "error", "fail", "failed", "failure"];
+
+/// Words in the names of columns that say whether a command took place, and of those that have any other result.
+const SUCCESSES: [&str; 5] = ["ok", "success", "successful", "succeeded", "accepted"];
+const RESULTS: [&str; 7] = ["result", "outcome", "status", "response", "reply", "verdict", "http"];
+
+/// The usual spellings of Booleans in exports.
+const YES: [&str; 5] = ["true", "t", "yes", "y", "1"];
+const NO: [&str; 5] = ["false", "f", "no", "n", "0"];
 
 impl Guess<'_> {
     /// Proposes the options that tell the commands which took place from the others.
@@ -49,7 +41,7 @@ impl Guess<'_> {
     /// Lists the arguments of `--where` that leave out the lines which report a refusal.
     fn exclusions(&self) -> Vec<String> {
         let mut exclusions = Vec::new();
-        for column in self.unassigned.iter().filter(|column| column.has_word(&RESULT_WORDS)) {
+        for column in &self.unassigned {
             let refusals = column.values().filter(|value| is_refusal(self.reading.system, column, value));
             exclusions.extend(refusals.map(|value| format!("{}!={value}", column.name)));
         }
@@ -57,9 +49,20 @@ impl Guess<'_> {
     }
 }
 
-/// Returns true if a value says that its command was refused. The declaration decides what its own names mean: a payment
-/// that ends in the state `Failed` did take place.
+/// Returns true if a value says that its command was refused, as `refused=true`, `ok=false` and `result=denied` do.
 fn is_refusal(system: &System, column: &Column, value: &str) -> bool {
+    if column.has_word(&REFUSALS) {
+        is_one_of(&YES, value) || names_refusal(system, value)
+    } else if column.has_word(&SUCCESSES) {
+        is_one_of(&NO, value)
+    } else {
+        // `result=0` is a success for a program, and a failure for a Boolean.
+        column.has_word(&RESULTS) && (names_refusal(system, value) || (has_http_statuses(column) && value >= "400"))
+    }
+}
+
+/// The declaration decides what its own names mean: a payment that ends in the state `Failed` did take place.
+fn names_refusal(system: &System, value: &str) -> bool {
     let mut states = system.entities.iter().flat_map(|entity| &entity.states);
     if states.any(|state| is_same_name(&state.wire, value)) {
         return false;
@@ -71,8 +74,11 @@ fn is_refusal(system: &System, column: &Column, value: &str) -> bool {
         return namesakes.into_iter().all(Outcome::is_rejection);
     }
 
-    let is_error = system.errors.iter().any(|error| is_same_name(error.name.as_str(), value));
-    is_error || REFUSALS.iter().any(|word| is_same_name(word, value)) || (has_http_statuses(column) && value >= "400")
+    is_one_of(&REFUSALS, value) || system.errors.iter().any(|error| is_same_name(error.name.as_str(), value))
+}
+
+fn is_one_of(words: &[&str], value: &str) -> bool {
+    words.iter().any(|word| is_same_name(word, value))
 }
 
 fn has_http_statuses(column: &Column) -> bool {

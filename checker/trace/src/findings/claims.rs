@@ -335,11 +335,21 @@ fn why_no_line_is_valid(traced: &Traced, coverage: &Coverage) -> String {
         "no line is valid with these options".to_owned()
     } else if problem.contains("`--date-order") {
         "no line is valid without `--date-order`".to_owned()
+    } else if let Some(field) = missing_field(problem) {
+        format!(
+            "no line is valid without `{field}`: add `--column {field}=COLUMN`, or check a copy of the declaration that lacks it"
+        )
     } else if problem.starts_with("it is not a ") {
         "no line is valid: is it the log of another system?".to_owned()
     } else {
         format!("no line is valid: {problem}")
     }
+}
+
+/// Returns the required field that a row lacks, if that is the problem.
+fn missing_field(problem: &str) -> Option<&str> {
+    let (_, field) = problem.strip_prefix("it is not a row of ")?.strip_suffix(": missing key")?.split_once(": ")?;
+    Some(field)
 }
 
 fn left_out(cause: &str) -> Finding {
