@@ -115,7 +115,7 @@ fn as_before(tolerated: Tolerated<'_>) -> String {
     let reason = match tolerated {
         Tolerated::Nothing => "the migration changes nothing that it depends on",
         Tolerated::Deadlines => "it does not depend on when timers fire",
-        Tolerated::LikeCommands(_) => "the changed commands add no step",
+        Tolerated::LikeCommands(_) => "the changed commands add no step; they mend no row that broke it before",
     };
     format!("as in the old version, because {reason}")
 }

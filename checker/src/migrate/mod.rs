@@ -261,6 +261,14 @@ impl JudgedMigration {
         self.checklist.entries().iter().find(|entry| entry.subject == subject).map(|entry| &entry.finding)
     }
 
+    /// Returns true if a rule breaks without any old row, so that no default or rename can help.
+    fn is_new_version_faulty(&self) -> bool {
+        let mut findings = self.checklist.entries().iter().map(|entry| &entry.finding);
+        findings.any(
+            |finding| matches!(finding, Finding::Refuted { example } if example.starts_with(rules::VIOLATED_ALONE)),
+        )
+    }
+
     /// Returns the verdict in a line.
     #[must_use]
     pub fn headline(&self) -> String {
@@ -282,6 +290,9 @@ impl JudgedMigration {
             Verdict::Violated if is_refuted(WRITES) => "refused: a write of the old code can be lost",
             Verdict::Violated if is_refuted(SETTLED) => {
                 "refused: the triggers would change what new code writes; pass `--offline`"
+            }
+            Verdict::Violated if self.is_new_version_faulty() => {
+                "refused: the new version breaks a rule by itself; mend it, or see `--skip-rule`"
             }
             Verdict::Violated => "refused: a rule can break; see `--default`, `--rename` and `--skip-rule`",
             Verdict::Incomplete | Verdict::Vacuous => "undecided: see `--bound`, `--skip-rule` and `--unproved`",

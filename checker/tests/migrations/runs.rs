@@ -97,7 +97,13 @@ fn a_built_in_rule_that_the_new_version_breaks_refuses_the_migration() {
         command Ring(id: Int) on Bell[id] due self.at { rung otherwise => set { at = now + 1d }; }
     }"#;
     let new = next(old, &[("now + 1d", "self.at - 1d")]);
-    expect(old, &new, &without_solver(&[]), Exit::Violated, &["`timers_advance`: violated by the new version alone"]);
+    expect(
+        old,
+        &new,
+        &without_solver(&[]),
+        Exit::Violated,
+        &["breaks a rule by itself", "`timers_advance`: violated by the new version alone"],
+    );
     expect(old, &new, &without_solver(&["skip timers_advance"]), Exit::Holds, &["`timers_advance`: left out"]);
 }
 
@@ -165,4 +171,20 @@ fn no_run_passes_the_step_with_a_message_that_makes_it_fail() {
     let rule = "always billed: all o in Order: Invoice[o.id] is some;";
     let new = next(&old, &[(receiver, rule), ("emit Placed", "also Invoice[input.id] { create }")]);
     expect(&old, &new, &without_solver(&["offline"]), Exit::Inconclusive, &["rule `billed`: undecided"]);
+}
+
+/// Each step of the counterexample counts all rows, and shortening it tries many parts.
+#[test]
+fn a_mended_limit_of_hundreds_of_rows_refuses_the_migration() {
+    let old = r#"context test.seats @ "1" {
+        entity Booking { key id: Int; states initial final Held; }
+        error Full {}
+        command Book(id: Int) on Booking[id] {
+            full when present || count(b in Booking: b in Held) > 210 => reject Full;
+            held otherwise => create;
+        }
+        always capacity: count(b in Booking: b in Held) <= 210;
+    }"#;
+    let new = next(old, &[("> 210", ">= 210")]);
+    expect(old, &new, &without_solver(&[]), Exit::Violated, &["rule `capacity`: violated in this run"]);
 }

@@ -15,6 +15,8 @@ mod runs;
 mod searches;
 mod timers;
 
+pub(super) use new_version::VIOLATED_ALONE;
+
 use super::MigrateOptions;
 use super::backfill;
 use super::bounds::BoundChoice;

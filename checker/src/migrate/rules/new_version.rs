@@ -13,7 +13,7 @@ use selvedge_engine::report::Report;
 use selvedge_engine::rules::{Kind, TimerRule, rules_of};
 use selvedge_engine::verdict::Verdict;
 
-const VIOLATED: &str = "violated by the new version alone";
+pub(in crate::migrate) const VIOLATED_ALONE: &str = "violated by the new version alone";
 
 impl RuleClaims<'_> {
     /// Refutes the rules that the new version breaks without any old row.
@@ -35,7 +35,7 @@ impl RuleClaims<'_> {
         for index in due {
             let claim = &mut self.all[index];
             if let Some(rule) = report.iter().find_map(|report| claim.violation(report)) {
-                claim.finding = Some(refuted(VIOLATED, engine, rule));
+                claim.finding = Some(refuted(VIOLATED_ALONE, engine, rule));
             } else if claim.is_inherited() && gap.is_some() {
                 claim.finding = None;
                 claim.doubt.clone_from(&gap);
@@ -44,7 +44,7 @@ impl RuleClaims<'_> {
 
         for rule in report.iter().flat_map(|report| &report.rules) {
             if rule.verdict == Verdict::Violated && built_in.contains(&rule.name) {
-                self.further.push((format!("rule `{}`", rule.name), refuted(VIOLATED, engine, rule)));
+                self.further.push((format!("rule `{}`", rule.name), refuted(VIOLATED_ALONE, engine, rule)));
             }
         }
         if let Some(cause) = gap {
