@@ -115,6 +115,7 @@ list_rest() {
 
 add README.md
 cp packaging/book/book.{toml,css} "$book"
+install -D --mode 644 packaging/book/head.hbs "$book/theme/head.hbs"
 touch "$book/to-playground.js"
 {
     list_manual

@@ -275,6 +275,17 @@ for (const file of ["checker.wasm", "worker.js"]) {
   });
 }
 
+test("each page of the manual has a search that works", async () => {
+  const files = readdirSync(`${SITE}/docs`, { recursive: true, encoding: "utf8" });
+  const pages = files.filter((file) => file.endsWith(".html"));
+  assert(pages.length > 30);
+  // A script that fails on a page fails this test afterwards.
+  for (const file of pages) await page.goto(`${ORIGIN}/docs/${file}`);
+
+  await page.goto(`${ORIGIN}/docs/reference/exports.html?search=timer`);
+  await page.locator("#mdbook-searchresults a").first().waitFor();
+});
+
 test("each whole example of the book opens, and has errors only if the book says so", async () => {
   const files = readdirSync(SITE, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".html"));
   const examples = [];
