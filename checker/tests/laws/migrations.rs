@@ -17,14 +17,14 @@ fn refuted(scratch: &Scratch, file: &str) -> Vec<String> {
 
 /// The declaration with at most one of its rules, so that no other is the reason for a refusal.
 fn with_rule(drawn: &Drawn, name: &str) -> Drawn {
-    drawn
-        .edited(|outline| outline.rules.retain(|rule| name_of(rule) == Some(name)))
-        .expect("a declaration needs no rule")
+    drawn.edited(|outline| outline.rules.retain(|rule| declares(rule, name))).expect("a declaration needs no rule")
 }
 
-/// Returns the name in the text of a rule, which can begin with a comment.
-fn name_of(rule: &str) -> Option<&str> {
-    rule.lines().map(str::trim).find(|line| !line.starts_with("//"))?.split([' ', ':']).nth(1)
+/// Returns true if a text declares the rule with a name. It can begin with a comment, or be `reach every move`.
+fn declares(text: &str, name: &str) -> bool {
+    let head = text.lines().map(str::trim).find(|line| !line.starts_with("//")).expect("it is more than a comment");
+    let own = head.split([' ', ':']).nth(1);
+    own == Some(name) || (own == Some("every") && head.contains(&name.replace('_', " ")))
 }
 
 /// Many of these rules are false in both versions and untouched. `--unproved` accepts all that is not refuted.
