@@ -10,7 +10,7 @@
 //! | `promises`, `timers`, `rules`, `bounds` | compare actors, lifecycles, views, timers, deliveries, rules and first rows |
 //! | `bindings`, `facts` | compare what is derived: owners of rows, sources of inputs, routes, and the facts of states |
 //! | `behaviour` | compare commands and the rows of views: by a proof, or else by an example |
-//! | `logic`, `translate`, `outcomes` | write both declarations in one normal form, and state when they differ |
+//! | `logic`, `translate`, `type_likeness`, `outcomes` | write both declarations in one normal form, and state when they differ |
 //! | `proof` | show that they never do, by the analysis of guards or by Z3 |
 //! | `likeness` | the same proofs for `migrate` and `mutants` |
 //! | `walk`, `paths`, `draw`, `clock`, `observe` | search for a run after which they do, on the interpreter |
@@ -39,6 +39,7 @@ mod rules;
 mod samples;
 mod timers;
 mod translate;
+mod type_likeness;
 mod walk;
 mod wire;
 

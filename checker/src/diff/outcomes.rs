@@ -9,7 +9,8 @@
 use super::Versions;
 use super::logic::{FALSE, TRUE, all, any, compare, constant, differ, not, some_row};
 use super::observe::entity_named;
-use super::translate::{Gap, Likeness, Translator, Types};
+use super::translate::{Gap, Translator, Types};
+use super::type_likeness::Likeness;
 use selvedge_spec::ir::{
     Assignment, Change, Command, Comparison, Effect, Emission, EntityId, Expr, Field, FieldId, ListEdit, Outcome, Path,
     Payload, RelatedChange, Root, Slot, StateId, Step, System, Target, Type, TypeKind, ValueExpr,
