@@ -10,6 +10,14 @@ use crate::liveness::graph::{GraphStep, ProductGraph};
 use crate::support::fast_map::Set;
 use std::collections::{BTreeMap, VecDeque};
 
+/// A step in the search tree of [`shortest`].
+#[derive(Clone, Copy)]
+struct TreeStep {
+    step: GraphStep,
+    /// The index of the step before it.
+    previous: Option<usize>,
+}
+
 /// A path that [`shortest`] has yet to extend.
 struct CyclePrefix {
     /// The world in which it ends.
@@ -33,8 +41,7 @@ pub(super) fn shortest(
     steps_left: &mut usize,
 ) -> Option<Vec<GraphStep>> {
     let mut visited = Set::default();
-    // Each step comes with the index of the step before it.
-    let mut tree: Vec<(GraphStep, Option<usize>)> = Vec::new();
+    let mut tree: Vec<TreeStep> = Vec::new();
     let empty = CyclePrefix { world: start, status: FairnessStatus::new(constraints), last_step: None, length: 0 };
     let mut queue = VecDeque::from([empty]);
 
@@ -54,15 +61,7 @@ pub(super) fn shortest(
             let mut after = status.clone();
             after.execute(constraints, step);
             if step.to == start && after.is_fair() {
-                let mut cycle = vec![step];
-                let mut previous = last_step;
-                while let Some(index) = previous {
-                    let (earlier, parent) = tree[index];
-                    cycle.push(earlier);
-                    previous = parent;
-                }
-                cycle.reverse();
-                return Some(cycle);
+                return Some(path_ending_with(&tree, TreeStep { step, previous: last_step }));
             }
 
             if visited.insert((step.to, after.clone())) {
@@ -72,10 +71,22 @@ pub(super) fn shortest(
                     last_step: Some(tree.len()),
                     length: length + 1,
                 });
-                tree.push((step, last_step));
+                tree.push(TreeStep { step, previous: last_step });
             }
         }
     }
+}
+
+/// Returns the steps from the root of a search tree up to and including `last`.
+fn path_ending_with(tree: &[TreeStep], last: TreeStep) -> Vec<GraphStep> {
+    let mut path = vec![last.step];
+    let mut previous = last.previous;
+    while let Some(index) = previous {
+        path.push(tree[index].step);
+        previous = tree[index].previous;
+    }
+    path.reverse();
+    path
 }
 
 /// Finds a fair cycle through `start` inside a fair component, with fewer steps than `max`.

@@ -16,27 +16,39 @@ use selvedge_spec::ir::RunBody;
 pub(crate) struct RunFindings {
     /// The worlds in which an obligation starts, in ascending order.
     pub(crate) starts: Vec<WorldId>,
-    /// A short violation: the worlds from a first one to the cycle, and those after each step of the cycle.
-    pub(crate) lasso: Option<(Vec<WorldId>, Vec<WorldId>)>,
+    /// A short violation.
+    pub(crate) lasso: Option<LassoWorlds>,
     /// A world in which the rule cannot be evaluated, and the reason.
     pub(crate) error: Option<(WorldId, String)>,
 }
 
-/// Checks a rule on the runs that satisfy all `demands`, which replace its fairness assumptions. The inner error is the
-/// limit that ended the search.
-///
-/// # Errors
-/// If the search finds an invalid counterexample.
+/// The worlds that a lasso visits.
+pub(crate) struct LassoWorlds {
+    /// The worlds from a first one to the start of the cycle.
+    pub(crate) stem: Vec<WorldId>,
+    /// The world after each step of the cycle.
+    pub(crate) cycle: Vec<WorldId>,
+}
+
+/// The reason why [`find_runs`] has no findings.
+pub(crate) enum RunSearchError {
+    /// A limit ended the search.
+    Stopped(Stop),
+    /// The search found an invalid counterexample, which is a fault of the checker.
+    InvalidLasso(String),
+}
+
+/// Checks a rule on the runs that satisfy all `demands`, which replace its fairness assumptions.
 pub(crate) fn find_runs(
     task: &Task,
     graph: &dyn WorldGraph,
     rule: &RunBody,
     demands: &[Vec<Recurrence>],
-) -> Result<Result<RunFindings, Stop>, String> {
+) -> Result<RunFindings, RunSearchError> {
     let reason_to_end = || task.over();
     let budget = SearchBudget::new(&reason_to_end, USUAL_INTERVAL);
     let parts = [graph];
-    let Some(graph) = &ProductGraph::new(&parts, &budget) else { return Ok(Err(Stop::Memory)) };
+    let Some(graph) = &ProductGraph::new(&parts, &budget) else { return Err(RunSearchError::Stopped(Stop::Memory)) };
     let keys = rule.entity.map_or_else(|| vec![None], |entity| graph.keys(entity).into_iter().map(Some).collect());
 
     let mut found = RunFindings::default();
@@ -54,16 +66,16 @@ pub(crate) fn find_runs(
 
     // A search that the budget ended has seen only a part of the graph, so neither its lassos nor its errors count.
     if let Some(stop) = budget.stop() {
-        return Ok(Err(stop));
+        return Err(RunSearchError::Stopped(stop));
     }
 
     found.starts.sort_unstable();
     found.starts.dedup();
-    let lassos = lassos.into_iter().collect::<Result<Vec<_>, _>>()?;
+    let lassos = lassos.into_iter().collect::<Result<Vec<_>, _>>().map_err(RunSearchError::InvalidLasso)?;
     let shortest = lassos.into_iter().flatten().min_by_key(Lasso::length);
     found.lasso = shortest.map(|lasso| {
         let stem = std::iter::once(lasso.start).chain(lasso.stem.iter().map(|step| step.to));
-        (stem.collect(), lasso.cycle.iter().map(|step| step.to).collect())
+        LassoWorlds { stem: stem.collect(), cycle: lasso.cycle.iter().map(|step| step.to).collect() }
     });
-    Ok(Ok(found))
+    Ok(found)
 }

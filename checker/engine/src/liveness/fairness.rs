@@ -4,6 +4,9 @@
 //! `strongly fair C` assumes strong fairness: it is enough that C is enabled infinitely often. Each constraint applies
 //! to each row that C can address, or to all together. A command counts as enabled or executed only if it changes a
 //! row.
+//!
+//! For example, a cycle between the worlds A and B never executes C, which only B enables. It is weakly fair to C, but
+//! not strongly. For strong fairness, [`fair_components`] therefore removes B, and looks for a fair run in the rest.
 
 use crate::liveness::components::Components;
 use crate::liveness::graph::{GraphStep, ProductGraph};
@@ -42,7 +45,8 @@ pub(super) fn number_addressed_rows(system: &System, commands: &[(CommandId, Inp
 /// The number of the row of a command to which no fairness applies.
 const NO_ROW: usize = usize::MAX;
 
-/// Returns the row for which a command counts. For a delivery that is its message, and nobody owes a repeat.
+/// Returns the row for which a command counts. For a delivery that is the row of its message. A repeated
+/// delivery has none, because no fair run has to take it.
 pub(crate) fn fair_row<'a>(command: &Command, input: &'a Input) -> Option<(EntityId, Option<&'a Value>)> {
     if is_repeat(command, input) {
         return None;
@@ -112,6 +116,17 @@ impl<'a> FairnessConstraints<'a> {
         enabled.extend(self.recurrences.iter().map(|pair| pair[world as usize].is_request));
         enabled
     }
+
+    /// Returns true if a world enables one of the constraints with these numbers.
+    fn enables_any(&self, graph: &ProductGraph<'_>, world: u32, constraints: &[usize]) -> bool {
+        let enabled = self.enabled(graph, world);
+        constraints.iter().any(|constraint| enabled[*constraint])
+    }
+
+    fn has_open_transaction(&self, graph: &ProductGraph<'_>, world: u32) -> bool {
+        let Some(system) = self.with_transactions else { return false };
+        graph.rows(system, world).is_some_and(|rows| is_in_transaction(system, &rows))
+    }
 }
 
 /// The status of one constraint on a cycle. More worlds and steps can only raise it.
@@ -137,8 +152,7 @@ impl FairnessStatus {
 
     /// Adds a world to the cycle.
     pub(super) fn visit(&mut self, constraints: &FairnessConstraints<'_>, graph: &ProductGraph<'_>, world: u32) {
-        let is_open = |system| graph.rows(system, world).is_some_and(|rows| is_in_transaction(system, &rows));
-        let is_in_transaction = constraints.with_transactions.is_some_and(is_open);
+        let is_in_transaction = constraints.has_open_transaction(graph, world);
 
         for (index, is_enabled) in constraints.enabled(graph, world).into_iter().enumerate() {
             if is_enabled {
@@ -203,11 +217,8 @@ pub(super) fn fair_components(
             if violated.is_empty() {
                 fair.push(component);
             } else if violated.iter().all(|index| constraints.is_strong(*index)) {
-                let enables_none = |world: &u32| {
-                    let enabled = constraints.enabled(graph, *world);
-                    !violated.iter().any(|index| enabled[*index])
-                };
-                open.push(component.into_iter().filter(enables_none).collect());
+                let rest = component.into_iter().filter(|world| !constraints.enables_any(graph, *world, &violated));
+                open.push(rest.collect());
             }
         }
     }

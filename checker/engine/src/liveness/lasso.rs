@@ -2,6 +2,14 @@
 //!
 //! The search finds the fair components among the worlds in which an obligation is pending, then the shortest stems to
 //! them, and then a cycle from the end of a stem. [`Lasso::is_valid`] checks the result against the definition.
+//!
+//! In this lasso for `P leads to Q`, the obligation starts in the world 1, and neither that nor a later world satisfies
+//! `Q`:
+//!
+//! ```text
+//! 0 --> 1 (P) --> 2 --> 3      stem: 0 to 1, 1 to 2
+//!                 ^-----'      cycle: 2 to 3, 3 to 2
+//! ```
 
 use crate::liveness::cycle;
 use crate::liveness::fairness::{FairnessConstraints, FairnessStatus, fair_components};
@@ -54,11 +62,11 @@ impl Lasso {
             return Ok(None);
         }
 
-        let mut component_of = vec![NONE; graph.size()];
+        let mut component_numbers = vec![NONE; graph.size()];
         for (number, component) in (0u32..).zip(&components) {
-            component.iter().for_each(|world| component_of[*world as usize] = number);
+            component.iter().for_each(|world| component_numbers[*world as usize] = number);
         }
-        let component_of = |world: u32| components.get(component_of[world as usize] as usize);
+        let component_of = |world: u32| components.get(component_numbers[world as usize] as usize);
 
         match Self::shortest(graph, obligations, constraints, component_of) {
             Some(lasso) if !lasso.is_valid(graph, obligations, constraints) => {
@@ -113,9 +121,8 @@ impl Lasso {
     ) -> bool {
         let steps = || self.stem.iter().chain(&self.cycle);
         let worlds: Vec<u32> = std::iter::once(self.start).chain(steps().map(|step| step.to)).collect();
-        let is_path = steps()
-            .zip(&worlds)
-            .all(|(step, from)| step.from == *from && graph.steps(*from).any(|other| other == *step));
+        let is_path =
+            steps().zip(&worlds).all(|(step, from)| step.from == *from && graph.steps(*from).any(|real| real == *step));
 
         let stays_pending = |from: usize| worlds[from..].iter().all(|world| obligations.pending[*world as usize]);
         let is_violation =

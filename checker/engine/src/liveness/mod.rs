@@ -4,6 +4,10 @@
 //! graph has a reachable, fair, strongly connected set of worlds in which the obligation is pending. The counterexample
 //! is a lasso: a stem that leads to that set, and a cycle in it.
 //!
+//! For example, a job must get from `Queued` to `Done`. `Start` moves it to `Running`, from where `Fail` leads back and
+//! `Finish` to `Done`. The cycle of `Start` and `Fail` violates the rule even if `Start` and `Finish` are weakly fair,
+//! because `Finish` is disabled in `Queued`. If `Finish` is strongly fair, that cycle is unfair, and the rule holds.
+//!
 //! If rows are independent and the rule evaluates each row separately, the rule is checked on the state graph of each
 //! row alone. A violation then needs a fair run of every other row as well, whose steps are added to the lasso.
 
@@ -18,7 +22,7 @@ mod obligations;
 mod resettable;
 mod world_graph;
 
-pub(crate) use demanded::{RunFindings, find_runs};
+pub(crate) use demanded::{LassoWorlds, RunFindings, RunSearchError, find_runs};
 pub(crate) use fairness::fair_row;
 pub(crate) use obligations::Recurrence;
 pub(crate) use resettable::check_resettable;
@@ -118,22 +122,31 @@ struct GraphResult {
     error: Option<RuleError>,
 }
 
-/// Steps of the parts, each with the index of its part.
-type PartSteps = Vec<(usize, Edge)>;
+/// A step of the part with this index.
+#[derive(Clone, Copy)]
+struct PartStep {
+    part: usize,
+    edge: Edge,
+}
+
+/// Converts steps of the product of all parts.
+fn part_steps(steps: &[GraphStep]) -> Vec<PartStep> {
+    steps.iter().map(|step| PartStep { part: step.part, edge: step.edge }).collect()
+}
 
 /// A path whose steps are steps of the parts.
 struct PartPath {
     /// The world of each part in which the path starts.
     first: Vec<WorldId>,
-    steps: PartSteps,
+    steps: Vec<PartStep>,
 }
 
 /// A lasso whose steps are steps of the parts.
 struct PartLasso {
     /// The world of each part in which the run starts.
     first: Vec<WorldId>,
-    stem: PartSteps,
-    cycle: PartSteps,
+    stem: Vec<PartStep>,
+    cycle: Vec<PartStep>,
 }
 
 impl PartLasso {
@@ -142,8 +155,8 @@ impl PartLasso {
         let mut joined = Self { first: vec![0; lassos.len()], stem: Vec::new(), cycle: Vec::new() };
         for &(part, lasso) in lassos {
             joined.first[part] = lasso.start;
-            joined.stem.extend(lasso.stem.iter().map(|step| (part, step.edge)));
-            joined.cycle.extend(lasso.cycle.iter().map(|step| (part, step.edge)));
+            joined.stem.extend(lasso.stem.iter().map(|step| PartStep { part, edge: step.edge }));
+            joined.cycle.extend(lasso.cycle.iter().map(|step| PartStep { part, edge: step.edge }));
         }
         joined
     }
@@ -192,18 +205,16 @@ impl RuleCheck<'_> {
     /// Checks the rule on the product of all parts.
     fn check_product(&self, graph: &ProductGraph<'_>) -> Result<Ruling, String> {
         let GraphResult { exercised, lasso, error } = self.check_graph(graph)?;
-        let part_steps =
-            |steps: &[GraphStep]| -> PartSteps { steps.iter().map(|step| (step.part, step.edge)).collect() };
-        let worlds = |world| (0..self.parts.len()).map(|part| graph.world_of_part(world, part)).collect();
+        let worlds_of_parts = |world| (0..self.parts.len()).map(|part| graph.world_of_part(world, part)).collect();
 
         let lasso = lasso.map(|lasso| PartLasso {
-            first: worlds(lasso.start),
+            first: worlds_of_parts(lasso.start),
             stem: part_steps(&lasso.stem),
             cycle: part_steps(&lasso.cycle),
         });
         let error = error.map(|error| {
             let (first, steps) = path_to(graph, error.world);
-            (PartPath { first: worlds(first), steps: part_steps(&steps) }, error.message)
+            (PartPath { first: worlds_of_parts(first), steps: part_steps(&steps) }, error.message)
         });
         Ok(self.ruling(exercised, lasso, error))
     }
@@ -228,7 +239,7 @@ impl RuleCheck<'_> {
                 if nearest_error.as_ref().is_none_or(|(nearest, _)| steps.len() < nearest.steps.len()) {
                     let mut first = vec![0; self.parts.len()];
                     first[part] = start;
-                    let steps = steps.iter().map(|step| (part, step.edge)).collect();
+                    let steps = steps.iter().map(|step| PartStep { part, edge: step.edge }).collect();
                     nearest_error = Some((PartPath { first, steps }, error.message));
                 }
             }
@@ -254,8 +265,8 @@ impl RuleCheck<'_> {
 
         let mut shortest: Option<PartLasso> = None;
         for (part, violation) in violations {
-            let others = fair_runs.iter().enumerate().rev().filter(|(other, _)| other != part);
-            let others: Option<Vec<_>> = others.map(|(other, run)| Some((other, run.as_ref()?))).collect();
+            let others = fair_runs.iter().enumerate().rev().filter(|(other_part, _)| other_part != part);
+            let others: Option<Vec<_>> = others.map(|(other_part, run)| Some((other_part, run.as_ref()?))).collect();
             let Some(mut lassos) = others else { continue };
 
             // The violating part comes last, so that its steps end the stem and the cycle.
@@ -291,7 +302,7 @@ impl RuleCheck<'_> {
     /// Adds the rows before and after each step.
     fn path_steps(&self, path: PartPath) -> Vec<PathStep> {
         let mut worlds = path.first;
-        let steps = path.steps.into_iter().map(|(part, edge)| {
+        let steps = path.steps.into_iter().map(|PartStep { part, edge }| {
             let before = self.rows(&worlds);
             worlds[part] = edge.to;
             PathStep { before, act: edge.act, after: Some(self.rows(&worlds)) }

@@ -6,6 +6,9 @@
 //!
 //! With `forever` or a nested `leads to`, no single world fulfils the obligation: only the worlds that a run visits
 //! infinitely often decide. Such a rule adds [`Recurrence`]s, all of which the cycle of a violation satisfies.
+//!
+//! For example, a run violates a goal `Q` with `forever` if it visits worlds without `Q` again and again. So every
+//! world is a request, and each world without `Q` is a response.
 
 use crate::liveness::graph::ProductGraph;
 use crate::support::fast_map::Map;

@@ -25,7 +25,7 @@ pub(crate) fn check_resettable(system: &System, graph: &dyn WorldGraph) -> Rulin
             for (world, state) in (0..).zip(states) {
                 let Some(state) = state.filter(must_reset) else { continue };
                 is_exercised[world as usize] = true;
-                if !can_reset[world as usize] && nearest.as_ref().is_none_or(|(other, _)| world < *other) {
+                if !can_reset[world as usize] && nearest.as_ref().is_none_or(|(known, _)| world < *known) {
                     let state = &entity.state(state).name;
                     let initial = initial_names(entity);
                     nearest = Some((world, format!("from `{state}` no commands lead this row back to {initial}")));

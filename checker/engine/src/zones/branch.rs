@@ -68,6 +68,11 @@ impl Branch {
     pub(super) fn is_alternative_to(&self, other: &Self) -> bool {
         (self.of, self.way) == (other.of, other.way)
     }
+
+    /// Returns true if the branch is a step that changes a row.
+    pub(super) fn changes_row(&self) -> bool {
+        self.result.arrival.as_ref().is_some_and(|arrival| arrival.changes_row)
+    }
 }
 
 /// A declared rule over worlds or steps.
@@ -91,12 +96,7 @@ impl BranchResult {
         at: &Surroundings<'_>,
     ) -> Result<(), &'static str> {
         let id = RuleId::declared(rule.index);
-        let mut value = |condition| match symbolic.holds(condition, at) {
-            Ok(holds) => Ok(Some(holds)),
-            Err(NoValue::Meaningless) => Ok(None),
-            Err(NoValue::Undecidable(reason)) => Err(reason),
-        };
-        let Some(holds) = value(rule.body)? else {
+        let Some(holds) = truth_value(symbolic, rule.body, at)? else {
             self.observations.push(Observation::Fails(id));
             return Ok(());
         };
@@ -108,10 +108,24 @@ impl BranchResult {
         }
 
         let is_search = matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard);
-        let is_exercised = if is_search { holds } else { value(rule.premise)? == Some(true) };
+        let is_exercised = if is_search { holds } else { truth_value(symbolic, rule.premise, at)? == Some(true) };
         if is_exercised {
             self.observations.push(Observation::Exercises(id));
         }
         Ok(())
+    }
+}
+
+/// Evaluates a condition; `None` if the interpreter gives it no value either. The error says why zones cannot decide
+/// it.
+fn truth_value(
+    symbolic: &mut Symbolic<'_, '_>,
+    condition: &Expr,
+    at: &Surroundings<'_>,
+) -> Result<Option<bool>, &'static str> {
+    match symbolic.holds(condition, at) {
+        Ok(holds) => Ok(Some(holds)),
+        Err(NoValue::Meaningless) => Ok(None),
+        Err(NoValue::Undecidable(reason)) => Err(reason),
     }
 }

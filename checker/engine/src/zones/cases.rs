@@ -3,10 +3,20 @@
 //! The computation runs once for each case. It asks a [`TimeCase`] for the result of each comparison that depends on
 //! time, and both results are tried wherever the earlier ones allow both. So the cases cover every point.
 //!
+//! For example, `a <= now && b <= now` runs three times. A run takes each comparison as true unless its result is
+//! given:
+//!
+//! ```text
+//! given         guard                 result
+//! nothing       a <= now, b <= now    true
+//! true, false   a <= now, b > now     false
+//! false         a > now               false
+//! ```
+//!
 //! The computation must be deterministic: a case is identified only by the sequence of these results.
 
-use super::linear::Linear;
-use super::zone::{Constraint, NOW, Offset, UNLIMITED, Variable, ZERO, Zone};
+use super::linear::LinearSum;
+use super::zone::{Constraint, NOW, Offset, UNLIMITED, ZERO, Zone, ZoneVariable};
 use selvedge_spec::interpret::EvalError;
 use selvedge_spec::ir::Arithmetic;
 use std::borrow::Cow;
@@ -51,11 +61,11 @@ pub(super) enum Unknown {
     /// `months(from, count)`
     Months { from: Offset, count: i64 },
     /// `next(from, period)`, at least two periods after `from`. `clock` is the variable of the step's clock.
-    Next { from: Offset, period: i64, clock: Variable },
+    Next { from: Offset, period: i64, clock: ZoneVariable },
     /// A sum that is no variable plus a constant.
-    Sum(Linear),
+    Sum(LinearSum),
     /// A product, a quotient or a remainder that is no sum. Zones allow it any value.
-    Nonlinear(Arithmetic, Linear, Linear),
+    Nonlinear(Arithmetic, LinearSum, LinearSum),
 }
 
 impl Unknown {
@@ -66,23 +76,20 @@ impl Unknown {
 
     /// Returns constraints that its variable satisfies. It is the last variable of the zone.
     pub(super) fn constraints(&self, zone: &Zone) -> Vec<Constraint> {
-        let own = zone.size() - 1;
-        let between = |other: Variable, least: i64, most: i64| {
-            vec![Constraint { left: own, right: other, most }, Constraint { left: other, right: own, most: -least }]
-        };
+        let unknown = zone.size() - 1;
         match self {
-            Self::Reading(skew) => between(NOW, -skew, *skew),
+            Self::Reading(skew) => difference_within(unknown, NOW, -skew, *skew),
             Self::Months { from, count } => {
                 let (least, most) = length_of_months(*count);
-                between(from.variable, from.by + least, from.by + most)
+                difference_within(unknown, from.variable, from.by + least, from.by + most)
             }
-            Self::Next { period, clock, .. } => between(*clock, 1, *period),
+            Self::Next { period, clock, .. } => difference_within(unknown, *clock, 1, *period),
             Self::Nonlinear(..) => Vec::new(),
             Self::Sum(sum) => {
-                let limits = (0..own).flat_map(|other| {
-                    let difference = sum.clone().minus(&Linear::variable(other));
+                let limits = (0..unknown).flat_map(|earlier| {
+                    let difference = sum.clone().minus(&LinearSum::variable(earlier));
                     let least = -zone.above(&difference.clone().times(-1));
-                    between(other, least, zone.above(&difference))
+                    difference_within(unknown, earlier, least, zone.above(&difference))
                 });
                 limits.filter(|limit| limit.most != UNLIMITED).collect()
             }
@@ -100,6 +107,11 @@ fn length_of_months(count: i64) -> (i64, i64) {
     let [short, long] = [28, 31].map(|days| days * DAY * count);
     let least = (MEAN * count - 5 * DAY).div_euclid(DAY) * DAY;
     (least.max(short.min(long)), (least + 11 * DAY).min(short.max(long)))
+}
+
+/// Returns the constraints `least <= left - right <= most`.
+fn difference_within(left: ZoneVariable, right: ZoneVariable, least: i64, most: i64) -> Vec<Constraint> {
+    vec![Constraint { left, right, most }, Constraint { left: right, right: left, most: -least }]
 }
 
 /// The points at which a computation takes one course.
@@ -151,7 +163,7 @@ pub(super) struct TimeCase<'a> {
 
 impl TimeCase<'_> {
     /// Returns the variable of an unknown. Equal unknowns share one.
-    pub(super) fn unknown(&mut self, unknown: Unknown) -> Variable {
+    pub(super) fn unknown(&mut self, unknown: Unknown) -> ZoneVariable {
         let unknowns = &mut self.guard.unknowns;
         let index = unknowns.iter().position(|known| *known == unknown).unwrap_or(unknowns.len());
         if index == unknowns.len() {
@@ -161,18 +173,18 @@ impl TimeCase<'_> {
     }
 
     /// Writes a sum as one variable plus a constant, with an unknown if necessary.
-    pub(super) fn offset(&mut self, sum: &Linear) -> Result<Offset, NoValue> {
+    pub(super) fn offset(&mut self, sum: &LinearSum) -> Result<Offset, NoValue> {
         if !sum.is_small() || sum.terms().len() > MAX_TERMS {
             return Err(NoValue::Undecidable("it has too many terms, or a constant beyond 35,000 years"));
         }
         Ok(sum.as_offset().unwrap_or_else(|| {
-            let by = Linear::from(sum.constant()).as_offset().map_or(0, |constant| constant.by);
+            let by = LinearSum::from(sum.constant()).as_offset().map_or(0, |constant| constant.by);
             Offset { variable: self.unknown(Unknown::Sum(sum.variable_part())), by }
         }))
     }
 
     /// Returns true if `left <= right` in this case.
-    pub(super) fn is_at_most(&mut self, left: &Linear, right: &Linear) -> Result<bool, NoValue> {
+    pub(super) fn is_at_most(&mut self, left: &LinearSum, right: &LinearSum) -> Result<bool, NoValue> {
         if let Some((left, right)) = left.as_constant().zip(right.as_constant()) {
             return Ok(left <= right);
         }
@@ -259,9 +271,9 @@ fn grow<T: PartialEq>(
         let mut results = given.to_vec();
         results.resize(index, true);
         results.push(false);
-        let other = grow(size, &results, compute, count)?;
-        if other != tree {
-            tree = CaseTree::Fork(constraints[index], Box::new([tree, other]));
+        let if_false = grow(size, &results, compute, count)?;
+        if if_false != tree {
+            tree = CaseTree::Fork(constraints[index], Box::new([tree, if_false]));
         }
     }
     Ok(tree)

@@ -4,6 +4,10 @@
 //! again and again, it also visits a response again and again. A real run in which time passes without end meets all
 //! of them, so a graph without such a cycle proves the rule.
 //!
+//! For example, take a cycle whose nodes all have `now <= expires`. Each is a request of the demand for `expires`, and
+//! a step that changes `expires` is a response. Without such a step the cycle does not count: a run that stays on it
+//! would have to stop time (a Zeno run).
+//!
 //! The nodes are numbered first, and the edges after them. A demand that some fair real run fails would be unsound;
 //! a missing demand only adds cycles.
 
@@ -13,6 +17,7 @@ use super::run_graph::{RunGraph, RunNode};
 use super::shape::SlotId;
 use super::zone::{NOW, Offset, ZERO};
 use crate::liveness::{Recurrence, WorldGraph, fair_row};
+use crate::rules::row_liveness::covers;
 use crate::state_graph::{Action, Edge, PathStep, WorldId, world_id};
 use selvedge_spec::interpret::internal::is_in_transaction;
 use selvedge_spec::interpret::{Value, World};
@@ -49,8 +54,7 @@ impl RunGraph {
     /// Lists the demands on a run in which time passes without end, and which is fair to timers and as a rule assumes.
     pub(super) fn demands(&self, model: &TimedModel<'_>, rule: &RunBody) -> Vec<Vec<Recurrence>> {
         // The search lets a run stay in one world. That must not be an edge, and in a node it must let time pass.
-        let is_node = |world| Recurrence { is_request: true, is_response: self.edge_of(world).is_none() };
-        let visits_nodes = (0..self.size()).map(is_node).collect();
+        let visits_nodes = self.demand_to_visit_nodes();
         let time_passes = self.demand(|_| request_if(true), |_, step| step.is_none());
         // `now` cannot stay before a fixed instant.
         let passes_constants = self.demand(|node| request_if(is_limited(node, ZERO)), |_, _| false);
@@ -69,32 +73,26 @@ impl RunGraph {
         demands
     }
 
+    fn demand_to_visit_nodes(&self) -> Vec<Recurrence> {
+        let worlds = 0..self.size();
+        worlds.map(|world| Recurrence { is_request: true, is_response: self.edge_of(world).is_none() }).collect()
+    }
+
     /// Demands that a slot which keeps limiting `now` also keeps changing or disappearing: `now` cannot stay within a
     /// constant of a value that never changes again.
     fn slot_demand(&self, model: &TimedModel<'_>, slot: SlotId) -> Vec<Recurrence> {
-        let variable_in = |shape| model.shapes.get(shape).variable(slot);
-        let in_node = |node: &RunNode| match variable_in(node.shape) {
-            Some(variable) => request_if(is_limited(node, variable)),
-            None => Recurrence { is_request: false, is_response: true },
-        };
-
-        self.demand(in_node, |from, step| {
-            let Some(arrival) = step.and_then(|step| step.result.arrival.as_ref()) else { return false };
-            let before = variable_in(from.shape).map(Offset::from);
-            let after = variable_in(arrival.shape).map(|variable| arrival.values[variable]);
-            after != before
-        })
+        self.demand(
+            |node| slot_recurrence(model, node, slot),
+            |from, step| step.is_some_and(|step| changes_slot(model, from, step, slot)),
+        )
     }
 
     /// Demands that a duty which keeps being enabled keeps being done. A weak one is excused where it is disabled.
     fn duty_demand(&self, model: &TimedModel<'_>, duty: &Duty<'_>) -> Vec<Recurrence> {
-        let in_node = |node: &RunNode| {
-            let is_enabled = duty.is_enabled(model, node);
-            // An open transaction only lets other commands wait. It does not excuse them.
-            let is_excused = !is_enabled && !is_in_transaction(&model.input.task.system, &node.sample_rows);
-            Recurrence { is_request: is_enabled, is_response: is_excused && !duty.is_strong }
-        };
-        self.demand(in_node, |_, step| step.is_some_and(|step| duty.is_done_by(model, step)))
+        self.demand(
+            |node| duty.recurrence_in(model, node),
+            |_, step| step.is_some_and(|step| duty.is_done_by(model, step)),
+        )
     }
 
     /// Returns true if zones say exactly which of a rule's fair commands are enabled in a node.
@@ -106,6 +104,22 @@ impl RunGraph {
 
 fn request_if(is_request: bool) -> Recurrence {
     Recurrence { is_request, is_response: false }
+}
+
+/// Returns a request where a slot limits `now`, and a response where the slot does not exist.
+fn slot_recurrence(model: &TimedModel<'_>, node: &RunNode, slot: SlotId) -> Recurrence {
+    match model.shapes.get(node.shape).variable(slot) {
+        Some(variable) => request_if(is_limited(node, variable)),
+        None => Recurrence { is_request: false, is_response: true },
+    }
+}
+
+/// Returns true if a step from a node creates, removes or overwrites a slot.
+fn changes_slot(model: &TimedModel<'_>, from: &RunNode, step: &Branch, slot: SlotId) -> bool {
+    let Some(arrival) = &step.result.arrival else { return false };
+    let before = model.shapes.get(from.shape).variable(slot).map(Offset::from);
+    let after = model.shapes.get(arrival.shape).variable(slot).map(|variable| arrival.values[variable]);
+    after != before
 }
 
 /// Iterates over the steps of a node, each as the branches that it can take there.
@@ -138,8 +152,15 @@ impl Duty<'_> {
 
         let (id, _) = model.input.task.commands[index];
         let Some(assumption) = self.assumption else { return model.input.task.system.command(id).fires(outcome) };
-        step.result.arrival.as_ref().is_some_and(|arrival| arrival.changes_row)
-            && assumption.commands().any(|(own, named)| own == id && named.is_none_or(|named| named == outcome))
+        step.changes_row() && covers(assumption, id, outcome)
+    }
+
+    /// Says whether a node requests the duty, and whether it excuses a run from it.
+    fn recurrence_in(&self, model: &TimedModel<'_>, node: &RunNode) -> Recurrence {
+        let is_enabled = self.is_enabled(model, node);
+        // An open transaction only lets other commands wait. It does not excuse them.
+        let is_excused = !is_enabled && !is_in_transaction(&model.input.task.system, &node.sample_rows);
+        Recurrence { is_request: is_enabled, is_response: is_excused && !self.is_strong }
     }
 
     /// Returns true if some command does the duty at every point of a node, whatever a skewed clock shows. Demanding
@@ -158,8 +179,8 @@ impl Duty<'_> {
         }
 
         node.possible.iter().any(|branch| {
-            let is_own = matches!(branch.of, BranchOf::Command(index) if self.commands.contains(&index));
-            is_own && branch.result.declined.iter().any(|(rule, _)| rule.is_none())
+            let belongs_to_duty = matches!(branch.of, BranchOf::Command(index) if self.commands.contains(&index));
+            belongs_to_duty && branch.result.declined.iter().any(|(rule, _)| rule.is_none())
         })
     }
 }
@@ -167,22 +188,26 @@ impl Duty<'_> {
 /// Lists a duty for each timer of the model, and for each assumption of a rule one for each row or one for all.
 fn duties<'a>(model: &TimedModel<'_>, rule: &'a RunBody) -> Vec<Duty<'a>> {
     let task = model.input.task;
-    let commands = || model.input.commands.iter().map(|index| (*index, &task.commands[*index]));
-    let timers = commands().filter(|(_, (id, _))| task.system.command(*id).due.is_some());
-    let mut duties: Vec<_> =
-        timers.map(|(index, _)| Duty { commands: vec![index], assumption: None, is_strong: false }).collect();
+    let mut duties = Vec::new();
+    for &index in model.input.commands {
+        if model.input.command(index).due.is_some() {
+            duties.push(Duty { commands: vec![index], assumption: None, is_strong: false });
+        }
+    }
 
     for assumption in &rule.fair {
         let mut rows: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-        for (index, (id, input)) in commands() {
+        for &index in model.input.commands {
+            let (id, input) = &task.commands[index];
             let is_assumed = assumption.commands().any(|(fair, _)| fair == *id);
             if is_assumed && let Some(row) = fair_row(task.system.command(*id), input) {
                 let group = if assumption.any_row { None } else { Some(row) };
                 rows.entry(group).or_default().push(index);
             }
         }
-        let duty = |commands| Duty { commands, assumption: Some(assumption), is_strong: assumption.strong };
-        duties.extend(rows.into_values().map(duty));
+        for commands in rows.into_values() {
+            duties.push(Duty { commands, assumption: Some(assumption), is_strong: assumption.strong });
+        }
     }
     duties
 }

@@ -15,8 +15,17 @@ use selvedge_spec::interpret::Row;
 use selvedge_spec::ir::EntityId;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The reach of widening in each search, until every finding is confirmed.
+/// The reach of widening in each search, until every finding is confirmed. The second search has the reach of the
+/// first, but keeps the comparisons that lead to a doubt (see [`Precision::doubted`]).
 const REACHES: [i64; 4] = [2, 2, 8, 64];
+
+/// What remains open after real runs were sought for the observations of a search.
+struct Unconfirmed {
+    /// The observations without a real run, each with the reason.
+    doubts: BTreeMap<Observation, String>,
+    /// True if the nearest site of some path has no real run. A more precise search may then find a shorter path.
+    may_be_shorter: bool,
+}
 
 impl ZoneCheck<'_> {
     /// Checks everything but liveness on a model. `bystander` is a row of another model, which no step may change.
@@ -43,7 +52,7 @@ impl ZoneCheck<'_> {
                 }
             };
 
-            let (doubts, may_be_shorter) = self.confirm(model, &search);
+            let Unconfirmed { doubts, may_be_shorter } = self.confirm(model, &search);
             let seeks_shorter_path = is_first && may_be_shorter;
             let is_settled = doubts.keys().all(|doubt| self.is_harmless(*doubt)) && !seeks_shorter_path;
             let is_cut_off = search.stop.is_some();
@@ -63,13 +72,14 @@ impl ZoneCheck<'_> {
         if let Some((search, doubts)) = best {
             self.adopt(search, doubts);
         }
-        // A search that only pauses can be the last, if the one without clocks then reaches a limit.
+        // The report names the rows that multiply the worlds. It needs them even if zones only stopped for a turn of
+        // the search without clocks, because that search may reach a limit and end the check.
         if self.stop.is_some() {
             self.contents.extend(model.shapes.contents());
         }
 
-        for (total, own) in self.exercised.iter_mut().zip(&prober.exercised) {
-            *total += own;
+        for (total, probed) in self.exercised.iter_mut().zip(&prober.exercised) {
+            *total += probed;
         }
         if prober.was_refused {
             let reason = "the system under check does not load the rows of every zone, so some steps were not executed";
@@ -78,9 +88,8 @@ impl ZoneCheck<'_> {
         Ok(prober.example)
     }
 
-    /// Seeks a real run for each observation of a search. Returns those that have none, and true if the nearest site
-    /// of a path was not the real one.
-    fn confirm(&mut self, model: &mut TimedModel<'_>, search: &ZoneSearch) -> (BTreeMap<Observation, String>, bool) {
+    /// Seeks a real run for each observation of a search.
+    fn confirm(&mut self, model: &mut TimedModel<'_>, search: &ZoneSearch) -> Unconfirmed {
         let mut doubts = BTreeMap::new();
         let mut may_be_shorter = false;
         for (observation, sightings) in &search.sightings {
@@ -102,7 +111,7 @@ impl ZoneCheck<'_> {
         }
 
         doubts.retain(|observation, _| !self.confirmed.observations.contains(observation));
-        (doubts, may_be_shorter)
+        Unconfirmed { doubts, may_be_shorter }
     }
 
     /// Returns true if no verdict depends on whether an observation is real.

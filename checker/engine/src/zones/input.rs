@@ -122,27 +122,31 @@ impl<'a> ModelInput<'a> {
         match item {
             BranchOf::Rows => "the filters of the views".to_owned(),
             BranchOf::Rule(index) => format!("`{}`", printer.rule(&system.as_declared().rules[index].body)),
-            BranchOf::Command(index) => {
-                let command = system.as_declared().command(self.task.commands[index].0);
-                let printer = printer.on(command.entity).in_command(command);
-                let mut parts: Vec<String> = command.due.iter().map(|due| printer.expr(&due.instant)).collect();
+            BranchOf::Command(index) => self.quote_command(index),
+        }
+    }
 
-                for outcome in command.outcomes.iter().skip(usize::from(command.due.is_some())) {
-                    let guard = outcome.guard.iter().filter(|guard| guard.uses_time());
-                    parts.extend(guard.map(|guard| printer.expr(guard)));
-                    // The values of an `also` may read its row, which this printer cannot name.
-                    let values = outcome.own_sources().filter(|value| value.has_number(Expr::uses_time));
-                    parts.extend(values.map(|value| printer.source(value)));
-                    if outcome.also.iter().any(|also| also.sources().any(|value| value.has_number(Expr::uses_time))) {
-                        parts.push(printer.effects_in_full(outcome).join(", "));
-                    }
-                }
+    fn quote_command(&self, index: usize) -> String {
+        let system = &self.task.system;
+        let command = system.as_declared().command(self.task.commands[index].0);
+        let printer = Printer::new(system).on(command.entity).in_command(command);
+        let mut parts: Vec<String> = command.due.iter().map(|due| printer.expr(&due.instant)).collect();
 
-                let parts: Vec<String> = parts.iter().map(|part| format!("`{part}`")).collect();
-                let parts = if parts.is_empty() { String::new() } else { format!(" ({})", parts.join(", ")) };
-                format!("the command `{}`{parts}", command.name)
+        // The first outcome of a timer is `not_due`, whose guard only repeats the `due` clause.
+        for outcome in command.outcomes.iter().skip(usize::from(command.due.is_some())) {
+            let guard = outcome.guard.iter().filter(|guard| guard.uses_time());
+            parts.extend(guard.map(|guard| printer.expr(guard)));
+            // The values of an `also` may read its row, which this printer cannot name.
+            let values = outcome.own_sources().filter(|value| value.has_number(Expr::uses_time));
+            parts.extend(values.map(|value| printer.source(value)));
+            if outcome.also.iter().any(|also| also.sources().any(|value| value.has_number(Expr::uses_time))) {
+                parts.push(printer.effects_in_full(outcome).join(", "));
             }
         }
+
+        let parts: Vec<String> = parts.iter().map(|part| format!("`{part}`")).collect();
+        let parts = if parts.is_empty() { String::new() } else { format!(" ({})", parts.join(", ")) };
+        format!("the command `{}`{parts}", command.name)
     }
 
     /// Says that zones cannot decide an item, and why.

@@ -1,6 +1,6 @@
 //! Sums of variables with constant factors: the numbers that depend on time.
 
-use super::zone::{Constraint, Offset, Variable, ZERO};
+use super::zone::{Constraint, Offset, ZERO, ZoneVariable};
 
 /// The largest constant of a zone, about 35,000 years. Thousands of them can be added without overflow.
 const MAX_CONSTANT: i128 = 1 << 50;
@@ -8,32 +8,32 @@ const MAX_CONSTANT: i128 = 1 << 50;
 /// A constant plus multiples of variables.
 ///
 /// The static analysis guarantees that no value exceeds 128 bits. Factors and the constant saturate there, and
-/// [`Linear::is_small`] refuses far smaller ones.
+/// [`LinearSum::is_small`] refuses far smaller ones.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Linear {
+pub(super) struct LinearSum {
     /// The variables in ascending order, each with a factor other than 0. [`ZERO`] is never among them.
-    terms: Vec<(Variable, i128)>,
+    terms: Vec<(ZoneVariable, i128)>,
     constant: i128,
 }
 
-impl From<i128> for Linear {
+impl From<i128> for LinearSum {
     fn from(constant: i128) -> Self {
         Self { terms: Vec::new(), constant }
     }
 }
 
-impl From<i64> for Linear {
+impl From<i64> for LinearSum {
     fn from(constant: i64) -> Self {
         i128::from(constant).into()
     }
 }
 
-impl Linear {
-    pub(super) fn variable(variable: Variable) -> Self {
+impl LinearSum {
+    pub(super) fn variable(variable: ZoneVariable) -> Self {
         Self { terms: if variable == ZERO { Vec::new() } else { vec![(variable, 1)] }, constant: 0 }
     }
 
-    pub(super) fn terms(&self) -> &[(Variable, i128)] {
+    pub(super) fn terms(&self) -> &[(ZoneVariable, i128)] {
         &self.terms
     }
 
@@ -55,7 +55,7 @@ impl Linear {
     pub(super) fn plus(mut self, other: &Self) -> Self {
         self.constant = self.constant.saturating_add(other.constant);
         for (variable, factor) in &other.terms {
-            match self.terms.binary_search_by_key(variable, |(own, _)| *own) {
+            match self.terms.binary_search_by_key(variable, |(known, _)| *known) {
                 Ok(index) => self.terms[index].1 = self.terms[index].1.saturating_add(*factor),
                 Err(index) => self.terms.insert(index, (*variable, *factor)),
             }
@@ -86,9 +86,12 @@ impl Linear {
     }
 
     /// Replaces each variable by a sum.
-    pub(super) fn substituted(&self, value: impl Fn(Variable) -> Self) -> Self {
-        let add = |sum: Self, (variable, factor): &(Variable, i128)| sum.plus(&value(*variable).times(*factor));
-        self.terms.iter().fold(self.constant.into(), add)
+    pub(super) fn substituted(&self, value: impl Fn(ZoneVariable) -> Self) -> Self {
+        let mut sum = Self::from(self.constant);
+        for &(variable, factor) in &self.terms {
+            sum = sum.plus(&value(variable).times(factor));
+        }
+        sum
     }
 
     /// Returns the value at a point.
@@ -106,7 +109,7 @@ impl Linear {
         }
     }
 
-    /// Returns `self <= 0` as a limit on one difference, if it is that.
+    /// Returns `self <= 0` as a limit on one difference, if it is that. So `2x - 2y - 5` gives `x - y <= 2`.
     pub(super) fn as_constraint(&self) -> Option<Constraint> {
         let (left, right, factor) = match self.terms[..] {
             [] => (ZERO, ZERO, 1),
@@ -130,7 +133,7 @@ mod tests {
     fn a_multiple_of_a_difference_is_rounded_to_the_same_integers() {
         for factor in [-3, -1, 1, 2] {
             for constant in -7..=7 {
-                let sum = Linear::variable(1).minus(&Linear::variable(2)).times(factor).shifted(constant);
+                let sum = LinearSum::variable(1).minus(&LinearSum::variable(2)).times(factor).shifted(constant);
                 let Constraint { left, right, most } = sum.as_constraint().expect("a difference");
                 for point in (-9..=9).map(|value| [0, value, 0]) {
                     assert_eq!(point[left] - point[right] <= most, sum.at(&point) <= 0, "{sum:?} at {point:?}");

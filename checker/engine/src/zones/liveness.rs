@@ -10,7 +10,7 @@ use super::run_graph::{GraphPrecision, RunGraph};
 use super::schedule::Route;
 use super::{ZoneCheck, refinement_budget};
 use crate::limits::Stop;
-use crate::liveness::{RunFindings, find_runs};
+use crate::liveness::{LassoWorlds, RunFindings, RunSearchError, find_runs};
 use crate::rules::{RuleId, Ruling};
 use crate::search::Observation;
 use crate::state_graph::WorldId;
@@ -50,14 +50,15 @@ impl ZoneCheck<'_> {
                     self.summary.open.insert(rule, text.clone());
                     continue;
                 }
-                match find_runs(self.task, &graph, body, &graph.demands(model, body))? {
+                match find_runs(self.task, &graph, body, &graph.demands(model, body)) {
                     Ok(found) => {
                         if level == 0 {
                             self.exercised[rule.0] += nodes(&graph, &found.starts).count() as u64;
                         }
                         new_doubts.extend(self.confirm_runs(model, &graph, rule, body, &found));
                     }
-                    Err(reason) => stop = Some(reason),
+                    Err(RunSearchError::Stopped(limit)) => stop = Some(limit),
+                    Err(RunSearchError::InvalidLasso(message)) => return Err(message),
                 }
                 if let Some(text) = graph.declined.get(&None) {
                     self.summary.open.insert(rule, text.clone());
@@ -74,9 +75,7 @@ impl ZoneCheck<'_> {
             }
 
             // Every real run follows a path of each graph, so a finer one can only help a rule that is still in doubt.
-            let is_doubted =
-                |index| doubts.iter().any(|(it, _): &(Observation, _)| it.rule() == Some(RuleId::declared(index)));
-            open.retain(|(index, _)| stop.is_none() && is_doubted(*index));
+            open.retain(|(index, _)| stop.is_none() && is_doubted(&doubts, RuleId::declared(*index)));
         }
 
         self.doubts.extend(doubts);
@@ -104,11 +103,9 @@ impl ZoneCheck<'_> {
             return None;
         }
 
-        if let Some((stem, cycle)) = &found.lasso {
-            let edges =
-                |worlds: &[WorldId]| worlds.iter().filter_map(|world| graph.edge_of(*world)).collect::<Vec<_>>();
-            let route = graph.route(graph.node_of(stem[0]), &edges(stem));
-            let legs = graph.legs(&edges(cycle));
+        if let Some(LassoWorlds { stem, cycle }) = &found.lasso {
+            let route = graph.route(graph.node_of(stem[0]), &edges(graph, stem));
+            let legs = graph.legs(&edges(graph, cycle));
 
             // A run can be called fair only if it is known which commands are enabled on its cycle.
             let is_known = nodes(graph, cycle).all(|node| graph.knows_enabled(model, body, node));
@@ -139,6 +136,15 @@ impl ZoneCheck<'_> {
 /// Iterates over those of some worlds that are nodes.
 fn nodes(graph: &RunGraph, worlds: &[WorldId]) -> impl Iterator<Item = usize> {
     worlds.iter().filter(|world| graph.edge_of(**world).is_none()).map(|world| *world as usize)
+}
+
+/// Lists those of some worlds that are edges.
+fn edges(graph: &RunGraph, worlds: &[WorldId]) -> Vec<usize> {
+    worlds.iter().filter_map(|world| graph.edge_of(*world)).collect()
+}
+
+fn is_doubted(doubts: &[(Observation, String)], rule: RuleId) -> bool {
+    doubts.iter().any(|(observation, _)| observation.rule() == Some(rule))
 }
 
 fn real_run(model: &TimedModel<'_>, route: &Route) -> Option<RealRun> {

@@ -5,6 +5,16 @@
 //! impossible, and what one shows counts only after a run with real instants has shown it too. If there is no such
 //! run, the search is repeated more precisely, and in the end the rule is *incomplete*.
 //!
+//! Take a hold that stores `expires = now + 10s` when it is placed. All worlds after that step have one shape and one
+//! zone. A command with the guard `now <= expires` divides the zone between its two *branches*:
+//!
+//! ```text
+//! shape        a hold whose field `expires` is the variable x
+//! zone         x - now <= 10s
+//! guard holds  0 <= x - now <= 10s
+//! guard fails  x - now <= -1ms
+//! ```
+//!
 //! | modules | job |
 //! |---|---|
 //! | `zone`, `linear`, `shape` | the data of a world |
@@ -171,7 +181,7 @@ fn independent_rows(task: &Task, rules: &CompiledRules) -> Vec<Vec<usize>> {
 /// Returns true if a rule assumes fairness for a command that can create a row.
 fn creates_rows(task: &Task, rule: &RunBody) -> bool {
     let commands = rule.fair.iter().flat_map(selvedge_spec::ir::Fairness::commands);
-    commands.flat_map(|(id, _)| &task.system.command(id).outcomes).any(|it| it.effect.creates())
+    commands.flat_map(|(id, _)| &task.system.command(id).outcomes).any(|outcome| outcome.effect.creates())
 }
 
 impl<'a> ZoneCheck<'a> {

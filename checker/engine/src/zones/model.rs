@@ -3,12 +3,16 @@
 //! The branches of a shape hold for any values of its slots, so they are computed once and serve all its zones. They
 //! depend on the drifts and on the sorter: a change to either must clear them. No number of a branch is used twice,
 //! because searches keep tables by these numbers.
+//!
+//! For example, a command with the guard `now <= expires` has two branches in a shape that stores `expires` as the
+//! variable `x`: one with `now - x <= 0`, and one with `x - now <= -1`. Each has its outcome and, if it changes
+//! something, the next shape.
 
 use super::branch::{Arrival, Branch, BranchOf, BranchResult};
 use super::cases::{Guard, NoValue, TimeCase, all_cases};
 use super::drift::Drifts;
 use super::input::ModelInput;
-use super::shape::{Placeholder, Shape, ShapeId, Shapes, TimeSlot, instant};
+use super::shape::{Placeholder, Shape, ShapeId, Shapes, SlotId, TimeSlot, instant};
 use super::step::SymbolicStep;
 use super::step_cache::StepCache;
 use super::symbolic::{Surroundings, Symbolic};
@@ -40,7 +44,7 @@ enum PlaceKey {
 }
 
 /// A shape, with what follows from it.
-pub(super) struct Location {
+pub(super) struct TimedLocation {
     pub(super) shape: Rc<Shape>,
     /// True if runs can start here.
     pub(super) is_first: bool,
@@ -72,7 +76,7 @@ pub(super) struct TimedModel<'a> {
     pub(super) uncached: usize,
     cache: Option<StepCache>,
     lockstep: Lockstep,
-    locations: Map<ShapeId, Rc<Location>>,
+    locations: Map<ShapeId, Rc<TimedLocation>>,
     branches: Map<ShapeId, Rc<[Rc<Branch>]>>,
     places: Map<PlaceKey, TimePlace>,
     pub(super) branch_count: usize,
@@ -84,19 +88,7 @@ impl<'a> TimedModel<'a> {
         let slots: Vec<_> =
             (0..input.timers.len()).map(|timer| shapes.number_slot(TimeSlot::DueSince(timer))).collect();
 
-        let first = first.iter().map(|rows| {
-            let mut shape = Shape::new(rows.clone(), Vec::new());
-            let mut values: Vec<Offset> =
-                vec![ZERO.into(), Offset { variable: NOW, by: input.task.system.clock_start - CLOCK_START }];
-            for (timer, slot) in input.timers.iter().zip(&slots) {
-                if let Some(since) = first_due_since(&input.task.system, &input.task.commands[timer.index], rows) {
-                    shape.slots.push(*slot);
-                    values.push(Offset { variable: NOW, by: since - CLOCK_START });
-                }
-            }
-            Arrival { shape: shapes.number_shape(shape), values, changes_row: false, former_commands: None }
-        });
-        let first = first.collect();
+        let first = first.iter().map(|rows| first_arrival(input, &mut shapes, &slots, rows)).collect();
 
         Self {
             input,
@@ -141,7 +133,7 @@ impl<'a> TimedModel<'a> {
     }
 
     /// Returns the location of a shape, which is computed at the first call.
-    pub(super) fn location(&mut self, id: ShapeId) -> Rc<Location> {
+    pub(super) fn location(&mut self, id: ShapeId) -> Rc<TimedLocation> {
         let location = self.locations.entry(id).or_insert_with(|| {
             let shape = Rc::clone(self.shapes.get(id));
             let mut places = vec![0; FIRST_SLOT];
@@ -164,7 +156,7 @@ impl<'a> TimedModel<'a> {
 
             let lets_time_pass = self.input.rules.sent_after_end.is_some() || !has_ended(self.input, &shape);
             // The shapes of the first worlds were numbered first.
-            Rc::new(Location { shape, is_first: id < self.first.len(), lets_time_pass, places, limits })
+            Rc::new(TimedLocation { shape, is_first: id < self.first.len(), lets_time_pass, places, limits })
         });
         Rc::clone(location)
     }
@@ -175,10 +167,17 @@ impl<'a> TimedModel<'a> {
             return Rc::clone(known);
         }
 
-        let input = self.input;
-        let system = &*input.task.system;
         let shape = &*Rc::clone(self.shapes.get(id));
         let mut branches = self.view_branches(id);
+        self.add_rule_branches(&mut branches, shape);
+        self.add_command_branches(&mut branches, id, shape);
+        Rc::clone(self.branches.entry(id).or_insert(branches.into()))
+    }
+
+    /// Adds the branches of the declared rules over worlds.
+    fn add_rule_branches(&mut self, branches: &mut Vec<Rc<Branch>>, shape: &Shape) {
+        let input = self.input;
+        let system = &*input.task.system;
 
         let at = Surroundings { scope: Scope::world(system, &shape.rows), rows: &shape.rows };
         for rule in &input.world_rules {
@@ -192,7 +191,11 @@ impl<'a> TimedModel<'a> {
             });
             branches.extend(self.numbered(item, Delivery::AtOnce, cases));
         }
+    }
 
+    /// Adds the branches of each step that is possible in a shape.
+    fn add_command_branches(&mut self, branches: &mut Vec<Rc<Branch>>, id: ShapeId, shape: &Shape) {
+        let input = self.input;
         let has_ended = has_ended(input, shape);
         let is_sent = |index: usize| !has_ended || input.rules.goes_on(input.task.commands[index].0);
         for index in input.commands.iter().filter(|index| is_sent(**index) && reads_placeholder(input, shape, **index))
@@ -203,13 +206,11 @@ impl<'a> TimedModel<'a> {
         let actions = self.lockstep.command_actions(Some(&shape.rows), &shape.flights, input.commands);
         for action in actions.into_iter().filter(|action| is_sent(action.command as usize)) {
             if self.branch_count >= self.uncached && action.way == Delivery::AtOnce && shape.flights.is_empty() {
-                self.add_cached_branches(&mut branches, id, action);
+                self.add_cached_branches(branches, id, action);
             } else {
                 branches.extend(self.step_branches(id, action));
             }
         }
-
-        Rc::clone(self.branches.entry(id).or_insert(branches.into()))
     }
 
     /// Adds the branches of a command that is executed at once, in a shape without commands in flight.
@@ -307,6 +308,20 @@ impl<'a> TimedModel<'a> {
     }
 }
 
+/// Returns a first world as an arrival. `timer_slots` has the slot of each timer with a delay.
+fn first_arrival(input: &ModelInput<'_>, shapes: &mut Shapes, timer_slots: &[SlotId], rows: &World) -> Arrival {
+    let system = &input.task.system;
+    let mut shape = Shape::new(rows.clone(), Vec::new());
+    let mut values: Vec<Offset> = vec![ZERO.into(), Offset { variable: NOW, by: system.clock_start - CLOCK_START }];
+    for (timer, slot) in input.timers.iter().zip(timer_slots) {
+        if let Some(since) = first_due_since(system, &input.task.commands[timer.index], rows) {
+            shape.slots.push(*slot);
+            values.push(Offset { variable: NOW, by: since - CLOCK_START });
+        }
+    }
+    Arrival { shape: shapes.number_shape(shape), values, changes_row: false, former_commands: None }
+}
+
 /// Returns true if the `until` of the bound holds, whatever values the slots have.
 fn has_ended(input: &ModelInput<'_>, shape: &Shape) -> bool {
     let Some(end) = &input.rules.end_of_runs else { return false };
@@ -360,6 +375,8 @@ pub(crate) fn turning_points(task: &Task, rows: &World) -> Vec<i64> {
 
     let branches = model.branches(model.first[0].shape);
     let constraints = branches.iter().flat_map(|branch| &branch.guard.constraints);
-    let points: BTreeSet<i64> = constraints.filter(|it| it.left == ZERO).map(|it| instant(-it.most)).collect();
+    // `0 - clock <= most` holds from the instant `-most` on.
+    let lower_bounds = constraints.filter(|constraint| constraint.left == ZERO);
+    let points: BTreeSet<i64> = lower_bounds.map(|bound| instant(-bound.most)).collect();
     points.into_iter().collect()
 }

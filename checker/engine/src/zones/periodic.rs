@@ -4,16 +4,21 @@
 //! do so in all later ones. Each condition then changes by a constant from round to round, and holds forever if that
 //! change does not work against it.
 //!
+//! For example, each round renews a lease by `expires = expires + 10s`, under the guard `now <= expires`. With rounds
+//! of 10s, `now - expires` is the same each time, so the run is endless. With rounds of 11s it grows: the first rounds
+//! may succeed, but that period is refused.
+//!
 //! Rounds of calendar months differ in length. They are followed one by one, up to the last clock of a verdict.
 
+use super::branch::Branch;
 use super::drift::LAST_CLOCK;
-use super::linear::Linear;
+use super::linear::LinearSum;
 use super::model::TimedModel;
 use super::replay::RealRun;
 use super::schedule::{Leg, Route, Schedule, earliest_point};
 use super::zone::NOW;
 use crate::rules::Ruling;
-use crate::state_graph::Delivery;
+use crate::state_graph::{Delivery, PathStep};
 use std::ops::Range;
 
 /// The number of equal rounds that are scheduled and executed.
@@ -26,17 +31,17 @@ const MAX_SETTLING_ROUNDS: usize = 2;
 const SHORTEST_CALENDAR_ROUND: i128 = 7 * 86_400_000;
 
 /// The parts of a schedule that belong to one round.
-struct Round {
+struct ScheduledRound {
     /// The value of each variable of the shape before the round.
-    start: Vec<Linear>,
+    start: Vec<LinearSum>,
     /// The same after the round.
-    end: Vec<Linear>,
+    end: Vec<LinearSum>,
     variables: Range<usize>,
     conditions: Range<usize>,
     jumps: Range<usize>,
 }
 
-impl Round {
+impl ScheduledRound {
     /// Adds one round of a cycle to a schedule. Returns `None` if no instants were found for it.
     fn follow(schedule: &mut Schedule<'_>, cycle: &[Leg]) -> Option<Self> {
         let start = schedule.values.clone();
@@ -76,12 +81,12 @@ pub(super) fn endless_run(model: &TimedModel<'_>, stem: &Route, cycle: &[Leg], m
 
 /// Makes one attempt to schedule and execute a run that repeats from the end of the stem on.
 fn settled_run(model: &TimedModel<'_>, stem: &Route, cycle: &[Leg], must_change: bool, attempt: u64) -> Option<Ruling> {
-    let legs = || stem.legs.iter().chain(cycle.iter().cycle().take(ROUNDS * cycle.len()));
-    let mut schedule = Schedule::new(model, stem.first, legs(), attempt)?;
+    let legs = stem.legs.iter().chain(cycle.iter().cycle().take(ROUNDS * cycle.len()));
+    let mut schedule = Schedule::new(model, stem.first, legs.clone(), attempt)?;
     schedule.follow(&stem.legs)?;
     let mut rounds = Vec::new();
     for _ in 0..ROUNDS {
-        rounds.push(Round::follow(&mut schedule, cycle)?);
+        rounds.push(ScheduledRound::follow(&mut schedule, cycle)?);
     }
 
     let repeating =
@@ -101,16 +106,12 @@ fn settled_run(model: &TimedModel<'_>, stem: &Route, cycle: &[Leg], must_change:
     let last_round_start = ends[ROUNDS - 1];
 
     let run = RealRun::execute(model.input, stem.first, &actions);
-    let branches = || legs().filter_map(|leg| if let Leg::Take(branch) = leg { Some(branch) } else { None });
-    let executed = branches().filter(|branch| branch.way != Delivery::Issued);
+    let branches = legs.filter_map(Leg::branch);
+    let executed = branches.clone().filter(|branch| branch.way != Delivery::Issued);
     let is_as_planned = run.outcomes.iter().copied().map(Some).eq(executed.map(|branch| branch.result.outcome));
 
     let path = run.path(actions.len());
-    let commands = path.iter().enumerate().filter(|(_, step)| !matches!(step.act.way, Delivery::Wait(_)));
-    let is_idle = commands.zip(branches()).any(|((index, step), branch)| {
-        let counts_as_change = branch.result.arrival.as_ref().is_some_and(|arrival| arrival.changes_row);
-        index >= last_round_start && counts_as_change && step.after.as_ref() == Some(&step.before)
-    });
+    let is_idle = has_idle_change(&path, branches, last_round_start);
     if path.len() < actions.len() || !is_as_planned || (must_change && is_idle) {
         return None;
     }
@@ -129,27 +130,34 @@ fn settled_run(model: &TimedModel<'_>, stem: &Route, cycle: &[Leg], must_change:
     })
 }
 
+/// Returns true if a step from the index `start` on leaves all rows as they are, although its branch counts as a
+/// change. That happens where it stores the instant that was stored before.
+fn has_idle_change<'b>(path: &[PathStep], branches: impl Iterator<Item = &'b Branch>, start: usize) -> bool {
+    let commands = path.iter().enumerate().filter(|(_, step)| !matches!(step.act.way, Delivery::Wait(_)));
+    commands.zip(branches).any(|((index, step), branch)| {
+        index >= start && branch.changes_row() && step.after.as_ref() == Some(&step.before)
+    })
+}
+
 /// Returns the earliest point of a schedule, if further rounds lead from the start of one beyond [`LAST_CLOCK`].
 fn lasting_point(
     model: &TimedModel<'_>,
     first: usize,
     schedule: &Schedule<'_>,
-    from: &Round,
+    from: &ScheduledRound,
     cycle: &[Leg],
 ) -> Option<Vec<i64>> {
-    let at = |values: &[Linear], point: &[i64]| values.iter().map(|value| value.at(point)).collect::<Vec<_>>();
-
     let point = earliest_point(&schedule.zone);
-    let mut values = at(&from.start, &point);
+    let mut values = values_at(&from.start, &point);
     while values[NOW] <= LAST_CLOCK.into() {
         // A round ends with a pause, whose length must suit the next one.
-        let mut two = Schedule::new(model, first, cycle.iter().chain(cycle), 0)?;
-        two.values = values.iter().copied().map(Linear::from).collect();
-        two.follow(cycle)?;
-        let between = two.values.clone();
-        two.follow(cycle)?;
+        let mut two_rounds = Schedule::new(model, first, cycle.iter().chain(cycle), 0)?;
+        two_rounds.values = values.iter().copied().map(LinearSum::from).collect();
+        two_rounds.follow(cycle)?;
+        let between = two_rounds.values.clone();
+        two_rounds.follow(cycle)?;
 
-        let next = at(&between, &earliest_point(&two.zone));
+        let next = values_at(&between, &earliest_point(&two_rounds.zone));
         if next[NOW] - values[NOW] < SHORTEST_CALENDAR_ROUND {
             return None;
         }
@@ -158,9 +166,13 @@ fn lasting_point(
     Some(point)
 }
 
+fn values_at(sums: &[LinearSum], point: &[i64]) -> Vec<i128> {
+    sums.iter().map(|sum| sum.at(point)).collect()
+}
+
 /// Lists lengths of a round that are worth trying: those by which a round moves a value, and some that all rounds allow.
-fn periods(schedule: &Schedule<'_>, rounds: &[Round]) -> Vec<i64> {
-    let Round { start, end, .. } = &rounds[ROUNDS - 1];
+fn periods(schedule: &Schedule<'_>, rounds: &[ScheduledRound]) -> Vec<i64> {
+    let ScheduledRound { start, end, .. } = &rounds[ROUNDS - 1];
     let moves = start.iter().zip(end).filter_map(|(start, end)| end.clone().minus(start).as_constant());
     let mut periods: Vec<i64> = moves.filter_map(|length| i64::try_from(length).ok()).collect();
 
@@ -176,7 +188,7 @@ fn periods(schedule: &Schedule<'_>, rounds: &[Round]) -> Vec<i64> {
 
     // The ends of a round may lie anywhere within a pause, but each of its steps comes one period after the last.
     for (earlier, later) in rounds[1].variables.clone().zip(rounds[2].variables.clone()) {
-        let (least, _) = schedule.range(&Linear::variable(later).minus(&Linear::variable(earlier)));
+        let (least, _) = schedule.range(&LinearSum::variable(later).minus(&LinearSum::variable(earlier)));
         periods.extend(least.filter(|least| !periods.contains(least)));
     }
 
@@ -185,14 +197,14 @@ fn periods(schedule: &Schedule<'_>, rounds: &[Round]) -> Vec<i64> {
 }
 
 /// Returns a point at which all rounds have this length, and can be continued forever.
-fn repeating_point(schedule: &Schedule<'_>, rounds: &[Round], period: i64) -> Option<Vec<i64>> {
+fn repeating_point(schedule: &Schedule<'_>, rounds: &[ScheduledRound], period: i64) -> Option<Vec<i64>> {
     let mut schedule = schedule.clone();
     for round in rounds {
         require_distance(&mut schedule, &round.start[NOW], round.end[NOW].clone(), period)?;
     }
     for pair in rounds.windows(2) {
         for (earlier, later) in pair[0].variables.clone().zip(pair[1].variables.clone()) {
-            require_distance(&mut schedule, &Linear::variable(earlier), Linear::variable(later), period)?;
+            require_distance(&mut schedule, &LinearSum::variable(earlier), LinearSum::variable(later), period)?;
         }
     }
 
@@ -209,13 +221,14 @@ fn repeating_point(schedule: &Schedule<'_>, rounds: &[Round], period: i64) -> Op
     }
 
     // A condition is a sum that must not be positive, so it holds forever if it does not grow.
-    let conditions = |round: &Round| schedule.conditions[round.conditions.clone()].iter().map(|sum| sum.at(&point));
-    let is_endless = conditions(previous).zip(conditions(last)).all(|(earlier, later)| later <= earlier);
+    let earlier = &schedule.conditions[previous.conditions.clone()];
+    let later = &schedule.conditions[last.conditions.clone()];
+    let is_endless = earlier.iter().zip(later).all(|(earlier, later)| later.at(&point) <= earlier.at(&point));
     is_endless.then_some(point)
 }
 
 /// Requires that `later - earlier == distance`.
-fn require_distance(schedule: &mut Schedule<'_>, earlier: &Linear, later: Linear, distance: i64) -> Option<()> {
+fn require_distance(schedule: &mut Schedule<'_>, earlier: &LinearSum, later: LinearSum, distance: i64) -> Option<()> {
     let excess = later.minus(earlier).shifted(-distance);
     schedule.require(excess.clone())?;
     schedule.require(excess.times(-1))

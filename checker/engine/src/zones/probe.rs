@@ -7,15 +7,15 @@
 use super::branch::{Branch, BranchOf};
 use super::cases::Unknown;
 use super::input::ModelInput;
-use super::model::{Location, TimedModel};
+use super::model::{TimedLocation, TimedModel};
 use super::schedule::{Chooser, Preference};
 use super::shape::{Shapes, TimeSlot, instant};
-use super::zone::{Constraint, FIRST_SLOT, NOW, ZERO, Zone};
+use super::zone::{Constraint, FIRST_SLOT, NOW, ZERO, Zone, ZoneVariable};
 use crate::rules::{Builtin, RuleId, TimerRule};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, StateGraph, SystemState};
 use crate::step::{Lockstep, Successor};
 use selvedge_spec::interpret::{Row, World};
-use selvedge_spec::ir::{EntityId, ExemptPart, Exemption, Known, System, Type, TypeKind};
+use selvedge_spec::ir::{Entity, EntityId, ExemptPart, Known, System, Type, TypeKind};
 use std::borrow::Cow;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -25,7 +25,10 @@ use std::sync::Arc;
 const EXTREME_VALUE: i64 = 1 << 44;
 
 /// A built-in rule that was violated, and the branch that was executed.
-type ProbeFault<'b> = (RuleId, &'b Rc<Branch>);
+pub(super) struct ProbeFault<'b> {
+    pub(super) rule: RuleId,
+    pub(super) branch: &'b Rc<Branch>,
+}
 
 /// The executions of one model's branches.
 pub(super) struct Prober<'a> {
@@ -83,7 +86,7 @@ impl<'a> Prober<'a> {
     pub(super) fn probe<'b>(
         &mut self,
         model: &TimedModel<'_>,
-        at: &Location,
+        at: &TimedLocation,
         parts: &[(&'b Rc<Branch>, Cow<'_, Zone>)],
     ) -> Result<Vec<ProbeFault<'b>>, String> {
         let mut faults = Vec::new();
@@ -146,7 +149,7 @@ impl<'a> Prober<'a> {
     fn execute<'b>(
         &mut self,
         model: &TimedModel<'_>,
-        at: &Location,
+        at: &TimedLocation,
         branches: &[&'b Rc<Branch>],
         zone: &Zone,
         preference: Preference,
@@ -159,12 +162,12 @@ impl<'a> Prober<'a> {
         };
 
         let point = zone.point(|low, high| self.chooser.prefer(preference, low, high));
-        let own = at.shape.rows_at(&point);
+        let rows = at.shape.rows_at(&point);
         if self.example.is_none() {
-            self.example = own.all_rows().next().map(|(entity, row)| (entity, row.clone()));
+            self.example = rows.all_rows().next().map(|(entity, row)| (entity, row.clone()));
         }
 
-        let Some(store) = task.subject.restore(&self.with_bystander(own)) else {
+        let Some(store) = task.subject.restore(&self.with_bystander(rows)) else {
             self.was_refused = true;
             return Ok(Vec::new());
         };
@@ -206,7 +209,7 @@ impl<'a> Prober<'a> {
             // A fault of the world itself has no command, and goes to the first branch.
             let command = graph.path(witness).first().map(|(_, action)| BranchOf::Command(action.command as usize));
             let branch = branches.iter().find(|branch| Some(branch.of) == command).unwrap_or(&branches[0]);
-            faults.push((rule, *branch));
+            faults.push(ProbeFault { rule, branch });
         }
         faults
     }
@@ -237,7 +240,7 @@ impl<'a> Prober<'a> {
     }
 
     /// Executes the command of a branch, if it has one, with the skew that its clock has at a point.
-    fn step(&self, world: &SystemState, at: &Location, branch: &Branch, point: &[i64]) -> Option<Successor> {
+    fn step(&self, world: &SystemState, at: &TimedLocation, branch: &Branch, point: &[i64]) -> Option<Successor> {
         let BranchOf::Command(index) = branch.of else { return None };
         let reading = branch.guard.unknowns.iter().position(|unknown| matches!(unknown, Unknown::Reading(_)));
         let way = Delivery::with_skew(reading.map_or(0, |reading| point[at.shape.size() + reading] - point[NOW]));
@@ -254,35 +257,24 @@ impl<'a> Prober<'a> {
 
 /// Returns true if the rule `events_rebuild_rows` may apply to some step.
 pub(super) fn rebuilds_rows(system: &System) -> bool {
-    let is_exempt = |it: &Exemption| it.rule == Builtin::EventsRebuildRows.name() && it.part == ExemptPart::System;
-    !system.events.is_empty() && !system.views.is_empty() && !system.exemptions.iter().any(is_exempt)
+    let rule = Builtin::EventsRebuildRows.name();
+    let is_exempt = system.exemptions.iter().any(|exempt| exempt.rule == rule && exempt.part == ExemptPart::System);
+    !system.events.is_empty() && !system.views.is_empty() && !is_exempt
 }
 
 /// Lists the constraints that types and facts put on the numbers in the slots of a location.
-fn ranges(system: &System, shapes: &Shapes, at: &Location) -> Vec<Constraint> {
+fn ranges(system: &System, shapes: &Shapes, at: &TimedLocation) -> Vec<Constraint> {
     let mut constraints = Vec::new();
     for (variable, slot) in (FIRST_SLOT..).zip(&at.shape.slots) {
         let TimeSlot::Stored { entity: id, key, position } = shapes.slot(*slot) else { continue };
         let entity = system.entity(*id);
-        let mut limit = |low: i64, high: i64| {
-            constraints.push(Constraint { left: variable, right: ZERO, most: high });
-            constraints.push(Constraint { left: ZERO, right: variable, most: low.saturating_neg() });
-        };
 
-        let mut ty = &entity.fields[position[0]].ty;
-        for index in &position[1..] {
-            ty = match (system.underlying_type(ty), system.underlying_kind(ty)) {
-                (Type::List(element), _) => element,
-                (_, Some(TypeKind::Record(fields))) => &fields[*index].ty,
-                _ => ty,
-            };
-        }
-
+        let mut ty = type_at(system, entity, position);
         while let Type::Named(id) = ty
             && let TypeKind::Newtype(base, range) = &system.type_def(*id).kind
         {
             if let Some(range) = range {
-                limit(range.low, range.high);
+                constraints.extend(range_constraints(variable, range.low, range.high));
             }
             ty = base;
         }
@@ -292,9 +284,30 @@ fn ranges(system: &System, shapes: &Shapes, at: &Location) -> Vec<Constraint> {
             && let Some((low, _)) = set.ranges.first()
             && let Some((_, high)) = set.ranges.last()
         {
-            limit(*low, *high);
+            constraints.extend(range_constraints(variable, *low, *high));
         }
     }
 
     constraints
+}
+
+/// Returns the type at a position in a row: the index of a field, and then those within records and lists.
+fn type_at<'s>(system: &'s System, entity: &'s Entity, position: &[usize]) -> &'s Type {
+    let mut ty = &entity.fields[position[0]].ty;
+    for index in &position[1..] {
+        ty = match (system.underlying_type(ty), system.underlying_kind(ty)) {
+            (Type::List(element), _) => element,
+            (_, Some(TypeKind::Record(fields))) => &fields[*index].ty,
+            _ => ty,
+        };
+    }
+    ty
+}
+
+/// Returns the constraints `low <= variable <= high`.
+fn range_constraints(variable: ZoneVariable, low: i64, high: i64) -> [Constraint; 2] {
+    [
+        Constraint { left: variable, right: ZERO, most: high },
+        Constraint { left: ZERO, right: variable, most: low.saturating_neg() },
+    ]
 }

@@ -3,13 +3,14 @@
 //! [`Confirmed::add`] reads its observations from the executed run, never from the way that suggested it. So a wrong
 //! zone or schedule cannot make it report something that did not happen.
 
-use super::branch::BranchOf;
+use super::branch::{Branch, BranchOf};
 use super::input::ModelInput;
 use super::model::TimedModel;
 use super::schedule::{Chooser, Leg, Route, Schedule};
 use crate::rules::{Builtin, RuleId, Ruling, TimerRule};
 use crate::search::Observation;
 use crate::state_graph::{Action, ActionExt, Delivery, PathStep, StateGraph, SystemState, Witness, WorldId};
+use crate::step::Lockstep;
 use selvedge_spec::interpret::World;
 use selvedge_spec::ir::OutcomeId;
 use std::collections::BTreeSet;
@@ -41,16 +42,7 @@ impl RealRun {
         let mut actions = Vec::new();
         let mut outcomes = Vec::new();
         for action in steps {
-            let is_offered = |way| {
-                let command = action.command_index();
-                lockstep.actions(&world, &[command.get()]).contains(&Action::send(command, way))
-            };
-            let is_possible = match action.way {
-                Delivery::Wait(_) => true,
-                Delivery::Skewed(_) => is_offered(Delivery::AtOnce),
-                way => is_offered(way),
-            };
-            if !is_possible || !lockstep.assumptions_allow(&world, *action) {
+            if !is_offered(&lockstep, &world, *action) || !lockstep.assumptions_allow(&world, *action) {
                 break;
             }
 
@@ -82,11 +74,8 @@ impl RealRun {
 
     /// Returns the steps of a cycle in which timers without delay fire, among such timers at the end of the run.
     fn standstill(&self, input: &ModelInput<'_>) -> Option<Range<usize>> {
-        let is_prompt = |action: &Action| {
-            let index = action.command as usize;
-            action.way == Delivery::AtOnce && input.timers.iter().any(|timer| timer.limit == 0 && timer.index == index)
-        };
-        let first_prompt = self.length() - self.actions.iter().rev().take_while(|action| is_prompt(action)).count();
+        let prompt_steps = self.actions.iter().rev().take_while(|action| is_prompt_timer(input, **action)).count();
+        let first_prompt = self.length() - prompt_steps;
 
         for end in first_prompt..=self.length() {
             // Worlds have their instant, so a world that comes again does so without time passing.
@@ -122,13 +111,31 @@ impl RealRun {
     }
 }
 
+/// Returns true if a step is possible in a world, apart from the assumptions about time.
+fn is_offered(lockstep: &Lockstep, world: &SystemState, action: Action) -> bool {
+    let way = match action.way {
+        Delivery::Wait(_) => return true,
+        Delivery::Skewed(_) => Delivery::AtOnce,
+        way => way,
+    };
+    let command = action.command_index();
+    lockstep.actions(world, &[command.get()]).contains(&Action::send(command, way))
+}
+
+/// Returns true if a step executes a timer that the bound allows no delay.
+fn is_prompt_timer(input: &ModelInput<'_>, action: Action) -> bool {
+    let index = action.command as usize;
+    action.way == Delivery::AtOnce && input.timers.iter().any(|timer| timer.limit == 0 && timer.index == index)
+}
+
 impl Route {
+    fn branches(&self) -> impl Iterator<Item = &Branch> {
+        self.legs.iter().filter_map(Leg::branch)
+    }
+
     /// Returns the first item on the way that zones only approximate.
     pub(super) fn approximated(&self) -> Option<BranchOf> {
-        self.legs.iter().find_map(|leg| match leg {
-            Leg::Take(branch) if !branch.guard.is_exact() => Some(branch.of),
-            Leg::Take(_) | Leg::Wait | Leg::Tick | Leg::Require(_) => None,
-        })
+        self.branches().find(|branch| !branch.guard.is_exact()).map(|branch| branch.of)
     }
 
     /// Returns the number of schedules that are worth trying.
@@ -143,10 +150,7 @@ impl Route {
 
     /// The same, with the cause to give if no step of the way has one.
     pub(super) fn doubt_or(&self, input: &ModelInput<'_>, claim: &str, otherwise: &str) -> String {
-        let clamped = self.legs.iter().find_map(|leg| match leg {
-            Leg::Take(branch) if branch.result.is_clamped => Some(branch.of),
-            Leg::Take(_) | Leg::Wait | Leg::Tick | Leg::Require(_) => None,
-        });
+        let clamped = self.branches().find(|branch| branch.result.is_clamped).map(|branch| branch.of);
         let cause = match (clamped, self.approximated()) {
             (Some(item), _) => format!(
                 "{} may move an instant to an end of the range of `Timestamp`, where it stays; limit it with a guard, \
@@ -230,14 +234,16 @@ impl Confirmed {
         shown
     }
 
-    /// Keeps a ruling if it is better than the known one: a failure before a decision, and then by fewer commands.
+    /// Keeps a ruling if it is better than the known one.
     pub(super) fn offer(&mut self, rule: RuleId, ruling: Ruling) {
-        let rank = |ruling: &Ruling| {
-            let path = ruling.meaningless.as_ref().or(ruling.decided.as_ref());
-            (ruling.meaningless.is_none(), path.map_or(usize::MAX, |path| command_count(path)))
-        };
         if rank(&ruling) < rank(&self.rulings[rule.0]) {
             self.rulings[rule.0] = ruling;
         }
     }
+}
+
+/// Orders rulings, best first: a failed evaluation comes before a decision, and then the path with fewer commands.
+fn rank(ruling: &Ruling) -> (bool, usize) {
+    let path = ruling.meaningless.as_ref().or(ruling.decided.as_ref());
+    (ruling.meaningless.is_none(), path.map_or(usize::MAX, |path| command_count(path)))
 }

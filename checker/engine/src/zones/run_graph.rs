@@ -3,6 +3,13 @@
 //! Each zone lies on one side of every *cut*: a comparison that decides a step or a condition of a rule. So these have
 //! one value in a node, and time passing across a cut is an edge of its own. No zone is dropped for a larger one,
 //! because that would close cycles which no run takes. Every real run follows a path of the graph.
+//!
+//! For example, a timer that is due at `x` cuts its shape in two. The timer is enabled in all of the second node and
+//! nowhere in the first, so fairness can be judged node by node:
+//!
+//! ```text
+//! [now < x] --1 ms passes--> [now >= x] --the timer fires--> ...
+//! ```
 
 use super::branch::{Branch, BranchOf};
 use super::cases::{NoValue, all_cases};
@@ -104,13 +111,7 @@ impl RunGraph {
             builder.cuts.clear();
             builder.graph = Self::default();
 
-            for (index, first) in Rc::clone(&builder.model.first).iter().enumerate() {
-                first.values.iter().for_each(|value| builder.widening.learn_constant(value.by));
-                for (sides, zone) in builder.split(first.shape, Zone::start().image(&first.values)) {
-                    let node = builder.node(first.shape, sides, zone, None);
-                    builder.graph.nodes[node].first.get_or_insert(index);
-                }
-            }
+            builder.add_first_nodes();
 
             for next in 0.. {
                 let count = builder.graph.nodes.len();
@@ -165,6 +166,16 @@ impl RunGraph {
 }
 
 impl GraphBuilder<'_, '_> {
+    fn add_first_nodes(&mut self) {
+        for (index, first) in Rc::clone(&self.model.first).iter().enumerate() {
+            first.values.iter().for_each(|value| self.widening.learn_constant(value.by));
+            for (sides, zone) in self.split(first.shape, Zone::start().image(&first.values)) {
+                let node = self.node(first.shape, sides, zone, None);
+                self.graph.nodes[node].first.get_or_insert(index);
+            }
+        }
+    }
+
     /// Adds the edges from a node: those of the steps, and then those on which one millisecond passes.
     fn expand(&mut self, node: usize) {
         let shape = self.graph.nodes[node].shape;
@@ -218,14 +229,9 @@ impl GraphBuilder<'_, '_> {
         let location = self.model.location(shape);
         sides.iter().for_each(|side| self.widening.learn_constraint(&location, *side));
 
-        let stay = |zone: Zone| {
-            let mut later = zone.clone();
-            later.pass_time();
-            later.within(&sides).unwrap_or(zone)
-        };
-        let zone = self.widening.widen(&stay(zone), &location);
+        let zone = self.widening.widen(&pass_time_within(zone, &sides), &location);
         // Widening and rounding may cross a cut, so the zone is limited to its sides again.
-        let zone = stay(if self.rounds { self.widening.round(&zone) } else { zone });
+        let zone = pass_time_within(if self.rounds { self.widening.round(&zone) } else { zone }, &sides);
 
         let graph = &mut self.graph;
         *graph.ids.entry((shape, zone)).or_insert_with_key(|(_, zone)| {
@@ -311,6 +317,13 @@ impl GraphBuilder<'_, '_> {
         let cuts = inserted(cuts.into_iter().map(|cut| cut.min(cut.negated())));
         Rc::clone(self.cuts.entry(id).or_insert(Rc::new(cuts)))
     }
+}
+
+/// Lets time pass, and keeps the points on these sides of the cuts. If there are none, the zone stays as it is.
+fn pass_time_within(zone: Zone, sides: &[Constraint]) -> Zone {
+    let mut later = zone.clone();
+    later.pass_time();
+    later.within(sides).unwrap_or(zone)
 }
 
 /// Adds the comparisons on which the value of a condition depends in a shape.

@@ -1,5 +1,17 @@
 //! Chooses real instants for a way through zones.
 //!
+//! A *way* ([`Route`]) lists waits and branches without their instants. For example:
+//!
+//! ```text
+//! leg                               effect
+//! wait                              now = t1, and t1 >= 0
+//! take `expires = now + 10s`        expires = t1 + 10s
+//! wait                              now = t2, and t2 >= t1
+//! take a branch for now > expires   t2 - t1 >= 10.001s
+//! ```
+//!
+//! The earliest solution is `t1 = 0` and `t2 = 10.001s`.
+//!
 //! Each wait gets a variable, and each stored value is an exact sum of these variables. Most conditions then limit one
 //! difference, and a zone solves them exactly. For the others, variables are fixed one after another until they do.
 //!
@@ -9,10 +21,10 @@
 
 use super::branch::{Branch, BranchOf};
 use super::cases::Unknown;
-use super::linear::Linear;
+use super::linear::LinearSum;
 use super::model::TimedModel;
 use super::symbolic::months;
-use super::zone::{Constraint, NOW, Offset, UNLIMITED, Variable, ZERO, Zone};
+use super::zone::{Constraint, NOW, Offset, ZERO, Zone, ZoneVariable, finite};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery};
 use crate::support::random::Rng;
 use selvedge_spec::ir::{CLOCK_START, System};
@@ -37,6 +49,16 @@ pub(super) enum Leg {
     /// The current variables satisfy these constraints.
     Require(Vec<Constraint>),
     Take(Rc<Branch>),
+}
+
+impl Leg {
+    /// Returns the branch that the leg takes, if any.
+    pub(super) fn branch(&self) -> Option<&Branch> {
+        match self {
+            Self::Take(branch) => Some(branch),
+            Self::Wait | Self::Tick | Self::Require(_) => None,
+        }
+    }
 }
 
 /// A way from the first world with this index.
@@ -110,9 +132,9 @@ pub(super) fn earliest_point(zone: &Zone) -> Vec<i64> {
 /// An instant of a schedule.
 #[derive(Clone)]
 struct Appointment {
-    now: Linear,
+    now: LinearSum,
     /// The command that is executed then, with the reading of its clock. `None` ends a call of [`Schedule::follow`].
-    command: Option<(Action, Linear)>,
+    command: Option<(Action, LinearSum)>,
 }
 
 /// The instants of a way, as far as it was followed.
@@ -124,12 +146,12 @@ pub(super) struct Schedule<'a> {
     /// The number of variables in use.
     pub(super) used: usize,
     /// The value of each variable of the current shape.
-    pub(super) values: Vec<Linear>,
+    pub(super) values: Vec<LinearSum>,
     appointments: Vec<Appointment>,
     /// The real index of each command of the current shape, once symmetry reduction has renamed keys.
     commands: Option<Vec<usize>>,
     /// Every condition so far, as a sum that must not be positive.
-    pub(super) conditions: Vec<Linear>,
+    pub(super) conditions: Vec<LinearSum>,
     /// For each `next` so far the number of its periods, and `None` for each `months` and each nonlinear value.
     pub(super) jumps: Vec<Option<i128>>,
 }
@@ -184,13 +206,23 @@ impl<'a> Schedule<'a> {
     }
 
     /// Takes the next unused variable of the zone.
-    fn variable(&mut self) -> Linear {
+    fn variable(&mut self) -> LinearSum {
         self.used += 1;
-        Linear::variable(self.used - 1)
+        LinearSum::variable(self.used - 1)
     }
 
-    fn value(&self, offset: Offset) -> Linear {
+    fn value(&self, offset: Offset) -> LinearSum {
         self.values[offset.variable].clone().shifted(offset.by)
+    }
+
+    /// Expresses a sum over the variables of the current shape by those of the schedule.
+    fn translated(&self, sum: &LinearSum) -> LinearSum {
+        sum.substituted(|variable| self.values[variable].clone())
+    }
+
+    /// Returns the index in the bound that a command of the current shape has in the real run.
+    fn real_command(&self, index: usize) -> usize {
+        self.commands.as_ref().map_or(index, |commands| commands[index])
     }
 
     /// Requires the guard of a branch, notes its command, and moves on to the values after it.
@@ -218,22 +250,21 @@ impl<'a> Schedule<'a> {
                 Unknown::Next { from, period, clock } => self.next(self.value(*from), *period, *clock)?,
                 Unknown::Nonlinear(operator, left, right) => {
                     self.jumps.push(None);
-                    let [left, right] = [left, right].map(|sum| sum.substituted(|own| self.values[own].clone()));
+                    let [left, right] = [left, right].map(|sum| self.translated(sum));
                     operator.apply(self.fix(left)?, self.fix(right)?)?.into()
                 }
-                Unknown::Sum(sum) => sum.substituted(|variable| self.values[variable].clone()),
+                Unknown::Sum(sum) => self.translated(sum),
             };
             self.values.push(value);
             self.require_all(&branch.guard.constraints, self.values.len() - 1)?;
         }
 
-        let real = |index: usize| self.commands.as_ref().map_or(index, |commands| commands[index]);
         if let BranchOf::Command(index) = branch.of {
-            let action = Action::send(CommandIndex::new(real(index)), branch.way);
+            let action = Action::send(CommandIndex::new(self.real_command(index)), branch.way);
             self.appointments.push(Appointment { now, command: Some((action, reading)) });
         }
         if let Some(former) = branch.result.arrival.as_ref().and_then(|arrival| arrival.former_commands.as_ref()) {
-            self.commands = Some(former.iter().copied().map(real).collect());
+            self.commands = Some(former.iter().map(|index| self.real_command(*index)).collect());
         }
 
         match &branch.result.arrival {
@@ -244,7 +275,7 @@ impl<'a> Schedule<'a> {
     }
 
     /// Chooses the number of periods of a `next`, and returns its value.
-    fn next(&mut self, from: Linear, period: i64, clock: Variable) -> Option<Linear> {
+    fn next(&mut self, from: LinearSum, period: i64, clock: ZoneVariable) -> Option<LinearSum> {
         let elapsed = self.values[clock].clone().minus(&from);
         let (low, high) = self.range(&elapsed);
         let periods = i128::from(self.chooser.choose(low, high).checked_div_euclid(period)?) + 1;
@@ -258,18 +289,17 @@ impl<'a> Schedule<'a> {
     }
 
     /// Returns limits on the values that a sum can still have.
-    pub(super) fn range(&self, sum: &Linear) -> (Option<i64>, Option<i64>) {
+    pub(super) fn range(&self, sum: &LinearSum) -> (Option<i64>, Option<i64>) {
         if sum.terms().len() > MAX_RANGE_TERMS {
             return (None, None);
         }
 
-        let above = |sum: &Linear| Some(self.zone.above(sum)).filter(|most| *most != UNLIMITED);
-        let least = above(&sum.clone().times(-1)).map(|most| -most);
-        (least, above(sum))
+        let negated_low = finite(self.zone.above(&sum.clone().times(-1)));
+        (negated_low.map(|limit| -limit), finite(self.zone.above(sum)))
     }
 
     /// Requires the constraints whose last variable has a value, and is `from` or a later one.
-    fn require_all(&mut self, constraints: &[Constraint], from: Variable) -> Option<()> {
+    fn require_all(&mut self, constraints: &[Constraint], from: ZoneVariable) -> Option<()> {
         let known = from..self.values.len();
         for Constraint { left, right, most } in constraints.iter().filter(|it| known.contains(&it.left.max(it.right))) {
             self.require(self.values[*left].clone().minus(&self.values[*right]).shifted(-most))?;
@@ -278,7 +308,7 @@ impl<'a> Schedule<'a> {
     }
 
     /// Requires that a sum is not positive.
-    pub(super) fn require(&mut self, mut sum: Linear) -> Option<()> {
+    pub(super) fn require(&mut self, mut sum: LinearSum) -> Option<()> {
         self.conditions.push(sum.clone());
         loop {
             if let Some(constraint) = sum.as_constraint() {
@@ -289,7 +319,7 @@ impl<'a> Schedule<'a> {
     }
 
     /// Gives a sum one value.
-    fn fix(&mut self, mut sum: Linear) -> Option<i128> {
+    fn fix(&mut self, mut sum: LinearSum) -> Option<i128> {
         while sum.as_constant().is_none() {
             sum = self.fix_oldest(&sum)?;
         }
@@ -297,21 +327,21 @@ impl<'a> Schedule<'a> {
     }
 
     /// Chooses the value of the first variable of a sum, and returns the sum with it.
-    fn fix_oldest(&mut self, sum: &Linear) -> Option<Linear> {
+    fn fix_oldest(&mut self, sum: &LinearSum) -> Option<LinearSum> {
         let (oldest, _) = *sum.terms().first()?;
-        let (low, high) = self.range(&Linear::variable(oldest));
+        let (low, high) = self.range(&LinearSum::variable(oldest));
         let value = self.chooser.choose(low, high);
         let is_fixed = self.zone.constrain(Constraint { left: oldest, right: ZERO, most: value })
             && self.zone.constrain(Constraint { left: ZERO, right: oldest, most: -value });
         if !is_fixed {
             return None;
         }
-        Some(sum.substituted(|variable| if variable == oldest { value.into() } else { Linear::variable(variable) }))
+        Some(sum.substituted(|variable| if variable == oldest { value.into() } else { LinearSum::variable(variable) }))
     }
 
     /// Returns the steps at a point of the zone, and their number at the end of each call of [`Schedule::follow`].
     pub(super) fn actions(&self, point: &[i64]) -> Option<(Vec<Action>, Vec<usize>)> {
-        let value = |sum: &Linear| i64::try_from(sum.at(point)).ok();
+        let value = |sum: &LinearSum| i64::try_from(sum.at(point)).ok();
         let mut actions = Vec::new();
         let mut ends = Vec::new();
         let mut last = self.system.clock_start - CLOCK_START;

@@ -3,12 +3,15 @@
 //! A node is a shape with a zone in which time has passed as far as the assumptions allow. A node whose zone is
 //! included in a known one adds no run, and is dropped.
 //!
+//! For example, once a shape has a node with `x - now <= 10s`, an arrival there with `x - now <= 5s` is dropped. In the
+//! opposite order both become nodes, and later arrivals are compared only with the larger one.
+//!
 //! [`Widening`] learns its constants from the branches that the search takes. When they change, earlier zones may have
 //! forgotten too much, so the search starts again.
 
-use super::branch::{Arrival, Branch, BranchOf};
+use super::branch::{Arrival, Branch, BranchOf, BranchResult};
 use super::model::TimedModel;
-use super::probe::Prober;
+use super::probe::{ProbeFault, Prober};
 use super::schedule::{Leg, Route};
 use super::shape::ShapeId;
 use super::standstill::Standstills;
@@ -126,11 +129,20 @@ impl SearchControl {
 pub(super) struct Precision<'a> {
     /// See [`Widening::new`].
     pub(super) reach: i64,
-    /// A branch that changes nothing keeps widening from forgetting its comparisons only if it shows a path or one of
-    /// these observations. Otherwise each `keep` for an early command would tell all ages apart.
+    /// The observations for which an earlier search found no real run.
     pub(super) doubted: &'a BTreeSet<Observation>,
     /// The most nodes.
     pub(super) budget: usize,
+}
+
+impl Precision<'_> {
+    /// Returns true if widening must not forget the comparisons of a branch with this result. It may forget those of
+    /// most branches that change nothing. Otherwise each `keep` for an early command would tell all ages apart.
+    fn keeps_comparisons_of(&self, result: &BranchResult) -> bool {
+        result.arrival.is_some()
+            || !result.declined.is_empty()
+            || result.observations.iter().any(|shown| shown.has_path() || self.doubted.contains(shown))
+    }
 }
 
 /// A search and its results.
@@ -141,7 +153,7 @@ pub(super) struct ZoneSearch {
     largest: Vec<Vec<usize>>,
     standstills: Standstills,
     pub(super) sightings: BTreeMap<Observation, Sightings>,
-    /// See [`BranchResult::declined`](super::branch::BranchResult::declined).
+    /// See [`BranchResult::declined`].
     pub(super) declined: BTreeMap<Option<RuleId>, String>,
     /// The number of nodes in which an assumed delay limits time.
     pub(super) limited: u64,
@@ -231,8 +243,7 @@ impl ZoneSearch {
             let Some(part) = branch.guard.part_of(&zone) else { continue };
 
             let result = &branch.result;
-            let matters = |observation: &Observation| observation.has_path() || precision.doubted.contains(observation);
-            if result.arrival.is_some() || !result.declined.is_empty() || result.observations.iter().any(matters) {
+            if precision.keeps_comparisons_of(result) {
                 let to = result.arrival.as_ref().map(|arrival| model.location(arrival.shape));
                 widening.learn_branch(&location, branch, to.as_deref());
             }
@@ -241,7 +252,9 @@ impl ZoneSearch {
             self.is_taken.resize(self.is_taken.len().max(branch.id + 1), false);
             self.is_taken[branch.id] = true;
             self.shifts |= !result.shifted.is_empty();
-            result.observations.iter().for_each(|it| self.sight(*it, node, std::slice::from_ref(branch)));
+            for observation in &result.observations {
+                self.sight(*observation, node, std::slice::from_ref(branch));
+            }
             for (rule, text) in &result.declined {
                 self.declined.entry(*rule).or_insert_with(|| text.clone());
             }
@@ -254,7 +267,7 @@ impl ZoneSearch {
             parts.push((branch, part));
         }
 
-        for (rule, branch) in prober.probe(model, &location, &parts)? {
+        for ProbeFault { rule, branch } in prober.probe(model, &location, &parts)? {
             // Only constants that the zones keep let a later search tell whether the fault is real.
             widening.learn_branch(&location, branch, None);
             self.sight(Observation::Decides(rule), node, std::slice::from_ref(branch));

@@ -2,8 +2,16 @@
 //!
 //! The position of such a value is a *slot*, and a zone has one variable for each slot of its shape. Instants that are
 //! only copied from constants stay in the rows.
+//!
+//! For example, two worlds in which a hold stored `now + 10s` at different instants have one shape:
+//!
+//! ```text
+//! world   Hold[1] { seats: 2, expires: 12:00:10 }
+//! world   Hold[1] { seats: 2, expires: 17:30:10 }
+//! shape   Hold[1] { seats: 2, expires: <slot 0> }    with the variables ZERO, NOW, and one for the slot
+//! ```
 
-use super::zone::{FIRST_SLOT, Variable};
+use super::zone::{FIRST_SLOT, ZoneVariable};
 use crate::state_graph::InFlightCommand;
 use crate::support::fast_map::Map;
 use selvedge_spec::interpret::{Row, Value, World};
@@ -85,27 +93,36 @@ type Replace<'f> = dyn FnMut(Placeholder, &[usize]) -> Value + 'f;
 
 /// Returns a row in which each placeholder is replaced.
 pub(super) fn replaced(row: &Row, replace: &mut Replace<'_>) -> Row {
-    fn inside(value: &Value, index: usize, position: &mut Vec<usize>, replace: &mut Replace<'_>) -> Value {
-        if !Placeholder::is_in(value) {
-            return value.clone();
+    Row { key: row.key.clone(), state: row.state, fields: replaced_fields(&row.fields, &mut Vec::new(), replace) }
+}
+
+/// Replaces the placeholders in the fields of the row or record at `position`.
+fn replaced_fields(
+    fields: &[Option<Value>],
+    position: &mut Vec<usize>,
+    replace: &mut Replace<'_>,
+) -> Vec<Option<Value>> {
+    let fields = fields.iter().enumerate();
+    fields.map(|(index, field)| Some(replaced_value(field.as_ref()?, index, position, replace))).collect()
+}
+
+/// Replaces the placeholders in a value that has this index in the row, record or list at `position`.
+fn replaced_value(value: &Value, index: usize, position: &mut Vec<usize>, replace: &mut Replace<'_>) -> Value {
+    if !Placeholder::is_in(value) {
+        return value.clone();
+    }
+
+    position.push(index);
+    let new = match value {
+        Value::Record(fields) => Value::Record(replaced_fields(fields, position, replace).into()),
+        Value::List(items) => {
+            let items = items.iter().enumerate();
+            Value::List(items.map(|(index, item)| replaced_value(item, index, position, replace)).collect())
         }
-        position.push(index);
-        let new = match value {
-            Value::Record(own) => Value::Record(fields(own, position, replace).into()),
-            Value::List(items) => {
-                Value::List(items.iter().enumerate().map(|(at, item)| inside(item, at, position, replace)).collect())
-            }
-            value => Placeholder::read(value).map_or_else(|| value.clone(), |found| replace(found, position)),
-        };
-        position.pop();
-        new
-    }
-
-    fn fields(own: &[Option<Value>], position: &mut Vec<usize>, replace: &mut Replace<'_>) -> Vec<Option<Value>> {
-        own.iter().enumerate().map(|(at, field)| Some(inside(field.as_ref()?, at, position, replace))).collect()
-    }
-
-    Row { key: row.key.clone(), state: row.state, fields: fields(&row.fields, &mut Vec::new(), replace) }
+        value => Placeholder::read(value).map_or_else(|| value.clone(), |found| replace(found, position)),
+    };
+    position.pop();
+    new
 }
 
 /// The part of a world that does not change while time passes, without the values of its slots.
@@ -129,12 +146,12 @@ impl Shape {
         FIRST_SLOT + self.slots.len()
     }
 
-    pub(super) fn variable(&self, slot: SlotId) -> Option<Variable> {
+    pub(super) fn variable(&self, slot: SlotId) -> Option<ZoneVariable> {
         self.slots.binary_search(&slot).ok().map(|index| FIRST_SLOT + index)
     }
 
     /// Returns true if a variable stands for an instant in a row.
-    pub(super) fn is_instant(&self, variable: Variable) -> bool {
+    pub(super) fn is_instant(&self, variable: ZoneVariable) -> bool {
         let mut is_instant = false;
         for (_, row) in self.rows.all_rows() {
             replaced(row, &mut |placeholder, _| {
@@ -147,17 +164,18 @@ impl Shape {
 
     /// Returns the rows at a point of a zone.
     pub(super) fn rows_at(&self, point: &[i64]) -> World {
-        let mut value = |placeholder: Placeholder, _: &[usize]| {
-            let number = self.variable(placeholder.index).map_or(0, |variable| point[variable]);
-            if placeholder.is_instant { Value::instant(instant(number).into()) } else { Value::Int(number) }
-        };
         let mut rows = self.rows.clone();
         for (entity, row) in self.rows.all_rows() {
             if row.fields.iter().flatten().any(Placeholder::is_in) {
-                rows.put(entity, replaced(row, &mut value));
+                rows.put(entity, replaced(row, &mut |placeholder, _| self.value_at(placeholder, point)));
             }
         }
         rows
+    }
+
+    fn value_at(&self, placeholder: Placeholder, point: &[i64]) -> Value {
+        let number = self.variable(placeholder.index).map_or(0, |variable| point[variable]);
+        if placeholder.is_instant { Value::instant(instant(number).into()) } else { Value::Int(number) }
     }
 }
 

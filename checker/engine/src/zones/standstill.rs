@@ -2,6 +2,9 @@
 //!
 //! That is the only way in which assumptions can stop time. A timer at the end of its delay can always fire, and its
 //! delay then starts again. So once each has fired, and no timer without delay is due, time can pass.
+//!
+//! For example, one timer without delay moves a row from `A` to `B`, and another moves it back. If both are due at the
+//! same stored instant, they fire in turn forever, and the clock never gets past it.
 
 use super::branch::{Branch, BranchOf};
 use super::model::TimedModel;

@@ -9,7 +9,7 @@ mod arrival;
 use super::branch::{BranchOf, BranchResult};
 use super::cases::NoValue;
 use super::input::ModelInput;
-use super::linear::Linear;
+use super::linear::LinearSum;
 use super::shape::{Shape, ShapeId, Shapes, TimeSlot};
 use super::symbolic::{Surroundings, Symbolic};
 use super::zone::NOW;
@@ -111,10 +111,11 @@ impl SymbolicStep<'_, '_, '_> {
         }
 
         let mut after = rows.clone();
-        if let Some(own) = command.outcome(outcome).changes(command.entity).next() {
-            self.change_row(own, key, &at, &mut after)?;
+        if let Some(addressed) = command.outcome(outcome).changes(command.entity).next() {
+            self.change_row(addressed, key, &at, &mut after)?;
         }
         self.timer_rule(command, key, &after)?;
+        // No other rule was evaluated, so only a violation of that one can have a path.
         Ok(self.result.observations.iter().any(|observation| observation.has_path()))
     }
 
@@ -142,8 +143,9 @@ impl SymbolicStep<'_, '_, '_> {
 
         let mut after = at.rows.clone();
         let (entity, key) = &touched[0];
-        let own = Change { entity: *entity, effect: &outcome.effect, sets: &outcome.sets, clears: &outcome.clears };
-        self.change_row(own, key, at, &mut after)?;
+        let addressed =
+            Change { entity: *entity, effect: &outcome.effect, sets: &outcome.sets, clears: &outcome.clears };
+        self.change_row(addressed, key, at, &mut after)?;
 
         for also in &outcome.also {
             let mut targets = Vec::new();
@@ -231,11 +233,12 @@ impl SymbolicStep<'_, '_, '_> {
                 let mut scope = Scope::step(system, after, *entity, old, new);
                 let is_addressed = position == 0;
                 let applies = if is_addressed {
-                    let (basis, is_gone) = flight.map_or((old, false), |it| (it.basis.as_deref(), it.is_gone));
+                    let (basis, is_gone) =
+                        flight.map_or((old, false), |flight| (flight.basis.as_deref(), flight.is_gone));
                     scope = scope.with_command(system.command(*id), input).with_basis(basis, is_gone);
                     (basis.is_some() || !body.reads_basis())
-                        && body.command.is_none_or(|own| own == *id)
-                        && body.outcome.is_none_or(|own| own == answer)
+                        && body.command.is_none_or(|named| named == *id)
+                        && body.outcome.is_none_or(|named| named == answer)
                 } else {
                     body.command.is_none() && !body.reads_basis()
                 };
@@ -254,7 +257,7 @@ impl SymbolicStep<'_, '_, '_> {
     }
 
     /// Returns the instant at which a command is due for a row; `None` if it has no timer.
-    fn due(&mut self, command: &Command, key: &Value, rows: &World) -> Result<Option<Linear>, NoValue> {
+    fn due(&mut self, command: &Command, key: &Value, rows: &World) -> Result<Option<LinearSum>, NoValue> {
         let Some((due, row)) = command.due.as_ref().zip(rows.row(command.entity, key)) else { return Ok(None) };
         let at = Surroundings { scope: Scope::row(&self.input.task.system, rows, command.entity, row), rows };
         if !self.symbolic.holds(&due.condition, &at)? {
@@ -295,19 +298,19 @@ impl SymbolicStep<'_, '_, '_> {
         Ok(())
     }
 
-    /// Returns the instant from which a timer with a `delay` is due after the step, as `search::clock` defines it.
-    fn due_since(&mut self, timer: usize, after: &World, restarts: bool) -> Result<Option<Linear>, NoValue> {
+    /// Returns the instant from which a delayed timer is due after the step, as [`crate::step::clock`] defines it.
+    fn due_since(&mut self, timer: usize, after: &World, restarts: bool) -> Result<Option<LinearSum>, NoValue> {
         let timer_row = &self.input.timers[timer];
         let command = self.input.task.system.command(timer_row.command);
         let slot = self.shapes.number_slot(TimeSlot::DueSince(timer));
-        let old = if restarts { None } else { self.from.variable(slot).map(Linear::variable) };
+        let old = if restarts { None } else { self.from.variable(slot).map(LinearSum::variable) };
 
         if command.inbox.is_some() {
             let (id, input) = &self.input.task.commands[timer_row.index];
             if !is_owed(&self.input.task.system, after, *id, input) {
                 return Ok(None);
             }
-            return Ok(Some(old.unwrap_or_else(|| Linear::variable(NOW))));
+            return Ok(Some(old.unwrap_or_else(|| LinearSum::variable(NOW))));
         }
 
         let Some(due) = self.due(command, timer_row.key, after)? else { return Ok(None) };
@@ -315,7 +318,7 @@ impl SymbolicStep<'_, '_, '_> {
             return Ok(old);
         }
 
-        let now = Linear::variable(NOW);
+        let now = LinearSum::variable(NOW);
         let is_due = self.symbolic.case.is_at_most(&due, &now)?;
         if !is_due {
             return Ok(Some(due));

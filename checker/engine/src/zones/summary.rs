@@ -36,7 +36,7 @@ impl ReachedItems {
         reached
     }
 
-    /// Counts the items that the rules about coverage ask for in vain.
+    /// Counts the items that the rules about coverage ask for and that were not reached.
     fn missing(&self, system: &System) -> usize {
         let all = coverage(system, &self.cells, &self.moves, &self.states);
         [all.outcomes, all.moves, all.states, all.cells].iter().map(|share| share.missing.len()).sum()
@@ -60,14 +60,7 @@ impl ZoneCheck<'_> {
 
     /// Returns true if the check is to end at the first violation, and a real run has shown one.
     pub(super) fn fails_fast(&self, rules: &CompiledRules) -> bool {
-        let is_violation = |observation: &Observation| match *observation {
-            Observation::Decides(rule) | Observation::Fails(rule) => {
-                let is_error = matches!(observation, Observation::Fails(_));
-                rules.is_violation(rule, is_error)
-            }
-            Observation::Exercises(_) | Observation::Cell(_) | Observation::Move(..) | Observation::State(..) => false,
-        };
-        self.task.limits.fail_fast && self.confirmed.observations.iter().any(is_violation)
+        self.task.limits.fail_fast && self.confirmed.observations.iter().any(|shown| is_violation(rules, *shown))
     }
 
     /// Returns true if real runs for these observations could change a verdict.
@@ -160,5 +153,13 @@ fn written_rule(system: &System, rule: RuleId) -> Option<&Rule> {
     match rule.rule() {
         RuleRef::Declared(index) if TimerRule::of(system, rule).is_none() => Some(&system.rules[index]),
         RuleRef::Declared(_) | RuleRef::Builtin(_) => None,
+    }
+}
+
+fn is_violation(rules: &CompiledRules, observation: Observation) -> bool {
+    match observation {
+        Observation::Decides(rule) => rules.is_violation(rule, false),
+        Observation::Fails(rule) => rules.is_violation(rule, true),
+        Observation::Exercises(_) | Observation::Cell(_) | Observation::Move(..) | Observation::State(..) => false,
     }
 }

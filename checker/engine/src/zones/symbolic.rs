@@ -1,5 +1,8 @@
 //! Evaluates expressions on a shape, in one case of their comparisons.
 //!
+//! For example, if `placed` is the variable `x`, then `placed + 10s` evaluates to the sum `x + 10000`. The condition
+//! `now <= placed + 10s` has the value that the current case gives to the constraint `NOW - x <= 10000`.
+//!
 //! Paths are read by the interpreter, and parts are evaluated in its order. Instants count from [`CLOCK_START`]:
 //! the language only adds durations to them and subtracts them from each other, so their origin does not matter.
 //!
@@ -15,9 +18,9 @@ pub(super) use time::months;
 
 use super::cases::{NoValue, TimeCase, Unknown};
 use super::drift::{LAST_CLOCK, MAX_SHIFT, RangeEnd};
-use super::linear::Linear;
+use super::linear::LinearSum;
 use super::shape::{Placeholder, Shape};
-use super::zone::{NOW, Offset, Variable, ZERO};
+use super::zone::{NOW, Offset, ZERO, ZoneVariable};
 use selvedge_spec::interpret::{Scope, Value, World};
 use selvedge_spec::ir::{
     Arithmetic, CLOCK_START, Comparison, Elements, EntityId, Expr, ListEdit, ListQuery, Path, Root, System, Time,
@@ -42,7 +45,7 @@ pub(super) struct Symbolic<'a, 'c> {
     /// The stored instants that were computed from other stored values.
     pub(super) shifted: Vec<Offset>,
     /// The values of the computed placeholders.
-    computed: Vec<Linear>,
+    computed: Vec<LinearSum>,
     /// The number of times that the clock or a placeholder was read.
     reads: usize,
 }
@@ -131,7 +134,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
 
     /// Evaluates a number or an instant.
     #[expect(clippy::wildcard_enum_match_arm, reason = "all others end in the full match of `holds`")]
-    pub(super) fn number(&mut self, number: &Expr, at: &Surroundings<'_>) -> Result<Linear, NoValue> {
+    pub(super) fn number(&mut self, number: &Expr, at: &Surroundings<'_>) -> Result<LinearSum, NoValue> {
         match number {
             Expr::Arithmetic(operator, left, right) => {
                 let left = self.number(left, at)?;
@@ -142,7 +145,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
             Expr::Time(time) => self.time(time, at),
             Expr::Count(rows) | Expr::Sum(_, rows) => {
                 let summand = if let Expr::Sum(path, _) = number { Some(path) } else { None };
-                let mut sum = Linear::default();
+                let mut sum = LinearSum::default();
                 for at in at.each(rows.entity) {
                     if self.holds(&rows.condition, &at)? {
                         sum = sum.plus(&self.summand(summand, &at)?);
@@ -194,7 +197,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
     }
 
     /// Returns the value that is stored for a computed instant.
-    fn within_range(&mut self, instant: Linear) -> Result<Linear, NoValue> {
+    fn within_range(&mut self, instant: LinearSum) -> Result<LinearSum, NoValue> {
         if instant.constant().abs() > MAX_SHIFT.into() {
             return Err(NoValue::Undecidable("it computes an instant that is more than 1,000 years away"));
         }
@@ -217,29 +220,29 @@ impl<'a, 'c> Symbolic<'a, 'c> {
     }
 
     /// Returns true if an instant that was computed from `source` is stored as this end of the range.
-    fn is_clamped_to(&mut self, end: RangeEnd, instant: &Linear, source: Variable) -> Result<bool, NoValue> {
+    fn is_clamped_to(&mut self, end: RangeEnd, instant: &LinearSum, source: ZoneVariable) -> Result<bool, NoValue> {
         if !self.is_beyond(instant, end)? {
             return Ok(false);
         }
 
         // No run that counts has a stored instant outside the range, or a later clock. Any value will do there.
-        if self.shape.is_instant(source) && self.is_beyond(&Linear::variable(source), end)? {
+        if self.shape.is_instant(source) && self.is_beyond(&LinearSum::variable(source), end)? {
             return Ok(false);
         }
-        self.case.is_at_most(&Linear::variable(NOW), &LAST_CLOCK.into())
+        self.case.is_at_most(&LinearSum::variable(NOW), &LAST_CLOCK.into())
     }
 
-    fn is_beyond(&mut self, instant: &Linear, end: RangeEnd) -> Result<bool, NoValue> {
+    fn is_beyond(&mut self, instant: &LinearSum, end: RangeEnd) -> Result<bool, NoValue> {
         let comparison = if end == RangeEnd::First { Comparison::Lt } else { Comparison::Gt };
         self.compare_numbers(comparison, instant, &end.instant().into())
     }
 
     /// Returns the sum for which a placeholder stands.
-    pub(super) fn value_of(&self, placeholder: Placeholder) -> Linear {
+    pub(super) fn value_of(&self, placeholder: Placeholder) -> LinearSum {
         if placeholder.is_computed {
             self.computed[placeholder.index].clone()
         } else {
-            Linear::variable(self.shape.variable(placeholder.index).expect("a shape lists the slots of its rows"))
+            LinearSum::variable(self.shape.variable(placeholder.index).expect("a shape lists the slots of its rows"))
         }
     }
 
@@ -303,25 +306,25 @@ impl<'a, 'c> Symbolic<'a, 'c> {
         }
     }
 
-    fn as_number(&self, value: &Value) -> Result<Linear, NoValue> {
+    fn as_number(&self, value: &Value) -> Result<LinearSum, NoValue> {
         if let Some(placeholder) = Placeholder::read(value) {
             return Ok(self.value_of(placeholder));
         }
         let origin = if matches!(value, Value::Timestamp(_)) { CLOCK_START } else { 0 };
-        Ok(Linear::from(value.millis().ok_or(NoValue::Meaningless)?).shifted(-origin))
+        Ok(LinearSum::from(value.millis().ok_or(NoValue::Meaningless)?).shifted(-origin))
     }
 
     /// Evaluates the term of a sum for one row or element. Without a path, it counts.
-    fn summand(&mut self, path: Option<&Path>, at: &Surroundings<'_>) -> Result<Linear, NoValue> {
+    fn summand(&mut self, path: Option<&Path>, at: &Surroundings<'_>) -> Result<LinearSum, NoValue> {
         let Some(path) = path else { return Ok(1_i64.into()) };
         let value = self.present(path, at)?;
         self.as_number(&value)
     }
 
     /// Evaluates a query over a list. A condition gives 1 if it holds, and else 0.
-    fn over_elements(&mut self, elements: &Elements, at: &Surroundings<'_>) -> Result<Linear, NoValue> {
+    fn over_elements(&mut self, elements: &Elements, at: &Surroundings<'_>) -> Result<LinearSum, NoValue> {
         let items = self.present(&elements.list, at)?.elements().ok_or(NoValue::Meaningless)?;
-        let mut sum = Linear::from(i64::from(elements.query == ListQuery::All));
+        let mut sum = LinearSum::from(i64::from(elements.query == ListQuery::All));
         for item in items.iter() {
             let at = Surroundings { scope: at.scope.clone().with_element(item), rows: at.rows };
             match (&elements.query, self.holds(&elements.condition, &at)?) {
@@ -335,9 +338,11 @@ impl<'a, 'c> Symbolic<'a, 'c> {
         Ok(within_64_bits(sum))
     }
 
-    fn arithmetic(&mut self, operator: Arithmetic, left: Linear, right: Linear) -> Result<Linear, NoValue> {
+    fn arithmetic(&mut self, operator: Arithmetic, left: LinearSum, right: LinearSum) -> Result<LinearSum, NoValue> {
         match (operator, left.as_constant(), right.as_constant()) {
-            (_, Some(left), Some(right)) => operator.apply(left, right).map(Linear::from).ok_or(NoValue::Meaningless),
+            (_, Some(left), Some(right)) => {
+                operator.apply(left, right).map(LinearSum::from).ok_or(NoValue::Meaningless)
+            }
             (Arithmetic::Add, ..) => Ok(left.plus(&right)),
             (Arithmetic::Sub, ..) => Ok(left.minus(&right)),
             (Arithmetic::Mul, Some(factor), _) => Ok(right.times(factor)),
@@ -345,7 +350,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
             (Arithmetic::Min, ..) => Ok(if self.case.is_at_most(&left, &right)? { left } else { right }),
             (Arithmetic::Max, ..) => Ok(if self.case.is_at_most(&right, &left)? { left } else { right }),
             (Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem, ..) => {
-                Ok(Linear::variable(self.case.unknown(Unknown::Nonlinear(operator, left, right))))
+                Ok(LinearSum::variable(self.case.unknown(Unknown::Nonlinear(operator, left, right))))
             }
         }
     }
@@ -367,6 +372,6 @@ fn any_holds(mut results: impl Iterator<Item = Result<bool, NoValue>>) -> Result
 }
 
 /// Limits a sum of constants to 64 bits, as the language does.
-fn within_64_bits(sum: Linear) -> Linear {
+fn within_64_bits(sum: LinearSum) -> LinearSum {
     sum.as_constant().map_or(sum, |sum| sum.clamp(i64::MIN.into(), i64::MAX.into()).into())
 }

@@ -4,14 +4,18 @@
 //! age can do nothing that this constant cannot, and likewise below. That is the extrapolation by lower and upper
 //! bounds of Behrmann, Bouyer, Larsen and Pelánek, here for ages that may be negative.
 //!
+//! For example, let the only guard be `now <= placed + 10s`. Zones in which `placed` is at least 20s, 30s, 40s... old
+//! all fail it forever. Each is widened to "more than 10s old", so the search keeps one zone in place of infinitely
+//! many.
+//!
 //! The constants are learned from the branches that a search takes, and the search starts again when they grow. No
 //! verdict depends on their being right: [`Zone::loosened`] only adds points, and every finding is replayed.
 
 use super::branch::Branch;
 use super::cases::Unknown;
 use super::drift::MAX_SHIFT;
-use super::model::{Location, TimePlace};
-use super::zone::{Constraint, FIRST_SLOT, NOW, UNLIMITED, Variable, ZERO, Zone, add};
+use super::model::{TimePlace, TimedLocation};
+use super::zone::{Constraint, FIRST_SLOT, NOW, UNLIMITED, ZERO, Zone, ZoneVariable, add};
 use std::collections::BTreeSet;
 
 /// The grain before any constant is known: a day.
@@ -33,11 +37,11 @@ struct ReadAges {
 
 impl ReadAges {
     /// Adds the comparisons of a place that gets this value plus `by`.
-    fn inherit(&mut self, other: Self, by: i64, horizon: i64) {
+    fn inherit(&mut self, target: Self, by: i64, horizon: i64) {
         let shifted = |limit: Option<i64>| limit.map(|limit| limit.saturating_add(by).min(horizon));
-        self.lower = self.lower.max(shifted(other.lower));
-        self.upper = self.upper.max(shifted(other.upper));
-        self.is_related |= other.is_related;
+        self.lower = self.lower.max(shifted(target.lower));
+        self.upper = self.upper.max(shifted(target.upper));
+        self.is_related |= target.is_related;
     }
 }
 
@@ -48,6 +52,57 @@ struct WideningConstants {
     ages: Vec<ReadAges>,
     horizon: i64,
     grain: i64,
+}
+
+impl WideningConstants {
+    fn ages_of(&self, at: &TimedLocation, variable: ZoneVariable) -> ReadAges {
+        self.ages.get(at.places[variable]).copied().unwrap_or_default()
+    }
+
+    /// Returns the limit that replaces one of a zone. `left - right` is the age of `right` minus that of `left`.
+    #[inline]
+    fn widened_limit(&self, zone: &Zone, at: &TimedLocation, Constraint { left, right, most }: Constraint) -> i64 {
+        let keeps_both =
+            left != NOW && right != NOW && self.ages_of(at, left).is_related && self.ages_of(at, right).is_related;
+        if most > 2 * self.horizon {
+            return UNLIMITED;
+        }
+
+        // The limit is an upper bound on the age of `right`. Forget it if it allows an age that passes every `age > c`.
+        if !keeps_both && right != NOW {
+            let left_age = least_age(zone, left);
+            let greatest = if left_age == -UNLIMITED { -UNLIMITED } else { add(most, left_age) };
+            if exceeds(greatest.max(least_age(zone, right)), self.ages_of(at, right).lower) {
+                return UNLIMITED;
+            }
+        }
+
+        // The limit is a lower bound on the age of `left`. If that age fails every `age <= c`, remember only that.
+        if !keeps_both && left != NOW && exceeds(least_age(zone, left), self.ages_of(at, left).upper) {
+            return match self.ages_of(at, left).upper {
+                Some(upper) if right == NOW => -upper - 1,
+                _ => UNLIMITED,
+            };
+        }
+        most.max(-2 * self.horizon)
+    }
+}
+
+fn least_age(zone: &Zone, variable: ZoneVariable) -> i64 {
+    -zone.most(variable, NOW)
+}
+
+/// Returns true if an age is above the largest constant with which it is compared, or if there is none.
+fn exceeds(age: i64, constant: Option<i64>) -> bool {
+    constant.is_none_or(|constant| age > constant)
+}
+
+/// An assignment `target = source + by` between places.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct PlaceCopy {
+    source: TimePlace,
+    target: TimePlace,
+    by: i64,
 }
 
 /// The constants that a search has learned, and those that it uses.
@@ -61,8 +116,7 @@ pub(super) struct Widening {
     grain: i64,
     /// The comparisons in each place itself.
     direct: Vec<ReadAges>,
-    /// Source, target and offset of each copy between places.
-    copies: BTreeSet<(TimePlace, TimePlace, i64)>,
+    copies: BTreeSet<PlaceCopy>,
     /// For each branch, true if its constants are known.
     is_learned: Vec<bool>,
     /// True if something was learned since the last update.
@@ -87,24 +141,24 @@ impl Widening {
     }
 
     /// Notes that a zone of this location was restricted by a constraint.
-    pub(super) fn learn_constraint(&mut self, at: &Location, Constraint { left, right, most }: Constraint) {
+    pub(super) fn learn_constraint(&mut self, at: &TimedLocation, Constraint { left, right, most }: Constraint) {
         // Telling apart all distances up to an end of the range of `Timestamp` could take billions of zones.
         if most.abs() > MAX_SHIFT && (left == ZERO || right == ZERO) {
             return;
         }
 
-        // A strict comparison has a constant that is one too small.
+        // `< 1000` is stored as `<= 999`, which would make the grain 1. So learn whichever keeps it coarser.
         let is_strict = gcd(self.grain, most + 1) > gcd(self.grain, most);
         self.learn_constant(most + i64::from(is_strict));
 
         // The variables from `size` on are unknowns, which have no place.
         let size = at.places.len();
         match (left, right) {
-            (NOW, other) if other < size => {
-                self.raise(at, other, ReadAges { upper: Some(most), ..ReadAges::default() });
+            (NOW, stored) if stored < size => {
+                self.raise(at, stored, ReadAges { upper: Some(most), ..ReadAges::default() });
             }
-            (other, NOW) if other < size => {
-                self.raise(at, other, ReadAges { lower: Some(-most - 1), ..ReadAges::default() });
+            (stored, NOW) if stored < size => {
+                self.raise(at, stored, ReadAges { lower: Some(-most - 1), ..ReadAges::default() });
             }
             _ => {
                 self.relate(at, left);
@@ -114,7 +168,7 @@ impl Widening {
     }
 
     /// Notes that a branch was taken. `to` is the location after it, if it changes something.
-    pub(super) fn learn_branch(&mut self, at: &Location, branch: &Branch, to: Option<&Location>) {
+    pub(super) fn learn_branch(&mut self, at: &TimedLocation, branch: &Branch, to: Option<&TimedLocation>) {
         self.is_learned.resize(self.is_learned.len().max(branch.id + 1), false);
         if std::mem::replace(&mut self.is_learned[branch.id], true) {
             return;
@@ -146,7 +200,7 @@ impl Widening {
             {
                 let is_moved = source != target || value.by != 0;
                 if is_moved {
-                    self.has_news |= self.copies.insert((*source, *target, value.by));
+                    self.has_news |= self.copies.insert(PlaceCopy { source: *source, target: *target, by: value.by });
                 }
             }
         }
@@ -162,14 +216,14 @@ impl Widening {
     }
 
     /// Sets [`ReadAges::is_related`] for the place of a variable. `now` and unknowns are ignored.
-    fn relate(&mut self, at: &Location, variable: Variable) {
+    fn relate(&mut self, at: &TimedLocation, variable: ZoneVariable) {
         if variable != NOW && variable < at.places.len() {
             self.raise(at, variable, ReadAges { is_related: true, ..ReadAges::default() });
         }
     }
 
     /// Adds comparisons to the place of a variable.
-    fn raise(&mut self, at: &Location, variable: Variable, ages: ReadAges) {
+    fn raise(&mut self, at: &TimedLocation, variable: ZoneVariable, ages: ReadAges) {
         let place = at.places[variable];
         self.direct.resize(self.direct.len().max(place + 1), ReadAges::default());
         let old = self.direct[place];
@@ -185,13 +239,13 @@ impl Widening {
 
         let horizon = self.largest.saturating_mul(self.reach).min(MAX_HORIZON);
         let mut ages = self.direct.clone();
-        let places = self.copies.iter().map(|(source, target, _)| source.max(target) + 1).max().unwrap_or(0);
+        let places = self.copies.iter().map(|copy| copy.source.max(copy.target) + 1).max().unwrap_or(0);
         ages.resize(ages.len().max(places), ReadAges::default());
 
         // A comparison of a copy also reads its source. Pass comparisons back along the copies until nothing changes.
         for round in 0.. {
             let old = ages.clone();
-            for &(source, target, by) in &self.copies {
+            for &PlaceCopy { source, target, by } in &self.copies {
                 // Only a cycle of copies that postpones a value takes so many rounds. It would end at the horizon.
                 let by = if round > ages.len() && by > 0 { horizon } else { by };
                 let inherited = ages[target];
@@ -214,36 +268,8 @@ impl Widening {
 
     /// Returns a zone that includes this one, and has the same futures unless they depend on differences beyond the
     /// horizon.
-    pub(super) fn widen(&self, zone: &Zone, at: &Location) -> Zone {
-        let WideningConstants { ages, horizon, .. } = &self.used;
-        let ages = |variable: Variable| ages.get(at.places[variable]).copied().unwrap_or_default();
-        let exceeds = |limit: i64, constant: Option<i64>| constant.is_none_or(|constant| limit > constant);
-        let least_age = |variable: Variable| -zone.most(variable, NOW);
-
-        // `left - right` is the age of `right` minus that of `left`.
-        zone.loosened(|Constraint { left, right, most }| {
-            let keeps_both = left != NOW && right != NOW && ages(left).is_related && ages(right).is_related;
-            if most > 2 * horizon {
-                return UNLIMITED;
-            }
-
-            // The limit keeps `right` young. Forget it if it allows an age that passes every `age > c` anyway.
-            if !keeps_both && right != NOW {
-                let greatest = if least_age(left) == -UNLIMITED { -UNLIMITED } else { add(most, least_age(left)) };
-                if exceeds(greatest.max(least_age(right)), ages(right).lower) {
-                    return UNLIMITED;
-                }
-            }
-
-            // The limit keeps `left` old. If `left` fails every `age <= c`, remember only that.
-            if !keeps_both && left != NOW && exceeds(least_age(left), ages(left).upper) {
-                return match ages(left).upper {
-                    Some(upper) if right == NOW => -upper - 1,
-                    _ => UNLIMITED,
-                };
-            }
-            most.max(-2 * horizon)
-        })
+    pub(super) fn widen(&self, zone: &Zone, at: &TimedLocation) -> Zone {
+        zone.loosened(|constraint| self.used.widened_limit(zone, at, constraint))
     }
 
     /// Rounds each limit up to a multiple of the grain, or to one less. Without that, each strict comparison on a cycle
@@ -258,6 +284,6 @@ impl Widening {
 }
 
 /// Returns the greatest common divisor.
-fn gcd(one: i64, other: i64) -> i64 {
-    if other == 0 { one.abs() } else { gcd(other, one % other) }
+fn gcd(left: i64, right: i64) -> i64 {
+    if right == 0 { left.abs() } else { gcd(right, left % right) }
 }

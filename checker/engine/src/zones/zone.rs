@@ -5,20 +5,23 @@
 //!
 //! Every operation must keep the entries that small: [`Zone::implies`], [`Zone::includes`] and `==` compare them one
 //! by one. If each limit is read as the length of an edge, the entries are the lengths of the shortest paths.
+//!
+//! For example, adding `y - x <= 3` to a zone with `x - now <= 10` also sets the entry of `y - now` to 13. The zone
+//! then implies `y - now <= 20`, which takes one comparison. Adding `now - y <= -14` would leave no point, and fails.
 
-use super::linear::Linear;
+use super::linear::LinearSum;
 
 /// The index of a coordinate. Instants count from the start of the clock.
-pub(super) type Variable = usize;
+pub(super) type ZoneVariable = usize;
 
 /// The variable whose value is 0. A difference to it limits a single variable.
-pub(super) const ZERO: Variable = 0;
+pub(super) const ZERO: ZoneVariable = 0;
 
 /// The true time.
-pub(super) const NOW: Variable = 1;
+pub(super) const NOW: ZoneVariable = 1;
 
 /// The first variable for a stored value.
-pub(super) const FIRST_SLOT: Variable = 2;
+pub(super) const FIRST_SLOT: ZoneVariable = 2;
 
 /// The limit of a difference that has none.
 pub(super) const UNLIMITED: i64 = i64::MAX;
@@ -26,8 +29,8 @@ pub(super) const UNLIMITED: i64 = i64::MAX;
 /// `left - right <= most`
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Constraint {
-    pub(super) left: Variable,
-    pub(super) right: Variable,
+    pub(super) left: ZoneVariable,
+    pub(super) right: ZoneVariable,
     pub(super) most: i64,
 }
 
@@ -41,12 +44,12 @@ impl Constraint {
 /// `variable + by`
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Offset {
-    pub(super) variable: Variable,
+    pub(super) variable: ZoneVariable,
     pub(super) by: i64,
 }
 
-impl From<Variable> for Offset {
-    fn from(variable: Variable) -> Self {
+impl From<ZoneVariable> for Offset {
+    fn from(variable: ZoneVariable) -> Self {
         Self { variable, by: 0 }
     }
 }
@@ -60,8 +63,13 @@ pub(super) struct Zone {
 }
 
 /// Adds two limits. A sum beyond 64 bits is rounded up, which can only enlarge a zone.
-pub(super) fn add(one: i64, other: i64) -> i64 {
-    if one == UNLIMITED || other == UNLIMITED { UNLIMITED } else { one.saturating_add(other).max(-UNLIMITED) }
+pub(super) fn add(left: i64, right: i64) -> i64 {
+    if left == UNLIMITED || right == UNLIMITED { UNLIMITED } else { left.saturating_add(right).max(-UNLIMITED) }
+}
+
+/// Returns a limit unless it is [`UNLIMITED`].
+pub(super) fn finite(limit: i64) -> Option<i64> {
+    if limit == UNLIMITED { None } else { Some(limit) }
 }
 
 impl Zone {
@@ -83,7 +91,7 @@ impl Zone {
     }
 
     /// Returns the largest value of `left - right`.
-    pub(super) fn most(&self, left: Variable, right: Variable) -> i64 {
+    pub(super) fn most(&self, left: ZoneVariable, right: ZoneVariable) -> i64 {
         self.limits[left * self.size + right]
     }
 
@@ -91,7 +99,7 @@ impl Zone {
     pub(super) fn constraints(&self) -> impl Iterator<Item = Constraint> {
         let pairs = (0..self.size).flat_map(|left| (0..self.size).map(move |right| (left, right)));
         let all = pairs.map(|(left, right)| Constraint { left, right, most: self.most(left, right) });
-        all.filter(|it| it.left != it.right && it.most != UNLIMITED)
+        all.filter(|constraint| constraint.left != constraint.right && constraint.most != UNLIMITED)
     }
 
     /// Returns true if every point satisfies a constraint.
@@ -101,7 +109,7 @@ impl Zone {
 
     /// Returns true if the zone has every point of another.
     pub(super) fn includes(&self, other: &Self) -> bool {
-        self.limits.iter().zip(&other.limits).all(|(own, other)| own >= other)
+        self.limits.iter().zip(&other.limits).all(|(outer, inner)| outer >= inner)
     }
 
     /// Removes the points that break a constraint. If no point would remain, returns false and changes nothing.
@@ -126,11 +134,11 @@ impl Zone {
     }
 
     /// Lowers the limits in the row `from` to those of the way over `via`, which has this length.
-    fn shorten(&mut self, from: Variable, length: i64, via: Variable) {
+    fn shorten(&mut self, from: ZoneVariable, length: i64, via: ZoneVariable) {
         for to in 0..self.size {
             let limit = add(length, self.most(via, to));
-            let own = &mut self.limits[from * self.size + to];
-            *own = limit.min(*own);
+            let entry = &mut self.limits[from * self.size + to];
+            *entry = limit.min(*entry);
         }
     }
 
@@ -170,8 +178,8 @@ impl Zone {
     /// Returns the zone with one more variable, which can have any value.
     pub(super) fn extended(&self) -> Self {
         let mut extended = Self::all(self.size + 1);
-        for (row, own) in extended.limits.chunks_mut(self.size + 1).zip(self.limits.chunks(self.size)) {
-            row[..self.size].copy_from_slice(own);
+        for (row, old_row) in extended.limits.chunks_mut(self.size + 1).zip(self.limits.chunks(self.size)) {
+            row[..self.size].copy_from_slice(old_row);
         }
         extended
     }
@@ -179,8 +187,8 @@ impl Zone {
     /// Returns the zone with the limits that `loosen` proposes. It ignores a tighter limit, so no point is ever lost.
     pub(super) fn loosened(&self, loosen: impl Fn(Constraint) -> i64) -> Self {
         let mut loose = self.clone();
-        for own in self.constraints() {
-            loose.limits[own.left * self.size + own.right] = loosen(own).max(own.most);
+        for constraint in self.constraints() {
+            loose.limits[constraint.left * self.size + constraint.right] = loosen(constraint).max(constraint.most);
         }
 
         // The algorithm of Floyd and Warshall makes each entry as small as the others allow again.
@@ -198,7 +206,7 @@ impl Zone {
     }
 
     /// Returns a number that no value of a sum exceeds.
-    pub(super) fn above(&self, sum: &Linear) -> i64 {
+    pub(super) fn above(&self, sum: &LinearSum) -> i64 {
         let mut terms = sum.terms().to_vec();
         // A multiple of `ZERO` adds nothing, and lets the factors add up to 0.
         terms.push((ZERO, -terms.iter().map(|(_, factor)| factor).sum::<i128>()));
@@ -207,7 +215,8 @@ impl Zone {
     }
 
     /// Writes terms whose factors add up to 0 as a sum of differences in several ways, and returns the best limit.
-    fn above_pairs(&self, terms: &mut [(Variable, i128)]) -> Option<i128> {
+    /// For example, `a + b - c - d` is both `(a - c) + (b - d)` and `(a - d) + (b - c)`.
+    fn above_pairs(&self, terms: &mut [(ZoneVariable, i128)]) -> Option<i128> {
         let Some(positive) = terms.iter().position(|(_, factor)| *factor > 0) else { return Some(0) };
         let mut best = None;
         for negative in 0..terms.len() {
@@ -236,13 +245,21 @@ impl Zone {
     pub(super) fn point(&self, mut choose: impl FnMut(Option<i64>, Option<i64>) -> i64) -> Vec<i64> {
         let mut point = vec![0];
         for variable in 1..self.size {
-            let known = || point.iter().copied().enumerate();
-            let below = known().map(|(other, value): (_, i64)| add(self.most(other, variable), -value)).min();
-            let above = known().map(|(other, value)| add(self.most(variable, other), value)).min();
-            let finite = |limit: Option<i64>| limit.filter(|limit| *limit != UNLIMITED);
-            point.push(choose(finite(below).map(|limit| -limit), finite(above)));
+            let (low, high) = self.range_given(&point, variable);
+            point.push(choose(low, high));
         }
         point
+    }
+
+    /// Returns the least and the greatest value of a variable, given the values of all variables before it.
+    fn range_given(&self, values: &[i64], variable: ZoneVariable) -> (Option<i64>, Option<i64>) {
+        let mut negated_low = UNLIMITED;
+        let mut high = UNLIMITED;
+        for (earlier, &value) in values.iter().enumerate() {
+            negated_low = negated_low.min(add(self.most(earlier, variable), -value));
+            high = high.min(add(self.most(variable, earlier), value));
+        }
+        (finite(negated_low).map(|limit| -limit), finite(high))
     }
 }
 
@@ -279,7 +296,7 @@ mod tests {
             };
             assert!(points.clone().all(|point| has(&zone, &point) == satisfies(&point)));
             assert!(has(&zone, &zone.point(|low, high| random.i64(low.unwrap()..=high.unwrap()))));
-            let sum = Linear::variable(1).plus(&Linear::variable(2)).minus(&Linear::variable(3).times(2));
+            let sum = LinearSum::variable(1).plus(&LinearSum::variable(2)).minus(&LinearSum::variable(3).times(2));
             assert!(inside.iter().all(|[_, a, b, c]| a + b - 2 * c <= zone.above(&sum)));
             assert!(zone.loosened(|it| it.most + it.most % 2).includes(&zone));
         }

@@ -2,13 +2,16 @@
 //!
 //! Equal worlds must get the same shape. So each placeholder gets the slot of its position, wherever its value came
 //! from, and both the slots and the commands in flight are sorted.
+//!
+//! For example, take a shape with the slots `placed` and `expires`, and a step that sets `expires = now + 10s`. It
+//! arrives in the same shape, with the values `[ZERO, NOW, placed, NOW + 10s]`.
 
 use super::{SymbolicStep, TouchedRows};
 use crate::state_graph::{CommandIndex, Delivery, InFlightCommand};
 use crate::zones::branch::Arrival;
 use crate::zones::cases::NoValue;
 use crate::zones::input::DelayedTimer;
-use crate::zones::linear::Linear;
+use crate::zones::linear::LinearSum;
 use crate::zones::shape::{Placeholder, Shape, SlotId, TimeSlot, replaced};
 use crate::zones::zone::{FIRST_SLOT, NOW, Offset, ZERO};
 use selvedge_spec::interpret::internal::restarts_delay;
@@ -54,16 +57,11 @@ impl SymbolicStep<'_, '_, '_> {
     ) -> Result<Option<Arrival>, NoValue> {
         let from = self.from;
         let timers = &self.input.timers;
-        let is_touched =
-            |entity: EntityId, key: &Value| touched.iter().any(|(own, own_key)| *own == entity && own_key == key);
         let system = &*self.input.task.system;
         let commands = &self.input.task.commands;
-        let is_affected = |timer: &DelayedTimer<'_>| {
-            is_touched(timer.entity, timer.key) || system.command(timer.command).inbox.is_some()
-        };
 
         let mut rows = after.clone();
-        let mut written: Vec<(SlotId, Linear)> = Vec::new();
+        let mut written: Vec<(SlotId, LinearSum)> = Vec::new();
         for (entity, key) in touched {
             let Some(row) = after.row(*entity, key) else { continue };
             let row = replaced(row, &mut |placeholder, position| {
@@ -74,11 +72,12 @@ impl SymbolicStep<'_, '_, '_> {
             rows.put(*entity, row);
         }
 
-        let is_kept =
-            |(slot, value): &(SlotId, Linear)| from.variable(*slot).map(Linear::variable).as_ref() == Some(value);
-        let changes_row = rows != from.rows || !written.iter().all(is_kept);
+        let changes_row = rows != from.rows || !written.iter().all(|(slot, value)| self.is_old_value(*slot, value));
 
-        for (index, timer) in timers.iter().enumerate().filter(|(_, timer)| is_affected(timer)) {
+        for (index, timer) in timers.iter().enumerate() {
+            if !self.affects_timer(touched, timer) {
+                continue;
+            }
             let restarts = has_fired && restarts_delay(system, after, &commands[self.index], &commands[timer.index]);
             if let Some(since) = self.due_since(index, after, restarts)? {
                 written.push((self.shapes.number_slot(TimeSlot::DueSince(index)), since));
@@ -91,11 +90,7 @@ impl SymbolicStep<'_, '_, '_> {
         }
         // The slots that the step did not write keep their values.
         for (variable, slot) in (FIRST_SLOT..).zip(&from.slots) {
-            let is_written = match self.shapes.slot(*slot) {
-                TimeSlot::Stored { entity, key, .. } => is_touched(*entity, key),
-                TimeSlot::DueSince(timer) => is_affected(&timers[*timer]),
-            };
-            if !is_written {
+            if !self.writes_slot(touched, *slot) {
                 slots.push((*slot, variable.into()));
             }
         }
@@ -113,4 +108,26 @@ impl SymbolicStep<'_, '_, '_> {
         }
         Ok(Some(Arrival { shape, values, changes_row, former_commands: None }))
     }
+
+    /// Returns true if a sum is just the variable that a slot had before the step.
+    fn is_old_value(&self, slot: SlotId, value: &LinearSum) -> bool {
+        self.from.variable(slot).map(LinearSum::variable).as_ref() == Some(value)
+    }
+
+    /// Returns true if the step computes a slot anew or removes it.
+    fn writes_slot(&self, touched: &TouchedRows, slot: SlotId) -> bool {
+        match self.shapes.slot(slot) {
+            TimeSlot::Stored { entity, key, .. } => is_touched(touched, *entity, key),
+            TimeSlot::DueSince(timer) => self.affects_timer(touched, &self.input.timers[*timer]),
+        }
+    }
+
+    /// Returns true if the step may change when a timer is due. Any step may change which messages are owed.
+    fn affects_timer(&self, touched: &TouchedRows, timer: &DelayedTimer<'_>) -> bool {
+        is_touched(touched, timer.entity, timer.key) || self.input.task.system.command(timer.command).inbox.is_some()
+    }
+}
+
+fn is_touched(touched: &TouchedRows, entity: EntityId, key: &Value) -> bool {
+    touched.iter().any(|(touched_entity, touched_key)| *touched_entity == entity && touched_key == key)
 }

@@ -2,7 +2,7 @@
 
 use super::Symbolic;
 use crate::zones::cases::NoValue;
-use crate::zones::linear::Linear;
+use crate::zones::linear::LinearSum;
 use crate::zones::shape::Placeholder;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::Comparison;
@@ -53,8 +53,8 @@ impl Symbolic<'_, '_> {
     pub(super) fn compare_numbers(
         &mut self,
         comparison: Comparison,
-        left: &Linear,
-        right: &Linear,
+        left: &LinearSum,
+        right: &LinearSum,
     ) -> Result<bool, NoValue> {
         match comparison {
             Comparison::Le => self.case.is_at_most(left, right),

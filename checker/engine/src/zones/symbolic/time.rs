@@ -2,7 +2,7 @@
 
 use super::{Surroundings, Symbolic};
 use crate::zones::cases::{NoValue, Unknown};
-use crate::zones::linear::Linear;
+use crate::zones::linear::LinearSum;
 use crate::zones::zone::NOW;
 use selvedge_spec::interpret::{Scope, World};
 use selvedge_spec::ir::{CLOCK_START, Expr, Literal, System, Time};
@@ -11,9 +11,9 @@ use selvedge_spec::ir::{CLOCK_START, Expr, Literal, System, Time};
 const MAX_MONTHS: i128 = 120_000;
 
 impl Symbolic<'_, '_> {
-    pub(super) fn time(&mut self, time: &Time, at: &Surroundings<'_>) -> Result<Linear, NoValue> {
+    pub(super) fn time(&mut self, time: &Time, at: &Surroundings<'_>) -> Result<LinearSum, NoValue> {
         match time {
-            Time::Now => Ok(Linear::variable(self.clock())),
+            Time::Now => Ok(LinearSum::variable(self.clock())),
             Time::Millis(inner) | Time::Instant(inner) => self.number(inner, at),
             Time::Months(from, count) => {
                 let from = self.number(from, at)?;
@@ -23,11 +23,11 @@ impl Symbolic<'_, '_> {
                     count.ok_or(NoValue::Undecidable("its number of months is too large or depends on the clock"))?;
 
                 match from.as_constant() {
-                    Some(from) => months(self.system, from, count).map(Linear::from).ok_or(NoValue::Meaningless),
+                    Some(from) => months(self.system, from, count).map(LinearSum::from).ok_or(NoValue::Meaningless),
                     None if count == 0 => Ok(from),
                     None => {
                         let from = self.case.offset(&from)?;
-                        Ok(Linear::variable(self.case.unknown(Unknown::Months { from, count })))
+                        Ok(LinearSum::variable(self.case.unknown(Unknown::Months { from, count })))
                     }
                 }
             }
@@ -40,20 +40,20 @@ impl Symbolic<'_, '_> {
     }
 
     /// Evaluates `next(from, period)`. The result is exact unless a whole period was missed.
-    fn next(&mut self, from: &Linear, period: &Linear) -> Result<Linear, NoValue> {
+    fn next(&mut self, from: &LinearSum, period: &LinearSum) -> Result<LinearSum, NoValue> {
         if period.as_constant().is_none() {
             return Err(NoValue::Undecidable("its period depends on the clock"));
         }
 
         let clock = self.clock();
         for candidate in [from.clone(), from.clone().plus(period)] {
-            if !self.case.is_at_most(&candidate, &Linear::variable(clock))? {
+            if !self.case.is_at_most(&candidate, &LinearSum::variable(clock))? {
                 return Ok(candidate);
             }
         }
 
         let next = Unknown::Next { from: self.case.offset(from)?, period: self.case.offset(period)?.by, clock };
-        Ok(Linear::variable(self.case.unknown(next)))
+        Ok(LinearSum::variable(self.case.unknown(next)))
     }
 
     /// Returns the variable that `now` reads.

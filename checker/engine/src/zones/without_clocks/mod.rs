@@ -4,6 +4,10 @@
 //! not show is impossible. What it shows is only *possible*, and counts once a real run has shown it too. A rule is
 //! *settled* when that has happened for everything possible about it.
 //!
+//! For example, without clocks a hold may expire at any moment. If no seat is sold twice even then, that rule is
+//! proved. If one is, but only on a path where a hold of an hour expires before an older one of a minute, there may be
+//! no real run for that path. The rule then goes to zones.
+//!
 //! | module | job |
 //! |---|---|
 //! | `task` | prepares the search |
@@ -20,11 +24,12 @@ use super::ZoneCheck;
 use super::input::ModelInput;
 use crate::explored::Explored;
 use crate::limits::Stop;
-use outline::Outline;
+use outline::UntimedOutline;
 use selvedge_spec::internal::WithoutClocks;
 use selvedge_spec::interpret::World;
 
-/// The work of zones before the first search without clocks. Within it they end a small check, which then assumes less.
+/// The work of zones before the first search without clocks. A small check ends within it, and so rests on
+/// zones alone.
 pub(super) const SMALL_CHECK: usize = 20_000;
 
 /// The factor by which the work of zones grows from one turn to the next.
@@ -54,7 +59,7 @@ pub(super) fn explore(
         }
         work = work.max(1) * GROWTH;
 
-        outline = Outline::search(&mut check, input, first, system, share)?;
+        outline = UntimedOutline::search(&mut check, input, first, system, share)?;
         let needs_more_memory = outline.as_ref().is_some_and(|outline| outline.explored.stop == Some(Stop::Memory));
         if !needs_more_memory {
             break;

@@ -20,9 +20,10 @@ use selvedge_spec::ir::{RuleBody, System};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The result of a search without clocks.
-pub(super) struct Outline {
+pub(super) struct UntimedOutline {
     pub(super) explored: Explored,
-    /// Includes all that a real run can show, if the search is complete. A rule that it has not examined may be decided.
+    /// Includes all that a real run can show, if the search is complete. So it has `Decides` for each rule that the
+    /// search has left out.
     pub(super) possible: BTreeSet<Observation>,
     /// For some rules, a number of commands below which no path decides them.
     shortest: BTreeMap<RuleId, usize>,
@@ -30,7 +31,7 @@ pub(super) struct Outline {
     pub(super) exercised: Vec<u64>,
 }
 
-impl Outline {
+impl UntimedOutline {
     /// Searches with this memory, and adds the real runs to a check. Returns `None` if zones have to do everything.
     ///
     /// # Errors
@@ -43,14 +44,10 @@ impl Outline {
         bytes: u64,
     ) -> Result<Option<Self>, String> {
         let system = &*input.task.system;
-        let applies =
-            |index: &usize| input.rules.kinds[*index].is_some() && !is_coverage(system, RuleId::declared(*index));
-        let needs_zones = |index: &usize| {
-            untimed.timed_rules.contains(index)
-                || matches!(&system.rules[*index].body, RuleBody::Run(body) if !body.nested.is_empty())
-        };
+        let applicable = (0..system.rules.len())
+            .filter(|index| input.rules.kinds[*index].is_some() && !is_coverage(system, RuleId::declared(*index)));
         let (mut left_out, mut rules): (BTreeSet<_>, _) =
-            (0..system.rules.len()).filter(applies).partition(needs_zones);
+            applicable.partition(|index| needs_zones(system, untimed, *index));
         let mut shortest = BTreeMap::new();
 
         // Each round ends at a violation, and the next leaves that rule out. So a design that rests on its durations
@@ -71,24 +68,13 @@ impl Outline {
             }
 
             let mut paths = PathFinder::new(check, input, first, &task);
-            let rules_before = rules.len();
-            for index in rules.clone() {
-                let rule = RuleId::declared(index);
-                let Some((observation, ruling)) = finding(&explored, rule) else { continue };
-                if ruling.meaningless.is_none() {
-                    shortest.extend(ruling.decided.as_ref().map(|path| (rule, path.len())));
-                }
-
-                paths.confirm_finding(observation, ruling)?;
-                if input.rules.is_violation(rule, ruling.meaningless.is_some()) {
-                    rules.remove(&index);
-                    left_out.insert(index);
-                }
-            }
+            let violated = confirm_findings(&mut paths, &explored, &rules, &mut shortest)?;
+            rules.retain(|index| !violated.contains(index));
+            left_out.extend(&violated);
 
             match explored.stop {
                 Some(_) if paths.check.fails_fast(input.rules) => {}
-                Some(Stop::Violation) if rules.len() < rules_before => continue,
+                Some(Stop::Violation) if !violated.is_empty() => continue,
                 Some(Stop::Violation) => return Ok(None),
                 Some(Stop::Depth) if leaves_work => return Ok(None),
                 _ => {}
@@ -208,17 +194,7 @@ impl Outline {
     /// # Errors
     /// If it has not, although the system under check follows the declaration.
     pub(super) fn verify(&self, check: &ZoneCheck<'_>, input: &ModelInput<'_>) -> Result<(), String> {
-        let is_examined = |observation: &&Observation| match observation {
-            Observation::Decides(rule) => match rule.rule() {
-                // The rules about timers follow the declared ones, and have no entry.
-                RuleRef::Declared(index) => input.rules.kinds.get(index).is_none_or(Option::is_some),
-                RuleRef::Builtin(_) => false,
-            },
-            Observation::Fails(_) | Observation::Exercises(_) => false,
-            Observation::Cell(_) | Observation::Move(..) | Observation::State(..) => true,
-        };
-
-        match check.confirmed.observations.difference(&self.possible).find(is_examined) {
+        match check.confirmed.observations.difference(&self.possible).find(|real| is_examined(input, **real)) {
             Some(missed) if input.task.subject.interprets(&input.task.system) => {
                 Err(format!("the search without clocks lacks a real run: {missed:?}"))
             }
@@ -261,6 +237,49 @@ impl Outline {
     }
 }
 
+/// Returns true if the declared rule with this index depends on time, or has nested premises.
+fn needs_zones(system: &System, untimed: &WithoutClocks, index: usize) -> bool {
+    untimed.timed_rules.contains(&index)
+        || matches!(&system.rules[index].body, RuleBody::Run(body) if !body.nested.is_empty())
+}
+
+/// Seeks real runs for the paths that a search has found for these declared rules, and notes the lengths of the paths
+/// in `shortest`. Returns the rules that are violated without clocks.
+fn confirm_findings(
+    paths: &mut PathFinder<'_, '_>,
+    explored: &Explored,
+    rules: &BTreeSet<usize>,
+    shortest: &mut BTreeMap<RuleId, usize>,
+) -> Result<Vec<usize>, String> {
+    let mut violated = Vec::new();
+    for &index in rules {
+        let rule = RuleId::declared(index);
+        let Some((observation, ruling)) = finding(explored, rule) else { continue };
+        if ruling.meaningless.is_none() {
+            shortest.extend(ruling.decided.as_ref().map(|path| (rule, path.len())));
+        }
+
+        paths.confirm_finding(observation, ruling)?;
+        if paths.model.input.rules.is_violation(rule, ruling.meaningless.is_some()) {
+            violated.push(index);
+        }
+    }
+    Ok(violated)
+}
+
+/// Returns true if a complete outline must list this observation whenever a real run shows it.
+fn is_examined(input: &ModelInput<'_>, observation: Observation) -> bool {
+    match observation {
+        Observation::Decides(rule) => match rule.rule() {
+            // The rules about timers follow the declared ones, and have no entry.
+            RuleRef::Declared(index) => input.rules.kinds.get(index).is_none_or(Option::is_some),
+            RuleRef::Builtin(_) => false,
+        },
+        Observation::Fails(_) | Observation::Exercises(_) => false,
+        Observation::Cell(_) | Observation::Move(..) | Observation::State(..) => true,
+    }
+}
+
 /// Returns what a search has found about a rule, if it has a path for it.
 fn finding(explored: &Explored, rule: RuleId) -> Option<(Observation, &Ruling)> {
     let ruling = &explored.rulings[rule.0];
@@ -275,8 +294,8 @@ fn is_coverage(system: &System, rule: RuleId) -> bool {
     use Builtin::{EveryCellReached, EveryMoveReached, EveryOutcomeReached, EveryStateReached};
 
     match rule.rule() {
-        RuleRef::Builtin(it) => {
-            matches!(it, EveryOutcomeReached | EveryMoveReached | EveryStateReached | EveryCellReached)
+        RuleRef::Builtin(builtin) => {
+            matches!(builtin, EveryOutcomeReached | EveryMoveReached | EveryStateReached | EveryCellReached)
         }
         RuleRef::Declared(index) => {
             let body = system.rules.get(index).map(|rule| &rule.body);

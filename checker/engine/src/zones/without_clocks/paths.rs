@@ -200,14 +200,19 @@ impl<'a, 'c> PathFinder<'a, 'c> {
         {
             let location = self.model.location(way.shape);
             let faults = Prober::thorough(self.model.input).probe(&self.model, &location, &parts).unwrap_or_default();
-            return faults.into_iter().map(|(_, branch)| Rc::clone(branch)).collect();
+            return faults.into_iter().map(|fault| Rc::clone(fault.branch)).collect();
         }
 
-        let shows = |branch: &&Rc<Branch>| {
-            let mut rows = branch.result.arrival.iter().flat_map(|it| self.model.shapes.get(it.shape).rows.all_rows());
-            branch.result.observations.contains(&observation)
-                || rows.any(|(entity, row)| observation == Observation::State(entity.0, row.state))
-        };
-        parts.iter().map(|(branch, _)| *branch).filter(shows).cloned().collect()
+        parts.iter().map(|(branch, _)| *branch).filter(|branch| self.shows(branch, observation)).cloned().collect()
+    }
+
+    /// Returns true if a branch has an observation itself, or leads to a shape with the observed state.
+    fn shows(&self, branch: &Branch, observation: Observation) -> bool {
+        if branch.result.observations.contains(&observation) {
+            return true;
+        }
+        let Some(arrival) = &branch.result.arrival else { return false };
+        let mut rows = self.model.shapes.get(arrival.shape).rows.all_rows();
+        rows.any(|(entity, row)| observation == Observation::State(entity.0, row.state))
     }
 }

@@ -5,7 +5,7 @@
 //!
 //! A *stand-in* is the constant that the system without clocks stores in place of a value that depends on time.
 
-use super::outline::Outline;
+use super::outline::UntimedOutline;
 use super::paths::PathFinder;
 use super::task::UntimedTask;
 use crate::rules::{RuleId, TimerRule};
@@ -28,7 +28,7 @@ const MAX_ATTEMPTS: usize = 16;
 /// # Errors
 /// If a branch contradicts the interpreter.
 pub(super) fn repeat_with_clocks(
-    outline: &mut Outline,
+    outline: &mut UntimedOutline,
     paths: &mut PathFinder<'_, '_>,
     search: &mut ExampleSearch<'_>,
     examples: &Examples,
@@ -43,8 +43,8 @@ pub(super) fn repeat_with_clocks(
     let mut prober = Prober::thorough(input);
 
     for (world, commands) in &examples.executed {
-        let is_timer = |command: &&usize| input.command(task.real_commands[**command]).due.is_some();
-        if !executes && !commands.iter().any(|command| is_timer(&command)) {
+        let timers = commands.iter().filter(|command| input.command(task.real_commands[**command]).due.is_some());
+        if !executes && timers.clone().next().is_none() {
             continue;
         }
         if let Some(stop) = input.task.over() {
@@ -58,7 +58,7 @@ pub(super) fn repeat_with_clocks(
         let shape = with_any_values(&mut model.shapes, untimed, &rows);
         let mut faults = if executes { execute(&mut model, &mut prober, task, shape, commands)? } else { Vec::new() };
 
-        for command in commands.iter().filter(is_timer) {
+        for command in timers {
             let index = task.real_commands[*command];
             let timer = input.command(index);
             let Some(outcome) = task.outcome(&rows, *command).filter(|outcome| timer.fires(*outcome)) else { continue };
@@ -103,7 +103,7 @@ fn execute(
     let parts: Vec<_> = branches.iter().filter_map(|branch| Some((branch, branch.guard.part_of(&zone)?))).collect();
 
     prober.forget_branches();
-    Ok(prober.probe(model, &location, &parts)?.into_iter().map(|(rule, _)| rule).collect())
+    Ok(prober.probe(model, &location, &parts)?.into_iter().map(|fault| fault.rule).collect())
 }
 
 /// Returns true if a timer computes its next deadline from other rows. A stand-in reads none, so the search has not
