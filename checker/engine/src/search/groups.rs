@@ -1,5 +1,8 @@
 //! Searches groups of entities separately if no command, view or rule relates them.
 //!
+//! For example, orders and payments have 1,000 worlds, and unrelated support tickets have 500. Two searches visit 1,500
+//! worlds, and the report counts 500,000.
+//!
 //! The steps of one group in a run of the system are a run of that group alone, because the others can only keep time
 //! from passing. And a run of one group is one of the system, in which the others keep their first rows. That run is as
 //! fair as before, because a rule's fair commands are in its group, and first rows have no message and no timer.
@@ -66,7 +69,8 @@ impl<E: Engine> InGroups<E> {
         let subject = task.subject.with_only(&group.commands);
         let mut explored = self.0.explore(&Task { commands, subject, ..task.clone() })?;
 
-        let paths = explored.rulings.iter_mut().flat_map(|it| it.decided.iter_mut().chain(&mut it.meaningless));
+        let paths =
+            explored.rulings.iter_mut().flat_map(|ruling| ruling.decided.iter_mut().chain(&mut ruling.meaningless));
         for action in paths.flatten().map(|step| &mut step.act) {
             match action.way {
                 Delivery::AtOnce | Delivery::Issued | Delivery::Late(_) | Delivery::Skewed(_) => {
@@ -89,7 +93,8 @@ fn can_separate(task: &Task) -> bool {
     // While its group is not searched, such a row would miss its timer, or could not come back.
     let mut first_rows = system.bounds[task.bound].start.iter().flat_map(|start| &start.rows);
     let needs_steps = first_rows.any(|row| {
-        system.entity(row.entity).is_resettable || system.commands_on(row.entity).any(|(_, it)| it.due.is_some())
+        system.entity(row.entity).is_resettable
+            || system.commands_on(row.entity).any(|(_, command)| command.due.is_some())
     });
 
     // Several first worlds need not be a product, and an open transaction lets all groups wait.
@@ -114,9 +119,9 @@ fn groups(task: &Task) -> Vec<Group> {
     sort(&mut groups);
 
     let groups = groups.iter().map(|entities| {
-        let is_own = |index: &usize| entities.contains(&system.command(task.commands[*index].0).entity);
+        let is_in_group = |index: &usize| entities.contains(&system.command(task.commands[*index].0).entity);
         Group {
-            commands: (0..task.commands.len()).filter(is_own).collect(),
+            commands: (0..task.commands.len()).filter(is_in_group).collect(),
             rules: rules.iter().filter(|(_, read)| !read.is_disjoint(entities)).map(|(rule, _)| *rule).collect(),
         }
     });
@@ -143,19 +148,14 @@ fn entities_of(system: &System, rule: &Rule) -> BTreeSet<EntityId> {
 }
 
 /// Adds the results of the groups to those of the joint search. After a limit, the last groups have none.
-fn combine(task: &Task, groups: &[Group], parts: &[Explored], mut all: Explored) -> Explored {
-    // Only its own group decides a rule: in the search of another, its rows stand still.
-    let decides = |part: usize, rule: RuleId| {
-        groups.iter().position(|group| group.rules.contains(&rule)).is_none_or(|own| own == part)
-    };
-
+fn combine(task: &Task, groups: &[Group], parts: &[Explored], mut joint: Explored) -> Explored {
     let mut states = parts.iter().flat_map(|part| &part.states);
     let has_lost_message = states.any(|(entity, state)| is_overflow(&task.system, *entity, *state));
     let sizes = Sizes { parts, is_product: !task.system.uses_time() && !has_lost_message };
 
-    for (rule, ruling) in (0..).map(RuleId).zip(&mut all.rulings) {
-        let own = |part: usize| decides(part, rule).then_some(&parts[part].rulings[rule.0]);
-        let mut exercised = sizes.with_any(&|part| own(part).map_or(0, |it| it.exercised));
+    for (rule, ruling) in (0..).map(RuleId).zip(&mut joint.rulings) {
+        let ruling_of = |part: usize| decides(groups, part, rule).then_some(&parts[part].rulings[rule.0]);
+        let mut exercised = sizes.with_any(&|part| ruling_of(part).map_or(0, |found| found.exercised));
         if sizes.is_product && starts_once(&task.system, rule) {
             exercised = exercised.min(1);
         }
@@ -163,34 +163,21 @@ fn combine(task: &Task, groups: &[Group], parts: &[Explored], mut all: Explored)
         // Only the joint search can show that the code of one group disturbs another.
         let is_builtin = matches!(rule.rule(), RuleRef::Builtin(_));
         let least = if is_builtin || parts.len() < groups.len() { ruling.exercised } else { 0 };
-        let nearest = (0..parts.len()).filter_map(own).chain([&*ruling]).min_by_key(|it| distance(it));
+        let nearest = (0..parts.len()).filter_map(ruling_of).chain([&*ruling]).min_by_key(|found| distance(found));
         *ruling = Ruling { exercised: exercised.max(least), ..nearest.cloned().unwrap_or_default() };
     }
 
-    let mut zones = ZoneSummary::default();
-    for (index, part) in parts.iter().enumerate() {
-        all.cells.extend(&part.cells);
-        all.moves.extend(&part.moves);
-        all.states.extend(&part.states);
-        all.event_faults.extend(part.event_faults.iter().cloned());
-        all.contents.clone_from(&part.contents);
-
-        if let Method::Zones(own) = &part.method {
-            zones.declined = zones.declined.or_else(|| own.declined.clone());
-            zones.open_coverage = zones.open_coverage.or_else(|| own.open_coverage.clone());
-            zones.open.extend(own.open.clone().into_iter().filter(|(rule, _)| decides(index, *rule)));
-        }
+    for part in parts {
+        joint.cells.extend(&part.cells);
+        joint.moves.extend(&part.moves);
+        joint.states.extend(&part.states);
+        joint.event_faults.extend(part.event_faults.iter().cloned());
+        joint.contents.clone_from(&part.contents);
     }
-    if is_complete(&coverage(&task.system, &all.cells, &all.moves, &all.states)) {
+
+    let mut zones = combined_zones(groups, parts);
+    if is_complete(&coverage(&task.system, &joint.cells, &joint.moves, &joint.states)) {
         zones.open_coverage = None;
-    }
-
-    // A rule is decided once its own group is, whatever happens to the others.
-    for (group, part) in groups.iter().zip(parts) {
-        let is_settled = |rule: &&RuleId| {
-            part.stop.is_none() || matches!(&part.method, Method::Zones(own) if own.settled.contains(rule))
-        };
-        zones.settled.extend(group.rules.iter().filter(is_settled));
     }
 
     let limit = parts.iter().filter_map(|part| part.stop).find(|stop| *stop != Stop::Undecided);
@@ -203,8 +190,36 @@ fn combine(task: &Task, groups: &[Group], parts: &[Explored], mut all: Explored)
         stop,
         method: Method::Groups { searches, zones: Box::new(zones) },
         symmetry_obstacles: Vec::new(),
-        ..all
+        ..joint
     }
+}
+
+/// Returns true if the search of the group with this index counts for a rule. A rule that belongs to a group is decided
+/// only there: in the search of another, its rows stand still.
+fn decides(groups: &[Group], index: usize, rule: RuleId) -> bool {
+    groups.iter().position(|group| group.rules.contains(&rule)).is_none_or(|owner| owner == index)
+}
+
+/// Collects what the searches of the groups have left open, and the rules that they have settled.
+fn combined_zones(groups: &[Group], parts: &[Explored]) -> ZoneSummary {
+    let mut combined = ZoneSummary::default();
+    for (index, part) in parts.iter().enumerate() {
+        if let Method::Zones(zones) = &part.method {
+            combined.declined = combined.declined.or_else(|| zones.declined.clone());
+            combined.open_coverage = combined.open_coverage.or_else(|| zones.open_coverage.clone());
+            combined.open.extend(zones.open.clone().into_iter().filter(|(rule, _)| decides(groups, index, *rule)));
+        }
+    }
+
+    // A rule is decided once its own group is, whatever happens to the others.
+    for (group, part) in groups.iter().zip(parts) {
+        combined.settled.extend(group.rules.iter().filter(|rule| settles(part, **rule)));
+    }
+    combined
+}
+
+fn settles(part: &Explored, rule: RuleId) -> bool {
+    part.stop.is_none() || matches!(&part.method, Method::Zones(zones) if zones.settled.contains(&rule))
 }
 
 /// Returns true for a liveness rule without a premise, which only the first world exercises.

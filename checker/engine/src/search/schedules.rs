@@ -20,14 +20,14 @@ use std::sync::{Arc, OnceLock};
 
 /// A system with a bound, from which each search creates its task.
 #[derive(Clone)]
-pub(super) struct BoundedSystem {
+pub(super) struct SearchFixture {
     system: Arc<System>,
     commands: Arc<[(CommandId, Input)]>,
     bound: usize,
     symmetry: bool,
 }
 
-impl BoundedSystem {
+impl SearchFixture {
     fn parse(path: &str, text: &str, bound: &str) -> Self {
         let declared = Declaration::parse(path, text, false).unwrap_or_else(|error| panic!("{}", error.message));
         let system = declared.system;
@@ -136,13 +136,13 @@ fn assert_interruption_is_reported(schedules: usize, search: impl RunSearch) {
 const MAX_DELAY: usize = 20_000;
 
 /// Three doors with two rules that relate rows. One holds; the other is violated in several worlds of the same depth.
-fn doors() -> BoundedSystem {
+fn doors() -> SearchFixture {
     let rules = "never two_bricked: some one in Door: some other in Door:
             one.number != other.number && one in Bricked && other in Bricked;
         always bricked_alone: all one in Door: all other in Door:
             one.number == other.number || one in Bricked implies one.width < 3;";
     let text = include_str!("../../../tests/engine/door.life").replace("// More rules come here.", rules);
-    BoundedSystem::parse(
+    SearchFixture::parse(
         "door.life",
         &text.replace("Door: 2; width: {1, 2}; who: {\"ann\", \"ben\"}", "Door: 3; width: {1, 2}; who: {\"ann\"}"),
         "two",
@@ -150,20 +150,20 @@ fn doors() -> BoundedSystem {
 }
 
 /// A rollout, whose rows are related, with a violated rule.
-fn roll() -> BoundedSystem {
+fn roll() -> SearchFixture {
     let text = include_str!("../../../tests/engine/roll.life");
     let rule = "never spent: some o in Operation: some v in Version: o in Done && v in Retired;";
-    BoundedSystem::parse("roll.life", &text.replace("never undone", &format!("{rule} never undone")), "two")
+    SearchFixture::parse("roll.life", &text.replace("never undone", &format!("{rule} never undone")), "two")
 }
 
 /// Seats and bookings, this many of each, with a violated rule. No rule needs the edges.
-pub(super) fn seats(size: usize) -> BoundedSystem {
+pub(super) fn seats(size: usize) -> SearchFixture {
     let text = include_str!("../../../tests/engine/seats.life");
     let more = format!(
         "bound sized {{ Seat: {size}; Booking: {size}; start {{ each Seat in Free; }} }}
         never two_paid: count(b in Booking: b in Paid) == 2; always one_owner"
     );
-    BoundedSystem::parse("seats.life", &text.replace("always one_owner", &more), "sized")
+    SearchFixture::parse("seats.life", &text.replace("always one_owner", &more), "sized")
 }
 
 #[test]
@@ -178,7 +178,7 @@ fn combinations() {
 
 #[test]
 fn orbits() {
-    let doors = BoundedSystem { symmetry: true, ..doors() };
+    let doors = SearchFixture { symmetry: true, ..doors() };
     assert_independent_of_schedule(40, move |threads, watch| {
         let found = doors.interpreted(threads, watch);
         assert!(matches!(found.method, Method::Symmetry { orbits: 84, .. }) && found.worlds == 343);
@@ -216,7 +216,7 @@ fn related_rows_without_edges() {
 #[test]
 fn generated_code() {
     let source = SOURCE.replace("generation: {1, 2};", "generation: {1};");
-    let agents = BoundedSystem::parse("loom_agent.rs", &source, "t");
+    let agents = SearchFixture::parse("loom_agent.rs", &source, "t");
     assert_independent_of_schedule(10, move |threads, watch| agents.generated(threads, watch));
 }
 
@@ -228,7 +228,7 @@ fn interrupted_combinations() {
 
 #[test]
 fn interrupted_orbits() {
-    let doors = BoundedSystem { symmetry: true, ..doors() };
+    let doors = SearchFixture { symmetry: true, ..doors() };
     assert_interruption_is_reported(40, move |threads, watch| doors.interpreted(threads, watch));
 }
 

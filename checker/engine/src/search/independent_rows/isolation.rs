@@ -35,16 +35,19 @@ const MAX_STEPS: usize = 50_000;
 pub(super) fn check_isolation(
     task: &Task,
     row: &RowStateSpace,
-    other: &RowStateSpace,
+    other_row: &RowStateSpace,
 ) -> Result<Vec<IsolationFailure>, String> {
     let steps = (row.worlds.len() * row.commands.len()).max(1);
     let check = IsolationCheck::new(task, row);
-    let fails = |companion: &WorldId| {
-        let companion = &other.worlds[*companion as usize].store;
-        check.as_ref().and_then(|check| check.passes(companion)).is_none()
-    };
-    let failing = companions(other, MAX_STEPS / steps).into_iter().filter(fails);
-    failing.map(|companion| explore_with(task, row, other, companion)).collect()
+
+    let mut failures = Vec::new();
+    for companion in companions(other_row, MAX_STEPS / steps) {
+        let store = &other_row.worlds[companion as usize].store;
+        if check.as_ref().and_then(|check| check.passes(store)).is_none() {
+            failures.push(explore_with(task, row, other_row, companion)?);
+        }
+    }
+    Ok(failures)
 }
 
 /// The behaviour of a row while no other row exists, for comparison.
@@ -62,25 +65,31 @@ struct ExpectedWorld {
     results: Vec<(Reply, usize)>,
 }
 
+impl ExpectedWorld {
+    /// Executes all commands of a row in one of its worlds. `idle` lists those without commands in flight, sorted.
+    fn new(task: &Task, row: &RowStateSpace, idle: &[WorldId], id: WorldId) -> Option<Self> {
+        let subject = &task.subject;
+        let store = &row.worlds[id as usize].store;
+        let rows = row.graph.rows(id)?;
+        let views = subject.observe(store).ok()?.views;
+
+        let mut results = Vec::new();
+        for command in &row.commands {
+            let (after, reply) = subject.step(store, *command).ok()?;
+            let to = row.graph.find(&SystemState::idle(after))?;
+            results.push((reply, idle.binary_search(&to).ok()?));
+        }
+        (subject.restore(&rows)? == *store).then_some(Self { rows, views, results })
+    }
+}
+
 impl<'a> IsolationCheck<'a> {
     /// Collects the results. Returns `None` if a direct comparison is impossible: a world consists of more than its
     /// rows, or the code fails, which the search of the row has recorded.
     fn new(task: &'a Task, row: &'a RowStateSpace) -> Option<Self> {
-        let subject = &task.subject;
         let is_idle = |id: &WorldId| row.worlds[*id as usize].flights.is_empty();
         let idle: Vec<WorldId> = row.graph.ids().filter(is_idle).collect();
-        let worlds = idle.iter().map(|id| {
-            let store = &row.worlds[*id as usize].store;
-            let rows = row.graph.rows(*id)?;
-            let views = subject.observe(store).ok()?.views;
-            let results = row.commands.iter().map(|command| {
-                let (after, reply) = subject.step(store, *command).ok()?;
-                let to = row.graph.find(&SystemState::idle(after))?;
-                Some((reply, idle.binary_search(&to).ok()?))
-            });
-            let results = results.collect::<Option<_>>()?;
-            (subject.restore(&rows)? == *store).then_some(ExpectedWorld { rows, views, results })
-        });
+        let worlds = idle.iter().map(|id| ExpectedWorld::new(task, row, &idle, *id));
         Some(Self { task, commands: &row.commands, worlds: worlds.collect::<Option<_>>()? })
     }
 
@@ -125,14 +134,15 @@ fn merged_views(left: &[ViewRows], right: &[ViewRows]) -> Vec<ViewRows> {
 }
 
 /// Selects worlds of the other row: one for each of its states, and a sample of up to `max` worlds.
-fn companions(other: &RowStateSpace, max: usize) -> Vec<WorldId> {
-    let last = world_id(other.worlds.len() - 1);
-    let state = |id: WorldId| other.graph.rows(id).and_then(|rows| rows.all_rows().next().map(|(_, row)| row.state));
+fn companions(other_row: &RowStateSpace, max: usize) -> Vec<WorldId> {
+    let last = world_id(other_row.worlds.len() - 1);
+    let state =
+        |id: WorldId| other_row.graph.rows(id).and_then(|rows| rows.all_rows().next().map(|(_, row)| row.state));
     // Later entries replace earlier ones. The deepest world of a state is the most likely one to differ from a fresh
     // row.
     let deepest_in_state: BTreeMap<_, WorldId> = inserted((0..=last).filter_map(|id| Some((state(id)?, id))));
     let mut selected: BTreeSet<WorldId> = deepest_in_state.into_values().chain([last]).collect();
-    let stride = other.worlds.len().div_ceil(max.max(1));
+    let stride = other_row.worlds.len().div_ceil(max.max(1));
     if max > 0 {
         // World 0 is the initial one, which has no row.
         selected.extend((1..=last).rev().step_by(stride));
@@ -144,12 +154,12 @@ fn companions(other: &RowStateSpace, max: usize) -> Vec<WorldId> {
 fn explore_with(
     task: &Task,
     row: &RowStateSpace,
-    other: &RowStateSpace,
+    other_row: &RowStateSpace,
     companion: WorldId,
 ) -> Result<IsolationFailure, String> {
-    let prefix = other.graph.path_steps(Witness { world: companion, act: None });
+    let prefix = other_row.graph.path_steps(Witness { world: companion, act: None });
     let lockstep = Lockstep::new(task);
-    let visited = BreadthFirst::from(&lockstep, [other.worlds[companion as usize].as_ref().clone()], &row.commands);
+    let visited = BreadthFirst::from(&lockstep, [other_row.worlds[companion as usize].as_ref().clone()], &row.commands);
     let (graph, stop) = lockstep.finish();
     // A difference must show as a violated rule, because the interpreter's rows are independent.
     let holds = |graph: &StateGraph| (0..graph.rules()).all(|rule| !is_violated(&task.system, graph, rule));

@@ -1,5 +1,8 @@
 //! The engine `exact`: explores each row alone, then enumerates the product of these state spaces.
 //!
+//! For example, three doors with 7 worlds each give 7³ = 343 combinations, but only 3 × 7 worlds are explored. A rule
+//! about one door is decided there. Only a rule that relates doors is evaluated in each combination.
+//!
 //! This works if commands read and write only the row that they address. Otherwise the engine uses the search for
 //! [related rows](crate::search::related_rows), or breadth-first search if the system does not fit that one either.
 
@@ -46,11 +49,7 @@ impl Exact {
 
         let rules = CompiledRules::compile(&task.system, task.bound);
         let rows = explore_rows(task)?;
-        let stopped = rows.iter().filter(|row| row.stop == Some(Stop::Violation)).map(|row| &row.graph);
-        let lengths = stopped.flat_map(|graph| {
-            rules.violations(graph).map(|(_, it)| graph.depth_of(it.world) + u32::from(it.act.is_some()))
-        });
-        if let Some(length) = lengths.min() {
+        if let Some(length) = shortest_violation(&rules, &rows) {
             // The rows have stopped at different depths. Paths are the shortest only if all stop at the same.
             let limits = Limits { depth: Some(length), fail_fast: false, ..task.limits };
             let mut explored = Self::search(&Task { limits, ..task.clone() })?;
@@ -65,6 +64,15 @@ impl Exact {
         ProductSearch { task, rows: &rows, rules: &rules, product: &product, cross_row_rules: &cross_row_rules }
             .explore()
     }
+}
+
+/// Returns the length of the shortest path to a violation at which the search of a row has stopped.
+fn shortest_violation(rules: &CompiledRules, rows: &[RowStateSpace]) -> Option<u32> {
+    let stopped = rows.iter().filter(|row| row.stop == Some(Stop::Violation)).map(|row| &row.graph);
+    let lengths = stopped.flat_map(|graph| {
+        rules.violations(graph).map(|(_, witness)| graph.depth_of(witness.world) + u32::from(witness.act.is_some()))
+    });
+    lengths.min()
 }
 
 /// The search of the product of all rows' state spaces.
@@ -132,12 +140,10 @@ impl ProductSearch<'_> {
         let is_needed = !self.cross_row_rules.is_empty() || self.has_size_limit();
         if fits && (is_needed || self.product.size() <= MAX_ENUMERATED) {
             let method = if self.task.subject.lags() { Method::OneByOne } else { Method::Exhaustion(self.sizes()) };
-            let is_violated =
-                || self.task.limits.fail_fast && self.cross_row_rules.iter().any(|it| it.is_violated(self.rules));
             let result = self.product.sweep_until(
                 self.task.threads,
                 &self.limits(),
-                &is_violated,
+                &|| self.must_fail_fast(),
                 &|depth, number, local_worlds| {
                     self.evaluate_rules(CombinationRank { depth, number }, 1, local_worlds);
                 },
@@ -147,6 +153,11 @@ impl ProductSearch<'_> {
         let stop = is_needed.then_some(Stop::Memory);
         let result = SweepResult { levels: expected_levels.to_vec(), expanded: sum(expected_levels), stop };
         (result, Method::Decomposition(self.sizes()))
+    }
+
+    /// Returns true if a rule that relates rows is violated, and the task asks to stop then.
+    fn must_fail_fast(&self) -> bool {
+        self.task.limits.fail_fast && self.cross_row_rules.iter().any(|rule| rule.is_violated(self.rules))
     }
 
     /// Returns the symmetry classes of the combinations if the search wants symmetry reduction, and it is possible and

@@ -4,6 +4,9 @@
 //! world of each component. Its number is a mixed-radix number with one digit for each component. Each combination has
 //! a bit of its own, so the search is exact and hashes nothing.
 //!
+//! For example, with components of 3 and 5 local worlds, the combination (2, 1) has the number 2 + 1 × 3 = 5. A step of
+//! the second component from 1 to 4 adds (4 - 1) × 3 = 9 to the number, whatever the first digit is.
+//!
 //! Relaxed atomics suffice: within a level bits are only set, `fetch_or` lets exactly one thread count each new
 //! combination, and all threads are joined before the next level.
 
@@ -107,9 +110,7 @@ impl Product {
     /// Returns the local world of each component in a combination.
     #[must_use]
     pub fn local_worlds(&self, combination: u64) -> Vec<u32> {
-        let digit =
-            |factor: &Factor| u32::try_from(combination / factor.stride % u64::from(factor.size)).unwrap_or(u32::MAX);
-        self.factors.iter().map(digit).collect()
+        self.factors.iter().map(|factor| factor.digit(combination)).collect()
     }
 
     /// The name of [`Product::local_worlds`] in earlier releases.
@@ -214,6 +215,11 @@ impl Factor {
         let index = local_world as usize;
         &self.offsets[self.starts[index] as usize..self.starts[index + 1] as usize]
     }
+
+    /// Returns the local world that this component has in a combination.
+    fn digit(&self, combination: u64) -> u32 {
+        u32::try_from(combination / self.stride % u64::from(self.size)).unwrap_or(u32::MAX)
+    }
 }
 
 /// One level of the breadth-first search.
@@ -254,25 +260,28 @@ impl Level<'_> {
     /// Visits and expands the level on several threads, which claim blocks of the bitmap.
     fn run(&self, threads: usize, visit: &(impl Fn(u32, u64, &[u32]) + Sync)) -> LevelCounts {
         let next_block = AtomicUsize::new(0);
-        let work = || {
-            let mut counts = LevelCounts::default();
-            loop {
-                let start = next_block.fetch_add(BLOCK, Ordering::Relaxed);
-                if start >= self.bitmaps.current.len() {
-                    return counts;
-                }
-                let block = self.block(start, visit);
-                self.limits.watch.found(block.found, self.depth + u32::from(block.found > 0));
-                self.limits.watch.expanded(block.expanded);
-                counts.add(block);
-            }
-        };
+        let work = || self.claim_blocks(&next_block, visit);
         thread::scope(|scope| {
-            let others: Vec<_> = (1..threads).map(|_| scope.spawn(work)).collect();
+            let workers: Vec<_> = (1..threads).map(|_| scope.spawn(work)).collect();
             let mut counts = work();
-            others.into_iter().for_each(|other| counts.add(other.join().expect("a sweep does not panic")));
+            workers.into_iter().for_each(|worker| counts.add(worker.join().expect("a sweep does not panic")));
             counts
         })
+    }
+
+    /// Works on one block after another, until all are claimed.
+    fn claim_blocks(&self, next_block: &AtomicUsize, visit: &(impl Fn(u32, u64, &[u32]) + Sync)) -> LevelCounts {
+        let mut counts = LevelCounts::default();
+        loop {
+            let start = next_block.fetch_add(BLOCK, Ordering::Relaxed);
+            if start >= self.bitmaps.current.len() {
+                return counts;
+            }
+            let block = self.block(start, visit);
+            self.limits.watch.found(block.found, self.depth + u32::from(block.found > 0));
+            self.limits.watch.expanded(block.expanded);
+            counts.add(block);
+        }
     }
 
     /// Visits and expands one block. After a limit was reached, it still visits the combinations of the level, which

@@ -163,25 +163,26 @@ fn add_rows(system: &System, others: &World, step: &PathStep) -> PathStep {
 fn merge(ruling: &mut Ruling, graph: &StateGraph, rule: RuleId, prefix: &[PathStep]) {
     let record = graph.record(rule);
     let path = |witness: Option<Witness>| witness.map(|witness| [prefix, &graph.path_steps(witness)].concat());
-    let is_shorter = |new: &Option<Vec<PathStep>>, old: &Option<Vec<PathStep>>| match (new, old) {
-        (Some(new), Some(old)) => new.len() < old.len(),
-        (new, old) => new.is_some() && old.is_none(),
-    };
 
     let decided = path(record.decided);
     let meaningless = path(record.meaningless);
     let replaces_detail = if ruling.meaningless.is_none() && meaningless.is_none() {
-        is_shorter(&decided, &ruling.decided)
+        is_shorter(decided.as_deref(), ruling.decided.as_deref())
     } else {
-        is_shorter(&meaningless, &ruling.meaningless)
+        is_shorter(meaningless.as_deref(), ruling.meaningless.as_deref())
     };
-    if is_shorter(&decided, &ruling.decided) {
+    if is_shorter(decided.as_deref(), ruling.decided.as_deref()) {
         ruling.decided = decided;
     }
-    if is_shorter(&meaningless, &ruling.meaningless) {
+    if is_shorter(meaningless.as_deref(), ruling.meaningless.as_deref()) {
         ruling.meaningless = meaningless;
     }
     if replaces_detail {
         ruling.detail.clone_from(&record.detail);
     }
+}
+
+/// Compares two paths, of which a missing one counts as infinitely long.
+fn is_shorter(new: Option<&[PathStep]>, old: Option<&[PathStep]>) -> bool {
+    new.is_some_and(|new| old.is_none_or(|old| new.len() < old.len()))
 }

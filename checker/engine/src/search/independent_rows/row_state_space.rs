@@ -22,7 +22,7 @@ use crate::state_graph::{StateGraph, SystemState, WorldId};
 use crate::step::Lockstep;
 use crate::support::sync::thread;
 use crate::task::Task;
-use selvedge_spec::interpret::Value;
+use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::EntityId;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -55,14 +55,11 @@ impl RowStateSpace {
 
     /// Returns true if two state spaces are equal except for the row's key.
     pub(super) fn equals_except_key(&self, other: &Self) -> bool {
-        let rows_without_key = |space: &Self, id: WorldId| {
-            let rows = space.graph.rows(id)?;
-            let rows = rows.all_rows().map(|(entity, row)| (entity, row.state, row.fields.clone()));
-            Some(rows.collect::<Vec<_>>())
-        };
-        let has_equal_rows =
-            |id: WorldId| rows_without_key(self, id).is_some_and(|rows| Some(rows) == rows_without_key(other, id));
-        self.successors == other.successors && self.graph.ids().all(has_equal_rows)
+        self.successors == other.successors
+            && self.graph.ids().all(|id| match (self.graph.rows(id), other.graph.rows(id)) {
+                (Some(left), Some(right)) => are_equal_except_keys(&left, &right),
+                _ => false,
+            })
     }
 
     /// Counts the worlds in which the row does not exist.
@@ -70,6 +67,12 @@ impl RowStateSpace {
         let is_empty = |id: &WorldId| self.graph.rows(*id).is_some_and(|rows| rows.all_rows().next().is_none());
         self.graph.ids().filter(is_empty).count() as u64
     }
+}
+
+fn are_equal_except_keys(left: &World, right: &World) -> bool {
+    let left = left.all_rows().map(|(entity, row)| (entity, row.state, &row.fields));
+    let right = right.all_rows().map(|(entity, row)| (entity, row.state, &row.fields));
+    left.eq(right)
 }
 
 /// Explores the state space of each row of the bound, several at a time.

@@ -5,6 +5,9 @@
 //! combination is the sum of its local worlds' depths, so no search is needed: one representative of each orbit is
 //! generated directly, with the size of the orbit. The caller compares the sum of these sizes with the size of the
 //! product.
+//!
+//! For example, two rows with three local worlds each have nine combinations in six orbits. The representatives (0, 0),
+//! (1, 1) and (2, 2) stand for themselves, and (1, 0), (2, 0) and (2, 1) for two combinations each.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
@@ -80,10 +83,11 @@ impl SymmetryClasses {
             worker.counts
         };
         let mut counts = thread::scope(|scope| {
-            let others: Vec<_> = (1..threads).map(|_| scope.spawn(work)).collect();
-            let own = work();
-            let others = others.into_iter().map(|other| other.join().expect("enumerating orbits does not panic"));
-            others.fold(own, OrbitCounts::plus)
+            let workers: Vec<_> = (1..threads).map(|_| scope.spawn(work)).collect();
+            let of_this_thread = work();
+            let of_workers =
+                workers.into_iter().map(|handle| handle.join().expect("enumerating orbits does not panic"));
+            of_workers.fold(of_this_thread, OrbitCounts::plus)
         });
         while counts.levels.len() > 1 && counts.levels.last() == Some(&0) {
             counts.levels.pop();
@@ -207,8 +211,6 @@ impl<V: Fn(&Orbit<'_>)> OrbitWorker<'_, V> {
 /// entity have the same key: not whether a key equals that of another entity, nor anything about a field of a key.
 pub(super) fn distinguishes_keys(condition: &Expr, bound: &[EntityId]) -> bool {
     let inside = |entity: EntityId, body: &Expr| distinguishes_keys(body, &[bound, &[entity]].concat());
-    // A row that is looked up by a stored value depends on that value, which may be a key.
-    let reads_key = |path: &Path| leads_to_key(path) || path.root.is_other();
     match condition {
         Expr::Compare(Comparison::Eq | Comparison::Ne, left, right)
             if whole_key(left, bound).is_some() && whole_key(left, bound) == whole_key(right, bound) =>
@@ -259,6 +261,12 @@ fn whole_key(value: &Expr, bound: &[EntityId]) -> Option<EntityId> {
         | Expr::Time(_)
         | Expr::Record(..) => None,
     }
+}
+
+/// Returns true if the value at a path may depend on a key. That of a looked-up row does, because a key selects the
+/// row.
+fn reads_key(path: &Path) -> bool {
+    leads_to_key(path) || path.root.is_other()
 }
 
 fn leads_to_key(path: &Path) -> bool {

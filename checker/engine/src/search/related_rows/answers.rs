@@ -11,11 +11,20 @@
 //!
 //! A difference ends the search with [`Unfit::System`]. After any error the cache is inconsistent and must be dropped.
 //! Queries, answers and transitions are only appended, because the leaves of the diagrams keep their indices.
+//!
+//! For example, a query has one probe, and worlds come in this order:
+//!
+//! ```text
+//! key   probe   consequence
+//! k1    p1      executed with the interpreter in lock-step: a new answer
+//! k1    p2      the code is executed again, and must repeat that answer
+//! k1    p1      nothing is executed, unless the world has a content that is new for this outcome
+//! ```
 
-use crate::search::related_rows::execute::{Executor, LocalAction, Tally, Transition};
+use crate::search::related_rows::execute::{Executor, LocalAction, QueryTally, Transition};
 use crate::search::related_rows::ground::Grounder;
 use crate::search::related_rows::identities::{ContentSet, Identity, IdentitySet, Packed, Unfit, Unpacked};
-use crate::search::related_rows::terms::{Term, Terms, narrow};
+use crate::search::related_rows::terms::{GroundTerm, Terms, narrow};
 use crate::state_graph::WorldId;
 use crate::support::fast_map::{Map, Set};
 use selvedge_spec::interpret::wire::Reply;
@@ -45,7 +54,7 @@ pub(super) struct AnswerIndex(u32);
 #[derive(Clone, Copy)]
 pub(super) struct GroundedQuery {
     pub(super) index: QueryIndex,
-    pub(super) term: Term,
+    pub(super) term: GroundTerm,
 }
 
 /// A value of one probe.
@@ -54,12 +63,12 @@ struct ProbeValue {
     query: QueryIndex,
     /// The position among the probes of the query.
     position: u32,
-    value: Term,
+    value: GroundTerm,
 }
 
 /// The answer to a query.
 pub(super) struct CachedAnswer {
-    pub(super) tally: Tally,
+    pub(super) tally: QueryTally,
     /// The identities that the declaration lets the command change; `None` if no outcome answers, or for other queries.
     pub(super) touched: Option<IdentitySet>,
     /// The steps that change the world, in [`Executor::transitions`].
@@ -87,9 +96,9 @@ pub(super) struct CachedAnswers<'a> {
     queries: Vec<Query<'a>>,
     answers: Vec<CachedAnswer>,
     /// The answer for a query and a value of its key.
-    by_key: Map<(QueryIndex, Term), AnswerIndex>,
+    by_key: Map<(QueryIndex, GroundTerm), AnswerIndex>,
     /// The answer for a query and a value of its [`CachedAnswers::term`].
-    by_value: Map<(QueryIndex, Term), AnswerIndex>,
+    by_value: Map<(QueryIndex, GroundTerm), AnswerIndex>,
     /// The values with which the code has been executed.
     probed: Set<ProbeValue>,
     /// For each outcome of each command, the contents of the worlds in which the code has given it.
@@ -133,7 +142,7 @@ impl<'a> CachedAnswers<'a> {
     }
 
     /// Builds the term of a query: the key, followed by the probes.
-    fn term(&mut self, query: Query<'a>) -> Term {
+    fn term(&mut self, query: Query<'a>) -> GroundTerm {
         let Executor { task, rules, identities, .. } = &self.executor;
         let mut grounder = Grounder::new(&task.system, identities, &mut self.terms);
         let key = match query {
@@ -157,7 +166,7 @@ impl<'a> CachedAnswers<'a> {
     pub(super) fn answer(
         &mut self,
         query: QueryIndex,
-        value: Term,
+        value: GroundTerm,
         id: WorldId,
         world: &Unpacked,
     ) -> Result<AnswerIndex, Unfit> {
@@ -191,7 +200,7 @@ impl<'a> CachedAnswers<'a> {
             Query::Rule(index, body) => self.executor.rule(index, body, id, world),
             Query::View(..) => {
                 self.check_views(world)?;
-                Tally::new(&self.executor.rules)
+                QueryTally::new(&self.executor.rules)
             }
         };
         Ok(CachedAnswer { tally, touched: None, transitions: 0..0, expected: None })

@@ -9,13 +9,13 @@
 //! | 5 | each takes shards, and one the list of worlds | store the new worlds |
 //!
 //! No thread reads what another writes in the same phase, and batches do not depend on the number of threads. So
-//! neither does the result, nor on their timing.
+//! the result depends neither on the number of threads nor on their timing.
 
 use crate::search::related_rows::RelatedRows;
 use crate::search::related_rows::expand::{Chunk, Expander};
 use crate::search::related_rows::graph::PackedEdge;
 use crate::search::related_rows::identities::Unfit;
-use crate::search::related_rows::new_worlds::{FirstStepFinder, NewWorlds, Numbering};
+use crate::search::related_rows::new_worlds::{FirstStepFinder, NewWorlds, Numbering, StepToNewWorld};
 use crate::search::related_rows::worlds::SHARDS;
 use crate::state_graph::WorldId;
 use crate::support::sync::{Mutex, thread};
@@ -66,14 +66,9 @@ impl RelatedRows<'_> {
         self.task.threads.min(worlds / MIN_WORLDS_PER_THREAD).max(1)
     }
 
-    /// Phases 1 and 2.
+    /// Phases 1 and 2: fills the chunks with the steps from all worlds of a batch.
     fn expand(&mut self, batch: &Range<WorldId>, chunks: &mut [Chunk]) -> Result<(), Unfit> {
-        let start_again = |chunks: &mut [Chunk]| {
-            for (chunk, start) in chunks.iter_mut().zip(batch.clone().step_by(CHUNK)) {
-                chunk.reset((start..batch.end).take(CHUNK));
-            }
-        };
-        start_again(chunks);
+        distribute(batch, chunks);
         self.look_up(chunks);
         for id in chunks.iter().flat_map(|chunk| &chunk.pending) {
             self.fill(*id)?;
@@ -83,7 +78,7 @@ impl RelatedRows<'_> {
         let width = self.cache.identities().width();
         if width > self.worlds.width() {
             self.worlds.widen(width);
-            start_again(chunks);
+            distribute(batch, chunks);
         }
         self.look_up(chunks);
         assert!(chunks.iter().all(|chunk| chunk.pending.is_empty()), "the cache has all answers that were missing");
@@ -98,12 +93,13 @@ impl RelatedRows<'_> {
             if pending >= CHUNK {
                 expander.skip_repeated_targets();
             }
-            expander.reducer = self.reduction.as_ref().map(|it| it.reducer(self.cache.identities(), &self.worlds));
+            expander.reducer =
+                self.reduction.as_ref().map(|reduction| reduction.reducer(self.cache.identities(), &self.worlds));
             chunks.for_each(|chunk| expander.expand_chunk(chunk));
         });
     }
 
-    /// Phase 3.
+    /// Phase 3: finds the first step to each new world.
     fn find_first_steps(&self, threads: usize, chunks: &[Chunk], new_worlds: &mut Vec<NewWorlds>) {
         new_worlds.resize_with(SHARDS, NewWorlds::default);
         new_worlds.iter_mut().for_each(NewWorlds::clear);
@@ -116,7 +112,7 @@ impl RelatedRows<'_> {
         });
     }
 
-    /// Phase 5.
+    /// Phase 5: adds the new worlds to the visited ones.
     fn store(&mut self, threads: usize, chunks: &[Chunk], new_worlds: &[NewWorlds], numbering: &Numbering) {
         let width = self.worlds.width();
         let (mut push, shards) = self.worlds.list_and_shards();
@@ -139,9 +135,16 @@ impl RelatedRows<'_> {
         self.edge_ends.resize(end as usize, self.edges.len());
 
         // The steps to new worlds still have the target `FoundStep::NEW`.
-        for (step, first) in new_worlds.iter().flat_map(NewWorlds::steps) {
+        for StepToNewWorld { step, first } in new_worlds.iter().flat_map(NewWorlds::steps) {
             self.edges[start + *step as usize].to = numbering.target_of(*first);
         }
+    }
+}
+
+/// Divides the worlds of a batch among chunks, which forget their earlier results.
+fn distribute(batch: &Range<WorldId>, chunks: &mut [Chunk]) {
+    for (chunk, start) in chunks.iter_mut().zip(batch.clone().step_by(CHUNK)) {
+        chunk.reset((start..batch.end).take(CHUNK));
     }
 }
 

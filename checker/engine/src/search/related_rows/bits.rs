@@ -31,11 +31,11 @@ impl Bits {
     }
 
     pub(super) fn xor(&self, other: &Self) -> Self {
-        self.combine(other, |own, other| own ^ other)
+        self.combine(other, |left, right| left ^ right)
     }
 
     pub(super) fn and(&self, other: &Self) -> Self {
-        self.combine(other, |own, other| own & other)
+        self.combine(other, |left, right| left & right)
     }
 
     fn combine(&self, other: &Self, combine: fn(u64, u64) -> u64) -> Self {

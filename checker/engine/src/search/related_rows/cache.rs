@@ -3,17 +3,20 @@
 //! Commands that address the same row read much the same rows, so they form a group with one decision diagram. A group
 //! whose diagram grows too large is split.
 //!
+//! For example, `Pay(1)` and `Cancel(1)` both address `Booking[1]`. If they read no other row, their diagram has one
+//! node, with an edge for each content of that booking. The leaf has the transitions of both commands.
+//!
 //! Threads share [`AnswerCache::look_up`], which only reads. Where it fails, one thread calls [`AnswerCache::fill`].
 //! After that the lookup must succeed in that world, until a group is split.
 
 use crate::rules::Builtin;
 use crate::search::related_rows::answers::{AnswerIndex, CachedAnswers, GroundedQuery, Query};
 use crate::search::related_rows::diagram::DecisionDiagram;
-use crate::search::related_rows::execute::{Executor, Tally};
+use crate::search::related_rows::execute::{Executor, QueryTally};
 use crate::search::related_rows::identities::{ContentSet, Identities, IdentitySet, Packed, Unfit, Unpacked};
-use crate::search::related_rows::terms::{Operator, Term, Terms};
+use crate::search::related_rows::terms::{GroundOp, GroundTerm, Terms};
 use crate::state_graph::{RuleSet, WorldId};
-use selvedge_spec::ir::RuleBody;
+use selvedge_spec::ir::{RuleBody, System};
 use std::collections::BTreeMap;
 
 /// The largest number of queries in a group.
@@ -36,19 +39,26 @@ struct QueryGroup {
 /// The answers to all queries of a group.
 struct GroupAnswer {
     answers: Box<[AnswerIndex]>,
-    tally: Tally,
+    tally: QueryTally,
     /// The identities that each of the commands may change; `None` if none has an answer.
     touched: Option<IdentitySet>,
-    /// The first word of the flipped bits, and the number of each transition.
-    transitions: Box<[(u64, u32)]>,
+    transitions: Box<[LeafTransition]>,
     /// Contents with which the code under check has given each of the outcomes.
     tested: ContentSet,
 }
 
+/// A transition as a leaf lists it.
+struct LeafTransition {
+    /// The first word of the flipped bits. With this copy, a step in a world of one word reads nothing else.
+    first_word: u64,
+    /// The index in [`Executor::transitions`].
+    number: u32,
+}
+
 impl QueryGroup {
     fn new(terms: &mut Terms, queries: &[GroundedQuery], has_steps: bool) -> Self {
-        let parts: Vec<Term> = queries.iter().map(|query| query.term).collect();
-        let term = terms.apply(Operator::Tuple, &parts);
+        let parts: Vec<GroundTerm> = queries.iter().map(|query| query.term).collect();
+        let term = terms.apply(GroundOp::Tuple, &parts);
         Self { queries: queries.to_vec(), has_steps, diagram: DecisionDiagram::new(terms, term), leaves: Vec::new() }
     }
 
@@ -61,19 +71,19 @@ impl QueryGroup {
     /// Adds everything that [`QueryGroup::find`] lacks in a world.
     fn fill(
         &mut self,
-        all: &mut CachedAnswers<'_>,
+        cached: &mut CachedAnswers<'_>,
         id: WorldId,
         world: &Unpacked,
         contents: &ContentSet,
     ) -> Result<(), Unfit> {
-        let leaf = self.diagram.insert(&mut all.terms, &all.executor.identities, world);
+        let leaf = self.diagram.insert(&mut cached.terms, &cached.executor.identities, world);
         let is_new = leaf == self.leaves.len();
         if is_new {
-            let values = all.terms.operands(self.diagram.value(leaf)).to_vec();
+            let values = cached.terms.operands(self.diagram.value(leaf)).to_vec();
             let answers =
-                self.queries.iter().zip(values).map(|(query, value)| all.answer(query.index, value, id, world));
+                self.queries.iter().zip(values).map(|(query, value)| cached.answer(query.index, value, id, world));
             let answers = answers.collect::<Result<_, _>>()?;
-            self.leaves.push(GroupAnswer::new(all, answers));
+            self.leaves.push(GroupAnswer::new(cached, answers));
         }
 
         // The leaf keeps the intersection of the contents with which its answers were tested.
@@ -81,10 +91,10 @@ impl QueryGroup {
         if !contents.is_subset(&leaf.tested) {
             leaf.tested = ContentSet::ALL;
             for answer in &leaf.answers {
-                if !contents.is_subset(all.tested(*answer)) {
-                    all.execute_again(*answer, world)?;
+                if !contents.is_subset(cached.tested(*answer)) {
+                    cached.execute_again(*answer, world)?;
                 }
-                leaf.tested.retain(all.tested(*answer));
+                leaf.tested.retain(cached.tested(*answer));
             }
         }
         Ok(())
@@ -92,20 +102,20 @@ impl QueryGroup {
 }
 
 impl GroupAnswer {
-    fn new(all: &CachedAnswers<'_>, answers: Box<[AnswerIndex]>) -> Self {
-        let mut tally = Tally::new(&all.executor.rules);
+    fn new(cached: &CachedAnswers<'_>, answers: Box<[AnswerIndex]>) -> Self {
+        let mut tally = QueryTally::new(&cached.executor.rules);
         let mut transitions = Vec::new();
-        for answer in answers.iter().map(|answer| all.get(*answer)) {
+        for answer in answers.iter().map(|answer| cached.get(*answer)) {
             tally.add(&answer.tally);
             for number in answer.transitions.clone() {
-                let flipped = &all.executor.transitions[number as usize].flipped;
-                transitions.push((flipped.word(0), number));
+                let flipped = &cached.executor.transitions[number as usize].flipped;
+                transitions.push(LeafTransition { first_word: flipped.word(0), number });
             }
         }
 
         // A row outside the intersection is untouched by some command, and so exercises `others_untouched`.
-        let touched = answers.iter().filter_map(|answer| all.get(*answer).touched.clone());
-        let touched = touched.reduce(|one, other| one.and(&other));
+        let touched = answers.iter().filter_map(|answer| cached.get(*answer).touched.clone());
+        let touched = touched.reduce(|common, next| common.and(&next));
         Self { answers, tally, touched, transitions: transitions.into(), tested: ContentSet::default() }
     }
 }
@@ -133,19 +143,7 @@ impl<'a> AnswerCache<'a> {
                 .push(Query::Command(index));
         }
 
-        let mut over_worlds = Vec::new();
-        for (index, rule) in task.system.rules.iter().enumerate() {
-            if let RuleBody::World(body) = &rule.body {
-                over_worlds.push(Query::Rule(index, body));
-            }
-        }
-        for view in &task.system.views {
-            if let Some(filter) = view.filter.as_ref().filter(|filter| filter.relates_rows()) {
-                let rows = cache.identities().of_entity(view.entity).into_iter();
-                over_worlds.extend(rows.map(|row| Query::View(row, filter)));
-            }
-        }
-
+        let over_worlds = queries_over_worlds(&task.system, cache.identities());
         for group in commands.values().chain([&over_worlds]).flat_map(|queries| queries.chunks(MAX_GROUP)) {
             let queries: Vec<_> = group.iter().map(|query| cache.answers.add_query(*query)).collect();
             let has_steps = matches!(group[0], Query::Command(_));
@@ -162,28 +160,29 @@ impl<'a> AnswerCache<'a> {
         &self.answers.executor.identities
     }
 
-    /// Returns the tally of a world; `None` if an answer is missing. Passes each transition to `found`, as in
-    /// [`GroupAnswer::transitions`]. Without `takes_steps`, it only evaluates the rules over worlds.
+    /// Returns the tally of a world; `None` if an answer is missing. Passes the fields of each [`LeafTransition`] to
+    /// `found`. Without `takes_steps`, it only evaluates the rules over worlds.
     #[inline]
     pub(super) fn look_up(
         &self,
         world: &Unpacked,
         takes_steps: bool,
         mut found: impl FnMut(u64, u32),
-    ) -> Option<Tally> {
+    ) -> Option<QueryTally> {
         let identities = self.identities();
         let contents = self.contents_to_test(world);
-        let mut tally = Tally { steps: 0, exercised: self.always_exercised.clone() };
+        let mut tally = QueryTally { steps: 0, exercised: self.always_exercised.clone() };
         let has_rows = identities.has_row_outside(world, &IdentitySet::default());
         let mut has_untouched_row = false;
         for group in self.groups.iter().filter(|group| takes_steps || !group.has_steps) {
             let answer = group.find(world, &contents)?;
             tally.add(&answer.tally);
-            for (flipped, number) in &answer.transitions {
-                found(*flipped, *number);
+            for transition in &answer.transitions {
+                found(transition.first_word, transition.number);
             }
             if has_rows && !has_untouched_row {
-                has_untouched_row = answer.touched.as_ref().is_some_and(|it| identities.has_row_outside(world, it));
+                has_untouched_row =
+                    answer.touched.as_ref().is_some_and(|touched| identities.has_row_outside(world, touched));
             }
         }
 
@@ -240,4 +239,21 @@ impl<'a> AnswerCache<'a> {
         let groups = self.groups.iter().map(|group| group.diagram.bytes() + 2 * size_of_val(&*group.leaves));
         self.answers.bytes() + groups.sum::<usize>()
     }
+}
+
+/// Lists the declared rules over worlds, and each row of each view whose filter reads other rows.
+fn queries_over_worlds<'a>(system: &'a System, identities: &Identities) -> Vec<Query<'a>> {
+    let mut queries = Vec::new();
+    for (index, rule) in system.rules.iter().enumerate() {
+        if let RuleBody::World(body) = &rule.body {
+            queries.push(Query::Rule(index, body));
+        }
+    }
+    for view in &system.views {
+        if let Some(filter) = view.filter.as_ref().filter(|filter| filter.relates_rows()) {
+            let rows = identities.of_entity(view.entity).into_iter();
+            queries.extend(rows.map(|row| Query::View(row, filter)));
+        }
+    }
+    queries
 }

@@ -3,9 +3,17 @@
 //! A node stands for a residual term. It reads the content of one identity, and has an edge for each content to the
 //! next residual. Equal residuals share a node, so `count(...) == 3` over n rows needs n² nodes and not 2^n. A leaf
 //! stands for a value. A diagram grows lazily: it has only the edges that some reachable world has taken.
+//!
+//! For example, `a in Paid && b in Paid` has two nodes and two leaves:
+//!
+//! ```text
+//! [a in Paid && b in Paid] --a is paid--> [b in Paid] --b is paid--> true
+//!            |                                 |
+//!            +--other contents--> false <------+
+//! ```
 
 use crate::search::related_rows::identities::{Identities, Identity, Unpacked};
-use crate::search::related_rows::terms::{Term, Terms, narrow};
+use crate::search::related_rows::terms::{GroundTerm, Terms, narrow};
 use crate::support::fast_map::Map;
 
 /// The target of an edge: the index of a node, or [`LEAF`] plus that of a leaf, or [`MISSING`]. The last two lie
@@ -16,7 +24,7 @@ const MISSING: Link = Link::MAX;
 
 #[derive(Debug)]
 struct DiagramNode {
-    term: Term,
+    term: GroundTerm,
     identity: Identity,
     /// The edge for each content.
     edges: Vec<Link>,
@@ -27,14 +35,14 @@ struct DiagramNode {
 pub(super) struct DecisionDiagram {
     root: Link,
     nodes: Vec<DiagramNode>,
-    leaves: Vec<Term>,
-    links: Map<Term, Link>,
+    leaves: Vec<GroundTerm>,
+    links: Map<GroundTerm, Link>,
     /// The number of edges, including the missing ones that take memory.
     edges: usize,
 }
 
 impl DecisionDiagram {
-    pub(super) fn new(terms: &Terms, term: Term) -> Self {
+    pub(super) fn new(terms: &Terms, term: GroundTerm) -> Self {
         let mut diagram = Self::default();
         diagram.root = diagram.link(terms, term);
         diagram
@@ -72,7 +80,7 @@ impl DecisionDiagram {
     }
 
     /// Returns the link to a term's node or leaf, and adds that if it is new.
-    fn link(&mut self, terms: &Terms, term: Term) -> Link {
+    fn link(&mut self, terms: &Terms, term: GroundTerm) -> Link {
         *self.links.entry(term).or_insert_with(|| {
             if let Some(identity) = terms.first_read(term) {
                 self.nodes.push(DiagramNode { term, identity, edges: Vec::new() });
@@ -85,7 +93,7 @@ impl DecisionDiagram {
     }
 
     /// Returns the value of a leaf.
-    pub(super) fn value(&self, leaf: usize) -> Term {
+    pub(super) fn value(&self, leaf: usize) -> GroundTerm {
         self.leaves[leaf]
     }
 

@@ -76,7 +76,9 @@ impl<'a> ExampleSearch<'a> {
     /// Iterates over the keys that have a row in some world.
     pub(crate) fn keys(&self) -> impl Iterator<Item = &(EntityId, Value)> {
         let identities = self.0.cache.identities();
-        identities.all().filter(|it| identities.contents_of(*it) > 1).map(|it| identities.key(it))
+        // Every identity has the empty content.
+        let used = identities.all().filter(|identity| identities.contents_of(*identity) > 1);
+        used.map(|identity| identities.key(identity))
     }
 
     /// Returns the first rows and the steps of a shortest path to a world, or to one that differs by swapped keys.

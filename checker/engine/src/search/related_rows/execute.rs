@@ -63,7 +63,7 @@ impl LocalAction {
 
 /// Returns the position of a command's first copy among the commands in flight, which are sorted.
 fn first_copy(command: CommandIndex, in_flight: &[InFlightCommand]) -> usize {
-    in_flight.partition_point(|other| other.command_index() < command)
+    in_flight.partition_point(|issued| issued.command_index() < command)
 }
 
 /// A step that changes the world.
@@ -76,14 +76,14 @@ pub(super) struct Transition {
     pub(super) answer: Option<(CommandId, OutcomeId)>,
 }
 
-/// The numbers that the report needs of some steps and rules in one world.
+/// What some queries add to the report in one world: their number of steps, and the rules that they exercise.
 #[derive(Clone, Debug)]
-pub(super) struct Tally {
+pub(super) struct QueryTally {
     pub(super) steps: u64,
     pub(super) exercised: RuleSet,
 }
 
-impl Tally {
+impl QueryTally {
     #[inline]
     pub(super) fn new(rules: &CompiledRules) -> Self {
         Self { steps: 0, exercised: RuleSet::new(rules.count) }
@@ -186,7 +186,7 @@ impl<'a> Executor<'a> {
     }
 
     /// Evaluates the declared rule with this index.
-    pub(super) fn rule(&mut self, index: usize, body: &Expr, id: WorldId, world: &Unpacked) -> Tally {
+    pub(super) fn rule(&mut self, index: usize, body: &Expr, id: WorldId, world: &Unpacked) -> QueryTally {
         let system = &self.task.system;
         let rows = self.identities.rows(system, world);
         let scope = Scope::world(system, &rows);
@@ -209,7 +209,7 @@ impl<'a> Executor<'a> {
             }
         };
 
-        let mut tally = Tally::new(&self.rules);
+        let mut tally = QueryTally::new(&self.rules);
         if is_exercised {
             tally.exercised.insert(rule);
             if let Some(examples) = &mut self.examples {
@@ -226,7 +226,7 @@ impl<'a> Executor<'a> {
         command: usize,
         id: WorldId,
         world: &Unpacked,
-    ) -> Result<(Tally, Option<IdentitySet>), Unfit> {
+    ) -> Result<(QueryTally, Option<IdentitySet>), Unfit> {
         let state = SystemState { store: self.store(world)?, flights: self.identities.in_flight(world), clock: None };
         self.lockstep.start_at(&state);
         let actions = self.lockstep.actions(&state, &[command]).into_iter();
@@ -239,7 +239,6 @@ impl<'a> Executor<'a> {
         let rows = rows.ok_or(Unfit::System)?;
         let touched = self.touched(command, &rows);
 
-        // For each successor, the first step to it and its packed form.
         let mut reached = BTreeMap::new();
         for (action, after) in steps.into_iter().filter(|(_, after)| after.number != ORIGIN) {
             let rows_after = graph.rows(after.number).ok_or(Unfit::System)?;
@@ -248,11 +247,7 @@ impl<'a> Executor<'a> {
             let action = LocalAction::new(action, &state.flights);
 
             // The cache key contains only the rows that the declaration lets the step change.
-            let is_allowed = |owner: Identity| match &touched {
-                Some(touched) => touched.contains(owner.into()),
-                None => self.addressed(command) == Some(owner),
-            };
-            if !self.identities.owners(&flipped).all(is_allowed) {
+            if !self.identities.owners(&flipped).all(|owner| self.may_change(command, touched.as_ref(), owner)) {
                 return Err(Unfit::System);
             }
 
@@ -261,16 +256,7 @@ impl<'a> Executor<'a> {
             reached.entry(after.number).or_insert((action, packed));
         }
 
-        for rule in (0..graph.rules()).map(RuleId) {
-            let record = graph.record(rule);
-            for (witness, is_error) in [(record.decided, false), (record.meaningless, true)] {
-                let Some(witness) = witness else { continue };
-                let (step_there, after) = reached.get(&witness.world).cloned().unzip();
-                let action = witness.act.map(|action| LocalAction::new(action, &state.flights)).or(step_there);
-                let finding = RuleFinding { world: id, action, after, detail: record.detail.clone() };
-                self.record(FindingKey { rule, is_error }, finding);
-            }
-        }
+        self.record_findings(id, &graph, &state.flights, &reached);
 
         if let Some(examples) = &mut self.examples {
             examples.execute(world, Some(command));
@@ -285,7 +271,37 @@ impl<'a> Executor<'a> {
         self.coverage.moves.extend(graph.moves);
         self.coverage.states.extend(graph.states);
         self.coverage.event_faults.extend(graph.event_faults);
-        Ok((Tally { steps: graph.steps, exercised }, touched))
+        Ok((QueryTally { steps: graph.steps, exercised }, touched))
+    }
+
+    /// Returns true if a command may change the content of an identity, given the result of [`Executor::touched`].
+    fn may_change(&self, command: usize, touched: Option<&IdentitySet>, identity: Identity) -> bool {
+        match touched {
+            Some(touched) => touched.contains(identity.into()),
+            // A command without an answer can still be issued, which changes the content that it addresses.
+            None => self.addressed(command) == Some(identity),
+        }
+    }
+
+    /// Records the witnesses in the graph of an execution that started in the world `id` of the search. `reached` has,
+    /// for each successor in that graph, the first step to it and its packed form.
+    fn record_findings(
+        &mut self,
+        id: WorldId,
+        graph: &StateGraph,
+        in_flight: &[InFlightCommand],
+        reached: &BTreeMap<WorldId, (LocalAction, Packed)>,
+    ) {
+        for rule in (0..graph.rules()).map(RuleId) {
+            let record = graph.record(rule);
+            for (witness, is_error) in [(record.decided, false), (record.meaningless, true)] {
+                let Some(witness) = witness else { continue };
+                let (step_there, after) = reached.get(&witness.world).cloned().unzip();
+                let action = witness.act.map(|action| LocalAction::new(action, in_flight)).or(step_there);
+                let finding = RuleFinding { world: id, action, after, detail: record.detail.clone() };
+                self.record(FindingKey { rule, is_error }, finding);
+            }
+        }
     }
 
     fn addressed(&self, command: usize) -> Option<Identity> {

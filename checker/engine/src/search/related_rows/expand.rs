@@ -3,9 +3,13 @@
 //! A step's *target* is the packed world after it. Lists of targets are flat, with `width` words for each. An
 //! [`Expander`] collects the steps of several worlds, seeks their targets together, and moves those that matter into
 //! a [`Chunk`]. This is the innermost loop of the search, so the buffers are reused.
+//!
+//! For example, the world `0b0101` has two cached transitions, which flip `0b0001` and `0b0010`. If the target `0b0100`
+//! was visited before, its step is dropped unless a rule needs the edges. If `0b0111` was not, its step goes into the
+//! chunk as [`FoundStep::NEW`], and [`new_worlds`](super::new_worlds) gives that target a number.
 
 use crate::search::related_rows::cache::AnswerCache;
-use crate::search::related_rows::execute::Tally;
+use crate::search::related_rows::execute::QueryTally;
 use crate::search::related_rows::identities::Unpacked;
 use crate::search::related_rows::symmetry::Reducer;
 use crate::search::related_rows::worlds::{SHARDS, VisitedWorlds, WorldHash, is_same};
@@ -36,17 +40,17 @@ impl RecentTarget {
 
 /// The sums of the tallies of some worlds.
 #[derive(Debug, Default)]
-pub(super) struct Counts {
+pub(super) struct TallySums {
     pub(super) worlds: u128,
     pub(super) steps: u128,
     /// The number of worlds that exercise exactly these rules.
     pub(super) exercised: Map<RuleSet, u128>,
 }
 
-impl Counts {
+impl TallySums {
     /// Counts `weight` worlds with this tally.
     #[inline]
-    fn add(&mut self, tally: Tally, weight: u128) {
+    fn add(&mut self, tally: QueryTally, weight: u128) {
         self.worlds = self.worlds.saturating_add(weight);
         self.steps = self.steps.saturating_add(weight.saturating_mul(tally.steps.into()));
         let worlds = self.exercised.entry(tally.exercised).or_default();
@@ -80,19 +84,27 @@ impl FoundStep {
     pub(super) const NEW: WorldId = WorldId::MAX;
 }
 
+/// A step in some list, with the hash of its target.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct HashedStep {
+    pub(super) hash: WorldHash,
+    /// The index in that list.
+    pub(super) index: u32,
+}
+
 /// Consecutive worlds that one thread expands, and its results.
 #[derive(Debug, Default)]
 #[repr(align(128))] // Threads write to neighbouring chunks, which must not share a cache line.
 pub(super) struct Chunk {
     /// The worlds that are still to be expanded.
     pub(super) pending: Vec<WorldId>,
-    pub(super) counts: Counts,
+    pub(super) counts: TallySums,
     /// The first steps to new worlds and some others, in the order in which `--engine walk` takes them. It has all steps
     /// if a rule needs the edges.
     pub(super) steps: Vec<FoundStep>,
     targets: Vec<u64>,
-    /// The target's hash and the index of each step to a new world, sorted by shard and then by index.
-    by_shard: Vec<(WorldHash, u32)>,
+    /// The steps to new worlds, sorted by shard and then by index.
+    by_shard: Vec<HashedStep>,
     /// The start of each shard in `by_shard`, and the end of the last.
     shard_starts: Vec<u32>,
 }
@@ -100,39 +112,39 @@ pub(super) struct Chunk {
 impl Chunk {
     /// Forgets all results, and keeps their memory.
     pub(super) fn reset(&mut self, worlds: impl Iterator<Item = WorldId>) {
-        Counts::default().take(&mut self.counts);
+        TallySums::default().take(&mut self.counts);
         self.steps.clear();
         self.targets.clear();
         self.pending.clear();
         self.pending.extend(worlds);
     }
 
-    /// Lists the steps to new worlds of a shard, each with its target's hash and its index.
+    /// Lists the steps to new worlds of a shard.
     #[inline]
-    pub(super) fn new_targets(&self, shard: usize) -> &[(WorldHash, u32)] {
+    pub(super) fn new_targets(&self, shard: usize) -> &[HashedStep] {
         &self.by_shard[self.shard_starts[shard] as usize..self.shard_starts[shard + 1] as usize]
     }
 
     /// Fills `by_shard` by a counting sort.
-    fn sort_by_shard(&mut self, width: usize, unsorted: &mut Vec<(WorldHash, u32)>) {
+    fn sort_by_shard(&mut self, width: usize, unsorted: &mut Vec<HashedStep>) {
         let new = self.steps.iter().zip(0..).filter(|(step, _)| step.to == FoundStep::NEW);
         unsorted.clear();
-        unsorted.extend(new.map(|(step, index)| (WorldHash::of(self.target(step, width)), index)));
+        unsorted.extend(new.map(|(step, index)| HashedStep { hash: WorldHash::of(self.target(step, width)), index }));
 
         let mut ends = [0; SHARDS + 1];
-        for (hash, _) in unsorted.iter() {
-            ends[hash.shard()] += 1;
+        for step in unsorted.iter() {
+            ends[step.hash.shard()] += 1;
         }
         for shard in 1..=SHARDS {
             ends[shard] += ends[shard - 1];
         }
 
         // Filling each shard from its end keeps the order of the steps, and turns the ends into starts.
-        self.by_shard.resize(unsorted.len(), Default::default());
-        for &(hash, index) in unsorted.iter().rev() {
-            let end = &mut ends[hash.shard()];
+        self.by_shard.resize(unsorted.len(), HashedStep::default());
+        for &step in unsorted.iter().rev() {
+            let end = &mut ends[step.hash.shard()];
             *end -= 1;
-            self.by_shard[*end as usize] = (hash, index);
+            self.by_shard[*end as usize] = step;
         }
         self.shard_starts.clear();
         self.shard_starts.extend(ends);
@@ -157,8 +169,8 @@ pub(super) struct Expander<'s> {
     /// The steps whose targets are yet to be sought, and these targets.
     steps: Vec<FoundStep>,
     targets: Vec<u64>,
-    /// The target's hash and the index of some steps.
-    hashes: Vec<(WorldHash, u32)>,
+    /// Those of `steps` that were not dropped as repeated. [`Chunk::sort_by_shard`] borrows it as a buffer.
+    hashes: Vec<HashedStep>,
     /// Some targets of earlier steps, in a direct-mapped cache. Empty if it is not used.
     recent: Vec<RecentTarget>,
 }
@@ -189,7 +201,8 @@ impl<'s> Expander<'s> {
     /// many successors, because most commands commute.
     ///
     /// Only the first step to a world matters unless a rule needs the edges, and a dropped step is never the first. So
-    /// the result does not depend on which steps are dropped. Only with worlds of one word does a hash identify them.
+    /// the result does not depend on which steps are dropped. Targets are compared by their hashes, which is exact
+    /// only for worlds of one word.
     pub(super) fn skip_repeated_targets(&mut self) {
         if !self.keeps_edges && self.worlds.width() == 1 {
             self.recent = vec![RecentTarget::UNUSED; RECENT_TARGETS];
@@ -226,7 +239,7 @@ impl<'s> Expander<'s> {
 
     /// Appends the steps from a world, and counts it. Returns `None` if the cache lacks something.
     #[inline]
-    fn expand(&mut self, from: WorldId, counts: &mut Counts) -> Option<()> {
+    fn expand(&mut self, from: WorldId, counts: &mut TallySums) -> Option<()> {
         let Self { cache, world, steps, targets, .. } = self;
         let words = self.worlds.get(from);
         cache.identities().unpack_into(words, world);
@@ -261,7 +274,7 @@ impl<'s> Expander<'s> {
         let Ok(recent) = <&mut [_; RECENT_TARGETS]>::try_from(self.recent.as_mut_slice()) else { return };
         let mut kept = 0;
         for index in 0..self.hashes.len() {
-            let (hash, _) = self.hashes[index];
+            let hash = self.hashes[index].hash;
             let from = self.steps[index].from;
             let slot = (hash.0 >> RECENT_SHIFT) as usize % RECENT_TARGETS;
             let previous = std::mem::replace(&mut recent[slot], RecentTarget { hash, from });
@@ -279,17 +292,18 @@ impl<'s> Expander<'s> {
         let worlds = self.worlds;
         let width = worlds.width();
         self.hashes.clear();
-        self.hashes.extend(self.targets.chunks_exact(width).map(WorldHash::of).zip(0..));
+        let hashes = self.targets.chunks_exact(width).map(WorldHash::of);
+        self.hashes.extend(hashes.zip(0..).map(|(hash, index)| HashedStep { hash, index }));
         self.drop_repeated_targets();
 
         // Each pass covers all targets, so that the processor waits for many reads of memory at once.
-        black_box(self.hashes.iter().fold(0, |read, (hash, _)| read ^ worlds.prefetch(*hash)));
-        for (hash, index) in &self.hashes {
+        black_box(self.hashes.iter().fold(0, |read, step| read ^ worlds.prefetch(step.hash)));
+        for HashedStep { hash, index } in &self.hashes {
             self.steps[*index as usize].to = worlds.guess(*hash).unwrap_or(FoundStep::NEW);
         }
 
         let first = chunk.steps.len();
-        for (_, index) in &self.hashes {
+        for HashedStep { index, .. } in &self.hashes {
             let step = &mut self.steps[*index as usize];
             let target = &self.targets[*index as usize * width..][..width];
             // A guess rests on the hash alone, so it may be another world.
@@ -309,7 +323,7 @@ impl<'s> Expander<'s> {
 
         // The cache lists steps by group. New worlds get their numbers in the order of the actions.
         let transitions = &self.cache.answers.executor.transitions;
-        for of_world in chunk.steps[first..].chunk_by_mut(|one, other| one.from == other.from) {
+        for of_world in chunk.steps[first..].chunk_by_mut(|step, next| step.from == next.from) {
             of_world.sort_unstable_by_key(|step| transitions[step.transition as usize].action);
         }
 

@@ -1,13 +1,20 @@
 //! Grounding: translates expressions of the declaration to terms. Inputs become constants, and a quantifier becomes a
 //! chain with one operand for each identity.
 //!
+//! For example, with the seats 1 and 2, `some s in Seat: s in Free` becomes:
+//!
+//! ```text
+//! Any(If(Exists(1), Column(1, State) == Free, false),
+//!     If(Exists(2), Column(2, State) == Free, false))
+//! ```
+//!
 //! In every world, a term must have the value that the interpreter gives the expression, and fail where that fails.
 //! Otherwise worlds with different answers could share a cache key. So operands keep their order.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
 use crate::search::related_rows::identities::{Identities, Identity};
-use crate::search::related_rows::terms::{Combiner, Operator, Term, Terms, narrow};
+use crate::search::related_rows::terms::{Combiner, GroundOp, GroundTerm, Terms, narrow};
 use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::{
     Comparison, Elements, EntityId, Expr, ListQuery, Lookup, Path, Root, Rows, Slot, Step, System, ValueExpr,
@@ -17,11 +24,11 @@ use selvedge_spec::ir::{
 pub(super) struct RowWrite {
     pub(super) identity: Identity,
     /// The condition under which the step changes the row.
-    pub(super) when: Term,
-    /// The new results of [`Operator::Exists`] and [`Operator::Column`].
-    pub(super) values: Vec<(Operator, Term)>,
+    pub(super) when: GroundTerm,
+    /// The new results of [`GroundOp::Exists`] and [`GroundOp::Column`].
+    pub(super) values: Vec<(GroundOp, GroundTerm)>,
     /// The values in the events of an `also`.
-    pub(super) sent: Vec<Term>,
+    pub(super) sent: Vec<GroundTerm>,
 }
 
 /// The scope in which expressions are grounded.
@@ -46,70 +53,71 @@ impl<'a> Grounder<'a> {
     }
 
     /// Grounds a condition or an operand.
-    pub(super) fn expr(&mut self, expr: &Expr) -> Term {
+    pub(super) fn expr(&mut self, expr: &Expr) -> GroundTerm {
         let (operator, operands) = match expr {
             Expr::Literal(literal) => return self.terms.value(Some(literal.into())),
             Expr::Path(path) => return self.present(path),
             Expr::Convert(_, inner) => return self.expr(inner),
             Expr::Elements(elements) => return self.over_elements(elements),
-            Expr::Gone => return Term::FALSE,
+            Expr::Gone => return GroundTerm::FALSE,
             Expr::Time(_) => unreachable!("this search gets no declaration with time"),
-            Expr::Is(path, true) => (Operator::IsSome, vec![self.path(path)]),
-            Expr::Is(path, false) => (Operator::Not, vec![self.expr(&Expr::Is(path.clone(), true))]),
+            Expr::Is(path, true) => (GroundOp::IsSome, vec![self.path(path)]),
+            Expr::Is(path, false) => (GroundOp::Not, vec![self.expr(&Expr::Is(path.clone(), true))]),
             Expr::Exists(root, true) => return self.exists(root),
-            Expr::Exists(root, false) => (Operator::Not, vec![self.exists(root)]),
+            Expr::Exists(root, false) => (GroundOp::Not, vec![self.exists(root)]),
             Expr::In(root, states) => {
                 let state = self.column(root, Slot::State);
                 let tests = states.iter().map(|wanted| self.equals(state, Value::Variant(wanted.0)));
-                (Operator::Any, tests.collect())
+                (GroundOp::Any, tests.collect())
             }
-            Expr::Compare(how, left, right) => (Operator::Compare(*how), vec![self.expr(left), self.expr(right)]),
-            Expr::Arithmetic(how, left, right) => (Operator::Arithmetic(*how), vec![self.expr(left), self.expr(right)]),
+            Expr::Compare(how, left, right) => (GroundOp::Compare(*how), vec![self.expr(left), self.expr(right)]),
+            Expr::Arithmetic(how, left, right) => (GroundOp::Arithmetic(*how), vec![self.expr(left), self.expr(right)]),
             Expr::Record(_, fields) => {
-                let fields = fields.iter().map(|field| field.as_ref().map_or(Term::ABSENT, |field| self.expr(field)));
-                (Operator::Record, fields.collect())
+                let fields =
+                    fields.iter().map(|field| field.as_ref().map_or(GroundTerm::ABSENT, |field| self.expr(field)));
+                (GroundOp::Record, fields.collect())
             }
-            Expr::Not(inner) => (Operator::Not, vec![self.expr(inner)]),
-            Expr::All(parts) => (Operator::All, parts.iter().map(|part| self.expr(part)).collect()),
-            Expr::Any(parts) => (Operator::Any, parts.iter().map(|part| self.expr(part)).collect()),
+            Expr::Not(inner) => (GroundOp::Not, vec![self.expr(inner)]),
+            Expr::All(parts) => (GroundOp::All, parts.iter().map(|part| self.expr(part)).collect()),
+            Expr::Any(parts) => (GroundOp::Any, parts.iter().map(|part| self.expr(part)).collect()),
             Expr::Implies(premise, conclusion) => {
                 let premise = self.expr(premise);
-                (Operator::Any, vec![self.terms.apply(Operator::Not, &[premise]), self.expr(conclusion)])
+                (GroundOp::Any, vec![self.terms.apply(GroundOp::Not, &[premise]), self.expr(conclusion)])
             }
             Expr::Quantified { all, entity, body } => {
                 let operands = self.each_row(*entity, |this, _, exists| {
                     let body = this.expr(body);
-                    this.branch(exists, body, Term::truth(*all))
+                    this.branch(exists, body, GroundTerm::truth(*all))
                 });
-                (if *all { Operator::All } else { Operator::Any }, operands)
+                (if *all { GroundOp::All } else { GroundOp::Any }, operands)
             }
-            Expr::Count(rows) => (Operator::Sum, self.selected(rows, |this| this.terms.number(1))),
-            Expr::Sum(path, rows) => (Operator::Sum, self.selected(rows, |this| this.present(path))),
-            Expr::Unique(path, rows) => (Operator::Unique, self.selected(rows, |this| this.present(path))),
+            Expr::Count(rows) => (GroundOp::Sum, self.selected(rows, |this| this.terms.number(1))),
+            Expr::Sum(path, rows) => (GroundOp::Sum, self.selected(rows, |this| this.present(path))),
+            Expr::Unique(path, rows) => (GroundOp::Unique, self.selected(rows, |this| this.present(path))),
         };
 
         self.terms.apply(operator, &operands)
     }
 
     /// Grounds a value that an outcome writes or sends.
-    pub(super) fn value(&mut self, value: &ValueExpr) -> Term {
+    pub(super) fn value(&mut self, value: &ValueExpr) -> GroundTerm {
         match value {
             ValueExpr::Literal(literal) => self.terms.value(Some(literal.into())),
             ValueExpr::Path(path) => self.path(path),
             ValueExpr::Number(number) => self.expr(number),
             ValueExpr::List(list, edits) => edits.iter().fold(self.value(list), |list, (edit, element)| {
                 let element = self.value(element);
-                self.terms.apply(Operator::Edit(*edit), &[list, element])
+                self.terms.apply(GroundOp::Edit(*edit), &[list, element])
             }),
-            ValueExpr::Absent => Term::ABSENT,
+            ValueExpr::Absent => GroundTerm::ABSENT,
             ValueExpr::Record(_, fields) => {
-                let fields: Vec<Term> = fields.iter().map(|field| self.value(field)).collect();
-                self.terms.apply(Operator::Record, &fields)
+                let fields: Vec<GroundTerm> = fields.iter().map(|field| self.value(field)).collect();
+                self.terms.apply(GroundOp::Record, &fields)
             }
         }
     }
 
-    fn over_elements(&mut self, elements: &Elements) -> Term {
+    fn over_elements(&mut self, elements: &Elements) -> GroundTerm {
         let combiner = match elements.query {
             ListQuery::All => Combiner::All,
             ListQuery::Some => Combiner::Any,
@@ -123,7 +131,7 @@ impl<'a> Grounder<'a> {
                 ListQuery::Sum(path) => this.present(path),
                 ListQuery::All | ListQuery::Some | ListQuery::First => return holds,
             };
-            this.branch(holds, summand, Term::ABSENT)
+            this.branch(holds, summand, GroundTerm::ABSENT)
         })
     }
 
@@ -132,55 +140,55 @@ impl<'a> Grounder<'a> {
         &mut self,
         combiner: Combiner,
         list: &Path,
-        ground: impl FnOnce(&mut Self) -> Term,
-    ) -> Term {
+        ground: impl FnOnce(&mut Self) -> GroundTerm,
+    ) -> GroundTerm {
         let list = self.present(list);
         self.elements += 1;
         let body = ground(self);
         self.elements -= 1;
-        self.terms.apply(Operator::Each(combiner, self.elements), &[list, body])
+        self.terms.apply(GroundOp::Each(combiner, self.elements), &[list, body])
     }
 
-    pub(super) fn branch(&mut self, condition: Term, then: Term, otherwise: Term) -> Term {
-        self.terms.apply(Operator::If, &[condition, then, otherwise])
+    pub(super) fn branch(&mut self, condition: GroundTerm, then: GroundTerm, otherwise: GroundTerm) -> GroundTerm {
+        self.terms.apply(GroundOp::If, &[condition, then, otherwise])
     }
 
-    pub(super) fn equals(&mut self, term: Term, value: Value) -> Term {
+    pub(super) fn equals(&mut self, term: GroundTerm, value: Value) -> GroundTerm {
         let value = self.terms.value(Some(value));
-        self.terms.apply(Operator::Compare(Comparison::Eq), &[term, value])
+        self.terms.apply(GroundOp::Compare(Comparison::Eq), &[term, value])
     }
 
     /// Binds each identity of an entity in turn. `ground` receives it with the condition that its row exists.
     pub(super) fn each_row<T>(
         &mut self,
         entity: EntityId,
-        mut ground: impl FnMut(&mut Self, Identity, Term) -> T,
+        mut ground: impl FnMut(&mut Self, Identity, GroundTerm) -> T,
     ) -> Vec<T> {
         let identities = self.identities.of_entity(entity);
-        let with_row = |identity| {
+        let mut results = Vec::with_capacity(identities.len());
+        for identity in identities {
             self.bound.push(identity);
-            let exists = self.read(Operator::Exists(identity));
-            let result = ground(self, identity, exists);
+            let exists = self.read(GroundOp::Exists(identity));
+            results.push(ground(self, identity, exists));
             self.bound.pop();
-            result
-        };
-        identities.into_iter().map(with_row).collect()
+        }
+        results
     }
 
     /// Grounds a value for each identity. It is absent unless the row exists and satisfies the condition.
-    fn selected(&mut self, rows: &Rows, value: impl Fn(&mut Self) -> Term) -> Vec<Term> {
+    fn selected(&mut self, rows: &Rows, value: impl Fn(&mut Self) -> GroundTerm) -> Vec<GroundTerm> {
         self.each_row(rows.entity, |this, _, exists| {
             let condition = this.expr(&rows.condition);
             let value = value(this);
-            let selected = this.branch(condition, value, Term::ABSENT);
-            this.branch(exists, selected, Term::ABSENT)
+            let selected = this.branch(condition, value, GroundTerm::ABSENT);
+            this.branch(exists, selected, GroundTerm::ABSENT)
         })
     }
 
     /// Grounds a path whose value must be present.
-    pub(super) fn present(&mut self, path: &Path) -> Term {
+    pub(super) fn present(&mut self, path: &Path) -> GroundTerm {
         let value = self.path(path);
-        // Most terms that cannot fail simplify further.
+        // `Present` can fail, which blocks simplifications. So it is left out where the value is never absent.
         let is_required = match (&path.root, path.steps.as_slice()) {
             (Root::Bound(depth), [Step::Slot(Slot::Field(field))]) => {
                 let entity = self.system.entity(self.identities.entity(self.bound[*depth]));
@@ -189,18 +197,18 @@ impl<'a> Grounder<'a> {
             (_, [Step::Slot(Slot::Key | Slot::State)]) => true,
             _ => false,
         };
-        if is_required { value } else { self.terms.apply(Operator::Present, &[value]) }
+        if is_required { value } else { self.terms.apply(GroundOp::Present, &[value]) }
     }
 
     /// Grounds a path whose value may be absent. Only the field of a record depends on the step before it.
-    fn path(&mut self, path: &Path) -> Term {
-        path.steps.iter().fold(Term::ERROR, |value, step| match (&path.root, step) {
+    fn path(&mut self, path: &Path) -> GroundTerm {
+        path.steps.iter().fold(GroundTerm::ERROR, |value, step| match (&path.root, step) {
             (_, Step::Input(index)) => {
-                self.input.map_or(Term::ERROR, |input| self.terms.value(input.0[*index].clone()))
+                self.input.map_or(GroundTerm::ERROR, |input| self.terms.value(input.0[*index].clone()))
             }
-            (_, Step::Field(index)) => self.terms.apply(Operator::Field(*index), &[value]),
-            (Root::Element(depth), _) => self.terms.apply(Operator::Element(narrow(*depth)), &[]),
-            (_, Step::Element) => Term::ERROR,
+            (_, Step::Field(index)) => self.terms.apply(GroundOp::Field(*index), &[value]),
+            (Root::Element(depth), _) => self.terms.apply(GroundOp::Element(narrow(*depth)), &[]),
+            (_, Step::Element) => GroundTerm::ERROR,
             (Root::Key(_, key), _) => self.expr(key),
             (Root::Bound(depth), Step::Slot(Slot::Key)) => {
                 self.terms.value(Some(self.identities.key_value(self.bound[*depth]).clone()))
@@ -208,32 +216,36 @@ impl<'a> Grounder<'a> {
             (root, Step::Slot(slot)) => {
                 let exists = self.exists(root);
                 let column = self.column(root, *slot);
-                self.branch(exists, column, Term::ERROR)
+                self.branch(exists, column, GroundTerm::ERROR)
             }
         })
     }
 
-    fn exists(&mut self, root: &Root) -> Term {
-        if matches!(root, Root::Bound(_)) { Term::TRUE } else { self.read_at(root, Operator::Exists, Term::FALSE) }
+    fn exists(&mut self, root: &Root) -> GroundTerm {
+        if matches!(root, Root::Bound(_)) {
+            GroundTerm::TRUE
+        } else {
+            self.read_at(root, GroundOp::Exists, GroundTerm::FALSE)
+        }
     }
 
-    pub(super) fn column(&mut self, root: &Root, slot: Slot) -> Term {
-        self.read_at(root, |identity| Operator::Column(identity, slot), Term::ABSENT)
+    pub(super) fn column(&mut self, root: &Root, slot: Slot) -> GroundTerm {
+        self.read_at(root, |identity| GroundOp::Column(identity, slot), GroundTerm::ABSENT)
     }
 
     /// Reads from the identity that a root names. The result is `missing` if it names none.
-    fn read_at(&mut self, root: &Root, read: impl Fn(Identity) -> Operator, missing: Term) -> Term {
+    fn read_at(&mut self, root: &Root, operator: impl Fn(Identity) -> GroundOp, missing: GroundTerm) -> GroundTerm {
         match (root, self.row) {
-            (Root::Bound(depth), _) => self.read(read(self.bound[*depth])),
-            (Root::Row | Root::Before | Root::Basis, Some(row)) => self.terms.apply(read(row), &[]),
-            (Root::After, Some(row)) => self.read(read(row)),
+            (Root::Bound(depth), _) => self.read(operator(self.bound[*depth])),
+            (Root::Row | Root::Before | Root::Basis, Some(row)) => self.terms.apply(operator(row), &[]),
+            (Root::After, Some(row)) => self.read(operator(row)),
             (Root::Other(lookup), _) => {
                 let (key, candidates) = self.candidates(lookup);
                 // A key that fails makes the lookup fail, also if the entity has no identities.
-                let has_key = self.terms.apply(Operator::IsSome, &[key]);
+                let has_key = self.terms.apply(GroundOp::IsSome, &[key]);
                 let missing = self.branch(has_key, missing, missing);
                 candidates.into_iter().rev().fold(missing, |otherwise, (identity, when)| {
-                    let value = self.read(read(identity));
+                    let value = self.read(operator(identity));
                     self.branch(when, value, otherwise)
                 })
             }
@@ -243,12 +255,12 @@ impl<'a> Grounder<'a> {
     }
 
     /// Returns the key of a lookup, and each identity that it can name with the condition under which it does.
-    pub(super) fn candidates(&mut self, lookup: &Lookup) -> (Term, Vec<(Identity, Term)>) {
+    pub(super) fn candidates(&mut self, lookup: &Lookup) -> (GroundTerm, Vec<(Identity, GroundTerm)>) {
         let key = self.present(&lookup.key);
         let mut candidates = Vec::new();
         for identity in self.identities.of_entity(lookup.entity) {
             let when = self.equals(key, self.identities.key_value(identity).clone());
-            if when != Term::FALSE {
+            if when != GroundTerm::FALSE {
                 candidates.push((identity, when));
             }
         }
@@ -256,11 +268,11 @@ impl<'a> Grounder<'a> {
     }
 
     /// Reads from an identity after the changes in [`Grounder::writes`].
-    fn read(&mut self, read: Operator) -> Term {
+    fn read(&mut self, read: GroundOp) -> GroundTerm {
         let mut value = self.terms.apply(read, &[]);
         for write in &self.writes {
             if let Some((_, written)) = write.values.iter().rfind(|(target, _)| *target == read) {
-                value = self.terms.apply(Operator::If, &[write.when, *written, value]);
+                value = self.terms.apply(GroundOp::If, &[write.when, *written, value]);
             }
         }
         value

@@ -3,6 +3,9 @@
 //! Contents are numbered in the order of their discovery, and a packed world holds one such number for each identity.
 //! An identity whose numbers need another bit gets the lowest unused one. So its bits are not adjacent, and all worlds
 //! that were packed before keep their meaning.
+//!
+//! For example, a search finds a first row for `a`, then one for `b`, and then a second one for `a`. The bits 0 and 2
+//! then belong to `a`, and the bit 1 to `b`. The world in which `a` has the content 2 and `b` the content 1 is `0b110`.
 
 use crate::memory::list_elements;
 use crate::search::related_rows::bits::Bits;
@@ -78,11 +81,11 @@ impl ContentSet {
     }
 
     pub(super) fn add(&mut self, other: &Self) {
-        self.0.iter_mut().zip(&other.0).for_each(|(own, other)| *own |= other);
+        self.0.iter_mut().zip(&other.0).for_each(|(word, added)| *word |= added);
     }
 
     pub(super) fn retain(&mut self, other: &Self) {
-        self.0.iter_mut().zip(&other.0).for_each(|(own, other)| *own &= other);
+        self.0.iter_mut().zip(&other.0).for_each(|(word, kept)| *word &= kept);
     }
 }
 

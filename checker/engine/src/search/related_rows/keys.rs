@@ -1,42 +1,49 @@
 //! Cache keys. The key of a command or a rule is a term, and the interpreter gives the same result in all worlds in
 //! which that term has the same value.
 //!
+//! For example, take a command that changes only its booking, and whose first of two outcomes has the guard `count(s in
+//! Seat: s in Free) > 0`. Its key is this term, so worlds share an answer whichever seats are free:
+//!
+//! ```text
+//! (Content(booking), If(count > 0, (outcome 0, the values that it reads), (outcome 1, ...)))
+//! ```
+//!
 //! A part too many only costs executions; a missing part makes the search unsound. A cached step is replayed by
 //! flipping bits, so a command's key must also have the whole content of each identity that the step changes.
 
 use crate::rules::compiled::CompiledRules;
 use crate::search::related_rows::ground::{Grounder, RowWrite};
 use crate::search::related_rows::identities::Identity;
-use crate::search::related_rows::terms::{Operator, Term, narrow};
+use crate::search::related_rows::terms::{GroundOp, GroundTerm, narrow};
 use crate::task::Task;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Change, CommandId, Effect, Expr, OutcomeId, RelatedChange, RuleBody, RunBody, Slot, Target};
 
 impl<'a> Grounder<'a> {
-    pub(super) fn tuple(&mut self, parts: &[Term]) -> Term {
-        self.terms.apply(Operator::Tuple, parts)
+    pub(super) fn tuple(&mut self, parts: &[GroundTerm]) -> GroundTerm {
+        self.terms.apply(GroundOp::Tuple, parts)
     }
 
-    fn content(&mut self, identity: Identity) -> Term {
-        self.terms.apply(Operator::Content(identity), &[])
+    fn content(&mut self, identity: Identity) -> GroundTerm {
+        self.terms.apply(GroundOp::Content(identity), &[])
     }
 
     /// Returns the key of some conditions: their values.
-    pub(super) fn conditions_key<'e>(&mut self, conditions: impl IntoIterator<Item = &'e Expr>) -> Term {
-        let values: Vec<Term> = conditions.into_iter().map(|condition| self.expr(condition)).collect();
+    pub(super) fn conditions_key<'e>(&mut self, conditions: impl IntoIterator<Item = &'e Expr>) -> GroundTerm {
+        let values: Vec<GroundTerm> = conditions.into_iter().map(|condition| self.expr(condition)).collect();
         self.tuple(&values)
     }
 
     /// Returns the key of the obligation of a liveness rule, for one row if the rule quantifies over rows.
-    pub(super) fn obligation_key(&mut self, rule: &RunBody, row: Option<Identity>) -> Term {
+    pub(super) fn obligation_key(&mut self, rule: &RunBody, row: Option<Identity>) -> GroundTerm {
         self.bound.extend(row);
-        let exists = row.map_or(Term::TRUE, |row| self.terms.apply(Operator::Exists(row), &[]));
+        let exists = row.map_or(GroundTerm::TRUE, |row| self.terms.apply(GroundOp::Exists(row), &[]));
         let values = self.conditions_key(rule.conditions());
-        self.branch(exists, values, Term::ABSENT)
+        self.branch(exists, values, GroundTerm::ABSENT)
     }
 
     /// Returns the key of a row in a view: the row, and the operands of the view's filter.
-    pub(super) fn view_key(&mut self, filter: &Expr, row: Identity) -> Term {
+    pub(super) fn view_key(&mut self, filter: &Expr, row: Identity) -> GroundTerm {
         self.row = Some(row);
         let mut parts = vec![self.content(row)];
         self.operands(filter, &mut parts);
@@ -44,16 +51,16 @@ impl<'a> Grounder<'a> {
     }
 
     /// Returns the key of a command of the bound: the addressed row, the outcome that answers, and that outcome's key.
-    pub(super) fn command_key(&mut self, task: &'a Task, rules: &CompiledRules, index: usize) -> Term {
+    pub(super) fn command_key(&mut self, task: &'a Task, rules: &CompiledRules, index: usize) -> GroundTerm {
         let (id, input) = &task.commands[index];
         self.input = Some(input);
         self.row = self.identities.addressed(self.system, &task.commands[index]);
-        let Some(row) = self.row else { return Term::ERROR };
+        let Some(row) = self.row else { return GroundTerm::ERROR };
 
         // The first outcome whose guard holds answers, so the chain of branches is built from the last.
-        let mut answer = Term::ERROR;
+        let mut answer = GroundTerm::ERROR;
         for (index, outcome) in self.system.command(*id).outcomes.iter().enumerate().rev() {
-            let guard = outcome.guard.as_ref().map_or(Term::TRUE, |guard| self.expr(guard));
+            let guard = outcome.guard.as_ref().map_or(GroundTerm::TRUE, |guard| self.expr(guard));
             let mut parts = vec![self.terms.number(narrow(index))];
             self.writes = self.effects(*id, OutcomeId(index), row, &mut parts);
             self.step_rules(task, rules, *id, OutcomeId(index), &mut parts);
@@ -67,12 +74,18 @@ impl<'a> Grounder<'a> {
 
     /// Adds to a key the values that an outcome reads and the rows that it changes. Returns the changes, that of the
     /// addressed row first.
-    fn effects(&mut self, id: CommandId, outcome: OutcomeId, row: Identity, key: &mut Vec<Term>) -> Vec<RowWrite> {
+    fn effects(
+        &mut self,
+        id: CommandId,
+        outcome: OutcomeId,
+        row: Identity,
+        key: &mut Vec<GroundTerm>,
+    ) -> Vec<RowWrite> {
         let command = self.system.command(id);
         let outcome = command.outcome(outcome);
         key.extend(outcome.own_sources().map(|source| self.value(source)));
-        let own = outcome.changes(command.entity).take(1);
-        let mut writes: Vec<RowWrite> = own.map(|change| self.write(change, row, Term::TRUE)).collect();
+        let addressed = outcome.changes(command.entity).take(1);
+        let mut writes: Vec<RowWrite> = addressed.map(|change| self.write(change, row, GroundTerm::TRUE)).collect();
 
         for also in &outcome.also {
             match &also.target {
@@ -83,7 +96,7 @@ impl<'a> Grounder<'a> {
                 }
                 Target::Each { entity, condition } => writes.extend(self.each_row(*entity, |this, row, exists| {
                     let condition = this.expr(condition);
-                    let when = this.branch(exists, condition, Term::FALSE);
+                    let when = this.branch(exists, condition, GroundTerm::FALSE);
                     this.related_write(also, row, when)
                 })),
             }
@@ -96,24 +109,24 @@ impl<'a> Grounder<'a> {
         // The first write is that of the addressed row, whose content `command_key` adds.
         for write in &writes[1..] {
             let values = write.values.iter().map(|(_, value)| *value).chain(write.sent.iter().copied());
-            let parts: Vec<Term> = values.chain([self.content(write.identity)]).collect();
+            let parts: Vec<GroundTerm> = values.chain([self.content(write.identity)]).collect();
             let changed = self.tuple(&parts);
-            key.push(self.branch(write.when, changed, Term::ABSENT));
+            key.push(self.branch(write.when, changed, GroundTerm::ABSENT));
         }
         writes
     }
 
-    fn related_write(&mut self, also: &RelatedChange, identity: Identity, when: Term) -> RowWrite {
+    fn related_write(&mut self, also: &RelatedChange, identity: Identity, when: GroundTerm) -> RowWrite {
         let sent = also.emits.iter().flat_map(|emission| &emission.payload).map(|value| self.value(value)).collect();
         RowWrite { sent, ..self.write(also.change(), identity, when) }
     }
 
-    fn write(&mut self, change: Change<'_>, identity: Identity, when: Term) -> RowWrite {
+    fn write(&mut self, change: Change<'_>, identity: Identity, when: GroundTerm) -> RowWrite {
         let entity = self.system.entity(change.entity);
-        let column = |slot| Operator::Column(identity, slot);
+        let column = |slot| GroundOp::Column(identity, slot);
         let mut values = match change.effect {
             Effect::Create | Effect::CreateIn(_) => vec![
-                (Operator::Exists(identity), Term::TRUE),
+                (GroundOp::Exists(identity), GroundTerm::TRUE),
                 (column(Slot::Key), self.terms.value(Some(self.identities.key_value(identity).clone()))),
                 (column(Slot::State), self.terms.value(Some(Value::Variant(entity.created_in(change.effect).0)))),
             ],
@@ -121,10 +134,12 @@ impl<'a> Grounder<'a> {
                 vec![(column(Slot::State), self.terms.value(Some(Value::Variant(entity.move_(*id).to.0))))]
             }
             // Terms read the other columns only if the row exists.
-            Effect::Delete => vec![(Operator::Exists(identity), Term::FALSE), (column(Slot::State), Term::ABSENT)],
+            Effect::Delete => {
+                vec![(GroundOp::Exists(identity), GroundTerm::FALSE), (column(Slot::State), GroundTerm::ABSENT)]
+            }
             Effect::Update | Effect::Keep | Effect::Reject { .. } => Vec::new(),
         };
-        values.extend(change.clears.iter().map(|field| (column(Slot::Field(*field)), Term::ABSENT)));
+        values.extend(change.clears.iter().map(|field| (column(Slot::Field(*field)), GroundTerm::ABSENT)));
         values.extend(change.sets.iter().map(|set| (column(Slot::Field(set.field)), self.value(&set.value))));
         RowWrite { identity, when, values, sent: Vec::new() }
     }
@@ -136,7 +151,7 @@ impl<'a> Grounder<'a> {
         rules: &CompiledRules,
         command: CommandId,
         outcome: OutcomeId,
-        key: &mut Vec<Term>,
+        key: &mut Vec<GroundTerm>,
     ) {
         let addressed = self.row;
         for (rule, premise) in self.system.rules.iter().zip(&rules.premises) {
@@ -159,7 +174,7 @@ impl<'a> Grounder<'a> {
                 } else {
                     self.row = Some(identity);
                     let values = self.conditions_key([&body.condition, premise]);
-                    key.push(self.branch(when, values, Term::ABSENT));
+                    key.push(self.branch(when, values, GroundTerm::ABSENT));
                 }
             }
         }

@@ -7,6 +7,10 @@
 //! the commands in flight to it. A world assigns a content to each identity. A *query* is a command of the bound or a
 //! rule, and its *key* is the data on which its answer depends.
 //!
+//! For example, take a command `Book(1)` that reads and changes only `Booking[1]` and `Seat[1]`. Its key has the
+//! contents of these two. The search executes it in the first world in which the booking is absent and the seat is
+//! free, and notes which bits flip. In every other world with these two contents, the step is a lookup and an XOR.
+//!
 //! | module | job |
 //! |---|---|
 //! | `identities`, `bits`, `worlds`, `parents` | number contents, pack worlds, and keep the visited ones |
@@ -61,7 +65,7 @@ use crate::task::Task;
 use batch::BatchBuffers;
 use cache::AnswerCache;
 use execute::Executor;
-use expand::Counts;
+use expand::TallySums;
 use graph::PackedEdge;
 use identities::{Identities, Packed, RowKey, Unfit, named_rows};
 use std::collections::BTreeSet;
@@ -112,7 +116,7 @@ struct RelatedRows<'a> {
     /// The worlds at the current depth that are yet to be visited.
     level: Range<WorldId>,
     depth: u32,
-    counts: Counts,
+    counts: TallySums,
     buffers: BatchBuffers,
     /// With symmetry reduction, `worlds` has only representatives.
     reduction: Option<Reduction<'a>>,
@@ -148,7 +152,7 @@ impl<'a> RelatedRows<'a> {
             edge_ends: Vec::new(),
             keeps_edges,
             depth: 0,
-            counts: Counts::default(),
+            counts: TallySums::default(),
             buffers: BatchBuffers::default(),
             reduction: None,
             stop: None,

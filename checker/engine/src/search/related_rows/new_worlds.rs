@@ -2,27 +2,42 @@
 //!
 //! Several steps of a batch may lead to one new world. The first of them decides the world's parent and its number, as
 //! in a search with one thread. Equal worlds have the same shard, so threads can examine different shards at once.
+//!
+//! For example, with 100 worlds before the batch:
+//!
+//! ```text
+//! position of the step   0     1     2     3
+//! target                 A     B     A     C
+//! is the first to it     yes   yes   no    yes
+//! number of the target   100   101   100   102
+//! ```
 
-use crate::search::related_rows::expand::{Chunk, FoundStep};
+use crate::search::related_rows::expand::{Chunk, FoundStep, HashedStep};
 use crate::search::related_rows::terms::narrow;
 use crate::search::related_rows::worlds::{Shard, WorldHash, is_same};
 use crate::state_graph::WorldId;
 use std::hint::black_box;
 
 /// The index of a step among the steps of all chunks of a batch.
-type Position = u32;
+type StepPosition = u32;
 
 /// The number of slots that are prefetched together, so that their reads from memory overlap.
 const PREFETCHED: usize = 128;
+
+/// A step to a new world, and the first step to the same world.
+pub(super) struct StepToNewWorld {
+    pub(super) step: StepPosition,
+    pub(super) first: StepPosition,
+}
 
 /// The new worlds of one shard.
 #[derive(Default)]
 #[repr(align(128))] // Threads write to neighbours, which must not share a cache line.
 pub(super) struct NewWorlds {
     /// The hash of each world, and the first step to it.
-    firsts: Vec<(WorldHash, Position)>,
-    /// If a rule needs the edges: each step to one of the worlds, and the first step to the same world.
-    steps: Vec<(Position, Position)>,
+    firsts: Vec<(WorldHash, StepPosition)>,
+    /// All steps to these worlds, if a rule needs the edges.
+    steps: Vec<StepToNewWorld>,
 }
 
 impl NewWorlds {
@@ -35,7 +50,7 @@ impl NewWorlds {
         self.firsts.is_empty()
     }
 
-    pub(super) fn steps(&self) -> &[(Position, Position)] {
+    pub(super) fn steps(&self) -> &[StepToNewWorld] {
         &self.steps
     }
 
@@ -59,6 +74,20 @@ struct StepInChunk {
     index: u32,
 }
 
+impl StepInChunk {
+    /// Returns the position in the batch, given that of each chunk's first step.
+    #[inline]
+    fn position(self, starts: &[StepPosition]) -> StepPosition {
+        starts[self.chunk as usize] + self.index
+    }
+
+    #[inline]
+    fn target(self, chunks: &[Chunk], width: usize) -> &[u64] {
+        let chunk = &chunks[self.chunk as usize];
+        chunk.target(&chunk.steps[self.index as usize], width)
+    }
+}
+
 /// Finds the first steps on one thread.
 pub(super) struct FirstStepFinder<'c> {
     chunks: &'c [Chunk],
@@ -67,7 +96,7 @@ pub(super) struct FirstStepFinder<'c> {
     /// The steps to the shard, in order.
     steps: Vec<StepInChunk>,
     /// The position of each chunk's first step.
-    starts: Vec<Position>,
+    starts: Vec<StepPosition>,
     /// Leads from a world to the first of `steps` with that target.
     table: Shard,
 }
@@ -90,29 +119,24 @@ impl<'c> FirstStepFinder<'c> {
         steps.clear();
         for (number, chunk) in (0..).zip(*chunks) {
             let targets = chunk.new_targets(shard).iter();
-            steps.extend(targets.map(|&(hash, index)| StepInChunk { hash, chunk: number, index }));
+            steps.extend(targets.map(|&HashedStep { hash, index }| StepInChunk { hash, chunk: number, index }));
         }
-
-        let position = |step: StepInChunk| starts[step.chunk as usize] + step.index;
-        let target = |step: StepInChunk| {
-            let chunk = &chunks[step.chunk as usize];
-            chunk.target(&chunk.steps[step.index as usize], *width)
-        };
 
         table.reset(steps.len());
         for (index, step) in (0..).zip(steps.iter().copied()) {
-            let first = table.find(step.hash, |other| {
-                let other = steps[other as usize];
+            let first = table.find(step.hash, |earlier| {
+                let earlier = steps[earlier as usize];
                 // Worlds of one word have different hashes.
-                other.hash == step.hash && (*width == 1 || is_same(target(other), target(step)))
+                earlier.hash == step.hash
+                    && (*width == 1 || is_same(earlier.target(chunks, *width), step.target(chunks, *width)))
             });
             if first.is_none() {
                 table.insert(step.hash, index);
-                found.firsts.push((step.hash, position(step)));
+                found.firsts.push((step.hash, step.position(starts)));
             }
             if *keeps_edges {
                 let first_step = first.map_or(step, |first| steps[first as usize]);
-                found.steps.push((position(step), position(first_step)));
+                found.steps.push(StepToNewWorld { step: step.position(starts), first: first_step.position(starts) });
             }
         }
     }
@@ -139,7 +163,7 @@ impl Numbering {
         let steps: usize = chunks.iter().map(|chunk| chunk.steps.len()).sum();
         self.blocks.clear();
         self.blocks.resize(steps.div_ceil(64), PositionBlock::default());
-        for (_, first) in new_worlds.iter().flat_map(|it| &it.firsts) {
+        for (_, first) in new_worlds.iter().flat_map(|shard| &shard.firsts) {
             self.blocks[*first as usize / 64].firsts |= 1 << (first % 64);
         }
         for block in &mut self.blocks {
@@ -150,7 +174,7 @@ impl Numbering {
 
     /// Returns the number of the world to which a first step leads.
     #[inline]
-    pub(super) fn target_of(&self, first: Position) -> WorldId {
+    pub(super) fn target_of(&self, first: StepPosition) -> WorldId {
         let block = self.blocks[first as usize / 64];
         let lower_bits = (1 << (first % 64)) - 1;
         block.base + (block.firsts & lower_bits).count_ones()

@@ -1,4 +1,7 @@
 //! The world from which a breadth-first search has reached each world, in about two bits for each.
+//!
+//! For example, the worlds 0 to 4 have the parents 0, 0, 0, 1 and 3. Adding each world's number gives 0, 1, 2, 4 and 7,
+//! and these bits are set. The parent of the world 4 is the position of the fifth set bit, minus 4.
 
 use crate::state_graph::WorldId;
 

@@ -4,26 +4,30 @@
 //! The probe of a guard holds the values of all its operands. Any condition over the same operands is a function of
 //! these values. So if the code has another operator, constant, set of states or quantifier, and that matters in some
 //! world, it also matters in the first world with the same probe value.
+//!
+//! For example, the key of a command tells only whether its guard `Shelf[1].stock > 0` holds. Code that tests `> 1`
+//! passes if it is executed for the stocks 0 and 2. The probe has the stock itself, so the code is also executed for 1,
+//! and fails.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
 use crate::search::related_rows::ground::Grounder;
-use crate::search::related_rows::terms::{Combiner, Operator, Term};
-use selvedge_spec::ir::{Command, Comparison, EntityId, Expr, Path, Root, Slot, Target, ValueExpr};
+use crate::search::related_rows::terms::{Combiner, GroundOp, GroundTerm};
+use selvedge_spec::ir::{Command, Comparison, EntityId, Expr, Outcome, Path, Root, Slot, Target, ValueExpr};
 
 impl Grounder<'_> {
     /// Returns the probes of a command with this key: for each guard that is evaluated, for the effects of the outcome
     /// that answers, and for the order of the guards.
-    pub(super) fn command_probes(&mut self, command: &Command, key: Term) -> Vec<Term> {
+    pub(super) fn command_probes(&mut self, command: &Command, key: GroundTerm) -> Vec<GroundTerm> {
         // The macro generates separate code for each state.
         let state = self.column(&Root::Row, Slot::State);
         let mut probes = Vec::new();
         let mut guards = vec![key];
         // The condition that no earlier guard holds.
-        let mut is_reached = Term::TRUE;
+        let mut is_reached = GroundTerm::TRUE;
 
         for outcome in &command.outcomes {
-            let holds = outcome.guard.as_ref().map_or(Term::TRUE, |guard| self.expr(guard));
+            let holds = outcome.guard.as_ref().map_or(GroundTerm::TRUE, |guard| self.expr(guard));
             let mut of_guard = vec![state];
             // The key decides a guard that reads only the addressed row.
             if let Some(guard) = outcome.guard.as_ref().filter(|guard| guard.relates_rows()) {
@@ -31,36 +35,41 @@ impl Grounder<'_> {
                 guards.push(holds);
             }
 
-            let mut of_effects = vec![key];
-            for source in outcome.own_sources() {
-                if let ValueExpr::Number(number) = source {
-                    self.operands(number, &mut of_effects);
-                }
-            }
-            for also in &outcome.also {
-                if let Target::Each { entity, condition } = &also.target {
-                    of_effects.push(self.operands_of_rows(Operator::Set, *entity, condition, None));
-                }
-            }
-
-            let answers = self.branch(is_reached, holds, Term::FALSE);
+            let of_effects = self.operands_of_effects(outcome, key);
+            let answers = self.branch(is_reached, holds, GroundTerm::FALSE);
             for (when, operands) in [(is_reached, of_guard), (answers, of_effects)] {
                 // The first element alone, the state or the key, distinguishes no more worlds than the key.
                 if operands.len() > 1 {
                     let operands = self.tuple(&operands);
-                    probes.push(self.branch(when, operands, Term::ABSENT));
+                    probes.push(self.branch(when, operands, GroundTerm::ABSENT));
                 }
             }
 
-            let fails = self.terms.apply(Operator::Not, &[holds]);
-            is_reached = self.terms.apply(Operator::All, &[is_reached, fails]);
+            let fails = self.terms.apply(GroundOp::Not, &[holds]);
+            is_reached = self.terms.apply(GroundOp::All, &[is_reached, fails]);
         }
         probes.push(self.tuple(&guards));
         probes
     }
 
+    /// Lists the key, the operands of the numbers that an outcome computes, and those of the conditions of `also each`.
+    fn operands_of_effects(&mut self, outcome: &Outcome, key: GroundTerm) -> Vec<GroundTerm> {
+        let mut operands = vec![key];
+        for source in outcome.own_sources() {
+            if let ValueExpr::Number(number) = source {
+                self.operands(number, &mut operands);
+            }
+        }
+        for also in &outcome.also {
+            if let Target::Each { entity, condition } = &also.target {
+                operands.push(self.operands_of_rows(GroundOp::Set, *entity, condition, None));
+            }
+        }
+        operands
+    }
+
     /// Appends the values of all operands of an expression, without short-circuit evaluation.
-    pub(super) fn operands(&mut self, expr: &Expr, values: &mut Vec<Term>) {
+    pub(super) fn operands(&mut self, expr: &Expr, values: &mut Vec<GroundTerm>) {
         match expr {
             Expr::Literal(_) | Expr::Gone => {}
             Expr::Time(time) => time.operands().for_each(|operand| self.operands(operand, values)),
@@ -71,7 +80,7 @@ impl Grounder<'_> {
             Expr::Compare(_, left, right) if matches!((&**left, &**right), (Expr::Path(_), Expr::Path(_))) => {
                 let sides = [self.expr(left), self.expr(right)];
                 values.extend(
-                    [Comparison::Lt, Comparison::Eq].map(|how| self.terms.apply(Operator::Compare(how), &sides)),
+                    [Comparison::Lt, Comparison::Eq].map(|how| self.terms.apply(GroundOp::Compare(how), &sides)),
                 );
             }
             Expr::Implies(left, right) | Expr::Compare(_, left, right) | Expr::Arithmetic(_, left, right) => {
@@ -81,7 +90,7 @@ impl Grounder<'_> {
             Expr::In(root, _) => values.push(self.column(root, Slot::State)),
             Expr::Path(_) | Expr::Is(..) | Expr::Exists(..) => values.push(self.expr(expr)),
             Expr::Quantified { entity, body, .. } => {
-                values.push(self.operands_of_rows(Operator::Set, *entity, body, None));
+                values.push(self.operands_of_rows(GroundOp::Set, *entity, body, None));
             }
             Expr::Elements(elements) => values.push(self.each_element(Combiner::Tuple, &elements.list, |this| {
                 let mut values = Vec::from_iter(elements.summand().map(|path| this.present(path)));
@@ -89,21 +98,27 @@ impl Grounder<'_> {
                 this.tuple(&values)
             })),
             Expr::Count(rows) => {
-                values.push(self.operands_of_rows(Operator::Multiset, rows.entity, &rows.condition, None));
+                values.push(self.operands_of_rows(GroundOp::Multiset, rows.entity, &rows.condition, None));
             }
             Expr::Sum(path, rows) | Expr::Unique(path, rows) => {
-                values.push(self.operands_of_rows(Operator::Multiset, rows.entity, &rows.condition, Some(path)));
+                values.push(self.operands_of_rows(GroundOp::Multiset, rows.entity, &rows.condition, Some(path)));
             }
         }
     }
 
     /// Collects the operands of a condition, and the value of a path, for each row of an entity.
-    fn operands_of_rows(&mut self, collect: Operator, entity: EntityId, condition: &Expr, path: Option<&Path>) -> Term {
+    fn operands_of_rows(
+        &mut self,
+        collect: GroundOp,
+        entity: EntityId,
+        condition: &Expr,
+        path: Option<&Path>,
+    ) -> GroundTerm {
         let rows = self.each_row(entity, |this, _, exists| {
             let mut values = Vec::from_iter(path.map(|path| this.present(path)));
             this.operands(condition, &mut values);
             let values = this.tuple(&values);
-            this.branch(exists, values, Term::ABSENT)
+            this.branch(exists, values, GroundTerm::ABSENT)
         });
         self.terms.apply(collect, &rows)
     }

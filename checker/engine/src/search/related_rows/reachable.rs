@@ -13,7 +13,7 @@ use crate::rules::{RuleId, rules_of};
 use crate::search::related_rows::diagram::DecisionDiagram;
 use crate::search::related_rows::ground::Grounder;
 use crate::search::related_rows::identities::{Identities, RowKey, Unfit, Unpacked};
-use crate::search::related_rows::terms::{Operator, Term, Terms};
+use crate::search::related_rows::terms::{GroundOp, GroundTerm, Terms};
 use crate::search::related_rows::worlds::VisitedWorlds;
 use crate::search::related_rows::{RelatedRows, with_all_identities};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, SystemState, WorldId};
@@ -53,7 +53,7 @@ struct SeenValues {
 }
 
 impl SeenValues {
-    fn new(command: usize, terms: &Terms, term: Term) -> Self {
+    fn new(command: usize, terms: &Terms, term: GroundTerm) -> Self {
         Self { command, diagram: DecisionDiagram::new(terms, term), count: 0 }
     }
 
@@ -168,8 +168,8 @@ impl ReachableRows {
     /// That is so because a command's cache key decides its reply and its changes. The list has the first step for each
     /// pair of a key in this declaration and a key in the other.
     pub fn deciding_steps(&self, other: &System) -> impl Iterator<Item = StepAt> {
-        let of_own_keys = self.first_steps.get_or_init(|| self.first_with_each_key());
-        merge_sorted(of_own_keys.iter().copied(), self.first_with_each_key_pair(other))
+        let of_original_keys = self.first_steps.get_or_init(|| self.first_with_each_key());
+        merge_sorted(of_original_keys.iter().copied(), self.first_with_each_key_pair(other))
     }
 
     /// Lists the first step with each value of each command's key in this declaration.
@@ -185,21 +185,21 @@ impl ReachableRows {
 
     /// Lists the first step with each pair of values of a command's keys in both declarations. It leaves out commands
     /// whose keys are the same term, because their pairs distinguish no more than one key.
-    fn first_with_each_key_pair(&self, other: &System) -> impl Iterator<Item = StepAt> {
+    fn first_with_each_key_pair(&self, changed: &System) -> impl Iterator<Item = StepAt> {
         let mut terms = Terms::new();
         let mut tracked = Vec::new();
         for command in 0..self.task.commands.len() {
-            let own_key = self.key(&self.task.system, &mut terms, command);
-            let other_key = self.key(other, &mut terms, command);
-            if own_key != other_key {
-                let pair = terms.apply(Operator::Tuple, &[own_key, other_key]);
+            let original_key = self.key(&self.task.system, &mut terms, command);
+            let changed_key = self.key(changed, &mut terms, command);
+            if original_key != changed_key {
+                let pair = terms.apply(GroundOp::Tuple, &[original_key, changed_key]);
                 tracked.push(SeenValues::new(command, &terms, pair));
             }
         }
         self.first_with_each_value(terms, tracked)
     }
 
-    fn key(&self, system: &System, terms: &mut Terms, command: usize) -> Term {
+    fn key(&self, system: &System, terms: &mut Terms, command: usize) -> GroundTerm {
         Grounder::new(system, &self.identities, terms).command_key(&self.task, &self.rules, command)
     }
 
@@ -224,18 +224,13 @@ impl ReachableRows {
     #[must_use]
     pub fn violated_rules(&self, subject: impl Subject, worlds: &[WorldId], steps: &[StepAt]) -> Vec<String> {
         let subject = Opaque::new(subject);
-        let lockstep = Lockstep::new(&Task { subject: subject.clone(), watch: Arc::default(), ..self.task.clone() });
-        let evaluate_world = |id: WorldId| {
-            let world = SystemState::idle(subject.restore(&self.rows(id))?);
-            lockstep.start_at(&world);
-            Some(world)
-        };
+        let lockstep = Lockstep::new(&Task { subject, watch: Arc::default(), ..self.task.clone() });
 
         for &id in worlds {
-            evaluate_world(id);
+            self.evaluate_world(&lockstep, id);
         }
         for &(id, command) in steps {
-            if let Some(world) = evaluate_world(id) {
+            if let Some(world) = self.evaluate_world(&lockstep, id) {
                 lockstep.step(&world, Action::send(CommandIndex::new(command), Delivery::AtOnce));
             }
         }
@@ -243,5 +238,12 @@ impl ReachableRows {
         let (graph, _) = lockstep.finish();
         let names = rules_of(&self.task.system);
         self.rules.violations(&graph).map(|(RuleId(index), _)| names[index].name.clone()).collect()
+    }
+
+    /// Loads a world into the subject of `lockstep`, and evaluates the rules there; `None` if the subject refuses it.
+    fn evaluate_world(&self, lockstep: &Lockstep, id: WorldId) -> Option<SystemState> {
+        let world = SystemState::idle(lockstep.subject.restore(&self.rows(id))?);
+        lockstep.start_at(&world);
+        Some(world)
     }
 }

@@ -2,72 +2,75 @@
 //!
 //! Each rewrite keeps the term's result in every world, also where that result is a failure.
 //!
+//! For example, `a && true && a` becomes `a`, and `Sum(1, a, 2)` becomes `Sum(a, 3)`. But `a && false` becomes `false`
+//! only if `a` cannot fail, because the interpreter evaluates `a` first.
+//!
 //! A term is *known* if it reads no identity any more, and *open* otherwise.
 
-use crate::search::related_rows::terms::{Combiner, Constant, Operator, Term, Terms};
+use crate::search::related_rows::terms::{Combiner, Constant, GroundOp, GroundTerm, Terms};
 use crate::support::fast_map::Map;
 use selvedge_spec::interpret::Value;
 
 impl Terms {
     /// Applies an operator to its operands.
-    pub(super) fn apply(&mut self, operator: Operator, operands: &[Term]) -> Term {
+    pub(super) fn apply(&mut self, operator: GroundOp, operands: &[GroundTerm]) -> GroundTerm {
         match (operator, operands) {
-            (Operator::Set | Operator::Multiset, _) => {
+            (GroundOp::Set | GroundOp::Multiset, _) => {
                 let (mut open, mut known) = self.open_and_known(operands);
-                if operator == Operator::Set {
+                if operator == GroundOp::Set {
                     known.dedup();
                 }
                 open.append(&mut known);
                 self.intern(operator, &open)
             }
-            (Operator::All | Operator::Any, _) => self.chain(operator, operands),
+            (GroundOp::All | GroundOp::Any, _) => self.chain(operator, operands),
 
-            (Operator::If, [Term::TRUE, result, _] | [Term::FALSE, _, result]) => *result,
+            (GroundOp::If, [GroundTerm::TRUE, result, _] | [GroundTerm::FALSE, _, result]) => *result,
             // A condition that reads nothing, and is neither true nor false, has failed.
-            (Operator::If, [condition, ..]) if self.is_known(*condition) => Term::ERROR,
+            (GroundOp::If, [condition, ..]) if self.is_known(*condition) => GroundTerm::ERROR,
             // Equal branches do not make a condition needless if it can fail.
-            (Operator::If, [condition, then, otherwise]) if then == otherwise && !self.may_fail(*condition) => *then,
-            (Operator::Each(combiner, depth), [list, body]) if self.is_known(*list) => {
+            (GroundOp::If, [condition, then, otherwise]) if then == otherwise && !self.may_fail(*condition) => *then,
+            (GroundOp::Each(combiner, depth), [list, body]) if self.is_known(*list) => {
                 self.each(combiner, depth, *list, *body)
             }
 
             (
-                Operator::If
-                | Operator::Each(..)
-                | Operator::Tuple
-                | Operator::Content(_)
-                | Operator::Exists(_)
-                | Operator::Column(..)
-                | Operator::Element(_),
+                GroundOp::If
+                | GroundOp::Each(..)
+                | GroundOp::Tuple
+                | GroundOp::Content(_)
+                | GroundOp::Exists(_)
+                | GroundOp::Column(..)
+                | GroundOp::Element(_),
                 _,
             ) => self.intern(operator, operands),
 
             // All remaining operators evaluate every operand, and fail with it.
-            _ if operands.contains(&Term::ERROR) => Term::ERROR,
-            (Operator::Sum, _) => self.sum(operands),
-            (Operator::Unique, _) => self.unique(operands),
-            _ if self.are_constants(operands) => self.evaluate(operator, operands).unwrap_or(Term::ERROR),
+            _ if operands.contains(&GroundTerm::ERROR) => GroundTerm::ERROR,
+            (GroundOp::Sum, _) => self.sum(operands),
+            (GroundOp::Unique, _) => self.unique(operands),
+            _ if self.are_constants(operands) => self.evaluate(operator, operands).unwrap_or(GroundTerm::ERROR),
             _ => self.intern(operator, operands),
         }
     }
 
-    fn is_known(&self, term: Term) -> bool {
+    fn is_known(&self, term: GroundTerm) -> bool {
         self.first_read(term).is_none()
     }
 
-    fn are_constants(&self, terms: &[Term]) -> bool {
+    fn are_constants(&self, terms: &[GroundTerm]) -> bool {
         terms.iter().all(|term| self.is_known(*term))
     }
 
-    fn any_may_fail(&self, terms: &[Term]) -> bool {
+    fn any_may_fail(&self, terms: &[GroundTerm]) -> bool {
         terms.iter().any(|term| self.may_fail(*term))
     }
 
-    fn as_number(&self, term: Term) -> Option<i128> {
+    fn as_number(&self, term: GroundTerm) -> Option<i128> {
         if let Constant::Number(number) = self.as_constant(term)? { Some(*number) } else { None }
     }
 
-    fn as_value(&self, term: Term) -> Option<Value> {
+    fn as_value(&self, term: GroundTerm) -> Option<Value> {
         match self.as_constant(term)? {
             Constant::Value(value) => Some(value.clone()),
             Constant::Number(number) => Some(Value::Int((*number).try_into().ok()?)),
@@ -76,8 +79,8 @@ impl Terms {
     }
 
     /// Builds `&&` or `||`: flat, without repeated and neutral operands, and up to the first one that decides it.
-    fn chain(&mut self, operator: Operator, operands: &[Term]) -> Term {
-        let neutral = Term::truth(operator == Operator::All);
+    fn chain(&mut self, operator: GroundOp, operands: &[GroundTerm]) -> GroundTerm {
+        let neutral = GroundTerm::truth(operator == GroundOp::All);
         let mut kept = Vec::new();
         let flat = operands.iter().flat_map(|operand| {
             if self.operator(*operand) == operator { self.operands(*operand) } else { std::slice::from_ref(operand) }
@@ -85,7 +88,7 @@ impl Terms {
         for operand in flat.filter(|operand| **operand != neutral) {
             if self.is_known(*operand) {
                 // This operand ends the evaluation. It is the result unless an earlier one fails first.
-                if *operand != Term::ERROR && !self.any_may_fail(&kept) {
+                if *operand != GroundTerm::ERROR && !self.any_may_fail(&kept) {
                     return *operand;
                 }
                 kept.push(*operand);
@@ -102,19 +105,19 @@ impl Terms {
         }
     }
 
-    /// Unrolls [`Operator::Each`] for a constant list.
-    fn each(&mut self, combiner: Combiner, depth: u32, list: Term, body: Term) -> Term {
-        let Some(items) = self.as_value(list).and_then(|list| list.elements()) else { return Term::ERROR };
+    /// Unrolls [`GroundOp::Each`] for a constant list.
+    fn each(&mut self, combiner: Combiner, depth: u32, list: GroundTerm, body: GroundTerm) -> GroundTerm {
+        let Some(items) = self.as_value(list).and_then(|list| list.elements()) else { return GroundTerm::ERROR };
         let (operator, most) = match combiner {
-            Combiner::All => (Operator::All, items.len()),
-            Combiner::Any => (Operator::Any, items.len()),
-            Combiner::Sum => (Operator::Sum, items.len()),
-            Combiner::Tuple => (Operator::Tuple, items.len()),
-            Combiner::First => (Operator::Any, 1),
+            Combiner::All => (GroundOp::All, items.len()),
+            Combiner::Any => (GroundOp::Any, items.len()),
+            Combiner::Sum => (GroundOp::Sum, items.len()),
+            Combiner::Tuple => (GroundOp::Tuple, items.len()),
+            Combiner::First => (GroundOp::Any, 1),
         };
         let mut results = Vec::new();
         for item in items.iter().take(most) {
-            let element = self.intern(Operator::Element(depth), &[]);
+            let element = self.intern(GroundOp::Element(depth), &[]);
             let value = self.value(Some(item.clone()));
             results.push(self.replace(body, depth, &mut Map::from_iter([(element, value)])));
         }
@@ -122,13 +125,13 @@ impl Terms {
     }
 
     /// Replaces the element of this depth. `done` maps it to its value, and collects the results for other terms.
-    fn replace(&mut self, term: Term, depth: u32, done: &mut Map<Term, Term>) -> Term {
+    fn replace(&mut self, term: GroundTerm, depth: u32, done: &mut Map<GroundTerm, GroundTerm>) -> GroundTerm {
         if let Some(result) = done.get(&term) {
             return *result;
         }
         let operator = self.operator(term);
         // A written value can bind the same depth again. It reads no element from outside.
-        if self.is_known(term) || matches!(operator, Operator::Each(_, own) if own == depth) {
+        if self.is_known(term) || matches!(operator, GroundOp::Each(_, inner) if inner == depth) {
             return term;
         }
         let mut operands = self.operands(term).to_vec();
@@ -139,56 +142,59 @@ impl Terms {
     }
 
     /// Builds a sum with one constant, which comes last.
-    fn sum(&mut self, operands: &[Term]) -> Term {
+    fn sum(&mut self, operands: &[GroundTerm]) -> GroundTerm {
         let known = operands.iter().filter_map(|term| self.as_number(*term)).fold(0, i128::saturating_add);
-        let mut open: Vec<Term> = operands.iter().copied().filter(|term| self.first_read(*term).is_some()).collect();
+        let mut open: Vec<GroundTerm> =
+            operands.iter().copied().filter(|term| self.first_read(*term).is_some()).collect();
         if open.is_empty() {
             return self.number(known.clamp(i64::MIN.into(), i64::MAX.into()));
         }
         open.push(self.number(known));
-        self.intern(Operator::Sum, &open)
+        self.intern(GroundOp::Sum, &open)
     }
 
     /// Splits the operands that are not absent into those that still read an identity, and the sorted others.
-    fn open_and_known(&self, operands: &[Term]) -> (Vec<Term>, Vec<Term>) {
-        let present = operands.iter().filter(|term| **term != Term::ABSENT);
-        let (open, mut known): (Vec<Term>, Vec<Term>) = present.partition(|term| self.first_read(**term).is_some());
+    fn open_and_known(&self, operands: &[GroundTerm]) -> (Vec<GroundTerm>, Vec<GroundTerm>) {
+        let present = operands.iter().filter(|term| **term != GroundTerm::ABSENT);
+        let (open, mut known): (Vec<GroundTerm>, Vec<GroundTerm>) =
+            present.partition(|term| self.first_read(**term).is_some());
         known.sort_unstable();
         (open, known)
     }
 
-    fn unique(&mut self, operands: &[Term]) -> Term {
+    fn unique(&mut self, operands: &[GroundTerm]) -> GroundTerm {
         let (open, known) = self.open_and_known(operands);
         let has_duplicate = known.windows(2).any(|pair| pair[0] == pair[1]);
         if open.is_empty() || (has_duplicate && !self.any_may_fail(&open)) {
-            return Term::truth(!has_duplicate);
+            return GroundTerm::truth(!has_duplicate);
         }
-        self.intern(Operator::Unique, &[open, known].concat())
+        self.intern(GroundOp::Unique, &[open, known].concat())
     }
 
     /// Applies an operator to constants; `None` if it fails.
-    fn evaluate(&mut self, operator: Operator, operands: &[Term]) -> Option<Term> {
+    fn evaluate(&mut self, operator: GroundOp, operands: &[GroundTerm]) -> Option<GroundTerm> {
         Some(match (operator, operands) {
-            (Operator::Not, [operand]) => Term::truth(*operand == Term::FALSE),
-            (Operator::IsSome, [operand]) => Term::truth(*operand != Term::ABSENT),
-            (Operator::Present, [operand]) if *operand != Term::ABSENT => *operand,
-            (Operator::Compare(comparison), [left, right]) => {
-                Term::truth(comparison.holds(self.as_constant(*left)?.cmp(self.as_constant(*right)?)))
+            (GroundOp::Not, [operand]) => GroundTerm::truth(*operand == GroundTerm::FALSE),
+            (GroundOp::IsSome, [operand]) => GroundTerm::truth(*operand != GroundTerm::ABSENT),
+            (GroundOp::Present, [operand]) if *operand != GroundTerm::ABSENT => *operand,
+            (GroundOp::Compare(comparison), [left, right]) => {
+                GroundTerm::truth(comparison.holds(self.as_constant(*left)?.cmp(self.as_constant(*right)?)))
             }
-            (Operator::Arithmetic(operation), [left, right]) => {
+            (GroundOp::Arithmetic(operation), [left, right]) => {
                 self.number(operation.apply(self.as_number(*left)?, self.as_number(*right)?)?)
             }
-            (Operator::Field(index), [record]) => {
+            (GroundOp::Field(index), [record]) => {
                 let Constant::Value(Value::Record(fields)) = self.as_constant(*record)? else { return None };
                 self.value(fields[index].clone())
             }
-            (Operator::Edit(edit), [list, element]) => {
+            (GroundOp::Edit(edit), [list, element]) => {
                 self.value(self.as_value(*list)?.edited([(edit, self.as_value(*element)?)]))
             }
-            (Operator::Record, fields) => {
-                let fields = fields
-                    .iter()
-                    .map(|field| if *field == Term::ABSENT { Some(None) } else { self.as_value(*field).map(Some) });
+            (GroundOp::Record, fields) => {
+                // The outer `None` is a failure, and the inner one an absent field.
+                let fields = fields.iter().map(|field| {
+                    if *field == GroundTerm::ABSENT { Some(None) } else { self.as_value(*field).map(Some) }
+                });
                 self.value(Some(Value::Record(fields.collect::<Option<_>>()?)))
             }
             _ => return None,

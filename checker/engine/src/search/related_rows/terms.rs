@@ -2,6 +2,9 @@
 //!
 //! Terms are hash-consed, so equal terms have equal numbers. A term is evaluated one identity at a time: substituting
 //! a content gives the *residual* term, which reads only the other identities.
+//!
+//! For example, take `a.stock + b.stock > 3`. A content of `a` with the stock 1 leaves the residual `1 + b.stock > 3`,
+//! whatever its other fields are. A content of `b` with the stock 5 then leaves [`GroundTerm::TRUE`].
 
 use crate::search::related_rows::identities::{Identities, Identity};
 use crate::support::fast_map::{Map, hash};
@@ -12,9 +15,9 @@ use std::borrow::Cow;
 
 /// The number of a term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) struct Term(u32);
+pub(super) struct GroundTerm(u32);
 
-impl Term {
+impl GroundTerm {
     pub(super) const FALSE: Self = Self(0);
     pub(super) const TRUE: Self = Self(1);
     /// An optional value that is absent, or a column of a row that does not exist.
@@ -39,7 +42,7 @@ pub(super) enum Constant {
 
 /// The operator of a term. Unless its description says otherwise, it fails if one of its operands fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Operator {
+pub(super) enum GroundOp {
     /// The constant with this index.
     Constant(u32),
     /// The number of an identity's content.
@@ -75,7 +78,7 @@ pub(super) enum Operator {
     Multiset,
     /// The same without duplicates.
     Set,
-    /// The element that the enclosing [`Operator::Each`] of this depth binds.
+    /// The element that the enclosing [`GroundOp::Each`] of this depth binds.
     Element(u32),
     /// The combined results of the second operand for the elements of the first. The number is the depth.
     Each(Combiner, u32),
@@ -83,7 +86,7 @@ pub(super) enum Operator {
     Edit(ListEdit),
 }
 
-/// The way in which [`Operator::Each`] combines its results: as the operator of that name does, or by taking the first.
+/// The way in which [`GroundOp::Each`] combines its results: as the operator of that name does, or by taking the first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Combiner {
     All,
@@ -95,7 +98,7 @@ pub(super) enum Combiner {
 
 #[derive(Clone, Copy, Debug)]
 struct TermData {
-    operator: Operator,
+    operator: GroundOp,
     /// The range of the operands in [`Terms::operands`].
     start: u32,
     end: u32,
@@ -111,6 +114,13 @@ fn read_bit(identity: Identity) -> u128 {
     1 << (identity % 128)
 }
 
+/// Expands the half of a hash that an entry stores. The table uses both the lowest and the highest bits, so it gets
+/// that half twice.
+#[inline]
+fn table_hash(half: u32) -> u64 {
+    u64::from(half) << 32 | u64::from(half)
+}
+
 /// The identity that a bound element pretends to read, so that it does not count as a constant. Its list comes first in
 /// the term, so no search asks for this identity.
 const ELEMENT_IDENTITY: Identity = Identity::MAX;
@@ -122,12 +132,12 @@ const MAX_RESIDUALS: usize = 1 << 18;
 #[derive(Debug, Default)]
 pub(super) struct Terms {
     data: Vec<TermData>,
-    operands: Vec<Term>,
+    operands: Vec<GroundTerm>,
     /// Each term with its hash.
-    table: HashTable<(u32, Term)>,
+    table: HashTable<(u32, GroundTerm)>,
     constants: Vec<Constant>,
-    by_constant: Map<Constant, Term>,
-    residuals: Map<(Term, Identity, u32), Term>,
+    by_constant: Map<Constant, GroundTerm>,
+    residuals: Map<(GroundTerm, Identity, u32), GroundTerm>,
 }
 
 /// Converts an index. The memory limit ends a search long before it has 2^32 of anything.
@@ -141,82 +151,81 @@ impl Terms {
         let mut terms = Self::default();
         let truth = |holds| Constant::Value(Value::Bool(holds));
         let first = [truth(false), truth(true), Constant::Absent, Constant::Error].map(|value| terms.constant(value));
-        assert_eq!(first, [Term::FALSE, Term::TRUE, Term::ABSENT, Term::ERROR]);
-        terms.data[Term::ERROR.0 as usize].may_fail = true;
+        assert_eq!(first, [GroundTerm::FALSE, GroundTerm::TRUE, GroundTerm::ABSENT, GroundTerm::ERROR]);
+        terms.data[GroundTerm::ERROR.0 as usize].may_fail = true;
         terms
     }
 
-    fn data(&self, term: Term) -> &TermData {
+    fn data(&self, term: GroundTerm) -> &TermData {
         &self.data[term.0 as usize]
     }
 
-    pub(super) fn operator(&self, term: Term) -> Operator {
+    pub(super) fn operator(&self, term: GroundTerm) -> GroundOp {
         self.data(term).operator
     }
 
-    pub(super) fn operands(&self, term: Term) -> &[Term] {
+    pub(super) fn operands(&self, term: GroundTerm) -> &[GroundTerm] {
         let data = self.data(term);
         &self.operands[data.start as usize..data.end as usize]
     }
 
     /// Returns the identity that a term reads first; `None` if the term is completely evaluated.
-    pub(super) fn first_read(&self, term: Term) -> Option<Identity> {
+    pub(super) fn first_read(&self, term: GroundTerm) -> Option<Identity> {
         self.data(term).first
     }
 
-    /// Returns false if a term evaluates to [`Term::ERROR`] in no world.
-    pub(super) fn may_fail(&self, term: Term) -> bool {
+    /// Returns false if a term evaluates to [`GroundTerm::ERROR`] in no world.
+    pub(super) fn may_fail(&self, term: GroundTerm) -> bool {
         self.data(term).may_fail
     }
 
-    pub(super) fn as_constant(&self, term: Term) -> Option<&Constant> {
-        let Operator::Constant(index) = self.operator(term) else { return None };
+    pub(super) fn as_constant(&self, term: GroundTerm) -> Option<&Constant> {
+        let GroundOp::Constant(index) = self.operator(term) else { return None };
         Some(&self.constants[index as usize])
     }
 
-    fn constant(&mut self, constant: Constant) -> Term {
+    fn constant(&mut self, constant: Constant) -> GroundTerm {
         if let Some(term) = self.by_constant.get(&constant) {
             return *term;
         }
-        let term = self.intern(Operator::Constant(narrow(self.constants.len())), &[]);
+        let term = self.intern(GroundOp::Constant(narrow(self.constants.len())), &[]);
         self.constants.push(constant.clone());
         self.by_constant.insert(constant, term);
         term
     }
 
-    pub(super) fn number(&mut self, number: impl Into<i128>) -> Term {
+    pub(super) fn number(&mut self, number: impl Into<i128>) -> GroundTerm {
         self.constant(Constant::Number(number.into()))
     }
 
-    pub(super) fn value(&mut self, value: Option<Value>) -> Term {
+    pub(super) fn value(&mut self, value: Option<Value>) -> GroundTerm {
         match value {
-            None => Term::ABSENT,
+            None => GroundTerm::ABSENT,
             Some(Value::Int(number)) => self.number(number),
             Some(value) => self.constant(Constant::Value(value)),
         }
     }
 
     /// Returns the term with exactly this operator and these operands. [`Terms::apply`] simplifies it first.
-    pub(super) fn intern(&mut self, operator: Operator, operands: &[Term]) -> Term {
-        // An entry stores half a hash. The table uses both the lowest and the highest bits, so it gets that half twice.
-        let widen = |hash: u32| u64::from(hash) << 32 | u64::from(hash);
+    pub(super) fn intern(&mut self, operator: GroundOp, operands: &[GroundTerm]) -> GroundTerm {
         let hash = (hash((operator, operands)) >> 32) as u32;
-        let is_same = |(_, term): &(u32, Term)| self.operator(*term) == operator && self.operands(*term) == operands;
-        if let Some((_, term)) = self.table.find(widen(hash), is_same) {
+        let is_same =
+            |(_, term): &(u32, GroundTerm)| self.operator(*term) == operator && self.operands(*term) == operands;
+        if let Some((_, term)) = self.table.find(table_hash(hash), is_same) {
             return *term;
         }
 
-        let own_read = match operator {
-            Operator::Content(identity) | Operator::Exists(identity) | Operator::Column(identity, _) => Some(identity),
+        let direct_read = match operator {
+            GroundOp::Content(identity) | GroundOp::Exists(identity) | GroundOp::Column(identity, _) => Some(identity),
             _ => None,
         };
         let mut data = TermData {
             operator,
             start: narrow(self.operands.len()),
             end: narrow(self.operands.len() + operands.len()),
-            reads: own_read.map_or(0, read_bit),
-            first: if matches!(operator, Operator::Element(_)) { Some(ELEMENT_IDENTITY) } else { own_read },
-            may_fail: matches!(operator, Operator::Edit(_) | Operator::Present | Operator::Record | Operator::Field(_)),
+            reads: direct_read.map_or(0, read_bit),
+            first: if matches!(operator, GroundOp::Element(_)) { Some(ELEMENT_IDENTITY) } else { direct_read },
+            may_fail: matches!(operator, GroundOp::Edit(_) | GroundOp::Present | GroundOp::Record | GroundOp::Field(_)),
         };
         for operand in operands.iter().map(|operand| self.data(*operand)) {
             data.reads |= operand.reads;
@@ -224,16 +233,22 @@ impl Terms {
             data.may_fail |= operand.may_fail;
         }
 
-        let term = Term(narrow(self.data.len()));
+        let term = GroundTerm(narrow(self.data.len()));
         self.data.push(data);
         self.operands.extend_from_slice(operands);
-        self.table.insert_unique(widen(hash), (hash, term), |(hash, _)| widen(*hash));
+        self.table.insert_unique(table_hash(hash), (hash, term), |(hash, _)| table_hash(*hash));
         term
     }
 
     /// Returns the residual of a term in the worlds in which an identity has this content.
     #[inline]
-    pub(super) fn residual(&mut self, term: Term, identities: &Identities, identity: Identity, content: u32) -> Term {
+    pub(super) fn residual(
+        &mut self,
+        term: GroundTerm,
+        identities: &Identities,
+        identity: Identity,
+        content: u32,
+    ) -> GroundTerm {
         if self.data(term).reads & read_bit(identity) == 0 {
             return term;
         }
@@ -242,23 +257,27 @@ impl Terms {
     }
 
     /// Computes a residual, and remembers it.
-    fn substitute(&mut self, term: Term, identities: &Identities, identity: Identity, content: u32) -> Term {
+    fn substitute(
+        &mut self,
+        term: GroundTerm,
+        identities: &Identities,
+        identity: Identity,
+        content: u32,
+    ) -> GroundTerm {
         let row = identities.row(identity, content);
         let residual = match self.operator(term) {
             // Another identity can have the same `read_bit`.
-            Operator::Content(other) | Operator::Exists(other) | Operator::Column(other, _) if other != identity => {
-                term
-            }
-            Operator::Content(_) => self.number(content),
-            Operator::Exists(_) => Term::truth(row.is_some()),
-            Operator::Column(_, slot) => self.value(row.and_then(|row| row.slot(slot)).map(Cow::into_owned)),
+            GroundOp::Content(read) | GroundOp::Exists(read) | GroundOp::Column(read, _) if read != identity => term,
+            GroundOp::Content(_) => self.number(content),
+            GroundOp::Exists(_) => GroundTerm::truth(row.is_some()),
+            GroundOp::Column(_, slot) => self.value(row.and_then(|row| row.slot(slot)).map(Cow::into_owned)),
             operator => {
                 let mut operands = self.operands(term).to_vec();
                 for index in 0..operands.len() {
                     // The simplification drops the operands that a constant before them makes irrelevant.
                     match (operator, &operands[..index]) {
-                        (Operator::All, [.., Term::FALSE]) | (Operator::Any, [.., Term::TRUE]) => break,
-                        (Operator::If, [Term::FALSE] | [Term::TRUE, _]) => {}
+                        (GroundOp::All, [.., GroundTerm::FALSE]) | (GroundOp::Any, [.., GroundTerm::TRUE]) => break,
+                        (GroundOp::If, [GroundTerm::FALSE] | [GroundTerm::TRUE, _]) => {}
                         _ => operands[index] = self.residual(operands[index], identities, identity, content),
                     }
                 }

@@ -7,7 +7,7 @@ use crate::search::related_rows::bits::trimmed;
 use crate::search::related_rows::parents::Parents;
 use crate::state_graph::WorldId;
 
-/// The number of shards. More would be smaller, and allocators keep the memory of small blocks that are freed.
+/// The number of shards. More shards would be smaller, and allocators keep the small blocks that a growing shard frees.
 pub(super) const SHARDS: usize = 16;
 
 /// The *tag* of a hash or of a slot is its upper half.
@@ -246,10 +246,10 @@ impl VisitedWorlds {
 
 /// Compares two worlds of the same width. For so few words, a loop is faster than the call that `==` makes.
 #[inline]
-pub(super) fn is_same(one: &[u64], other: &[u64]) -> bool {
-    match (one, other) {
-        ([one], [other]) => one == other,
-        _ => one.iter().zip(other).all(|(one, other)| one == other),
+pub(super) fn is_same(left: &[u64], right: &[u64]) -> bool {
+    match (left, right) {
+        ([left], [right]) => left == right,
+        _ => left.iter().zip(right).all(|(left, right)| left == right),
     }
 }
 

@@ -5,6 +5,10 @@
 //! which each atom takes each role, and for the neighbours of each world that made it execute something again. The
 //! renamings that lead to neighbours generate all others. So, within a budget, the code is executed for the same cache
 //! keys as without the reduction.
+//!
+//! For example, code mishandles the refund of seat 3 alone, and the representative with one sold seat has sold seat 1.
+//! The two rotations of that world sell seat 2 and seat 3, so the faulty refund is executed. A *neighbour* of a world
+//! results from swapping the first two atoms of a block, or from rotating one block by one step.
 
 use super::labelling::Labels;
 use super::{Reduction, SymmetryMode};
@@ -36,10 +40,7 @@ impl Reduction<'_> {
     }
 
     fn test_renamed_worlds(&mut self, cache: &mut AnswerCache<'_>, world: &[u32], budget: usize) -> Result<(), Unfit> {
-        let blocks = self.images.renamings.blocks.clone();
-        let rotation = |steps| blocks.iter().fold(Labels::same(), |labels, block| labels.rotated(block.clone(), steps));
-        let largest_block = blocks.iter().map(ExactSizeIterator::len).max().unwrap_or(0);
-        let rotations: Vec<_> = (1..largest_block).map(rotation).collect();
+        let rotations = self.images.renamings.rotations();
         let generators = self.images.renamings.generators();
 
         // The worlds whose neighbours are yet to be tested.
@@ -80,19 +81,23 @@ pub(super) fn fill_cache(
     world: &[u32],
     takes_steps: bool,
 ) -> Result<bool, Unfit> {
-    let work = |cache: &AnswerCache<'_>| cache.answers.len() + cache.answers.executed;
-    let before = work(cache);
+    let before = work_done(cache);
     let world = cache.identities().with_contents(world);
     cache.fill(id, &world, takes_steps)?;
 
     for (key, finding) in &cache.answers.executor.findings {
         let reason = match key.rule.rule() {
-            // The declaration alone can violate this rule.
+            // The declaration itself can violate these rules, so a finding in a representative shows no asymmetry.
             RuleRef::Builtin(Builtin::EventsRebuildRows) | RuleRef::Declared(_) if finding.world != RENAMED => continue,
             RuleRef::Builtin(rule) => format!("`{}` is violated: {}", rule.name(), finding.detail),
             RuleRef::Declared(_) => "a rule has different values in two worlds of one class".to_owned(),
         };
         return Err(Unfit::Symmetry(SymmetryMode::Off(vec![reason])));
     }
-    Ok(work(cache) > before)
+    Ok(work_done(cache) > before)
+}
+
+/// Returns a number that grows whenever the cache executes a command or evaluates a rule.
+fn work_done(cache: &AnswerCache<'_>) -> usize {
+    cache.answers.len() + cache.answers.executed
 }

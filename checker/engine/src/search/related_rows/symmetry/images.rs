@@ -5,17 +5,20 @@
 //! The *image* of a content is the content that a renaming makes of it, which may belong to another identity. It
 //! depends only on the labels of the content's own atoms, so these are the key of the cache. Empty contents are
 //! skipped: a renaming permutes the identities, and those that get no image stay empty.
+//!
+//! For example, the content `Booking[1] { seat: 2 }` has two atoms. Every renaming that maps booking 1 to 3 and seat 2
+//! to 1 gives it the image `Booking[3] { seat: 1 }`, so all of them use one entry.
 
 use super::labelling::{Atom, CanonicalImage, ContentSignature, Labeller, LabellingGap, Labels};
 use super::renamings::Renamings;
-use super::shapes::{ValueShape, record_to_row, row_to_record};
+use super::shapes::{ValueShape, row_to_record};
 use crate::search::related_rows::execute::Transition;
 use crate::search::related_rows::identities::{Content, Identities, Identity, RowKey, Unfit};
 use crate::state_graph::{CommandIndex, InFlightCommand};
 use crate::support::fast_map::{Map, hash};
 use crate::task::Task;
-use selvedge_spec::interpret::{Input, Row, Value};
-use selvedge_spec::ir::CommandId;
+use selvedge_spec::interpret::{Input, Value};
+use selvedge_spec::ir::{CommandId, EntityId};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -53,18 +56,14 @@ impl<'a> ContentImages<'a> {
         let has_late = task.late.iter().any(|late| *late > 0);
         let commands =
             if has_late { task.commands.iter().zip((0..).map(CommandIndex::new)).collect() } else { Map::default() };
-        let atoms_of = |(id, input): &(CommandId, Input)| {
-            let input = Value::Record(input.0.as_slice().into());
-            let mut atoms = Vec::new();
-            renamings.inputs[id.0].visit(&input, 0, &mut |sort, value, _| atoms.extend(renamings.atom(sort, value)));
-            atoms
-        };
-        let command_atoms = task.commands.iter().map(atoms_of).collect();
+        let command_atoms = task.commands.iter().map(|(id, input)| atoms_in_input(&renamings, *id, input)).collect();
         Self { task, renamings, commands, command_atoms, contents: Vec::new(), count: 0 }
     }
 
     /// Returns true if a step from a representative need not be taken. Swapping one of its atoms with an earlier one then
     /// keeps the world, and gives a step with smaller atoms into the same class. The smallest of these steps is taken.
+    ///
+    /// For example, if the seats 1 and 2 are both free and otherwise alike, selling seat 2 is redundant.
     pub(super) fn is_redundant(&self, representative: &CanonicalImage, step: &Transition) -> bool {
         let atoms = &self.command_atoms[step.action.command().get()];
         atoms.iter().any(|atom| representative.follows_twin(*atom) && !atoms.contains(&(atom - 1)))
@@ -130,24 +129,13 @@ impl<'a> ContentImages<'a> {
     fn signature(&self, row_key: &RowKey, content: &Content) -> ContentSignature {
         let (entity, key) = row_key;
         let renamings = &self.renamings;
-        let mut atoms: BTreeMap<Atom, u64> = BTreeMap::new();
-        // Adds the roles of a value's atoms, and returns a hash of the rest.
-        let mut add = |shape: &ValueShape, value: &Value| {
-            let blank = |sort, value: &Value| renamings.atom(sort, value).map(|_| Value::Bool(false));
-            let rest = hash((entity, shape.renamed(value, &blank)));
-            shape.visit(value, rest, &mut |sort, value, role| {
-                if let Some(atom) = renamings.atom(sort, value) {
-                    let roles = atoms.entry(atom).or_default();
-                    *roles = roles.wrapping_add(role);
-                }
-            });
-            rest
-        };
+        let mut signature = SignatureBuilder { renamings, entity: *entity, rest: 0, roles: BTreeMap::new() };
 
         let row = &renamings.rows[entity.0];
-        let mut rest = add(row.row_key(), key);
-        rest = rest.wrapping_add(content.row.as_ref().map_or(0, |own| add(row, &row_to_record(own))));
-        // The order of commands in flight depends on their atoms, so their hashes are added up.
+        signature.add(row.row_key(), key);
+        if let Some(stored) = &content.row {
+            signature.add(row, &row_to_record(stored));
+        }
         for InFlightCommand { command, basis, is_gone } in &content.in_flight {
             let (id, input) = &self.task.commands[*command as usize];
             let input = Value::Record(input.0.as_slice().into());
@@ -158,9 +146,9 @@ impl<'a> ContentImages<'a> {
                 Some(Value::Bool(*is_gone)),
             ];
             let shape = ValueShape::Record([renamings.inputs[id.0].clone(), row.clone()].into());
-            rest = rest.wrapping_add(add(&shape, &Value::Record(parts.into())));
+            signature.add(&shape, &Value::Record(parts.into()));
         }
-        ContentSignature { rest, atoms: atoms.into_iter().collect() }
+        ContentSignature { rest: signature.rest, atoms: signature.roles.into_iter().collect() }
     }
 
     /// Returns the identity and the number of a content's image, which it numbers if it is new.
@@ -176,18 +164,19 @@ impl<'a> ContentImages<'a> {
         let key = self.renamings.renamed(shape.row_key(), key, labels);
         let image = identities.find(*entity, &key).ok_or(Unfit::System)?;
 
-        let rename_row =
-            |row: &Arc<Row>| Arc::new(record_to_row(&self.renamings.renamed(shape, &row_to_record(row), labels)));
         let original = identities.content(identity, number);
         let mut in_flight = Vec::new();
         for issued in &original.in_flight {
             let command = self.rename_command(issued.command_index(), labels).ok_or(Unfit::System)?;
-            let basis = issued.basis.as_ref().map(rename_row);
+            let basis = issued.basis.as_ref().map(|row| Arc::new(self.renamings.renamed_row(*entity, row, labels)));
             in_flight.push(InFlightCommand { is_gone: issued.is_gone, ..InFlightCommand::new(command, basis) });
         }
         in_flight.sort();
 
-        let content = Content { row: original.row.as_ref().map(rename_row), in_flight };
+        let content = Content {
+            row: original.row.as_ref().map(|row| Arc::new(self.renamings.renamed_row(*entity, row, labels))),
+            in_flight,
+        };
         Ok((image, identities.number(image, content)?))
     }
 
@@ -212,5 +201,38 @@ impl<'a> ContentImages<'a> {
     /// Estimates the memory of the images, in bytes.
     pub(super) fn bytes(&self) -> usize {
         self.count * BYTES_PER_IMAGE
+    }
+}
+
+fn atoms_in_input(renamings: &Renamings, command: CommandId, input: &Input) -> Vec<Atom> {
+    let input = Value::Record(input.0.as_slice().into());
+    let mut atoms = Vec::new();
+    renamings.inputs[command.0].visit(&input, 0, &mut |sort, value, _| atoms.extend(renamings.atom(sort, value)));
+    atoms
+}
+
+/// Collects the [`ContentSignature`] of the parts of a content. Hashes are added up so that their order does not
+/// matter: that of the commands in flight depends on the names of their atoms.
+struct SignatureBuilder<'r> {
+    renamings: &'r Renamings,
+    entity: EntityId,
+    rest: u64,
+    roles: BTreeMap<Atom, u64>,
+}
+
+impl SignatureBuilder<'_> {
+    fn add(&mut self, shape: &ValueShape, value: &Value) {
+        let renamings = self.renamings;
+        let without_atoms =
+            shape.renamed(value, &|sort, value| renamings.atom(sort, value).map(|_| Value::Bool(false)));
+        let rest = hash((self.entity, without_atoms));
+        self.rest = self.rest.wrapping_add(rest);
+
+        shape.visit(value, rest, &mut |sort, value, role| {
+            if let Some(atom) = renamings.atom(sort, value) {
+                let roles = self.roles.entry(atom).or_default();
+                *roles = roles.wrapping_add(role);
+            }
+        });
     }
 }

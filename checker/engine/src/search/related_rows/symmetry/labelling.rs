@@ -10,6 +10,19 @@
 //! representative. Equal hashes only leave more choices: each conclusion rests on a comparison of whole images.
 //!
 //! A cell is *open* if it has several atoms.
+//!
+//! For example, the bookings `a` and `b` hold the seats 1 and 2, and seat 3 is free. Hashes decide the order of the
+//! parts of a split cell; one possible course is:
+//!
+//! ```text
+//! {a b} {1 2 3}          one cell for each block
+//! {a b} {1 2} {3}        refined: only seat 3 occurs in no booking
+//! {a} {b} {1 2} {3}      `a` individualised
+//! {a} {b} {1} {2} {3}    refined: seat 1 belongs to `a`. This is a leaf
+//! ```
+//!
+//! Individualising `b` gives the same image, so the world has 2 automorphisms, and its class has 2! × 3! / 2 = 6
+//! worlds.
 
 mod cells;
 
@@ -77,10 +90,10 @@ impl Labels {
         atom
     }
 
-    fn unite(&mut self, one: Atom, other: Atom) {
-        let one = self.leader(one);
-        let other = self.leader(other);
-        self[one.max(other)] = one.min(other);
+    fn unite(&mut self, left: Atom, right: Atom) {
+        let left = self.leader(left);
+        let right = self.leader(right);
+        self[left.max(right)] = left.min(right);
     }
 }
 
@@ -122,13 +135,13 @@ pub(super) struct CanonicalImage {
 
 impl CanonicalImage {
     /// Records the automorphism that two labellings with this image give.
-    fn add_automorphism(&mut self, other: &Labels, len: Atom) {
+    fn add_automorphism(&mut self, equivalent: &Labels, len: Atom) {
         let mut atom_with_label = self.labels;
         for atom in 0..len {
             atom_with_label[self.labels[atom]] = atom;
         }
         for atom in 0..len {
-            self.orbits.unite(atom, atom_with_label[other[atom]]);
+            self.orbits.unite(atom, atom_with_label[equivalent[atom]]);
         }
     }
 
@@ -278,14 +291,9 @@ impl<'a, F: Fn(&Labels) -> Option<Vec<u32>>> Labeller<'a, F> {
 
     /// Individualises each atom of a cell, unless an automorphism maps it to an earlier one.
     fn branch(&mut self, cells: &AtomCells, cell: Atom) -> Result<CanonicalImage, LabellingGap> {
-        let child = |position| {
-            let mut child = *cells;
-            child.individualise(cell, position);
-            child
-        };
         let positions = cells.positions(cell);
         let atoms = &cells.atoms.0[positions.clone()];
-        let mut least = self.search(child(positions.start))?;
+        let mut least = self.search(cells.child(cell, positions.start))?;
         let mut chosen = atoms[0];
 
         for (index, atom) in atoms.iter().enumerate().skip(1) {
@@ -294,20 +302,20 @@ impl<'a, F: Fn(&Labels) -> Option<Vec<u32>>> Labeller<'a, F> {
             }
             // Each leaf below this node keeps the cells in place, and gives the individualised atom the same label. So
             // two equal images show an automorphism that maps one such atom to the other.
-            let labels = self.first_leaf(child(positions.start + index));
+            let labels = self.first_leaf(cells.child(cell, positions.start + index));
             if self.image(&labels)? == least.image {
                 least.add_automorphism(&labels, cells.len);
                 continue;
             }
 
-            let mut other = self.search(child(positions.start + index))?;
-            if other.image < least.image {
-                std::mem::swap(&mut least, &mut other);
+            let mut candidate = self.search(cells.child(cell, positions.start + index))?;
+            if candidate.image < least.image {
+                std::mem::swap(&mut least, &mut candidate);
                 chosen = *atom;
-            } else if other.image == least.image {
-                least.add_automorphism(&other.labels, cells.len);
+            } else if candidate.image == least.image {
+                least.add_automorphism(&candidate.labels, cells.len);
             }
-            (0..cells.len).for_each(|atom| least.orbits.unite(atom, other.orbits[atom]));
+            (0..cells.len).for_each(|atom| least.orbits.unite(atom, candidate.orbits[atom]));
         }
 
         // The automorphisms of the child are those of this node that keep the chosen atom (orbit and stabiliser).
@@ -320,8 +328,8 @@ impl<'a, F: Fn(&Labels) -> Option<Vec<u32>>> Labeller<'a, F> {
 /// Hashes two numbers by a folded multiplication.
 #[allow(clippy::cast_possible_truncation, reason = "it splits the product into its halves")]
 #[inline]
-fn mix(one: u64, other: u64) -> u64 {
-    let product = u128::from(one ^ 0x243f_6a88_85a3_08d3) * u128::from(other ^ 0x1319_8a2e_0370_7344);
+fn mix(left: u64, right: u64) -> u64 {
+    let product = u128::from(left ^ 0x243f_6a88_85a3_08d3) * u128::from(right ^ 0x1319_8a2e_0370_7344);
     (product as u64) ^ (product >> 64) as u64
 }
 

@@ -5,6 +5,9 @@
 //! a *class*, have the same depth, steps and verdicts. The search replaces each world by the *representative* of its
 //! class, and counts that as often as the class has worlds.
 //!
+//! For example, three seats that are each free or sold give eight worlds in four classes: those with 0, 1, 2 and 3 sold
+//! seats. The search visits four worlds, and counts them 1, 3, 3 and 1 times.
+//!
 //! An *image* of a world is the result of a renaming. Threads only read cached images; one thread *learns* those that
 //! they lack. So `learn_successor` must ask for every image that [`Reducer::reduce`] will need.
 //!
@@ -50,7 +53,7 @@ pub(super) struct Reduction<'a> {
     splits: usize,
     /// The number of renamed worlds in which the code under check was tested.
     tested: usize,
-    /// The first images of this batch for whose representatives nothing is missing.
+    /// The first images from which the representative was learnt in this batch.
     learnt: Set<Vec<u32>>,
     /// The real path to each finding, once the search has ended.
     pub(super) paths: BTreeMap<FindingKey, Vec<PathStep>>,
@@ -83,7 +86,8 @@ impl Reducer<'_> {
                 words.copy_from_slice(packed);
                 continue;
             }
-            // Only representatives are visited, so finding a world of the class saves the proof that it is one.
+            // A visited world is a representative. So try the successor itself, then its first image, which is cheap,
+            // and only then search for the canonical one.
             if self.worlds.find(words).is_some() {
                 continue;
             }

@@ -3,6 +3,9 @@
 //! A step from a representative leads to some world of the next class, which need not be its representative. But each
 //! world of a class has a step into the next. So the real path begins in the first representative, and takes the first
 //! such step each time.
+//!
+//! For example, the representatives on a path have sold no seat, then seat 3, and then the seats 1 and 2. No step leads
+//! from the second to the third. The real path sells seat 1 and then seat 2, and so visits the same classes.
 
 use super::code::{RENAMED, fill_cache};
 use super::{Reduction, SymmetryMode};

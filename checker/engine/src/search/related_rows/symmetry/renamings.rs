@@ -4,14 +4,17 @@
 //! the bound and its first worlds to themselves. That is an equivalence, because the swap of `a` and `c` is a product of
 //! those of `a` and `b` and of `b` and `c`. Its classes with several values are the *blocks*, and their values the
 //! *atoms*. Swaps generate all permutations, so each permutation within blocks is a symmetry: a *renaming*.
+//!
+//! For example, a bound has the seats 1 to 4, and a guard names `Seat[1]`. Then 2, 3 and 4 form a block, with 3! = 6
+//! renamings. If the only first world has sold seat 4 and no other, the block has just 2 and 3.
 
 use super::labelling::{Atom, Labels, MAX_ATOMS};
-use super::shapes::{PlaceNumber, SortLimits, ValueShape, row_to_record};
+use super::shapes::{PlaceNumber, SortLimits, ValueShape, record_to_row, row_to_record};
 use super::uses::ValueUses;
 use crate::support::fast_map::{Map, Set};
 use crate::task::Task;
 use selvedge_spec::internal::sort_by_key;
-use selvedge_spec::interpret::Value;
+use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::{EntityId, System};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -31,14 +34,21 @@ pub(super) struct Renamings {
     pub(super) obstacles: Vec<String>,
 }
 
-/// The commands of a bound and its first worlds, which are its *items*.
+/// A command of a bound, or one of its first worlds.
+#[derive(PartialEq, Eq, Hash)]
+struct BoundItem {
+    /// The index in [`BoundItems::shapes`].
+    shape: usize,
+    value: Value,
+}
+
+/// All items of a bound. A renaming must map this set to itself.
 struct BoundItems<'a> {
     system: &'a System,
     /// The shape of each command, and then that of a world.
     shapes: Vec<ValueShape>,
-    /// The index of each item's shape, and its value.
-    items: &'a [(usize, Value)],
-    all: Set<&'a (usize, Value)>,
+    items: &'a [BoundItem],
+    all: Set<&'a BoundItem>,
 }
 
 /// The values of a sort, each with the items in which it occurs.
@@ -53,10 +63,8 @@ impl Renamings {
             return Err(format!("{expression} may tell keys apart"));
         }
 
-        let resolved =
-            |shapes: &[ValueShape]| shapes.iter().map(|shape| uses.sorts.resolved(shape)).collect::<Vec<_>>();
-        let rows = resolved(&uses.rows);
-        let inputs = resolved(&uses.inputs);
+        let rows: Vec<_> = uses.rows.iter().map(|shape| uses.sorts.resolved(shape)).collect();
+        let inputs: Vec<_> = uses.inputs.iter().map(|shape| uses.sorts.resolved(shape)).collect();
         let world = ValueShape::Record(rows.iter().map(|row| ValueShape::Set(Arc::new(row.clone()))).collect());
         let items = items_of(task).ok_or("a first world cannot be read")?;
         let shapes = inputs.iter().cloned().chain([world]).collect();
@@ -120,6 +128,17 @@ impl Renamings {
         cycles.map(|atoms| Labels::same().rotated(atoms, 1)).collect()
     }
 
+    /// Returns the renamings that rotate all blocks at once by 1, 2... steps. They give each atom each other label of
+    /// its block.
+    pub(super) fn rotations(&self) -> Vec<Labels> {
+        let largest_block = self.blocks.iter().map(ExactSizeIterator::len).max().unwrap_or(0);
+        (1..largest_block).map(|steps| self.rotation(steps)).collect()
+    }
+
+    fn rotation(&self, steps: usize) -> Labels {
+        self.blocks.iter().fold(Labels::same(), |labels, block| labels.rotated(block.clone(), steps))
+    }
+
     pub(super) fn atom(&self, sort: PlaceNumber, value: &Value) -> Option<Atom> {
         self.atoms.get(&(sort, value.clone())).copied()
     }
@@ -128,12 +147,17 @@ impl Renamings {
     pub(super) fn renamed(&self, shape: &ValueShape, value: &Value, labels: &Labels) -> Value {
         shape.renamed(value, &|sort, value| Some(self.values[usize::from(labels[self.atom(sort, value)?])].clone()))
     }
+
+    /// Replaces each atom in a row by its label.
+    pub(super) fn renamed_row(&self, entity: EntityId, row: &Row, labels: &Labels) -> Row {
+        record_to_row(&self.renamed(&self.rows[entity.0], &row_to_record(row), labels))
+    }
 }
 
 /// Returns true if two tasks with the same entities have the same blocks.
-pub(crate) fn have_same_symmetries(one: &Task, other: &Task) -> bool {
-    let blocks = |task| Renamings::new(task).ok().map(|it| (it.values, it.blocks));
-    blocks(one) == blocks(other)
+pub(crate) fn have_same_symmetries(left: &Task, right: &Task) -> bool {
+    let blocks = |task| Renamings::new(task).ok().map(|renamings| (renamings.values, renamings.blocks));
+    blocks(left) == blocks(right)
 }
 
 /// Names the declared entities whose keys have a value of this sort. The text is empty if there is none.
@@ -144,22 +168,30 @@ fn key_owners(system: &System, rows: &[ValueShape], sort: PlaceNumber) -> String
 }
 
 /// Lists the commands and the first worlds of a task as values.
-fn items_of(task: &Task) -> Option<Vec<(usize, Value)>> {
+fn items_of(task: &Task) -> Option<Vec<BoundItem>> {
     let system = &task.system;
-    let commands = task.commands.iter().map(|(id, input)| Some((id.0, Value::Record(input.0.as_slice().into()))));
-    let worlds = task.first.iter().map(|world| {
-        let world = task.subject.observe_at(world, system.clock_start).ok()?.rows;
-        let rows = |entity| Some(Value::List(world.rows(EntityId(entity)).map(row_to_record).collect()));
-        Some((system.commands.len(), Value::Record((0..system.entities.len()).map(rows).collect())))
-    });
-    commands.chain(worlds).collect()
+    let mut items = Vec::new();
+    for (id, input) in task.commands.iter() {
+        items.push(BoundItem { shape: id.0, value: Value::Record(input.0.as_slice().into()) });
+    }
+    for store in task.first.iter() {
+        let world = task.subject.observe_at(store, system.clock_start).ok()?.rows;
+        items.push(BoundItem { shape: system.commands.len(), value: world_to_record(system, &world) });
+    }
+    Some(items)
+}
+
+/// Converts a world to a record with one list of rows for each entity.
+fn world_to_record(system: &System, world: &World) -> Value {
+    let entities = (0..system.entities.len()).map(EntityId);
+    Value::Record(entities.map(|entity| Some(Value::List(world.rows(entity).map(row_to_record).collect()))).collect())
 }
 
 impl BoundItems<'_> {
     fn occurrences(&self) -> BTreeMap<PlaceNumber, Occurrences> {
         let mut sorts: BTreeMap<PlaceNumber, Occurrences> = BTreeMap::new();
-        for (index, (shape, item)) in self.items.iter().enumerate() {
-            self.shapes[*shape].visit(item, 0, &mut |sort, value, _| {
+        for (index, item) in self.items.iter().enumerate() {
+            self.shapes[item.shape].visit(&item.value, 0, &mut |sort, value, _| {
                 let items = sorts.entry(sort).or_default().entry(value.clone()).or_default();
                 if items.last() != Some(&index) {
                     items.push(index);
@@ -202,28 +234,31 @@ impl BoundItems<'_> {
     }
 
     /// Names an item that a swap of two values maps to something that the bound lacks, if there is one.
-    fn changed_by_swap(&self, sort: PlaceNumber, values: &Occurrences, one: &Value, other: &Value) -> Option<String> {
-        let swap = |place, value: &Value| {
-            if place != sort {
-                None
-            } else if value == one {
-                Some(other.clone())
-            } else if value == other {
-                Some(one.clone())
-            } else {
-                None
-            }
-        };
-
-        let mut items = values[one].iter().chain(&values[other]).map(|index| &self.items[*index]);
-        let (shape, _) =
-            items.find(|(shape, item)| !self.all.contains(&(*shape, self.shapes[*shape].renamed(item, &swap))))?;
-        Some(match self.system.commands.get(*shape) {
+    fn changed_by_swap(&self, sort: PlaceNumber, values: &Occurrences, left: &Value, right: &Value) -> Option<String> {
+        let mut items = values[left].iter().chain(&values[right]).map(|index| &self.items[*index]);
+        let changed = items.find(|item| !self.all.contains(&self.swapped(item, sort, left, right)))?;
+        Some(match self.system.commands.get(changed.shape) {
             Some(command) => format!("the bound of `{}`", command.name),
             None if self.system.commands.iter().any(|command| command.inbox.is_some()) => {
                 "the slot that each message has, or `start` in the bound,".to_owned()
             }
             None => "`start` in the bound".to_owned(),
         })
+    }
+
+    /// Returns an item in which two values of a sort are exchanged.
+    fn swapped(&self, item: &BoundItem, sort: PlaceNumber, left: &Value, right: &Value) -> BoundItem {
+        let value = self.shapes[item.shape].renamed(&item.value, &|place, value| {
+            if place != sort {
+                None
+            } else if value == left {
+                Some(right.clone())
+            } else if value == right {
+                Some(left.clone())
+            } else {
+                None
+            }
+        });
+        BoundItem { shape: item.shape, value }
     }
 }

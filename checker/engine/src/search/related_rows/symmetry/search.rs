@@ -25,7 +25,7 @@ impl<'a> RelatedRows<'a> {
                 search.run(mode)
             });
             match attempt {
-                Err(Unfit::Symmetry(other)) => *mode = other,
+                Err(Unfit::Symmetry(next_mode)) => *mode = next_mode,
                 result => return result,
             }
         }

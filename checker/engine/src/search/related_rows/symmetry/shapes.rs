@@ -2,6 +2,9 @@
 //!
 //! A *sort* is a set of places between which the declaration copies or compares values. A renaming treats all places of
 //! a sort alike. The places of a check without a bound do not serve here, because they have no elements of lists.
+//!
+//! For example, `Book` stores its input `seat` in `Booking.seat`, and looks up `Seat[seat]`. The input, the field and
+//! the key of `Seat` are three places of one sort. The key of `Booking` is of another, even if it has the same type.
 
 use crate::rules::facts::is_one_of;
 use crate::support::fast_map::hash;
@@ -58,10 +61,9 @@ impl ValueShape {
         match (self, value) {
             (Self::Scalar(place), _) => rename(*place, value).unwrap_or_else(|| value.clone()),
             (Self::Record(_), Value::Record(fields)) => {
-                let field = |(index, field): (usize, &Option<Value>)| {
-                    field.as_ref().map(|field| self.field(index).renamed(field, rename))
-                };
-                Value::Record(fields.iter().enumerate().map(field).collect())
+                let fields = fields.iter().enumerate();
+                let renamed = fields.map(|(index, field)| Some(self.field(index).renamed(field.as_ref()?, rename)));
+                Value::Record(renamed.collect())
             }
             (Self::List(element) | Self::Set(element), Value::List(items)) => {
                 let mut items: Vec<Value> = items.iter().map(|item| element.renamed(item, rename)).collect();
@@ -176,23 +178,23 @@ impl Sorts {
     }
 
     /// Records that values are copied between two shapes, or compared for equality.
-    pub(super) fn join(&mut self, one: &ValueShape, other: &ValueShape, expression: &dyn Fn() -> String) {
-        match (one, other) {
-            (ValueShape::Scalar(one), ValueShape::Scalar(other)) => {
-                let one = self.sort(*one);
-                let other = self.sort(*other);
-                self.places[one.max(other)].earlier = one.min(other);
+    pub(super) fn join(&mut self, left: &ValueShape, right: &ValueShape, expression: &dyn Fn() -> String) {
+        match (left, right) {
+            (ValueShape::Scalar(left), ValueShape::Scalar(right)) => {
+                let left = self.sort(*left);
+                let right = self.sort(*right);
+                self.places[left.max(right)].earlier = left.min(right);
             }
-            (ValueShape::Record(one), ValueShape::Record(other)) if one.len() == other.len() => {
-                one.iter().zip(other.iter()).for_each(|(one, other)| self.join(one, other, expression));
+            (ValueShape::Record(left), ValueShape::Record(right)) if left.len() == right.len() => {
+                left.iter().zip(right.iter()).for_each(|(left, right)| self.join(left, right, expression));
             }
-            (ValueShape::List(one), ValueShape::List(other)) | (ValueShape::Set(one), ValueShape::Set(other)) => {
-                self.join(one, other, expression);
+            (ValueShape::List(left), ValueShape::List(right)) | (ValueShape::Set(left), ValueShape::Set(right)) => {
+                self.join(left, right, expression);
             }
             // The places do not correspond, so no renaming is known to treat both sides alike.
             _ => {
-                self.fix(one, expression);
-                self.fix(other, expression);
+                self.fix(left, expression);
+                self.fix(right, expression);
             }
         }
     }
@@ -250,10 +252,10 @@ impl SortLimits<'_> {
     }
 
     /// Returns true if each range and each fact allows both values, or neither.
-    pub(super) fn allows_alike(&self, system: &System, one: &Value, other: &Value) -> bool {
+    pub(super) fn allows_alike(&self, system: &System, left: &Value, right: &Value) -> bool {
         self.0.iter().all(|PlaceData { ty, facts, .. }| {
-            admits(system, ty, one) == admits(system, ty, other)
-                && facts.iter().all(|fact| is_one_of(fact, one) == is_one_of(fact, other))
+            admits(system, ty, left) == admits(system, ty, right)
+                && facts.iter().all(|fact| is_one_of(fact, left) == is_one_of(fact, right))
         })
     }
 }

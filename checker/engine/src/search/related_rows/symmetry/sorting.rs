@@ -2,10 +2,14 @@
 //!
 //! Most worlds of a class get the same image, but not all. That suffices for zones, which do not count the worlds of a
 //! class: any renaming keeps the verdicts.
+//!
+//! The *rank* of an atom is a hash of the rows in which it occurs, with the names of all atoms erased. So a sold seat
+//! has the same rank whatever its key, and all worlds with one sold seat among free ones get the same image. Atoms of
+//! equal rank keep their order, which is why a class can have several images.
 
 use super::labelling::{Atom, Labels, MAX_ATOMS};
 use super::renamings::Renamings;
-use super::shapes::{record_to_row, row_to_record};
+use super::shapes::row_to_record;
 use crate::support::fast_map::{Map, hash};
 use crate::task::Task;
 use selvedge_spec::interpret::{Row, Value};
@@ -75,8 +79,7 @@ fn blocks(renamings: &Renamings) -> impl Iterator<Item = Vec<Atom>> {
 
 impl Renaming<'_> {
     pub(crate) fn row(&self, entity: EntityId, row: &Row) -> Row {
-        let renamings = &self.sorter.renamings;
-        record_to_row(&renamings.renamed(&renamings.rows[entity.0], &row_to_record(row), &self.labels))
+        self.sorter.renamings.renamed_row(entity, row, &self.labels)
     }
 
     /// Returns, for each command of the bound, the index of the one that is renamed to it.
@@ -84,7 +87,9 @@ impl Renaming<'_> {
         let RowSorter { renamings, commands, .. } = self.sorter;
         let mut former = vec![0; commands.len()];
         for ((id, input), index) in commands {
-            former[commands[&(*id, renamings.renamed(&renamings.inputs[id.0], input, &self.labels))]] = *index;
+            let renamed_input = renamings.renamed(&renamings.inputs[id.0], input, &self.labels);
+            let renamed_index = commands[&(*id, renamed_input)];
+            former[renamed_index] = *index;
         }
         former
     }

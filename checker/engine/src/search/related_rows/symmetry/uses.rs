@@ -9,6 +9,9 @@
 //! A constant in such a use keeps its name. Every other use fixes all values of its sort, and an expression that this
 //! module does not know fixes all sorts. Items of the declaration are taken apart without `..`, so that a new part does
 //! not compile until it has an answer here.
+//!
+//! For example, `a.owner == b.owner` leaves all owners interchangeable, `a.owner == 1` all but the owner 1, and
+//! `a.owner < b.owner` none.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
@@ -230,9 +233,9 @@ impl<'a> ValueUses<'a> {
     }
 
     /// Records that a renaming must treat two values alike. Equating a value with [`COMPUTED`] fixes its sorts.
-    fn equate(&mut self, one: &UsedValue, other: &UsedValue, text: &dyn Fn() -> String) {
-        match (one, other) {
-            (UsedValue::At(one), UsedValue::At(other)) => self.sorts.join(one, other, text),
+    fn equate(&mut self, left: &UsedValue, right: &UsedValue, text: &dyn Fn() -> String) {
+        match (left, right) {
+            (UsedValue::At(left), UsedValue::At(right)) => self.sorts.join(left, right, text),
             (UsedValue::At(shape), UsedValue::Constant(value)) | (UsedValue::Constant(value), UsedValue::At(shape)) => {
                 self.sorts.pin(shape, value, text);
             }
@@ -248,12 +251,6 @@ impl<'a> ValueUses<'a> {
     /// Records the uses within an expression, and returns its value.
     fn value(&mut self, expr: &'a Expr, scope: &UseScope<'a>) -> UsedValue {
         let text = || scope.quote_expr(expr);
-        let mut fix = |operands: &[&'a Expr]| {
-            for operand in operands {
-                let value = self.value(operand, scope);
-                self.equate(&value, &COMPUTED, &text);
-            }
-        };
 
         match expr {
             Expr::Literal(literal) => return UsedValue::Constant(literal.into()),
@@ -264,9 +261,9 @@ impl<'a> ValueUses<'a> {
                 self.equate(&left, &right, &text);
             }
             Expr::Compare(_, left, right) | Expr::Arithmetic(_, left, right) | Expr::Implies(left, right) => {
-                fix(&[left, right]);
+                self.fix_operands(&[left, right], scope, &text);
             }
-            Expr::Convert(_, inner) | Expr::Not(inner) => fix(&[inner]),
+            Expr::Convert(_, inner) | Expr::Not(inner) => self.fix_operands(&[inner], scope, &text),
             Expr::All(parts) | Expr::Any(parts) => parts.iter().for_each(|part| self.condition(part, scope)),
             // These tests are harmless, but their paths may look up a row by a key.
             Expr::Is(path, _) => drop(self.path(path, scope)),
@@ -287,11 +284,19 @@ impl<'a> ValueUses<'a> {
                     UseScope { enclosing: scope.enclosing.or(Some((expr, scope.bound.len()))), ..scope.clone() };
                 self.elements(elements, inner, &text);
             }
-            Expr::Time(time) => fix(&time.operands().collect::<Vec<_>>()),
+            Expr::Time(time) => self.fix_operands(&time.operands().collect::<Vec<_>>(), scope, &text),
             Expr::Record(..) => self.unknown = Some(text()),
         }
 
         COMPUTED
+    }
+
+    /// Records that an operation may tell any two values of its operands apart.
+    fn fix_operands(&mut self, operands: &[&'a Expr], scope: &UseScope<'a>, text: &dyn Fn() -> String) {
+        for operand in operands {
+            let value = self.value(operand, scope);
+            self.equate(&value, &COMPUTED, text);
+        }
     }
 
     fn elements(&mut self, elements: &'a Elements, mut scope: UseScope<'a>, text: &dyn Fn() -> String) {

@@ -1,6 +1,9 @@
 //! An ordered partition of the atoms into cells: a node of the search tree.
 //!
 //! Cells are only split, and an atom moves only within its cell. So every atom stays in its block.
+//!
+//! For example, the partition `{2} {0 1}` has the cells 0 and 1. It is stored as `atoms = [2, 0, 1]`, `cells = [1, 1,
+//! 0]` and `sizes = [1, 2, 0]`.
 
 use super::{Atom, Labels, MAX_ATOMS, to_atom};
 use std::ops::Range;
@@ -70,6 +73,13 @@ impl AtomCells {
         self.sizes[cell + 1] = self.sizes[cell] - 1;
         self.sizes[cell] = 1;
         positions.skip(1).for_each(|position| self.cells[self.atoms.0[position]] = cell + 1);
+    }
+
+    /// Returns the node below this one in which the atom at a position is individualised.
+    pub(super) fn child(&self, cell: Atom, position: usize) -> Self {
+        let mut child = *self;
+        child.individualise(cell, position);
+        child
     }
 
     /// Returns the position of each atom.

@@ -30,7 +30,8 @@ impl UseScope<'_> {
 
     pub(super) fn quote_expr(&self, expr: &Expr) -> String {
         let (expr, depth) = self.enclosing.unwrap_or((expr, self.bound.len()));
-        // The printer learns of bound rows only from their quantifiers, which are cut off again.
+        // The printer can name a bound row only within its quantifier. So print `all a in A: all b in B: expr`, and
+        // remove everything up to the colon of the last added quantifier.
         let quantify = |body, entity: &EntityId| Expr::Quantified { all: true, entity: *entity, body: Box::new(body) };
         let text = self.printer.expr(&self.bound[..depth].iter().rev().fold(expr.clone(), quantify));
         self.quote(text.splitn(depth + 1, ": ").last().unwrap_or_default())
