@@ -2,6 +2,9 @@
 //!
 //! That world is their *representative*. Two worlds may share one only if no guard or rule can distinguish them.
 //! [`classes`](super::classes) defines symbolic values and gaps.
+//!
+//! For example, if a declaration compares `price` and `limit` with each other and with 100, then (3, 5) and (10, 99)
+//! have one arrangement: `price < limit < 100`. Both (5, 3) and (3, 100) have others.
 
 use super::classes::{ValueClasses, ValueGap, insert_sorted};
 use super::usage::ValueUse;
@@ -124,7 +127,7 @@ impl ValueClasses<'_> {
             if class.usage != ValueUse::Ordered {
                 continue;
             }
-            for values in values.chunk_by(|one, other| class.gap(one) == class.gap(other)) {
+            for values in values.chunk_by(|value, next| class.gap(value) == class.gap(next)) {
                 let ValueGap { low, high } = class.gap(&values[0]);
                 let distance = (high - low) / (values.len() as i128 + 1);
                 // Classes get different numbers, so that code which confuses two fields differs from the interpreter.

@@ -34,8 +34,7 @@ impl Cutoffs<'_, '_> {
         if is_single
             && starts_empty
             && let Some(entity) = plan.rows.iter().position(|rows| *rows == 1)
-            // Otherwise the invariant would lack the rows in which these fields differ.
-            && classes.all.iter().all(|class| !class.has_run_out || class.count_in(self.setting.places.entities[entity]) < 2)
+            && has_enough_values(classes, entity)
         {
             define_invariant(&mut script, EntityId(entity), classes, reached);
             self.ask_questions(&mut script, EntityId(entity), &rules, plan.builtin);
@@ -49,6 +48,7 @@ impl Cutoffs<'_, '_> {
         }
     }
 
+    /// Adds the questions about the first world, about each world of the invariant, and about each step from there.
     fn ask_questions(&self, script: &mut SmtScript<'_>, entity: EntityId, rules: &[&Rule], with_facts: bool) {
         let system = self.setting.places.system;
         let key = script.named[entity.0][0].clone();
@@ -104,6 +104,13 @@ impl Cutoffs<'_, '_> {
     }
 }
 
+/// Returns false if two fields of the entity with this index share a class that has too few values. The invariant would
+/// then lack the rows in which these fields differ.
+fn has_enough_values(classes: &ValueClasses<'_>, entity: usize) -> bool {
+    classes.all.iter().all(|class| !class.has_run_out || class.count_in(classes.places.entities[entity]) < 2)
+}
+
+/// Adds a question that a solver must answer with `unsat`. `text` says what a model of the formula would mean.
 fn refute(script: &mut SmtScript<'_>, formula: &str, text: &str) {
     script.text += &format!("(push 1)\n(assert {formula})\n{}(pop 1)\n", question("unsat", text));
 }
@@ -123,7 +130,7 @@ fn parameter(script: &SmtScript<'_>, entity: EntityId, function: RowFunction) ->
 fn invariant_at(script: &mut SmtScript<'_>, entity: EntityId, moment: Moment) -> String {
     let key = script.named[entity.0][0].clone();
     let arguments: Vec<_> =
-        parameters(script, entity).iter().map(|it| script.read(entity, *it, &key, moment)).collect();
+        parameters(script, entity).iter().map(|function| script.read(entity, *function, &key, moment)).collect();
     format!("(invariant {})", arguments.join(" "))
 }
 
@@ -133,7 +140,7 @@ fn define_invariant(
     classes: &ValueClasses<'_>,
     reached: &[ReachedArrangement],
 ) {
-    let declare = |it: &RowFunction| format!("({} {})", parameter(script, entity, *it), it.sort());
+    let declare = |function: &RowFunction| format!("({} {})", parameter(script, entity, *function), function.sort());
     let parameters: Vec<_> = parameters(script, entity).iter().map(declare).collect();
     script.text += "; One line for each arrangement. States, variants and strings are numbered from 0.\n";
     script.text += &format!("(define-fun invariant ({}) Bool (or false\n", parameters.join(" "));
@@ -192,14 +199,14 @@ fn arrangement_terms(script: &mut SmtScript<'_>, classes: &ValueClasses<'_>, row
             );
         }
 
-        for other in earlier.iter().filter(|other| other.class == classes.index[at]) {
-            let relation = match value.cmp(other.value) {
+        for known in earlier.iter().filter(|known| known.class == classes.index[at]) {
+            let relation = match value.cmp(known.value) {
                 std::cmp::Ordering::Equal => "=",
                 _ if !is_ordered => "distinct",
                 std::cmp::Ordering::Less => "<",
                 std::cmp::Ordering::Greater => ">",
             };
-            parts.push(format!("({relation} {term} {})", other.term));
+            parts.push(format!("({relation} {term} {})", known.term));
         }
         earlier.push(SymbolicTerm { class: classes.index[at], value, term });
     }

@@ -4,6 +4,10 @@
 //! values other than the constants are *symbolic*: the search may rename them. The constants of an ordered class divide
 //! its range into *gaps*.
 //!
+//! For example, an ordered class has the constant 0, and a row stores 40. An input then has five choices: 0, 40, and
+//! one number each below 0, between the two, and above 40. In an equated class it has three: 0, 40, and any other
+//! value.
+//!
 //! The inputs must reach every arrangement that a real input reaches. An input for which they do not has to be listed
 //! in `sampled`, or its class has to be marked with `has_run_out`, so that the search does not count as a proof.
 
@@ -56,13 +60,28 @@ pub(super) struct ValueClass {
     pub(super) pool: Vec<Value>,
     /// True if the pool of an equated class is too small, although its type may have more values.
     pub(super) has_run_out: bool,
-    /// True if absence is only one more value that is copied.
+    /// True if the values are only copied, and nothing tests whether they are present.
     pub(super) ignores_presence: bool,
     /// The most places that one command has in this class.
     pub(super) inputs: usize,
 }
 
 impl ValueClass {
+    /// Creates a class without members, whose values nothing reads yet.
+    fn empty(sort: ValueSort, range: (i128, i128)) -> Self {
+        Self {
+            members: Vec::new(),
+            usage: ValueUse::Copied,
+            sort,
+            range,
+            constants: Vec::new(),
+            pool: Vec::new(),
+            has_run_out: false,
+            ignores_presence: true,
+            inputs: 0,
+        }
+    }
+
     /// Returns true if only the relations of this value to others count.
     pub(super) fn is_symbolic(&self, value: &Value) -> bool {
         matches!(self.usage, ValueUse::Equated | ValueUse::Ordered) && self.constants.binary_search(value).is_err()
@@ -98,6 +117,7 @@ impl ValueClass {
         }
     }
 
+    /// Counts the members among these places.
     pub(super) fn count_in(&self, places: PlaceRange) -> usize {
         self.members.iter().filter(|place| places.contains(**place)).count()
     }
@@ -140,17 +160,7 @@ impl<'a> ValueClasses<'a> {
             let index = if leader == at { classes.all.len() } else { classes.index[leader] };
             classes.index.push(index);
             if index == classes.all.len() {
-                classes.all.push(ValueClass {
-                    members: Vec::new(),
-                    usage: ValueUse::Copied,
-                    sort: place.sort,
-                    range: place.range,
-                    constants: Vec::new(),
-                    pool: Vec::new(),
-                    has_run_out: false,
-                    ignores_presence: true,
-                    inputs: 0,
-                });
+                classes.all.push(ValueClass::empty(place.sort, place.range));
             }
             let class = &mut classes.all[index];
             class.members.push(at);
@@ -193,7 +203,7 @@ impl<'a> ValueClasses<'a> {
             class.usage = class.usage.max(ValueUse::Equated);
         }
         let is_finite = matches!(class.sort, ValueSort::Bool | ValueSort::Enum);
-        if class.sort == ValueSort::Record || is_finite && (builtin || class.usage != ValueUse::Copied) {
+        if class.sort == ValueSort::Record || (is_finite && (builtin || class.usage != ValueUse::Copied)) {
             class.usage = ValueUse::Exact;
         }
         class.ignores_presence &= class.usage == ValueUse::Copied;

@@ -6,6 +6,9 @@
 //!
 //! The search assumes that another integer fits between any two. That only adds runs, so a proof stays valid, but a
 //! path may need more integers between two constants than exist.
+//!
+//! For example, a path raises a bid three times, so it has the chain `a < b < c`, with the heights 1, 2 and 3. Between
+//! the constants 0 and 100, the bids become 1, 2 and 3. Between 0 and 3 they would not fit: that is a [`NarrowGap`].
 
 use super::arrangement::RenamedValue;
 use super::classes::{ValueClasses, ValueGap};
@@ -87,7 +90,7 @@ impl<'a> ConcretePath<'a> {
     /// Finds or creates the variable of a symbolic value.
     fn variable(&mut self, class_index: usize, value: &Value) -> usize {
         let class = &self.classes.all[class_index];
-        let is_same = |other: &PathVariable| other.class == class_index && other.current.as_ref() == Some(value);
+        let is_same = |earlier: &PathVariable| earlier.class == class_index && earlier.current.as_ref() == Some(value);
         if let Some(known) = self.variables.iter().position(is_same) {
             return known;
         }
@@ -97,16 +100,16 @@ impl<'a> ConcretePath<'a> {
         let mut greater = Vec::new();
         let mut unused = class.pool.clone();
         let mut height = 1;
-        for (number, other) in self.variables.iter_mut().enumerate() {
-            if other.class != class_index {
+        for (number, earlier) in self.variables.iter_mut().enumerate() {
+            if earlier.class != class_index {
                 continue;
             }
-            let Some(current) = &other.current else { continue };
-            unused.retain(|unused| *unused != other.value);
+            let Some(current) = &earlier.current else { continue };
+            unused.retain(|unused| *unused != earlier.value);
             if class.usage == ValueUse::Ordered && class.gap(current) == class.gap(value) {
                 if current < value {
-                    other.greater.push(new);
-                    height = height.max(other.height + 1);
+                    earlier.greater.push(new);
+                    height = height.max(earlier.height + 1);
                 } else {
                     greater.push(number);
                 }
@@ -164,9 +167,9 @@ impl<'a> ConcretePath<'a> {
 
         let gap = class.gap(&variable.value);
         let mut steps = 0;
-        for other in &self.variables {
-            if other.class == variable.class && class.gap(&other.value) == gap {
-                steps = steps.max(other.height + 1);
+        for neighbour in &self.variables {
+            if neighbour.class == variable.class && class.gap(&neighbour.value) == gap {
+                steps = steps.max(neighbour.height + 1);
             }
         }
 

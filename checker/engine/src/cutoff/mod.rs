@@ -57,7 +57,8 @@ impl<'e, 'a> Cutoffs<'e, 'a> {
     pub(crate) fn search_postponed(&mut self) {
         for PostponedSearch { mut plan, evidence } in std::mem::take(self.postponed) {
             plan.may_be_postponed = false;
-            // The built-in rules hold for what was tried. Only the demand for proofs, or missing coverage, needs more.
+            // The built-in rules were tested with samples. That is enough unless the user asks for proofs, or some
+            // coverage is still missing.
             plan.builtin &= self.setting.options.unbounded.enabled || !self.evidence.coverage_goals().is_empty();
             plan.rules.retain(|index| {
                 let rule = RuleId::declared(*index);
@@ -65,7 +66,7 @@ impl<'e, 'a> Cutoffs<'e, 'a> {
             });
 
             // The samples that were tried in place of the search must not count against it.
-            for (_, rule) in plan.rule_ids() {
+            for rule in plan.rules_in_check() {
                 let failed_induction = self.evidence.rules[rule.0].failed_induction.take();
                 self.evidence.rules[rule.0] = RuleEvidence { failed_induction, ..evidence[rule.0].clone() };
             }
@@ -77,7 +78,7 @@ impl<'e, 'a> Cutoffs<'e, 'a> {
 
     fn search_and_record(&mut self, plan: &SearchPlan) {
         let result = self.carry_out(plan);
-        for (_, rule) in plan.rule_ids() {
+        for rule in plan.rules_in_check() {
             match result.clone() {
                 Ok(searched) => self.evidence.rules[rule.0].grounds.push(searched),
                 Err(stop) => self.evidence.rules[rule.0].stop = Some(stop),

@@ -19,6 +19,13 @@ pub(super) enum ComputedInputs {
     Samples,
 }
 
+/// The two IDs of a rule. A search gets a system with only the rules of its plan, so they have other numbers there.
+#[derive(Clone, Copy)]
+pub(super) struct PlannedRule {
+    pub(super) in_search: RuleId,
+    pub(super) in_check: RuleId,
+}
+
 /// The task of one search.
 #[derive(Clone, Default)]
 #[allow(clippy::struct_excessive_bools, reason = "they are independent")]
@@ -45,16 +52,21 @@ pub(super) struct SearchPlan {
 }
 
 impl SearchPlan {
-    /// Lists the rules, each with its ID in the search and its ID in the whole check.
-    pub(super) fn rule_ids(&self) -> Vec<(RuleId, RuleId)> {
+    /// Lists the rules that the search decides.
+    pub(super) fn rule_ids(&self) -> Vec<PlannedRule> {
         let mut ids = Vec::new();
         if self.builtin {
-            Builtin::ALL.iter().for_each(|&rule| ids.push((rule.into(), rule.into())));
+            ids.extend(Builtin::ALL.iter().map(|&rule| PlannedRule { in_search: rule.into(), in_check: rule.into() }));
         }
         for (index, rule) in self.rules.iter().enumerate() {
-            ids.push((RuleId::declared(index), RuleId::declared(*rule)));
+            ids.push(PlannedRule { in_search: RuleId::declared(index), in_check: RuleId::declared(*rule) });
         }
         ids
+    }
+
+    /// Iterates over the IDs that the rules have in the whole check.
+    pub(super) fn rules_in_check(&self) -> impl Iterator<Item = RuleId> {
+        self.rule_ids().into_iter().map(|rule| rule.in_check)
     }
 
     /// Returns true if this search can also decide the rules of another plan.
@@ -70,8 +82,8 @@ impl SearchPlan {
             return false;
         }
 
-        let has_enough_rows = || self.rows.iter().zip(&other.rows).all(|(own, other)| own >= other);
-        self.rows == other.rows || (self.builtin && has_enough_rows())
+        let has_enough_rows = self.rows.iter().zip(&other.rows).all(|(available, needed)| available >= needed);
+        self.rows == other.rows || (self.builtin && has_enough_rows)
     }
 }
 
@@ -120,8 +132,8 @@ impl Cutoffs<'_, '_> {
             }
 
             let plan = self.with_cutoff(plan, cutoffs().and_then(|cutoffs| cutoffs.of_rule(rule)));
-            match plans.iter_mut().find(|other| other.covers(&plan)) {
-                Some(other) => other.rules.push(index),
+            match plans.iter_mut().find(|earlier| earlier.covers(&plan)) {
+                Some(earlier) => earlier.rules.push(index),
                 None => plans.push(plan),
             }
         }

@@ -11,8 +11,7 @@ use super::search::{ArrangementSearch, ReachedArrangement, SearchBreak};
 use super::usage::ValueUse;
 use crate::evidence::RuleEvidence;
 use crate::support::numbers::plural;
-use selvedge_spec::internal::places::ValueSort;
-use selvedge_spec::internal::places::{PlaceId, PlaceRange};
+use selvedge_spec::internal::places::{PlaceId, ValueSort};
 use selvedge_spec::ir::System;
 use std::sync::Arc;
 
@@ -47,7 +46,7 @@ struct FinishedSearch {
 impl Cutoffs<'_, '_> {
     /// Records a reason why a plan proves nothing.
     pub(super) fn obstruct(&mut self, plan: &SearchPlan, reason: &str) {
-        for (_, rule) in plan.rule_ids() {
+        for rule in plan.rules_in_check() {
             let obstacles = &mut self.evidence.rules[rule.0].obstacles;
             if !obstacles.iter().any(|known| known == reason) {
                 obstacles.push(reason.to_owned());
@@ -182,11 +181,19 @@ impl ValueClasses<'_> {
 
     /// Returns true for the places of the entities that have rows in a search, and of the commands on them.
     pub(super) fn takes_part(&self, plan: &SearchPlan, place: PlaceId) -> bool {
-        let owner = |owners: &[PlaceRange]| owners.iter().position(|places| places.contains(place));
-        let addressed = owner(&self.places.commands).map(|command| self.places.system.commands[command].entity.0);
-        owner(&self.places.entities).or(addressed).is_some_and(|entity| plan.rows[entity] > 0)
+        self.entity_of(place).is_some_and(|entity| plan.rows[entity] > 0)
     }
 
+    /// Returns the index of the entity that has a place in its rows, or in the inputs of one of its commands.
+    fn entity_of(&self, place: PlaceId) -> Option<usize> {
+        if let Some(entity) = self.places.entities.iter().position(|fields| fields.contains(place)) {
+            return Some(entity);
+        }
+        let command = self.places.commands.iter().position(|inputs| inputs.contains(place))?;
+        Some(self.places.system.commands[command].entity.0)
+    }
+
+    /// Returns true if a row of the search stores a computed number with many values.
     fn stores_far_counts(&self, plan: &SearchPlan) -> bool {
         let mut stored = self.places.entities.iter().flat_map(|places| places.iter());
         stored.any(|place| self.of(place).counts_far() && self.takes_part(plan, place))

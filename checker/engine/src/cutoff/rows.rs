@@ -4,6 +4,10 @@
 //! breaks the rule too, if each guard and the rule keep their values without the other rows. The *support* of a
 //! condition is the rows that have to stay for that.
 //!
+//! For example, a run breaks `never two: some a in Lock: some b in Lock: a.id != b.id && a in Held && b in Held`. The
+//! two witnesses are the support of that condition. If no command reads another row and runs start without rows, the
+//! commands to these two locks break the rule by themselves. So its cutoff is two locks.
+//!
 //! A support that is too large only makes the search larger. One that is too small is unsound.
 
 #![deny(clippy::wildcard_enum_match_arm)]
@@ -73,7 +77,8 @@ impl RowSupport {
         all
     }
 
-    /// Returns the support of a condition that has this support for every row.
+    /// Returns the support of a condition that has this support for every row. There can be any number of rows, so
+    /// only an empty support has a limit.
     fn for_all(self) -> Supported {
         if self.lookups.is_empty() && self.rows.iter().all(|rows| *rows == 0) { Ok(self) } else { Err(ALTERNATION) }
     }
@@ -291,13 +296,9 @@ impl<'a> RowCutoffs<'a> {
     /// terms that are never negative.
     fn comparison(&self, comparison: Comparison, left: &Expr, right: &Expr, roots: &PathRoots) -> Supported {
         use Comparison::{Eq, Ge, Gt, Le, Lt, Ne};
-        let is_natural = |path: &Path, rows: &Rows| {
-            let place = self.places.of_path(path, &roots.bind(rows.entity));
-            !path.root.is_other() && place.is_some_and(|place| self.places.all[place].range.0 >= 0)
-        };
         let support = match (left, comparison, right) {
             (Expr::Count(rows), Lt | Le, _) => self.selection(rows, false, roots)?.for_all()?,
-            (Expr::Sum(path, rows), Lt | Le, _) if is_natural(path, rows) => {
+            (Expr::Sum(path, rows), Lt | Le, _) if self.is_never_negative(path, rows, roots) => {
                 self.selection(rows, false, roots)?.for_all()?
             }
             (Expr::Count(rows), Eq | Ne | Gt | Ge, Expr::Literal(Literal::Int(limit))) => {
@@ -311,6 +312,12 @@ impl<'a> RowCutoffs<'a> {
             _ => self.operand(left)?,
         };
         Ok(support.and(&self.operand(right)?))
+    }
+
+    /// Returns true if the type of a summand has no negative value, and the summand looks up no further row.
+    fn is_never_negative(&self, summand: &Path, rows: &Rows, roots: &PathRoots) -> bool {
+        let place = self.places.of_path(summand, &roots.bind(rows.entity));
+        !summand.root.is_other() && place.is_some_and(|place| self.places.all[place].range.0 >= 0)
     }
 
     fn operand(&self, operand: &Expr) -> Supported {

@@ -10,7 +10,7 @@ use super::Cutoffs;
 use super::arrangement::{FlatRow, RenamedValue, RowRole};
 use super::classes::ValueClasses;
 use super::concrete::{ConcretePath, NarrowGap};
-use super::plan::SearchPlan;
+use super::plan::{PlannedRule, SearchPlan};
 use super::proof::{PROOF_STEPS, PostponedSearch, TRIAL_STEPS};
 use crate::evidence::Evidence;
 use crate::limits::Stop;
@@ -111,7 +111,7 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         let rules = self.plan.rule_ids();
         let mut next = 0;
         while let Some(&ReachedArrangement { depth, .. }) = self.reached.get(next) {
-            if rules.iter().all(|(_, rule)| self.evidence.path_length(*rule) <= depth as usize) {
+            if rules.iter().all(|rule| self.evidence.path_length(rule.in_check) <= depth as usize) {
                 break;
             }
             if let Some(stop) = self.reached_limit(depth) {
@@ -173,7 +173,7 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
     /// Adds the arrangement of some rows to the queue, unless it is known.
     fn insert(&mut self, mut rows: Vec<FlatRow>, parent: usize, depth: u32, command: Option<&(CommandId, FlatValues)>) {
         let classes = self.classes;
-        // Sums of samples would go on for ever.
+        // Adding samples gives ever new numbers, so an arrangement with a number that is no sample is not followed.
         let mut leaves_samples = false;
         classes.visit(&rows, &mut |place, value| {
             leaves_samples |= classes.is_sampled(place) && !classes.of(place).pool.contains(value);
@@ -189,7 +189,7 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
     }
 
     /// Executes every command in an arrangement. Steps that exceed the rows of the plan are evaluated, but not followed.
-    fn expand(&mut self, index: usize, rules: &[(RuleId, RuleId)]) -> Result<(), SearchBreak> {
+    fn expand(&mut self, index: usize, rules: &[PlannedRule]) -> Result<(), SearchBreak> {
         let rows = self.reached[index].rows.clone();
         let depth = self.reached[index].depth + 1;
         let inputs = self.inputs(&rows)?;
@@ -303,15 +303,9 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         index: usize,
         graph: &StateGraph,
         inputs: &[(CommandId, FlatValues)],
-        rules: &[(RuleId, RuleId)],
+        rules: &[PlannedRule],
     ) -> Result<(), SearchBreak> {
-        let found = &self.evidence.found;
-        let is_new = !graph.cells.is_subset(&found.cells)
-            || !graph.moves.is_subset(&found.moves)
-            || !graph.states.is_subset(&found.states)
-            || self.plan.builtin && !graph.event_faults.is_subset(&found.event_faults)
-            || rules.iter().any(|(own, rule)| graph.record(*own).exercised > 0 && found.rulings[rule.0].exercised == 0);
-        if is_new {
+        if self.shows_more(graph, rules) {
             // Only the error matters here: a path without integers must not add to what was found.
             self.path_to(index)?;
             let found = &mut self.evidence.found;
@@ -323,8 +317,8 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
             }
         }
 
-        for &(own, rule) in rules {
-            let record = graph.record(own);
+        for &PlannedRule { in_search, in_check: rule } in rules {
+            let record = graph.record(in_search);
             self.evidence.found.rulings[rule.0].exercised += record.exercised.min(1);
             let Some(witness) = record.meaningless.or(record.decided) else { continue };
             let last = graph.path(witness).pop().map(|(_, action)| (&inputs[action.command as usize], action.way));
@@ -334,6 +328,18 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
             }
         }
         Ok(())
+    }
+
+    /// Returns true if a graph has coverage or faults that the evidence lacks, or is the first to exercise a rule.
+    fn shows_more(&self, graph: &StateGraph, rules: &[PlannedRule]) -> bool {
+        let found = &self.evidence.found;
+        !graph.cells.is_subset(&found.cells)
+            || !graph.moves.is_subset(&found.moves)
+            || !graph.states.is_subset(&found.states)
+            || (self.plan.builtin && !graph.event_faults.is_subset(&found.event_faults))
+            || rules
+                .iter()
+                .any(|rule| graph.record(rule.in_search).exercised > 0 && found.rulings[rule.in_check.0].exercised == 0)
     }
 
     /// Replays the path to a witness with real values.

@@ -18,7 +18,7 @@ impl Cutoffs<'_, '_> {
 
         // A search compares all that any of its rules compares. For a rule to which values are only copied, one value is
         // as good as many, so it keeps its proof.
-        for (_, rule) in plan.rule_ids() {
+        for rule in plan.rules_in_check() {
             let usage = self.usage_for(rule);
             let names = classes.names(&|place| {
                 let class = classes.of(place);

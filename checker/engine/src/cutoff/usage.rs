@@ -3,6 +3,10 @@
 //! Two places belong to one class if the declaration compares them or copies between them. The search distinguishes
 //! only what this analysis reports, so every operation of the interpreter has to appear here.
 //!
+//! For example, `Bid` has the guard `amount > self.highest`, and stores `amount` in `highest` and `note` in
+//! `last_note`. The first two places form an ordered class, and the notes one that is only copied. With the guard
+//! `amount > self.highest + 1`, the first class would be exact.
+//!
 //! Joining too many places, or marking a use as too demanding, only makes the search larger. Missing one is unsound.
 
 #![deny(clippy::wildcard_enum_match_arm)]
@@ -111,11 +115,11 @@ impl<'a> PlaceUsage<'a> {
     }
 
     /// Unites the classes of two places, and those of their fields.
-    fn join(&mut self, one: PlaceId, other: PlaceId) {
-        for offset in 0..self.places.with_fields(one).count() {
-            let one = self.leader(one.plus(offset));
-            let other = self.leader(other.plus(offset));
-            self.leaders[one.max(other)] = one.min(other);
+    fn join(&mut self, left: PlaceId, right: PlaceId) {
+        for offset in 0..self.places.with_fields(left).count() {
+            let left = self.leader(left.plus(offset));
+            let right = self.leader(right.plus(offset));
+            self.leaders[left.max(right)] = left.min(right);
         }
     }
 
@@ -317,9 +321,9 @@ impl<'a> PlaceUsage<'a> {
             }
         }
 
-        for one in &outcomes {
-            let RebuiltOutcome { id, outcome, is_checked, .. } = *one;
-            let has_rival = outcomes.iter().any(|other| (is_checked || other.is_checked) && are_rivals(one, other));
+        for rebuilt in &outcomes {
+            let RebuiltOutcome { id, outcome, is_checked, .. } = *rebuilt;
+            let has_rival = outcomes.iter().any(|rival| (is_checked || rival.is_checked) && are_rivals(rebuilt, rival));
             match &outcome.emits {
                 None if is_checked => {}
                 Some(emission) if has_rival => {
@@ -339,14 +343,17 @@ impl<'a> PlaceUsage<'a> {
 
 /// Returns true if two outcomes emit the same event, and values decide whether a consumer can tell them apart.
 fn are_rivals(first: &RebuiltOutcome<'_>, second: &RebuiltOutcome<'_>) -> bool {
-    let one = first.outcome;
-    let other = second.outcome;
-    let (Some(event), Some(other_event)) = (&one.emits, &other.emits) else { return false };
+    let left = first.outcome;
+    let right = second.outcome;
+    let (Some(left_event), Some(right_event)) = (&left.emits, &right.emits) else { return false };
     let is_same = first.command.key_input == second.command.key_input
-        && event.payload == other_event.payload
-        && one.clears == other.clears
-        && one.sets.len() == other.sets.len()
-        && one.sets.iter().zip(&other.sets).all(|(one, other)| one.field == other.field && one.value == other.value);
-    let creates = |outcome: &Outcome| outcome.effect.creates();
-    event.event == other_event.event && creates(one) == creates(other) && !is_same
+        && left_event.payload == right_event.payload
+        && left.clears == right.clears
+        && left.sets.len() == right.sets.len()
+        && left
+            .sets
+            .iter()
+            .zip(&right.sets)
+            .all(|(left, right)| left.field == right.field && left.value == right.value);
+    left_event.event == right_event.event && left.effect.creates() == right.effect.creates() && !is_same
 }
