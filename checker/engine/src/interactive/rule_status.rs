@@ -1,7 +1,7 @@
 //! The status of each rule in one world or on one step.
 
 use crate::rules::{Builtin, Kind, RuleId, RuleRef, TimerRule, rules_of};
-use crate::state_graph::StateGraph;
+use crate::state_graph::{StateGraph, Witness};
 use selvedge_spec::ir::{RuleBody, System};
 
 /// The status of a rule at one world or step.
@@ -61,23 +61,25 @@ pub fn scope_of_rule(system: &System, rule: usize) -> RuleScope {
 /// The status of each rule of this scope, from a graph that contains a single world or step.
 pub(super) fn rule_statuses(system: &System, graph: &StateGraph, scope: RuleScope) -> Vec<RuleStatus> {
     let rules = rules_of(system);
-    let status = |index: usize, kind: Kind| {
-        let tally = graph.record(index);
-        let is_here = |site: &crate::state_graph::Witness| site.act.is_some() == (scope == RuleScope::Step);
-        let decided = tally.decided.as_ref().is_some_and(is_here);
-        if tally.meaningless.as_ref().is_some_and(is_here) {
-            RuleStatus::Broken(tally.detail.clone())
-        } else if decided && kind.is_search() {
-            RuleStatus::Reached
-        } else if decided {
-            RuleStatus::Broken(tally.detail.clone())
-        } else if scope_of_rule(system, index) != scope {
-            RuleStatus::Elsewhere
-        } else if tally.exercised > 0 && !kind.is_search() {
-            RuleStatus::Holds
-        } else {
-            RuleStatus::NotExercised
-        }
-    };
-    rules.iter().enumerate().map(|(index, rule)| status(index, rule.kind)).collect()
+    rules.iter().enumerate().map(|(index, rule)| rule_status(system, graph, scope, index, rule.kind)).collect()
+}
+
+fn rule_status(system: &System, graph: &StateGraph, scope: RuleScope, index: usize, kind: Kind) -> RuleStatus {
+    let record = graph.record(index);
+    // The graph of a step also has the worlds before and after it, whose findings do not belong to the step.
+    let is_here = |witness: &Witness| witness.act.is_some() == (scope == RuleScope::Step);
+    let decided = record.decided.as_ref().is_some_and(is_here);
+    if record.meaningless.as_ref().is_some_and(is_here) {
+        RuleStatus::Broken(record.detail.clone())
+    } else if decided && kind.is_search() {
+        RuleStatus::Reached
+    } else if decided {
+        RuleStatus::Broken(record.detail.clone())
+    } else if scope_of_rule(system, index) != scope {
+        RuleStatus::Elsewhere
+    } else if record.exercised > 0 && !kind.is_search() {
+        RuleStatus::Holds
+    } else {
+        RuleStatus::NotExercised
+    }
 }

@@ -59,7 +59,7 @@ impl Session {
 
     /// Returns the limits of the session, with at most this many worlds.
     pub(super) fn limits(&self, most: usize) -> Limits {
-        Limits { worlds: self.task.limits.worlds.map(|own| own.min(most)), ..self.task.limits }
+        Limits { worlds: self.task.limits.worlds.map(|limit| limit.min(most)), ..self.task.limits }
     }
 
     /// Looks at more and more worlds without a cache, until there is an answer or a limit is reached.
@@ -140,8 +140,8 @@ impl ReachableWorlds {
 
     pub(super) fn nearest_example(&self, rule: usize) -> SearchResult {
         let witness = self.witnesses[rule];
-        let path = witness.map(|own| self.path(own.world as usize).into_iter().chain(own.act).collect());
-        let looked_at = witness.map_or(self.worlds.len(), |own| own.world as usize + 1);
+        let path = witness.map(|witness| self.path(witness.world as usize).into_iter().chain(witness.act).collect());
+        let looked_at = witness.map_or(self.worlds.len(), |witness| witness.world as usize + 1);
         SearchResult { path, looked_at, is_complete: self.is_complete, meaningless: None, unread: 0 }
     }
 

@@ -115,7 +115,7 @@ impl CheckRun<'_> {
         let inexact = (0..explored.rulings.len()).filter_map(|index| verdicts.inexact_messages(index));
         let inexact: BTreeSet<_> = inserted(inexact.filter(|reason| !is_in_overflow(reason)));
 
-        stopped.into_iter().chain(overflow).chain(inexact).reduce(|one, other| format!("{one}; {other}"))
+        stopped.into_iter().chain(overflow).chain(inexact).reduce(|joined, next| format!("{joined}; {next}"))
     }
 
     /// The reason why symmetry reduction had no effect or less than it might, if it was asked for or tried.
@@ -188,8 +188,9 @@ fn method(method: &Method) -> String {
             product(sizes)
         ),
         Method::Groups { searches, .. } => {
-            let each =
-                searches.iter().map(|(worlds, own)| format!("for {} worlds, {}", grouped(*worlds), self::method(own)));
+            let each = searches
+                .iter()
+                .map(|(worlds, of_group)| format!("for {} worlds, {}", grouped(*worlds), self::method(of_group)));
             let each = each.collect::<Vec<_>>().join("; ");
             format!(
                 "searched {} groups of entities separately, because no command or rule relates them: {each}",

@@ -72,16 +72,11 @@ fn by_factor(contents: &[(EntityId, usize)]) -> Vec<EntityFactor> {
 
 /// Names the input with the most values, among the commands that store inputs in the rows of an entity.
 fn widest_input(system: &System, bound: &Bound, entity: EntityId) -> Option<String> {
-    let stores = |command: &Command| {
-        let mut changes = command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity));
-        changes.any(|change| change.entity == entity && change.sets.iter().any(|set| set.value.reads_input()))
-    };
-
     let mut widest = None;
     let mut count = 1;
     for (command, domains) in system.commands.iter().zip(&bound.inputs) {
         let is_never_sent = domains.iter().any(Vec::is_empty);
-        if is_never_sent || command.from.is_some() || !stores(command) {
+        if is_never_sent || command.from.is_some() || !stores_input(command, entity) {
             continue;
         }
         for (index, values) in domains.iter().enumerate() {
@@ -95,6 +90,12 @@ fn widest_input(system: &System, bound: &Bound, entity: EntityId) -> Option<Stri
     let (command, input) = widest?;
     let entity = &system.entity(entity).name;
     Some(format!("; of the inputs for {entity}, `{command}.{input}` has the most values: {}", grouped(count)))
+}
+
+/// Returns true if a command stores a value that depends on its inputs in a row of an entity.
+fn stores_input(command: &Command, entity: EntityId) -> bool {
+    let mut changes = command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity));
+    changes.any(|change| change.entity == entity && change.sets.iter().any(|set| set.value.reads_input()))
 }
 
 /// Names the fields to which some outcome appends.

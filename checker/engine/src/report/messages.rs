@@ -1,4 +1,14 @@
 //! Says why messages leave a rule open, and which of them wait at the end of a path.
+//!
+//! The checker keeps messages in a bounded number of hidden rows. Where these cannot follow the real outbox, a result
+//! may not count:
+//!
+//! | what happened | consequence | function |
+//! |---|---|---|
+//! | a message was lost | the check is incomplete | [`overflow_reason`] |
+//! | equal messages were merged | paths after that do not count, nor proofs of liveness | [`merged_reason`] |
+//! | a path delivers copies that were not counted | that path does not count | [`uncounted_reason`] |
+//! | a path ends in a transaction that is rolled back | that path does not count | [`undone_reason`] |
 
 use crate::explored::Explored;
 use crate::report::internal::{command_text, siblings};
@@ -101,26 +111,17 @@ pub(super) fn undone_reason(system: &System, commands: &[(CommandId, Input)], ru
     if !interpret::internal::has_transactions(system) {
         return None;
     }
-    let now = path.iter().fold(system.clock_start, |now, step| step.act.time_after(now));
-    let execute = |world: &World, (id, input): &(CommandId, Input)| {
-        let mut after = world.clone();
-        interpret::apply(&mut after, &interpret::step_at(system, world, *id, input, now).ok()?);
-        Some(after)
-    };
+    let now = time_after(system, path);
 
     let last = path.last()?;
     let mut world = match &last.after {
         Some(after) => World::clone(after),
-        None => execute(&last.before, commands.get(last.act.command as usize)?)?,
+        None => world_after(system, now, &last.before, commands.get(last.act.command as usize)?)?,
     };
 
     let routed = commands.iter().filter(|(id, _)| system.command(*id).inbox.as_ref().is_some_and(Inbox::is_routed));
     loop {
-        let has_failed = |command: &&Command| {
-            let mut keys = command.inbox.iter().flat_map(|inbox| world.rows(inbox.keys));
-            keys.any(|row| row.state == Inbox::ROLLED_BACK)
-        };
-        if let Some(command) = system.commands.iter().find(has_failed) {
+        if let Some(command) = system.commands.iter().find(|command| has_rolled_back(command, &world)) {
             return Some(rollback_text(system, command));
         }
         if !interpret::internal::is_in_transaction(system, &world) {
@@ -128,20 +129,38 @@ pub(super) fn undone_reason(system: &System, commands: &[(CommandId, Input)], ru
         }
 
         // Within a transaction only the command whose turn it is changes the world, and each does so once.
-        world = routed.clone().filter_map(|command| execute(&world, command)).find(|after| *after != world)?;
+        world = routed
+            .clone()
+            .filter_map(|command| world_after(system, now, &world, command))
+            .find(|after| *after != world)?;
     }
+}
+
+/// Returns the true time at the end of a path.
+fn time_after(system: &System, path: &[PathStep]) -> i64 {
+    path.iter().fold(system.clock_start, |now, step| step.act.time_after(now))
+}
+
+/// Interprets a command at an instant; `None` if it has no answer.
+fn world_after(system: &System, now: i64, world: &World, command: &(CommandId, Input)) -> Option<World> {
+    let (id, input) = command;
+    let mut after = world.clone();
+    interpret::apply(&mut after, &interpret::step_at(system, world, *id, input, now).ok()?);
+    Some(after)
+}
+
+/// Returns true if a world records that a command has rejected a message which another had accepted.
+fn has_rolled_back(command: &Command, world: &World) -> bool {
+    let mut keys = command.inbox.iter().flat_map(|inbox| world.rows(inbox.keys));
+    keys.any(|row| row.state == Inbox::ROLLED_BACK)
 }
 
 /// Forgets the paths on which a message was lost. No real run need follow them.
 pub(super) fn without_lost_messages(system: &System, explored: &Explored) -> Explored {
-    let has_lost = |world: &World| world.all_rows().any(|(entity, row)| is_overflow(system, entity.0, row.state));
     let mut explored = explored.clone();
     for ruling in &mut explored.rulings {
-        // A finite path is still real if only its last step loses a message.
         let is_endless = ruling.again.is_some();
-        let is_unreal =
-            |step: &PathStep| has_lost(&step.before) || (is_endless && step.after.as_deref().is_some_and(has_lost));
-        if ruling.decided.take_if(|path| path.iter().any(is_unreal)).is_some() {
+        if ruling.decided.take_if(|path| goes_on_after_loss(system, path, is_endless)).is_some() {
             ruling.detail.clear();
         }
     }
@@ -153,12 +172,25 @@ pub(super) fn without_lost_messages(system: &System, explored: &Explored) -> Exp
     explored
 }
 
+/// Returns true if a run continues after a message was lost. A finite path is still real if only its last step loses
+/// one.
+fn goes_on_after_loss(system: &System, path: &[PathStep], is_endless: bool) -> bool {
+    path.iter().any(|step| {
+        has_lost_message(system, &step.before)
+            || (is_endless && step.after.as_deref().is_some_and(|after| has_lost_message(system, after)))
+    })
+}
+
+fn has_lost_message(system: &System, world: &World) -> bool {
+    world.all_rows().any(|(entity, row)| is_overflow(system, entity.0, row.state))
+}
+
 /// Says why no real run need follow the path of a ruling, if it delivers copies of a message that a slot has stopped
 /// counting. The search allows any number of them, which is enough for a proof but not for an example.
 pub(super) fn uncounted_reason(system: &System, commands: &[(CommandId, Input)], ruling: &Ruling) -> Option<String> {
-    let inboxes = || system.commands.iter().filter_map(|command| Some((command, command.inbox.as_ref()?)));
-    // Without an inbox there is nothing to count.
-    inboxes().next()?;
+    if system.commands.iter().all(|command| command.inbox.is_none()) {
+        return None;
+    }
 
     // A cycle is followed twice, because its second round can deliver what the first has emitted.
     let path = ruling.decided.as_ref()?;
@@ -189,11 +221,15 @@ pub(super) fn uncounted_reason(system: &System, commands: &[(CommandId, Input)],
             ));
         }
 
-        let emits =
-            |receiver: &Command| command.outcome(result.outcome).emissions().any(|it| receiver.comes_from(it.event));
-        let full =
-            inboxes().filter(|(receiver, inbox)| emits(receiver) && has_uncounted_copies(inbox, &step.before, None));
-        miscounted.extend(full.map(|(_, inbox)| inbox.slots));
+        let outcome = command.outcome(result.outcome);
+        for receiver in &system.commands {
+            if let Some(inbox) = &receiver.inbox
+                && outcome.emissions().any(|emission| receiver.comes_from(emission.event))
+                && has_uncounted_copies(inbox, &step.before, None)
+            {
+                miscounted.insert(inbox.slots);
+            }
+        }
     }
     None
 }
@@ -201,32 +237,34 @@ pub(super) fn uncounted_reason(system: &System, commands: &[(CommandId, Input)],
 /// Describes the messages of the outbox that are rejected at the end of a path, and everything that waits for them.
 pub(super) fn blocked_messages(system: &System, commands: &[(CommandId, Input)], path: &[PathStep]) -> String {
     let Some(world) = path.last().and_then(|step| step.after.as_deref()) else { return String::new() };
-    let now = path.iter().fold(system.clock_start, |now, step| step.act.time_after(now));
+    let now = time_after(system, path);
 
-    let blocked = commands.iter().filter_map(|(id, input)| {
-        let command = system.command(*id);
-        let inbox = command.inbox.as_ref().filter(|inbox| inbox.is_ordered() && !is_repeat(command, input))?;
-        let (error, _) = interpret::step_at(system, world, *id, input, now).ok()?.error?;
-
-        let call = command_text(system, *id, &interpret::declared_input(command, world, input));
-        let event = &command.from.as_ref()?.name;
-        let mut parts = vec![format!(
-            "the message `{event}` waits, because {call} rejects it with `{}`",
-            system.errors[error.0].name
-        )];
-
-        let others = listed(siblings(system, command));
-        if !others.is_empty() {
-            parts.push(format!("which rolls back {others}"));
-        }
-        let behind = interpret::internal::held_back_by(system, world, inbox, input);
-        if !behind.is_empty() {
-            let events: Vec<_> = behind.iter().map(|event| format!("`{event}`")).collect();
-            parts.push(format!("and it holds back {} of the same row", events.join(", ")));
-        }
-        Some(parts.join(", "))
-    });
+    let blocked = commands.iter().filter_map(|delivery| blocked_message(system, now, world, delivery));
     blocked.collect::<Vec<_>>().join("; ")
+}
+
+/// Describes the message of a delivery, if it is ordered and its command rejects it.
+fn blocked_message(system: &System, now: i64, world: &World, delivery: &(CommandId, Input)) -> Option<String> {
+    let (id, input) = delivery;
+    let command = system.command(*id);
+    let inbox = command.inbox.as_ref().filter(|inbox| inbox.is_ordered() && !is_repeat(command, input))?;
+    let (error, _) = interpret::step_at(system, world, *id, input, now).ok()?.error?;
+
+    let call = command_text(system, *id, &interpret::declared_input(command, world, input));
+    let event = &command.from.as_ref()?.name;
+    let mut parts =
+        vec![format!("the message `{event}` waits, because {call} rejects it with `{}`", system.errors[error.0].name)];
+
+    let others = listed(siblings(system, command));
+    if !others.is_empty() {
+        parts.push(format!("which rolls back {others}"));
+    }
+    let behind = interpret::internal::held_back_by(system, world, inbox, input);
+    if !behind.is_empty() {
+        let events: Vec<_> = behind.iter().map(|event| format!("`{event}`")).collect();
+        parts.push(format!("and it holds back {} of the same row", events.join(", ")));
+    }
+    Some(parts.join(", "))
 }
 
 fn listed<'s>(commands: impl Iterator<Item = &'s Command>) -> String {

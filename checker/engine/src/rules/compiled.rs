@@ -16,7 +16,7 @@ pub(crate) struct CompiledRules {
     pub(crate) count: usize,
     /// For each declared rule, the [`premise`] under which it counts as exercised.
     pub(crate) premises: Vec<Expr>,
-    /// For each declared rule, true if it is over every step.
+    /// For each declared rule, true if it is over `every step`: also those before or after which its row is absent.
     pub(crate) covers_absent_rows: Vec<bool>,
     /// The condition after the `until` of the bound.
     pub(crate) end_of_runs: Option<Expr>,
@@ -42,30 +42,22 @@ impl CompiledRules {
 
     /// Prepares the rules for a check within the bound with this index.
     pub(crate) fn compile(system: &System, bound: usize) -> Self {
-        let premises = system.rules.iter().map(|rule| match &rule.body {
-            RuleBody::World(body) => premise(body, rule.kind != RuleKind::Never),
-            RuleBody::Step(body) => premise(&body.condition, rule.kind != RuleKind::Never),
-            RuleBody::Run(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {
-                Expr::Literal(Literal::Bool(true))
-            }
-        });
-        let is_about_runs = |rule: &Rule| matches!(rule.body, RuleBody::Run(_)) && rule.is_decided_within(bound);
-        let has_liveness = system.rules.iter().any(is_about_runs);
-        let is_over_worlds = |index: &usize| matches!(system.rules[*index].body, RuleBody::World(_));
-        let is_over_every_step = |rule: &Rule| matches!(&rule.body, RuleBody::Step(body) if body.covers_absent_rows());
-        let kind_in_bound = |rule: &Rule| if rule.is_decided_within(bound) { Some(rule.kind.into()) } else { None };
+        let has_liveness =
+            system.rules.iter().any(|rule| matches!(rule.body, RuleBody::Run(_)) && rule.is_decided_within(bound));
+        let over_worlds =
+            (0..system.rules.len()).filter(|index| matches!(system.rules[*index].body, RuleBody::World(_)));
 
         Self {
             count: rules_of(system).len(),
-            premises: premises.collect(),
+            premises: system.rules.iter().map(premise_of).collect(),
             covers_absent_rows: system.rules.iter().map(is_over_every_step).collect(),
             end_of_runs: system.end_of_runs(bound).cloned(),
             sent_after_end: if has_liveness { Some(sent_for_certain(system)) } else { None },
-            over_worlds: (0..system.rules.len()).filter(is_over_worlds).collect(),
+            over_worlds: over_worlds.collect(),
             view_columns: (0..system.entities.len()).map(|index| view_columns(system, EntityId(index))).collect(),
             needs_edges: has_liveness || system.entities.iter().any(|entity| entity.is_resettable),
             time: TimeAssumptions::new(system, bound),
-            kinds: system.rules.iter().map(kind_in_bound).collect(),
+            kinds: system.rules.iter().map(|rule| kind_within(rule, bound)).collect(),
         }
     }
 
@@ -89,6 +81,25 @@ impl CompiledRules {
             self.is_violation(rule, record.meaningless.is_some()).then_some((rule, witness))
         })
     }
+}
+
+fn premise_of(rule: &Rule) -> Expr {
+    match &rule.body {
+        RuleBody::World(body) => premise(body, rule.kind != RuleKind::Never),
+        RuleBody::Step(body) => premise(&body.condition, rule.kind != RuleKind::Never),
+        RuleBody::Run(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {
+            Expr::Literal(Literal::Bool(true))
+        }
+    }
+}
+
+fn is_over_every_step(rule: &Rule) -> bool {
+    matches!(&rule.body, RuleBody::Step(body) if body.covers_absent_rows())
+}
+
+/// Returns the kind of a rule; `None` if it does not apply to the bound with this index.
+fn kind_within(rule: &Rule, bound: usize) -> Option<Kind> {
+    if rule.is_decided_within(bound) { Some(rule.kind.into()) } else { None }
 }
 
 /// Returns the columns that some view of the entity shows or filters by; `None` if no view is about the entity. The

@@ -127,15 +127,16 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Evaluates a step: compares it with the interpreter's, and applies the declared rules over steps.
+    /// Evaluates a step: compares it with the interpreter's, and applies the declared rules over steps. `to` and
+    /// `store` are the world after the step.
     pub(crate) fn step(
         &mut self,
         witness: Witness,
         reply: &Reply,
-        reached: (WorldId, &OpaqueWorld),
+        to: WorldId,
+        store: &OpaqueWorld,
         in_flight: Option<&InFlightCommand>,
     ) {
-        let (to, store) = reached;
         let Some(action) = witness.act else { return };
         let system = self.system;
         let commands = self.commands;

@@ -57,11 +57,12 @@ impl<'a> ObservedStep<'a> {
 
     /// Returns the rows of a world that the step must not change.
     pub(crate) fn unrelated_rows<'w>(&self, world: &'w World) -> Vec<(EntityId, &'w Row)> {
-        let is_unrelated = |(entity, row): &(EntityId, &Row)| {
-            let is_addressed = *entity == self.entity && row.key == *self.key;
-            !is_addressed && !self.related_changes.iter().any(|other| other.entity == *entity && other.key == row.key)
-        };
-        world.all_rows().filter(is_unrelated).collect()
+        world.all_rows().filter(|(entity, row)| !self.may_change(*entity, &row.key)).collect()
+    }
+
+    fn may_change(&self, entity: EntityId, key: &Value) -> bool {
+        let is_addressed = entity == self.entity && key == self.key;
+        is_addressed || self.related_changes.iter().any(|related| related.entity == entity && related.key == *key)
     }
 
     pub(crate) fn has_event(&self) -> bool {

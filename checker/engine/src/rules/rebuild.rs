@@ -1,5 +1,8 @@
 //! The built-in rule `events_rebuild_rows`: a row's events suffice to compute its new content, in the columns that views
 //! show. The first event describes the change, and a consumer must not mistake a later one for another change.
+//!
+//! For example, an outcome stores its input `amount` in a field that a view shows. If its event does not carry the
+//! amount, a consumer of the events cannot keep that view, and the rule is violated.
 
 use crate::rules::Builtin;
 use crate::rules::evaluate::Evaluator;
@@ -19,9 +22,9 @@ impl Evaluator<'_> {
         {
             return;
         }
-        let own = reply.more_events.iter().filter(|more| more.row.is_none()).map(|more| &more.event);
-        self.events_rebuild_row(step, step.entity, step.key, &mut reply.event.iter().chain(own));
-        for of_row in reply.more_events.chunk_by(|one, next| one.row == next.row) {
+        let of_addressed_row = reply.more_events.iter().filter(|more| more.row.is_none()).map(|more| &more.event);
+        self.events_rebuild_row(step, step.entity, step.key, &mut reply.event.iter().chain(of_addressed_row));
+        for of_row in reply.more_events.chunk_by(|event, next| event.row == next.row) {
             if let Some((entity, key)) = &of_row[0].row {
                 self.events_rebuild_row(step, *entity, key, &mut of_row.iter().map(|more| &more.event));
             }

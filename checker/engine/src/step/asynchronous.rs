@@ -60,9 +60,9 @@ impl Lockstep {
         };
         if !in_flight.is_empty() {
             let deleted = self.deleted_rows(rows, action, reply, world.now());
-            for other in in_flight.iter_mut().filter(|other| other.basis.is_some()) {
-                let (entity, key) = self.addressed_row(other.command as usize);
-                other.is_gone |= key.is_some_and(|key| deleted.contains(&(entity, key.clone())));
+            for waiting in in_flight.iter_mut().filter(|waiting| waiting.basis.is_some()) {
+                let (entity, key) = self.addressed_row(waiting.command as usize);
+                waiting.is_gone |= key.is_some_and(|key| deleted.contains(&(entity, key.clone())));
             }
             in_flight.sort();
         }
@@ -89,8 +89,8 @@ impl Lockstep {
             let (id, input) = &self.commands[action.command as usize];
             let expected = rows.map(|rows| interpret::step_at(&self.system, rows, *id, input, now));
             let related = expected.into_iter().flatten().flat_map(|step| step.others);
-            let related = related.filter(|other| other.change == RowChange::Deleted);
-            deleted.extend(related.map(|other| (other.entity, other.key)));
+            let related = related.filter(|row| row.change == RowChange::Deleted);
+            deleted.extend(related.map(|row| (row.entity, row.key)));
         }
         deleted
     }

@@ -2,6 +2,10 @@
 //!
 //! A timer with a `delay` is not due for longer than that without a break. Its own step starts the delay again. A
 //! message counts as a timer that is due while its delivery is owed.
+//!
+//! For example, a timer with a delay of 5s is due at 12:00:00, so time cannot pass 12:00:05 until it fires. If a step
+//! at 12:00:03 moves its instant into the past, that limit stays. If it moves it to 12:01:00, the limit becomes
+//! 12:01:05.
 
 use crate::rules::time_assumptions::CLOCK_END;
 use crate::rules::{Builtin, TimerRule};
@@ -41,7 +45,7 @@ impl Lockstep {
 
     /// Returns the instant from which a timer with a `delay` is due, or will be.
     fn due_since(&self, world: &SystemState, rows: &World, command: usize) -> Option<i64> {
-        let known = world.clock.iter().flat_map(|clock| &clock.due_since).find(|(own, _)| *own == command);
+        let known = world.clock.iter().flat_map(|clock| &clock.due_since).find(|(timer, _)| *timer == command);
         known.map(|(_, since)| *since).or_else(|| first_due_since(&self.system, &self.commands[command], rows))
     }
 
@@ -132,8 +136,8 @@ impl Lockstep {
             return;
         }
 
-        let due = |world| due(&self.system, &self.commands[action.command as usize], &*graph.rows(world)?);
-        let is_stuck = due(witness.world).zip(due(to)).is_some_and(|(before, after)| after <= before);
+        let due_in = |world| due(&self.system, &self.commands[action.command as usize], &*graph.rows(world)?);
+        let is_stuck = due_in(witness.world).zip(due_in(to)).is_some_and(|(before, after)| after <= before);
         let rule = TimerRule::TimersAdvance.id(&self.system);
         graph.exercise(rule, witness.world);
         if is_stuck {

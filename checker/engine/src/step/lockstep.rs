@@ -122,7 +122,8 @@ impl Lockstep {
         let has_reads = self.system.commands.iter().any(|command| !command.reads.is_empty());
         let needs_rows = has_reads || self.rules.end_of_runs.is_some();
         let observed = if needs_rows { self.subject.observe_at(&world.store, world.now()).ok() } else { None };
-        let mut actions = self.command_actions(observed.as_ref().map(|it| &it.rows), &world.flights, commands);
+        let mut actions =
+            self.command_actions(observed.as_ref().map(|observed| &observed.rows), &world.flights, commands);
 
         if let Some((end, observed)) = self.rules.end_of_runs.as_ref().zip(observed)
             && interpret::Scope::world(&self.system, &observed.rows).holds(end).is_ok_and(|holds| holds)
@@ -143,27 +144,16 @@ impl Lockstep {
         flights: &[InFlightCommand],
         commands: &[usize],
     ) -> Vec<Action> {
-        let action = |command: &usize, way| Action::send(CommandIndex::new(*command), way);
-        let can_be_sent = |command: &&usize| {
-            let (id, input) = &self.commands[**command];
-            let command = self.system.command(*id);
-            command.reads.is_empty() || rows.is_none_or(|rows| interpret::can_be_sent(command, rows, input))
-        };
+        let at_once = commands.iter().filter(|command| self.can_be_sent(**command, rows));
         let mut actions: Vec<Action> =
-            commands.iter().filter(can_be_sent).map(|command| action(command, Delivery::AtOnce)).collect();
+            at_once.map(|command| Action::send(CommandIndex::new(*command), Delivery::AtOnce)).collect();
 
         if self.max_in_flight.iter().all(|max| *max == 0) {
             return actions;
         }
 
-        let may_issue = |command: &&usize| {
-            let (entity, key) = self.addressed_row(**command);
-            let to_same_row =
-                flights.iter().filter(|other| self.addressed_row(other.command as usize) == (entity, key));
-            let is_delivery = self.system.command(self.commands[**command].0).inbox.is_some();
-            !is_delivery && can_be_sent(command) && to_same_row.count() < self.max_in_flight[entity.0]
-        };
-        actions.extend(commands.iter().filter(may_issue).map(|command| action(command, Delivery::Issued)));
+        let issued = commands.iter().filter(|command| self.can_be_issued(**command, rows, flights));
+        actions.extend(issued.map(|command| Action::send(CommandIndex::new(*command), Delivery::Issued)));
 
         for (index, in_flight) in flights.iter().enumerate() {
             if commands.binary_search(&(in_flight.command as usize)).is_ok() {
@@ -171,6 +161,21 @@ impl Lockstep {
             }
         }
         actions
+    }
+
+    /// Returns false if the command with this index `reads` inputs that its row does not have.
+    fn can_be_sent(&self, index: usize, rows: Option<&World>) -> bool {
+        let (id, input) = &self.commands[index];
+        let command = self.system.command(*id);
+        command.reads.is_empty() || rows.is_none_or(|rows| interpret::can_be_sent(command, rows, input))
+    }
+
+    /// Returns true if the command with this index can join those in flight. The delivery of a message never does.
+    fn can_be_issued(&self, index: usize, rows: Option<&World>, flights: &[InFlightCommand]) -> bool {
+        let (entity, key) = self.addressed_row(index);
+        let to_same_row = flights.iter().filter(|flight| self.addressed_row(flight.command as usize) == (entity, key));
+        let is_delivery = self.system.command(self.commands[index].0).inbox.is_some();
+        !is_delivery && self.can_be_sent(index, rows) && to_same_row.count() < self.max_in_flight[entity.0]
     }
 
     /// The name of [`Lockstep::actions`] in earlier releases.
@@ -185,6 +190,10 @@ impl Lockstep {
         let (id, input) = &self.commands[command];
         let command = self.system.command(*id);
         (command.entity, input.0[command.key_input].as_ref())
+    }
+
+    fn address_same_row(&self, left: Action, right: Action) -> bool {
+        self.addressed_row(left.command as usize) == self.addressed_row(right.command as usize)
     }
 
     /// Executes and evaluates a step. Returns `None` if there is no world after it: the code failed, the world before
@@ -230,11 +239,11 @@ impl Lockstep {
                 let changes_row = graph.rows(from) != graph.rows(to);
                 let answer = changes_row.then_some((reply.command, reply.outcome));
                 // Fairness applies to each row, so steps that address different rows are different edges.
-                let row = |action: Action| self.addressed_row(action.command as usize);
-                let is_alike = |other| answer.is_none() || row(other) == row(action);
-                graph.add_distinct_edge(from, Edge { to, act: action, answer }, is_alike);
+                graph.add_distinct_edge(from, Edge { to, act: action, answer }, |known| {
+                    answer.is_none() || self.address_same_row(known, action)
+                });
             }
-            self.evaluator(graph, world.now()).step(witness, &reply, (to, &after.store), executed.as_ref());
+            self.evaluator(graph, world.now()).step(witness, &reply, to, &after.store, executed.as_ref());
             self.check_timer(graph, witness, &reply, to);
             let answer = Some((reply.command, reply.outcome));
             Some(Successor { number: to, is_new: known.is_none(), world: after, answer })

@@ -98,6 +98,18 @@ impl<S: Store> Generated<S> {
         Ok(decoded)
     }
 
+    /// Reads a store. It takes the way through JSON, which checks the wire format, unless all its rows are known.
+    fn rows_and_views(&self, store: &S) -> Result<Observed, String> {
+        let known = self.known.read().unwrap_or_else(PoisonError::into_inner).observe(&self.system, store);
+        if let Some(observed) = known {
+            return Ok(observed);
+        }
+
+        let observed = Observed { rows: self.rows(store)?, views: self.views(store)? };
+        self.known.write().unwrap_or_else(PoisonError::into_inner).learn(&self.system, store);
+        Ok(observed)
+    }
+
     /// Decodes all rows, and checks that the generated decoder restores the same store from them.
     fn rows(&self, store: &S) -> Result<World, String> {
         let mut world = World::empty(&self.system);
@@ -189,16 +201,7 @@ impl<S: Store + 'static> Subject for Generated<S> {
         } else {
             world
         };
-        let observe = || {
-            let known = self.known.read().unwrap_or_else(PoisonError::into_inner).observe(&self.system, world);
-            if let Some(observed) = known {
-                return Ok(observed);
-            }
-            let observed = Observed { rows: self.rows(world)?, views: self.views(world)? };
-            self.known.write().unwrap_or_else(PoisonError::into_inner).learn(&self.system, world);
-            Ok(observed)
-        };
-        let observed = catch_panic(observe).and_then(|observed: Result<_, String>| observed).map_err(Fault::Wire)?;
+        let observed = catch_panic(|| self.rows_and_views(world)).map_err(Fault::Wire)?.map_err(Fault::Wire)?;
         self.pages.compare(&self.system, &observed, S::LAGS, &|view, parameters, limit, cursor| {
             catch_panic(|| super::pages::read(world, view, parameters, limit, cursor))?
         })?;

@@ -2,6 +2,9 @@
 //!
 //! A query reads only the rows of the entities that it names, so each set of such rows is compared once.
 //! Each parameter takes the values that these rows have in its columns, and is also left out if it is optional.
+//!
+//! For example, a view selects by `owner` and an optional `colour`, and the rows are (ann, red) and (ben, blue). It is
+//! read for both owners, each with red, with blue and without a colour, and each time in pages of one and of two rows.
 
 use crate::subject::{Fault, Observed};
 use crate::support::fast_map::Set;
@@ -10,9 +13,7 @@ use selvedge::Store;
 use selvedge::query::{Page, PageRequest};
 use selvedge_spec::internal::{Aggregate, RelatedTest, inserted, is_searched, values};
 use selvedge_spec::interpret::{self, Input, Row, Scope, Value, World, wire as reference};
-use selvedge_spec::ir::{
-    EntityId, Expr, Field, Freshness, Lookup, Path, Query, Root, Step, System, Type, TypeKind, View,
-};
+use selvedge_spec::ir::{EntityId, Expr, Freshness, Lookup, Path, Query, Root, Step, System, Type, TypeKind, View};
 use selvedge_spec::storage;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
@@ -54,14 +55,7 @@ impl PageCheck {
         read: PageReader<'_>,
     ) -> Result<(), Fault> {
         for (index, view) in system.views.iter().enumerate().filter(|(_, view)| view.query.is_some()) {
-            let is_behind = |mut rows: Vec<_>| {
-                rows.sort();
-                rows != observed.views[index]
-            };
-            if lags
-                && view.freshness == Freshness::Eventual
-                && interpret::view_rows(system, view, &observed.rows).is_ok_and(is_behind)
-            {
+            if lags && view.freshness == Freshness::Eventual && is_behind(system, index, observed) {
                 continue;
             }
             let others = view.related().map(other_entities).unwrap_or_default();
@@ -76,6 +70,13 @@ impl PageCheck {
         }
         Ok(())
     }
+}
+
+/// Returns true if the view with this index does not yet show what the rows contain.
+fn is_behind(system: &System, view: usize, observed: &Observed) -> bool {
+    let Ok(mut expected) = interpret::view_rows(system, &system.views[view], &observed.rows) else { return false };
+    expected.sort();
+    expected != observed.views[view]
 }
 
 /// The entities whose rows a condition looks up or searches.
@@ -97,8 +98,8 @@ pub(crate) fn compare_view(
     for input in inputs(system, view, query, world) {
         let values = query.parameters.iter().zip(&input.0);
         let parameters: Json = values
-            .filter_map(|(it, value)| {
-                Some((it.wire.as_str(), reference::encode_value(system, &it.ty, value.as_ref()?)))
+            .filter_map(|(parameter, value)| {
+                Some((parameter.wire.as_str(), reference::encode_value(system, &parameter.ty, value.as_ref()?)))
             })
             .collect();
         let expected = interpret::query_rows(system, view, world, &input).map_err(|error| error.to_string())?;
@@ -142,8 +143,8 @@ fn inputs(system: &System, view: &View, query: &Query, world: &World) -> BTreeSe
     let mut all = matching.clone();
     for (index, parameter) in query.parameters.iter().enumerate() {
         let values: BTreeSet<_> =
-            inserted(matching.iter().map(|it| &it.0[index]).chain(parameter.optional.then_some(&None)));
-        for mut input in matching.iter().flat_map(|it| [it.clone(), without_optional(query, it)]) {
+            inserted(matching.iter().map(|base| &base.0[index]).chain(parameter.optional.then_some(&None)));
+        for mut input in matching.iter().flat_map(|base| [base.clone(), without_optional(query, base)]) {
             for value in &values {
                 input.0[index].clone_from(value);
                 all.insert(input.clone());
@@ -158,7 +159,7 @@ fn matching_inputs(system: &System, view: &View, query: &Query, world: &World) -
     let test = storage::query(system, view).and_then(|stored| stored.related);
     let comparisons = test.iter().flat_map(RelatedTest::comparisons);
     let related: Vec<_> = comparisons.filter(|(column, _)| !is_searched(&column.root)).collect();
-    let selectors: Vec<_> = query.selectors.iter().map(|it| (&it.column, &it.parameter)).collect();
+    let selectors: Vec<_> = query.selectors.iter().map(|selector| (&selector.column, &selector.parameter)).collect();
 
     let mut searched = vec![Vec::new()];
     for search in test.iter().flat_map(RelatedTest::searches) {
@@ -174,26 +175,40 @@ fn matching_inputs(system: &System, view: &View, query: &Query, world: &World) -
         let selecting = compared_values(&scope, &selectors);
         for of_searched_row in &searched {
             let tested = [compared_values(&scope, &related), of_searched_row.clone()].concat();
-            // A parameter can be compared with several values after the index. Each of them comes first once.
+            // The condition on related rows can compare a parameter with several columns. Each gives its value once.
             for first in 0..tested.len().max(1) {
-                let compared_value = |steps: &[Step]| {
-                    let mut compared = selecting.iter().chain(&tested[first..]).chain(&tested);
-                    compared.find(|(parameter, _)| parameter.steps == steps)?.1.clone()
-                };
-                let values = query.parameters.iter().enumerate().map(|(index, parameter)| {
-                    Some(value(system, &parameter.ty, &mut vec![Step::Input(index)], &compared_value))
-                });
-                matching.insert(Input(values.collect()));
+                let candidates = selecting.iter().chain(&tested[first..]).chain(&tested);
+                matching.insert(input_with(system, query, &|steps| first_value(candidates.clone(), steps)));
             }
         }
     }
     matching
 }
 
+/// A parameter or a part of one, with the value of a column with which it is compared.
+#[derive(Clone)]
+struct ComparedValue<'a> {
+    parameter: &'a Path,
+    value: Option<Value>,
+}
+
+/// The value of the first candidate for the parameter with these steps.
+fn first_value<'a>(mut candidates: impl Iterator<Item = &'a ComparedValue<'a>>, steps: &[Step]) -> Option<Value> {
+    candidates.find(|candidate| candidate.parameter.steps == steps)?.value.clone()
+}
+
+/// A [`value`] for each parameter of a query.
+fn input_with(system: &System, query: &Query, part: &dyn Fn(&[Step]) -> Option<Value>) -> Input {
+    let parameters = query.parameters.iter().enumerate();
+    let values =
+        parameters.map(|(index, parameter)| Some(value(system, &parameter.ty, &mut vec![Step::Input(index)], part)));
+    Input(values.collect())
+}
+
 /// For each column and its parameter, that parameter with the value that the row of the scope has.
-fn compared_values<'a>(scope: &Scope<'_>, compared: &[(&Path, &'a Path)]) -> Vec<(&'a Path, Option<Value>)> {
+fn compared_values<'a>(scope: &Scope<'_>, compared: &[(&Path, &'a Path)]) -> Vec<ComparedValue<'a>> {
     let stored = |column: &Path| Some(scope.find(&from_own_row(column)).ok()??.into_owned());
-    compared.iter().map(|(column, parameter)| (*parameter, stored(column))).collect()
+    compared.iter().map(|(column, parameter)| ComparedValue { parameter, value: stored(column) }).collect()
 }
 
 /// The same path from `self`, if it starts at a searched row.
@@ -217,11 +232,11 @@ fn value(system: &System, ty: &Type, steps: &mut Vec<Step>, part: &dyn Fn(&[Step
     }
     let Some(TypeKind::Record(fields)) = system.underlying_kind(ty) else { return values::simplest(system, ty) };
 
-    let field = |(index, field): (usize, &Field)| {
+    let values = fields.iter().enumerate().map(|(index, field)| {
         steps.push(Step::Field(index));
         let value = if field.optional { None } else { Some(value(system, &field.ty, steps, part)) };
         steps.pop();
         value
-    };
-    Value::Record(fields.iter().enumerate().map(field).collect())
+    });
+    Value::Record(values.collect())
 }

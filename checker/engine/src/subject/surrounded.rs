@@ -33,12 +33,12 @@ impl<S: Store + 'static> Surrounded<S> {
         Ok(Self { whole: Arc::clone(whole), service, commands, interpreted, generated })
     }
 
-    fn is_own(&self, entity: EntityId) -> bool {
+    fn is_in_service(&self, entity: EntityId) -> bool {
         entity.0 < self.service.entities.len()
     }
 
     fn store(&self, world: &World) -> Result<S, Fault> {
-        let mut rows = world.shared_rows().filter(|(entity, _)| self.is_own(*entity));
+        let mut rows = world.shared_rows().filter(|(entity, _)| self.is_in_service(*entity));
         let store = self.generated.restore_shared(&self.service, &mut rows);
         store.ok_or_else(|| Fault::Wire("the store refuses its own rows".to_owned()))
     }
@@ -59,7 +59,7 @@ impl<S: Store + 'static> Subject for Surrounded<S> {
         let (expected, reply) = self.interpreted.step_at(world, command, now)?;
         let (id, input) = &self.commands[command];
         let command = self.whole.command(*id);
-        if !self.is_own(command.entity) || command.lacks_message(reply.outcome) {
+        if !self.is_in_service(command.entity) || command.lacks_message(reply.outcome) {
             return Ok((expected, reply));
         }
 
@@ -67,10 +67,12 @@ impl<S: Store + 'static> Subject for Surrounded<S> {
         let input = declared_input(command, world, input);
         let typed = Generated::<S>::typed(&self.service, *id, &input).map_err(Fault::Wire)?;
         let (store, reply) = self.generated.execute(&self.store(world)?, typed, now)?;
-        let own = self.generated.observe_at(&store, now)?.rows;
-        let others = expected.shared_rows().filter(|(entity, _)| !self.is_own(*entity));
+        let service_rows = self.generated.observe_at(&store, now)?.rows;
+        let outside_rows = expected.shared_rows().filter(|(entity, _)| !self.is_in_service(*entity));
         let mut after = self.first();
-        own.shared_rows().chain(others).for_each(|(entity, row)| after.put_shared(entity, Arc::clone(row)));
+        for (entity, row) in service_rows.shared_rows().chain(outside_rows) {
+            after.put_shared(entity, Arc::clone(row));
+        }
         Ok((after, reply))
     }
 
