@@ -16,7 +16,7 @@ const LEAST_LAG: i64 = 60_000;
 
 /// The time of a line: an instant, or a whole day.
 #[derive(Clone, Copy)]
-pub(crate) struct Moment {
+pub(crate) struct LineTime {
     pub(crate) last: jiff::Timestamp,
     /// The milliseconds from the first instant to the last.
     pub(crate) span: i64,
@@ -27,7 +27,7 @@ pub(crate) struct LogLine {
     pub(crate) number: u64,
     pub(crate) record: LogRecord,
     /// The claim of the line about its row before the change.
-    pub(crate) before: Option<Before>,
+    pub(crate) before: Option<ClaimedBefore>,
     pub(crate) at: Option<jiff::Timestamp>,
     /// The milliseconds by which `at` may be later than the step.
     pub(crate) lag: i64,
@@ -80,7 +80,7 @@ impl LogLine {
 
     /// Returns true if the timestamps show that the step of this line came after that of another line of its row.
     pub(crate) fn is_clearly_after(&self, other: &Self, system: &System) -> bool {
-        let gap = self.at.zip(other.at).map(|(own, other)| own.as_millisecond() - other.as_millisecond());
+        let gap = self.at.zip(other.at).map(|(at, other)| at.as_millisecond() - other.as_millisecond());
         gap.is_some_and(|gap| gap > (self.lag - self.span).max(LEAST_LAG))
             && self.record.row(system) == other.record.row(system)
     }
@@ -102,7 +102,7 @@ pub(crate) fn positions_by_row<'l>(system: &System, lines: impl Iterator<Item = 
 
 /// The content of the column that `--before` names.
 #[derive(PartialEq)]
-pub(crate) enum Before {
+pub(crate) enum ClaimedBefore {
     /// That is so for a creation, but some sources also leave it empty for a change.
     Empty,
     State(StateId),
@@ -121,7 +121,7 @@ pub(crate) struct BrokenChain {
 #[derive(PartialEq)]
 pub(crate) enum LogRecord {
     Command(Exchange),
-    Row(Observation),
+    Row(ObservedRow),
     /// A line that could not be read, with the row that it is about, if that much is clear.
     Unreadable(Option<RowId>),
 }
@@ -159,7 +159,7 @@ impl Exchange {
 
 /// An observed row, or its absence.
 #[derive(Clone, PartialEq, Eq)]
-pub(crate) struct Observation {
+pub(crate) struct ObservedRow {
     pub(crate) entity: EntityId,
     pub(crate) key: Value,
     pub(crate) row: Option<Row>,
@@ -167,7 +167,7 @@ pub(crate) struct Observation {
     pub(crate) uid: Option<Rc<str>>,
 }
 
-impl Observation {
+impl ObservedRow {
     /// Describes how the row contradicts the facts of its state.
     pub(crate) fn contradiction(&self, system: &System) -> Option<String> {
         contradiction(system.entity(self.entity), self.row.as_ref()?)

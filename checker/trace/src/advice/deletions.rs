@@ -1,7 +1,9 @@
 //! Guesses how a log of rows marks a deletion. Without the mark, such a line looks like a row that has not changed.
+//!
+//! For example, a column `op` with the values `I` and `U` follows a convention, so the log gets `--deletion op=D`.
 
 use super::Guess;
-use super::sample::Column;
+use super::sample::{LinePair, LogColumn};
 use crate::read::spelling::{for_shell, is_same_name};
 use selvedge_spec::ir::Entity;
 
@@ -22,7 +24,7 @@ const CONVENTIONS: [&[&str]; 5] = [
 const KNOWN_COLUMNS: [(&str, &str); 2] = [("revtype", "2"), ("__deleted", "true")];
 
 impl Guess<'_> {
-    pub(super) fn deletions(&mut self, entity: &Entity, state: &Column) {
+    pub(super) fn deletions(&mut self, entity: &Entity, state: &LogColumn) {
         if !self.reading.mapping.deletions.is_empty() {
             return;
         }
@@ -33,30 +35,31 @@ impl Guess<'_> {
         let steps = self.steps();
         for column in self.unassigned.clone() {
             let conventional = conventional_mark(column);
-            let is_word =
-                |value: &&str| DELETIONS.iter().any(|it| is_same_name(it, value)) && column.has_word(&OPERATIONS);
-            let Some(mark) = conventional.or_else(|| column.values().find(is_word)) else { continue };
+            let Some(mark) = conventional.or_else(|| word_for_deletion(column)) else { continue };
 
             // Outside a convention, a line that changes the state is a step, whatever it is called.
-            let moves = |&&[older, newer]: &&[usize; 2]| {
-                column.at(newer) == Some(mark) && state.at(newer).is_some() && state.at(newer) != state.at(older)
+            let moving = if conventional.is_some() {
+                0
+            } else {
+                steps
+                    .iter()
+                    .filter(|step| column.at(step.newer) == Some(mark) && enters_another_state(state, **step))
+                    .count()
             };
-            let moving = if conventional.is_some() { 0 } else { steps.iter().filter(moves).count() };
             let marked = column.count(|value| value == mark);
             let always_moves = moving > 0 && moving == marked;
             if self.reading.state(entity, mark).is_some() || always_moves {
                 continue;
             }
 
-            let argument = |mark: &str| format!("{}={mark}", column.name.replace(char::is_control, " "));
             if marked > 0 {
-                let [yes, no] = [mark, "never"].map(|mark| for_shell(&argument(mark)));
+                let [yes, no] = [mark, "never"].map(|mark| for_shell(&deletion_argument(column, mark)));
                 self.doubt.get_or_insert(format!(
                     "some lines may be deletions: add `--deletion {yes}`, or else `--deletion {no}`"
                 ));
             }
             if moving == 0 {
-                self.propose("--deletion", &argument(mark));
+                self.propose("--deletion", &deletion_argument(column, mark));
             }
             return;
         }
@@ -64,12 +67,27 @@ impl Guess<'_> {
 }
 
 /// Returns the mark of the convention that a column follows, even if the first lines have no deletion.
-fn conventional_mark(column: &Column) -> Option<&'static str> {
+fn conventional_mark(column: &LogColumn) -> Option<&'static str> {
     if let Some((_, mark)) = KNOWN_COLUMNS.iter().find(|(name, _)| column.own_name().eq_ignore_ascii_case(name)) {
         return Some(mark);
     }
 
-    let fits = |values: &&[&str]| column.values().all(|value| values.contains(&value));
-    let is_operation = column.has_word(&OPERATIONS) && !column.counts.is_empty();
-    if is_operation { CONVENTIONS.into_iter().find(fits).map(|values| values[0]) } else { None }
+    if !column.has_word(&OPERATIONS) || column.counts.is_empty() {
+        return None;
+    }
+    let convention = CONVENTIONS.into_iter().find(|marks| column.values().all(|value| marks.contains(&value)))?;
+    Some(convention[0])
+}
+
+/// Finds a value such as `removed` in a column such as `action`.
+fn word_for_deletion(column: &LogColumn) -> Option<&str> {
+    column.values().find(|value| DELETIONS.iter().any(|word| is_same_name(word, value)) && column.has_word(&OPERATIONS))
+}
+
+fn enters_another_state(state: &LogColumn, step: LinePair) -> bool {
+    state.at(step.newer).is_some() && state.changes_in(step)
+}
+
+fn deletion_argument(column: &LogColumn, mark: &str) -> String {
+    format!("{}={mark}", column.name.replace(char::is_control, " "))
 }

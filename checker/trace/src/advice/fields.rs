@@ -1,11 +1,14 @@
 //! Guesses the columns of the key, the fields and the inputs.
 //!
-//! `path` is that of the object with the row or the inputs, as [`Column::path`] gives it. A column is *known* if the
+//! `path` is that of the object with the row or the inputs, as [`LogColumn::path`] gives it. A column is *known* if the
 //! reader finds it without a further option. A *scope* is a column such as `tenant`, within whose values a key is
 //! unique. With a wrong key each line can seem to be a new row, which hides faults, so a column whose values repeat
 //! is preferred.
+//!
+//! For example, a history of `Order` has the columns `id,order_id,state`. The known key is `id`, but it differs in each
+//! line, while `order_id` repeats. So the log gets `--column id=order_id`.
 
-use super::sample::{Column, words};
+use super::sample::{LogColumn, words};
 use super::states::EARLIER;
 use super::{Guess, STATE_NAMES, column_option};
 use crate::read::keyless::ImpliedKey;
@@ -24,7 +27,7 @@ const SCOPES: [&str; 3] = ["namespace", "tenant", "tenantid"];
 
 impl<'a> Guess<'a> {
     /// Proposes the options for a log of commands by name.
-    pub(super) fn activities(&mut self, column: &'a Column) {
+    pub(super) fn activities(&mut self, column: &'a LogColumn) {
         let reading = self.reading;
         if !column.is_called("command") {
             self.propose_column("command", &column.name);
@@ -74,9 +77,12 @@ impl<'a> Guess<'a> {
     /// Decides whether the log of a machine has no key, or one that the reader has not found.
     fn one_machine(&mut self, key: &Field) {
         let is_settled = self.reading.mapping.names_column_of(key);
-        let is_candidate = |it: &&Column| it.has_word(&KEY_WORDS) && it.counts.len() > 1 && it.repeats();
-        let other = if is_settled { None } else { self.unassigned.iter().copied().find(is_candidate) };
-        let candidate = self.key.first().copied().or(other);
+        let unassigned = if is_settled {
+            None
+        } else {
+            self.unassigned.iter().copied().find(|column| may_be_key(column) && column.counts.len() > 1)
+        };
+        let candidate = self.key.first().copied().or(unassigned);
         let Some(column) = candidate else {
             self.is_one_machine = true;
             return;
@@ -109,23 +115,18 @@ impl<'a> Guess<'a> {
     }
 
     /// Takes the column that the user has named, or else one that needs no option.
-    fn take_known(&mut self, field: &Field, path: &str) -> Option<&'a Column> {
-        let is_its =
-            |name: &str| is_field(name, field) || table::column(field).is_some_and(|own| is_same_name(name, own));
-        let is_within =
-            |column: &&Column| column.name.strip_prefix(path).is_some_and(|it| it.split('.').take(1).any(is_its));
-
-        let own: Vec<_> = if self.reading.mapping.names_column_of(field) {
+    fn take_known(&mut self, field: &Field, path: &str) -> Option<&'a LogColumn> {
+        let columns: Vec<_> = if self.reading.mapping.names_column_of(field) {
             [self.named(&field.wire), self.named(field.name.as_str())].concat()
         } else {
-            self.all.iter().filter(is_within).collect()
+            self.all.iter().filter(|column| belongs_to_field(column, field, path)).collect()
         };
-        own.iter().for_each(|column| self.take(column));
-        own.first().copied()
+        columns.iter().for_each(|column| self.take(column));
+        columns.first().copied()
     }
 
     /// Proposes the only column whose name has that of a field, as `guest_email` has `email`.
-    fn guess_column(&mut self, name: &str, field: &Field, path: &str) -> Option<&'a Column> {
+    fn guess_column(&mut self, name: &str, field: &Field, path: &str) -> Option<&'a LogColumn> {
         if self.is_readable
             || self.reading.mapping.column(name).is_some()
             || self.reading.mapping.names_column_of(field)
@@ -134,13 +135,9 @@ impl<'a> Guess<'a> {
         }
 
         let wanted = words(field.name.as_str());
-        let fits = |column: &&Column| {
-            let own = words(column.own_name());
-            let is_near = column.name.starts_with(path) || (self.is_watch() && !field.optional);
-            let has_name = own.ends_with(&wanted) || (!field.optional && own.starts_with(&wanted));
-            is_near && has_name && !column.has_word(&EARLIER)
-        };
-        let fitting: Vec<_> = self.unassigned.iter().copied().filter(fits).collect();
+        let may_be_anywhere = self.is_watch() && !field.optional;
+        let near = self.unassigned.iter().copied().filter(|column| may_be_anywhere || column.name.starts_with(path));
+        let fitting: Vec<_> = near.filter(|column| is_named_after(column, field, &wanted)).collect();
         let exact: Vec<_> = fitting.iter().copied().filter(|column| is_field(column.own_name(), field)).collect();
 
         let best = if exact.is_empty() { &fitting } else { &exact };
@@ -156,9 +153,11 @@ impl<'a> Guess<'a> {
     }
 
     /// The position of a column's name among those for a key. In a history, `order_id` is likelier than `id`.
-    pub(super) fn key_rank(entity: &Entity, key: &Field, column: &Column) -> Option<usize> {
-        let own = [format!("{}{}", entity.name, key.name), format!("{}id", entity.name), entity.name.text.clone()];
-        own.iter()
+    pub(super) fn key_rank(entity: &Entity, key: &Field, column: &LogColumn) -> Option<usize> {
+        let from_entity =
+            [format!("{}{}", entity.name, key.name), format!("{}id", entity.name), entity.name.text.clone()];
+        from_entity
+            .iter()
             .map(String::as_str)
             .chain(KEY_NAMES)
             .chain([key.name.as_str(), &key.wire])
@@ -166,7 +165,7 @@ impl<'a> Guess<'a> {
     }
 
     /// Finds the columns that together make up the key, and proposes them unless they are known.
-    fn key_columns(&mut self, entity: &Entity, key: &Field, path: &str) -> Vec<&'a Column> {
+    fn key_columns(&mut self, entity: &Entity, key: &Field, path: &str) -> Vec<&'a LogColumn> {
         let name = key.name.as_str();
         let system = self.reading.system;
         if !record_fields(system, &key.ty).is_empty() {
@@ -214,12 +213,12 @@ impl<'a> Guess<'a> {
     }
 
     /// Finds a scope in the object of the key that differs between two lines with the same key.
-    fn scope_of(&self, key: &Column) -> Option<&'a Column> {
+    fn scope_of(&self, key: &LogColumn) -> Option<&'a LogColumn> {
         let steps = self.steps();
-        let is_scope =
-            |column: &Column| column.path() == key.path() && SCOPES.iter().any(|name| column.is_called(name));
-        let separates = |scope: &Column| steps.iter().any(|&[older, newer]| scope.at(older) != scope.at(newer));
-        self.unassigned.iter().copied().find(|column| is_scope(column) && separates(column))
+        self.unassigned.iter().copied().find(|column| {
+            let is_scope = column.path() == key.path() && column.is_called_any(&SCOPES);
+            is_scope && steps.iter().any(|step| column.changes_in(*step))
+        })
     }
 
     /// Finds a key of one column. The `known` one, which the reader takes by its name, may only number the lines.
@@ -227,15 +226,19 @@ impl<'a> Guess<'a> {
         &mut self,
         entity: &Entity,
         key: &Field,
-        known: Option<&'a Column>,
+        known: Option<&'a LogColumn>,
         path: &str,
-    ) -> Option<&'a Column> {
+    ) -> Option<&'a LogColumn> {
         if known.is_some_and(|column| column.repeats() || table::column(key).is_some()) {
             return known;
         }
         let name = key.name.as_str();
-        let near: Vec<_> =
-            self.unassigned.iter().copied().filter(|it| it.name.starts_with(path) && !it.has_word(&EARLIER)).collect();
+        let near: Vec<_> = self
+            .unassigned
+            .iter()
+            .copied()
+            .filter(|column| column.name.starts_with(path) && !column.has_word(&EARLIER))
+            .collect();
         if let Some(nested) = nested_key(entity, key, &near) {
             if let Some(known) = known {
                 let option = column_option(name, within(path, known));
@@ -249,37 +252,47 @@ impl<'a> Guess<'a> {
         let likeliest = ranked.min_by_key(|(rank, column)| (!column.repeats(), *rank)).map(|(_, column)| column);
 
         let chosen = match (known, likeliest) {
-            (Some(known), Some(other)) if other.repeats() => {
+            (Some(known), Some(likeliest)) if likeliest.repeats() => {
                 let option = column_option(name, within(path, known));
                 self.doubt = Some(format!(
                     "`{}` repeats and `{}` does not; if that is the key all the same, add {option}",
-                    other.name.escape_debug(),
+                    likeliest.name.escape_debug(),
                     known.name.escape_debug()
                 ));
-                other
+                likeliest
             }
-            (Some(known), Some(other)) if known.is_called("id") && !self.is_readable => other,
+            (Some(known), Some(likeliest)) if known.is_called("id") && !self.is_readable => likeliest,
             _ => known.or(likeliest)?,
         };
 
-        // An event also has the `id` of its actor, for one. That of an object with a state is likelier, even if it is unique.
+        // Such an `id` may number the lines, or be that of the actor of an event.
         let is_of_other_object = chosen.path() != path;
         if chosen.is_called("id") && (!chosen.repeats() || is_of_other_object) {
-            let has_state = |path: &str| self.all.iter().any(|it| it.path() == path && it.has_word(&STATE_NAMES));
-            let (mut others, rest): (Vec<_>, Vec<_>) = near
-                .into_iter()
-                .filter(|it| it.name != chosen.name)
-                .partition(|it| it.is_called("id") && it.path() != path && has_state(it.path()));
-            others.extend(rest.into_iter().filter(|it| it.repeats() && it.has_word(&KEY_WORDS)));
-            if !others.is_empty() {
-                self.ask(name, &[&others[..], &[chosen]].concat());
+            let rivals = self.rival_keys(chosen, near, path);
+            if !rivals.is_empty() {
+                self.ask(name, &[&rivals[..], &[chosen]].concat());
             }
         }
         Some(chosen)
     }
 
+    /// The columns among `near` that may be the key instead of `chosen`. The `id` of a nested object with a state comes
+    /// first, even if it does not repeat.
+    fn rival_keys(&self, chosen: &LogColumn, near: Vec<&'a LogColumn>, path: &str) -> Vec<&'a LogColumn> {
+        let (mut rivals, rest): (Vec<_>, Vec<_>) = near
+            .into_iter()
+            .filter(|column| column.name != chosen.name)
+            .partition(|column| column.is_called("id") && column.path() != path && self.has_state_at(column.path()));
+        rivals.extend(rest.into_iter().filter(|column| may_be_key(column)));
+        rivals
+    }
+
+    fn has_state_at(&self, path: &str) -> bool {
+        self.all.iter().any(|column| column.path() == path && column.has_word(&STATE_NAMES))
+    }
+
     /// Finds a column for each field of a key that is a record.
-    fn key_parts(&mut self, key: &Field, path: &str) -> Vec<&'a Column> {
+    fn key_parts(&mut self, key: &Field, path: &str) -> Vec<&'a LogColumn> {
         let system = self.reading.system;
         let stored = table::stored_parts(system, key);
         let whole = self.reading.mapping.column(key.name.as_str()).unwrap_or(&key.wire);
@@ -299,15 +312,36 @@ impl<'a> Guess<'a> {
 }
 
 /// Finds the key in the outermost object that is named after the entity, such as `payload.issue.id`.
-fn nested_key<'c>(entity: &Entity, key: &Field, columns: &[&'c Column]) -> Option<&'c Column> {
-    let is_own = |column: &&Column| {
-        column.name.rsplit('.').nth(1).is_some_and(|object| is_same_name(object, entity.name.as_str()))
-            && (is_field(column.own_name(), key) || column.is_called("id"))
-    };
-    columns.iter().copied().filter(is_own).min_by_key(|it| (it.path().len(), !is_field(it.own_name(), key)))
+fn nested_key<'c>(entity: &Entity, key: &Field, columns: &[&'c LogColumn]) -> Option<&'c LogColumn> {
+    let nested = columns.iter().copied().filter(|column| is_in_object(column, entity.name.as_str()));
+    let keys = nested.filter(|column| is_field(column.own_name(), key) || column.is_called("id"));
+    keys.min_by_key(|column| (column.path().len(), !is_field(column.own_name(), key)))
+}
+
+/// Returns true if the innermost object around a column has this name.
+fn is_in_object(column: &LogColumn, name: &str) -> bool {
+    column.name.rsplit('.').nth(1).is_some_and(|object| is_same_name(object, name))
+}
+
+fn may_be_key(column: &LogColumn) -> bool {
+    column.repeats() && column.has_word(&KEY_WORDS)
+}
+
+/// Returns true if a column is a field of the object at `path` or a part of it, as `row.address.city` is of `address`.
+fn belongs_to_field(column: &LogColumn, field: &Field, path: &str) -> bool {
+    let Some(name) = column.name.strip_prefix(path).and_then(|rest| rest.split('.').next()) else { return false };
+    is_field(name, field) || table::column(field).is_some_and(|stored| is_same_name(name, stored))
+}
+
+/// Returns true for `guest_email` and the field `email`, but not for `old_email`. For a required field, `email_address`
+/// counts too.
+fn is_named_after(column: &LogColumn, field: &Field, field_words: &[String]) -> bool {
+    let column_words = words(column.own_name());
+    let has_name = column_words.ends_with(field_words) || (!field.optional && column_words.starts_with(field_words));
+    has_name && !column.has_word(&EARLIER)
 }
 
 /// The name of a column for a reader of the object at a path.
-fn within<'c>(path: &str, column: &'c Column) -> &'c str {
+fn within<'c>(path: &str, column: &'c LogColumn) -> &'c str {
     column.name.strip_prefix(path).unwrap_or(&column.name)
 }

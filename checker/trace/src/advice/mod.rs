@@ -32,12 +32,12 @@ pub(crate) use sample::Sample;
 
 use crate::findings::Traced;
 use crate::findings::advice::{Advice, ColumnValues};
-use crate::findings::claims::Coverage;
+use crate::findings::claims::LogCoverage;
 use crate::options::TraceOptions;
 use crate::read::reading::Reading;
 use crate::read::spelling::{for_shell, is_same_name};
 use crate::read::table;
-use sample::Column;
+use sample::{LinePair, LogColumn};
 use std::collections::BTreeMap;
 
 /// The number of values of a column that a report shows.
@@ -52,7 +52,7 @@ pub(crate) fn advise(
     sample: &Sample,
     reading: Reading,
     options: TraceOptions,
-    coverage: &Coverage,
+    coverage: &LogCoverage,
     traced: &mut Traced,
 ) {
     let is_readable = traced.read > 0 && traced.unreadable.is_empty();
@@ -62,8 +62,8 @@ pub(crate) fn advise(
 
     // Unrelated lines blur all other guesses.
     let related: Vec<_>;
-    if let Some((condition, lines)) = guess.selection.take() {
-        related = columns.iter().map(|column| column.only(&lines)).collect();
+    if let Some(RelatedLines { condition, is_selected }) = guess.selection.take() {
+        related = columns.iter().map(|column| column.only(&is_selected)).collect();
         guess = Guess::new(reading, &related, options, coverage, is_readable);
         guess.run();
         guess.propose("--where", &condition);
@@ -95,10 +95,19 @@ pub(crate) fn advise(
 
 /// A column that may have the states or the commands.
 #[derive(Clone, Copy)]
-struct Candidate<'a> {
-    column: &'a Column,
+struct CandidateColumn<'a> {
+    column: &'a LogColumn,
     /// The number of lines in which it has a declared name.
     fitting: usize,
+}
+
+/// The lines that are about the declared rows, in a log that has others too.
+#[derive(Clone)]
+struct RelatedLines {
+    /// The argument of `--where` that selects them.
+    condition: String,
+    /// One entry for each line of the sample.
+    is_selected: Vec<bool>,
 }
 
 /// A guess in progress.
@@ -107,15 +116,15 @@ struct Candidate<'a> {
 struct Guess<'a> {
     reading: Reading<'a>,
     given: TraceOptions,
-    coverage: &'a Coverage,
+    coverage: &'a LogCoverage,
     /// True if every line was read. Then no field is missed.
     is_readable: bool,
-    all: &'a [Column],
+    all: &'a [LogColumn],
     /// The columns that have no meaning yet.
-    unassigned: Vec<&'a Column>,
+    unassigned: Vec<&'a LogColumn>,
     /// The columns that make up the key, and those of fields with instants.
-    key: Vec<&'a Column>,
-    instants: Vec<&'a Column>,
+    key: Vec<&'a LogColumn>,
+    instants: Vec<&'a LogColumn>,
     is_newest_first: bool,
     /// True if the newest line comes first, and no option says so.
     is_read_backwards: bool,
@@ -123,8 +132,7 @@ struct Guess<'a> {
     is_misread: bool,
     /// True if the log has no key, and needs none.
     is_one_machine: bool,
-    /// An argument of `--where`, and for each line whether it selects it.
-    selection: Option<(String, Vec<bool>)>,
+    selection: Option<RelatedLines>,
     options: Vec<String>,
     questions: Vec<String>,
     notes: Vec<String>,
@@ -134,9 +142,9 @@ struct Guess<'a> {
 impl<'a> Guess<'a> {
     fn new(
         reading: Reading<'a>,
-        all: &'a [Column],
+        all: &'a [LogColumn],
         given: TraceOptions,
-        coverage: &'a Coverage,
+        coverage: &'a LogCoverage,
         is_readable: bool,
     ) -> Self {
         Self {
@@ -163,8 +171,10 @@ impl<'a> Guess<'a> {
     /// Decides whether the log has rows or commands, and makes the guesses for that.
     fn run(&mut self) {
         let reading @ Reading { system, mapping, .. } = self.reading;
-        let entities =
-            system.entities.iter().filter(|it| mapping.entity.as_ref().is_none_or(|name| it.name.text == *name));
+        let entities = system
+            .entities
+            .iter()
+            .filter(|entity| mapping.entity.as_ref().is_none_or(|name| entity.name.text == *name));
         // `max_by_key` takes the last of equals, so `rev` prefers the first.
         let rows = entities.rev().filter_map(|entity| {
             let names = [table::state_column(entity).as_slice(), &STATE_NAMES].concat();
@@ -174,8 +184,7 @@ impl<'a> Guess<'a> {
         let commands = self.best("command", &COMMAND_NAMES, |value| reading.command(value).is_some());
 
         // With replies, a state is that of an event or an error.
-        let has_replies =
-            self.all.iter().any(|it| it.name.split('.').rev().skip(1).any(|key| ["command", "reply"].contains(&key)));
+        let has_replies = self.all.iter().any(is_within_command_or_reply);
         match (rows, commands) {
             _ if has_replies && self.is_readable => {}
             (Some((states, entity)), _) if commands.is_none_or(|commands| commands.fitting <= states.fitting) => {
@@ -195,35 +204,41 @@ impl<'a> Guess<'a> {
     }
 
     /// The column that the user has named, or else the one with the most fitting lines, or else one with a usual name.
-    fn best(&self, name: &str, usual: &[&str], fits: impl Fn(&str) -> bool) -> Option<Candidate<'a>> {
+    fn best(&self, name: &str, usual: &[&str], fits: impl Fn(&str) -> bool) -> Option<CandidateColumn<'a>> {
         if self.reading.mapping.column(name) == Some("") {
             return None;
         }
 
-        let rank = |column: &Column| usual.iter().rev().position(|usual| column.is_called(usual));
+        let rank = |column: &LogColumn| usual.iter().rev().position(|usual| column.is_called(usual));
         let best = self.all.iter().rev().max_by_key(|column| (column.count(&fits), rank(column)));
         let best = best.filter(|column| column.count(&fits) > 0 || rank(column).is_some());
-        self.named(name).pop().or(best).map(|column| Candidate { column, fitting: column.count(&fits) })
+        self.named(name).pop().or(best).map(|column| CandidateColumn { column, fitting: column.count(&fits) })
     }
 
-    fn find(&self, name: &str) -> Option<&'a Column> {
+    fn find(&self, name: &str) -> Option<&'a LogColumn> {
         self.all.iter().find(|column| is_same_name(&column.name, name))
     }
 
     /// The columns that the user has named for a declared name.
-    fn named(&self, name: &str) -> Vec<&'a Column> {
-        let mapping = self.reading.mapping;
-        let row = mapping.column("row").unwrap_or("row");
-        let find = |path: &str| {
-            self.find(&format!("{row}.{path}"))
-                .or_else(|| self.find(path))
-                .or_else(|| self.all.iter().find(|it| it.is_called(path)))
-        };
-        mapping.column(name).iter().flat_map(|paths| paths.split_terminator('+')).filter_map(find).collect()
+    fn named(&self, name: &str) -> Vec<&'a LogColumn> {
+        let Some(paths) = self.reading.mapping.column(name) else { return Vec::new() };
+        paths.split_terminator('+').filter_map(|path| self.resolve(path)).collect()
+    }
+
+    /// Finds the column at a path of `--column`: within the row, else within the line, else in any object.
+    fn resolve(&self, path: &str) -> Option<&'a LogColumn> {
+        let row = self.reading.mapping.column("row").unwrap_or("row");
+        self.find(&format!("{row}.{path}"))
+            .or_else(|| self.find(path))
+            .or_else(|| self.all.iter().find(|column| column.is_called(path)))
+    }
+
+    fn is_part_of_key(&self, column: &LogColumn) -> bool {
+        self.key.iter().any(|key| key.name == column.name)
     }
 
     /// Notes that a column has a meaning.
-    fn take(&mut self, column: &Column) {
+    fn take(&mut self, column: &LogColumn) {
         self.unassigned.retain(|other| other.name != column.name);
     }
 
@@ -232,18 +247,22 @@ impl<'a> Guess<'a> {
         self.find("type").is_some() && self.find("object.metadata.name").is_some()
     }
 
-    /// The positions of each two lines of one row that follow each other, the older first.
-    fn steps(&self) -> Vec<[usize; 2]> {
+    /// The pairs of consecutive lines of each row.
+    fn steps(&self) -> Vec<LinePair> {
         let entity = self.find("entity");
-        let mut last = BTreeMap::new();
+        let mut last_line_by_key = BTreeMap::new();
         let mut steps = Vec::new();
-        let any = if self.is_one_machine { self.all.first() } else { self.key.first().copied() };
-        for line in any.map_or(0..0, Column::lines) {
-            let Some(key) = self.key.iter().chain(&entity).map(|it| it.at(line)).collect::<Option<Vec<_>>>() else {
+        let any_column = if self.is_one_machine { self.all.first() } else { self.key.first().copied() };
+        for line in any_column.map_or(0..0, LogColumn::lines) {
+            let Some(key) = self.key.iter().chain(&entity).map(|part| part.at(line)).collect::<Option<Vec<_>>>() else {
                 continue;
             };
-            if let Some(above) = last.insert(key, line) {
-                steps.push(if self.is_newest_first { [line, above] } else { [above, line] });
+            if let Some(above) = last_line_by_key.insert(key, line) {
+                steps.push(if self.is_newest_first {
+                    LinePair { older: line, newer: above }
+                } else {
+                    LinePair { older: above, newer: line }
+                });
             }
         }
         steps
@@ -268,7 +287,7 @@ impl<'a> Guess<'a> {
     }
 
     /// Leaves the choice between some columns to the user.
-    fn ask(&mut self, name: &str, columns: &[&Column]) {
+    fn ask(&mut self, name: &str, columns: &[&LogColumn]) {
         let options: Vec<_> = columns.iter().map(|column| column_option(name, &column.name)).collect();
         self.questions.push(format!("several columns may be `{name}`: add {}", options.join(" or ")));
     }
@@ -276,4 +295,8 @@ impl<'a> Guess<'a> {
 
 fn column_option(name: &str, column: &str) -> String {
     format!("`--column {}`", for_shell(&format!("{name}={}", column.replace(char::is_control, " "))))
+}
+
+fn is_within_command_or_reply(column: &LogColumn) -> bool {
+    column.name.split('.').rev().skip(1).any(|key| ["command", "reply"].contains(&key))
 }

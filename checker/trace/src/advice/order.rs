@@ -2,14 +2,18 @@
 //!
 //! The evidence is the [`Trend`] of a column over pairs of lines: the steps of the rows, or neighbouring lines if no
 //! row has two.
+//!
+//! For example, `changed_at` has instants and a name that suggests a change, so the log gets `--column at=changed_at`.
+//! If it falls from one line of a row to the next more often than it rises, the log also gets `--newest-first`.
 
-use super::sample::{Column, words};
+use super::sample::{LinePair, LogColumn, words};
 use super::states::EARLIER;
 use super::{Guess, STATE_NAMES, column_option};
 use crate::read::dates;
 use crate::read::spelling::{self, DateOrder};
 use jiff::tz::TimeZone;
 use std::cmp::Ordering;
+use std::ops::Range;
 
 /// Words in the names of columns with the time of a change, and of those that may have it.
 const CHANGE_WORDS: [&str; 9] =
@@ -20,6 +24,9 @@ const TIME_WORDS: [&str; 9] = ["day", "at", "on", "time", "date", "datetime", "c
 pub(super) const SERIALS: [&str; 10] =
     ["id", "rev", "revision", "version", "seq", "sequence", "historyid", "auditid", "eventid", "lsn"];
 
+/// The days from 2000 to 2050, as spreadsheets number them.
+const SPREADSHEET_DAYS: Range<u32> = 36_526..55_000;
+
 /// The numbers of steps in which the value of a column rises, and falls.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Trend {
@@ -28,9 +35,9 @@ pub(super) struct Trend {
 }
 
 impl Trend {
-    pub(super) fn of(steps: &[[usize; 2]], value: impl Fn(usize) -> Option<i128>) -> Self {
+    pub(super) fn of(steps: &[LinePair], value: impl Fn(usize) -> Option<i128>) -> Self {
         let mut trend = Self::default();
-        for (older, newer) in steps.iter().filter_map(|[older, newer]| value(*older).zip(value(*newer))) {
+        for (older, newer) in steps.iter().filter_map(|step| value(step.older).zip(value(step.newer))) {
             trend.rises += usize::from(older < newer);
             trend.falls += usize::from(older > newer);
         }
@@ -63,10 +70,10 @@ impl<'a> Guess<'a> {
     }
 
     /// Finds out whether the newest line comes first. `is_read` is true if the check has taken `time` for `at`.
-    fn direction(&mut self, time: Option<&Column>, is_read: bool, steps: &[[usize; 2]]) {
+    fn direction(&mut self, time: Option<&LogColumn>, is_read: bool, steps: &[LinePair]) {
         // In a long log, the first lines may all be of different rows.
-        let lines = self.all.first().map_or(0..0, Column::lines);
-        let neighbours: Vec<_> = lines.skip(1).map(|line| [line - 1, line]).collect();
+        let lines = self.all.first().map_or(0..0, LogColumn::lines);
+        let neighbours: Vec<_> = lines.skip(1).map(|line| LinePair { older: line - 1, newer: line }).collect();
         let pairs = if steps.is_empty() { &neighbours[..] } else { steps };
         let of_time = time.map(|column| self.trend(column, pairs)).unwrap_or_default();
         self.is_newest_first = match of_time {
@@ -97,51 +104,25 @@ impl<'a> Guess<'a> {
     }
 
     /// Returns true if a column that numbers the lines falls from each line to the next.
-    fn has_falling_serial(&self, neighbours: &[[usize; 2]]) -> bool {
-        let is_serial = |column: &&Column| {
-            SERIALS.iter().any(|it| column.is_called(it)) && self.key.iter().all(|key| key.name != column.name)
-        };
-        let falls =
-            |column: &Column| Trend::of(neighbours, |line| column.at(line)?.parse().ok()).falls == neighbours.len();
-        !neighbours.is_empty() && !self.key.is_empty() && self.all.iter().filter(is_serial).any(falls)
+    fn has_falling_serial(&self, neighbours: &[LinePair]) -> bool {
+        if neighbours.is_empty() || self.key.is_empty() {
+            return false;
+        }
+        let mut serials =
+            self.all.iter().filter(|column| column.is_called_any(&SERIALS) && !self.is_part_of_key(column));
+        serials.any(|serial| Trend::of(neighbours, |line| serial.at(line)?.parse().ok()).falls == neighbours.len())
     }
 
     /// Proposes a column for `at`, or asks if the candidates disagree on the order of the lines.
-    fn guess_time(&mut self, steps: &[[usize; 2]]) -> Option<&'a Column> {
+    fn guess_time(&mut self, steps: &[LinePair]) -> Option<&'a LogColumn> {
         let mut found = self.unassigned.clone();
         found.retain(|column| !column.has_word(&EARLIER) && column.mostly(may_be_instant));
 
-        // A due date may go any way, and the creation of a row is the same in all its lines.
-        let varies =
-            |column: &Column| steps.is_empty() || steps.iter().any(|[one, other]| column.at(*one) != column.at(*other));
-        let mut likely: Vec<_> = found.iter().copied().filter(|it| is_of_line(it) && !self.is_watch()).collect();
-        if likely.iter().any(|it| varies(it)) {
-            likely.retain(|it| varies(it));
-        } else {
-            // All changes of each row may have one instant, unless another column says otherwise.
-            likely.retain(|it| it.has_word(&CHANGE_WORDS) && !found.iter().any(|other| varies(other)));
-        }
-        // A date would leave open an order that a time settles.
-        if likely.iter().any(|it| !it.mostly(is_date)) {
-            likely.retain(|it| !it.mostly(is_date));
-        }
+        let likely = self.likely_times(&found, steps);
         if !likely.is_empty() {
             found = likely;
         } else if !self.reading.reads_clock {
-            // The declaration needs no time, so an unlikely column matters only if it goes back.
-            if let Some(column) = found.iter().find(|it| !self.is_watch() && self.trend(it, steps).falls > 0) {
-                let option = column_option("at", &column.name);
-                self.is_read_backwards = self.trend(column, steps).rises == 0 && self.given.reordered == 0;
-                self.questions.push(format!(
-                    "if `{}` is the time of a line, add {option}; if not, `--column at=`",
-                    column.name.escape_debug()
-                ));
-            }
-            if let Some(column) =
-                self.unassigned.iter().find(|it| is_of_line(it) && varies(it) && it.mostly(is_unclear_date))
-            {
-                self.doubt_unread_dates(column);
-            }
+            self.question_unlikely_times(&found, steps);
             return None;
         }
 
@@ -151,10 +132,9 @@ impl<'a> Guess<'a> {
             return None;
         }
         self.propose_column("at", &first.name);
-        let goes_back = |order| Trend::of(steps, |line| instant(first.at(line)?, Some(order))).falls > 0;
         if self.trend(first, steps) == Trend::default()
             && self.reading.mapping.date_order.is_none()
-            && (goes_back(DateOrder::Dmy) || goes_back(DateOrder::Mdy))
+            && goes_back_in_some_date_order(first, steps)
             && self.is_readable
         {
             self.withdraw(format!("the dates in `{}` {}", first.name.escape_debug(), dates::AMBIGUOUS));
@@ -162,7 +142,45 @@ impl<'a> Guess<'a> {
         Some(first)
     }
 
-    fn doubt_unread_dates(&mut self, column: &Column) {
+    /// The columns that probably have the time of a line, among those that were `found` to have instants.
+    fn likely_times(&self, found: &[&'a LogColumn], steps: &[LinePair]) -> Vec<&'a LogColumn> {
+        // The name rules out a due date. The time of a row's creation is the same in all its lines.
+        let mut likely: Vec<_> =
+            found.iter().copied().filter(|column| suggests_line_time(column) && !self.is_watch()).collect();
+        if likely.iter().any(|column| varies(column, steps)) {
+            likely.retain(|column| varies(column, steps));
+        } else {
+            // All changes of each row may have one instant, unless another column says otherwise.
+            likely.retain(|column| column.has_word(&CHANGE_WORDS) && !found.iter().any(|other| varies(other, steps)));
+        }
+
+        // A date would leave open an order that a time settles.
+        if likely.iter().any(|column| !column.mostly(is_date)) {
+            likely.retain(|column| !column.mostly(is_date));
+        }
+        likely
+    }
+
+    /// Points out a column of instants that goes back, and one whose dates cannot be read. The declaration needs no
+    /// time, so only these matter: they may show that the lines are out of order.
+    fn question_unlikely_times(&mut self, found: &[&LogColumn], steps: &[LinePair]) {
+        if let Some(column) = found.iter().find(|column| !self.is_watch() && self.trend(column, steps).falls > 0) {
+            let option = column_option("at", &column.name);
+            self.is_read_backwards = self.trend(column, steps).rises == 0 && self.given.reordered == 0;
+            self.questions.push(format!(
+                "if `{}` is the time of a line, add {option}; if not, `--column at=`",
+                column.name.escape_debug()
+            ));
+        }
+
+        let mut times =
+            self.unassigned.iter().copied().filter(|column| suggests_line_time(column) && varies(column, steps));
+        if let Some(column) = times.find(|column| column.mostly(is_unclear_date)) {
+            self.doubt_unread_dates(column);
+        }
+    }
+
+    fn doubt_unread_dates(&mut self, column: &LogColumn) {
         let words = format!(
             "the dates in `{}` cannot be read: write them as `2026-01-31`, or add `--column at=` to trust the order of the lines",
             column.name.escape_debug()
@@ -175,13 +193,13 @@ impl<'a> Guess<'a> {
         }
     }
 
-    fn trend(&self, column: &Column, steps: &[[usize; 2]]) -> Trend {
+    fn trend(&self, column: &LogColumn, steps: &[LinePair]) -> Trend {
         let instants = self.instants_of(column);
         Trend::of(steps, |line| instants[line])
     }
 
     /// The instant that a column has in each line.
-    pub(super) fn instants_of(&self, column: &Column) -> Vec<Option<i128>> {
+    pub(super) fn instants_of(&self, column: &LogColumn) -> Vec<Option<i128>> {
         let order = self.reading.mapping.date_order.or_else(|| date_order(&[column]));
         column.lines().map(|line| instant(column.at(line)?, order)).collect()
     }
@@ -197,33 +215,54 @@ impl<'a> Guess<'a> {
         }
 
         let order = order.or(Some(DateOrder::Dmy));
-        let reads_clock = self.reading.reads_clock;
-        let is_local = |text: &str| {
-            (reads_clock || !is_date(text))
-                && instant(text, order).is_some()
-                && spelling::instant(text, None, order).is_err()
-        };
-        if mapping.zone.is_none() && self.instants.iter().any(|column| column.count(is_local) > 0) {
+        if mapping.zone.is_none()
+            && self.instants.iter().any(|column| column.count(|text| self.needs_zone(text, order)) > 0)
+        {
             self.propose("--time-zone", "UTC");
         }
+    }
+
+    /// Returns true if a text is an instant only with a time zone. A date needs none unless the declaration reads `now`.
+    fn needs_zone(&self, text: &str, order: Option<DateOrder>) -> bool {
+        (self.reading.reads_clock || !is_date(text))
+            && instant(text, order).is_some()
+            && spelling::instant(text, None, order).is_err()
     }
 }
 
 /// The order of day and month, if it reads more dates than the other.
-fn date_order(columns: &[&Column]) -> Option<DateOrder> {
-    let count =
-        |order| columns.iter().map(|column| column.count(|text| instant(text, Some(order)).is_some())).sum::<usize>();
-    match count(DateOrder::Dmy).cmp(&count(DateOrder::Mdy)) {
+fn date_order(columns: &[&LogColumn]) -> Option<DateOrder> {
+    match count_instants(columns, DateOrder::Dmy).cmp(&count_instants(columns, DateOrder::Mdy)) {
         Ordering::Greater => Some(DateOrder::Dmy),
         Ordering::Less => Some(DateOrder::Mdy),
         Ordering::Equal => None,
     }
 }
 
+fn count_instants(columns: &[&LogColumn], order: DateOrder) -> usize {
+    columns.iter().map(|column| column.count(|text| instant(text, Some(order)).is_some())).sum()
+}
+
+fn goes_back_in_some_date_order(column: &LogColumn, steps: &[LinePair]) -> bool {
+    [DateOrder::Dmy, DateOrder::Mdy]
+        .into_iter()
+        .any(|order| Trend::of(steps, |line| instant(column.at(line)?, Some(order))).falls > 0)
+}
+
+/// Returns true unless the steps show that a column is constant within each row.
+fn varies(column: &LogColumn, steps: &[LinePair]) -> bool {
+    steps.is_empty() || steps.iter().any(|step| column.changes_in(*step))
+}
+
 /// Returns true if the name of a column suggests the time of a line, as `changed_on` and `status_date` do.
-fn is_of_line(column: &Column) -> bool {
-    let is_neutral = |word: &String| TIME_WORDS.iter().chain(&STATE_NAMES).chain(&["change"]).any(|it| it == word);
-    (column.has_word(&CHANGE_WORDS) && !column.has_word(&["by"])) || words(column.own_name()).iter().all(is_neutral)
+fn suggests_line_time(column: &LogColumn) -> bool {
+    let names_change = column.has_word(&CHANGE_WORDS) && !column.has_word(&["by"]);
+    names_change || words(column.own_name()).iter().all(|word| is_neutral(word))
+}
+
+/// Returns true for a word that, unlike `due` or `birth`, does not suggest the time of something else.
+fn is_neutral(word: &str) -> bool {
+    TIME_WORDS.contains(&word) || STATE_NAMES.contains(&word) || word == "change"
 }
 
 fn is_date(text: &str) -> bool {
@@ -235,7 +274,7 @@ fn is_unclear_date(text: &str) -> bool {
     let parts: Vec<_> = text.split(' ').take(1).flat_map(|date| date.split(['-', '/', '.'])).collect();
     match parts[..] {
         [first, _, last] => first.parse::<u8>().is_ok() && last.parse::<u8>().is_ok(),
-        [days] | [days, _] => days.parse::<u32>().is_ok_and(|days| (36_526..55_000).contains(&days)),
+        [days] | [days, _] => days.parse::<u32>().is_ok_and(|days| SPREADSHEET_DAYS.contains(&days)),
         _ => false,
     }
 }
@@ -245,7 +284,7 @@ fn may_be_instant(text: &str) -> bool {
 }
 
 fn instant(text: &str, order: Option<DateOrder>) -> Option<i128> {
-    if !text.contains(|own: char| own.is_ascii_digit()) {
+    if !text.contains(|character: char| character.is_ascii_digit()) {
         return None;
     }
     if let Ok(Some(date)) = dates::date(text, order) {

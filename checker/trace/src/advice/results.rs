@@ -4,7 +4,7 @@
 //! `id,command,result`, that option would accuse each line that says `refused`, so it also gets `--where result!=refused`.
 
 use super::Guess;
-use super::sample::Column;
+use super::sample::LogColumn;
 use crate::read::spelling::is_same_name;
 use selvedge_spec::ir::{Outcome, System};
 
@@ -50,7 +50,7 @@ impl Guess<'_> {
 }
 
 /// Returns true if a value says that its command was refused, as `refused=true`, `ok=false` and `result=denied` do.
-fn is_refusal(system: &System, column: &Column, value: &str) -> bool {
+fn is_refusal(system: &System, column: &LogColumn, value: &str) -> bool {
     if column.has_word(&REFUSALS) {
         is_one_of(&YES, value) || names_refusal(system, value)
     } else if column.has_word(&SUCCESSES) {
@@ -81,6 +81,6 @@ fn is_one_of(words: &[&str], value: &str) -> bool {
     words.iter().any(|word| is_same_name(word, value))
 }
 
-fn has_http_statuses(column: &Column) -> bool {
+fn has_http_statuses(column: &LogColumn) -> bool {
     column.values().all(|value| value.len() == 3 && matches!(value.parse::<u16>(), Ok(100..600)))
 }

@@ -6,7 +6,7 @@ use crate::read::forms::members_of;
 use crate::read::members::Members;
 use crate::read::reading::Reading;
 use crate::read::records::{self, MAX_TITLE_LINES};
-use crate::read::selection::Selection;
+use crate::read::selection::LineSelection;
 use crate::read::spelling::is_same_name;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -33,13 +33,13 @@ impl Sample {
         }
     }
 
-    pub(super) fn columns(&self, reading: Reading) -> (LogFormat, Vec<Column>) {
-        let has = |text: &str| self.lines.iter().any(|line| line.contains(text));
+    pub(super) fn columns(&self, reading: Reading) -> (LogFormat, Vec<LogColumn>) {
         if self.lines.first().is_some_and(|line| line.starts_with("<?xml") || line.starts_with("<log")) {
-            return (if has("xes.version") || has("<trace") { LogFormat::Xes } else { LogFormat::Xml }, Vec::new());
+            let is_xes = self.contains("xes.version") || self.contains("<trace");
+            return (if is_xes { LogFormat::Xes } else { LogFormat::Xml }, Vec::new());
         }
         if let Some((header, records)) =
-            (0..self.lines.len().min(MAX_TITLE_LINES)).find_map(|it| self.table_at(reading, it))
+            (0..self.lines.len().min(MAX_TITLE_LINES)).find_map(|index| self.table_at(reading, index))
         {
             let lines: Vec<_> = records.iter().filter_map(|line| header.members(line).ok()?).collect();
             return (LogFormat::Csv, columns_of(reading, &lines));
@@ -48,10 +48,14 @@ impl Sample {
         let lines: Vec<_> = self.lines.iter().filter_map(|line| members_of(reading.system, line)).collect();
         let format = match lines[..] {
             [] => LogFormat::Unknown,
-            _ if has("\":") => LogFormat::Json,
+            _ if self.contains("\":") => LogFormat::Json,
             _ => LogFormat::Logfmt,
         };
         (format, columns_of(reading, &lines))
+    }
+
+    fn contains(&self, text: &str) -> bool {
+        self.lines.iter().any(|line| line.contains(text))
     }
 
     fn has_one_column(&self) -> bool {
@@ -77,16 +81,17 @@ impl Sample {
 
             let names = header.columns.iter().filter(|name| !name.is_empty()).count();
             let fitting = found.iter().filter(|line| header.members(line).is_ok()).count();
-            ((names > 1 || (index == 0 && self.has_one_column())) && fitting * 2 > found.len())
-                .then_some((header, found))
+            let has_enough_names = names > 1 || (index == 0 && self.has_one_column());
+            let most_records_fit = fitting * 2 > found.len();
+            (has_enough_names && most_records_fit).then_some((header, found))
         });
         tables.max_by_key(|(header, _)| header.columns.len())
     }
 }
 
 /// The columns of the lines that `--where` selects, or of all if it selects none.
-fn columns_of(reading: Reading, lines: &[Members]) -> Vec<Column> {
-    let mut selection = Selection::new(&reading.mapping.conditions);
+fn columns_of(reading: Reading, lines: &[Members]) -> Vec<LogColumn> {
+    let mut selection = LineSelection::new(&reading.mapping.conditions);
     let mut selected: Vec<_> = lines.iter().filter(|line| selection.selects(line) != Ok(false)).collect();
     if selected.is_empty() {
         selected.extend(lines);
@@ -104,7 +109,7 @@ fn columns_of(reading: Reading, lines: &[Members]) -> Vec<Column> {
             }
         });
     }
-    columns.into_iter().map(|(name, cells)| Column::new(name, cells)).collect()
+    columns.into_iter().map(|(name, cells)| LogColumn::new(name, cells)).collect()
 }
 
 fn visit_cells(members: &Members, prefix: &str, depth: usize, visit: &mut dyn FnMut(String, Option<String>)) {
@@ -123,7 +128,14 @@ fn visit_cells(members: &Members, prefix: &str, depth: usize, visit: &mut dyn Fn
     }
 }
 
-pub(super) struct Column {
+/// The positions of two lines in the sample.
+#[derive(Clone, Copy)]
+pub(super) struct LinePair {
+    pub(super) older: usize,
+    pub(super) newer: usize,
+}
+
+pub(super) struct LogColumn {
     /// The name. Those of nested objects come before it, with dots.
     pub(super) name: String,
     /// The value of each line.
@@ -132,7 +144,7 @@ pub(super) struct Column {
     pub(super) counts: Vec<(String, usize)>,
 }
 
-impl Column {
+impl LogColumn {
     fn new(name: String, cells: Vec<Option<String>>) -> Self {
         let mut totals = BTreeMap::new();
         cells.iter().flatten().for_each(|cell| *totals.entry(cell).or_default() += 1);
@@ -155,6 +167,15 @@ impl Column {
 
     pub(super) fn at(&self, line: usize) -> Option<&str> {
         self.cells[line].as_deref()
+    }
+
+    pub(super) fn changes_in(&self, pair: LinePair) -> bool {
+        self.at(pair.older) != self.at(pair.newer)
+    }
+
+    /// Returns true if the columns have different values in some line.
+    pub(super) fn differs_from(&self, other: &Self) -> bool {
+        self.lines().any(|line| self.at(line) != other.at(line))
     }
 
     pub(super) fn values(&self) -> impl Iterator<Item = &str> {
@@ -190,6 +211,10 @@ impl Column {
         is_same_name(self.own_name(), name)
     }
 
+    pub(super) fn is_called_any(&self, names: &[&str]) -> bool {
+        names.iter().any(|name| self.is_called(name))
+    }
+
     /// Returns true if its name or its path has one of some words.
     pub(super) fn has_word(&self, wanted: &[&str]) -> bool {
         words(&self.name).iter().any(|word| wanted.contains(&word.as_str()))
@@ -199,11 +224,11 @@ impl Column {
 /// The words of a name such as `old_status` or `fromString`, in lower case.
 pub(super) fn words(name: &str) -> Vec<String> {
     let mut spaced = String::new();
-    for own in name.chars() {
-        if own.is_uppercase() && spaced.ends_with(char::is_lowercase) {
+    for character in name.chars() {
+        if character.is_uppercase() && spaced.ends_with(char::is_lowercase) {
             spaced.push(' ');
         }
-        spaced.push(if own.is_alphanumeric() { own } else { ' ' });
+        spaced.push(if character.is_alphanumeric() { character } else { ' ' });
     }
     spaced.split_whitespace().map(str::to_lowercase).collect()
 }

@@ -3,8 +3,17 @@
 //! These are the two *sides* of a change. Reading the earlier side as the state would hide the last change of each
 //! row. So a column with states is compared with its *rivals*: the other columns that may have states, and that differ
 //! from it in some line. A *watch* is a stream of events from Kubernetes.
+//!
+//! The names `old_status` and `new_status` tell the sides apart. In this log only the values do: `a` repeats what `b` was
+//! in the previous line of the row, so it gets `--column state=b --before a`.
+//!
+//! ```text
+//! id,a,b
+//! 1,Open,Paid
+//! 1,Paid,Shipped
+//! ```
 
-use super::sample::{Column, words};
+use super::sample::{LinePair, LogColumn, words};
 use super::{Guess, STATE_NAMES, column_option};
 use crate::read::envelope::WRAPPERS;
 use crate::read::reading::Reading;
@@ -17,9 +26,15 @@ pub(super) const EARLIER: [&str; 9] =
     ["old", "from", "before", "previous", "prev", "prior", "former", "oldvalue", "oldstatus"];
 const LATER: [&str; 6] = ["new", "to", "after", "next", "newvalue", "newstatus"];
 
+/// The columns with the two sides of a change.
+struct StateColumns<'a> {
+    before: Option<&'a LogColumn>,
+    after: &'a LogColumn,
+}
+
 impl<'a> Guess<'a> {
     /// Proposes the options for a log of rows. `best` is some column with states.
-    pub(super) fn rows(&mut self, entity: &Entity, best: &'a Column) {
+    pub(super) fn rows(&mut self, entity: &Entity, best: &'a LogColumn) {
         let reading @ Reading { system, mapping, .. } = self.reading;
         let has_entity_column = mapping.column("entity").is_some() || self.all.iter().any(|it| it.is_called("entity"));
         let has_entity = mapping.entity.is_some() || has_entity_column;
@@ -29,11 +44,11 @@ impl<'a> Guess<'a> {
 
         // Among the rows of several entities, `order` is the reference of another one, and no better key.
         if has_entity_column {
-            let fields = || system.entities.iter().flat_map(|other| &other.fields);
-            self.unassigned.retain(|column| !fields().any(|field| is_field(column.own_name(), field)));
+            let fields = system.entities.iter().flat_map(|entity| &entity.fields);
+            self.unassigned.retain(|column| !fields.clone().any(|field| is_field(column.own_name(), field)));
         }
 
-        let (before, state) = self.sides(entity, best);
+        let StateColumns { before, after: state } = self.sides(entity, best);
         let path = self.place_row(entity, state);
         self.order();
         if let Some(before) = before
@@ -42,11 +57,7 @@ impl<'a> Guess<'a> {
             let is_row = !path.is_empty() && !before.path().is_empty() && state.is_called(before.own_name());
             self.propose("--before", if is_row { before.path().trim_end_matches('.') } else { &before.name });
 
-            let state_at = |column: &Column, line| reading.state(entity, column.at(line)?);
-            let is_broken = |[older, newer]: [usize; 2]| {
-                state_at(state, older).zip(state_at(before, newer)).is_some_and(|(left, claimed)| left != claimed)
-            };
-            if self.steps().into_iter().any(is_broken) && mapping.column("state").is_none() {
+            if self.has_broken_chain(entity, before, state) && mapping.column("state").is_none() {
                 let option = column_option("state", state.own_name());
                 let name = before.name.escape_debug();
                 self.doubt.get_or_insert(format!(
@@ -64,8 +75,25 @@ impl<'a> Guess<'a> {
         }
     }
 
+    /// Returns true if a change begins in another state than the previous line of its row has left.
+    fn has_broken_chain(&self, entity: &Entity, before: &LogColumn, after: &LogColumn) -> bool {
+        self.steps().into_iter().any(|step| {
+            let left = self.state_at(entity, after, step.older);
+            let claimed = self.state_at(entity, before, step.newer);
+            left.zip(claimed).is_some_and(|(left, claimed)| left != claimed)
+        })
+    }
+
+    fn state_at(&self, entity: &Entity, column: &LogColumn, line: usize) -> Option<StateId> {
+        self.reading.state(entity, column.at(line)?).map(StateId)
+    }
+
+    fn is_state(&self, entity: &Entity, value: &str) -> bool {
+        self.reading.state(entity, value).is_some()
+    }
+
     /// Looks for the steps that a watch cannot show.
-    fn watch(&mut self, entity: &Entity, state: &Column) {
+    fn watch(&mut self, entity: &Entity, state: &LogColumn) {
         // A controller that takes up a new spec records that and its result in one write.
         if self.given.coalesced.is_none() && self.changes_generation_with_state(entity, state) {
             self.propose("--coalesced", "2");
@@ -75,75 +103,72 @@ impl<'a> Guess<'a> {
             );
         }
 
-        let is_advanced = |line| {
-            state
-                .at(line)
-                .and_then(|it| self.reading.state(entity, it))
-                .is_some_and(|it| !entity.is_initial(StateId(it)))
-        };
-        if !self.given.midway
-            && let Some(kind) = self.find("type")
-            && kind.lines().take_while(|line| kind.at(*line) == Some("ADDED")).any(is_advanced)
-        {
+        if !self.given.midway && self.begins_midway(entity, state) {
             self.notes
                 .push("a watch begins with the resources that exist: if there were any, add `--midway`".to_owned());
         }
     }
 
+    /// Returns true if one of the `ADDED` events with which a watch begins has a state that is not initial.
+    fn begins_midway(&self, entity: &Entity, state: &LogColumn) -> bool {
+        let Some(kind) = self.find("type") else { return false };
+        let added = kind.lines().take_while(|line| kind.at(*line) == Some("ADDED"));
+        added.filter_map(|line| self.state_at(entity, state, line)).any(|state| !entity.is_initial(state))
+    }
+
     /// Returns true if one event of a watch changes both the state and a declared `observedGeneration`.
-    fn changes_generation_with_state(&self, entity: &Entity, state: &Column) -> bool {
+    fn changes_generation_with_state(&self, entity: &Entity, state: &LogColumn) -> bool {
         let Some(generation) = self.find("object.status.observedGeneration") else { return false };
         let Some(kind) = self.find("type") else { return false };
 
         let is_declared = entity.fields.iter().any(|field| is_field(generation.own_name(), field));
-        let changes_both = |[older, newer]: [usize; 2]| {
-            generation.at(older) != generation.at(newer)
-                && state.at(older) != state.at(newer)
-                && kind.at(newer) == Some("MODIFIED")
-        };
-        is_declared && self.steps().into_iter().any(changes_both)
+        let mut modifications = self.steps().into_iter().filter(|step| kind.at(step.newer) == Some("MODIFIED"));
+        is_declared && modifications.any(|step| generation.changes_in(step) && state.changes_in(step))
     }
 
     /// The columns with the state before a change, if there is one, and after it.
-    fn sides(&mut self, entity: &Entity, best: &'a Column) -> (Option<&'a Column>, &'a Column) {
-        let reading @ Reading { mapping, .. } = self.reading;
-        let is_field =
-            |column: &Column| entity.fields.iter().chain([&entity.key]).any(|it| is_field(column.own_name(), it));
-        let has_states =
-            |column: &&Column| column.mostly(|value| reading.state(entity, value).is_some()) && !is_field(column);
-        let mut rivals: Vec<_> = self.all.iter().filter(has_states).collect();
+    fn sides(&mut self, entity: &Entity, best: &'a LogColumn) -> StateColumns<'a> {
+        let mapping = self.reading.mapping;
+        let undeclared = self.all.iter().filter(|column| !is_key_or_field(entity, column));
+        let mut rivals: Vec<_> =
+            undeclared.clone().filter(|column| column.mostly(|value| self.is_state(entity, value))).collect();
 
         let is_named = mapping.column("state").or(mapping.column("row")).is_some();
-        let is_read = |column: &&Column| self.is_row_path(column.path()) && is_state_name(entity, column);
         // The column that the reader takes for the state already.
-        let read = self.named("state").pop().or_else(|| rivals.iter().copied().find(is_read));
-        let own = read.unwrap_or(best);
-        let differs = |other: &Column| own.lines().any(|line| other.at(line) != own.at(line));
-        rivals.retain(|other| differs(other));
+        let read = self
+            .named("state")
+            .pop()
+            .or_else(|| rivals.iter().copied().find(|column| self.is_read_as_state(entity, column)));
+        let chosen = read.unwrap_or(best);
+        rivals.retain(|rival| chosen.differs_from(rival));
 
-        // The later column has few declared states in the very logs that are faulty.
-        let is_obscure = read.is_none() && !own.has_word(&STATE_NAMES) && !own.has_word(&LATER);
+        // In a faulty log, the later side may have mostly undeclared states. So weaker evidence has to do for a rival.
+        let has_obscure_name = read.is_none() && !chosen.has_word(&STATE_NAMES) && !chosen.has_word(&LATER);
         if rivals.is_empty() {
-            let has_state = |other: &Column| other.count(|value| reading.state(entity, value).is_some()) > 0;
-            let others = self.all.iter().filter(|other| differs(other) && !other.counts.is_empty() && !is_field(other));
-            rivals.extend(others.filter(|other| is_counterpart(own, other) || (is_obscure && has_state(other))));
+            for column in undeclared.filter(|column| chosen.differs_from(column) && !column.counts.is_empty()) {
+                if is_counterpart(chosen, column)
+                    || (has_obscure_name && column.count(|value| self.is_state(entity, value)) > 0)
+                {
+                    rivals.push(column);
+                }
+            }
         }
 
-        let Some([before, after]) = rivals.iter().find_map(|other| self.in_order(entity, own, other)) else {
-            let has_earlier_name = read.is_none() && own.has_word(&EARLIER);
-            let is_constant = own.counts.len() == 1;
+        let Some([before, after]) = rivals.iter().find_map(|rival| self.in_order(entity, chosen, rival)) else {
+            let has_earlier_name = read.is_none() && chosen.has_word(&EARLIER);
+            let is_constant = chosen.counts.len() == 1;
             if read.is_none() && !rivals.is_empty() {
-                self.ask("state", &[&[own], &rivals[..]].concat());
-            } else if has_earlier_name || (is_obscure && is_constant) {
+                self.ask("state", &[&[chosen], &rivals[..]].concat());
+            } else if has_earlier_name || (has_obscure_name && is_constant) {
                 self.questions.push(format!(
                     "`{}` may be the state before a change: name that after it with `--column state=COLUMN`",
-                    own.name.escape_debug()
+                    chosen.name.escape_debug()
                 ));
             }
-            return (None, own);
+            return StateColumns { before: None, after: chosen };
         };
 
-        if read.is_some_and(|it| it.name == before.name) {
+        if read.is_some_and(|read| read.name == before.name) {
             let words = format!(
                 "`{}` seems to be the state before a change, and `{}` that after it",
                 before.name.escape_debug(),
@@ -151,38 +176,36 @@ impl<'a> Guess<'a> {
             );
             if is_named {
                 self.notes.push(words);
-                return (None, own);
+                return StateColumns { before: None, after: chosen };
             }
             self.doubt = Some(format!("{words}; if not, add {}", column_option("state", before.own_name())));
         }
         self.take(before);
-        (Some(before), after)
+        StateColumns { before: Some(before), after }
+    }
+
+    /// Returns true if the reader takes a column for the state without a further option.
+    fn is_read_as_state(&self, entity: &Entity, column: &LogColumn) -> bool {
+        self.is_row_path(column.path()) && is_state_name(entity, column)
     }
 
     /// Sorts two columns into the earlier and the later one: by their names, or else because each change of a row begins
     /// where the last one has ended.
-    fn in_order(&self, entity: &Entity, one: &'a Column, other: &'a Column) -> Option<[&'a Column; 2]> {
-        let orders = [[one, other], [other, one]];
-        // 1 for a later name, -1 for an earlier one, 0 for neither or both.
-        let tense = |column: &Column| i8::from(column.has_word(&LATER)) - i8::from(column.has_word(&EARLIER));
-        if tense(one) != tense(other) {
+    fn in_order(&self, entity: &Entity, chosen: &'a LogColumn, rival: &'a LogColumn) -> Option<[&'a LogColumn; 2]> {
+        let orders = [[chosen, rival], [rival, chosen]];
+        if tense(chosen) != tense(rival) {
             return orders.into_iter().find(|[before, after]| tense(before) < tense(after));
         }
 
         // Steps need the key and the direction. They are guessed on a copy, whose proposals are dropped.
         let mut trial = self.clone();
-        trial.place_row(entity, one);
+        trial.place_row(entity, chosen);
         trial.order();
         let steps = trial.steps();
-        let links = |before: &Column, after: &Column| {
-            steps
-                .iter()
-                .filter(|[older, newer]| after.at(*older).is_some() && after.at(*older) == before.at(*newer))
-                .count()
-        };
-        orders
-            .into_iter()
-            .find(|[before, after]| links(before, after) * 2 > steps.len() && links(after, before) * 2 < steps.len())
+        orders.into_iter().find(|[before, after]| {
+            chained_steps(&steps, before, after) * 2 > steps.len()
+                && chained_steps(&steps, after, before) * 2 < steps.len()
+        })
     }
 
     /// Returns true if the reader looks for a row in the object at this path.
@@ -194,7 +217,7 @@ impl<'a> Guess<'a> {
     }
 
     /// Proposes the columns of a row. Returns the path of its object.
-    fn place_row(&mut self, entity: &Entity, state: &'a Column) -> &'a str {
+    fn place_row(&mut self, entity: &Entity, state: &'a LogColumn) -> &'a str {
         // Within the object of the row, a column has its own name. Else it has its path in the line.
         let mut path = state.path();
         if !self.is_row_path(path) {
@@ -220,14 +243,29 @@ impl<'a> Guess<'a> {
     }
 }
 
-fn is_state_name(entity: &Entity, column: &Column) -> bool {
-    column.is_called("state") || table::state_column(entity).is_some_and(|own| column.is_called(own))
+fn is_state_name(entity: &Entity, column: &LogColumn) -> bool {
+    column.is_called("state") || table::state_column(entity).is_some_and(|stored| column.is_called(stored))
 }
 
 /// Returns true if two names differ only in the side of a change, as `old_value` and `new_value` do.
-fn is_counterpart(one: &Column, other: &Column) -> bool {
-    let stem = |column: &Column| {
-        words(&column.name).into_iter().filter(|word| !EARLIER.contains(&&**word) && !LATER.contains(&&**word))
-    };
-    stem(one).eq(stem(other))
+fn is_counterpart(chosen: &LogColumn, rival: &LogColumn) -> bool {
+    words_without_tense(chosen).eq(words_without_tense(rival))
+}
+
+fn words_without_tense(column: &LogColumn) -> impl Iterator<Item = String> {
+    words(&column.name).into_iter().filter(|word| !EARLIER.contains(&word.as_str()) && !LATER.contains(&word.as_str()))
+}
+
+/// 1 for a name such as `new_status`, -1 for one such as `old_status`, and 0 for neither or both.
+fn tense(column: &LogColumn) -> i8 {
+    i8::from(column.has_word(&LATER)) - i8::from(column.has_word(&EARLIER))
+}
+
+/// Counts the steps in which `before` has the value that `after` had in the older line.
+fn chained_steps(steps: &[LinePair], before: &LogColumn, after: &LogColumn) -> usize {
+    steps.iter().filter(|step| after.at(step.older).is_some() && after.at(step.older) == before.at(step.newer)).count()
+}
+
+fn is_key_or_field(entity: &Entity, column: &LogColumn) -> bool {
+    entity.fields.iter().chain([&entity.key]).any(|field| is_field(column.own_name(), field))
 }

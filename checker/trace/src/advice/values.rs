@@ -1,8 +1,11 @@
 //! Guesses what to do about values that are not declared: read them as a declared name, or leave their lines out.
 //! Either would hide a state that the system should not have, so each needs a reason besides the value.
+//!
+//! For example, in a log of `Order`, `ORDER_CANCELLED` has the same stem as the state `Canceled`, so the log gets
+//! `--value Canceled=ORDER_CANCELLED`. If a column `table` has `orders` and `users`, it gets `--where table=orders`.
 
-use super::sample::{Column, words};
-use super::{Guess, STATE_NAMES};
+use super::sample::{LogColumn, words};
+use super::{Guess, RelatedLines, STATE_NAMES};
 use crate::read::spelling::{for_shell, is_same_name, quoted_value};
 use selvedge_core::internal::sort_by_key;
 use selvedge_spec::ir::Entity;
@@ -18,14 +21,21 @@ const MAX_LISTED: usize = 10;
 
 impl Guess<'_> {
     /// Looks at the values of the column with the states or the commands, whose declared names are `names`.
-    pub(super) fn values(&mut self, entity: &Entity, column: &Column, names: &[&str], is_known: &dyn Fn(&str) -> bool) {
+    pub(super) fn values(
+        &mut self,
+        entity: &Entity,
+        column: &LogColumn,
+        names: &[&str],
+        is_known: &dyn Fn(&str) -> bool,
+    ) {
         let mut undeclared = Vec::new();
         for (value, count) in &column.counts {
             if self.is_readable || is_known(value) {
                 continue;
             }
-            let own = stem(entity, value);
-            let similar: Vec<_> = names.iter().filter(|name| !own.is_empty() && stem(entity, name) == own).collect();
+            let value_stem = stem(entity, value);
+            let similar: Vec<_> =
+                names.iter().filter(|name| !value_stem.is_empty() && stem(entity, name) == value_stem).collect();
             match similar[..] {
                 [name] => self.propose("--value", &format!("{name}={value}")),
                 _ => undeclared.push((value, count)),
@@ -58,68 +68,84 @@ impl Guess<'_> {
     fn related_lines(
         &mut self,
         entity: &Entity,
-        state: &Column,
+        state: &LogColumn,
         is_known: &dyn Fn(&str) -> bool,
-    ) -> Option<(String, Vec<bool>)> {
+    ) -> Option<RelatedLines> {
         if self.is_watch() {
-            // A resource has no status until its controller has seen it. One that loses it again is at fault.
-            let kind = self.find("type")?;
-            let is_lost = |&[older, newer]: &[usize; 2]| {
-                state.at(older).is_some() && state.at(newer).is_none() && kind.at(newer) != Some("ADDED")
-            };
-            if self.steps().iter().any(is_lost) {
-                return None;
-            }
-            let lines = state.lines().map(|line| state.at(line).is_some()).collect();
-            return Some((state.name.clone(), lines));
+            return self.lines_with_status(state);
         }
 
-        let own = words(entity.name.as_str()).concat();
-        let names_entity = |word: &str| word.strip_prefix(&own).is_some_and(|rest| ["", "s", "es"].contains(&rest));
+        let entity_name = words(entity.name.as_str()).concat();
         for column in self.unassigned.iter().filter(|column| column.counts.len() > 1) {
-            let has_row = |line: &usize| {
-                state.at(*line).is_some_and(is_known) && self.key.iter().all(|key| key.at(*line).is_some())
-            };
             let is_part = column.has_word(&PARTS);
             if !is_part && !column.has_word(&KINDS) {
                 continue;
             }
-            let subjects: BTreeSet<_> = state.lines().filter(has_row).filter_map(|line| column.at(line)).collect();
+            let with_row = state.lines().filter(|line| state.at(*line).is_some_and(is_known) && self.has_key_at(*line));
+            let subjects: BTreeSet<_> = with_row.filter_map(|line| column.at(line)).collect();
 
-            // With one type for each state, as `OrderPaid`, the other types are about the row too.
-            let is_subject = |value: &&str| {
-                STATE_NAMES.iter().any(|name| is_same_name(name, value))
-                    || names_entity(words(value).concat().trim_end_matches("event"))
-            };
-            let fitting: Vec<_> = subjects.iter().copied().filter(is_subject).collect();
+            let fitting: Vec<_> =
+                subjects.iter().copied().filter(|subject| names_entity_or_state(subject, &entity_name)).collect();
             let [subject] = fitting[..] else { continue };
 
-            // Lines of `RushOrder` or `order_status` with a declared state may be about the row all the same.
-            let may_be_related = |other: &&str| {
-                !is_part
-                    || words(other).concat().contains(&own)
-                    || words(other).iter().any(|it| STATE_NAMES.contains(&&**it))
-            };
-            if let Some(other) = subjects.into_iter().filter(|other| *other != subject).find(may_be_related) {
-                let [one, other] = [subject, other]
-                    .map(|it| for_shell(&format!("{}={it}", column.name).replace(char::is_control, " ")));
+            // Lines of another `type` with a declared state may be about the same rows. Those of another `table` may be
+            // so only if its name suggests it.
+            let mut rivals = subjects.into_iter().filter(|rival| *rival != subject);
+            if let Some(rival) = rivals.find(|rival| !is_part || mentions_entity_or_state(rival, &entity_name)) {
+                let [likely, possible] = [subject, rival]
+                    .map(|value| for_shell(&format!("{}={value}", column.name).replace(char::is_control, " ")));
                 self.questions.push(format!(
-                    "add `--where {one}`, and also `--where {other}` if those lines are about the same rows"
+                    "add `--where {likely}`, and also `--where {possible}` if those lines are about the same rows"
                 ));
                 return None;
             }
 
-            let lines = column.lines().map(|line| column.at(line) == Some(subject)).collect();
-            return Some((format!("{}={subject}", column.name), lines));
+            let is_selected = column.lines().map(|line| column.at(line) == Some(subject)).collect();
+            return Some(RelatedLines { condition: format!("{}={subject}", column.name), is_selected });
         }
         None
+    }
+
+    /// Selects the events of a watch that have a status. A resource has none until its controller has seen it. One that
+    /// loses it again is at fault, and then nothing may be left out.
+    fn lines_with_status(&self, state: &LogColumn) -> Option<RelatedLines> {
+        let kind = self.find("type")?;
+        let loses_status = self.steps().iter().any(|step| {
+            state.at(step.older).is_some() && state.at(step.newer).is_none() && kind.at(step.newer) != Some("ADDED")
+        });
+        if loses_status {
+            return None;
+        }
+        let is_selected = state.lines().map(|line| state.at(line).is_some()).collect();
+        Some(RelatedLines { condition: state.name.clone(), is_selected })
+    }
+
+    fn has_key_at(&self, line: usize) -> bool {
+        self.key.iter().all(|key| key.at(line).is_some())
     }
 }
 
 /// A name without the words that say whose it is, and in one spelling of English: `ORDER_CANCELLED` is `canceled`. A
 /// name that is only similar can mean the opposite.
 fn stem(entity: &Entity, name: &str) -> String {
-    let own = words(entity.name.as_str());
-    let rest = words(name).into_iter().filter(|word| !own.contains(word) && !STATE_NAMES.contains(&word.as_str()));
+    let entity_words = words(entity.name.as_str());
+    let rest =
+        words(name).into_iter().filter(|word| !entity_words.contains(word) && !STATE_NAMES.contains(&word.as_str()));
     rest.collect::<String>().replace("elled", "eled").replace("elling", "eling").replace("iz", "is")
+}
+
+/// Returns true for `status`, `orders` and `OrderEvent`, given `order`. `OrderPaid` does not count: with one type for
+/// each state, the other types are about the row too.
+fn names_entity_or_state(subject: &str, entity_name: &str) -> bool {
+    if STATE_NAMES.iter().any(|name| is_same_name(name, subject)) {
+        return true;
+    }
+    let joined = words(subject).concat();
+    matches!(joined.trim_end_matches("event").strip_prefix(entity_name), Some("" | "s" | "es"))
+}
+
+/// Returns true for `RushOrder` and `payment_status`, given `order`.
+fn mentions_entity_or_state(subject: &str, entity_name: &str) -> bool {
+    let words = words(subject);
+    words.concat().contains(entity_name) || words.iter().any(|word| STATE_NAMES.contains(&word.as_str()))
 }

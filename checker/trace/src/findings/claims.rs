@@ -5,7 +5,7 @@
 
 use super::Traced;
 use super::evidence::WholeLog;
-use crate::follow::judge::Subject;
+use crate::follow::judge::RuleSubject;
 use crate::follow::knowledge::has_first_rows;
 use crate::follow::messages::{Messages, has_own_event};
 use crate::follow::standing::{Standing, Standings};
@@ -19,7 +19,7 @@ use selvedge_spec::ir::{CommandId, EntityId, Rule, RuleKind, System};
 /// The facts about a log that limit what it can show.
 #[derive(Default)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent facts about a log")]
-pub(crate) struct Coverage {
+pub(crate) struct LogCoverage {
     pub(crate) commands: u64,
     /// The number of commands that lack a reply, without those of unknown effect.
     pub(crate) without_reply: u64,
@@ -48,7 +48,7 @@ pub(crate) struct Coverage {
     pub(crate) stop: Option<String>,
 }
 
-impl Coverage {
+impl LogCoverage {
     /// Says in which ways the log was not taken literally.
     pub(crate) fn notes(&self, system: &System) -> Vec<String> {
         let mut notes = Vec::new();
@@ -74,7 +74,7 @@ pub(crate) struct Claims<'a> {
     options: TraceOptions,
     list: Checklist,
     lines: EntryId,
-    /// The rules with their positions in the declaration. `reach` and `hazard` demand nothing of a run.
+    /// The rules with their positions in the declaration.
     rules: Vec<(usize, EntryId)>,
 }
 
@@ -83,7 +83,6 @@ impl<'a> Claims<'a> {
         let mut list = Checklist::default();
         let lines = list.add("the lines");
 
-        let is_demand = |rule: &Rule| !matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard);
         let rules = system.rules.iter().enumerate().filter(|(_, rule)| is_demand(rule));
         let rules = rules.map(|(id, rule)| (id, list.add(format!("rule `{}`", rule.name)))).collect();
         for rule in system.outside_rules().filter(|rule| is_demand(rule)) {
@@ -96,7 +95,7 @@ impl<'a> Claims<'a> {
     pub(crate) fn conclude(
         mut self,
         traced: &Traced,
-        coverage: &Coverage,
+        coverage: &LogCoverage,
         standings: &Standings,
         timeline: &Timeline,
         messages: &Messages,
@@ -105,7 +104,7 @@ impl<'a> Claims<'a> {
         self.list.record(self.lines, lines(traced, coverage, &whole));
         for (id, entry) in std::mem::take(&mut self.rules) {
             let rule = &self.system.rules[id];
-            let finding = match (Subject::of(rule), standings.get(id), &whole) {
+            let finding = match (RuleSubject::of(rule), standings.get(id), &whole) {
                 (None, ..) if rule.kind == RuleKind::Eventually => {
                     left_out("a log ends, so it cannot break `eventually`")
                 }
@@ -150,7 +149,7 @@ impl<'a> Claims<'a> {
     }
 
     /// Adds an entry for each part of a run that the log does not show.
-    fn add_left_out(&mut self, traced: &Traced, coverage: &Coverage) {
+    fn add_left_out(&mut self, traced: &Traced, coverage: &LogCoverage) {
         if coverage.without_reply > 0 {
             let mut cause = if coverage.without_reply == coverage.commands {
                 "no command has a `reply`".to_owned()
@@ -190,7 +189,7 @@ impl<'a> Claims<'a> {
     }
 
     /// The finding for the messages of the outbox, if no delivery was found out of turn.
-    fn in_order(&self, log: WholeLog, coverage: &Coverage, messages: &Messages) -> Finding {
+    fn in_order(&self, log: WholeLog, coverage: &LogCoverage, messages: &Messages) -> Finding {
         if !self.options.is_complete() || self.options.midway {
             return left_out("the log may lack steps, or have them in another order");
         }
@@ -210,7 +209,7 @@ impl<'a> Claims<'a> {
         log: WholeLog,
         id: CommandId,
         traced: &Traced,
-        coverage: &Coverage,
+        coverage: &LogCoverage,
         timeline: &Timeline,
         messages: &Messages,
     ) -> Finding {
@@ -250,10 +249,10 @@ impl<'a> Claims<'a> {
     fn unbroken(
         &self,
         log: WholeLog,
-        subject: Subject,
+        subject: RuleSubject,
         standing: Standing,
         traced: &Traced,
-        coverage: &Coverage,
+        coverage: &LogCoverage,
     ) -> Finding {
         let hiding = match self.options {
             TraceOptions { gaps: true, .. } => Some("`--gaps`"),
@@ -270,7 +269,7 @@ impl<'a> Claims<'a> {
             let cause = format!("at line {line} it depends on rows that the log leaves unknown");
             return Finding::NotExamined { cause };
         }
-        if let Subject::Step(body) = subject
+        if let RuleSubject::Step(body) = subject
             && body.command.is_some()
             && coverage.has_steps_without_command
         {
@@ -279,20 +278,20 @@ impl<'a> Claims<'a> {
 
         let limitation = match subject {
             _ if standing.unknown.is_some() => unknown_rows,
-            Subject::Step(_) | Subject::World(_) => hiding,
-            Subject::Row(..) => None,
+            RuleSubject::Step(_) | RuleSubject::World(_) => hiding,
+            RuleSubject::Row(..) => None,
         };
         if let Some(cause) = limitation {
             return left_out(&format!("evaluated only as far as the log shows the rows ({cause})"));
         }
-        if let Subject::Row(_, body) | Subject::World(body) = subject
+        if let RuleSubject::Row(_, body) | RuleSubject::World(body) = subject
             && body.reads_clock()
         {
             return left_out("it reads `now`, and was evaluated only at the instants of lines");
         }
 
         let lines = if traced.unexplained.is_none() && traced.unreadable.is_empty() { "" } else { "explained " };
-        let parts = if matches!(subject, Subject::Step(_)) { "steps" } else { "rows" };
+        let parts = if matches!(subject, RuleSubject::Step(_)) { "steps" } else { "rows" };
         let is_reordered = self.options.reordered > 0 || coverage.assumptions.reordered.count > 0;
         let order = if is_reordered { ", in an order that explains them" } else { "" };
         log.establishes(&format!("for the {parts} that the {lines}lines show{order}"))
@@ -300,7 +299,7 @@ impl<'a> Claims<'a> {
 }
 
 /// The finding for the entry about the lines.
-fn lines(traced: &Traced, coverage: &Coverage, whole: &Result<WholeLog, Finding>) -> Finding {
+fn lines(traced: &Traced, coverage: &LogCoverage, whole: &Result<WholeLog, Finding>) -> Finding {
     if let Some((line, _)) = &traced.unexplained {
         return Finding::Refuted { example: format!("line {line} is unexplained") };
     }
@@ -320,7 +319,7 @@ fn lines(traced: &Traced, coverage: &Coverage, whole: &Result<WholeLog, Finding>
     }
 }
 
-fn why_no_line_is_valid(traced: &Traced, coverage: &Coverage) -> String {
+fn why_no_line_is_valid(traced: &Traced, coverage: &LogCoverage) -> String {
     let advice = traced.summary.advice.as_ref();
     let Some((_, problem)) = traced.unreadable.first() else {
         if coverage.unselected > 0 {
@@ -354,4 +353,9 @@ fn missing_field(problem: &str) -> Option<&str> {
 
 fn left_out(cause: &str) -> Finding {
     Finding::LeftOut { cause: cause.to_owned() }
+}
+
+/// Returns false for `reach` and `hazard`, which demand nothing of a run.
+fn is_demand(rule: &Rule) -> bool {
+    !matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard)
 }

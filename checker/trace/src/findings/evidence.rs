@@ -1,7 +1,7 @@
 //! The only ground on which the check of a log establishes anything.
 
 use super::Traced;
-use super::claims::Coverage;
+use super::claims::LogCoverage;
 use selvedge_engine::checklist::Finding;
 
 /// Shows that a log was read to its end, that it has a valid line that is no rejection, and that its own columns do not speak against the way
@@ -11,7 +11,7 @@ pub(crate) struct WholeLog(());
 
 impl WholeLog {
     /// Fails with the finding for all that no line has refuted.
-    pub(crate) fn of(traced: &Traced, coverage: &Coverage) -> Result<Self, Finding> {
+    pub(crate) fn of(traced: &Traced, coverage: &LogCoverage) -> Result<Self, Finding> {
         if let Some(cause) = coverage.stop.clone() {
             return Err(Finding::NotExamined { cause });
         }

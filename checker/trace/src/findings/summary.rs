@@ -1,7 +1,7 @@
 //! Counts the findings of a log by kind, the rows that they concern, and the moves and last states of all rows.
 
 use super::advice::Advice;
-use crate::follow::knowledge::{Knowledge, Moves};
+use crate::follow::knowledge::{Knowledge, Moves, StateChange};
 use crate::follow::symbolic::RowRef;
 use crate::follow::{Broken, LogFinding};
 use crate::line::RowId;
@@ -10,7 +10,7 @@ use crate::read::reading::text_of;
 use selvedge_core::internal::sort_by_key;
 use selvedge_engine::support::fast_map::{Map, Set};
 use selvedge_spec::interpret::wire;
-use selvedge_spec::ir::{EntityId, StateId, System};
+use selvedge_spec::ir::{Entity, EntityId, System};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -28,7 +28,7 @@ pub struct LogSummary {
     /// The number of unreadable lines after which every row was unknown.
     pub(crate) lines_that_hide_all_rows: u64,
     /// The kinds of findings, the most frequent first.
-    pub(crate) kinds: Vec<Kind>,
+    pub(crate) kinds: Vec<FindingKind>,
     pub(crate) entities: Vec<EntityTotals>,
     #[serde(skip)]
     pub(crate) advice: Option<Advice>,
@@ -69,14 +69,14 @@ pub(crate) struct FindingReport {
 
 /// The findings with the same class, entity and words.
 #[derive(Debug, Serialize)]
-pub(crate) struct Kind {
+pub(crate) struct FindingKind {
     pub(crate) lines: u64,
     pub(crate) rows: u64,
     /// The first of them.
     pub(crate) example: FindingReport,
     /// The change of state, if no outcome makes it.
     #[serde(skip)]
-    pub(crate) undeclared: Option<(EntityId, Option<StateId>, Option<StateId>)>,
+    pub(crate) undeclared: Option<StateChange>,
     #[serde(skip)]
     last_line: u64,
 }
@@ -104,16 +104,16 @@ pub(crate) struct MoveTotal {
     pub(crate) to: Option<String>,
     pub(crate) count: u64,
     #[serde(skip)]
-    pub(crate) ends: (Option<StateId>, Option<StateId>),
+    pub(crate) change: StateChange,
 }
 
 impl LogSummary {
     /// The kinds that are faults of the system.
-    pub(crate) fn deviations(&self) -> impl Iterator<Item = &Kind> + Clone {
+    pub(crate) fn deviations(&self) -> impl Iterator<Item = &FindingKind> + Clone {
         self.kinds.iter().filter(|kind| kind.example.finding != FindingClass::Unchecked)
     }
 
-    pub(crate) fn unchecked(&self) -> impl Iterator<Item = &Kind> + Clone {
+    pub(crate) fn unchecked(&self) -> impl Iterator<Item = &FindingKind> + Clone {
         self.kinds.iter().filter(|kind| kind.example.finding == FindingClass::Unchecked)
     }
 }
@@ -181,7 +181,7 @@ impl<'a> Counter<'a> {
 
                 let kind =
                     self.count(FindingReport { fields: deviation.fields.clone(), ..entry }, Some(&deviation.row));
-                kind.undeclared = deviation.undeclared.map(|(from, to)| (deviation.entity(), from, to));
+                kind.undeclared = deviation.undeclared;
             }
             LogFinding::Breach { line, rule, rows } => {
                 for row in rows {
@@ -236,11 +236,11 @@ impl<'a> Counter<'a> {
     }
 
     /// Adds a finding to its kind, and returns the kind. A line and a row count once for each kind, and once in all.
-    fn count(&mut self, entry: FindingReport, row: Option<&RowId>) -> &mut Kind {
+    fn count(&mut self, entry: FindingReport, row: Option<&RowId>) -> &mut FindingKind {
         let kinds = &mut self.summary.kinds;
         let name = (entry.finding, row.map(|(entity, _)| *entity), entry.kind.clone());
         let position = *self.positions.entry(name).or_insert_with(|| {
-            kinds.push(Kind { lines: 0, rows: 0, example: entry.clone(), undeclared: None, last_line: 0 });
+            kinds.push(FindingKind { lines: 0, rows: 0, example: entry.clone(), undeclared: None, last_line: 0 });
             kinds.len() - 1
         });
 
@@ -278,39 +278,44 @@ impl<'a> Counter<'a> {
         let mut summary = self.summary;
         sort_by_key(&mut summary.kinds, |kind| (std::cmp::Reverse((kind.rows, kind.lines)), kind.example.line));
 
-        for (index, entity) in self.system.entities.iter().enumerate() {
-            let id = EntityId(index);
-            let name = |state: Option<StateId>| state.map(|state| entity.state(state).name.text.clone());
-
-            let states = entity.states.iter().map(|state| StateTotal { state: state.name.text.clone(), rows: 0 });
-            let mut states: Vec<_> = states.collect();
-            for state in parts.iter().flat_map(|part| part.rows(id)).filter_map(RowRef::state) {
-                states[state.0].rows += 1;
-            }
-
-            let unknown = match parts {
-                [all] if all.knows(id) => 0,
-                [all] => self.rows.iter().filter(|(own, key)| *own == id && all.is_unknown(id, key)).count(),
-                _ => parts.iter().map(|part| part.keys(id).filter(|key| part.is_unknown(id, key)).count()).sum(),
-            };
-
-            let moves = moves.iter().filter(|((own, ..), _)| *own == id);
-            let moves = moves.map(|(&(_, from, to), &count)| MoveTotal {
-                from: name(from),
-                to: name(to),
-                count,
-                ends: (from, to),
-            });
-            let moves = moves.collect();
+        for id in (0..self.system.entities.len()).map(EntityId) {
+            let entity = self.system.entity(id);
             summary.entities.push(EntityTotals {
                 entity: entity.name.text.clone(),
-                states,
-                unknown: unknown as u64,
-                moves,
+                states: state_totals(entity, id, parts),
+                unknown: count_unknown(id, parts, &self.rows) as u64,
+                moves: move_totals(entity, id, moves),
             });
         }
         summary
     }
+}
+
+fn state_totals(entity: &Entity, id: EntityId, parts: &[&Knowledge]) -> Vec<StateTotal> {
+    let mut totals: Vec<_> =
+        entity.states.iter().map(|state| StateTotal { state: state.name.text.clone(), rows: 0 }).collect();
+    for state in parts.iter().flat_map(|part| part.rows(id)).filter_map(RowRef::state) {
+        totals[state.0].rows += 1;
+    }
+    totals
+}
+
+/// Counts the rows of an entity whose last state the log leaves open.
+fn count_unknown(id: EntityId, parts: &[&Knowledge], rows: &Set<RowId>) -> usize {
+    match parts {
+        [all] if all.knows(id) => 0,
+        [all] => rows.iter().filter(|(entity, key)| *entity == id && all.is_unknown(id, key)).count(),
+        _ => parts.iter().map(|part| part.keys(id).filter(|key| part.is_unknown(id, key)).count()).sum(),
+    }
+}
+
+fn move_totals(entity: &Entity, id: EntityId, moves: &Moves) -> Vec<MoveTotal> {
+    let name = |state| entity.state(state).name.text.clone();
+    let mut totals = Vec::new();
+    for (&change, &count) in moves.iter().filter(|(change, _)| change.entity == id) {
+        totals.push(MoveTotal { from: change.from.map(name), to: change.to.map(name), count, change });
+    }
+    totals
 }
 
 fn breaks(rule: &str) -> String {
@@ -320,9 +325,9 @@ fn breaks(rule: &str) -> String {
 /// Problems that differ only in their numbers, such as those of dates, are of one kind.
 fn without_numbers(problem: &str) -> String {
     let mut kind = String::new();
-    for own in problem.chars() {
-        if !own.is_ascii_digit() {
-            kind.push(own);
+    for character in problem.chars() {
+        if !character.is_ascii_digit() {
+            kind.push(character);
         } else if !kind.ends_with('#') {
             kind.push('#');
         }

@@ -7,12 +7,18 @@ use selvedge_engine::support::fast_map::{Map, Set};
 use selvedge_spec::ir::System;
 use std::collections::VecDeque;
 
+/// The instant of a line, with the number of its tie. A tie is a run of consecutive lines with one instant.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct TiedInstant {
+    at: Timestamp,
+    tie: u64,
+}
+
 struct RecentLine {
     number: u64,
     /// `None` if all lines have one order.
     row: Option<RowId>,
-    at: Timestamp,
-    tie: u64,
+    instant: TiedInstant,
 }
 
 pub(crate) struct Chronology<'a> {
@@ -23,8 +29,8 @@ pub(crate) struct Chronology<'a> {
     reordered: u64,
     /// The lines whose step may still come after that of the next line.
     recent: VecDeque<RecentLine>,
-    /// The latest instant of the other lines: for each row, or under `None` for all. It has the number of its tie.
-    latest: Map<Option<RowId>, (Timestamp, u64)>,
+    /// The latest instant of the other lines: for each row, or under `None` for all.
+    latest: Map<Option<RowId>, TiedInstant>,
     /// The number of the current tie.
     tie: u64,
     /// The rows of an export whose time goes back, or whose lines of one instant have other instants between them.
@@ -53,25 +59,29 @@ impl<'a> Chronology<'a> {
         let row = if self.are_rows_related { None } else { line.record.row(self.system) };
         let row = row.map(|(entity, key)| (entity, key.clone()));
 
-        let is_settled = |recent: &mut RecentLine| line.number.abs_diff(recent.number) > self.reordered;
-        while let Some(RecentLine { row, at, tie, .. }) = self.recent.pop_front_if(is_settled) {
-            let latest = self.latest.entry(row).or_insert((at, tie));
-            *latest = (at, tie).max(*latest);
-        }
+        self.settle_before(line.number);
 
         let latest = self.latest.get(&row).copied();
-        if line.may_tie && latest.is_some_and(|(latest, tie)| at < latest || (at == latest && tie != self.tie)) {
+        if line.may_tie && latest.is_some_and(|latest| at < latest.at || (at == latest.at && latest.tie != self.tie)) {
             self.unsorted.insert(row.clone());
         }
-        self.recent.push_back(RecentLine { number: line.number, row, at, tie: self.tie });
+        self.recent.push_back(RecentLine { number: line.number, row, instant: TiedInstant { at, tie: self.tie } });
 
-        let (latest, _) = latest.filter(|(latest, _)| at < *latest)?;
+        let latest = latest.filter(|latest| at < latest.at)?.at;
         self.goes_back |= line.may_tie;
         let whose = if self.are_rows_related { "line, and the rows depend on each other" } else { "line of its row" };
         if line.span > 0 {
             return Some(format!("its date is earlier than that of a previous {whose}: sort the log by `at`"));
         }
         Some(format!("its timestamp {at} is earlier than {latest}, that of a previous {whose}: sort the log by `at`"))
+    }
+
+    /// Moves the instants of the lines that the line of this number can no longer overtake into `latest`.
+    fn settle_before(&mut self, number: u64) {
+        while let Some(settled) = self.recent.pop_front_if(|recent| number.abs_diff(recent.number) > self.reordered) {
+            let latest = self.latest.entry(settled.row).or_insert(settled.instant);
+            *latest = settled.instant.max(*latest);
+        }
     }
 
     pub(crate) fn end_tie(&mut self) {

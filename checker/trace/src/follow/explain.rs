@@ -1,17 +1,20 @@
 //! Searches for steps that lead a single row to its observed content.
 //!
-//! A line with a row does not show the command that wrote it. A [`Cause`] is a candidate: an outcome with one of its
+//! A line with a row does not show the command that wrote it. A [`ChangeCause`] is a candidate: an outcome with one of its
 //! changes, either of the row that the command *addresses* or of one that an `also` clause selects. Inputs that the log
 //! does not show become variables, and the solver decides whether some values make the outcome answer and leave the
 //! observed row.
+//!
+//! For example, a row goes from `Open, paid: 0` to `Paid, paid: 5`. The candidates are the outcomes that move `Open` to
+//! `Paid`. If one copies its input `amount` to `paid`, that input was 5, and only the guards remain to be solved.
 //!
 //! [`Satisfiable::No`] accuses the system, so it may be returned only after every candidate is refuted. A search that
 //! stops at a limit returns [`Satisfiable::Undecided`].
 
 use super::index::IndexPlans;
 use super::knowledge::Knowledge;
-use super::symbolic::{Evaluator, Possibility, RowRef, Satisfiable, Solver, Term, Variables};
-use crate::line::{Exchange, Observation, Window};
+use super::symbolic::{Possibility, RowRef, Satisfiable, Solver, Term, TermEvaluator, Variables};
+use crate::line::{Exchange, ObservedRow, Window};
 use selvedge_engine::support::fast_map::Set;
 use selvedge_spec::interpret::{EvalError, Row, StepResult, Value, step_by_at};
 use selvedge_spec::ir::{
@@ -27,7 +30,7 @@ const MOST_ROWS: usize = 20_000;
 pub(crate) struct Explainer<'a> {
     pub(crate) system: &'a System,
     /// For each entity, the causes that can change a row of it.
-    causes: Vec<Vec<Cause<'a>>>,
+    causes: Vec<Vec<ChangeCause<'a>>>,
     /// For each command, true if it reads or changes rows that it does not address.
     pub(crate) relates: Vec<bool>,
     /// For each command, true if its guards use indexes and it changes only the addressed row.
@@ -41,7 +44,7 @@ pub(crate) struct Explainer<'a> {
 }
 
 /// An outcome with one of its changes.
-pub(crate) struct Cause<'a> {
+pub(crate) struct ChangeCause<'a> {
     pub(crate) command: &'a Command,
     pub(crate) id: OutcomeId,
     pub(crate) change: Change<'a>,
@@ -79,7 +82,7 @@ impl<'a> Explainer<'a> {
         self.relates.contains(&true)
     }
 
-    pub(crate) fn causes(&self, entity: EntityId) -> &[Cause<'a>] {
+    pub(crate) fn causes(&self, entity: EntityId) -> &[ChangeCause<'a>] {
         &self.causes[entity.0]
     }
 
@@ -89,15 +92,15 @@ impl<'a> Explainer<'a> {
     }
 
     /// The causes that lead from the state of `before` to the observed state.
-    pub(crate) fn leading(&self, before: RowRef, seen: &Observation) -> impl Iterator<Item = &Cause<'a>> {
+    pub(crate) fn leading(&self, before: RowRef, seen: &ObservedRow) -> impl Iterator<Item = &ChangeCause<'a>> {
         let from = before.state();
         let to = seen.row.as_ref().map(|row| row.state);
-        self.causes(seen.entity).iter().filter(move |cause| Evaluator::leads(self.system, cause.change, from, to))
+        self.causes(seen.entity).iter().filter(move |cause| TermEvaluator::leads(self.system, cause.change, from, to))
     }
 
     /// Decides whether one command that addresses a known row leads to the observation. Without `others`, the other
     /// rows are unknown.
-    pub(crate) fn one_step(&self, others: Option<&Knowledge>, before: Option<&Row>, seen: &Observation) -> Satisfiable {
+    pub(crate) fn one_step(&self, others: Option<&Knowledge>, before: Option<&Row>, seen: &ObservedRow) -> Satisfiable {
         let after = seen.row.as_ref();
         let mut solver = Solver::default();
         let mut best = Satisfiable::No;
@@ -110,7 +113,7 @@ impl<'a> Explainer<'a> {
 
             // The state and the other fields fit, so only the guards and the fields that are set remain.
             let input = cause.input(&mut Variables::new(self.system), (&seen.key).into(), after);
-            let step = Evaluator::new(self.system, others, &input, before.into()).during(self.window.get());
+            let step = TermEvaluator::new(self.system, others, &input, before.into()).during(self.window.get());
             let condition = step.answers(cause.command, cause.id).and(|| step.sets(cause.change, after));
             solver.is_strict = others.is_some_and(|others| cause.is_determined_by(others));
             best = best.max(solver.solve(&condition));
@@ -121,18 +124,24 @@ impl<'a> Explainer<'a> {
         best
     }
 
-    /// Decides whether one to `most` steps lead from one of these rows to the observation, whatever the other rows are.
+    /// Decides whether one to `most_steps` steps lead from one of these rows to the observation, whatever the other rows are.
     /// `may_delete` permits paths that delete the row and create it again.
     ///
     /// The search is breadth-first: `frontier` has the new rows that `depth - 1` steps can leave.
-    pub(crate) fn steps(&self, from: &[Possibility], seen: &Observation, most: u32, may_delete: bool) -> Satisfiable {
+    pub(crate) fn steps(
+        &self,
+        from: &[Possibility],
+        seen: &ObservedRow,
+        most_steps: u32,
+        may_delete: bool,
+    ) -> Satisfiable {
         let mut solver = Solver::default();
         let mut variables = Variables::new(self.system);
         let mut frontier = from.to_vec();
         let mut visited = Set::default();
         let mut best = Satisfiable::No;
 
-        for depth in 1..=most {
+        for depth in 1..=most_steps {
             // Try this step as the last one.
             for before in &frontier {
                 for cause in self.leading(before.row(), seen) {
@@ -145,7 +154,7 @@ impl<'a> Explainer<'a> {
                 }
             }
 
-            if depth == most || frontier.is_empty() {
+            if depth == most_steps || frontier.is_empty() {
                 break;
             }
 
@@ -185,7 +194,7 @@ impl<'a> Explainer<'a> {
     fn successors(
         &self,
         variables: &mut Variables,
-        cause: &Cause,
+        cause: &ChangeCause,
         depth: u32,
         key: &Value,
         before: &Possibility,
@@ -194,7 +203,7 @@ impl<'a> Explainer<'a> {
         let row = before.row();
         let Some(also) = cause.also else {
             let input = cause.input(variables, key.clone(), None);
-            let step = Evaluator::new(self.system, None, &input, row).as_step(depth, self.window.get());
+            let step = TermEvaluator::new(self.system, None, &input, row).as_step(depth, self.window.get());
             let condition = step.answers(cause.command, cause.id).and(|| before.condition.clone());
             return step.apply(cause.change, &key, row, condition).into_iter().collect();
         };
@@ -205,7 +214,7 @@ impl<'a> Explainer<'a> {
         let input = cause.input(variables, addressed_key.clone(), None);
         let mut successors = Vec::new();
         for addressed in &variables.any_row(entity, &addressed_key) {
-            let step = Evaluator::new(self.system, None, &input, addressed.row()).with_target(also, row);
+            let step = TermEvaluator::new(self.system, None, &input, addressed.row()).with_target(also, row);
             let step = step.as_step(depth, self.window.get());
             let (selected, inner) = step.selects(also, &key, row);
             let answers = step.answers(cause.command, cause.id);
@@ -216,7 +225,7 @@ impl<'a> Explainer<'a> {
     }
 }
 
-impl<'a> Cause<'a> {
+impl<'a> ChangeCause<'a> {
     pub(crate) fn outcome(&self) -> &'a Outcome {
         self.command.outcome(self.id)
     }
@@ -277,8 +286,8 @@ impl<'a> Cause<'a> {
 }
 
 /// The causes of each entity, in the order of the declaration.
-fn causes_by_entity(system: &System) -> Vec<Vec<Cause<'_>>> {
-    let mut causes: Vec<Vec<Cause>> = system.entities.iter().map(|_| Vec::new()).collect();
+fn causes_by_entity(system: &System) -> Vec<Vec<ChangeCause<'_>>> {
+    let mut causes: Vec<Vec<ChangeCause>> = system.entities.iter().map(|_| Vec::new()).collect();
     for command in &system.commands {
         let has_lists = command.outcomes.iter().any(has_lists);
         for (id, outcome) in command.outcome_ids().zip(&command.outcomes) {
@@ -286,7 +295,7 @@ fn causes_by_entity(system: &System) -> Vec<Vec<Cause<'_>>> {
             let clauses = std::iter::once(None).chain(outcome.also.iter().map(Some));
             for (change, also) in outcome.changes(command.entity).zip(clauses) {
                 if !matches!(change.effect, Effect::Keep | Effect::Reject { .. }) {
-                    causes[change.entity.0].push(Cause { command, id, change, also, has_lists });
+                    causes[change.entity.0].push(ChangeCause { command, id, change, also, has_lists });
                 }
             }
         }
@@ -323,9 +332,13 @@ fn has_lists(outcome: &Outcome) -> bool {
         expr.contains(|part| matches!(part, Expr::Elements(_)))
     }
 
-    let selects =
-        |also: &RelatedChange| matches!(&also.target, Target::Each { condition, .. } if reads_list(condition));
-    outcome.guard.as_ref().is_some_and(reads_list) || outcome.sources().any(is_edit) || outcome.also.iter().any(selects)
+    fn selects_by_list(also: &RelatedChange) -> bool {
+        matches!(&also.target, Target::Each { condition, .. } if reads_list(condition))
+    }
+
+    outcome.guard.as_ref().is_some_and(reads_list)
+        || outcome.sources().any(is_edit)
+        || outcome.also.iter().any(selects_by_list)
 }
 
 /// Gives the inputs from which a value is copied their part of that value.

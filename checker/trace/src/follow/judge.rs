@@ -10,7 +10,7 @@
 use super::index::{IndexPlans, Meter, Reads};
 use super::knowledge::Knowledge;
 use super::standing::{Doubt, Standings};
-use super::symbolic::{Evaluator, RowRef, Term};
+use super::symbolic::{RowRef, Term, TermEvaluator};
 use crate::line::{RowId, Window};
 use selvedge_spec::interpret::{Input, Row};
 use selvedge_spec::ir::{Change, CommandId, EntityId, Expr, OutcomeId, Rule, RuleBody, RuleKind, StepBody, System};
@@ -28,14 +28,14 @@ const LAST_BUDGET: usize = 100_000_000;
 
 /// The part of a log on which a rule is evaluated.
 #[derive(Clone, Copy)]
-pub(crate) enum Subject<'a> {
+pub(crate) enum RuleSubject<'a> {
     /// Each row of an entity alone, with the body of the rule's quantifier.
     Row(EntityId, &'a Expr),
     Step(&'a StepBody),
     World(&'a Expr),
 }
 
-impl<'a> Subject<'a> {
+impl<'a> RuleSubject<'a> {
     /// `None` if no log can break the rule.
     pub(crate) fn of(rule: &'a Rule) -> Option<Self> {
         match &rule.body {
@@ -58,7 +58,7 @@ impl<'a> Subject<'a> {
 pub(crate) struct Watched<'a> {
     /// The position in the declaration.
     pub(crate) id: usize,
-    pub(crate) subject: Subject<'a>,
+    pub(crate) subject: RuleSubject<'a>,
     pub(crate) is_hazard: bool,
     /// True if it reads several rows.
     pub(crate) relates: bool,
@@ -76,10 +76,10 @@ pub(crate) struct Watched<'a> {
 impl<'a> Watched<'a> {
     /// Adds the indexes of a rule to `plans`. Returns `None` if no log can break it.
     fn new(id: usize, rule: &'a Rule, plans: &mut IndexPlans<'a>) -> Option<Self> {
-        let subject = Subject::of(rule)?;
+        let subject = RuleSubject::of(rule)?;
         let (reads, indexes) = match subject {
-            Subject::Row(..) => (Reads::default(), 0..0),
-            Subject::Step(StepBody { condition, .. }) | Subject::World(condition) => {
+            RuleSubject::Row(..) => (Reads::default(), 0..0),
+            RuleSubject::Step(StepBody { condition, .. }) | RuleSubject::World(condition) => {
                 (Reads::of(condition, &[]), plans.add(condition, true))
             }
         };
@@ -87,8 +87,8 @@ impl<'a> Watched<'a> {
             id,
             subject,
             is_hazard: rule.kind == RuleKind::Hazard,
-            relates: matches!(subject, Subject::World(_)) || reads.has_other_rows(),
-            reads_clock: matches!(subject, Subject::Row(_, body) | Subject::World(body) if body.reads_clock()),
+            relates: matches!(subject, RuleSubject::World(_)) || reads.has_other_rows(),
+            reads_clock: matches!(subject, RuleSubject::Row(_, body) | RuleSubject::World(body) if body.reads_clock()),
             breaking_value: rule.kind != RuleKind::Always,
             reads,
             indexes,
@@ -133,7 +133,7 @@ pub(crate) type Failures<'a> = Vec<RuleFailure<'a>>;
 
 /// The part of a step that concerns one row.
 #[derive(Clone, Copy)]
-pub(crate) struct RowStep<'a> {
+pub(crate) struct JudgedStep<'a> {
     pub(crate) entity: EntityId,
     pub(crate) before: RowRef<'a>,
     pub(crate) after: RowRef<'a>,
@@ -176,7 +176,7 @@ impl<'a> Judge<'a> {
     }
 
     pub(crate) fn has_step_rules(&self, entity: EntityId) -> bool {
-        self.rules.iter().any(|rule| matches!(rule.subject, Subject::Step(body) if body.entity == entity))
+        self.rules.iter().any(|rule| matches!(rule.subject, RuleSubject::Step(body) if body.entity == entity))
     }
 
     /// Brings the indexes of the rules up to date after a step.
@@ -217,14 +217,20 @@ impl<'a> Judge<'a> {
     }
 
     /// Returns `None` if the rule is kept, is out of budget, or is broken already and needs no further finding.
-    fn evaluate(&'a self, rule: &'a Watched, line: u64, on: &Evaluator, condition: &Expr) -> Option<RuleFailure<'a>> {
+    fn evaluate(
+        &'a self,
+        rule: &'a Watched,
+        line: u64,
+        evaluator: &TermEvaluator,
+        condition: &Expr,
+    ) -> Option<RuleFailure<'a>> {
         if self.standings.is_broken(rule.id) && !rule.is_counted() {
             return None;
         }
         let value = if rule.relates {
-            self.metered(rule, line, |meter| on.with_meter(meter).holds(condition))?
+            self.metered(rule, line, |meter| evaluator.with_meter(meter).holds(condition))?
         } else {
-            on.holds(condition)
+            evaluator.holds(condition)
         };
 
         let is_broken = match value {
@@ -237,17 +243,17 @@ impl<'a> Judge<'a> {
 
     /// Evaluates the rules about each row alone.
     pub(crate) fn row(&'a self, line: u64, entity: EntityId, row: RowRef, failures: &mut Failures<'a>) {
-        if matches!(row, RowRef::Absent) {
+        if row.is_absent() {
             return;
         }
         let outside =
-            Evaluator::new(self.system, None, &[], RowRef::Unknown).during(self.window.get().end(self.span.get()));
+            TermEvaluator::new(self.system, None, &[], RowRef::Unknown).during(self.window.get().end(self.span.get()));
         for rule in &self.rules {
             match rule.subject {
-                Subject::Row(own, _) if own == entity && row.state().is_none() => {
+                RuleSubject::Row(quantified, _) if quantified == entity && row.state().is_none() => {
                     failures.push(RuleFailure::unknown(rule));
                 }
-                Subject::Row(own, body) if own == entity => {
+                RuleSubject::Row(quantified, body) if quantified == entity => {
                     let failure = self.evaluate(rule, line, &outside.with_bound(row), body);
                     failures.extend(failure.map(|failure| failure.of(entity, row)));
                 }
@@ -266,38 +272,36 @@ impl<'a> Judge<'a> {
         failures: &mut Failures<'a>,
     ) {
         for rule in self.rules.iter().filter(|rule| rule.reads_clock) {
-            if let Subject::Row(own, body) = rule.subject
-                && own == entity
+            if let RuleSubject::Row(quantified, body) = rule.subject
+                && quantified == entity
             {
-                let outside = Evaluator::new(self.system, None, &[], RowRef::Unknown).during(Window::at(instant));
+                let outside = TermEvaluator::new(self.system, None, &[], RowRef::Unknown).during(Window::at(instant));
                 let failure = self.evaluate(rule, line, &outside.with_bound(RowRef::Known(row)), body);
                 failures.extend(failure.map(|failure| failure.of(entity, RowRef::Known(row))));
             }
         }
     }
 
-    /// The same for the rules over several rows.
+    /// Evaluates the rules over several rows that read `now`, on a world that has stayed as it is until an instant.
     pub(crate) fn idle_world(&'a self, line: u64, instant: i64, knowledge: &Knowledge, failures: &mut Failures<'a>) {
         for rule in self.rules.iter().filter(|rule| rule.reads_clock) {
-            if let Subject::World(body) = rule.subject {
-                let world = Evaluator::new(self.system, Some(knowledge), &[], RowRef::Unknown);
+            if let RuleSubject::World(body) = rule.subject {
+                let world = TermEvaluator::new(self.system, Some(knowledge), &[], RowRef::Unknown);
                 failures.extend(self.evaluate(rule, line, &world.during(Window::at(instant)), body));
             }
         }
     }
 
     /// Evaluates the rules about a step of a row. `knowledge` is the world after the step.
-    pub(crate) fn step(&'a self, line: u64, knowledge: &Knowledge, step: RowStep, failures: &mut Failures<'a>) {
-        let RowStep { entity, before, after, command } = step;
-        let is_absent = |row: RowRef| matches!(row, RowRef::Absent);
-        let is_known = |row: RowRef| is_absent(row) || row.state().is_some();
+    pub(crate) fn step(&'a self, line: u64, knowledge: &Knowledge, step: JudgedStep, failures: &mut Failures<'a>) {
+        let JudgedStep { entity, before, after, command } = step;
 
         for rule in &self.rules {
-            let Subject::Step(body) = rule.subject else { continue };
+            let RuleSubject::Step(body) = rule.subject else { continue };
             if body.entity != entity {
                 continue;
             }
-            if (is_absent(before) || is_absent(after)) && !body.covers_absent_rows() {
+            if (before.is_absent() || after.is_absent()) && !body.covers_absent_rows() {
                 continue;
             }
 
@@ -311,24 +315,24 @@ impl<'a> Judge<'a> {
                 input = command.input.0.iter().map(Term::from).collect();
             }
 
-            if !is_known(before) || !is_known(after) {
+            if before.is_unknown() || after.is_unknown() {
                 failures.push(RuleFailure::unknown(rule));
                 continue;
             }
 
-            let step = Evaluator::new(self.system, Some(knowledge), &input, before).with_after(after);
+            let step = TermEvaluator::new(self.system, Some(knowledge), &input, before).with_after(after);
             let step = step.during(self.window.get());
-            let row = if is_absent(after) { before } else { after };
+            let row = if after.is_absent() { before } else { after };
             failures.extend(self.evaluate(rule, line, &step, &body.condition).map(|failure| failure.of(entity, row)));
         }
     }
 
     /// Evaluates the rules over several rows.
     pub(crate) fn world(&'a self, line: u64, knowledge: &Knowledge, failures: &mut Failures<'a>) {
-        let world = Evaluator::new(self.system, Some(knowledge), &[], RowRef::Unknown)
+        let world = TermEvaluator::new(self.system, Some(knowledge), &[], RowRef::Unknown)
             .during(self.window.get().end(self.span.get()));
         for rule in &self.rules {
-            if let Subject::World(body) = rule.subject {
+            if let RuleSubject::World(body) = rule.subject {
                 failures.extend(self.evaluate(rule, line, &world, body));
             }
         }

@@ -3,12 +3,16 @@
 //! A row is in at most one place: `world` or `parked` if its whole content is known, `partial` if it is one of some
 //! possibilities, and `absent`. A key that is in none is absent too, unless its entity is *open*: then it is unknown.
 //!
+//! For example, with `--midway` every entity is open, so order 7 is unknown at first. A reply which says that it was
+//! shipped makes it partial: its state is known, and its other fields are variables. A line that shows the whole row
+//! puts it into `world`, and its deletion into `absent`.
+//!
 //! - The true content of a row must stay among its possibilities. So the limits on memory only ever forget.
 //! - `note_change` comes before each change of a row, because the indexes and the moves need its old content.
 //! - Only the row in [focus](Knowledge::focus) may be changed while others are parked.
 
 use super::index::{IndexPlans, Indexes, Meter};
-use super::symbolic::{Evaluator, Possibility, RowRef, Variables};
+use super::symbolic::{Possibility, RowRef, TermEvaluator, Variables};
 use selvedge_engine::support::fast_map::Map;
 use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::{EntityId, StateId, System};
@@ -23,8 +27,16 @@ const MAX_POSSIBILITIES: usize = 64;
 /// The greatest number of keys of an entity that are remembered as absent where other keys are unknown.
 const MAX_ABSENT: usize = 100_000;
 
-/// The number of changes from one state to another. `None` is the absence of the row.
-pub(crate) type Moves = BTreeMap<(EntityId, Option<StateId>, Option<StateId>), u64>;
+/// A change of a row from one state to another. `None` is the absence of the row.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct StateChange {
+    pub(crate) entity: EntityId,
+    pub(crate) from: Option<StateId>,
+    pub(crate) to: Option<StateId>,
+}
+
+/// The number of times that each change was made.
+pub(crate) type Moves = BTreeMap<StateChange, u64>;
 
 #[derive(Clone)]
 pub(crate) struct Knowledge<'a> {
@@ -90,13 +102,13 @@ impl<'a> Knowledge<'a> {
     /// Leaves only one row in `world`, for a system in which no row depends on another. In a long history, searching the
     /// ordered rows would take half of the time.
     pub(crate) fn focus(&mut self, entity: EntityId, key: &Value) {
-        let last = self.world.shared_rows().next().map(|(own, row)| (own, Arc::clone(row)));
-        if let Some((own, row)) = last {
-            if own == entity && row.key == *key {
+        let last = self.world.shared_rows().next().map(|(last_entity, row)| (last_entity, Arc::clone(row)));
+        if let Some((last_entity, row)) = last {
+            if last_entity == entity && row.key == *key {
                 return;
             }
-            self.world.remove(own, &row.key);
-            self.entities[own.0].parked.insert(row.key.clone(), row);
+            self.world.remove(last_entity, &row.key);
+            self.entities[last_entity.0].parked.insert(row.key.clone(), row);
         }
 
         if let Some(row) = self.entities[entity.0].parked.remove(key) {
@@ -130,7 +142,7 @@ impl<'a> Knowledge<'a> {
     pub(crate) fn refresh(&mut self, system: &System, positions: Range<usize>, meter: &Meter) {
         for position in positions {
             while let Some((plan, key)) = self.indexes.next_stale(position) {
-                let outside = Evaluator::new(system, Some(self), &[], RowRef::Unknown).with_meter(meter);
+                let outside = TermEvaluator::new(system, Some(self), &[], RowRef::Unknown).with_meter(meter);
                 let place = outside.place(plan, self.row(plan.entity, &key));
                 if !meter.pay(1) {
                     return;
@@ -160,19 +172,19 @@ impl<'a> Knowledge<'a> {
 
     /// Returns true if the row is known not to exist.
     pub(crate) fn is_absent(&self, entity: EntityId, key: &Value) -> bool {
-        matches!(self.row(entity, key), RowRef::Absent)
+        self.row(entity, key).is_absent()
     }
 
     /// Returns true if not even the state of the row, or its absence, is known.
     pub(crate) fn is_unknown(&self, entity: EntityId, key: &Value) -> bool {
-        matches!(self.row(entity, key), RowRef::Unknown)
+        self.row(entity, key).is_unknown()
     }
 
     /// The rows of an entity. One unknown row stands for all that are listed nowhere.
     pub(crate) fn rows(&self, entity: EntityId) -> impl Iterator<Item = RowRef<'_>> {
-        let own = &self.entities[entity.0];
-        let partial = own.partial.values().map(|possibilities| seen_from_outside(possibilities));
-        self.known_rows(entity).map(RowRef::Known).chain(partial).chain(own.is_open.then_some(RowRef::Unknown))
+        let of_entity = &self.entities[entity.0];
+        let partial = of_entity.partial.values().map(|possibilities| seen_from_outside(possibilities));
+        self.known_rows(entity).map(RowRef::Known).chain(partial).chain(of_entity.is_open.then_some(RowRef::Unknown))
     }
 
     /// The keys of the rows that are known or partly known.
@@ -182,8 +194,8 @@ impl<'a> Knowledge<'a> {
 
     /// The number of [`keys`](Self::keys).
     pub(crate) fn listed(&self, entity: EntityId) -> usize {
-        let own = &self.entities[entity.0];
-        self.world.rows(entity).len() + own.parked.len() + own.partial.len()
+        let of_entity = &self.entities[entity.0];
+        self.world.rows(entity).len() + of_entity.parked.len() + of_entity.partial.len()
     }
 
     pub(crate) fn size(&self) -> usize {
@@ -213,27 +225,27 @@ impl<'a> Knowledge<'a> {
     /// Records the whole content of a row, or its absence.
     pub(crate) fn put(&mut self, entity: EntityId, key: &Value, row: Option<Row>) {
         self.note_change(entity, key, row.as_ref().into());
-        let own = &mut self.entities[entity.0];
-        own.partial.remove(key);
+        let of_entity = &mut self.entities[entity.0];
+        of_entity.partial.remove(key);
         if let Some(row) = row {
-            own.absent.remove(key);
+            of_entity.absent.remove(key);
             return self.world.put(entity, row);
         }
 
         self.world.remove(entity, key);
-        own.uids.remove(key);
-        if own.absent.len() == MAX_ABSENT {
-            own.absent.clear();
+        of_entity.uids.remove(key);
+        if of_entity.absent.len() == MAX_ABSENT {
+            of_entity.absent.clear();
         }
-        if own.is_open {
-            own.absent.insert(key.clone());
+        if of_entity.is_open {
+            of_entity.absent.insert(key.clone());
         }
     }
 
     /// Records that the row is one of these. Each must be satisfiable.
     pub(crate) fn put_one_of(&mut self, system: &System, entity: EntityId, key: &Value, all: Vec<Possibility>) {
         let mut distinct = Vec::new();
-        for possibility in all.into_iter().map(|own| own.normalised().bounded()) {
+        for possibility in all.into_iter().map(|possibility| possibility.normalised().bounded()) {
             if !distinct.contains(&possibility) {
                 distinct.push(possibility);
             }
@@ -251,20 +263,20 @@ impl<'a> Knowledge<'a> {
 
     /// Records that rows with unknown keys may have been created.
     pub(crate) fn open(&mut self, entity: EntityId) {
-        let own = &mut self.entities[entity.0];
-        let was_fully_open = own.is_open && own.absent.is_empty();
+        let of_entity = &mut self.entities[entity.0];
+        let was_fully_open = of_entity.is_open && of_entity.absent.is_empty();
         if !was_fully_open {
             self.indexes.change_all();
         }
-        own.is_open = true;
-        own.absent.clear();
+        of_entity.is_open = true;
+        of_entity.absent.clear();
     }
 
     fn note_change(&mut self, entity: EntityId, key: &Value, after: RowRef) {
         let before = self.entities[entity.0].row(key, self.world.row(entity, key));
-        let is_known = !matches!(before, RowRef::Unknown) && !matches!(after, RowRef::Unknown);
+        let is_known = !before.is_unknown() && !after.is_unknown();
         if is_known && before.state() != after.state() {
-            *self.moves.entry((entity, before.state(), after.state())).or_default() += 1;
+            *self.moves.entry(StateChange { entity, from: before.state(), to: after.state() }).or_default() += 1;
         }
 
         if !self.indexes.is_empty() {
@@ -274,11 +286,11 @@ impl<'a> Knowledge<'a> {
 
     fn put_partial(&mut self, entity: EntityId, key: &Value, possibilities: Rc<[Possibility]>) {
         self.note_change(entity, key, seen_from_outside(&possibilities));
-        let own = &mut self.entities[entity.0];
+        let of_entity = &mut self.entities[entity.0];
         self.world.remove(entity, key);
-        own.absent.remove(key);
-        own.uids.remove(key);
-        own.partial.insert(key.clone(), possibilities);
+        of_entity.absent.remove(key);
+        of_entity.uids.remove(key);
+        of_entity.partial.insert(key.clone(), possibilities);
     }
 }
 

@@ -1,10 +1,17 @@
 //! Feeds the lines of a log to its possible explanations: to those of each row, or to those of all rows together.
+//!
+//! In a log that is in order, all rows share one [`Histories`], under the partition `None`. With `--reordered`, each
+//! independent row has its own partition, so that the orders of different rows do not multiply.
+//!
+//! A tie of an independent row is searched apart for the same reason. For example, two lines with one instant give row 7
+//! the prices 1 and 2, so either may be its last. The row is then *lent*: it has histories of its own, and the shared one
+//! forgets it. Once a later line shows its price, they agree again, and the row is *taken back*.
 
 use super::LogFinding;
 use super::knowledge::{Knowledge, Moves, add_moves};
 use super::order::Histories;
 use super::track::assumptions::Assumptions;
-use super::track::{Searched, TraceSetup, Tracker};
+use super::track::{SearchPurpose, TraceSetup, Tracker};
 use crate::line::{LogLine, LogRecord, RowId};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::EntityId;
@@ -12,7 +19,13 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 /// The row whose lines are ordered on their own; `None` if all lines are ordered together.
-type Partition = Option<(EntityId, Value)>;
+type RowPartition = Option<(EntityId, Value)>;
+
+/// A line that may still turn out to be too early.
+struct WaitingLine {
+    number: u64,
+    partition: RowPartition,
+}
 
 pub(crate) struct Search<'a> {
     setup: &'a TraceSetup<'a>,
@@ -20,9 +33,8 @@ pub(crate) struct Search<'a> {
     alone: Option<&'a TraceSetup<'a>>,
     /// The independent rows that a tie has left with several explanations.
     lent: BTreeMap<RowId, Histories<'a>>,
-    histories: BTreeMap<Partition, Histories<'a>>,
-    /// The numbers of the lines that may still be too early.
-    waiting: VecDeque<(u64, Partition)>,
+    histories: BTreeMap<RowPartition, Histories<'a>>,
+    waiting: VecDeque<WaitingLine>,
     /// The moves of the rows that no longer have histories.
     past_moves: Moves,
     past_assumptions: Assumptions,
@@ -48,18 +60,18 @@ impl<'a> Search<'a> {
         self.note_command(line);
         if !self.lent.is_empty() {
             match line.row_id(setup.system) {
-                Some(row) if let Some(mut own) = self.lent.remove(&row) => {
-                    own.add_to_row(line, &mut self.findings);
-                    return self.keep(row, own);
+                Some(row) if let Some(mut of_row) = self.lent.remove(&row) => {
+                    of_row.add_to_row(line, &mut self.findings);
+                    return self.keep(row, of_row);
                 }
                 Some(_) => {}
                 None => self.take_back_all(),
             }
         }
 
-        let partition = match (setup.searched, line.record.row(setup.system)) {
-            (Searched::EachRow, Some((entity, key))) => Some((entity, key.clone())),
-            (Searched::EachRow, None) => {
+        let partition = match (setup.purpose, line.record.row(setup.system)) {
+            (SearchPurpose::EachRow, Some((entity, key))) => Some((entity, key.clone())),
+            (SearchPurpose::EachRow, None) => {
                 setup.has_lost_line.set(true);
                 return;
             }
@@ -69,7 +81,7 @@ impl<'a> Search<'a> {
         if setup.options.reordered == 0 {
             histories.add_in_order(line, &mut self.findings);
         } else {
-            self.waiting.push_back((line.number, partition));
+            self.waiting.push_back(WaitingLine { number: line.number, partition });
             histories.add_waiting(line);
         }
     }
@@ -78,15 +90,15 @@ impl<'a> Search<'a> {
     pub(crate) fn add_tie(&mut self, lines: &[Rc<LogLine>]) {
         lines.iter().for_each(|line| self.note_command(line));
         let lines: Vec<&LogLine> = lines.iter().map(Rc::as_ref).collect();
-        let all = self.histories.entry(None).or_insert_with(|| Histories::new(self.setup));
+        let shared = self.histories.entry(None).or_insert_with(|| Histories::new(self.setup));
 
         match lines[0].row_id(self.setup.system) {
             Some(row) if self.alone.is_none() => {
-                let mut own = self.lent.remove(&row).unwrap_or_else(|| all.of_row(&row));
-                own.add_tie(lines, None, &mut self.findings);
-                self.keep(row, own);
+                let mut of_row = self.lent.remove(&row).unwrap_or_else(|| shared.of_row(&row));
+                of_row.add_tie(lines, None, &mut self.findings);
+                self.keep(row, of_row);
             }
-            _ => all.add_tie(lines, self.alone, &mut self.findings),
+            _ => shared.add_tie(lines, self.alone, &mut self.findings),
         }
     }
 
@@ -104,26 +116,26 @@ impl<'a> Search<'a> {
     }
 
     /// Keeps the histories of a row apart for as long as they disagree.
-    fn keep(&mut self, row: RowId, own: Histories<'a>) {
-        let Some(all) = self.histories.get_mut(&None) else { return };
-        if own.certain().is_some() {
-            all.take_back(&row, own);
+    fn keep(&mut self, row: RowId, of_row: Histories<'a>) {
+        let Some(shared) = self.histories.get_mut(&None) else { return };
+        if of_row.certain().is_some() {
+            shared.take_back(&row, of_row);
         } else {
-            all.only().lend(&row, own.first());
-            self.lent.insert(row, own);
+            shared.only().lend(&row, of_row.first());
+            self.lent.insert(row, of_row);
         }
     }
 
     fn take_back_all(&mut self) {
-        let Some(all) = self.histories.get_mut(&None) else { return };
-        for (row, own) in std::mem::take(&mut self.lent) {
-            all.take_back(&row, own);
+        let Some(shared) = self.histories.get_mut(&None) else { return };
+        for (row, of_row) in std::mem::take(&mut self.lent) {
+            shared.take_back(&row, of_row);
         }
     }
 
     /// Explains the waiting lines up to this number.
     pub(crate) fn settle(&mut self, last: u64) {
-        while let Some((number, partition)) = self.waiting.pop_front_if(|(number, _)| *number <= last) {
+        while let Some(WaitingLine { number, partition }) = self.waiting.pop_front_if(|line| line.number <= last) {
             let Some(histories) = self.histories.get_mut(&partition) else { continue };
             histories.explain(number, &mut self.findings);
             // With `--midway`, a row without a history would be unknown again instead of absent.
@@ -162,8 +174,8 @@ impl<'a> Search<'a> {
         for (partition, histories) in &of_each_row.histories {
             let Some((entity, key)) = partition else { continue };
             match histories.certain() {
-                Some(own) if own.knows_row(*entity, key) => {
-                    tracker.knowledge.put(*entity, key, own.world.row(*entity, key).cloned());
+                Some(knowledge) if knowledge.knows_row(*entity, key) => {
+                    tracker.knowledge.put(*entity, key, knowledge.world.row(*entity, key).cloned());
                 }
                 _ => tracker.knowledge.forget(self.setup.system, *entity, key),
             }

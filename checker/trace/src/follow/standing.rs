@@ -77,7 +77,7 @@ impl<'a> Standings<'a> {
 
     pub(crate) fn broken(&self, rule: usize, line: u64) {
         if !self.is_broken(rule) {
-            self.all[rule].update(|own| Standing { broken: Some(line), ..own });
+            self.all[rule].update(|standing| Standing { broken: Some(line), ..standing });
             let declared = &self.system.rules[rule];
             let is_hazard = declared.kind == RuleKind::Hazard;
             self.news.borrow_mut().push(LogFinding::Broken(Broken {
@@ -90,17 +90,17 @@ impl<'a> Standings<'a> {
 
     pub(crate) fn doubt(&self, rule: usize, line: u64, doubt: Doubt) {
         let declared = &self.system.rules[rule];
-        let mut own = self.get(rule);
-        if own.doubt.is_none() && own.broken.is_none() && declared.kind != RuleKind::Hazard {
-            own.doubt = Some((line, doubt));
+        let mut standing = self.get(rule);
+        if standing.doubt.is_none() && standing.broken.is_none() && declared.kind != RuleKind::Hazard {
+            standing.doubt = Some((line, doubt));
             self.news.borrow_mut().push(LogFinding::Doubted(declared.name.text.clone(), doubt.words(line)));
         }
-        own.was_skipped |= doubt == Doubt::Cost;
-        self.all[rule].set(own);
+        standing.was_skipped |= doubt == Doubt::Cost;
+        self.all[rule].set(standing);
     }
 
     pub(crate) fn unknown(&self, rule: usize, line: u64) {
-        self.all[rule].update(|own| Standing { unknown: own.unknown.or(Some(line)), ..own });
+        self.all[rule].update(|standing| Standing { unknown: standing.unknown.or(Some(line)), ..standing });
     }
 
     pub(crate) fn take_news(&self) -> Vec<LogFinding> {

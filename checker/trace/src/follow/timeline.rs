@@ -3,6 +3,10 @@
 //!
 //! All instants are milliseconds. The *limit* of a timer is the last instant at which the bounds allow it to fire.
 //! Clocks can be wrong, so a timer is overdue only if its limit is before the earliest true instant of a line.
+//!
+//! For example, a timer is due at 10:00, with a `delay` of one minute and a `skew` of 5 seconds. Its limit is 10:01:05.
+//! A command of the same actor with the timestamp 10:01:08 may have run at 10:01:03, so it proves nothing. One with
+//! 10:01:11 shows that the timer is overdue.
 
 use super::knowledge::Knowledge;
 use crate::line::{LogLine, LogRecord, Window};
@@ -16,7 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The timer of a command for the row with a key.
 type RowTimer = (CommandId, Value);
 
-struct Deadline {
+struct TimerDeadline {
     due: i64,
     limit: i64,
 }
@@ -80,7 +84,7 @@ pub(crate) struct Timeline<'a> {
     seen: BTreeMap<(EntityId, Value), i64>,
     /// The commands whose delay is watched, with its limit.
     watched: BTreeMap<CommandId, Tolerance>,
-    timers: BTreeMap<RowTimer, Deadline>,
+    timers: BTreeMap<RowTimer, TimerDeadline>,
     /// The same timers by their limits, until `before` has found the limit passed.
     by_limit: BTreeSet<(i64, RowTimer)>,
     /// The first overdue timer of each command, in words.
@@ -126,10 +130,8 @@ impl<'a> Timeline<'a> {
         }
 
         if matches!(&line.record, LogRecord::Command(exchange) if !exchange.is_uncertain) {
-            // With clocks that are wrong, an earlier line may have had its step later than it says.
-            let is_after_all = |instant: &i64| self.latest.is_some_and(|latest| latest + self.skew <= *instant);
             let earliest = LineInstant::of(self.system, line).map(|instant| instant.earliest);
-            line.waited_until = earliest.filter(|earliest| self.skew == 0 || is_after_all(earliest));
+            line.waited_until = earliest.filter(|earliest| self.is_after_all_steps(*earliest));
         }
 
         self.latest = self.latest.max(Some(now));
@@ -152,6 +154,12 @@ impl<'a> Timeline<'a> {
             _ => Window { first: now - line.lag, last: now },
         };
         true
+    }
+
+    /// Returns true if the steps of all lines so far came before this instant of the next line. With clocks that are
+    /// wrong, a step may have been later than its line says.
+    fn is_after_all_steps(&self, instant: i64) -> bool {
+        self.skew == 0 || self.latest.is_some_and(|latest| latest + self.skew <= instant)
     }
 
     /// The instant of the latest line, if no clock can be wrong.
@@ -201,7 +209,7 @@ impl<'a> Timeline<'a> {
     }
 
     fn remove(&mut self, timer: &RowTimer) {
-        if let Some(Deadline { limit, .. }) = self.timers.remove(timer) {
+        if let Some(TimerDeadline { limit, .. }) = self.timers.remove(timer) {
             self.by_limit.remove(&(limit, timer.clone()));
         }
     }
@@ -220,7 +228,7 @@ impl<'a> Timeline<'a> {
             self.remove(timer);
             let Some(due) = due else { return };
             let limit = self.watched[command].limit(due.max(now.latest));
-            self.timers.insert(timer.clone(), Deadline { due, limit });
+            self.timers.insert(timer.clone(), TimerDeadline { due, limit });
             self.by_limit.insert((limit, timer.clone()));
         }
     }
@@ -228,7 +236,7 @@ impl<'a> Timeline<'a> {
     /// Describes a timer that is overdue, if it is the first of its command.
     fn report(&mut self, timer: &RowTimer, line: u64, now: LineInstant) -> Option<String> {
         let (id, key) = timer;
-        let Deadline { due, limit } = self.timers.get(timer)?;
+        let TimerDeadline { due, limit } = self.timers.get(timer)?;
         let is_in_time = now.earliest <= *limit;
         if is_in_time || self.overdue.contains_key(id) {
             return None;

@@ -4,11 +4,15 @@
 //! lines of the step so far, and `knowledge` has the rows before it. A row is *settled* if it needs no further line:
 //! it is shown, or the step leaves it as it was. A step is *complete* if all rows are settled, and else *partial*.
 //! Steps of both kinds can explain the same lines, so the search answers both questions.
+//!
+//! For example, an outcome cancels a show and, with `also each`, its two bookings. After the line of the show, and after
+//! that of the first booking, the step is partial. After the third line it is complete. If another outcome cancels the
+//! show alone, the first line is a complete step too.
 
-use super::explain::{Cause, Explainer, own_change};
+use super::explain::{ChangeCause, Explainer, own_change};
 use super::knowledge::Knowledge;
-use super::symbolic::{Evaluator, Possibility, Satisfiable, Solver, Term, Variables};
-use crate::line::Observation;
+use super::symbolic::{Possibility, Satisfiable, Solver, Term, TermEvaluator, Variables};
+use crate::line::ObservedRow;
 use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{EntityId, RelatedChange, Target};
 
@@ -22,7 +26,7 @@ pub(crate) struct WholeStep {
 }
 
 /// Searches for steps. All observed rows were known before, and the first one has changed.
-pub(crate) fn search(explainer: &Explainer, knowledge: &Knowledge, shown: &[Observation]) -> WholeStep {
+pub(crate) fn search(explainer: &Explainer, knowledge: &Knowledge, shown: &[ObservedRow]) -> WholeStep {
     let system = explainer.system;
     let first = &shown[0];
     let before = knowledge.world.row(first.entity, &first.key);
@@ -35,10 +39,12 @@ pub(crate) fn search(explainer: &Explainer, knowledge: &Knowledge, shown: &[Obse
     let causes = explainer.leading(before.into(), first);
     for cause in causes.filter(|cause| cause.explains_unset_fields(before, after)) {
         solver.is_strict = cause.is_determined_by(knowledge);
-        for (key, addressed) in addressed_rows(explainer, knowledge, &mut variables, cause, shown) {
+        for AddressedRow { key, content: addressed } in
+            addressed_rows(explainer, knowledge, &mut variables, cause, shown)
+        {
             let input = cause.input(&mut variables, key.clone(), after);
             let evaluator =
-                Evaluator::new(system, Some(knowledge), &input, addressed.row()).during(explainer.window.get());
+                TermEvaluator::new(system, Some(knowledge), &input, addressed.row()).during(explainer.window.get());
             let step = AssumedStep { knowledge, shown, cause, evaluator, key: key.value(), addressed: &addressed };
 
             let addressed_is_settled = step.addressed_is_settled();
@@ -72,45 +78,57 @@ pub(crate) fn search(explainer: &Explainer, knowledge: &Knowledge, shown: &[Obse
     found
 }
 
+/// A row that the command may have addressed, as it was before the step.
+struct AddressedRow {
+    key: Term,
+    content: Possibility,
+}
+
+impl AddressedRow {
+    fn known(knowledge: &Knowledge, entity: EntityId, key: &Value) -> Self {
+        Self { key: key.into(), content: Possibility::certain(knowledge.world.row(entity, key)) }
+    }
+}
+
 /// The rows that the command may have addressed. A variable stands for the keys that no line has shown.
 fn addressed_rows(
     explainer: &Explainer,
     knowledge: &Knowledge,
     variables: &mut Variables,
-    cause: &Cause,
-    shown: &[Observation],
-) -> Vec<(Term, Possibility)> {
+    cause: &ChangeCause,
+    shown: &[ObservedRow],
+) -> Vec<AddressedRow> {
     let id = cause.command.entity;
     let world = &knowledge.world;
-    let known = |key: &Value| (Term::from(key), Possibility::certain(world.row(id, key)));
     if cause.also.is_none() {
-        return vec![known(&shown[0].key)];
+        return vec![AddressedRow::known(knowledge, id, &shown[0].key)];
     }
 
     // The known keys: those of shown rows that were absent before the step, and those of all known rows.
     let absent = shown.iter().filter(|seen| seen.entity == id && world.row(id, &seen.key).is_none());
     let known_keys = absent.map(|seen| &seen.key).chain(world.rows(id).map(|row| &row.key));
-    let mut rows: Vec<_> = known_keys.map(known).collect();
+    let mut rows: Vec<_> = known_keys.map(|key| AddressedRow::known(knowledge, id, key)).collect();
 
     // Any other key. Its row is absent if all rows of the entity are known.
     let entity = explainer.system.entity(id);
     let key = variables.field(&entity.key);
-    let is_other = Term::all(rows.iter().map(|(other, _)| key.equals(other).negated()));
+    let is_other = Term::all(rows.iter().map(|known| key.equals(&known.key).negated()));
     let others = if knowledge.knows(id) { vec![Possibility::certain(None)] } else { variables.any_row(entity, &key) };
     for Possibility { row, condition } in others {
-        rows.push((key.clone(), Possibility { row, condition: condition.and(|| is_other.clone()) }));
+        let content = Possibility { row, condition: condition.and(|| is_other.clone()) };
+        rows.push(AddressedRow { key: key.clone(), content });
     }
 
-    rows.retain(|(_, row)| cause.command.answers.at(row.row().state()).contains(&cause.id));
+    rows.retain(|row| cause.command.answers.at(row.content.row().state()).contains(&cause.id));
     rows
 }
 
 /// An outcome on one addressed row, with any input.
 struct AssumedStep<'a> {
     knowledge: &'a Knowledge<'a>,
-    shown: &'a [Observation],
-    cause: &'a Cause<'a>,
-    evaluator: Evaluator<'a>,
+    shown: &'a [ObservedRow],
+    cause: &'a ChangeCause<'a>,
+    evaluator: TermEvaluator<'a>,
     /// The addressed key, if a line has shown it.
     key: Option<Value>,
     addressed: &'a Possibility,
@@ -162,8 +180,6 @@ impl AssumedStep<'_> {
     /// The condition under which the rows that `also` changes need no further line.
     fn targets_are_settled(&self, also: &RelatedChange) -> Term {
         let entity = also.entity();
-        // The result for the rows that are not listed, which is certain only if there are none.
-        let or_unknown = |value| if self.knowledge.knows(entity) { Term::Bool(value) } else { Term::Unknown };
         if let Target::One(lookup) = &also.target {
             let key = self.evaluator.path(&lookup.key);
             if let Some(key) = key.value() {
@@ -172,10 +188,16 @@ impl AssumedStep<'_> {
             if also.effect.creates() {
                 // A created row needs a line, so the key must be that of a shown row.
                 let shown = self.shown.iter().filter(|seen| seen.entity == entity);
-                return Term::any(shown.map(|seen| key.equals(&(&seen.key).into())).chain([or_unknown(false)]));
+                let is_shown = shown.map(|seen| key.equals(&(&seen.key).into()));
+                return Term::any(is_shown.chain([self.for_unlisted_rows(entity, false)]));
             }
         }
         let rows = self.knowledge.world.rows(entity);
-        Term::all(rows.map(|row| self.is_settled(entity, &row.key)).chain([or_unknown(true)]))
+        Term::all(rows.map(|row| self.is_settled(entity, &row.key)).chain([self.for_unlisted_rows(entity, true)]))
+    }
+
+    /// The value of a condition on the rows that are not listed: `if_none` if there are none, and else unknown.
+    fn for_unlisted_rows(&self, entity: EntityId, if_none: bool) -> Term {
+        if self.knowledge.knows(entity) { Term::Bool(if_none) } else { Term::Unknown }
     }
 }

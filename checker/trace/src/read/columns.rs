@@ -1,4 +1,7 @@
 //! Resolves the header of a CSV file once: which columns are read at all, and where a row has its parts.
+//!
+//! For example, with the header `id,status,note` and `--column state=status`, the key is cell 0 and the state cell 1 of
+//! every line. Unless the declaration has a `note`, cell 2 is skipped.
 
 use super::envelope::WRAPPERS;
 use super::lenient::PassedOver;
@@ -8,9 +11,9 @@ use super::reading::Reading;
 use super::spelling::{is_field, is_same_name, is_slip};
 use super::table;
 use super::unread::RESULTS;
-use crate::line::{LogRecord, Moment, Observation};
+use crate::line::{LineTime, LogRecord, ObservedRow};
 use selvedge_spec::interpret::{Row, Value, admits, wire};
-use selvedge_spec::ir::{Entity, EntityId, Field, StateId, Type};
+use selvedge_spec::ir::{Entity, EntityId, Field, StateId, System, Type};
 use std::cell::RefCell;
 
 /// The greatest number of spellings of states that are remembered.
@@ -18,22 +21,34 @@ const MAX_SPELLINGS: usize = 64;
 
 /// Returns true if the cells of a column can have a meaning, or raise a doubt.
 pub(crate) fn is_read(Reading { system, mapping, .. }: Reading, column: &str) -> bool {
-    let is = |name: &str| is_same_name(name, column);
-    let of_entity = |entity: &Entity| table::state_column(entity).is_some_and(is) || is_other_key(entity, column);
-    let of_field = |field: &Field| {
-        column.split('.').take(1).chain([column]).any(|name| is_field(name, field))
-            || is_slip(column, &field.wire)
-            || table::column(field).is_some_and(is)
-            || table::stored_parts(system, field).iter().any(|name| is(name))
-    };
-
     is_line_key(column)
-        || ["state", "outcome"].into_iter().chain(RESULTS).chain(WRAPPERS).any(is)
+        || ["state", "outcome"].into_iter().chain(RESULTS).chain(WRAPPERS).any(|name| is_same_name(name, column))
         || mapping.mentions(column)
-        || system.entities.iter().any(of_entity)
-        || fields(system).any(of_field)
+        || system.entities.iter().any(|entity| is_stored_state(entity, column) || is_other_key(entity, column))
+        || fields(system).any(|field| may_hold_field(system, field, column))
 }
 
+fn is_stored_state(entity: &Entity, column: &str) -> bool {
+    table::state_column(entity).is_some_and(|name| is_same_name(name, column))
+}
+
+/// Returns true if a column is named after a field or a part of it: as declared, misspelt, or as its table stores it.
+fn may_hold_field(system: &System, field: &Field, column: &str) -> bool {
+    column.split('.').take(1).chain([column]).any(|name| is_field(name, field))
+        || is_slip(column, &field.wire)
+        || table::column(field).is_some_and(|name| is_same_name(name, column))
+        || table::stored_parts(system, field).iter().any(|name| is_same_name(name, column))
+}
+
+/// Returns true if the general reader may give a meaning to a column that is no part of the row, or object to it.
+fn needs_general_reader(entity: &Entity, column: &str) -> bool {
+    is_line_key(column)
+        || is_other_key(entity, column)
+        || RESULTS.iter().chain(&["state"]).any(|name| is_same_name(name, column))
+        || entity.fields.iter().any(|field| is_slip(column, &field.wire))
+}
+
+/// Returns true for a column such as `order_id`, which a history table may have as the key instead of `id`.
 fn is_other_key(entity: &Entity, column: &str) -> bool {
     is_same_name(column, &format!("{}{}", entity.name, entity.key.name))
 }
@@ -60,7 +75,7 @@ impl<'a> RowColumns<'a> {
             return None;
         }
 
-        // The general reader renames a line whose cells are their own positions.
+        // Each cell is replaced by its position. After the general reader's renaming, each name then has its column.
         let numbered = line.0.iter().enumerate();
         let numbered =
             numbered.map(|(index, (name, _))| (name.clone(), Member::Cell(index.to_string().into(), Quotes::None)));
@@ -68,38 +83,27 @@ impl<'a> RowColumns<'a> {
         mapping.rename(system, &mut members, false);
         table::rename(entity, &mut members, |name| mapping.column(name).is_some());
 
-        let mut take = |name: &str| members.take(name)?.text().parse().ok();
-        let key = take(&entity.key.wire)?;
-        let state = take("state")?;
-        let fields = entity.fields.iter().map(|field| take(&field.wire)).collect();
-        let at = take("at");
+        let mut take_position = |name: &str| members.take(name)?.text().parse().ok();
+        let key = take_position(&entity.key.wire)?;
+        let state = take_position("state")?;
+        let fields = entity.fields.iter().map(|field| take_position(&field.wire)).collect();
+        let at = take_position("at");
 
-        // The general reader may give a meaning to a column that is left over.
-        let mut own = entity.fields.iter().chain([&entity.key]);
-        let needs_care = |name: &str| {
-            is_line_key(name)
-                || is_other_key(entity, name)
-                || RESULTS.iter().chain(&["state"]).any(|it| is_same_name(it, name))
-                || entity.fields.iter().any(|field| is_slip(name, &field.wire))
-        };
-        let is_plain = !members.0.iter().any(|(name, _)| needs_care(name))
-            && !own.any(|field| table::has(system, field, &members) || is_line_key(&field.wire));
+        let mut declared = entity.fields.iter().chain([&entity.key]);
+        let is_plain = !members.0.iter().any(|(left_over, _)| needs_general_reader(entity, left_over))
+            && !declared.any(|field| table::has(system, field, &members) || is_line_key(&field.wire));
         is_plain.then_some(Self { reading, entity: id, key, state, fields, at, spellings: RefCell::default() })
     }
 
     /// The record of a line, and its instant.
-    pub(crate) fn decode(&self, line: &Members, notes: &mut PassedOver) -> Option<(LogRecord, Option<Moment>)> {
+    pub(crate) fn decode(&self, line: &Members, notes: &mut PassedOver) -> Option<(LogRecord, Option<LineTime>)> {
         let entity = self.reading.system.entity(self.entity);
-        let cell = |position: usize| {
-            let (_, cell) = &line.0[position];
-            cell
-        };
-        let state = self.state(&cell(self.state).text(), notes)?;
-        let key = self.value(&entity.key, cell(self.key), notes)?;
+        let state = self.state(&line.at_position(self.state).text(), notes)?;
+        let key = self.value(&entity.key, line.at_position(self.key), notes)?;
 
         let mut fields = Vec::with_capacity(self.fields.len());
         for (field, position) in entity.fields.iter().zip(&self.fields) {
-            fields.push(match position.map(cell) {
+            fields.push(match position.map(|position| line.at_position(position)) {
                 None if field.optional => None,
                 Some(Member::Cell(text, Quotes::None)) if field.optional && text.is_empty() => {
                     notes.nulls = true;
@@ -109,9 +113,9 @@ impl<'a> RowColumns<'a> {
             });
         }
 
-        let at = self.at.map(|position| self.reading.moment(&cell(position).text())).transpose().ok()?;
+        let at = self.at.map(|position| self.reading.moment(&line.at_position(position).text())).transpose().ok()?;
         let row = Some(Row { key: key.clone(), state, fields });
-        Some((LogRecord::Row(Observation { entity: self.entity, key, row, uid: None }), at))
+        Some((LogRecord::Row(ObservedRow { entity: self.entity, key, row, uid: None }), at))
     }
 
     fn state(&self, text: &str, notes: &mut PassedOver) -> Option<StateId> {

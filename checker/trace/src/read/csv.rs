@@ -42,7 +42,8 @@ impl<'r> Header<'r> {
             cells(line, separator, true, |_| true, |_, cell| columns.push(cell.text().trim().to_owned())).ok()?;
 
         let is_padded = line.split(separator).skip(1).all(|name| name.starts_with(' '));
-        let is_name = !line.is_empty() && line.chars().all(|own| own.is_alphabetic() || matches!(own, '_' | '"'));
+        let is_name = !line.is_empty()
+            && line.chars().all(|character| character.is_alphabetic() || matches!(character, '_' | '"'));
         let is_header = (count > 1 || (is_name && ImpliedKey::of(reading).is_some()))
             && columns.iter().all(|name| !name.contains("\":"));
         is_header.then_some(Self {
@@ -60,28 +61,33 @@ impl<'r> Header<'r> {
     pub(crate) fn of(reading: Reading<'r>, line: &[u8], is_first: bool) -> Option<Self> {
         let Reading { system, mapping, .. } = reading;
         let line = String::from_utf8_lossy(line);
-        let mut headers = SEPARATORS.into_iter().filter_map(|separator| Self::split(reading, &line, separator));
 
-        let mut has_commands = false;
-        let header = headers.find(|header| {
+        for header in SEPARATORS.into_iter().filter_map(|separator| Self::split(reading, &line, separator)) {
             let names = header.columns.iter().map(|name| (name.into(), Member::Cell("".into(), Quotes::None)));
             let mut names = Members(names.collect());
             mapping.rename(system, &mut names, false);
 
-            let has_state = system.entities.iter().any(|entity| table::state(entity, &names).is_some());
-            has_commands = names.get("command").is_some();
-            let has_record = has_state || has_commands || mapping.column("row").is_some();
+            if header.describes_records(&names, is_first) {
+                let has_commands = names.get("command").is_some();
+                let is_read = header.columns.iter().map(|name| is_read(reading, name)).collect();
+                return Some(Self { is_read, has_commands, ..header });
+            }
+        }
+        None
+    }
 
-            let mut inputs = system.commands.iter().map(|command| &command.inputs[command.key_input]);
-            let has_key = system.entities.iter().any(|entity| table::has(system, &entity.key, &names))
-                || inputs.any(|input| names.0.iter().any(|(name, _)| is_field(name, input)));
-            let has_only_names = header.columns.iter().all(|name| !name.contains(['{', ':', '=']));
-            let needs_no_key = header.columns.len() > 1 && ImpliedKey::of(reading).is_some();
-            has_record && (has_key || ((is_first || needs_no_key) && has_only_names))
-        })?;
+    /// Returns true if the columns are those of rows or commands. `names` are the columns after `--column` has renamed them.
+    fn describes_records(&self, names: &Members, is_first: bool) -> bool {
+        let Reading { system, mapping, .. } = self.reading;
+        let has_state = system.entities.iter().any(|entity| table::state(entity, names).is_some());
+        let has_record = has_state || names.get("command").is_some() || mapping.column("row").is_some();
 
-        let is_read = header.columns.iter().map(|name| is_read(reading, name)).collect();
-        Some(Self { is_read, has_commands, ..header })
+        let mut inputs = system.commands.iter().map(|command| &command.inputs[command.key_input]);
+        let has_key = system.entities.iter().any(|entity| table::has(system, &entity.key, names))
+            || inputs.any(|input| names.0.iter().any(|(name, _)| is_field(name, input)));
+        let has_only_names = self.columns.iter().all(|name| !name.contains(['{', ':', '=']));
+        let needs_no_key = self.columns.len() > 1 && ImpliedKey::of(self.reading).is_some();
+        has_record && (has_key || ((is_first || needs_no_key) && has_only_names))
     }
 
     pub(crate) fn unread_columns(&self) -> impl Iterator<Item = &String> {
@@ -94,24 +100,25 @@ impl<'r> Header<'r> {
 
     /// Returns true if a line has all cells, and a state or a command among them. It is then no part of a quoted text.
     pub(crate) fn is_record(&self, line: &str) -> bool {
-        let reading = self.reading;
-        let is_declared = |text: &str| {
-            reading.command(text).is_some()
-                || reading.system.entities.iter().any(|it| reading.state(it, text).is_some())
-        };
-
         // Where the quoted text is in the first column, its last line has all cells too.
         let mut cells = line.split(self.separator);
         self.count_cells(line) == Ok(self.columns.len())
-            && !cells.clone().next().is_some_and(|it| it.ends_with('"'))
-            && cells.any(is_declared)
+            && !cells.clone().next().is_some_and(|first| first.ends_with('"'))
+            && cells.any(|cell| self.is_state_or_command(cell))
+    }
+
+    fn is_state_or_command(&self, text: &str) -> bool {
+        let reading = self.reading;
+        reading.command(text).is_some()
+            || reading.system.entities.iter().any(|entity| reading.state(entity, text).is_some())
     }
 
     /// The cells of a line that are read. Returns `None` for one that only shapes the table: an empty row, a rule, the number of
     /// rows as `psql` prints it, or the header again.
     pub(crate) fn members<'a>(&'a self, line: &'a str) -> Result<Option<Members<'a>>, String> {
         let line = line.trim_end_matches(['\r', '\n']);
-        let is_rule = line.chars().all(|own| own == self.separator || matches!(own, ' ' | '-' | '+' | '"'));
+        let is_rule =
+            line.chars().all(|character| character == self.separator || matches!(character, ' ' | '-' | '+' | '"'));
         let is_count = line.starts_with('(') && (line.ends_with(" rows)") || line == "(1 row)");
         if is_rule || (is_count && !line.contains(self.separator)) {
             return Ok(None);

@@ -1,7 +1,7 @@
 //! Reads dates, in digits or with the English name of the month.
 
 use super::spelling::DateOrder;
-use crate::line::Moment;
+use crate::line::LineTime;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
@@ -32,7 +32,9 @@ pub(crate) fn date(text: &str, order: Option<DateOrder>) -> Result<Option<Date>,
         [b'2', b'0', _, _, _, _, _, _] if text.bytes().all(|byte| byte.is_ascii_digit()) => {
             return Ok(text.parse().ok());
         }
+        // The time since 1970, such as `1767225600`.
         [_, _, b'0'..=b'9', b'0'..=b'9', b'0'..=b'9', ..] => return Ok(None),
+        // The colon of `2026-01-31T10:00`.
         bytes if bytes.get(13) == Some(&b':') => return Ok(None),
         _ => {}
     }
@@ -71,8 +73,8 @@ fn named_month(text: &str) -> Option<i8> {
 }
 
 /// All instants of a day. It is shorter or longer than 24 hours if the clocks change.
-pub(crate) fn whole_day(date: Date, zone: &TimeZone) -> Option<Moment> {
+pub(crate) fn whole_day(date: Date, zone: &TimeZone) -> Option<LineTime> {
     let start = |date: Date| zone.to_timestamp(date.into()).ok().map(jiff::Timestamp::as_millisecond);
     let last = start(date.tomorrow().ok()?)? - 1;
-    Some(Moment { last: jiff::Timestamp::from_millisecond(last).ok()?, span: (last - start(date)?).max(0) })
+    Some(LineTime { last: jiff::Timestamp::from_millisecond(last).ok()?, span: (last - start(date)?).max(0) })
 }

@@ -4,6 +4,15 @@
 //! A *wrapper* is a key under which a logger puts the program's output, and a *bare row* is a line whose own keys are
 //! the fields. Ordinary lines are skipped, so a line that only seems to have a record must be a [`Problem`] instead.
 //! `plain` and `columns` are short cuts, which must give the same record as the general way through `parse`.
+//!
+//! Each of these lines has the same record:
+//!
+//! ```text
+//! {"row": {"id": 1, "state": "Paid"}}                   plain
+//! INFO {"row": {"id": 1, "state": "Paid"}}              behind a prefix
+//! {"fields": {"row": {"id": 1, "state": "Paid"}}}       inside a wrapper
+//! id=1 state=Paid                                       a bare row
+//! ```
 
 mod doubts;
 
@@ -13,15 +22,15 @@ use super::keyless::ImpliedKey;
 use super::lenient::PassedOver;
 use super::mapping::Ties;
 use super::members::{Member, Members};
-use super::parse::{Decoder, Shape};
+use super::parse::{Decoder, RecordShape};
 use super::precision::ComputedInstants;
 use super::reading::Reading;
-use super::selection::Selection;
+use super::selection::LineSelection;
 use super::spelling::is_same_name;
 use super::{plain, table};
-use crate::line::{Before, LogLine, LogRecord, Moment, RowId};
+use crate::line::{ClaimedBefore, LineTime, LogLine, LogRecord, RowId};
 use doubts::Doubts;
-use selvedge_spec::ir::{Entity, EntityId};
+use selvedge_spec::ir::{Entity, EntityId, System};
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
@@ -38,7 +47,7 @@ const ABOUT_RECORD: [&str; 3] = ["at", "uid", "entity"];
 pub(crate) struct Problem {
     pub(crate) words: String,
     pub(crate) row: Option<RowId>,
-    pub(crate) at: Option<Moment>,
+    pub(crate) at: Option<LineTime>,
 }
 
 impl From<String> for Problem {
@@ -63,7 +72,7 @@ pub(crate) struct LineReader<'a> {
     computed: ComputedInstants,
     pub(crate) passed_over: PassedOver,
     pub(crate) doubts: BTreeMap<EntityId, Doubts>,
-    pub(crate) selection: Selection<'a>,
+    pub(crate) selection: LineSelection<'a>,
     /// True if the column of `--before` was read in some line.
     pub(crate) has_before: bool,
     /// The places of a row among the cells, once a line has been read in the general way.
@@ -84,7 +93,7 @@ impl<'a> LineReader<'a> {
             computed: ComputedInstants::new(reading.system),
             passed_over: PassedOver::default(),
             doubts: BTreeMap::new(),
-            selection: Selection::new(&reading.mapping.conditions),
+            selection: LineSelection::new(&reading.mapping.conditions),
             has_before: false,
             columns: OnceCell::new(),
             has_keyed_records: false,
@@ -145,10 +154,10 @@ impl<'a> LineReader<'a> {
         if let LogRecord::Row(seen) = &line.record
             && let Some(member) = &marks.before
         {
-            let at = line.at.map(|last| Moment { last, span: line.span });
+            let at = line.at.map(|last| LineTime { last, span: line.span });
             let problem = |words| Problem { words, row: Some((seen.entity, seen.key.clone())), at };
             line.before = Decoder::earlier(self.reading, seen.entity, member).map_err(problem)?;
-            if let Some(Before::Row(row)) = &mut line.before {
+            if let Some(ClaimedBefore::Row(row)) = &mut line.before {
                 self.computed.round_row(seen.entity, row);
             }
             self.has_before |= line.before.is_some();
@@ -156,7 +165,7 @@ impl<'a> LineReader<'a> {
         Ok(Some(line))
     }
 
-    /// `outer` has what the user has named in the wrappers around the text.
+    /// Reads a text inside this number of wrappers. `outer` has their members that the user has named with `--column`.
     fn read_within<'m>(&mut self, number: u64, text: &'m str, wrappers: usize, outer: &Members<'m>) -> LineRecord
     where
         'a: 'm,
@@ -184,9 +193,7 @@ impl<'a> LineReader<'a> {
             return self.with_before(line, &marks);
         }
 
-        let has_field = |entity: &Entity| entity.fields.iter().any(|field| table::has(system, field, &members));
-        let lacks_state = |entity: &Entity| table::has(system, &entity.key, &members) && has_field(entity);
-        if self.has_bare_rows && system.entities.iter().any(lacks_state) {
+        if self.has_bare_rows && system.entities.iter().any(|entity| has_key_and_field(system, entity, &members)) {
             return Err("it has the key and a field of a row, but no `state`".to_owned().into());
         }
 
@@ -204,7 +211,7 @@ impl<'a> LineReader<'a> {
         members: &mut Members,
         form: Form,
         marks: &ChangeMarks,
-    ) -> Result<Option<Shape>, String> {
+    ) -> Result<Option<RecordShape>, String> {
         let is_supplied = self.implied_key.as_ref().is_some_and(|key| key.supply(members, form, self.is_keyless));
         let shape = self.shape(members, form, marks);
         match shape {
@@ -224,38 +231,31 @@ impl<'a> LineReader<'a> {
     }
 
     /// The place of the record, if the line itself has one.
-    fn shape(&self, members: &Members, form: Form, marks: &ChangeMarks) -> Option<Shape> {
+    fn shape(&self, members: &Members, form: Form, marks: &ChangeMarks) -> Option<RecordShape> {
         if marks.is_deletion {
-            return Some(Shape::Deletion);
+            return Some(RecordShape::Deletion);
         }
 
         let system = self.reading.system;
-        let command = members.get("command");
-        let is_object = |member: Option<&Member>| member.is_some_and(|member| member.object().is_some());
-        if is_object(command) || is_object(members.get("row")) {
-            return Some(Shape::Keyed);
+        if members.has_object("command") || members.has_object("row") {
+            return Some(RecordShape::Keyed);
         }
         if system.entities.iter().any(|entity| self.is_bare_row(entity, members, form)) {
-            return Some(Shape::BareRow);
+            return Some(RecordShape::BareRow);
         }
 
         // Other programs log commands too, but not with the key of a row.
-        let has_key = || {
-            let mut inputs = system.commands.iter().map(|command| &command.inputs[command.key_input]);
-            system.entities.iter().any(|entity| table::has(system, &entity.key, members))
-                || inputs.any(|input| table::has(system, input, members))
-        };
-        if let Some(name) = command.filter(|name| name.is_text() && !name.is_null())
-            && (self.reading.command(&name.text()).is_some() || form == Form::Csv || has_key())
+        if let Some(name) = members.get("command").filter(|name| name.is_text() && !name.is_null())
+            && (self.reading.command(&name.text()).is_some() || form == Form::Csv || has_any_key(system, members))
         {
-            return Some(Shape::Activity);
+            return Some(RecordShape::Activity);
         }
 
         let has_part = members.get("deleted").is_some()
-            || is_object(members.get("reply"))
+            || members.has_object("reply")
             || ["command", "row"].iter().any(|key| members.get(key).is_some_and(Member::is_null))
             || members.get("effect").is_some_and(|effect| effect.text() == "unknown");
-        (has_part && form != Form::Logfmt).then_some(Shape::Keyed)
+        (has_part && form != Form::Logfmt).then_some(RecordShape::Keyed)
     }
 
     fn is_bare_row(&self, entity: &Entity, members: &Members, form: Form) -> bool {
@@ -273,21 +273,26 @@ impl<'a> LineReader<'a> {
         self.reading.state(entity, &state.text()).is_some() || (has_fields && !self.has_keyed_records)
     }
 
-    fn decode(&mut self, number: u64, members: Members, shape: Shape, form: Form, marks: &ChangeMarks) -> LineRecord {
-        let is_bare = shape == Shape::BareRow;
+    fn decode(
+        &mut self,
+        number: u64,
+        members: Members,
+        shape: RecordShape,
+        form: Form,
+        marks: &ChangeMarks,
+    ) -> LineRecord {
+        let is_bare = shape == RecordShape::BareRow;
         if is_bare && self.has_keyed_records {
             return Err("it has a row outside `row`, unlike the lines before it".to_owned().into());
         }
         if is_bare {
             self.note_doubts(&members, form);
         }
-        if shape == Shape::Activity && form == Form::Csv {
+        if shape == RecordShape::Activity && form == Form::Csv {
             self.note_lacking_input(&members);
         }
 
-        let has_row_or_command =
-            ["row", "command"].iter().any(|key| members.get(key).is_some_and(|it| it.object().is_some()));
-        self.has_keyed_records |= has_row_or_command;
+        self.has_keyed_records |= members.has_object("row") || members.has_object("command");
         let may_be_count = self.may_count_deletions(&members);
 
         let mut decoder = Decoder::new(self.reading);
@@ -309,10 +314,10 @@ impl<'a> LineReader<'a> {
         !self.has_keyed_records || self.reading.mapping.column("row").is_some()
     }
 
-    pub(crate) fn line(&self, number: u64, mut record: LogRecord, at: Option<Moment>) -> LogLine {
+    pub(crate) fn line(&self, number: u64, mut record: LogRecord, at: Option<LineTime>) -> LogLine {
         let mapping = self.reading.mapping;
         self.computed.round(&mut record);
-        let Some(Moment { last, span }) = at else { return LogLine::new(number, record) };
+        let Some(LineTime { last, span }) = at else { return LogLine::new(number, record) };
 
         // The events of replies are followed in the order of the log.
         let may_tie = match &record {
@@ -335,8 +340,8 @@ impl<'a> LineReader<'a> {
     /// Reads the one record among the values of wrappers.
     fn read_wrapped(&mut self, number: u64, members: &Members, wrappers: usize) -> LineRecord {
         let mapping = self.reading.mapping;
-        let about = members.0.iter().filter(|(key, _)| ABOUT_RECORD.iter().any(|own| is_same_name(key, own)));
-        let (named, others): (Vec<_>, Vec<_>) = about.cloned().partition(|(key, _)| mapping.column(key).is_some());
+        let about = members.0.iter().filter(|(key, _)| ABOUT_RECORD.iter().any(|name| is_same_name(key, name)));
+        let (named, unnamed): (Vec<_>, Vec<_>) = about.cloned().partition(|(key, _)| mapping.column(key).is_some());
         let named = Members(named);
 
         let mut found = None;
@@ -351,8 +356,19 @@ impl<'a> LineReader<'a> {
 
         // A logger may use these keys for its own purposes, so they are listed and not read.
         if found.is_some() {
-            others.iter().for_each(|(key, _)| self.passed_over.key(key));
+            unnamed.iter().for_each(|(key, _)| self.passed_over.key(key));
         }
         Ok(found)
     }
+}
+
+fn has_key_and_field(system: &System, entity: &Entity, members: &Members) -> bool {
+    table::has(system, &entity.key, members) && entity.fields.iter().any(|field| table::has(system, field, members))
+}
+
+/// Returns true if a line has the key of some row, under its name in an entity or in a command.
+fn has_any_key(system: &System, members: &Members) -> bool {
+    let mut inputs = system.commands.iter().map(|command| &command.inputs[command.key_input]);
+    system.entities.iter().any(|entity| table::has(system, &entity.key, members))
+        || inputs.any(|input| table::has(system, input, members))
 }

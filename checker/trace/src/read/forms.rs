@@ -2,6 +2,9 @@
 //!
 //! A line without a record is skipped, so a damaged one must not be taken for it. [`is_suspect`] and [`shows_row`]
 //! look for traces of a record in text that could not be decoded.
+//!
+//! For example, `server started` is skipped. But `1, "state": "Paid"}}` closes an object that it has not opened, so it is
+//! the end of a record whose start was lost.
 
 use super::envelope::LineRecord;
 use super::mapping::Mapping;
@@ -10,7 +13,7 @@ use super::parse::EXPECTED;
 use super::reading::Reading;
 use super::spelling::is_same_name;
 use super::table;
-use selvedge_spec::ir::System;
+use selvedge_spec::ir::{Entity, System};
 use std::borrow::Cow;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -93,30 +96,47 @@ fn is_letter(character: char) -> bool {
 /// Returns true if a text gives both the key and a state of one entity, as in `id=1 state=Paid`, in any notation.
 /// One of them alone is common in other messages.
 pub(crate) fn shows_row(reading: Reading, text: &str) -> bool {
-    let Reading { system, mapping, .. } = reading;
-    let named = |name: &str| mapping.column(name).and_then(|path| path.rsplit('.').next()).filter(|it| !it.is_empty());
-
-    // The words on both sides of each `:` and `=`.
-    let pairs = text.match_indices([':', '=']).map(|(position, _)| {
-        let name = text[..position].trim_end().trim_end_matches(is_quote).rsplit(|own| !is_letter(own)).next();
-        let rest = text[position + 1..].trim_start_matches(|own| is_quote(own) || own == ' ');
-        let word = rest.split(|own| !is_letter(own) && own != '-').next();
-        (name.unwrap_or_default(), word.unwrap_or_default())
-    });
-    system.entities.iter().any(|entity| {
-        let is_state = |(name, word): (&str, &str)| {
-            let columns = [Some("state"), Some("status"), named("state"), table::state_column(entity)];
-            columns.into_iter().flatten().any(|it| is_same_name(name, it)) && reading.state(entity, word).is_some()
-        };
-        let is_key = |(name, _): (&str, &str)| {
-            let key = &entity.key;
-            let declared = [key.wire.as_str(), key.name.as_str()];
-            let mut columns =
-                declared.into_iter().chain(declared.into_iter().filter_map(named)).chain(table::column(key));
-            columns.any(|it| is_same_name(name, it))
-        };
-        pairs.clone().any(is_state) && pairs.clone().any(is_key)
+    let pairs = text.match_indices([':', '=']).map(|(position, _)| WordPair::around(text, position));
+    reading.system.entities.iter().any(|entity| {
+        pairs.clone().any(|pair| pair.gives_state(reading, entity))
+            && pairs.clone().any(|pair| pair.gives_key(reading.mapping, entity))
     })
+}
+
+/// The words on both sides of a `:` or `=`, without their quotes.
+struct WordPair<'t> {
+    name: &'t str,
+    value: &'t str,
+}
+
+impl<'t> WordPair<'t> {
+    fn around(text: &'t str, position: usize) -> Self {
+        let before = text[..position].trim_end().trim_end_matches(is_quote);
+        let after = text[position + 1..].trim_start_matches(|character| is_quote(character) || character == ' ');
+        Self {
+            name: before.rsplit(|character| !is_letter(character)).next().unwrap_or_default(),
+            value: after.split(|character| !is_letter(character) && character != '-').next().unwrap_or_default(),
+        }
+    }
+
+    fn gives_state(&self, reading: Reading, entity: &Entity) -> bool {
+        let columns =
+            [Some("state"), Some("status"), mapped_key(reading.mapping, "state"), table::state_column(entity)];
+        columns.into_iter().flatten().any(|column| is_same_name(self.name, column))
+            && reading.state(entity, self.value).is_some()
+    }
+
+    fn gives_key(&self, mapping: &Mapping, entity: &Entity) -> bool {
+        let key = &entity.key;
+        let declared = [key.wire.as_str(), key.name.as_str()];
+        let mapped = declared.into_iter().filter_map(|name| mapped_key(mapping, name));
+        declared.into_iter().chain(mapped).chain(table::column(key)).any(|column| is_same_name(self.name, column))
+    }
+}
+
+/// The last key of the path that `--column` gives for a declared name: `phase` for `state=status.phase`.
+fn mapped_key<'m>(mapping: &'m Mapping, name: &str) -> Option<&'m str> {
+    mapping.column(name)?.rsplit('.').next().filter(|key| !key.is_empty())
 }
 
 /// Returns true if a text has parts of a record, or shows that output was lost.
@@ -143,10 +163,10 @@ fn is_member_of_record(system: &System, text: &str, colon: usize) -> bool {
     }
 
     let value = text[colon + 1..].trim_start().trim_start_matches(is_quote);
-    let word = value.split(|own| !is_letter(own)).next().unwrap_or_default();
+    let word = value.split(|character| !is_letter(character)).next().unwrap_or_default();
     let mut states = system.entities.iter().flat_map(|entity| &entity.states);
     let mut records =
-        ["row", "command", "reply"].into_iter().chain(system.commands.iter().map(|own| own.name.as_str()));
+        ["row", "command", "reply"].into_iter().chain(system.commands.iter().map(|command| command.name.as_str()));
     is_same_name(key, "deleted")
         || (value.starts_with('{') && records.any(|name| is_same_name(key, name)))
         || (is_same_name(key, "state") && states.any(|state| is_same_name(word, &state.wire)))

@@ -35,9 +35,8 @@ impl<'a> ImpliedKey<'a> {
         Some(Self { reading, field, json, is_expected: !is_waived && !has_added_key(system) })
     }
 
-    /// Adds the key to a line that has a record without one, and returns true then. `is_usual` says that earlier lines
-    /// were such.
-    pub(crate) fn supply(&self, members: &mut Members, form: Form, is_usual: bool) -> bool {
+    /// Adds the key to a line that has a record without one, and returns true then.
+    pub(crate) fn supply(&self, members: &mut Members, form: Form, follows_keyless_lines: bool) -> bool {
         let reading @ Reading { system, .. } = self.reading;
         if (self.is_expected && form != Form::Csv) || table::has(system, self.field, members) {
             return false;
@@ -46,27 +45,26 @@ impl<'a> ImpliedKey<'a> {
             if matches!(&**name, "row" | "command")
                 && let Some(object) = member.object()
             {
-                let Some(text) = self.within(&object, name == "command") else { return false };
+                let Some(text) = self.with_key(&object, name == "command") else { return false };
                 *member = Member::Cell(text.into(), Quotes::None);
                 return true;
             }
         }
 
         // Other messages have a `state` or a `command` too. But among records, an undeclared one must not be skipped.
-        let takes_any = is_usual || form == Form::Csv;
+        let takes_any = follows_keyless_lines || form == Form::Csv;
         let entity = &system.entities[0];
-        let is_state = |name: &Member| takes_any || reading.state(entity, &name.text()).is_some();
-        let is_command = |name: &Member| takes_any || reading.command(&name.text()).is_some();
-        let has_record =
-            table::state(entity, members).is_some_and(is_state) || members.get("command").is_some_and(is_command);
+        let has_record = table::state(entity, members)
+            .is_some_and(|name| takes_any || reading.state(entity, &name.text()).is_some())
+            || members.get("command").is_some_and(|name| takes_any || reading.command(&name.text()).is_some());
         if has_record && let Ok(raw) = serde_json::from_str(self.json) {
             members.0.push((self.field.wire.clone().into(), Member::Json(raw)));
         }
         has_record
     }
 
-    /// A row or a command with the key, if it lacks that.
-    fn within(&self, text: &str, is_command: bool) -> Option<String> {
+    /// Adds the key to the JSON of a row or a command. Returns `None` if it has one already, or is no such object.
+    fn with_key(&self, text: &str, is_command: bool) -> Option<String> {
         let mut json = parsed(self.reading.system, text).ok()?;
         let mut object = json.as_object_mut()?;
         if is_command {

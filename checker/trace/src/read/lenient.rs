@@ -2,6 +2,12 @@
 //!
 //! The methods of [`PassedOver`] follow the declared types and rewrite the JSON in place. The strict decoder runs
 //! afterwards, so they may leave a value that they do not recognise. They never choose between two readings.
+//!
+//! For example, with an integer `id` and an optional `note`:
+//!
+//! ```text
+//! {"ID": "7", "state": "PAID", "note": null, "host": "a"}   ->   {"id": 7, "state": "Paid"}
+//! ```
 
 use super::members::parsed;
 use super::reading::{Reading, stored_states, text_of};
@@ -103,7 +109,8 @@ impl PassedOver {
     }
 
     pub(crate) fn command(&mut self, reading: Reading, json: &mut Json) -> Converted {
-        self.named(reading, &reading.system.commands.iter().map(|own| (own.name.as_str(), &own.inputs[..])), json)
+        let commands = reading.system.commands.iter().map(|command| (command.name.as_str(), &command.inputs[..]));
+        self.named(reading, &commands, json)
     }
 
     pub(crate) fn reply(&mut self, reading: Reading, json: &mut Json) -> Converted {
@@ -113,7 +120,7 @@ impl PassedOver {
 
         let commands = reading.system.commands.iter().map(|command| command.name.as_str());
         self.name(reading, object.get_mut("command"), &commands, &[]);
-        if let Some(command) = reading.system.commands.iter().find(|own| json["command"] == own.name.as_str()) {
+        if let Some(command) = reading.system.commands.iter().find(|command| json["command"] == command.name.as_str()) {
             let outcomes = command.outcomes.iter().map(|outcome| outcome.wire.as_str());
             self.name(reading, json.get_mut("outcome"), &outcomes, &[]);
         }
@@ -138,7 +145,7 @@ impl PassedOver {
     }
 
     fn payload(&mut self, reading: Reading, all: &[Payload], json: Option<&mut Json>) -> Converted {
-        let all = all.iter().map(|own| (own.name.as_str(), &own.fields[..]));
+        let all = all.iter().map(|payload| (payload.name.as_str(), &payload.fields[..]));
         json.map_or(Ok(()), |json| self.named(reading, &all, json))
     }
 
@@ -236,13 +243,15 @@ impl PassedOver {
     ) {
         let Some(json) = json.filter(|json| json.is_string() || json.is_number()) else { return };
         let found = text_of(json);
-        let Some(name) = reading.position(&found, names, stored).and_then(|it| names.clone().nth(it)) else { return };
+        let Some(name) = reading.position(&found, names, stored).and_then(|index| names.clone().nth(index)) else {
+            return;
+        };
         if name == found {
             return;
         }
 
         // The declaration and the user know their own spellings.
-        if is_same_name(&found, name) && !stored.iter().any(|own| *own == found) {
+        if is_same_name(&found, name) && !stored.iter().any(|spelling| *spelling == found) {
             self.spelling(&found, name);
         }
         *json = name.into();
@@ -301,14 +310,14 @@ impl PassedOver {
         object: &mut Map<String, Json>,
         known: &(impl Iterator<Item = Key<'a>> + Clone),
     ) -> Converted {
-        let others: Vec<_> =
+        let undeclared: Vec<_> =
             object.keys().filter(|found| known.clone().all(|key| key.wire != *found)).cloned().collect();
         let mut unknown = Vec::new();
-        for found in others {
+        for found in undeclared {
             let value = object.remove(&found).unwrap_or_default();
             let mut fitting = known.clone().filter(|key| key.is_spelled(&found)).map(|key| key.wire);
             match (fitting.next(), fitting.next()) {
-                (Some(one), Some(other)) => return Err(format!("the key `{found}` may be `{one}` or `{other}`")),
+                (Some(first), Some(second)) => return Err(format!("the key `{found}` may be `{first}` or `{second}`")),
                 // A leading `_` marks a key of the database, such as `_id`, if the declared one is there too.
                 (Some(wire), _) if !(found.starts_with('_') && object.contains_key(wire)) => {
                     if *object.entry(wire).or_insert_with(|| value.clone()) != value {

@@ -89,12 +89,8 @@ impl Mapping {
             }
         }
 
-        let parts = fields(system).flat_map(|field| {
-            record_fields(system, &field.ty).iter().map(move |part| format!("{}.{}", field.name, part.name))
-        });
-        let parts: Vec<_> = parts.collect();
-        let keys = LINE_KEYS.into_iter().chain(["state"]).chain(parts.iter().map(String::as_str)).map(|key| (key, key));
-        let columns: Vec<_> = keys.chain(fields(system).map(|field| (field.name.as_str(), &*field.wire))).collect();
+        let parts = record_parts(system);
+        let columns = column_names(system, &parts);
         for (index, pair) in self.columns.iter().enumerate() {
             find(&columns, pair, "--column", "key, field or input")?;
             if self.columns[..index].iter().any(|earlier| is_same_name(&earlier.name, &pair.name)) {
@@ -177,9 +173,9 @@ impl Mapping {
         if self.columns.is_empty() {
             return;
         }
-        let pairs = || self.columns.iter().filter(|pair| !is_within_row || !is_line_key(&pair.name));
+        let pairs = self.columns.iter().filter(|pair| !is_within_row || !is_line_key(&pair.name));
 
-        let found = pairs().filter(|pair| !pair.text.is_empty());
+        let found = pairs.clone().filter(|pair| !pair.text.is_empty());
         let found = found.filter_map(|pair| Some((Cow::Borrowed(&*pair.name), members.joined(&pair.text)?)));
         let found: Vec<(Cow<str>, Member)> = found.collect();
         let mut known = self.found.borrow_mut();
@@ -189,18 +185,20 @@ impl Mapping {
             }
         }
 
-        // A column that is a field too keeps that meaning.
-        let is_replaced = |key: &str| {
-            let is_source = |pair: &Pair| is_same_name(key, &pair.text) && !fields(system).any(|it| is_field(key, it));
-            pairs().any(|pair| is_same_name(key, &pair.name) || is_source(pair))
-        };
-        members.0.retain(|(key, _)| !is_replaced(key));
+        members.0.retain(|(key, _)| !pairs.clone().any(|pair| replaces(system, pair, key)));
         members.0.extend(found);
     }
 }
 
+/// Returns true if `--column NAME=TEXT` takes a key out of a line: `NAME` is overwritten, and `TEXT` is renamed. A `TEXT`
+/// that is a field too keeps that meaning.
+fn replaces(system: &System, column: &Pair, key: &str) -> bool {
+    is_same_name(key, &column.name)
+        || (is_same_name(key, &column.text) && !fields(system).any(|field| is_field(key, field)))
+}
+
 pub(crate) fn is_line_key(key: &str) -> bool {
-    LINE_KEYS.iter().any(|own| is_same_name(own, key))
+    LINE_KEYS.iter().any(|line_key| is_same_name(line_key, key))
 }
 
 /// The keys and fields of all entities, and the inputs of all commands.
@@ -209,39 +207,73 @@ pub(crate) fn fields(system: &System) -> impl Iterator<Item = &Field> {
     of_rows.chain(system.commands.iter().flat_map(|command| &command.inputs))
 }
 
-/// The names that can be values in a log, each with its spelling on the wire.
-fn value_names(system: &System) -> Vec<(&str, &str)> {
-    let mut names = vec![("true", "true"), ("false", "false")];
+/// A name that an option accepts, in both its spellings.
+struct AcceptedName<'n> {
+    declared: &'n str,
+    wire: &'n str,
+}
+
+impl<'n> AcceptedName<'n> {
+    fn new(declared: &'n str, wire: &'n str) -> Self {
+        Self { declared, wire }
+    }
+
+    /// A name that is the same on the wire.
+    fn plain(name: &'n str) -> Self {
+        Self::new(name, name)
+    }
+}
+
+/// The paths of the fields within records, such as `address.city`.
+fn record_parts(system: &System) -> Vec<String> {
+    let mut parts = Vec::new();
+    for field in fields(system) {
+        parts.extend(record_fields(system, &field.ty).iter().map(|part| format!("{}.{}", field.name, part.name)));
+    }
+    parts
+}
+
+/// The names that `--column` accepts.
+fn column_names<'n>(system: &'n System, record_parts: &'n [String]) -> Vec<AcceptedName<'n>> {
+    let keys = LINE_KEYS.into_iter().chain(["state"]).chain(record_parts.iter().map(String::as_str));
+    let fields = fields(system).map(|field| AcceptedName::new(field.name.as_str(), &field.wire));
+    keys.map(AcceptedName::plain).chain(fields).collect()
+}
+
+/// The names that `--value` accepts.
+fn value_names(system: &System) -> Vec<AcceptedName<'_>> {
+    let mut names = vec![AcceptedName::plain("true"), AcceptedName::plain("false")];
     for entity in &system.entities {
-        names.push((entity.name.as_str(), entity.name.as_str()));
-        names.extend(entity.states.iter().map(|state| (state.name.as_str(), &*state.wire)));
+        names.push(AcceptedName::plain(entity.name.as_str()));
+        names.extend(entity.states.iter().map(|state| AcceptedName::new(state.name.as_str(), &state.wire)));
     }
     for command in &system.commands {
-        names.push((command.name.as_str(), command.name.as_str()));
-        names.extend(command.outcomes.iter().map(|outcome| (outcome.name.as_str(), &*outcome.wire)));
+        names.push(AcceptedName::plain(command.name.as_str()));
+        names.extend(command.outcomes.iter().map(|outcome| AcceptedName::new(outcome.name.as_str(), &outcome.wire)));
     }
     for ty in &system.types {
         if let TypeKind::Enum(variants) = &ty.kind {
-            names.extend(variants.iter().map(|(name, _)| (name.as_str(), name.as_str())));
+            names.extend(variants.iter().map(|(name, _)| AcceptedName::plain(name.as_str())));
         }
     }
     names
 }
 
+fn wire_spellings<'n>(names: &[AcceptedName<'n>], wanted: &str) -> Vec<&'n str> {
+    let fitting = names.iter().filter(|name| is_same_name(name.declared, wanted) || is_same_name(name.wire, wanted));
+    fitting.map(|name| name.wire).collect()
+}
+
 /// The spellings on the wire of the name in an argument.
-fn find<'n>(names: &[(&'n str, &'n str)], pair: &Pair, option: &str, kinds: &str) -> Result<Vec<&'n str>, String> {
-    let with_name = |wanted: &str| {
-        let fitting = names.iter().filter(|(name, wire)| is_same_name(name, wanted) || is_same_name(wire, wanted));
-        fitting.map(|(_, wire)| *wire).collect::<Vec<_>>()
-    };
-    let wires = with_name(&pair.name);
+fn find<'n>(names: &[AcceptedName<'n>], pair: &Pair, option: &str, kinds: &str) -> Result<Vec<&'n str>, String> {
+    let wires = wire_spellings(names, &pair.name);
     if !wires.is_empty() {
         return Ok(wires);
     }
 
-    let help = if !with_name(&pair.text).is_empty() {
+    let help = if !wire_spellings(names, &pair.text).is_empty() {
         format!("the declared name comes first: `{option} {}={}`", pair.text, pair.name)
-    } else if let Some(near) = nearest(&pair.name, names.iter().map(|(name, _)| *name)) {
+    } else if let Some(near) = nearest(&pair.name, names.iter().map(|name| name.declared)) {
         format!("did you mean `{near}`?")
     } else {
         format!("`{option}` takes the declared name, `=`, and the text of the log")

@@ -26,6 +26,7 @@ pub(crate) enum Member<'a> {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Quotes {
     None,
+    /// The cell has quotes, so it is a text even if it is empty.
     Own,
     /// The line has quotes also where none are needed, so they say nothing about a cell.
     Everywhere,
@@ -69,15 +70,25 @@ impl<'a> Members<'a> {
     /// The value under a key in any spelling. The exact one comes first.
     pub(crate) fn get(&self, key: &str) -> Option<&Member<'a>> {
         let mut found = None;
-        for (own, member) in &self.0 {
-            if is_same_name(own, key) && (found.is_none() || own == key) {
+        for (name, member) in &self.0 {
+            if is_same_name(name, key) && (found.is_none() || name == key) {
                 found = Some(member);
             }
         }
         found
     }
 
-    /// The same for a key, or for keys of nested objects with dots between them.
+    pub(crate) fn at_position(&self, position: usize) -> &Member<'a> {
+        let (_, member) = &self.0[position];
+        member
+    }
+
+    /// Returns true if the value under a key is an object.
+    pub(crate) fn has_object(&self, key: &str) -> bool {
+        self.get(key).is_some_and(|member| member.object().is_some())
+    }
+
+    /// The value under a key, or at a path through nested objects such as `metadata.name`.
     pub(crate) fn at_path(&self, path: &str) -> Option<Member<'a>> {
         if let Some(member) = self.get(path) {
             return Some(member.clone());
@@ -100,7 +111,7 @@ impl<'a> Members<'a> {
         }
     }
 
-    /// The same, or for several paths with `+` between them their texts with `/` between them.
+    /// The value at a path, or the texts at several: `namespace+name` gives a cell such as `default/web`.
     pub(crate) fn joined(&self, paths: &str) -> Option<Member<'a>> {
         let whole = self.at_path(paths);
         if whole.is_some() || !paths.contains('+') {
@@ -115,7 +126,7 @@ impl<'a> Members<'a> {
 
     /// Removes the value under a key.
     pub(crate) fn take(&mut self, key: &str) -> Option<Member<'a>> {
-        let position = self.0.iter().position(|(own, _)| is_same_name(own, key))?;
+        let position = self.0.iter().position(|(name, _)| is_same_name(name, key))?;
         let (_, member) = self.0.remove(position);
         Some(member)
     }

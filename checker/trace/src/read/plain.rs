@@ -3,7 +3,7 @@
 //! splits a line before it decodes the parts, reads it or says what is wrong.
 
 use super::reading::Reading;
-use crate::line::{Exchange, LogRecord, Moment, Observation};
+use crate::line::{Exchange, LineTime, LogRecord, ObservedRow};
 use selvedge_spec::interpret::wire::{self, Reply};
 use selvedge_spec::interpret::{Input, Row};
 use selvedge_spec::ir::{CommandId, EntityId, System};
@@ -11,13 +11,13 @@ use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, Visitor};
 use std::fmt;
 
 /// The record of a plain line, and its instant.
-pub(crate) fn read(reading: Reading, text: &str) -> Option<(LogRecord, Option<Moment>)> {
+pub(crate) fn read(reading: Reading, text: &str) -> Option<(LogRecord, Option<LineTime>)> {
     if !reading.mapping.takes_lines_as_they_are() || !text.starts_with('{') {
         return None;
     }
 
     let mut json = serde_json::Deserializer::from_str(text);
-    let mut parts = Parts::default();
+    let mut parts = PlainLine::default();
     json.deserialize_map(LineVisitor { reading, parts: &mut parts }).ok()?;
     json.end().ok()?;
 
@@ -27,7 +27,7 @@ pub(crate) fn read(reading: Reading, text: &str) -> Option<(LogRecord, Option<Mo
 
 /// The values of a line.
 #[derive(Default)]
-struct Parts<'t> {
+struct PlainLine<'t> {
     command: Option<(CommandId, Input)>,
     reply: Option<Reply>,
     row: Option<(EntityId, Row)>,
@@ -36,7 +36,7 @@ struct Parts<'t> {
     at: Option<&'t str>,
 }
 
-impl Parts<'_> {
+impl PlainLine<'_> {
     fn into_record(self, reading: Reading) -> Option<LogRecord> {
         match (self.command, self.reply, self.row) {
             (Some((command, input)), Some(reply), None) if reply.command == command => {
@@ -48,7 +48,7 @@ impl Parts<'_> {
             (None, None, Some((entity, row))) => {
                 let key = row.key.clone();
                 let uid = self.uid.map(Into::into);
-                Some(LogRecord::Row(Observation { entity, key, row: Some(row), uid }))
+                Some(LogRecord::Row(ObservedRow { entity, key, row: Some(row), uid }))
             }
             _ => None,
         }
@@ -57,7 +57,7 @@ impl Parts<'_> {
 
 struct LineVisitor<'a, 'p, 't> {
     reading: Reading<'a>,
-    parts: &'p mut Parts<'t>,
+    parts: &'p mut PlainLine<'t>,
 }
 
 impl<'t> Visitor<'t> for LineVisitor<'_, '_, 't> {

@@ -45,21 +45,14 @@ pub(crate) struct ComputedInstants(BTreeSet<OwnedField>);
 impl ComputedInstants {
     pub(crate) fn new(system: &System) -> Self {
         let writes = writes(system);
-        let is_instant = |(owner, index): &OwnedField| {
-            let fields = match *owner {
-                Owner::Entity(id) => &system.entities[id].fields,
-                Owner::Event(id) => &system.events[id].fields,
-                Owner::Error(id) => &system.errors[id].fields,
-            };
-            *system.underlying_type(&fields[*index].ty) == Type::Timestamp
-        };
-        let mut computed: BTreeSet<OwnedField> = writes.iter().map(|write| write.field).filter(is_instant).collect();
+        let mut computed: BTreeSet<OwnedField> =
+            writes.iter().map(|write| write.field).filter(|field| is_instant(system, *field)).collect();
 
         // A field drops out if anything else is written to it, and then so do its copies.
         loop {
-            let other = writes.iter().find(|write| computed.contains(&write.field) && !write.is_computed(&computed));
-            let Some(other) = other else { return Self(computed) };
-            computed.remove(&other.field);
+            let exact = writes.iter().find(|write| computed.contains(&write.field) && !write.is_computed(&computed));
+            let Some(exact) = exact else { return Self(computed) };
+            computed.remove(&exact.field);
         }
     }
 
@@ -121,4 +114,13 @@ fn writes(system: &System) -> Vec<FieldWrite<'_>> {
         }
     }
     writes
+}
+
+fn is_instant(system: &System, (owner, index): OwnedField) -> bool {
+    let fields = match owner {
+        Owner::Entity(id) => &system.entities[id].fields,
+        Owner::Event(id) => &system.events[id].fields,
+        Owner::Error(id) => &system.errors[id].fields,
+    };
+    *system.underlying_type(&fields[index].ty) == Type::Timestamp
 }

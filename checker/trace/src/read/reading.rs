@@ -3,7 +3,7 @@
 use super::dates;
 use super::mapping::Mapping;
 use super::spelling::{self, is_same_name};
-use crate::line::Moment;
+use crate::line::LineTime;
 use jiff::tz::TimeZone;
 use selvedge_spec::ir::{Command, Entity, EntityId, System};
 use serde_json::Value as Json;
@@ -36,11 +36,11 @@ impl<'a> Reading<'a> {
     }
 
     /// Reads the `at` of a line, which may be a date.
-    pub(crate) fn moment(self, text: &str) -> Result<Moment, String> {
+    pub(crate) fn moment(self, text: &str) -> Result<LineTime, String> {
         let order = self.mapping.date_order;
         let problem = |words: &str| format!("{} {words}", spelling::abridged(&Json::from(text).to_string(), 60));
         let Some(date) = dates::date(text, order).map_err(problem)? else {
-            return spelling::instant(text, self.zone, order).map(|last| Moment { last, span: 0 });
+            return spelling::instant(text, self.zone, order).map(|last| LineTime { last, span: 0 });
         };
 
         // The order of days is the same in every time zone.
@@ -59,7 +59,8 @@ impl<'a> Reading<'a> {
         stored: &[String],
     ) -> Option<usize> {
         let meant = self.mapping.meaning(text, names.clone()).unwrap_or(text);
-        let exact = names.clone().position(|name| name == meant).or_else(|| stored.iter().position(|own| own == text));
+        let exact =
+            names.clone().position(|name| name == meant).or_else(|| stored.iter().position(|name| name == text));
 
         exact.or_else(|| {
             let mut fitting = names.clone().enumerate().filter(|(_, name)| is_same_name(text, name));

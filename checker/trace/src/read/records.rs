@@ -141,9 +141,13 @@ fn next_record(log: &mut impl BufRead, bytes: &mut Vec<u8>) -> io::Result<(Recor
     loop {
         let start = bytes.len();
         let end = next_line(log, bytes)?;
-        let continues =
-            || if further == 0 { bytes.trim_ascii_end() == b"{" } else { bytes[start].is_ascii_whitespace() };
-        if end != RecordEnd::Whole || !continues() {
+        if end != RecordEnd::Whole {
+            return Ok((end, further));
+        }
+
+        // An indented object begins with `{` alone, and ends with the first line that is not indented.
+        let continues = if further == 0 { bytes.trim_ascii_end() == b"{" } else { bytes[start].is_ascii_whitespace() };
+        if !continues {
             return Ok((end, further));
         }
         further += 1;
@@ -173,9 +177,9 @@ pub(crate) fn table(log: &mut impl BufRead, header: &Header, each: &mut dyn FnMu
         let mut further = 0;
         if bytes.contains(&b'"') {
             further = quoted_lines(log, header, &bytes, &mut ahead)?;
-            for (line, own) in ahead.drain(..further) {
+            for (line, line_end) in ahead.drain(..further) {
                 bytes.extend(line);
-                end = own;
+                end = line_end;
             }
         }
         each(&bytes, end);

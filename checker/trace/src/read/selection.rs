@@ -1,4 +1,7 @@
 //! The lines that `--where` selects, and the conditions that no line has met.
+//!
+//! For example, `--where table=orders --where table=rush` selects the lines of both tables, and leaves out those of
+//! `users`. A line of `Orders` is an error: it was probably meant too, and leaving it out could hide a fault.
 
 use super::mapping::Pair;
 use super::members::{Member, Members};
@@ -43,7 +46,7 @@ impl Condition {
     }
 }
 
-pub(crate) struct Selection<'a> {
+pub(crate) struct LineSelection<'a> {
     conditions: &'a [Condition],
     /// For each condition the first values of its column, until one matches.
     unmatched: Vec<Option<BTreeSet<String>>>,
@@ -51,7 +54,7 @@ pub(crate) struct Selection<'a> {
     pub(crate) excluded: u64,
 }
 
-impl<'a> Selection<'a> {
+impl<'a> LineSelection<'a> {
     pub(crate) fn new(conditions: &'a [Condition]) -> Self {
         Self { conditions, unmatched: vec![Some(BTreeSet::new()); conditions.len()], excluded: 0 }
     }
@@ -82,7 +85,7 @@ impl<'a> Selection<'a> {
                 continue;
             }
             let is_word = text.contains(char::is_alphabetic);
-            match wanted.find(|other| is_word && other.text.as_ref().is_some_and(|own| is_same_name(own, &text))) {
+            match wanted.find(|other| is_word && other.text.as_ref().is_some_and(|value| is_same_name(value, &text))) {
                 Some(near) => doubt = Some((near, text)),
                 None => is_selected = false,
             }

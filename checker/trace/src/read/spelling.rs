@@ -22,22 +22,24 @@ pub enum DateOrder {
 
 /// The letters and digits of a name, in lower case.
 pub(crate) fn folded(name: &str) -> impl Iterator<Item = char> {
-    name.chars().filter(|own| !matches!(own, '_' | '-' | ' ')).flat_map(char::to_lowercase)
+    name.chars().filter(|character| !matches!(character, '_' | '-' | ' ')).flat_map(char::to_lowercase)
 }
 
 /// Returns true if two names differ only in case, `_`, `-` and spaces.
-pub(crate) fn is_same_name(one: &str, other: &str) -> bool {
+pub(crate) fn is_same_name(left_name: &str, right_name: &str) -> bool {
     // Each line needs many comparisons, and most end at their first letter.
-    let mut left = one.as_bytes();
-    let mut right = other.as_bytes();
+    let mut left = left_name.as_bytes();
+    let mut right = right_name.as_bytes();
     loop {
         match (left, right) {
             ([b'_' | b'-' | b' ', rest @ ..], _) => left = rest,
             (_, [b'_' | b'-' | b' ', rest @ ..]) => right = rest,
-            ([0x80..=0xff, ..], _) | (_, [0x80..=0xff, ..]) => return folded(one).eq(folded(other)),
-            ([first, own @ ..], [second, rest @ ..]) if first.eq_ignore_ascii_case(second) => {
-                left = own;
-                right = rest;
+            ([0x80..=0xff, ..], _) | (_, [0x80..=0xff, ..]) => return folded(left_name).eq(folded(right_name)),
+            ([left_byte, left_rest @ ..], [right_byte, right_rest @ ..])
+                if left_byte.eq_ignore_ascii_case(right_byte) =>
+            {
+                left = left_rest;
+                right = right_rest;
             }
             _ => return left.is_empty() && right.is_empty(),
         }
@@ -55,16 +57,18 @@ pub(crate) fn is_slip(found: &str, declared: &str) -> bool {
         return false;
     }
 
-    // `one` and `other` are what remains of the names without their common start and end.
+    // `written` and `meant` are what remains of the names without their common start and end.
     let [found, declared] = [found, declared].map(|name| folded(name).collect::<Vec<_>>());
-    let start = found.iter().zip(&declared).take_while(|(one, other)| one == other).count();
-    let end = found[start..].iter().rev().zip(declared[start..].iter().rev()).take_while(|(one, other)| one == other);
+    let start = found.iter().zip(&declared).take_while(|(a, b)| a == b).count();
+    let end = found[start..].iter().rev().zip(declared[start..].iter().rev()).take_while(|(a, b)| a == b);
     let end = end.count();
-    let [one, other] = [&found, &declared].map(|name| &name[start..name.len() - end]);
+    let [written, meant] = [&found, &declared].map(|name| &name[start..name.len() - end]);
 
-    let is_swap = matches!((one, other), ([a, b], [c, d]) if a == d && b == c);
-    let is_one_edit = one.len().max(other.len()) == 1 || is_swap;
-    declared.len() >= SHORTEST_SLIP && is_one_edit && one.iter().chain(other).all(|own| own.is_alphabetic())
+    let is_swap = matches!((written, meant), ([a, b], [c, d]) if a == d && b == c);
+    let is_one_edit = written.len().max(meant.len()) == 1 || is_swap;
+    declared.len() >= SHORTEST_SLIP
+        && is_one_edit
+        && written.iter().chain(meant).all(|character| character.is_alphabetic())
 }
 
 /// Reads an integer that is written like `1.0` or `"1"`.
@@ -187,14 +191,16 @@ pub(crate) fn abridged(text: &str, most: usize) -> String {
 
 /// A value of the log in backticks, to be copied into an option. Only characters that cannot be seen are escaped.
 pub(crate) fn quoted_value(text: &str) -> String {
-    let shown =
-        |own: char| if matches!(own, '\'' | '"' | '\\') { own.to_string() } else { own.escape_debug().to_string() };
-    format!("`{}`", abridged(text, LONGEST_VALUE).chars().map(shown).collect::<String>())
+    format!("`{}`", abridged(text, LONGEST_VALUE).chars().map(visible).collect::<String>())
+}
+
+fn visible(character: char) -> String {
+    if matches!(character, '\'' | '"' | '\\') { character.to_string() } else { character.escape_debug().to_string() }
 }
 
 /// A word as a POSIX shell reads it.
 pub(crate) fn for_shell(word: &str) -> String {
-    if word.chars().all(|own| own.is_alphanumeric() || "_-=.:/@+,".contains(own)) {
+    if word.chars().all(|character| character.is_alphanumeric() || "_-=.:/@+,".contains(character)) {
         return word.to_owned();
     }
     format!("'{}'", word.replace('\'', r"'\''"))

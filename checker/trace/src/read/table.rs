@@ -44,8 +44,7 @@ pub(crate) fn rename<'a>(entity: &'a Entity, members: &mut Members<'a>, is_named
     }
 
     // A history table can have an `id` of its own.
-    let is_replaced = |key: &str| found.iter().any(|(name, _)| is_same_name(key, name));
-    members.0.retain(|(key, _)| !is_replaced(key));
+    members.0.retain(|(key, _)| !found.iter().any(|(name, _)| is_same_name(key, name)));
     members.0.extend(found);
 }
 
@@ -71,20 +70,23 @@ pub(crate) fn take_record(system: &System, field: &Field, members: &mut Members)
 /// The fields of such a record with their columns, if the line has them all.
 fn part_columns<'s>(system: &'s System, field: &'s Field, members: &Members) -> Option<Vec<(&'s Field, String)>> {
     let TypeKind::Record(parts) = system.underlying_kind(&field.ty)? else { return None };
-    let is_complete = |names: &[String]| !names.is_empty() && names.iter().all(|name| members.get(name).is_some());
 
     let mut names = stored_parts(system, field);
-    if !is_complete(&names) && members.0.iter().any(|(key, _)| key.contains('.')) {
+    if !has_columns(members, &names) && members.0.iter().any(|(key, _)| key.contains('.')) {
         names = parts.iter().map(|part| format!("{}.{}", field.name, part.name)).collect();
     }
-    if is_complete(&names) { Some(parts.iter().zip(names).collect()) } else { None }
+    if has_columns(members, &names) { Some(parts.iter().zip(names).collect()) } else { None }
+}
+
+fn has_columns(members: &Members, names: &[String]) -> bool {
+    !names.is_empty() && names.iter().all(|name| members.get(name).is_some())
 }
 
 /// The columns of a record that a table stores field by field.
 pub(crate) fn stored_parts(system: &System, field: &Field) -> Vec<String> {
     let prefix = column(field).unwrap_or(field.name.as_str());
     let parts = record_fields(system, &field.ty).iter().zip(field.column.iter().flat_map(|mapping| &mapping.parts));
-    parts.map(|(part, own)| own.name.clone().unwrap_or_else(|| format!("{prefix}_{}", part.name))).collect()
+    parts.map(|(part, stored)| stored.name.clone().unwrap_or_else(|| format!("{prefix}_{}", part.name))).collect()
 }
 
 /// Returns true if the column of a field has instants without a time zone, which the mapping takes as UTC.

@@ -22,9 +22,9 @@ pub struct Follower {
 impl Follower {
     /// The file with the lines after those of the open one, if that was rotated: `PATH.1` after `PATH.2`, else `PATH`.
     fn successor(&self) -> io::Result<Option<File>> {
-        let own = identity(&self.file.metadata()?);
+        let current = identity(&self.file.metadata()?);
         let files = self.files_by_age();
-        let age = match files.iter().position(|file| *file == Some(own)) {
+        let age = match files.iter().position(|file| *file == Some(current)) {
             Some(0) => return Ok(None),
             Some(age) => age - 1,
             None => 0,
@@ -45,10 +45,10 @@ impl Follower {
     }
 
     fn files_by_age(&self) -> Vec<Option<FileIdentity>> {
-        let at = |age| fs::metadata(self.name(age)).ok().map(|metadata| identity(&metadata));
+        let identity_at = |age| fs::metadata(self.name(age)).ok().map(|metadata| identity(&metadata));
         // A rotation renames one file after the other, so one name can be missing.
-        let ages = (0..usize::MAX).take_while(|age| at(*age).or(at(age + 1)).is_some());
-        ages.map(at).collect()
+        let ages = (0..usize::MAX).take_while(|age| identity_at(*age).or(identity_at(age + 1)).is_some());
+        ages.map(identity_at).collect()
     }
 }
 

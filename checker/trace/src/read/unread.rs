@@ -21,15 +21,17 @@ pub(crate) fn object_with_outcome(members: &Members) -> Option<(String, String)>
 
 /// Refuses members that have a declared outcome under a key `outcome`, at any depth.
 pub(crate) fn refuse_outcome(system: &System, members: &Members) -> Result<(), String> {
-    let has_outcome = |key: &str, member: &Member| match member {
-        Member::Json(raw) => serde_json::from_str(raw.get()).is_ok_and(|json| leads_to_outcome(system, key, &json)),
-        Member::Cell(text, _) => leads_to_outcome(system, key, &Json::from(&**text)),
-    };
-
-    if members.0.iter().any(|(key, member)| has_outcome(key, member)) {
+    if members.0.iter().any(|(key, member)| has_outcome(system, key, member)) {
         return Err("its `outcome` is outside a reply: put the whole reply under `reply`".to_owned());
     }
     Ok(())
+}
+
+fn has_outcome(system: &System, key: &str, member: &Member) -> bool {
+    match member {
+        Member::Json(raw) => serde_json::from_str(raw.get()).is_ok_and(|json| leads_to_outcome(system, key, &json)),
+        Member::Cell(text, _) => leads_to_outcome(system, key, &Json::from(&**text)),
+    }
 }
 
 fn leads_to_outcome(system: &System, key: &str, value: &Json) -> bool {
@@ -39,21 +41,18 @@ fn leads_to_outcome(system: &System, key: &str, value: &Json) -> bool {
         Json::String(text) if text.starts_with('{') => {
             serde_json::from_str(text).is_ok_and(|object| leads_to_outcome(system, key, &object))
         }
-        Json::String(name) if is_same_name(key, "outcome") => {
-            system.commands.iter().flat_map(|command| &command.outcomes).any(|own| is_same_name(name, &own.wire))
-        }
+        Json::String(name) if is_same_name(key, "outcome") => system
+            .commands
+            .iter()
+            .flat_map(|command| &command.outcomes)
+            .any(|outcome| is_same_name(name, &outcome.wire)),
         _ => false,
     }
 }
 
 /// Refuses members that have a later state than that of their row, under a key that is no field.
 pub(crate) fn refuse_later_state(entity: &Entity, state: StateId, members: &Members) -> Result<(), String> {
-    let is_result = |key: &str| {
-        RESULTS.iter().any(|result| is_same_name(key, result))
-            && !entity.fields.iter().any(|field| is_field(key, field))
-    };
-
-    for (key, member) in members.0.iter().filter(|(key, _)| is_result(key)) {
+    for (key, member) in members.0.iter().filter(|(key, _)| is_result(entity, key)) {
         let name = members.at_path(&format!("{key}.state")).unwrap_or_else(|| member.clone()).text();
         if entity.state_ids().any(|other| other != state && is_same_name(&name, &entity.state(other).wire)) {
             let part = if member.object().is_some() { "row" } else { "state" };
@@ -63,4 +62,9 @@ pub(crate) fn refuse_later_state(entity: &Entity, state: StateId, members: &Memb
         }
     }
     Ok(())
+}
+
+/// Returns true if a key is one of [`RESULTS`], and no field.
+fn is_result(entity: &Entity, key: &str) -> bool {
+    RESULTS.iter().any(|result| is_same_name(key, result)) && !entity.fields.iter().any(|field| is_field(key, field))
 }

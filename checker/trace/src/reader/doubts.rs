@@ -17,11 +17,11 @@ impl LogReader<'_> {
         }
 
         let doubts = self.lines.doubts.get(&deviation.entity())?;
-        if let Some(other) = &doubts.other_key {
+        if let Some(other_key) = &doubts.other_key {
             let key = &self.setup.system.entity(deviation.entity()).key.name;
-            let option = for_shell(&format!("{key}={other}"));
+            let option = for_shell(&format!("{key}={other_key}"));
             return Some(format!(
-                "it is unexplained if `{key}` is the key: if `{other}` is, add `--column {option}`; if not, `--column {key}={key}`"
+                "it is unexplained if `{key}` is the key: if `{other_key}` is, add `--column {option}`; if not, `--column {key}={key}`"
             ));
         }
 

@@ -16,6 +16,7 @@ struct KeptRecord {
 }
 
 impl LogReader<'_> {
+    /// Checks the records of a log until it ends, is cut, or `watch` is interrupted.
     pub(super) fn read_all(
         &mut self,
         log: &mut dyn BufRead,
@@ -24,7 +25,7 @@ impl LogReader<'_> {
     ) -> io::Result<()> {
         let reading = Reading::new(self.setup.system, self.mapping);
         let reordered = self.setup.options.reordered;
-        let mut last = 0;
+        let mut last_number = 0;
         let mut kept = Vec::new();
 
         let read = records::read(log, &|line, is_first| Header::of(reading, line, is_first), &mut |bytes, end| {
@@ -32,7 +33,7 @@ impl LogReader<'_> {
                 return;
             }
 
-            last += 1;
+            last_number += 1;
             if end == RecordEnd::Header {
                 // The lines above a header are not read by its columns.
                 self.replay(std::mem::take(&mut kept), watch, notify);
@@ -41,22 +42,22 @@ impl LogReader<'_> {
             } else if end == RecordEnd::TooLong || !bytes.trim_ascii().is_empty() {
                 self.sample.add(bytes);
                 if reading.mapping.is_newest_first {
-                    kept.push(KeptRecord { number: last, bytes: Box::from(bytes), end });
+                    kept.push(KeptRecord { number: last_number, bytes: Box::from(bytes), end });
                 } else {
-                    self.record(last, bytes, end);
+                    self.record(last_number, bytes, end);
                 }
             }
-            self.settle(last.saturating_sub(reordered), notify);
+            self.settle(last_number.saturating_sub(reordered), notify);
         });
 
         // The lines that wait may depend on lines that were not read.
-        let mut settled = last.saturating_sub(reordered);
+        let mut settled = last_number.saturating_sub(reordered);
         if read.is_ok() {
             settled = self.replay(kept, watch, notify).unwrap_or(settled);
             self.take_sorted(watch, notify);
         }
 
-        // So may a tie that is not complete. But a single line is no tie so far.
+        // If the log stops early, its last tie may lack lines, and is not checked. A single line does not count as a tie.
         if self.tie.len() == 1 || (read.is_ok() && !watch.is_interrupted()) {
             self.end_tie();
             self.settle(settled, notify);
@@ -69,11 +70,11 @@ impl LogReader<'_> {
             _ if watch.is_interrupted() => self.coverage.stop = Some(format!("interrupted after line {settled}")),
             Err(error) if error.kind() == ErrorKind::UnexpectedEof && self.traced.read > 0 => {
                 self.coverage.stop = Some(format!("the log is cut after line {settled}"));
-                self.search.findings.push(LogFinding::Unchecked(last + 1, error.to_string()));
+                self.search.findings.push(LogFinding::Unchecked(last_number + 1, error.to_string()));
                 self.settle(settled, notify);
             }
             Err(error) => return Err(error),
-            Ok(()) => self.finish(last, notify),
+            Ok(()) => self.finish(last_number, notify),
         }
         Ok(())
     }

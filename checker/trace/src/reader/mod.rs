@@ -9,7 +9,7 @@ mod sequence;
 
 use crate::advice::{Sample, advise};
 use crate::findings::Traced;
-use crate::findings::claims::{Claims, Coverage};
+use crate::findings::claims::{Claims, LogCoverage};
 use crate::findings::summary::Counter;
 use crate::follow::LogFinding;
 use crate::follow::chronology::Chronology;
@@ -20,8 +20,8 @@ use crate::follow::messages::{Messages, has_own_event};
 use crate::follow::search::Search;
 use crate::follow::standing::Doubt;
 use crate::follow::timeline::Timeline;
-use crate::follow::track::{Searched, TraceSetup};
-use crate::line::{Before, LogLine, LogRecord, RowId};
+use crate::follow::track::{SearchPurpose, TraceSetup};
+use crate::line::{ClaimedBefore, LogLine, LogRecord, RowId};
 use crate::options::TraceOptions;
 use crate::read::csv::Header;
 use crate::read::envelope::{LineReader, LineRecord, Problem};
@@ -82,13 +82,15 @@ pub(crate) fn trace_live(
     let guard_indexes = 0..plans.len();
     let judge = Judge::new(system, &mut plans);
 
-    // If no command relates rows, the lines of each row are ordered alone. Rules that do need a second search.
-    let setup = |plans, searched| TraceSetup::new(&explainer, &judge, plans, guard_indexes.clone(), options, searched);
+    // If no command relates rows, the lines of each row are ordered alone. Rules over several rows then need a
+    // second search.
+    let setup = |plans, purpose| TraceSetup::new(&explainer, &judge, plans, guard_indexes.clone(), options, purpose);
     let is_split = options.reordered > 0 && !explainer.relates_rows();
-    let main = if is_split { setup(&no_plans, Searched::EachRow) } else { setup(&plans, Searched::Everything) };
+    let main =
+        if is_split { setup(&no_plans, SearchPurpose::EachRow) } else { setup(&plans, SearchPurpose::Everything) };
     let for_rules =
-        if is_split && judge.relating().next().is_some() { Some(setup(&plans, Searched::ForRules)) } else { None };
-    let alone = TraceSetup::new(&explainer, &judge, &no_plans, 0..0, options, Searched::EachRow);
+        if is_split && judge.relating().next().is_some() { Some(setup(&plans, SearchPurpose::ForRules)) } else { None };
+    let alone = TraceSetup::new(&explainer, &judge, &no_plans, 0..0, options, SearchPurpose::EachRow);
     let reads_other_rows = explainer.relates_rows() || judge.relating().next().is_some();
 
     let timeline = Timeline::new(system, options.is_complete(), mapping.tolerance.unwrap_or(0));
@@ -105,7 +107,7 @@ pub(crate) fn trace_live(
         chronology: Chronology::new(system, are_rows_related, options.reordered),
         timeline,
         messages: Messages::new(system, options.is_complete() && !options.midway),
-        coverage: Coverage::default(),
+        coverage: LogCoverage::default(),
         tally: Counter::new(system, keeps_findings),
         deleted: VecDeque::new(),
         tie: Vec::new(),
@@ -153,7 +155,7 @@ struct LogReader<'a> {
     chronology: Chronology<'a>,
     timeline: Timeline<'a>,
     messages: Messages<'a>,
-    coverage: Coverage,
+    coverage: LogCoverage,
     tally: Counter<'a>,
     /// The lines that leave their row absent, until their findings are counted.
     deleted: VecDeque<(u64, RowId)>,
@@ -167,6 +169,7 @@ struct LogReader<'a> {
 }
 
 impl LogReader<'_> {
+    /// Decodes a record and hands it on, or notes that it is ordinary or unreadable.
     fn record(&mut self, number: u64, bytes: &[u8], end: RecordEnd) {
         let found = match end {
             RecordEnd::TooLong => Some(Err(format!("it is longer than {LONGEST} bytes").into())),
@@ -250,9 +253,11 @@ impl LogReader<'_> {
         Err(Problem { words: words.to_owned(), row: Some((entity, key.clone())), at: None })
     }
 
+    /// Adds a valid line to the totals, and checks that its timestamp does not go back.
     fn count(&mut self, line: &LogLine) {
         self.traced.read += 1;
-        self.coverage.changes += u64::from(matches!(line.before, Some(Before::State(_) | Before::Row(_))));
+        self.coverage.changes +=
+            u64::from(matches!(line.before, Some(ClaimedBefore::State(_) | ClaimedBefore::Row(_))));
         let problem = self.chronology.add(line);
         self.search.findings.extend(problem.map(|problem| LogFinding::Unchecked(line.number, problem)));
 
@@ -284,6 +289,7 @@ impl LogReader<'_> {
         coverage.deviates_only_unsorted = unsorted > 0 && unsorted == coverage.deviating_keys.len();
     }
 
+    /// Counts the row of a line, or notes that the line has left it absent.
     fn count_row(&mut self, line: &LogLine) {
         let Some((entity, key)) = line.record.row(self.setup.system) else { return };
         let is_absent = match &line.record {

@@ -78,7 +78,7 @@ impl LogReader<'_> {
         for positions in &rows {
             // Any line of a row may be the first after its previous instant.
             let window = lines[positions[0]].window;
-            let has_only_rows = positions.iter().all(|it| matches!(lines[*it].record, LogRecord::Row(_)));
+            let has_only_rows = positions.iter().all(|position| matches!(lines[*position].record, LogRecord::Row(_)));
             if has_only_rows && positions.len() > 1 && window != Window::default() {
                 for position in positions {
                     lines[*position].window = window;

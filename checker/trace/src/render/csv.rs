@@ -9,10 +9,6 @@ use selvedge_engine::checklist::Finding;
 #[must_use]
 pub fn csv(traced: &Traced) -> String {
     let mut out = String::from("line,finding,entity,key,kind,fields,detail\r\n");
-    let mut add = |cells: [&str; 7]| {
-        out.push_str(&cells.map(cell).join(","));
-        out.push_str("\r\n");
-    };
 
     for entry in traced.summary.findings.iter().flatten() {
         let finding = match entry.finding {
@@ -22,7 +18,10 @@ pub fn csv(traced: &Traced) -> String {
         };
         let entity = entry.entity.as_deref().unwrap_or_default();
         let key = entry.key.as_ref().map(key_text).unwrap_or_default();
-        add([&entry.line.to_string(), finding, entity, &key, &entry.kind, &entry.fields.join(" "), &entry.detail]);
+        push_line(
+            &mut out,
+            [&entry.line.to_string(), finding, entity, &key, &entry.kind, &entry.fields.join(" "), &entry.detail],
+        );
     }
 
     for entry in traced.checklist.entries() {
@@ -33,9 +32,14 @@ pub fn csv(traced: &Traced) -> String {
             Finding::NotExamined { .. } => "not_examined",
             Finding::Vacuous { .. } => "vacuous",
         };
-        add(["", finding, "", "", &entry.subject, "", entry.finding.detail()]);
+        push_line(&mut out, ["", finding, "", "", &entry.subject, "", entry.finding.detail()]);
     }
     out
+}
+
+fn push_line(out: &mut String, cells: [&str; 7]) {
+    out.push_str(&cells.map(cell).join(","));
+    out.push_str("\r\n");
 }
 
 /// A text as a cell. An apostrophe keeps a spreadsheet from taking it for a formula.
@@ -47,16 +51,17 @@ fn cell(text: &str) -> String {
     // A spreadsheet that expects another separator begins a cell there, whatever the quotes say.
     let mut cell = String::from('"');
     let mut may_begin = true;
-    for own in text.chars() {
-        if may_begin && "=+-@＝＋－＠".contains(own) {
+    for character in text.chars() {
+        if may_begin && "=+-@＝＋－＠".contains(character) {
             cell.push('\'');
         }
-        may_begin = matches!(own, ';' | '\t' | '\r' | '\n') || (may_begin && (own.is_whitespace() || own == '"'));
+        may_begin = matches!(character, ';' | '\t' | '\r' | '\n')
+            || (may_begin && (character.is_whitespace() || character == '"'));
 
-        if own == '"' {
+        if character == '"' {
             cell.push('"');
         }
-        cell.push(own);
+        cell.push(character);
     }
     cell + "\""
 }

@@ -2,7 +2,7 @@
 
 use super::{headline, key_text, totals};
 use crate::findings::Traced;
-use crate::findings::summary::{EntityTotals, Kind, LogSummary};
+use crate::findings::summary::{EntityTotals, FindingKind, LogSummary};
 use selvedge_engine::checklist::Finding;
 use selvedge_engine::report::{THEME, code_spans};
 use selvedge_engine::support::numbers::{grouped, plural};
@@ -52,23 +52,12 @@ fn lifecycle(out: &mut String, system: &System, id: EntityId, totals: &EntityTot
     let mut diagram = Diagram::new(system, id, AnyState::Each);
     let mut marks = DiagramMarks::default();
 
-    // A log of rows cannot tell two moves between the same states apart, so they share an arrow.
-    let mut edges: Vec<Edge> = Vec::new();
-    for edge in std::mem::take(&mut diagram.edges) {
-        let unnamed = if diagram.nodes[edge.to].kind == NodeKind::End { "delete" } else { "create" };
-        let name = edge.step.as_deref().and_then(|label| label.split(" [").next()).unwrap_or(unnamed).to_owned();
-        match edges.iter_mut().find(|other| (other.from, other.to) == (edge.from, edge.to)) {
-            Some(other) => other.step = other.step.take().map(|first| format!("{first}, {name}")),
-            None => edges.push(Edge { step: Some(name), ..edge }),
-        }
-    }
-
+    let mut edges = take_merged_edges(&mut diagram);
     let mut counts = vec![0; edges.len()];
     for total in &totals.moves {
-        let (from, to) = total.ends;
-        let kind = summary.kinds.iter().position(|kind| kind.undeclared == Some((id, from, to)));
-        let from = node(&mut diagram, from, NodeKind::Start);
-        let to = node(&mut diagram, to, NodeKind::End);
+        let kind = summary.kinds.iter().position(|kind| kind.undeclared == Some(total.change));
+        let from = node(&mut diagram, total.change.from, NodeKind::Start);
+        let to = node(&mut diagram, total.change.to, NodeKind::End);
 
         if let Some(declared) = edges.iter().position(|edge| (edge.from, edge.to) == (from, to)) {
             counts[declared] = total.count;
@@ -107,16 +96,25 @@ fn lifecycle(out: &mut String, system: &System, id: EntityId, totals: &EntityTot
     );
 }
 
+/// Takes the arrows out of a diagram. A log of rows cannot tell two moves between the same states apart, so they share one.
+fn take_merged_edges(diagram: &mut Diagram) -> Vec<Edge> {
+    let mut edges: Vec<Edge> = Vec::new();
+    for edge in std::mem::take(&mut diagram.edges) {
+        let unnamed = if diagram.nodes[edge.to].kind == NodeKind::End { "delete" } else { "create" };
+        let name = edge.step.as_deref().and_then(|label| label.split(" [").next()).unwrap_or(unnamed).to_owned();
+        match edges.iter_mut().find(|merged| (merged.from, merged.to) == (edge.from, edge.to)) {
+            Some(merged) => merged.step = merged.step.take().map(|first| format!("{first}, {name}")),
+            None => edges.push(Edge { step: Some(name), ..edge }),
+        }
+    }
+    edges
+}
+
 /// Gives each arrow a width by the count in its label, and chooses a drawing whose labels stay legible.
 ///
 /// It edits the SVG of [`Diagram::figure`] as text, so it depends on that markup and on the ` × ` in each label.
 fn figure(drawings: &str, most: u64) -> String {
     const EDGE: &str = "<g class=\"edge\"";
-    let number_after = |text: &str, mark: &str| {
-        let (_, after) = text.split_once(mark)?;
-        let digits = after.chars().filter(|own| *own != ',').take_while(char::is_ascii_digit);
-        digits.collect::<String>().parse::<u64>().ok()
-    };
 
     let width = number_after(drawings, "lifecycle across\" width=\"").unwrap_or(0);
     let class = if width > WIDEST { "drawing listed" } else { "drawing" };
@@ -124,7 +122,7 @@ fn figure(drawings: &str, most: u64) -> String {
     let mut out = format!("<div class=\"{class}\" style=\"--across: {width}px\">{}", parts.next().unwrap_or_default());
 
     for edge in parts {
-        // From 1 to 6 pixels. By the root, a rare arrow still differs from one that no row took.
+        // From 1 to 6 pixels. With the square root, a rare arrow still differs from one that no row took.
         let tenths = match number_after(edge, " × ") {
             Some(0) => 5,
             count => 10 + (count.unwrap_or(0).saturating_mul(2_500) / most.max(1)).isqrt(),
@@ -137,6 +135,13 @@ fn figure(drawings: &str, most: u64) -> String {
         + "</div>"
 }
 
+/// Reads the number, such as `1,200`, that follows the first occurrence of a mark.
+fn number_after(text: &str, mark: &str) -> Option<u64> {
+    let (_, after) = text.split_once(mark)?;
+    let digits = after.chars().filter(|character| *character != ',').take_while(char::is_ascii_digit);
+    digits.collect::<String>().parse().ok()
+}
+
 /// The node of a state, or that of an absent row, which is added if the diagram lacks it.
 fn node(diagram: &mut Diagram, state: Option<StateId>, absent: NodeKind) -> usize {
     let found = state.map(|state| state.0).or_else(|| diagram.nodes.iter().position(|node| node.kind == absent));
@@ -146,7 +151,12 @@ fn node(diagram: &mut Diagram, state: Option<StateId>, absent: NodeKind) -> usiz
     })
 }
 
-fn kinds<'a>(out: &mut String, title: &str, summary: &LogSummary, kinds: impl Iterator<Item = &'a Kind> + Clone) {
+fn kinds<'a>(
+    out: &mut String,
+    title: &str,
+    summary: &LogSummary,
+    kinds: impl Iterator<Item = &'a FindingKind> + Clone,
+) {
     if kinds.clone().next().is_none() {
         return;
     }

@@ -111,10 +111,10 @@ fn deviations(out: &mut String, summary: &LogSummary) -> bool {
     }
 
     let _ = writeln!(out, "  {totals}:");
-    let [first, second, third] =
+    let [rows_width, lines_width, example_width] =
         [0, 1, 2].map(|column| table.iter().map(|row| row[column].chars().count()).max().unwrap_or(0));
     for ([rows, lines, example], words) in table.iter().zip(words) {
-        let _ = writeln!(out, "    {rows:>first$}  {lines:>second$}  {example:third$}  {words}");
+        let _ = writeln!(out, "    {rows:>rows_width$}  {lines:>lines_width$}  {example:example_width$}  {words}");
     }
     more_kinds(out, summary.deviations().skip(MAX_DEVIATIONS).count());
     true

@@ -1,8 +1,12 @@
 //! Indexes that answer aggregates (`all`, `some`, `count`, `sum`, `unique`) without reading all rows.
 //!
-//! They are maintained incrementally. Each row has an [`IndexPosition`] in each index of its entity, and the index remembers the
+//! They are maintained incrementally. Each row has an [`IndexPlace`] in each index of its entity, and the index remembers the
 //! [`IndexSource`]s from which that place was computed. A change marks the row itself and the rows that have read it as
 //! *stale*. Only those are computed again, and an index with a stale row answers nothing.
+//!
+//! For `count(b in Booking: b in Held && b.show == s.id)`, the place of a held booking is the group of its show, and
+//! any other booking is outside. When a booking of show 7 is cancelled, it alone becomes stale, and [`Indexes::put`]
+//! lowers the count of group 7.
 //!
 //! The index of an inner aggregate must precede those that enclose it: a change is passed on only to later indexes.
 //!
@@ -33,7 +37,7 @@ const LEAST_KEY: IndexKey = None;
 
 /// The place of a row in an index.
 #[derive(Clone, PartialEq, Eq)]
-pub(crate) enum IndexPosition {
+pub(crate) enum IndexPlace {
     /// The row is absent or fails a filter.
     Outside,
     /// The place depends on something unknown.
@@ -87,7 +91,7 @@ impl Meter {
 
 /// The rows of an index that have the same [`IndexKey`].
 #[derive(Clone, Default)]
-pub(crate) struct Group {
+pub(crate) struct IndexGroup {
     pub(crate) count: i64,
     pub(crate) sum: i128,
     /// Only for [`Summary::Keys`].
@@ -96,13 +100,13 @@ pub(crate) struct Group {
 
 #[derive(Clone, Default)]
 pub(crate) struct Index {
-    pub(crate) groups: BTreeMap<IndexKey, Group>,
+    pub(crate) groups: BTreeMap<IndexKey, IndexGroup>,
     /// The number of rows whose place is unknown.
     pub(crate) unknown: i64,
     /// The number of rows that are not the first of their group.
     pub(crate) duplicates: i64,
     /// The place of each row with its sources. Rows that are outside and have read nothing are left out.
-    places: BTreeMap<Value, (IndexPosition, Box<[IndexSource]>)>,
+    places: BTreeMap<Value, (IndexPlace, Box<[IndexSource]>)>,
     /// Each source with the key of a row that has read it. `None` serves only as the start of a range.
     readers: BTreeSet<(IndexSource, Option<Value>)>,
     stale: BTreeSet<Value>,
@@ -124,11 +128,21 @@ impl Index {
         }
     }
 
+    fn invalidate_readers_of(&mut self, changed: &IndexSource) {
+        self.invalidate(changed.clone(), |source| source == changed);
+    }
+
+    /// Marks the rows as stale that have read any group of the index at this position.
+    fn invalidate_readers_of_index(&mut self, position: usize) {
+        let first = IndexSource::Group(position, LEAST_KEY);
+        self.invalidate(first, |source| matches!(source, IndexSource::Group(index, _) if *index == position));
+    }
+
     /// Adds a row to its place or takes it from there: `sign` is [`ENTER`] or [`LEAVE`]. Returns true if that changes
     /// the summary of its group.
-    fn tally(&mut self, summary: Summary, key: &Value, place: &IndexPosition, sign: i64) -> bool {
-        let IndexPosition::In(group_key, amount) = place else {
-            if *place == IndexPosition::Unknown {
+    fn tally(&mut self, summary: Summary, key: &Value, place: &IndexPlace, sign: i64) -> bool {
+        let IndexPlace::In(group_key, amount) = place else {
+            if *place == IndexPlace::Unknown {
                 self.unknown += sign;
             }
             return false;
@@ -192,7 +206,8 @@ impl<'a> Indexes<'a> {
     pub(crate) fn of(&self, aggregate: &Expr) -> Option<(usize, &'a IndexPlan<'a>, &Index)> {
         let position = self.plans.position(aggregate)?;
         let plan = &self.plans.all[position];
-        let is_fresh = self.all[plan.inner.start..=position].iter().all(|own| own.stale.is_empty() && !own.is_dropped);
+        let is_fresh =
+            self.all[plan.inner.start..=position].iter().all(|index| index.stale.is_empty() && !index.is_dropped);
         if is_fresh { Some((position, plan, &self.all[position])) } else { None }
     }
 
@@ -206,7 +221,7 @@ impl<'a> Indexes<'a> {
                 index.stale.insert(key.clone());
             }
             for changed in [IndexSource::Row(entity, key.clone()), IndexSource::AllRows(entity)] {
-                index.invalidate(changed.clone(), |source| *source == changed);
+                index.invalidate_readers_of(&changed);
             }
         }
     }
@@ -230,11 +245,11 @@ impl<'a> Indexes<'a> {
     }
 
     /// Moves a stale row to its place. Rows of enclosing indexes that have read a changed group become stale.
-    pub(crate) fn put(&mut self, position: usize, key: &Value, place: IndexPosition, sources: Box<[IndexSource]>) {
+    pub(crate) fn put(&mut self, position: usize, key: &Value, place: IndexPlace, sources: Box<[IndexSource]>) {
         let summary = self.plans.all[position].summary;
         let (index, later) = self.all[position..].split_first_mut().expect("the position is that of an index");
         let overall = index.overall(summary);
-        let (old, old_sources) = index.places.remove(key).unwrap_or((IndexPosition::Outside, Box::default()));
+        let (old, old_sources) = index.places.remove(key).unwrap_or((IndexPlace::Outside, Box::default()));
         index.stale.remove(key);
         for source in old_sources {
             index.readers.remove(&(source, Some(key.clone())));
@@ -247,10 +262,10 @@ impl<'a> Indexes<'a> {
         if moves {
             let leaving_changes_group = index.tally(summary, key, &old, LEAVE);
             let entering_changes_group = index.tally(summary, key, &place, ENTER);
-            if leaving_changes_group && let IndexPosition::In(group, _) = &old {
+            if leaving_changes_group && let IndexPlace::In(group, _) = &old {
                 changed[0] = Some(group);
             }
-            if entering_changes_group && let IndexPosition::In(group, _) = &place {
+            if entering_changes_group && let IndexPlace::In(group, _) = &place {
                 changed[1] = Some(group);
             }
         }
@@ -259,16 +274,14 @@ impl<'a> Indexes<'a> {
         let enclosing = later.iter_mut().zip(&self.plans.all[position + 1..]);
         for (outer, _) in enclosing.filter(|(_, plan)| plan.inner.contains(&position)) {
             for group in changed.iter().flatten() {
-                let changed = IndexSource::Group(position, (*group).clone());
-                outer.invalidate(changed.clone(), |source| *source == changed);
+                outer.invalidate_readers_of(&IndexSource::Group(position, (*group).clone()));
             }
             if is_all_changed {
-                let is_own = |source: &IndexSource| matches!(source, IndexSource::Group(own, _) if *own == position);
-                outer.invalidate(IndexSource::Group(position, LEAST_KEY), is_own);
+                outer.invalidate_readers_of_index(position);
             }
         }
 
-        if place != IndexPosition::Outside || !sources.is_empty() {
+        if place != IndexPlace::Outside || !sources.is_empty() {
             index.places.insert(key.clone(), (place, sources));
         }
     }

@@ -24,6 +24,12 @@ pub(crate) enum Summary<'a> {
     Keys,
 }
 
+/// An equality between a value of the indexed row and one from outside the aggregate.
+pub(crate) struct IndexJoin<'a> {
+    pub(crate) row_side: &'a Expr,
+    pub(crate) outer_side: &'a Expr,
+}
+
 /// The definition of an index.
 pub(crate) struct IndexPlan<'a> {
     pub(crate) entity: EntityId,
@@ -31,8 +37,7 @@ pub(crate) struct IndexPlan<'a> {
     pub(crate) depth: usize,
     /// Conditions, each with the value that it must have.
     pub(crate) filters: Vec<(&'a Expr, bool)>,
-    /// Pairs of the row's side and the outer side.
-    pub(crate) joins: Vec<(&'a Expr, &'a Expr)>,
+    pub(crate) joins: Vec<IndexJoin<'a>>,
     pub(crate) summary: Summary<'a>,
     pub(super) reads: Reads,
     /// The indexes of the aggregates inside this one. They directly precede it.
@@ -77,23 +82,21 @@ impl<'a> IndexPlans<'a> {
         let scope = [outer, &[aggregate.entity]].concat();
         self.add_within(aggregate.condition, &scope, may_relate);
 
-        let is_own = |reads: Reads| !reads.has_outer(depth) && (may_relate || !reads.has_other_rows());
-        // The outer side is evaluated without the row, which would shift the depths of aggregates in it.
-        let is_outer = |reads: Reads| !reads.has_row(depth) && !reads.has_aggregate;
-        let is_join =
-            |(own, other): &(&Expr, &Expr)| is_own(Reads::of(own, &scope)) && is_outer(Reads::of(other, &scope));
+        let context = AggregateContext { scope: &scope, depth, may_relate };
         let mut filters = Vec::new();
         let mut joins = Vec::new();
-        let mut is_covered = aggregate.value.is_none_or(|path| is_own(Reads::of_path(path, &scope)));
+        let mut is_covered = aggregate.value.is_none_or(|path| context.is_indexable(&Reads::of_path(path, &scope)));
         for (conjunct, wanted) in conjuncts(aggregate.condition, aggregate.wanted) {
-            if is_own(Reads::of(conjunct, &scope)) {
+            if context.is_indexable(&Reads::of(conjunct, &scope)) {
                 filters.push((conjunct, wanted));
-            } else if let Some(join) = equated(conjunct, wanted).into_iter().flatten().find(is_join) {
+            } else if let Some(join) = context.as_join(conjunct, wanted) {
                 joins.push(join);
             } else {
                 is_covered = false;
             }
         }
+
+        // As in a database, a covering index answers the aggregate without reading any row.
         let summary = match expr {
             Expr::Quantified { .. } if is_covered => Summary::Any,
             Expr::Count(_) if is_covered => Summary::Count,
@@ -106,6 +109,40 @@ impl<'a> IndexPlans<'a> {
         self.positions.insert(std::ptr::from_ref(expr).addr(), self.all.len());
         let reads = Reads::of(expr, outer);
         self.all.push(IndexPlan { entity: aggregate.entity, depth, filters, joins, summary, reads, inner });
+    }
+}
+
+/// All that decides whether a conjunct of an aggregate is a filter, a join, or neither.
+struct AggregateContext<'s> {
+    /// The entities of the enclosing aggregates, outermost first, and then that of this one.
+    scope: &'s [EntityId],
+    /// The number of enclosing aggregates.
+    depth: usize,
+    /// True if the place of a row in the index may depend on other rows.
+    may_relate: bool,
+}
+
+impl AggregateContext<'_> {
+    /// Returns true if an expression with these reads can be computed for each row before any lookup.
+    fn is_indexable(&self, reads: &Reads) -> bool {
+        !reads.has_outer(self.depth) && (self.may_relate || !reads.has_other_rows())
+    }
+
+    /// Returns true if an expression with these reads can be the key of a lookup. That is evaluated without the row,
+    /// which would shift the depths of any aggregates in it.
+    fn is_lookup_key(&self, reads: &Reads) -> bool {
+        !reads.has_row(self.depth) && !reads.has_aggregate
+    }
+
+    fn as_join<'a>(&self, conjunct: &'a Expr, wanted: bool) -> Option<IndexJoin<'a>> {
+        for (row_side, outer_side) in equated(conjunct, wanted)? {
+            if self.is_indexable(&Reads::of(row_side, self.scope))
+                && self.is_lookup_key(&Reads::of(outer_side, self.scope))
+            {
+                return Some(IndexJoin { row_side, outer_side });
+            }
+        }
+        None
     }
 }
 

@@ -50,7 +50,7 @@ impl Reads {
         match (before, after) {
             _ if !self.entities.contains(&entity) => false,
             (RowRef::Known(before), RowRef::Known(after)) => {
-                self.slots.iter().any(|(own, slot)| *own == entity && before.slot(*slot) != after.slot(*slot))
+                self.slots.iter().any(|(owner, slot)| *owner == entity && before.slot(*slot) != after.slot(*slot))
             }
             (RowRef::Absent, RowRef::Absent) => false,
             _ => true,

@@ -3,7 +3,7 @@
 //! A watched delivery is in `by_limit` under the limit for its `owed_since`. So `unwatch` must come before
 //! its removal from `waiting`. To *excuse* a delivery is to stop watching it, and to note the reason for the report.
 
-use super::{Delivery, Excuse, Messages, Origin, Queued, Waiting};
+use super::{Excuse, MessageDelivery, Messages, Origin, Queued, Waiting};
 use crate::follow::knowledge::Knowledge;
 use crate::follow::timeline::{LineInstant, instant};
 use crate::line::{LogLine, LogRecord};
@@ -68,7 +68,7 @@ impl Messages<'_> {
 
     /// Returns true if a command accepts its message late, while the only other command of the event still rejects it.
     /// The rejections excuse nothing then, because this system does not run the two in one transaction.
-    pub(super) fn is_late_alone(&self, delivery: &Delivery, now: LineInstant, rows: Option<&Knowledge>) -> bool {
+    pub(super) fn is_late_alone(&self, delivery: &MessageDelivery, now: LineInstant, rows: Option<&Knowledge>) -> bool {
         let Some(Waiting { origin, owed_since: Some(since) }) = self.waiting.get(delivery) else { return false };
         let is_late =
             self.watched.get(&delivery.command).is_some_and(|tolerance| tolerance.limit(*since) < now.earliest);
@@ -82,18 +82,23 @@ impl Messages<'_> {
     }
 
     /// Returns true if the command would reject the delivery now; `None` if that depends on unknown rows.
-    pub(super) fn rejects(&self, delivery: &Delivery, now: LineInstant, rows: Option<&Knowledge>) -> Option<bool> {
+    pub(super) fn rejects(
+        &self,
+        delivery: &MessageDelivery,
+        now: LineInstant,
+        rows: Option<&Knowledge>,
+    ) -> Option<bool> {
         let rows = rows.filter(|rows| rows.knows_all())?;
         let step = step_at(self.system, &rows.world, delivery.command, &delivery.input, now.shown).ok()?;
         Some(step.error.is_some())
     }
 
-    pub(super) fn excuse(&mut self, delivery: &Delivery, excuse: Excuse) {
+    pub(super) fn excuse(&mut self, delivery: &MessageDelivery, excuse: Excuse) {
         self.unwatch(delivery);
         self.excuses.entry(delivery.command).or_insert(excuse);
     }
 
-    pub(super) fn unwatch(&mut self, delivery: &Delivery) {
+    pub(super) fn unwatch(&mut self, delivery: &MessageDelivery) {
         self.rejectable.remove(delivery);
         if let Some(Waiting { owed_since: Some(since), .. }) = self.waiting.get(delivery)
             && let Some(tolerance) = self.watched.get(&delivery.command)
@@ -103,7 +108,7 @@ impl Messages<'_> {
     }
 
     /// Describes a message that is overdue, if it is the first of its command.
-    pub(super) fn report(&mut self, delivery: &Delivery, line: u64, now: LineInstant) -> Option<String> {
+    pub(super) fn report(&mut self, delivery: &MessageDelivery, line: u64, now: LineInstant) -> Option<String> {
         let id = &delivery.command;
         if self.overdue.contains_key(id) {
             return None;

@@ -8,6 +8,10 @@
 //!
 //! `queues` follows the messages from their emission to their acceptance, and `delays` watches the owed ones. A
 //! delivery that waits is either in `waiting` and in the queue that this names, or counted in `unplaced`.
+//!
+//! For example, a row emits the messages A and B at 10:00, and the bounds allow each a `delay` of one minute. A is owed
+//! at once. If it is accepted at 10:00:50, B is owed from then on, and is overdue after 10:01:50. Accepting B before A
+//! would be a misdelivery.
 
 mod delays;
 mod queues;
@@ -21,7 +25,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// A command that a message sends.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-struct Delivery {
+struct MessageDelivery {
     command: CommandId,
     input: Input,
 }
@@ -39,23 +43,32 @@ enum Origin {
     /// That of the row which has emitted it.
     Row(EntityId, Value),
     /// One for the messages of an `unordered` event that send these commands.
-    Unordered(Vec<Delivery>),
+    Unordered(Vec<MessageDelivery>),
 }
 
 /// A place in the queue of a row.
 #[derive(PartialEq, Eq)]
 enum Queued {
     /// A message, with its deliveries that are not accepted yet.
-    Shown(Vec<Delivery>),
+    Shown(Vec<MessageDelivery>),
     /// Messages of which the log does not show when they are accepted.
     Hidden,
+}
+
+impl Queued {
+    fn shows(&self, delivery: &MessageDelivery) -> bool {
+        matches!(self, Self::Shown(deliveries) if deliveries.contains(delivery))
+    }
 }
 
 /// The reason why some message of a command was not watched.
 #[derive(Clone, Copy)]
 enum Excuse {
+    /// It may have waited for a delivery that the log does not show.
     HeldBack,
+    /// An equal message waited at the same time, and a line may belong to either.
     Equal,
+    /// An attempt may have been rejected and rolled back without a line.
     Rejectable,
 }
 
@@ -67,13 +80,13 @@ pub(crate) struct Messages<'a> {
     watched: BTreeMap<CommandId, Tolerance>,
     queues: BTreeMap<Origin, VecDeque<Queued>>,
     /// The deliveries that the queues show.
-    waiting: BTreeMap<Delivery, Waiting>,
+    waiting: BTreeMap<MessageDelivery, Waiting>,
     /// The owed deliveries that are watched, by the last instant at which each may come.
-    by_limit: BTreeSet<(i64, Delivery)>,
+    by_limit: BTreeSet<(i64, MessageDelivery)>,
     /// Those of them whose command has a rejection.
-    rejectable: BTreeSet<Delivery>,
+    rejectable: BTreeSet<MessageDelivery>,
     /// The waiting deliveries that no queue shows, each with its number of copies.
-    unplaced: BTreeMap<Delivery, u64>,
+    unplaced: BTreeMap<MessageDelivery, u64>,
     /// True if there has ever been one. Its order is not checked.
     had_unplaced: bool,
     excuses: BTreeMap<CommandId, Excuse>,
@@ -179,7 +192,7 @@ impl<'a> Messages<'a> {
 
         let mut found = None;
         if reply.error.is_none() && has_own_event(self.system.command(exchange.command)) {
-            let delivery = Delivery { command: exchange.command, input: exchange.input.clone() };
+            let delivery = MessageDelivery { command: exchange.command, input: exchange.input.clone() };
             if self.is_late_alone(&delivery, now, rows) {
                 found = self.report(&delivery, line.number, now);
             }
@@ -217,12 +230,12 @@ impl<'a> Messages<'a> {
     }
 
     /// The command and the row of a delivery, in words.
-    fn name(&self, delivery: &Delivery) -> Option<String> {
+    fn name(&self, delivery: &MessageDelivery) -> Option<String> {
         Some(format!("`{}` for {}", self.system.command(delivery.command).name, self.row_name(delivery)?))
     }
 
     /// The entity and the key that a delivery addresses, in words.
-    fn row_name(&self, delivery: &Delivery) -> Option<String> {
+    fn row_name(&self, delivery: &MessageDelivery) -> Option<String> {
         let command = self.system.command(delivery.command);
         let entity = self.system.entity(command.entity);
         let key = wire::encode_value(self.system, &entity.key.ty, delivery.input.0[command.key_input].as_ref()?);

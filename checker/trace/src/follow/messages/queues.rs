@@ -4,7 +4,7 @@
 //! delivery waits at the same time. Its deliveries are then *unplaced*: they are counted, and may come in any order.
 //! While delays are watched, [`Queued::Hidden`] keeps its place, so that the messages behind it are not owed.
 
-use super::{Delivery, Excuse, Messages, Origin, Queued, Waiting};
+use super::{Excuse, MessageDelivery, Messages, Origin, Queued, Waiting};
 use crate::follow::timeline::LineInstant;
 use crate::line::Exchange;
 use selvedge_core::internal::deliveries;
@@ -14,7 +14,7 @@ use selvedge_spec::ir::EventId;
 
 impl Messages<'_> {
     /// Describes why the outbox cannot make this delivery now.
-    pub(super) fn fault(&self, delivery: &Delivery) -> Option<String> {
+    pub(super) fn fault(&self, delivery: &MessageDelivery) -> Option<String> {
         if self.unplaced.contains_key(delivery) {
             return None;
         }
@@ -37,19 +37,19 @@ impl Messages<'_> {
             self.emit(&addressed, *event, values, now);
         }
         for more in &reply.more_events {
-            let other = more.row.clone().map(|(entity, key)| Origin::Row(entity, key));
+            let related = more.row.clone().map(|(entity, key)| Origin::Row(entity, key));
             let (event, values) = &more.event;
-            self.emit(other.as_ref().unwrap_or(&addressed), *event, values, now);
+            self.emit(related.as_ref().unwrap_or(&addressed), *event, values, now);
         }
     }
 
     /// Queues the message of an event, if it sends any command.
     fn emit(&mut self, origin: &Origin, event: EventId, values: &[Option<Value>], now: LineInstant) {
-        let all =
-            deliveries(self.system.as_declared(), event, values).map(|(command, input)| Delivery { command, input });
+        let all = deliveries(self.system.as_declared(), event, values)
+            .map(|(command, input)| MessageDelivery { command, input });
         // The commands of other systems are numbered after those of the service.
-        let is_own = |delivery: &Delivery| delivery.command.0 < self.system.commands.len();
-        let (deliveries, outside): (Vec<_>, Vec<_>) = all.partition(is_own);
+        let goes_to_service = |delivery: &MessageDelivery| delivery.command.0 < self.system.commands.len();
+        let (deliveries, outside): (Vec<_>, Vec<_>) = all.partition(goes_to_service);
         let mut is_hidden = !outside.is_empty();
         if deliveries.is_empty() && !is_hidden {
             return;
@@ -98,13 +98,13 @@ impl Messages<'_> {
         }
     }
 
-    fn add_unplaced(&mut self, delivery: Delivery) {
+    fn add_unplaced(&mut self, delivery: MessageDelivery) {
         *self.unplaced.entry(delivery).or_default() += 1;
         self.had_unplaced = true;
     }
 
     /// Stops tracking the waiting message with this delivery, because the next such line may be that of an equal one.
-    fn hide(&mut self, delivery: &Delivery) {
+    fn hide(&mut self, delivery: &MessageDelivery) {
         let Some((origin, position)) = self.place_of(delivery) else { return };
         let Some(queue) = self.queues.get_mut(&origin) else { return };
         let Queued::Shown(deliveries) = std::mem::replace(&mut queue[position], Queued::Hidden) else { return };
@@ -128,7 +128,7 @@ impl Messages<'_> {
     }
 
     /// Removes an accepted delivery, and its message if that has no other.
-    pub(super) fn accept(&mut self, delivery: &Delivery, now: LineInstant) {
+    pub(super) fn accept(&mut self, delivery: &MessageDelivery, now: LineInstant) {
         if let Some(copies) = self.unplaced.remove(delivery).filter(|copies| *copies > 1) {
             self.unplaced.insert(delivery.clone(), copies - 1);
         }
@@ -158,9 +158,9 @@ impl Messages<'_> {
     }
 
     /// The row of a waiting delivery, and the position of its message in the queue.
-    fn place_of(&self, delivery: &Delivery) -> Option<(Origin, usize)> {
+    fn place_of(&self, delivery: &MessageDelivery) -> Option<(Origin, usize)> {
         let origin = &self.waiting.get(delivery)?.origin;
-        let has_it = |queued: &Queued| matches!(queued, Queued::Shown(deliveries) if deliveries.contains(delivery));
-        Some((origin.clone(), self.queues.get(origin)?.iter().position(has_it)?))
+        let position = self.queues.get(origin)?.iter().position(|queued| queued.shows(delivery))?;
+        Some((origin.clone(), position))
     }
 }

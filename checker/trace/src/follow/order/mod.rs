@@ -5,6 +5,10 @@
 //!
 //! A line is unexplained, or a rule broken, only if that is so in every history. So a limit that drops or skips a
 //! history must set `is_cut` or `has_untried_ties`, after which both are reported as not decided.
+//!
+//! For example, with `--reordered 1`, line 1 ships a parcel and line 2 packs it. Both wait. Line 1 does not fit the
+//! new parcel, but line 2 does, which gives a second history in which only line 1 waits. There it fits, which gives a
+//! third. Only that one has explained line 1, so the other two are dropped.
 
 mod permutations;
 mod ties;
@@ -12,7 +16,7 @@ mod ties;
 use super::LogFinding;
 use super::knowledge::Knowledge;
 use super::standing::Doubt;
-use super::track::{LineResult, Searched, TraceSetup, Tracker};
+use super::track::{FirstBreach, LineResult, SearchPurpose, TraceSetup, Tracker};
 use crate::line::LogLine;
 use selvedge_core::internal::sort_by_key;
 use selvedge_spec::ir::System;
@@ -65,8 +69,9 @@ impl<'a> Histories<'a> {
 
     /// Returns true if no line waits and no row exists.
     pub(crate) fn is_empty(&self) -> bool {
-        let is_empty = |own: &History| own.waiting.is_empty() && own.tracker.knowledge.size() == 0;
-        !self.is_cut && self.all.iter().all(is_empty) && self.all.iter().any(|own| own.tracker.first_breach.is_none())
+        !self.is_cut
+            && self.all.iter().all(History::is_empty)
+            && self.all.iter().any(|history| history.tracker.first_breach.is_none())
     }
 
     pub(crate) fn is_cut(&self) -> bool {
@@ -112,7 +117,7 @@ impl<'a> Histories<'a> {
 
         // This is `None` if some history keeps all rules.
         let first_breaches: Option<Vec<_>> = self.all.iter().map(|history| history.tracker.first_breach).collect();
-        for (rule, line) in first_breaches.into_iter().flatten() {
+        for FirstBreach { rule, line } in first_breaches.into_iter().flatten() {
             self.setup.judge.standings.doubt(rule, line, self.doubt().unwrap_or(Doubt::OneOfSeveral));
         }
     }
@@ -141,24 +146,24 @@ impl<'a> Histories<'a> {
     /// Keeps the histories that explain a line. If none does, it keeps all and returns false.
     fn try_line(&mut self, line: &LogLine) -> bool {
         let may_branch = self.all.len() <= MAX_DOUBLED;
-        let mut others = Vec::new();
-        let fails = |history: &mut History<'a>| match history.tracker.check_line(line, may_branch) {
+        let mut branches = Vec::new();
+        let failed = self.all.extract_if(.., |history| match history.tracker.check_line(line, may_branch) {
             LineResult::Explained => false,
             LineResult::Ambiguous(tracker) => {
-                others.push(History { tracker: *tracker, waiting: Vec::new() });
+                branches.push(History { tracker: *tracker, waiting: Vec::new() });
                 false
             }
             LineResult::Unexplained => true,
-        };
-        let failed: Vec<_> = self.all.extract_if(.., fails).collect();
+        });
+        let failed: Vec<_> = failed.collect();
         if self.all.is_empty() {
             self.all = failed;
             return false;
         }
 
         // The line may have made histories equal, which `insert` merges.
-        if self.all.len() + others.len() > 1 {
-            for history in std::mem::take(&mut self.all).into_iter().chain(others) {
+        if self.all.len() + branches.len() > 1 {
+            for history in std::mem::take(&mut self.all).into_iter().chain(branches) {
                 self.insert(history);
             }
         }
@@ -172,9 +177,8 @@ impl<'a> Histories<'a> {
 
     /// Explains the line of this number, which is the oldest that waits, after any of the other waiting lines.
     pub(crate) fn explain(&mut self, number: u64, findings: &mut Vec<LogFinding>) {
-        let is_done = |history: &History| history.waiting.first().is_none_or(|line| line.number > number);
         let rows = self.all[0].tracker.knowledge.size();
-        let is_for_rules = self.setup.searched == Searched::ForRules;
+        let is_for_rules = self.setup.purpose == SearchPurpose::ForRules;
         let is_too_costly = rows > MOST_ROWS || (is_for_rules && (rows > MAX_INDEPENDENT_ROWS || self.is_cut));
         if is_too_costly {
             // One history goes on, if possible one that keeps all rules.
@@ -183,11 +187,11 @@ impl<'a> Histories<'a> {
             self.all.truncate(1);
             self.all[0].explain_as_they_come(self.setup.system);
         } else {
-            self.search_orders(is_done);
+            self.search_orders(number);
         }
 
-        if self.all.iter().any(is_done) {
-            self.all.retain(is_done);
+        if self.all.iter().any(|history| history.has_explained(number)) {
+            self.all.retain(|history| history.has_explained(number));
         } else {
             let line = Rc::clone(&self.all[0].waiting[0]);
             for history in &mut self.all {
@@ -198,20 +202,26 @@ impl<'a> Histories<'a> {
         self.report_common(findings);
     }
 
-    /// Adds the histories that result from explaining waiting lines in any order, until each is done.
-    fn search_orders(&mut self, is_done: impl Fn(&History) -> bool) {
+    /// Adds the histories that result from explaining waiting lines in any order, up to the line of this number.
+    fn search_orders(&mut self, number: u64) {
         let may_branch = self.all.len() <= MAX_DOUBLED;
-        let most = self.all.iter().map(|history| history.waiting.len()).max().unwrap_or_default();
-        // Equal histories are merged before they are continued, because they have as many waiting lines.
-        for count in (1..=most).rev() {
-            let open = |index: &usize| self.all[*index].waiting.len() == count && !is_done(&self.all[*index]);
-            let open: Vec<usize> = (0..self.all.len()).filter(open).collect();
+        let most_waiting = self.all.iter().map(|history| history.waiting.len()).max().unwrap_or_default();
+        // Breadth-first: equal histories have equally many waiting lines, so they are merged before they are continued.
+        for count in (1..=most_waiting).rev() {
+            let mut open = Vec::new();
+            for (index, history) in self.all.iter().enumerate() {
+                if history.waiting.len() == count && !history.has_explained(number) {
+                    open.push(index);
+                }
+            }
             self.advance(&open, count, may_branch);
         }
 
         // The histories that follow the order of the log most closely come first.
-        sort_by_key(&mut self.all, |history| (!is_done(history), std::cmp::Reverse(history.waiting.len())));
-        if self.all.get(MAX_KEPT).is_some_and(is_done) {
+        sort_by_key(&mut self.all, |history| {
+            (!history.has_explained(number), std::cmp::Reverse(history.waiting.len()))
+        });
+        if self.all.get(MAX_KEPT).is_some_and(|history| history.has_explained(number)) {
             self.is_cut = true;
             self.all.truncate(MAX_KEPT);
         }
@@ -235,8 +245,8 @@ impl<'a> Histories<'a> {
                 let line = next.waiting.remove(position);
                 match next.tracker.check_line(&line, may_branch) {
                     LineResult::Explained => {}
-                    LineResult::Ambiguous(other) => {
-                        self.insert(History { tracker: *other, waiting: next.waiting.clone() });
+                    LineResult::Ambiguous(branch) => {
+                        self.insert(History { tracker: *branch, waiting: next.waiting.clone() });
                     }
                     LineResult::Unexplained => continue,
                 }
@@ -279,12 +289,9 @@ impl<'a> Histories<'a> {
             findings.push(LogFinding::Gap);
             return;
         }
-        let undecided = |words: &str| LogFinding::Unchecked(line.number, format!("not decided: {words}"));
         findings.extend(match doubt {
             None => why.map(|why| LogFinding::Unexplained(line.number, Box::new(why))),
-            Some(Doubt::UnreadableLine) => Some(undecided("only a line that could not be read can explain it")),
-Some(Doubt::TooManyTies) => Some(undecided("lines with equal instants have too many orders to try; if the log has their true order, add `--ties ordered`")),
-            _ => Some(undecided("too many orders of the lines before it are possible; lower `--reordered`")),
+            Some(doubt) => Some(LogFinding::Unchecked(line.number, format!("not decided: {}", why_undecided(doubt)))),
         });
     }
 
@@ -330,6 +337,15 @@ Some(Doubt::TooManyTies) => Some(undecided("lines with equal instants have too m
 }
 
 impl History<'_> {
+    fn is_empty(&self) -> bool {
+        self.waiting.is_empty() && self.tracker.knowledge.size() == 0
+    }
+
+    /// Returns true if no line up to this number waits.
+    fn has_explained(&self, number: u64) -> bool {
+        self.waiting.first().is_none_or(|line| line.number > number)
+    }
+
     fn is_same(&self, other: &Self) -> bool {
         let number = |line: &Rc<LogLine>| line.number;
         self.waiting.iter().map(number).eq(other.waiting.iter().map(number))
@@ -338,17 +354,32 @@ impl History<'_> {
 
     /// Explains the first waiting line that can be explained, as long as there is one.
     fn explain_as_they_come(&mut self, system: &System) {
-        let Self { tracker, waiting } = self;
-        let mut is_explained = |line: &LogLine| !matches!(tracker.check_line(line, false), LineResult::Unexplained);
-        while let Some(index) =
-            (0..waiting.len()).find(|index| may_come_first(system, waiting, *index) && is_explained(&waiting[*index]))
-        {
-            waiting.remove(index);
+        while let Some(position) = self.apply_first_fitting(system) {
+            self.waiting.remove(position);
         }
+    }
+
+    /// Applies the first waiting line that can be explained, and returns its position.
+    fn apply_first_fitting(&mut self, system: &System) -> Option<usize> {
+        (0..self.waiting.len()).find(|&position| {
+            may_come_first(system, &self.waiting, position)
+                && !matches!(self.tracker.check_line(&self.waiting[position], false), LineResult::Unexplained)
+        })
     }
 }
 
 /// Returns true unless the timestamps forbid a waiting line to come before the earlier ones.
 fn may_come_first(system: &System, waiting: &[Rc<LogLine>], position: usize) -> bool {
     !waiting[..position].iter().any(|earlier| waiting[position].is_clearly_after(earlier, system))
+}
+
+/// Says why a line that no history explains may be right all the same.
+fn why_undecided(doubt: Doubt) -> &'static str {
+    match doubt {
+        Doubt::UnreadableLine => "only a line that could not be read can explain it",
+        Doubt::TooManyTies => {
+            "lines with equal instants have too many orders to try; if the log has their true order, add `--ties ordered`"
+        }
+        _ => "too many orders of the lines before it are possible; lower `--reordered`",
+    }
 }

@@ -1,6 +1,8 @@
 //! Tries the orders of a tie, depth first. The order of the log comes first.
 //!
 //! Orders that have taken the same lines and left the same rows are continued once, and equal lines keep their order.
+//!
+//! For example, if `a b` and `b a` leave the same rows and break no rule, `c` is tried only after `a b`.
 
 use crate::follow::track::{LineResult, TraceSetup, Tracker};
 use crate::line::LogLine;
@@ -50,6 +52,7 @@ impl<'a> Permutations<'a> {
         search
     }
 
+    /// Continues an order with each line that is not among those `taken` already.
     fn extend(&mut self, lines: &[&LogLine], taken: LineSet, mut order: Permutation<'a>) {
         if order.positions.len() == lines.len() {
             if !order.positions.is_sorted() {
@@ -57,14 +60,16 @@ impl<'a> Permutations<'a> {
             }
             return self.complete.push(order);
         }
-        if self.visited.get(&taken).is_some_and(|all| all.iter().any(|other| other.subsumes(&order.tracker))) {
+        if self.is_subsumed(taken, &order.tracker) {
             return;
         }
 
         let waiting = (0..lines.len()).filter(|position| taken & (1 << position) == 0);
         for position in waiting.clone() {
             let line = lines[position];
-            if waiting.clone().take_while(|other| *other < position).any(|other| lines[other].says_same_as(line)) {
+            // Exchanging two equal lines changes nothing, so only the first of them is tried.
+            let mut earlier_waiting = waiting.clone().take_while(|earlier| *earlier < position);
+            if earlier_waiting.any(|earlier| lines[earlier].says_same_as(line)) {
                 continue;
             }
             if self.tries_left == 0 {
@@ -75,22 +80,27 @@ impl<'a> Permutations<'a> {
 
             let mut next = order.clone();
             next.positions.push(position);
-            let other = match next.tracker.check_line(line, true) {
+            let branch = match next.tracker.check_line(line, true) {
                 LineResult::Explained => None,
-                LineResult::Ambiguous(other) => {
-                    Some(Permutation { tracker: *other, positions: next.positions.clone() })
+                LineResult::Ambiguous(branch) => {
+                    Some(Permutation { tracker: *branch, positions: next.positions.clone() })
                 }
                 LineResult::Unexplained => continue,
             };
-            for next in std::iter::once(next).chain(other) {
+            for next in std::iter::once(next).chain(branch) {
                 self.extend(lines, taken | (1 << position), next);
             }
         }
 
-        let is_longest = self.longest.as_ref().is_none_or(|other| other.positions.len() < order.positions.len());
+        let is_longest = self.longest.as_ref().is_none_or(|longest| longest.positions.len() < order.positions.len());
         if is_longest && self.complete.is_empty() {
             self.longest = Some(order.clone());
         }
         self.visited.entry(taken).or_default().push(order.tracker);
+    }
+
+    /// Returns true if another order of the same lines was continued already, from a result that is at least as good.
+    fn is_subsumed(&self, taken: LineSet, tracker: &Tracker<'a>) -> bool {
+        self.visited.get(&taken).is_some_and(|trackers| trackers.iter().any(|visited| visited.subsumes(tracker)))
     }
 }

@@ -2,11 +2,15 @@
 //!
 //! All orders are searched if that is affordable. Otherwise one likely order is followed. If it fits, it is an
 //! explanation like any other. If it does not, only a row whose lines fit no order whatever the other rows are is accused.
+//!
+//! For example, an export has only dates, and lists a parcel as `Shipped` and then as `Packed` on one day. The search
+//! finds that the reverse order fits, and notes the reordering. If no order fitted all lines, it would take the longest
+//! sequence that fits, report the first line that is left over, and search the remaining lines again.
 
 use super::permutations::{MAX_LINES, Permutation, Permutations};
 use super::{Histories, History, MAX_INDEPENDENT_ROWS};
 use crate::follow::LogFinding;
-use crate::follow::judge::Subject;
+use crate::follow::judge::RuleSubject;
 use crate::follow::standing::Doubt;
 use crate::follow::track::{TraceSetup, Tracker};
 use crate::line::{LogLine, LogRecord, RowId, positions_by_row};
@@ -46,7 +50,8 @@ impl<'a> Histories<'a> {
             if lines.len() > MAX_LINES || self.first().knowledge.size() > MAX_INDEPENDENT_ROWS {
                 return self.follow_likely_order(lines, alone, findings);
             }
-            let found = Permutations::search(self.setup, self.all.iter().map(|it| it.tracker.clone()), &lines);
+            let found =
+                Permutations::search(self.setup, self.all.iter().map(|history| history.tracker.clone()), &lines);
             if found.is_cut && (found.complete.is_empty() || alone.is_some()) {
                 return self.follow_likely_order(lines, alone, findings);
             }
@@ -57,7 +62,10 @@ impl<'a> Histories<'a> {
                 && let Some(Permutation { tracker, positions }) = found.longest
             {
                 self.all.push(History { tracker, waiting: Vec::new() });
-                lines = (0..lines.len()).filter(|it| !positions.contains(it)).map(|it| lines[it]).collect();
+                lines = (0..lines.len())
+                    .filter(|position| !positions.contains(position))
+                    .map(|position| lines[position])
+                    .collect();
                 self.accept(lines.remove(0), self.doubt(), findings);
             } else {
                 for Permutation { tracker, .. } in found.complete {
@@ -70,28 +78,29 @@ impl<'a> Histories<'a> {
         }
     }
 
+    /// Orders the lines of each row alone, and then greedily takes every line that fits. Reports those that are left over.
     fn follow_likely_order(
         &mut self,
         mut lines: Vec<&LogLine>,
         alone: Option<&'a TraceSetup<'a>>,
         findings: &mut Vec<LogFinding>,
     ) {
-        let logged: Vec<_> = lines.iter().map(|line| line.number).collect();
+        let logged_order: Vec<_> = lines.iter().map(|line| line.number).collect();
         let has_only_rows = lines.iter().all(|line| matches!(line.record, LogRecord::Row(_)));
         // With `also`, a command changes rows that its line does not name.
         let alone = if has_only_rows || self.setup.loses_only_its_row() { alone } else { None };
         let mut orders = self.order_each_row(&mut lines, alone);
 
-        let mut taken = Vec::new();
+        let mut taken_order = Vec::new();
         for _ in 0..MAX_PASSES {
-            let before = taken.len();
-            taken.extend(lines.extract_if(.., |line| self.try_line(line)).map(|line| line.number));
-            if taken.len() == before {
+            let taken_before = taken_order.len();
+            taken_order.extend(lines.extract_if(.., |line| self.try_line(line)).map(|line| line.number));
+            if taken_order.len() == taken_before {
                 break;
             }
         }
-        if lines.is_empty() && taken != logged {
-            self.all.iter_mut().for_each(|history| history.tracker.assumptions.reordered.add(logged[0]));
+        if lines.is_empty() && taken_order != logged_order {
+            self.all.iter_mut().for_each(|history| history.tracker.assumptions.reordered.add(logged_order[0]));
         }
 
         for line in lines {
@@ -119,14 +128,14 @@ impl<'a> Histories<'a> {
     fn order_each_row(&self, lines: &mut [&LogLine], alone: Option<&'a TraceSetup<'a>>) -> RowOrders {
         let mut orders = RowOrders::default();
         for positions in positions_by_row(self.setup.system, lines.iter().copied()) {
-            let own: Vec<_> = positions.iter().map(|position| lines[*position]).collect();
-            let Some(row) = own[0].row_id(self.setup.system) else { continue };
-            if matches!(own[..], [LogLine { record: LogRecord::Row(_), .. }]) {
+            let row_lines: Vec<_> = positions.iter().map(|position| lines[*position]).collect();
+            let Some(row) = row_lines[0].row_id(self.setup.system) else { continue };
+            if matches!(row_lines[..], [LogLine { record: LogRecord::Row(_), .. }]) {
                 continue;
             }
 
             orders.searched.insert(row.clone());
-            let Some(found) = self.search_row(&row, &own, alone) else {
+            let Some(found) = self.search_row(&row, &row_lines, alone) else {
                 orders.is_open = true;
                 continue;
             };
@@ -139,7 +148,7 @@ impl<'a> Histories<'a> {
             orders.is_open |= !best.tracker.knowledge.knows_row(*entity, key)
                 || found.complete.iter().any(|other| !other.tracker.has_same_rows(&best.tracker));
             for (position, index) in positions.iter().zip(&best.positions) {
-                lines[*position] = own[*index];
+                lines[*position] = row_lines[*index];
             }
         }
         orders
@@ -161,7 +170,7 @@ impl<'a> Histories<'a> {
     fn doubt_breaches(&mut self, orders: &RowOrders, has_only_rows: bool) {
         for rule in &self.setup.judge.rules {
             for breach in self.all.iter_mut().filter_map(|history| history.tracker.breaches.get_mut(&rule.id)) {
-                if !matches!(rule.subject, Subject::Row(..)) {
+                if !matches!(rule.subject, RuleSubject::Row(..)) {
                     breach.rows.retain(|row| !orders.searched.contains(row));
                 }
                 if rule.relates || !has_only_rows || breach.rows.is_empty() {
@@ -192,8 +201,8 @@ impl<'a> Histories<'a> {
     }
 
     /// Ends the histories of one row, and takes over the best of them.
-    pub(crate) fn take_back(&mut self, row: &RowId, mut own: Self) {
-        own.conclude();
-        self.only().take_back(row, own.first());
+    pub(crate) fn take_back(&mut self, row: &RowId, mut of_row: Self) {
+        of_row.conclude();
+        self.only().take_back(row, of_row.first());
     }
 }

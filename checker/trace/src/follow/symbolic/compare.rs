@@ -3,6 +3,8 @@
 //! The solver can refute comparisons of variables with constants, but little arithmetic. Each rewrite must be an
 //! equivalence, because its result may be negated. The order of the arms in `compare` matters: cases and absent values
 //! are resolved first, and a constant is then moved to the right, where the later arms expect it.
+//!
+//! For example, `x * 3 + 1 < 11` becomes `x * 3 < 10`, then `x * 3 <= 9`, and then `x <= 3`.
 
 use super::term::{Operator, Term, Variable, VariableDomain, each_case};
 use super::time::TimeOperator;
@@ -17,7 +19,7 @@ impl Term {
 
     pub(super) fn compare(&self, comparison: Comparison, other: &Self) -> Self {
         let is_equality = matches!(comparison, Eq | Ne);
-        let or_negated = |equal: Self| if comparison == Eq { equal } else { equal.negated() };
+        let negated_if_ne = |equal: Self| if comparison == Eq { equal } else { equal.negated() };
 
         match (self, other) {
             (Self::Int(left), Self::Int(right)) => Self::Bool(comparison.holds(left.cmp(right))),
@@ -38,10 +40,11 @@ impl Term {
                 Self::Bool(matches!(comparison, Eq | Le | Ge))
             }
             (Self::Node(Operator::Record, fields), _) if is_equality => {
-                or_negated(Self::all(fields.iter().enumerate().map(|(index, field)| field.equals(&other.field(index)))))
+                let equalities = fields.iter().enumerate().map(|(index, field)| field.equals(&other.field(index)));
+                negated_if_ne(Self::all(equalities))
             }
             (_, Self::Bool(value)) if is_equality => {
-                or_negated(if *value { self.clone() } else { self.clone().negated() })
+                negated_if_ne(if *value { self.clone() } else { self.clone().negated() })
             }
             (_, Self::Int(number)) => self.compare_number(comparison, *number),
             _ if self.is_below(other) => Self::Bool(matches!(comparison, Lt | Le | Ne)),
@@ -54,7 +57,7 @@ impl Term {
         // The result changes only at `number`. If it is the same there and at both limits, it is so in the whole range.
         let (low, high) = self.range();
         let [least, nearest, greatest] =
-            [low, number.clamp(low, high), high].map(|own| comparison.holds(own.cmp(&number)));
+            [low, number.clamp(low, high), high].map(|value| comparison.holds(value.cmp(&number)));
         if least == nearest && nearest == greatest {
             return Self::Bool(least);
         }
@@ -126,12 +129,14 @@ impl Term {
             }
             Self::Node(Operator::Arithmetic(Add), sides) if let [left, Self::Int(offset)] = &sides[..] => {
                 let (low, high) = left.range();
-                let shifted = |limit: i128| {
-                    if matches!(limit, i128::MIN | i128::MAX) { limit } else { limit.saturating_add(*offset) }
-                };
-                (shifted(low), shifted(high))
+                (shifted(low, *offset), shifted(high, *offset))
             }
             _ => (i128::MIN, i128::MAX),
         }
     }
+}
+
+/// Adds an offset to the limit of a range. The extremes of `i128` stand for infinity, and stay.
+fn shifted(limit: i128, offset: i128) -> i128 {
+    if matches!(limit, i128::MIN | i128::MAX) { limit } else { limit.saturating_add(offset) }
 }

@@ -3,6 +3,10 @@
 //! On known rows and inputs, the result must be that of the interpreter. Anything that cannot be read or expressed is
 //! [`Term::Unknown`], never a guess. Each read of another row is recorded in the meter, because an index computes a
 //! place again only if one of its recorded sources changes.
+//!
+//! For example, a guard says that the input `amount` is at most the field `balance`, which is 10. If the log shows the
+//! amount 3, the guard is `Bool(true)`. If the amount is the variable `x`, it is the term `x <= 10`. If the row is
+//! unknown, it is `Unknown`.
 
 mod aggregates;
 mod lists;
@@ -21,7 +25,7 @@ use selvedge_spec::ir::{
 
 /// The rows and the input that a condition can read.
 #[derive(Clone, Copy)]
-pub(crate) struct Evaluator<'a> {
+pub(crate) struct TermEvaluator<'a> {
     system: &'a System,
     /// The other rows; `None` if all of them are unknown.
     others: Option<&'a Knowledge<'a>>,
@@ -29,8 +33,8 @@ pub(crate) struct Evaluator<'a> {
     /// `self` in a command, `before` in a rule.
     row: RowRef<'a>,
     after: RowRef<'a>,
-    /// The row of the innermost quantifier with its depth, and the evaluator outside of it.
-    bound: Option<(usize, RowRef<'a>, &'a Evaluator<'a>)>,
+    /// The row of the innermost quantifier.
+    bound: Option<QuantifiedRow<'a>>,
     /// The bound elements of lists, outermost first.
     elements: &'a [&'a Value],
     /// The row that `also E[key]` changes.
@@ -41,7 +45,17 @@ pub(crate) struct Evaluator<'a> {
     clock: Option<(Window, u32)>,
 }
 
-impl<'a> Evaluator<'a> {
+/// The row that a quantifier binds.
+#[derive(Clone, Copy)]
+struct QuantifiedRow<'a> {
+    /// The number of enclosing quantifiers.
+    depth: usize,
+    row: RowRef<'a>,
+    /// The evaluator outside the quantifier, which has the rows of the enclosing ones.
+    outer: &'a TermEvaluator<'a>,
+}
+
+impl<'a> TermEvaluator<'a> {
     pub(crate) fn new(
         system: &'a System,
         others: Option<&'a Knowledge<'a>>,
@@ -82,12 +96,12 @@ impl<'a> Evaluator<'a> {
 
     /// Binds a row, as a quantifier does.
     pub(crate) fn with_bound(&'a self, row: RowRef<'a>) -> Self {
-        Self { bound: Some((self.depth(), row, self)), ..*self }
+        Self { bound: Some(QuantifiedRow { depth: self.depth(), row, outer: self }), ..*self }
     }
 
     /// The number of bound rows.
     fn depth(&self) -> usize {
-        self.bound.map_or(0, |(depth, ..)| depth + 1)
+        self.bound.map_or(0, |bound| bound.depth + 1)
     }
 
     fn record(&self, source: impl FnOnce() -> IndexSource) {
@@ -99,10 +113,12 @@ impl<'a> Evaluator<'a> {
     /// The condition under which an outcome answers: its guard is the first that holds.
     pub(crate) fn answers(&self, command: &Command, outcome: OutcomeId) -> Term {
         let possible = command.answers.at(self.row.state());
-        let guard =
-            |id: &OutcomeId| command.outcome(*id).guard.as_ref().map_or(Term::Bool(true), |own| self.holds(own));
-        let earlier = possible.iter().take_while(|id| **id != outcome).map(|id| guard(id).negated());
-        Term::Bool(possible.contains(&outcome)).and(|| Term::all(earlier)).and(|| guard(&outcome))
+        let earlier = possible.iter().take_while(|id| **id != outcome).map(|id| self.guard(command, *id).negated());
+        Term::Bool(possible.contains(&outcome)).and(|| Term::all(earlier)).and(|| self.guard(command, outcome))
+    }
+
+    fn guard(&self, command: &Command, outcome: OutcomeId) -> Term {
+        command.outcome(outcome).guard.as_ref().map_or(Term::Bool(true), |guard| self.holds(guard))
     }
 
     /// The condition under which `also` changes this row, and the evaluator for the values that it writes.
@@ -226,7 +242,7 @@ impl<'a> Evaluator<'a> {
             Expr::Is(path, true) => self.path(path).equals(&Term::Absent).negated(),
             Expr::Is(path, false) => self.path(path).equals(&Term::Absent),
             Expr::In(root, states) => {
-                self.read(root, |row| Term::Bool(row.state().is_some_and(|own| states.contains(&own))))
+                self.read(root, |row| Term::Bool(row.state().is_some_and(|state| states.contains(&state))))
             }
             Expr::Exists(root, exists) => self.read(root, |row| Term::Bool(row.state().is_some() == *exists)),
             Expr::Elements(elements) => self.over_elements(elements),
@@ -250,17 +266,20 @@ impl<'a> Evaluator<'a> {
     }
 
     fn instant(&self, time: &Time) -> Term {
-        let now = || self.clock.map_or(Term::Unknown, |(window, step)| window.now(step));
         let operator = match time {
-            Time::Now => return now(),
+            Time::Now => return self.now(),
             Time::Millis(_) => TimeOperator::Millis,
             Time::Instant(_) => TimeOperator::Instant,
             Time::Months(..) => TimeOperator::Months,
             Time::Next(..) => TimeOperator::Next,
         };
         let operands = time.operands().map(|operand| self.term(operand));
-        let last_operand = if operator == TimeOperator::Next { Some(now()) } else { None };
+        let last_operand = if operator == TimeOperator::Next { Some(self.now()) } else { None };
         Term::time(operator, operands.chain(last_operand).collect())
+    }
+
+    fn now(&self) -> Term {
+        self.clock.map_or(Term::Unknown, |(window, step)| window.now(step))
     }
 
     /// The value at a path in a known row, without copies of the records around it.
@@ -277,8 +296,8 @@ impl<'a> Evaluator<'a> {
         match (root, self.bound) {
             (Root::Row | Root::Before, _) => self.row,
             (Root::After, _) => self.after,
-            (Root::Bound(wanted), Some((depth, row, _))) if depth == *wanted => row,
-            (Root::Bound(_), Some((.., outer))) => outer.row_in_scope(root),
+            (Root::Bound(wanted), Some(bound)) if bound.depth == *wanted => bound.row,
+            (Root::Bound(_), Some(bound)) => bound.outer.row_in_scope(root),
             _ => RowRef::Unknown,
         }
     }
@@ -314,15 +333,19 @@ impl<'a> Evaluator<'a> {
                 },
                 key if key != Term::Unknown && others.knows(lookup.entity) => {
                     self.record(|| IndexSource::AllRows(lookup.entity));
-                    let case = |row: RowRef| (key.equals(&row.slot(Slot::Key)), read(row));
-                    let cases: Vec<_> = others.rows(lookup.entity).map(case).collect();
-                    let none = Term::all(cases.iter().map(|(found, _)| found.clone().negated()));
-                    return Term::cases(cases.into_iter().chain([(none, read(RowRef::Absent))]));
+                    return read_by_cases(&key, others.rows(lookup.entity), read);
                 }
                 _ => RowRef::Unknown,
             },
             _ => self.row_in_scope(root),
         };
-        if matches!(row, RowRef::Unknown) { Term::Unknown } else { read(row) }
+        if row.is_unknown() { Term::Unknown } else { read(row) }
     }
+}
+
+/// Reads the row with a symbolic key: there is a case for each of `rows`, and one in which none has the key.
+fn read_by_cases<'r>(key: &Term, rows: impl Iterator<Item = RowRef<'r>>, read: impl Fn(RowRef) -> Term) -> Term {
+    let cases: Vec<_> = rows.map(|row| (key.equals(&row.slot(Slot::Key)), read(row))).collect();
+    let is_absent = Term::all(cases.iter().map(|(has_key, _)| has_key.clone().negated()));
+    Term::cases(cases.into_iter().chain([(is_absent, read(RowRef::Absent))]))
 }

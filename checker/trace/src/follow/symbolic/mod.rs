@@ -13,7 +13,7 @@ mod solve;
 mod term;
 mod time;
 
-pub(crate) use evaluate::Evaluator;
+pub(crate) use evaluate::TermEvaluator;
 pub(crate) use row::{Possibility, RowRef, Variables};
 pub(crate) use solve::{Satisfiable, Solver};
 pub(crate) use term::Term;

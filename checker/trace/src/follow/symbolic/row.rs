@@ -3,6 +3,9 @@
 //! A [`Possibility`] stands for all rows that result from values of its variables which satisfy its condition. A
 //! simplification may add rows to that set, but must not lose one. Each stored possibility numbers its variables
 //! from 0, so those of two rows must not meet in one term: the second row is read as [`RowRef::Foreign`].
+//!
+//! For example, the fields `[x, y]` with the condition `x == 3 && y > 0 && z < 5` are normalised to `[3, v0]` with
+//! `v0 > 0`: `x` is determined, and `z` does not concern the row.
 
 use super::term::{Term, Variable, VariableDomain};
 use selvedge_spec::interpret::{Row, Value};
@@ -51,6 +54,14 @@ impl<'a> From<Option<&'a Row>> for RowRef<'a> {
 }
 
 impl RowRef<'_> {
+    pub(crate) fn is_absent(self) -> bool {
+        matches!(self, Self::Absent)
+    }
+
+    pub(crate) fn is_unknown(self) -> bool {
+        matches!(self, Self::Unknown)
+    }
+
     pub(crate) fn state(self) -> Option<StateId> {
         match self {
             Self::Absent | Self::Unknown => None,
@@ -102,7 +113,7 @@ impl Possibility {
     pub(crate) fn is(&self, observed: Option<&Row>) -> Term {
         let equal = match (&self.row, observed) {
             (Some(row), Some(observed)) if row.state == observed.state => {
-                Term::all(row.fields.iter().zip(&observed.fields).map(|(own, value)| own.equals(&value.into())))
+                Term::all(row.fields.iter().zip(&observed.fields).map(|(field, value)| field.equals(&value.into())))
             }
             (row, observed) => Term::Bool(row.is_none() && observed.is_none()),
         };

@@ -7,6 +7,10 @@
 //! The solver replaces determined variables, splits off independent conjuncts, and then tries the values of one
 //! variable. These are *complete* if every other value behaves like one of them. Only then may it answer `No`; if they
 //! are not, or if the budget runs out, a search without success is `Undecided`.
+//!
+//! For example, `x > 10 && x < 11` on all integers has one variable and the constants 10 and 11, to which 0 is always
+//! added. The solver tries -1, 1, 9, 12, 0, 10 and 11. Every other integer compares with the constants as one of these
+//! does, so the answer is `No`.
 
 use super::term::{Operator, Term, Variable, VariableDomain, each_case};
 use jiff::Timestamp;
@@ -77,10 +81,10 @@ impl Solver {
 
         // The two parts share no variable, so each is solved alone.
         let mut connected = vec![variable];
-        let (own, rest) = condition.split(&mut connected);
+        let (dependent, rest) = condition.split(&mut connected);
         match self.solve(&Term::all(rest)) {
             Satisfiable::No => Satisfiable::No,
-            rest => rest.min(self.try_values(&Term::all(own), variable, &connected)),
+            rest => rest.min(self.try_values(&Term::all(dependent), variable, &connected)),
         }
     }
 
@@ -100,7 +104,7 @@ impl Solver {
 
     /// Solves a condition for each value of `variable`, which is one of its `variables`.
     fn try_values(&mut self, condition: &Term, variable: Variable, variables: &[Variable]) -> Satisfiable {
-        // A period of remainders is used only for a single variable.
+        // Comparisons alone, whose period is 1, allow any number of variables. Remainders allow only one.
         let period = period(condition).filter(|period| *period == 1 || variables.len() == 1);
         let is_complete = is_finite(variable) || period.is_some();
         if !is_complete {
@@ -111,14 +115,15 @@ impl Solver {
             }
         }
 
+        // All variables may need distinct values between the same two constants, and a remainder needs a whole period.
         let reach = variables.len() as i128 * period.unwrap_or(1);
         let values = values(condition, variable, reach, !is_complete);
         let size = condition.size();
         let mut tried = 0;
         let affordable = BUDGET / size;
         let is_complete = is_complete && values.len() <= affordable;
-        let each = values.into_iter().take(affordable).inspect(|_| tried += 1);
-        let found = self.solve_any(each.map(|value| condition.bind(&[(variable, value)])));
+        let candidates = values.into_iter().take(affordable).inspect(|_| tried += 1);
+        let found = self.solve_any(candidates.map(|value| condition.bind(&[(variable, value)])));
         self.spent += tried * size;
         if is_complete { found } else { found.max(Satisfiable::Undecided) }
     }
@@ -204,31 +209,38 @@ fn values(condition: &Term, variable: Variable, reach: i128, combines: bool) -> 
         VariableDomain::Bool => vec![Term::Bool(false), Term::Bool(true)],
         VariableDomain::Enum(count) => (0..count).map(|index| Term::Constant(Value::Variant(index))).collect(),
         VariableDomain::Int(low, high) if is_finite(variable) => {
-            (low..=high).map(|own| Term::Int(own.into())).collect()
+            (low..=high).map(|number| Term::Int(number.into())).collect()
         }
         VariableDomain::Int(low, high) => {
             if combines && numbers.len() <= MAX_COMBINED {
-                let pairs = numbers.iter().flat_map(|one| numbers.iter().map(move |other| (*one, *other)));
-                numbers =
-                    pairs.flat_map(|(one, other)| [one.saturating_add(other), one.saturating_sub(other)]).collect();
+                numbers = sums_and_differences(&numbers);
             }
-            around(&numbers, reach).filter(|own| (low.into()..=high.into()).contains(own)).map(Term::Int).collect()
+            around(&numbers, reach)
+                .filter(|number| (low.into()..=high.into()).contains(number))
+                .map(Term::Int)
+                .collect()
         }
         VariableDomain::Instant => {
-            let instants = around(&instants, reach).filter_map(|own| Timestamp::from_nanosecond(own).ok());
+            let instants = around(&instants, reach).filter_map(|nanos| Timestamp::from_nanosecond(nanos).ok());
             instants.map(|instant| Term::Constant(Value::Timestamp(instant))).collect()
         }
         VariableDomain::Text(..) | VariableDomain::Opaque => {
             // Only equality applies to these types, so one value stands for all that the condition does not name.
-            let mut others = (0..=opaque.len()).map(|number| Value::text(&number.to_string()));
-            let other = others.find(|other| !opaque.contains(other));
-            other.into_iter().chain(opaque).map(Term::Constant).collect()
+            let mut texts = (0..=opaque.len()).map(|number| Value::text(&number.to_string()));
+            let fresh = texts.find(|fresh| !opaque.contains(fresh));
+            fresh.into_iter().chain(opaque).map(Term::Constant).collect()
         }
     }
 }
 
+fn sums_and_differences(numbers: &BTreeSet<i128>) -> BTreeSet<i128> {
+    let pairs = numbers.iter().flat_map(|left| numbers.iter().map(move |right| (*left, *right)));
+    pairs.flat_map(|(left, right)| [left.saturating_add(right), left.saturating_sub(right)]).collect()
+}
+
+/// The constants and all integers within `reach` of them, in the order in which they are tried.
 fn around(constants: &BTreeSet<i128>, reach: i128) -> impl Iterator<Item = i128> {
-    let near = constants.iter().flat_map(|own| own.saturating_sub(reach)..=own.saturating_add(reach));
+    let near = constants.iter().flat_map(|constant| constant.saturating_sub(reach)..=constant.saturating_add(reach));
     let near: BTreeSet<i128> = near.filter(|near| !constants.contains(near)).collect();
     // A new key differs from all constants, so a few neighbours come before them.
     let mut near = near.into_iter();

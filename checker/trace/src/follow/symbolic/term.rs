@@ -3,6 +3,8 @@
 //! Nodes are built only by these constructors and those in `compare` and `time`. The solver relies on their normal
 //! form: negations are pushed inwards, nested `All` and `Any` are flat, and a constant is the right operand of a
 //! comparison, an addition or a multiplication.
+//!
+//! For example, `(1 + x) - 3` is built as `x + -2`, and `!(x < 3 && true && b)` as `x >= 3 || !b`.
 
 use super::time::TimeOperator;
 use selvedge_spec::interpret::Value;
@@ -292,7 +294,12 @@ impl Term {
 
     /// The variables to which this condition leaves a single value.
     pub(super) fn bindings(&self) -> Vec<(Variable, Self)> {
-        let binding = |part: &Self| match part {
+        self.conjuncts().iter().filter_map(Self::as_binding).collect()
+    }
+
+    /// The variable and its value, if the condition is `x`, `!x` or `x == constant`.
+    fn as_binding(&self) -> Option<(Variable, Self)> {
+        match self {
             Self::Variable(variable) => Some((*variable, Self::Bool(true))),
             Self::Node(operator, parts) => match (operator, &parts[..]) {
                 (Operator::Not, [Self::Variable(variable)]) => Some((*variable, Self::Bool(false))),
@@ -302,8 +309,7 @@ impl Term {
                 _ => None,
             },
             _ => None,
-        };
-        self.conjuncts().iter().filter_map(binding).collect()
+        }
     }
 
     pub(super) fn bind(&self, bindings: &[(Variable, Self)]) -> Self {
@@ -313,22 +319,22 @@ impl Term {
     /// Splits a condition into the conjuncts that depend on these variables, also through other conjuncts, and the rest.
     /// Adds the variables of the former.
     pub(super) fn split(&self, variables: &mut Vec<Variable>) -> (Vec<Self>, Vec<Self>) {
-        let shares = |part: &Self, variables: &[Variable]| {
-            let mut shares = false;
-            part.visit(&mut |part| shares |= matches!(part, Self::Variable(own) if variables.contains(own)));
-            shares
-        };
-
         // Repeat until a pass adds no variable.
         let mut count = 0;
         while count < variables.len() {
             count = variables.len();
             for part in self.conjuncts() {
-                if shares(part, variables) {
+                if part.mentions_any(variables) {
                     part.add_variables(variables);
                 }
             }
         }
-        self.conjuncts().iter().cloned().partition(|part| shares(part, variables))
+        self.conjuncts().iter().cloned().partition(|part| part.mentions_any(variables))
+    }
+
+    fn mentions_any(&self, variables: &[Variable]) -> bool {
+        let mut is_found = false;
+        self.visit(&mut |part| is_found |= matches!(part, Self::Variable(variable) if variables.contains(variable)));
+        is_found
     }
 }

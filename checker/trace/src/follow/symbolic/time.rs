@@ -47,12 +47,12 @@ impl Term {
     pub(super) fn compare_as_instant(&self, comparison: Comparison, other: &Self) -> Self {
         let other = Self::time(TimeOperator::Millis, vec![other.clone()]);
         // A number beyond the range of instants stands for its end. That matters only in a comparison with the end.
-        let own = match other {
+        let clamped = match other {
             Self::Int(limit) if limit == LAST.into() => Self::compute(Arithmetic::Min, self.clone(), other.clone()),
             Self::Int(limit) if limit == FIRST.into() => Self::compute(Arithmetic::Max, self.clone(), other.clone()),
             _ => self.clone(),
         };
-        own.compare(comparison, &other)
+        clamped.compare(comparison, &other)
     }
 
     /// The condition that this instant, rounded up, is at most a number of milliseconds.

@@ -49,8 +49,8 @@ impl Tracker<'_> {
     pub(crate) fn subsumes(&self, other: &Self) -> bool {
         self.rank() <= other.rank()
             && self.undecided <= other.undecided
-            && self.breaches.iter().all(|(rule, own)| {
-                other.breaches.get(rule).is_some_and(|other| own.doubt == other.doubt && own.rows == other.rows)
+            && self.breaches.iter().all(|(rule, ours)| {
+                other.breaches.get(rule).is_some_and(|theirs| ours.doubt == theirs.doubt && ours.rows == theirs.rows)
             })
             && self.has_same_rows(other)
     }

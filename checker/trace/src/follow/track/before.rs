@@ -1,16 +1,19 @@
 //! Compares what a line says of its row before the change with what the earlier lines have left.
+//!
+//! For example, line 1 leaves an order `Paid`, and line 2 says that it went from `Open` to `Cancelled`. That move may be
+//! declared, but the *chain* of changes is broken, so line 2 is unexplained.
 
 use super::Tracker;
-use crate::follow::judge::Subject;
+use crate::follow::judge::RuleSubject;
 use crate::follow::knowledge::anything;
 use crate::follow::symbolic::RowRef;
-use crate::line::{Before, BrokenChain, Observation};
+use crate::line::{BrokenChain, ClaimedBefore, ObservedRow};
 use selvedge_spec::interpret::Row;
 use selvedge_spec::ir::StateId;
 
 impl Tracker<'_> {
     /// The row as its last line shows it, including a first observation that is not stored yet.
-    fn last_shown(&self, seen: &Observation) -> RowRef<'_> {
+    fn last_shown(&self, seen: &ObservedRow) -> RowRef<'_> {
         match self.sighted.get(&(seen.entity, seen.key.clone())) {
             Some(earlier) => earlier.seen.row.as_ref().into(),
             None => self.knowledge.row(seen.entity, &seen.key),
@@ -18,7 +21,7 @@ impl Tracker<'_> {
     }
 
     /// Returns the state that the earlier lines have left and that which a line claims, if the rows differ.
-    pub(super) fn broken_chain(&self, seen: &Observation, before: &Before) -> Option<BrokenChain> {
+    pub(super) fn broken_chain(&self, seen: &ObservedRow, before: &ClaimedBefore) -> Option<BrokenChain> {
         // Steps without a line may have changed the row in between.
         if self.setup.most_steps(self.line) > 1 {
             return None;
@@ -43,10 +46,10 @@ impl Tracker<'_> {
     }
 
     /// Takes a row that no line has shown from the line of its first change.
-    pub(super) fn begin_with(&mut self, seen: &Observation, before: &Before) {
+    pub(super) fn begin_with(&mut self, seen: &ObservedRow, before: &ClaimedBefore) {
         let system = self.setup.system;
-        let Observation { entity, key, .. } = seen;
-        self.shows_old_states |= matches!(before, Before::State(_));
+        let ObservedRow { entity, key, .. } = seen;
+        self.shows_old_states |= matches!(before, ClaimedBefore::State(_));
         let Some((state, row)) = claimed(before) else {
             self.shows_creations |= self.knowledge.is_absent(*entity, key);
             return;
@@ -67,7 +70,7 @@ impl Tracker<'_> {
         if !self.knowledge.knows_row(*entity, key) {
             let judge = self.setup.judge;
             for rule in &judge.rules {
-                if matches!(rule.subject, Subject::Step(step) if step.entity == *entity) {
+                if matches!(rule.subject, RuleSubject::Step(step) if step.entity == *entity) {
                     judge.standings.unknown(rule.id, self.line);
                 }
             }
@@ -75,10 +78,11 @@ impl Tracker<'_> {
     }
 }
 
-fn claimed(before: &Before) -> Option<(StateId, Option<&Row>)> {
+/// The state that a line claims for its row before the change, and the whole row if the line has it.
+fn claimed(before: &ClaimedBefore) -> Option<(StateId, Option<&Row>)> {
     match before {
-        Before::Empty => None,
-        Before::State(state) => Some((*state, None)),
-        Before::Row(row) => Some((row.state, Some(row))),
+        ClaimedBefore::Empty => None,
+        ClaimedBefore::State(state) => Some((*state, None)),
+        ClaimedBefore::Row(row) => Some((row.state, Some(row))),
     }
 }

@@ -5,16 +5,20 @@
 //!
 //! A command of unknown effect either *branches* into two trackers, of which one has executed it, or is *optional*:
 //! one tracker keeps the old contents among the possibilities. If a line is unexplained, its command changes no row.
+//!
+//! For example, an order is `Open` or `Paid`, and the line says that `Ship` has shipped it. If only a paid order gives
+//! that reply, there is one execution, and the order is `Shipped`. Without the reply, the rejection of the open order is
+//! a second execution, and the order is `Open` or `Shipped`.
 
 mod also;
 
 use super::replies::replies;
-use super::rules::Evidence;
-use super::{LineResult, Searched, Tracker};
+use super::rules::LineKind;
+use super::{LineResult, SearchPurpose, Tracker};
 use crate::follow::explain::own_change;
-use crate::follow::judge::{AnsweredCommand, Failures, RowStep, RuleFailure};
+use crate::follow::judge::{AnsweredCommand, Failures, JudgedStep, RuleFailure};
 use crate::follow::knowledge::anything;
-use crate::follow::symbolic::{Evaluator, Possibility, RowRef, Satisfiable, Solver, Term};
+use crate::follow::symbolic::{Possibility, RowRef, Satisfiable, Solver, Term, TermEvaluator};
 use crate::line::Exchange;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Row, RowChange, StepResult, Value};
@@ -37,7 +41,7 @@ impl Execution<'_> {
 }
 
 /// A row of a step of the interpreter.
-struct ChangedRow<'e> {
+struct InterpretedRow<'e> {
     entity: EntityId,
     key: Value,
     before: Option<Row>,
@@ -62,9 +66,7 @@ impl<'a> Tracker<'a> {
 
         let setup = self.setup;
         let system = setup.system;
-        // Possibilities of single rows cannot say that several rows depend on one command.
-        let has_rules = || setup.searched != Searched::EachRow && setup.judge.relating().any(|rule| !rule.is_hazard);
-        let branches = exchange.is_uncertain && may_branch && (setup.explainer.relates_rows() || has_rules());
+        let branches = exchange.is_uncertain && may_branch && self.needs_branches();
         let without_effect = if branches { Some(Box::new(self.clone())) } else { None };
         let is_optional = exchange.is_uncertain && !branches;
         let knows_now =
@@ -83,7 +85,7 @@ impl<'a> Tracker<'a> {
             if is_known && !executions.iter().all(Execution::is_certain) {
                 self.interpret(exchange)
             } else {
-                if !executions.is_empty() && executions.iter().all(|it| it.outcome.is_rejection()) {
+                if !executions.is_empty() && executions.iter().all(|execution| execution.outcome.is_rejection()) {
                     self.note_rejection(exchange);
                 }
                 self.apply_executions(exchange, best, &executions, &before, is_optional)
@@ -94,6 +96,14 @@ impl<'a> Tracker<'a> {
             return LineResult::Unexplained;
         }
         without_effect.map_or(LineResult::Explained, LineResult::Ambiguous)
+    }
+
+    /// Returns true if a command of unknown effect needs a tracker for each case. The possibilities of single rows
+    /// cannot say that several rows depend on one command, which matters if a command or a rule relates them.
+    fn needs_branches(&self) -> bool {
+        let setup = self.setup;
+        setup.explainer.relates_rows()
+            || (setup.purpose != SearchPurpose::EachRow && setup.judge.relating().any(|rule| !rule.is_hazard))
     }
 
     /// Executes a command on known rows at a known instant. Returns false if it gives another reply.
@@ -123,8 +133,8 @@ impl<'a> Tracker<'a> {
         }
     }
 
-    fn evaluator<'e>(&'e self, input: &'e [Term], row: RowRef<'e>) -> Evaluator<'e> {
-        Evaluator::new(self.setup.system, self.others(), input, row).during(self.setup.explainer.window.get())
+    fn evaluator<'e>(&'e self, input: &'e [Term], row: RowRef<'e>) -> TermEvaluator<'e> {
+        TermEvaluator::new(self.setup.system, self.others(), input, row).during(self.setup.explainer.window.get())
     }
 
     /// Returns true if all rows that a command can read or change are known.
@@ -160,32 +170,32 @@ impl<'a> Tracker<'a> {
         if step.change == RowChange::Unchanged && step.others.is_empty() {
             let mut failures = self.judge_world();
             let row = self.knowledge.row(step.entity, &step.key);
-            let step = RowStep { entity: step.entity, before: row, after: row, command };
+            let step = JudgedStep { entity: step.entity, before: row, after: row, command };
             self.setup.judge.step(self.line, &self.knowledge, step, &mut failures);
-            return self.record(failures, Evidence::Command);
+            return self.record(failures, LineKind::Command);
         }
-        for other in &step.others {
-            self.judge_idle_row(other.entity, &other.key);
+        for related in &step.others {
+            self.judge_idle_row(related.entity, &related.key);
         }
 
         // Rules read the world after the whole step, so all rows are stored first.
         let mut changed = Vec::new();
         let before = self.store_change(step.entity, &step.key, step.change);
-        changed.push(ChangedRow { entity: step.entity, key: step.key, before, command });
-        for other in step.others {
-            let before = self.store_change(other.entity, &other.key, other.change);
-            changed.push(ChangedRow { entity: other.entity, key: other.key, before, command: None });
+        changed.push(InterpretedRow { entity: step.entity, key: step.key, before, command });
+        for related in step.others {
+            let before = self.store_change(related.entity, &related.key, related.change);
+            changed.push(InterpretedRow { entity: related.entity, key: related.key, before, command: None });
         }
 
         let judge = self.setup.judge;
         let mut failures = self.judge_world();
-        for ChangedRow { entity, key, before, command } in changed {
+        for InterpretedRow { entity, key, before, command } in changed {
             let after = self.knowledge.row(entity, &key);
-            let step = RowStep { entity, before: before.as_ref().into(), after, command };
+            let step = JudgedStep { entity, before: before.as_ref().into(), after, command };
             judge.row(self.line, entity, after, &mut failures);
             judge.step(self.line, &self.knowledge, step, &mut failures);
         }
-        self.record(failures, Evidence::Command);
+        self.record(failures, LineKind::Command);
     }
 
     /// Changes a known row, and returns its old content.
@@ -297,11 +307,13 @@ impl<'a> Tracker<'a> {
             for possibility in before.iter() {
                 // Unless the row has visibly changed, the command may not have selected it.
                 let is_step = before.len() == 1
-                    && matches!(after, RowRef::Known(row) if possibility.constant().is_some_and(|own| own != *row));
-                let mut own = Vec::new();
-                let step = RowStep { entity: *entity, before: possibility.row(), after, command: None };
-                judge.step(self.line, &self.knowledge, step, &mut own);
-                failures.extend(own.into_iter().map(|own| RuleFailure { is_broken: own.is_broken && is_step, ..own }));
+                    && matches!(after, RowRef::Known(row) if possibility.constant().is_some_and(|old| old != *row));
+                let mut step_failures = Vec::new();
+                let step = JudgedStep { entity: *entity, before: possibility.row(), after, command: None };
+                judge.step(self.line, &self.knowledge, step, &mut step_failures);
+                for failure in step_failures {
+                    failures.push(RuleFailure { is_broken: failure.is_broken && is_step, ..failure });
+                }
             }
         }
 
@@ -309,16 +321,16 @@ impl<'a> Tracker<'a> {
         for execution in executions {
             let command = Some(AnsweredCommand { id: exchange.command, outcome: execution.id, input: &exchange.input });
             let after = execution.after.row();
-            let step = RowStep { entity: exchange.entity, before: execution.before, after, command };
-            let mut own = Vec::new();
-            judge.row(self.line, exchange.entity, after, &mut own);
-            judge.step(self.line, &self.knowledge, step, &mut own);
-            by_execution.push(own);
+            let step = JudgedStep { entity: exchange.entity, before: execution.before, after, command };
+            let mut step_failures = Vec::new();
+            judge.row(self.line, exchange.entity, after, &mut step_failures);
+            judge.step(self.line, &self.knowledge, step, &mut step_failures);
+            by_execution.push(step_failures);
         }
 
         let common = merge_failures(&by_execution);
-        self.record(failures, Evidence::Command);
-        self.record(common, if is_optional { Evidence::UncertainCommand } else { Evidence::Command });
+        self.record(failures, LineKind::Command);
+        self.record(common, if is_optional { LineKind::UncertainCommand } else { LineKind::Command });
     }
 }
 
@@ -326,11 +338,14 @@ impl<'a> Tracker<'a> {
 fn merge_failures<'a>(by_execution: &[Failures<'a>]) -> Failures<'a> {
     let mut merged = Vec::new();
     for failure in by_execution.iter().flatten() {
-        let breaks_rule = |other: &RuleFailure| other.rule.id == failure.rule.id && other.is_broken;
-        let is_broken = by_execution.iter().all(|failures| failures.iter().any(breaks_rule));
+        let is_broken = by_execution.iter().all(|failures| breaks_rule(failures, failure.rule.id));
         merged.push(RuleFailure { is_broken, ..failure.clone() });
     }
     merged
+}
+
+fn breaks_rule(failures: &[RuleFailure], rule: usize) -> bool {
+    failures.iter().any(|failure| failure.rule.id == rule && failure.is_broken)
 }
 
 /// Returns true for an outcome that no event log would list as an activity: a rejection, or a timer that is not due.

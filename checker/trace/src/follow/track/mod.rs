@@ -22,7 +22,7 @@ use super::judge::Judge;
 use super::knowledge::Knowledge;
 use super::symbolic::Satisfiable;
 use super::why::{self, Deviation};
-use crate::line::{LogLine, LogRecord, Observation, RowId, Window};
+use crate::line::{LogLine, LogRecord, ObservedRow, RowId, Window};
 use crate::options::TraceOptions;
 use assumptions::Assumptions;
 use rules::Breach;
@@ -39,7 +39,7 @@ const FIRST_TRIES: usize = 50_000;
 
 /// The purpose of a search for explanations.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Searched {
+pub(crate) enum SearchPurpose {
     /// All lines and all rules.
     Everything,
     /// The lines and the rules of each row alone. Independent rows are ordered one by one, which scales.
@@ -57,7 +57,7 @@ pub(crate) struct TraceSetup<'a> {
     /// The indexes that guards use.
     guard_indexes: Range<usize>,
     pub(crate) options: TraceOptions,
-    pub(crate) searched: Searched,
+    pub(crate) purpose: SearchPurpose,
     /// True if rows may have changed since their last line, or are tracked elsewhere.
     ignores_others: bool,
     /// True if the lines are in order, and nothing reads another row than that of the line.
@@ -80,7 +80,7 @@ impl<'a> TraceSetup<'a> {
         plans: &'a IndexPlans<'a>,
         guard_indexes: Range<usize>,
         options: TraceOptions,
-        searched: Searched,
+        purpose: SearchPurpose,
     ) -> Self {
         Self {
             system: explainer.system,
@@ -89,8 +89,8 @@ impl<'a> TraceSetup<'a> {
             plans,
             guard_indexes,
             options,
-            searched,
-            ignores_others: searched == Searched::EachRow || options.hides_steps(),
+            purpose,
+            ignores_others: purpose == SearchPurpose::EachRow || options.hides_steps(),
             reads_one_row: options.reordered == 0
                 && !explainer.relates_rows()
                 && judge.relating().next().is_none()
@@ -143,10 +143,18 @@ pub(crate) enum LineResult<'a> {
 
 /// An observation of a row whose content was not known.
 #[derive(Clone, PartialEq, Eq)]
-struct Sighting {
+struct FirstSighting {
     /// The position of its line, or 0 if the lines are not in order.
     position: u64,
-    seen: Observation,
+    seen: ObservedRow,
+}
+
+/// The first rule that an explanation breaks. Hazards do not count.
+#[derive(Clone, Copy)]
+pub(crate) struct FirstBreach {
+    /// The position in the declaration.
+    pub(crate) rule: usize,
+    pub(crate) line: u64,
 }
 
 /// The current world of the system according to one explanation of its log.
@@ -155,9 +163,9 @@ pub(crate) struct Tracker<'a> {
     setup: &'a TraceSetup<'a>,
     pub(crate) knowledge: Knowledge<'a>,
     /// The lines of a step that changes further rows. `knowledge` is the world before that step.
-    shown: Vec<Observation>,
+    shown: Vec<ObservedRow>,
     /// First observations since the last step. They may belong to the next step, so they are unknown before it.
-    sighted: BTreeMap<(EntityId, Value), Sighting>,
+    sighted: BTreeMap<(EntityId, Value), FirstSighting>,
     transactions: Transactions,
     /// An instant until which the rows were as they are before the current line.
     waited_until: Option<i64>,
@@ -174,8 +182,7 @@ pub(crate) struct Tracker<'a> {
     shows_old_states: bool,
     /// The rules that this explanation breaks and that are not reported yet.
     pub(crate) breaches: BTreeMap<usize, Breach>,
-    /// The first rule that this explanation breaks, with the line. Hazards do not count.
-    pub(crate) first_breach: Option<(usize, u64)>,
+    pub(crate) first_breach: Option<FirstBreach>,
     /// The first line that this explanation assumes, because the solver could not decide it.
     pub(crate) undecided: Option<u64>,
 }
@@ -235,22 +242,7 @@ impl<'a> Tracker<'a> {
         self.leave_transaction(&line.record);
 
         match &line.record {
-            LogRecord::Row(seen) => {
-                if let Some(before) = &line.before {
-                    if self.broken_chain(seen, before).is_some() {
-                        return LineResult::Unexplained;
-                    }
-                    self.begin_with(seen, before);
-                }
-                let result = self.observe(seen);
-                if line.shares_window && !matches!(result, LineResult::Unexplained) {
-                    // As in `timeline`, a deleted row leaves no instant behind.
-                    let unlimited = Window { last: line.window.last, ..Window::default() };
-                    let window = if seen.row.is_some() { line.window.end(line.lag) } else { unlimited };
-                    self.tied_rows.insert((seen.entity, seen.key.clone()), window);
-                }
-                result
-            }
+            LogRecord::Row(seen) => self.check_row_line(line, seen),
             LogRecord::Unreadable(row) => {
                 self.lose_track(row.as_ref());
                 LineResult::Explained
@@ -258,6 +250,24 @@ impl<'a> Tracker<'a> {
             LogRecord::Command(_) if self.is_within_step() => LineResult::Unexplained,
             LogRecord::Command(exchange) => self.exchange(exchange, may_branch),
         }
+    }
+
+    fn check_row_line(&mut self, line: &LogLine, seen: &ObservedRow) -> LineResult<'a> {
+        if let Some(before) = &line.before {
+            if self.broken_chain(seen, before).is_some() {
+                return LineResult::Unexplained;
+            }
+            self.begin_with(seen, before);
+        }
+
+        let result = self.observe(seen);
+        if line.shares_window && !matches!(result, LineResult::Unexplained) {
+            // As in `timeline`, a deleted row leaves no instant behind.
+            let unlimited = Window { last: line.window.last, ..Window::default() };
+            let window = if seen.row.is_some() { line.window.end(line.lag) } else { unlimited };
+            self.tied_rows.insert((seen.entity, seen.key.clone()), window);
+        }
+        result
     }
 
     /// Forgets all that an unreadable line may have changed. `row` is the row that it is about, if that could be read.
@@ -280,7 +290,7 @@ impl<'a> Tracker<'a> {
     pub(crate) fn why(&self, line: &LogLine) -> Option<Deviation> {
         self.set_clock(line);
         let explainer = self.setup.explainer;
-        let most = self.setup.most_steps(line.number);
+        let most_steps = self.setup.most_steps(line.number);
         if let LogRecord::Row(seen) = &line.record
             && let Some(before) = &line.before
             && let Some(chain) = self.broken_chain(seen, before)
@@ -291,7 +301,7 @@ impl<'a> Tracker<'a> {
         Some(match (self.shown.first(), &line.record) {
             (_, LogRecord::Unreadable(_)) => return None,
             (Some(first), _) => why::unfinished_step(explainer, &self.knowledge, first),
-            (_, LogRecord::Row(seen)) => why::no_step(explainer, &self.knowledge, seen, most),
+            (_, LogRecord::Row(seen)) => why::no_step(explainer, &self.knowledge, seen, most_steps),
             (_, LogRecord::Command(exchange)) => {
                 why::other_reply(explainer, &self.knowledge, exchange, self.knows_all_for(exchange))
             }
@@ -320,14 +330,14 @@ impl<'a> Tracker<'a> {
 
     /// Returns true unless the solver has refuted the line.
     fn assume(&mut self, answer: Satisfiable) -> bool {
-        // At worst it is a gap.
+        // With `--gaps`, even a refuted line would be accepted, so an undecided one needs no report.
         if answer == Satisfiable::Undecided && !self.setup.options.gaps {
             self.undecided.get_or_insert(self.line);
         }
         answer != Satisfiable::No
     }
 
-    fn store(&mut self, seen: Observation) {
+    fn store(&mut self, seen: ObservedRow) {
         self.knowledge.set_uid(seen.entity, &seen.key, seen.uid.as_ref());
         self.knowledge.put(seen.entity, &seen.key, seen.row);
     }

@@ -5,13 +5,17 @@
 //! Lines are *grouped* if a step can change several rows and the log shows each change. Then `knowledge` must stay the
 //! world before the current step until that ends. Meanwhile the lines of known rows wait in `shown`, where
 //! `whole_step` explains them together, and those of other rows wait in `sighted`.
+//!
+//! For example, one step cancels a show and its only booking. The line of the show waits in `shown`, because no step
+//! changes the show alone. The line of the booking completes the step. Only then are both stored and the rules over
+//! several rows evaluated, so no rule sees a cancelled show with a held booking.
 
-use super::rules::Evidence;
-use super::{LineResult, Sighting, Tracker};
-use crate::follow::judge::{Failures, RowStep};
+use super::rules::LineKind;
+use super::{FirstSighting, LineResult, Tracker};
+use crate::follow::judge::{Failures, JudgedStep};
 use crate::follow::symbolic::{Possibility, Satisfiable, Solver, Term};
 use crate::follow::whole_step;
-use crate::line::Observation;
+use crate::line::ObservedRow;
 
 /// The result of comparing the `uid` of a line with the last one of its row.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -26,12 +30,12 @@ enum Incarnation {
 
 impl<'a> Tracker<'a> {
     /// Checks an observation, and applies it if it is explained.
-    pub(super) fn observe(&mut self, seen: &Observation) -> LineResult<'a> {
+    pub(super) fn observe(&mut self, seen: &ObservedRow) -> LineResult<'a> {
         let setup = self.setup;
         let entity = seen.entity;
         let key = &seen.key;
-        let most = setup.most_steps(self.line);
-        let is_grouped = setup.explainer.has_also && most == 1 && !setup.ignores_others;
+        let most_steps = setup.most_steps(self.line);
+        let is_grouped = setup.explainer.has_also && most_steps == 1 && !setup.ignores_others;
         if is_grouped {
             let id = (entity, key.clone());
             let earlier = self.sighted.get(&id);
@@ -54,17 +58,17 @@ impl<'a> Tracker<'a> {
         // The cheap explanations come first: no step, or one step on a known row.
         let mut answer = if is_unchanged {
             Satisfiable::Yes
-        } else if is_known && most > 0 {
+        } else if is_known && most_steps > 0 {
             setup.explainer.one_step(self.others(), before, seen)
         } else {
             Satisfiable::No
         };
         // For a row alone, only a path finds the `also` of a command on another row.
-        let must_be_one_step = is_known && most == 1 && !setup.options.gaps && !setup.explainer.has_also;
+        let must_be_one_step = is_known && most_steps == 1 && !setup.options.gaps && !setup.explainer.has_also;
         // Rules over steps are not evaluated on the two ends of a path.
         let is_step = !is_unchanged && (must_be_one_step || answer == Satisfiable::Yes);
         if answer != Satisfiable::Yes && !must_be_one_step {
-            answer = self.search_paths(seen, most, incarnation);
+            answer = self.search_paths(seen, most_steps, incarnation);
         }
 
         // Only rules over steps need a copy of the old row.
@@ -76,23 +80,27 @@ impl<'a> Tracker<'a> {
         self.judge_row(seen);
         if is_grouped && !is_known {
             let position = if setup.options.reordered == 0 { self.position } else { 0 };
-            self.sighted.insert((entity, key.clone()), Sighting { position, seen: seen.clone() });
+            self.sighted.insert((entity, key.clone()), FirstSighting { position, seen: seen.clone() });
         } else {
             self.store(seen.clone());
             let mut failures = self.judge_world();
             if is_step {
-                let step =
-                    RowStep { entity, before: before.as_ref().into(), after: seen.row.as_ref().into(), command: None };
+                let step = JudgedStep {
+                    entity,
+                    before: before.as_ref().into(),
+                    after: seen.row.as_ref().into(),
+                    command: None,
+                };
                 setup.judge.step(self.line, &self.knowledge, step, &mut failures);
             }
-            self.record(failures, Evidence::Row);
+            self.record(failures, LineKind::Row);
         }
         LineResult::Explained
     }
 
     /// Stores a sighting whose row has another line now, and all sightings before it. A step has one line for a row, so
     /// the current step began after them.
-    fn store_sightings_up_to(&mut self, last: Sighting) {
+    fn store_sightings_up_to(&mut self, last: FirstSighting) {
         let earlier: Vec<_> = self.sighted.extract_if(.., |_, sighting| sighting.position < last.position).collect();
         for (_, sighting) in earlier {
             self.store(sighting.seen);
@@ -101,7 +109,7 @@ impl<'a> Tracker<'a> {
         self.judge_observed();
     }
 
-    fn incarnation(&self, seen: &Observation) -> Incarnation {
+    fn incarnation(&self, seen: &ObservedRow) -> Incarnation {
         match (&seen.uid, self.knowledge.uid(seen.entity, &seen.key)) {
             (Some(new), Some(old)) if new == old => Incarnation::Same,
             (Some(_), Some(_)) => Incarnation::New,
@@ -109,8 +117,8 @@ impl<'a> Tracker<'a> {
         }
     }
 
-    /// Decides whether the row can have the observed content after at most `most` steps.
-    fn search_paths(&self, seen: &Observation, most: u32, incarnation: Incarnation) -> Satisfiable {
+    /// Decides whether the row can have the observed content after at most `most_steps` steps.
+    fn search_paths(&self, seen: &ObservedRow, most_steps: u32, incarnation: Incarnation) -> Satisfiable {
         let system = self.setup.system;
         let explainer = self.setup.explainer;
         if seen.contradiction(system).is_some() {
@@ -118,7 +126,7 @@ impl<'a> Tracker<'a> {
         }
         if incarnation == Incarnation::New {
             // One step deleted the row, and the others made a new one.
-            return explainer.steps(&[Possibility::certain(None)], seen, most.saturating_sub(1), false);
+            return explainer.steps(&[Possibility::certain(None)], seen, most_steps.saturating_sub(1), false);
         }
 
         let from = self.knowledge.possibilities(system, seen.entity, &seen.key);
@@ -126,12 +134,12 @@ impl<'a> Tracker<'a> {
         let may_delete = incarnation == Incarnation::Unknown;
         match Solver::default().solve(&is_unchanged) {
             Satisfiable::Yes => Satisfiable::Yes,
-            unchanged => unchanged.max(explainer.steps(&from, seen, most, may_delete)),
+            unchanged => unchanged.max(explainer.steps(&from, seen, most_steps, may_delete)),
         }
     }
 
     /// Adds a line to those of the current step. The step may end with it, or change further rows.
-    fn continue_step(&mut self, seen: &Observation) -> LineResult<'a> {
+    fn continue_step(&mut self, seen: &ObservedRow) -> LineResult<'a> {
         self.shown.push(seen.clone());
         let found = whole_step::search(self.setup.explainer, &self.knowledge, &self.shown);
         if found.complete == Satisfiable::No && found.partial == Satisfiable::No {
@@ -153,19 +161,24 @@ impl<'a> Tracker<'a> {
         }
         self.assume(found.complete);
         let failures = self.finish_step();
-        self.record(failures, Evidence::Row);
+        self.record(failures, LineKind::Row);
         result
     }
 
     /// Stores the lines of the current step, and evaluates the rules on it.
     pub(super) fn finish_step(&mut self) -> Failures<'a> {
-        let world = &self.knowledge.world;
-        let change = |seen: &Observation| (seen.entity, world.row(seen.entity, &seen.key).cloned(), seen.row.clone());
-        let changes: Vec<_> = self.shown.iter().map(change).filter(|(_, before, after)| before != after).collect();
+        let mut changes = Vec::new();
+        for seen in &self.shown {
+            let before = self.knowledge.world.row(seen.entity, &seen.key);
+            if before != seen.row.as_ref() {
+                changes.push((seen.entity, before.cloned(), seen.row.clone()));
+            }
+        }
+
         self.store_lines();
         let mut failures = self.judge_world();
         for (entity, before, after) in &changes {
-            let step = RowStep {
+            let step = JudgedStep {
                 entity: *entity,
                 before: before.as_ref().into(),
                 after: after.as_ref().into(),
@@ -176,14 +189,14 @@ impl<'a> Tracker<'a> {
         failures
     }
 
-    fn judge_row(&mut self, seen: &Observation) {
+    fn judge_row(&mut self, seen: &ObservedRow) {
         let mut failures = Vec::new();
         self.setup.judge.row(self.line, seen.entity, seen.row.as_ref().into(), &mut failures);
-        self.record(failures, Evidence::Row);
+        self.record(failures, LineKind::Row);
     }
 
     /// Stores an unexplained row. Returns true if missing lines explain it.
-    pub(super) fn accept_row(&mut self, seen: &Observation) -> bool {
+    pub(super) fn accept_row(&mut self, seen: &ObservedRow) -> bool {
         self.store(seen.clone());
         let is_gap = self.setup.options.gaps && seen.contradiction(self.setup.system).is_none();
         // A rule about one row needs no explanation of the step.

@@ -3,14 +3,18 @@
 //! A [`Breach`] stays with its tracker until `order` finds it in every explanation. It has a [`Doubt`] whenever the
 //! system may never have had the rows that break the rule. An *idle* row is one that stays as it is while time passes,
 //! which can break a rule that reads `now`.
+//!
+//! For example, with `--gaps` the last lines of two bookings show the same seat. That breaks a rule of uniqueness only in
+//! doubt, because a missing line may have cancelled the first. A line that shows a negative price breaks a rule about
+//! each row beyond doubt.
 
-use super::{Searched, Tracker};
-use crate::follow::judge::{Failures, RuleFailure, Subject, Watched};
+use super::{FirstBreach, SearchPurpose, Tracker};
+use crate::follow::judge::{Failures, RuleFailure, RuleSubject, Watched};
 use crate::follow::standing::Doubt;
-use crate::follow::symbolic::Evaluator;
-use crate::line::{Exchange, LogRecord, Observation, RowId};
+use crate::follow::symbolic::TermEvaluator;
+use crate::line::{Exchange, LogRecord, ObservedRow, RowId};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Change, EntityId, Outcome, Target};
+use selvedge_spec::ir::{Change, EntityId, Outcome, System, Target};
 use std::collections::BTreeSet;
 
 /// The place at which an explanation breaks a rule.
@@ -25,7 +29,7 @@ pub(crate) struct Breach {
 
 /// The kind of line from which rows are known.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Evidence {
+pub(super) enum LineKind {
     Row,
     Command,
     /// A command that may not have been executed.
@@ -36,7 +40,7 @@ impl<'a> Tracker<'a> {
     /// Evaluates the rules over several rows after rows have changed. Rules over steps can be evaluated afterwards.
     pub(super) fn judge_world(&mut self) -> Failures<'a> {
         let mut failures = Vec::new();
-        if self.setup.searched != Searched::EachRow {
+        if self.setup.purpose != SearchPurpose::EachRow {
             self.setup.judge.prepare(&mut self.knowledge, self.line);
             self.setup.judge.world(self.line, &self.knowledge, &mut failures);
         }
@@ -46,7 +50,7 @@ impl<'a> Tracker<'a> {
     /// Evaluates the rules over several rows after lines that are no step.
     pub(super) fn judge_observed(&mut self) {
         let failures = self.judge_world();
-        self.record(failures, Evidence::Row);
+        self.record(failures, LineKind::Row);
     }
 
     /// Evaluates the rules that read `now` on the rows as they are before a command, at its instant.
@@ -65,7 +69,7 @@ impl<'a> Tracker<'a> {
         self.judge_idle_row(exchange.entity, exchange.key(self.setup.system));
     }
 
-    /// The same for one row, which the command is about to change.
+    /// Evaluates the rules that read `now` on a row that the command is about to change.
     pub(super) fn judge_idle_row(&mut self, entity: EntityId, key: &Value) {
         let Some(instant) = self.waited_until else { return };
         let Some(row) = self.knowledge.world.row(entity, key) else { return };
@@ -75,7 +79,7 @@ impl<'a> Tracker<'a> {
         self.record_idle(failures);
     }
 
-    /// The same for all rows at the end of a log of commands.
+    /// Evaluates the rules that read `now` on each row at the end of a log of commands.
     pub(crate) fn judge_idle_rows(&mut self, instant: i64) {
         if !self.setup.shows_each_step(self.line) || !self.setup.judge.reads_clock() {
             return;
@@ -88,10 +92,11 @@ impl<'a> Tracker<'a> {
         self.record_idle(failures);
     }
 
-    /// A rule that reads `now` is left out unless it is broken, so an unknown value changes nothing.
+    /// Records only the broken rules. A rule about rows that reads `now` is never reported as established, so an unknown
+    /// value would not change its finding.
     fn record_idle(&mut self, mut failures: Failures) {
         failures.retain(|failure| failure.is_broken);
-        self.record(failures, Evidence::Command);
+        self.record(failures, LineKind::Command);
     }
 
     /// Puts in doubt the rules that the rows within a transaction break, if the next line does not continue it.
@@ -108,23 +113,23 @@ impl<'a> Tracker<'a> {
         }
     }
 
-    pub(super) fn record(&mut self, failures: Failures, evidence: Evidence) {
+    pub(super) fn record(&mut self, failures: Failures, line_kind: LineKind) {
         for failure in failures {
-            let doubt = self.doubt(failure.rule, evidence);
+            let doubt = self.doubt(failure.rule, line_kind);
             self.record_one(failure, doubt);
         }
     }
 
-    /// The reason why a failure of the rule on this evidence would prove nothing.
-    fn doubt(&self, rule: &Watched, evidence: Evidence) -> Option<Doubt> {
+    /// The reason why a failure of the rule at this kind of line would prove nothing.
+    fn doubt(&self, rule: &Watched, line_kind: LineKind) -> Option<Doubt> {
         let options = self.setup.options;
-        let may_be_wrong = match (evidence, rule.subject) {
-            (Evidence::UncertainCommand, _) => return Some(Doubt::UnknownEffect),
+        let may_be_wrong = match (line_kind, rule.subject) {
+            (LineKind::UncertainCommand, _) => return Some(Doubt::UnknownEffect),
             // The lines of two transactions can alternate.
-            (_, Subject::World(_)) if self.transactions.is_any_open() => return Some(Doubt::OpenTransaction),
-            (Evidence::Row, Subject::Row(..)) => false,
+            (_, RuleSubject::World(_)) if self.transactions.is_any_open() => return Some(Doubt::OpenTransaction),
+            (LineKind::Row, RuleSubject::Row(..)) => false,
             // A command shows its own step, unless a missing line has changed the row before it.
-            (Evidence::Command, _) if !rule.relates => options.gaps,
+            (LineKind::Command, _) if !rule.relates => options.gaps,
             _ => options.hides_steps(),
         };
         may_be_wrong.then_some(Doubt::MissingLines)
@@ -132,10 +137,10 @@ impl<'a> Tracker<'a> {
 
     fn record_one(&mut self, failure: RuleFailure, doubt: Option<Doubt>) {
         let RuleFailure { rule, is_broken, row } = failure;
-        let belongs_to_other_search = match self.setup.searched {
-            Searched::Everything => false,
-            Searched::EachRow => rule.relates,
-            Searched::ForRules => !rule.relates,
+        let belongs_to_other_search = match self.setup.purpose {
+            SearchPurpose::Everything => false,
+            SearchPurpose::EachRow => rule.relates,
+            SearchPurpose::ForRules => !rule.relates,
         };
         if belongs_to_other_search {
             return;
@@ -144,7 +149,7 @@ impl<'a> Tracker<'a> {
             self.setup.judge.standings.unknown(rule.id, self.line);
             return;
         }
-        if self.transactions.is_within && matches!(rule.subject, Subject::World(_)) {
+        if self.transactions.is_within && matches!(rule.subject, RuleSubject::World(_)) {
             self.transactions.put_off.entry(rule.id).or_insert(self.line);
             return;
         }
@@ -160,7 +165,7 @@ impl<'a> Tracker<'a> {
         }
 
         if !rule.is_hazard {
-            self.first_breach.get_or_insert((rule.id, self.line));
+            self.first_breach.get_or_insert(FirstBreach { rule: rule.id, line: self.line });
         }
     }
 
@@ -176,31 +181,22 @@ impl<'a> Tracker<'a> {
         for failure in self.finish_step() {
             let rule = failure.rule;
             let is_early = missing.iter().any(|change| rule.may_notice(*change));
-            let doubt = self.doubt(rule, Evidence::Row).or(is_early.then_some(Doubt::UnfinishedStep));
+            let doubt = self.doubt(rule, LineKind::Row).or(is_early.then_some(Doubt::UnfinishedStep));
             self.record_one(failure, doubt);
         }
     }
 
     /// The changes of other rows in all steps that can leave this row. The log may end before their lines.
-    fn other_changes(&self, seen: &Observation) -> Vec<Change<'a>> {
+    fn other_changes(&self, seen: &ObservedRow) -> Vec<Change<'a>> {
         let system = self.setup.system;
-        let to = seen.row.as_ref().map(|row| row.state);
-        let leaves = |change: Change| {
-            let mut places = system.entity(seen.entity).state_ids().map(Some).chain([None]);
-            change.entity == seen.entity && places.any(|from| Evaluator::leads(system, change, from, to))
-        };
-        // Change 0 is that of the addressed row. Only an `also each` can make its change in further rows.
-        let is_repeated = |outcome: &Outcome, position: usize| {
-            position > 0 && matches!(outcome.also[position - 1].target, Target::Each { .. })
-        };
 
         let mut others = Vec::new();
         for command in &system.commands {
             for outcome in &command.outcomes {
                 let changes = || outcome.changes(command.entity).enumerate();
-                for (own, _) in changes().filter(|(_, change)| leaves(*change)) {
+                for (seen_position, _) in changes().filter(|(_, change)| can_leave(system, *change, seen)) {
                     for (position, change) in changes() {
-                        if position != own || is_repeated(outcome, own) {
+                        if position != seen_position || changes_several_rows(outcome, seen_position) {
                             others.push(change);
                         }
                     }
@@ -223,4 +219,16 @@ impl<'a> Tracker<'a> {
             self.first_breach = None;
         }
     }
+}
+
+/// Returns true if a change leads to the observed state of a row from any state, or from its absence.
+fn can_leave(system: &System, change: Change, seen: &ObservedRow) -> bool {
+    let to = seen.row.as_ref().map(|row| row.state);
+    let mut starts = system.entity(seen.entity).state_ids().map(Some).chain([None]);
+    change.entity == seen.entity && starts.any(|from| TermEvaluator::leads(system, change, from, to))
+}
+
+/// Returns true if the change at this position is that of an `also each`. Change 0 is that of the addressed row.
+fn changes_several_rows(outcome: &Outcome, position: usize) -> bool {
+    position > 0 && matches!(outcome.also[position - 1].target, Target::Each { .. })
 }

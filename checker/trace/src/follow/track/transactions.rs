@@ -34,12 +34,12 @@ impl Transactions {
         }
 
         let all = (0..system.commands.len()).map(CommandId);
-        let mut others = all.filter(|id| *id != exchange.command && system.command(*id).comes_from(event));
+        let mut siblings = all.filter(|id| *id != exchange.command && system.command(*id).comes_from(event));
         match self.lacking.remove(&exchange.command) {
             // No open transaction lacks this line, so it opens one.
             None => {
-                for other in others.clone() {
-                    *self.lacking.entry(other).or_default() += 1;
+                for sibling in siblings.clone() {
+                    *self.lacking.entry(sibling).or_default() += 1;
                 }
             }
             Some(1) => {}
@@ -47,6 +47,6 @@ impl Transactions {
                 self.lacking.insert(exchange.command, count - 1);
             }
         }
-        self.is_within = others.any(|other| self.lack(other));
+        self.is_within = siblings.any(|sibling| self.lack(sibling));
     }
 }

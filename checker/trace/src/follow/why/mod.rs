@@ -10,8 +10,8 @@ pub(crate) use replies::other_reply;
 pub(crate) use rows::{no_step, other_start, unfinished_step};
 
 use super::explain::Explainer;
-use super::knowledge::Knowledge;
-use super::symbolic::Evaluator;
+use super::knowledge::{Knowledge, StateChange};
+use super::symbolic::TermEvaluator;
 use super::timeline::instant;
 use crate::line::RowId;
 use selvedge_spec::interpret::{self, Row, Value, wire};
@@ -54,7 +54,7 @@ pub(crate) struct Deviation {
     /// The fields that differ from what the closest outcome leaves.
     pub(crate) fields: Vec<String>,
     /// The change of state, if no outcome makes it.
-    pub(crate) undeclared: Option<(Option<StateId>, Option<StateId>)>,
+    pub(crate) undeclared: Option<StateChange>,
     /// True if the row differs from what the commands left only in instants, which are slightly earlier.
     pub(crate) is_slightly_early: bool,
 }
@@ -90,7 +90,7 @@ impl Deviation {
 
 /// Describes a timer that becomes due only after the current line.
 fn early(explainer: &Explainer, command: &Command, row: Option<&Row>) -> Option<String> {
-    let id = explainer.system.commands.iter().position(|own| own.name.text == command.name.text)?;
+    let id = explainer.system.commands.iter().position(|declared| declared.name.text == command.name.text)?;
     let due = interpret::due_at(explainer.system, CommandId(id), row?).ok()??;
     let gap = due - explainer.window.get().last;
     if gap <= 0 {
@@ -107,12 +107,12 @@ fn state_name(system: &System, entity: EntityId, state: Option<StateId>) -> Stri
 /// `Open or Shut`
 fn possible_states(system: &System, knowledge: &Knowledge, entity: EntityId, key: &Value) -> String {
     let states: BTreeSet<_> =
-        knowledge.possibilities(system, entity, key).iter().map(|own| own.row().state()).collect();
+        knowledge.possibilities(system, entity, key).iter().map(|possibility| possibility.row().state()).collect();
     states.into_iter().map(|state| state_name(system, entity, state)).collect::<Vec<_>>().join(" or ")
 }
 
 /// The state to which a change leads, if it is possible.
 fn left_by(system: &System, change: Change, before: Option<StateId>) -> Option<String> {
     let mut places = system.entity(change.entity).state_ids().map(Some).chain([None]);
-    places.find(|to| Evaluator::leads(system, change, before, *to)).map(|to| state_name(system, change.entity, to))
+    places.find(|to| TermEvaluator::leads(system, change, before, *to)).map(|to| state_name(system, change.entity, to))
 }

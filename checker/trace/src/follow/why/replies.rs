@@ -86,17 +86,20 @@ fn false_guard(explainer: &Explainer, knowledge: &Knowledge, exchange: &Exchange
     let parts = if let Expr::All(parts) = guard { parts } else { std::slice::from_ref(guard) };
     let part = parts.iter().find(|part| scope.holds(part).is_ok_and(|holds| !holds))?;
 
-    let number = |side: &Expr| {
-        let number = scope.number(side).ok()?;
-        Some(if side.is_instant() { instant(number) } else { number.to_string() })
-    };
     let values = match part {
         Expr::In(Root::Row, _) | Expr::Exists(Root::Row, _) => return None,
         Expr::Compare(how, left, right) => {
-            number(left).zip(number(right)).map(|(left, right)| format!(": {left} {} {right}", how.symbol()))
+            let sides = number_text(&scope, left).zip(number_text(&scope, right));
+            sides.map(|(left, right)| format!(": {left} {} {right}", how.symbol()))
         }
         _ => None,
     };
     let text = Printer::new(system).in_command(command).expr(part);
     Some(format!("{}.{}: `{text}` is false{}", command.name, command.outcome(id).name, values.unwrap_or_default()))
+}
+
+/// The value of one side of a comparison, if it is a number or an instant.
+fn number_text(scope: &Scope, side: &Expr) -> Option<String> {
+    let number = scope.number(side).ok()?;
+    Some(if side.is_instant() { instant(number) } else { number.to_string() })
 }

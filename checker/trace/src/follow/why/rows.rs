@@ -1,10 +1,10 @@
 //! Describes an observed row that no step explains, and finds the outcome that comes closest.
 
 use super::{Deviation, Instead, early, left_by, possible_states, state_name};
-use crate::follow::explain::{Cause, Explainer};
-use crate::follow::knowledge::Knowledge;
-use crate::follow::symbolic::{Evaluator, Satisfiable, Solver, Variables};
-use crate::line::{BrokenChain, Observation};
+use crate::follow::explain::{ChangeCause, Explainer};
+use crate::follow::knowledge::{Knowledge, StateChange};
+use crate::follow::symbolic::{Satisfiable, Solver, TermEvaluator, Variables};
+use crate::line::{BrokenChain, ObservedRow};
 use selvedge_spec::interpret::{Row, Value, wire};
 use selvedge_spec::ir::{Change, EntityId, Field, Presence, StateId, System, Type};
 use std::collections::BTreeSet;
@@ -13,8 +13,8 @@ use std::fmt::Write as _;
 /// The milliseconds that usually suffice for a service to log a step after it has read its clock.
 const USUAL_LAG: i64 = 1_000;
 
-/// The reason for an observed row to which no step leads. `most` is the greatest number of steps that were allowed.
-pub(crate) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &Observation, most: u32) -> Deviation {
+/// The reason for an observed row to which no step leads. `most_steps` is the greatest number of steps that were allowed.
+pub(crate) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &ObservedRow, most_steps: u32) -> Deviation {
     let system = explainer.system;
     let entity = seen.entity;
     let key = &seen.key;
@@ -30,10 +30,10 @@ pub(crate) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &Obser
     let was = possible_states(system, knowledge, entity, key);
     let is_new = seen.uid.as_ref().zip(knowledge.uid(entity, key)).is_some_and(|(new, old)| new != old);
     let uid = if is_new { ", with another `uid`" } else { "" };
-    let steps = match most {
+    let steps = match most_steps {
         0 => "no command of the log leads there".to_owned(),
         1 => "no step leads there".to_owned(),
-        most => format!("no {most} steps or fewer lead there"),
+        most_steps => format!("no {most_steps} steps or fewer lead there"),
     };
     let found = format!("it was {was} and is now {is}{uid}: {steps}");
     let mut deviation = Deviation::new(system, entity, key, format!("{was} -> {is}{uid}"), found);
@@ -46,18 +46,18 @@ pub(crate) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &Obser
     let has_cause = explainer.leading(before, seen).next().is_some();
     if !has_cause && before.state() != state {
         deviation.kind.push_str(", which is not declared");
-        deviation.undeclared = Some((before.state(), state));
+        deviation.undeclared = Some(StateChange { entity, from: before.state(), to: state });
         return deviation;
     }
 
     // Where no step is possible, the row has to be as it was.
-    let has_no_step = most == 0 || !has_cause;
+    let has_no_step = most_steps == 0 || !has_cause;
     if has_no_step
         && let Some(old) = knowledge.world.row(entity, key)
         && let Some(new) = &seen.row
         && old.state == new.state
     {
-        return with_changed_fields(deviation, system, old, new, most);
+        return with_changed_fields(deviation, system, old, new, most_steps);
     }
 
     // The closest outcome differs in the fewest fields. A reason other than fields counts as one field.
@@ -65,7 +65,7 @@ pub(crate) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &Obser
         explainer.leading(before, seen).filter_map(|cause| Some((cause, mismatch(explainer, knowledge, cause, seen)?)));
     let closest = mismatches.min_by_key(|(_, mismatch)| mismatch.fields.len().max(1));
     let Some((cause, Mismatch { fields, words })) = closest else {
-        deviation.kind.push_str(if most == 0 { " without a command" } else { ", which no outcome allows there" });
+        deviation.kind.push_str(if most_steps == 0 { " without a command" } else { ", which no outcome allows there" });
         return deviation;
     };
 
@@ -77,7 +77,7 @@ pub(crate) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &Obser
 }
 
 /// Describes the fields that have changed in a row which had to stay as it was.
-fn with_changed_fields(mut deviation: Deviation, system: &System, old: &Row, new: &Row, most: u32) -> Deviation {
+fn with_changed_fields(mut deviation: Deviation, system: &System, old: &Row, new: &Row, most_steps: u32) -> Deviation {
     let declared = &system.entity(deviation.entity()).fields;
     let changed: Vec<_> = (0..new.fields.len()).filter(|&index| old.fields[index] != new.fields[index]).collect();
     for &index in &changed {
@@ -87,19 +87,25 @@ fn with_changed_fields(mut deviation: Deviation, system: &System, old: &Row, new
         let _ = write!(deviation.why.found, "; `{}` was {was} and is now {is}", field.name);
     }
 
-    let is_early = |&index: &usize| {
-        let is_instant = *system.underlying_type(&declared[index].ty) == Type::Timestamp;
-        let Some(was) = old.fields[index].as_ref().and_then(Value::millis) else { return false };
-        let Some(is) = new.fields[index].as_ref().and_then(Value::millis) else { return false };
-        is_instant && (1..=USUAL_LAG).contains(&(was - is))
-    };
-    deviation.is_slightly_early =
-        most == 0 && system.reads_clock() && !changed.is_empty() && changed.iter().all(is_early);
+    deviation.is_slightly_early = most_steps == 0
+        && system.reads_clock()
+        && !changed.is_empty()
+        && changed.iter().all(|&index| {
+            is_slightly_earlier(system, &declared[index], old.fields[index].as_ref(), new.fields[index].as_ref())
+        });
     deviation.with_fields(system, &changed)
 }
 
+/// Returns true if a field has instants, and the new one precedes the old one by at most [`USUAL_LAG`].
+fn is_slightly_earlier(system: &System, field: &Field, old: Option<&Value>, new: Option<&Value>) -> bool {
+    let is_instant = *system.underlying_type(&field.ty) == Type::Timestamp;
+    let Some(old) = old.and_then(Value::millis) else { return false };
+    let Some(new) = new.and_then(Value::millis) else { return false };
+    is_instant && (1..=USUAL_LAG).contains(&(old - new))
+}
+
 /// The reason for a change that begins elsewhere than the one before it has ended.
-pub(crate) fn other_start(system: &System, seen: &Observation, chain: BrokenChain) -> Deviation {
+pub(crate) fn other_start(system: &System, seen: &ObservedRow, chain: BrokenChain) -> Deviation {
     let left = state_name(system, seen.entity, chain.left);
     let claimed = state_name(system, seen.entity, chain.claimed);
     let detail = match chain.left {
@@ -113,7 +119,7 @@ pub(crate) fn other_start(system: &System, seen: &Observation, chain: BrokenChai
 }
 
 /// The fields that a row lacks, although every row in its state has them.
-fn lacking_fields(system: &System, seen: &Observation) -> Vec<usize> {
+fn lacking_fields(system: &System, seen: &ObservedRow) -> Vec<usize> {
     let Some(row) = &seen.row else { return Vec::new() };
     let Some(facts) = &system.entity(seen.entity).facts[row.state.0] else { return Vec::new() };
 
@@ -126,7 +132,7 @@ fn value_text(system: &System, field: &Field, value: Option<&Value>) -> String {
 }
 
 /// The reason for a line that interrupts a step which changes several rows. `first` is the first line of that step.
-pub(crate) fn unfinished_step(explainer: &Explainer, knowledge: &Knowledge, first: &Observation) -> Deviation {
+pub(crate) fn unfinished_step(explainer: &Explainer, knowledge: &Knowledge, first: &ObservedRow) -> Deviation {
     let causes = explainer.leading(knowledge.row(first.entity, &first.key), first);
     let names: BTreeSet<String> = causes.filter(|cause| !cause.outcome().also.is_empty()).map(outcome_name).collect();
     let names = names.into_iter().collect::<Vec<_>>().join(" or ");
@@ -134,7 +140,7 @@ pub(crate) fn unfinished_step(explainer: &Explainer, knowledge: &Knowledge, firs
     Deviation::new(explainer.system, first.entity, &first.key, format!("only a part of the step {names}"), found)
 }
 
-fn outcome_name(cause: &Cause) -> String {
+fn outcome_name(cause: &ChangeCause) -> String {
     format!("{}.{}", cause.command.name, cause.outcome().name)
 }
 
@@ -147,7 +153,7 @@ struct Mismatch {
 
 /// Finds the first reason among these: a field that the cause does not set, a timer that is not due, another outcome
 /// that answers instead, and a field that it sets. For an `also`, it looks only for the first.
-fn mismatch(explainer: &Explainer, knowledge: &Knowledge, cause: &Cause, seen: &Observation) -> Option<Mismatch> {
+fn mismatch(explainer: &Explainer, knowledge: &Knowledge, cause: &ChangeCause, seen: &ObservedRow) -> Option<Mismatch> {
     let system = explainer.system;
     let before = knowledge.world.row(seen.entity, &seen.key);
     let after = seen.row.as_ref();
@@ -167,7 +173,7 @@ fn mismatch(explainer: &Explainer, knowledge: &Knowledge, cause: &Cause, seen: &
     }
 
     let input = cause.input(&mut Variables::new(system), (&seen.key).into(), after);
-    let step = Evaluator::new(system, Some(knowledge), &input, before.into()).during(explainer.window.get());
+    let step = TermEvaluator::new(system, Some(knowledge), &input, before.into()).during(explainer.window.get());
     let writes = step.leaves(cause.change, before.into(), after);
     let mut solver = Solver::default();
     let mut answering = Vec::new();
@@ -186,9 +192,9 @@ fn mismatch(explainer: &Explainer, knowledge: &Knowledge, cause: &Cause, seen: &
     }
 
     // Outcomes are tried in order, so the last one that answers is the closest.
-    if let Some(other) = answering.last() {
-        let other = &cause.command.outcome(*other).name;
-        let words = format!("`{other}` answers instead, with every input that writes these values");
+    if let Some(closest) = answering.last() {
+        let closest = &cause.command.outcome(*closest).name;
+        let words = format!("`{closest}` answers instead, with every input that writes these values");
         return Some(Mismatch { fields: Vec::new(), words });
     }
 
@@ -210,7 +216,7 @@ fn mismatch(explainer: &Explainer, knowledge: &Knowledge, cause: &Cause, seen: &
 /// The possible next states of a row.
 fn instead(explainer: &Explainer, entity: EntityId, before: Option<StateId>) -> Vec<Instead> {
     let mut ways: Vec<Instead> = Vec::new();
-    let answers = |cause: &&Cause| cause.also.is_some() || cause.command.answers.at(before).contains(&cause.id);
+    let answers = |cause: &&ChangeCause| cause.also.is_some() || cause.command.answers.at(before).contains(&cause.id);
     for cause in explainer.causes(entity).iter().filter(answers) {
         let Some(to) = left_by(explainer.system, cause.change, before) else { continue };
         match ways.iter_mut().find(|way| way.to == to) {

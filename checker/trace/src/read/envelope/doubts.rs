@@ -6,7 +6,7 @@ use crate::read::members::{Member, Members};
 use crate::read::reading::Reading;
 use crate::read::spelling::is_same_name;
 use crate::read::table;
-use selvedge_spec::ir::{Expr, Step};
+use selvedge_spec::ir::{Command, Expr, Step};
 
 /// The columns of an entity in which a log of bare rows or of activities may be misread.
 #[derive(Default)]
@@ -36,9 +36,9 @@ impl LineReader<'_> {
         if doubts.other_key.is_none() && !is_settled {
             let name = format!("{}{}", entity.name, entity.key.name);
             let key = members.get(&entity.key.wire).map(Member::text);
-            let other =
+            let rival =
                 members.0.iter().find(|(column, member)| is_same_name(column, &name) && Some(member.text()) != key);
-            if let Some((column, _)) = other {
+            if let Some((column, _)) = rival {
                 let is_declared = entity.fields.iter().any(|field| is_same_name(&field.wire, &name));
                 if !is_declared {
                     doubts.other_key = Some(column.to_string());
@@ -51,15 +51,23 @@ impl LineReader<'_> {
         let Reading { system, mapping, .. } = self.reading;
         let Some(command) = members.get("command").and_then(|name| self.reading.command(&name.text())) else { return };
 
-        let is_tested = |index: usize| {
-            let tests = |part: &Expr| matches!(part, Expr::Is(path, _) if path.steps == [Step::Input(index)]);
-            command.outcomes.iter().flat_map(|outcome| &outcome.guard).any(|guard| guard.contains(tests))
-        };
-        let tested = command.inputs.iter().enumerate().filter(|(index, input)| input.optional && is_tested(*index));
+        let tested = command
+            .inputs
+            .iter()
+            .enumerate()
+            .filter(|(index, input)| input.optional && tests_presence(command, *index));
         let mut optional = tested.map(|(_, input)| input);
-        if let Some(input) = optional.find(|it| !table::has(system, it, members) && !mapping.names_column_of(it)) {
+        if let Some(input) =
+            optional.find(|input| !table::has(system, input, members) && !mapping.names_column_of(input))
+        {
             let doubts = self.doubts.entry(command.entity).or_default();
             doubts.lacking_input.get_or_insert_with(|| input.name.text.clone());
         }
     }
+}
+
+/// Returns true if a guard of a command asks whether the input at this position is present.
+fn tests_presence(command: &Command, input: usize) -> bool {
+    let mut guards = command.outcomes.iter().flat_map(|outcome| &outcome.guard);
+    guards.any(|guard| guard.contains(|part| matches!(part, Expr::Is(path, _) if path.steps == [Step::Input(input)])))
 }

@@ -3,6 +3,9 @@
 //! A part in the wire format is decoded directly. Any other is first converted by `lenient`, and then passes the same
 //! strict decoder. After an error, the caller forgets [`Decoder::row`], or all rows if that is `None`. So it is set as
 //! early as possible, but only from a valid key.
+//!
+//! For example, `{"row": {"id": 7, "state": "Nonsense"}}` is an error that is known to concern row 7. Without a valid
+//! `id`, the line may have changed any row.
 
 mod commands;
 mod rows;
@@ -13,7 +16,7 @@ use super::members::{Member, Members};
 use super::reading::{Reading, text_of};
 use super::spelling::{LONGEST_VALUE, abridged, is_field, is_same_name};
 use super::{table, unread};
-use crate::line::{Exchange, LogRecord, Moment, Observation, RowId};
+use crate::line::{Exchange, LineTime, LogRecord, ObservedRow, RowId};
 use selvedge_spec::interpret::wire::{self, Reply, WireError};
 use selvedge_spec::interpret::{Input, Row, Value};
 use selvedge_spec::ir::{CommandId, EntityId, Field};
@@ -28,7 +31,7 @@ pub(crate) const UNDECLARED_STATE: &str = ": state: one of ";
 
 /// The place at which a line has its record.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Shape {
+pub(crate) enum RecordShape {
     /// Under the keys `command` and `reply`, `row` or `deleted`.
     Keyed,
     /// The line itself is a row.
@@ -66,13 +69,17 @@ impl<'a> Decoder<'a> {
     }
 
     /// Returns the record of a line, and its instant.
-    pub(crate) fn line(&mut self, members: Members<'a>, shape: Shape) -> Result<(LogRecord, Option<Moment>), String> {
+    pub(crate) fn line(
+        &mut self,
+        members: Members<'a>,
+        shape: RecordShape,
+    ) -> Result<(LogRecord, Option<LineTime>), String> {
         self.separate(members, shape)?;
         let record = match shape {
-            Shape::Keyed => self.keyed(),
-            Shape::BareRow => self.bare_row(),
-            Shape::Activity => self.activity(),
-            Shape::Deletion => self.deletion(),
+            RecordShape::Keyed => self.keyed(),
+            RecordShape::BareRow => self.bare_row(),
+            RecordShape::Activity => self.activity(),
+            RecordShape::Deletion => self.deletion(),
         }?;
         if let Some((entity, key)) = record.row(self.reading.system) {
             self.row = Some((entity, key.clone()));
@@ -81,25 +88,25 @@ impl<'a> Decoder<'a> {
     }
 
     /// Takes the time of the line. It can be read after an error in the record too.
-    pub(crate) fn moment(&mut self) -> Result<Option<Moment>, String> {
+    pub(crate) fn moment(&mut self) -> Result<Option<LineTime>, String> {
         let Some(at) = self.take("at").filter(|at| !at.is_null()) else { return Ok(None) };
         let at = at.json(self.reading.system, None).and_then(|at| self.reading.moment(&text_of(&at)));
         at.map(Some).map_err(|problem| format!("`at`: {problem}"))
     }
 
     /// Separates the keys that describe the line from the other members. A field or an input keeps its name.
-    fn separate(&mut self, members: Members<'a>, shape: Shape) -> Result<(), String> {
+    fn separate(&mut self, members: Members<'a>, shape: RecordShape) -> Result<(), String> {
         let system = self.reading.system;
         let fields = match shape {
-            Shape::Keyed => &[][..],
-            Shape::BareRow | Shape::Deletion => {
+            RecordShape::Keyed => &[][..],
+            RecordShape::BareRow | RecordShape::Deletion => {
                 let named = self.reading.entity(members.get("entity").map(Member::text).as_deref());
                 let entity = system.entity(named.or_else(|problem| self.reading.entity(None).map_err(|_| problem))?);
                 return self.separate_from(members, |key| {
-                    is_field(key, &entity.key) || entity.fields.iter().any(|it| is_field(key, it))
+                    is_field(key, &entity.key) || entity.fields.iter().any(|field| is_field(key, field))
                 });
             }
-            Shape::Activity => members
+            RecordShape::Activity => members
                 .get("command")
                 .and_then(|name| self.reading.command(&name.text()))
                 .map_or(&[][..], |command| &command.inputs),
@@ -109,8 +116,8 @@ impl<'a> Decoder<'a> {
 
     fn separate_from(&mut self, members: Members<'a>, is_declared: impl Fn(&str) -> bool) -> Result<(), String> {
         for (key, member) in members.0 {
-            let position = LINE_KEYS.iter().position(|own| *own == key);
-            let position = position.or_else(|| LINE_KEYS.iter().position(|own| is_same_name(own, &key)));
+            let position = LINE_KEYS.iter().position(|line_key| *line_key == key);
+            let position = position.or_else(|| LINE_KEYS.iter().position(|line_key| is_same_name(line_key, &key)));
             let position = match position {
                 Some(position) if !is_declared(&key) => position,
                 _ => {
@@ -130,7 +137,7 @@ impl<'a> Decoder<'a> {
     }
 
     fn take(&mut self, key: &str) -> Option<Member<'a>> {
-        self.parts[LINE_KEYS.iter().position(|own| *own == key)?].take()
+        self.parts[LINE_KEYS.iter().position(|line_key| *line_key == key)?].take()
     }
 
     /// Takes a part of the record, unless it is absent.
@@ -250,7 +257,7 @@ impl<'a> Decoder<'a> {
         self.row = Some((entity, key.clone()));
         self.take_effect(false)?;
         let uid = self.take_text("uid")?.map(|uid| Rc::from(&*uid));
-        Ok(LogRecord::Row(Observation { entity, key, row, uid }))
+        Ok(LogRecord::Row(ObservedRow { entity, key, row, uid }))
     }
 
     /// Returns true if the line has `"effect": "unknown"`. Unless `may_be_unknown`, that is an error.

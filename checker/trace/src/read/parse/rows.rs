@@ -1,13 +1,13 @@
 //! Decodes rows: after a change, before it, and in a line that marks their deletion.
 
 use super::{Decoder, with_value};
-use crate::line::{Before, LogRecord};
+use crate::line::{ClaimedBefore, LogRecord};
 use crate::read::members::{Member, Members, Quotes};
 use crate::read::reading::Reading;
 use crate::read::spelling::{LONGEST_VALUE, abridged};
 use crate::read::{table, unread};
 use selvedge_spec::interpret::{Row, wire};
-use selvedge_spec::ir::{EntityId, StateId};
+use selvedge_spec::ir::{Entity, EntityId, StateId};
 
 impl<'a> Decoder<'a> {
     pub(super) fn row_of_text(&mut self, entity: EntityId, text: &str) -> Result<Row, String> {
@@ -83,29 +83,34 @@ impl<'a> Decoder<'a> {
         Err(format!("it marks a deletion, and has no key of {}", entity.name))
     }
 
-    /// Decodes the column of `--before`. An object counts as far as it goes: for the row, the state, or nothing.
-    pub(crate) fn earlier(reading: Reading<'a>, id: EntityId, member: &Member) -> Result<Option<Before>, String> {
+    /// Decodes the column of `--before`. An object that is no whole row gives only its state, or `None` if it has none.
+    pub(crate) fn earlier(
+        reading: Reading<'a>,
+        id: EntityId,
+        member: &Member,
+    ) -> Result<Option<ClaimedBefore>, String> {
         if member.is_null() {
-            return Ok(Some(Before::Empty));
+            return Ok(Some(ClaimedBefore::Empty));
         }
         let entity = reading.system.entity(id);
-        let state = |text: &str| match reading.state(entity, text) {
-            Some(index) => Ok(Before::State(StateId(index))),
-            None => Err(format!(
-                "`--before`: {} is no state of {}",
-                abridged(&format!("{text:?}"), LONGEST_VALUE),
-                entity.name
-            )),
-        };
 
-        let Some(object) = member.object() else { return state(&member.text()).map(Some) };
+        let Some(object) = member.object() else { return earlier_state(reading, entity, &member.text()).map(Some) };
         if let Ok(row) = Self::new(reading).row_of_text(id, &object) {
-            return Ok(Some(Before::Row(row.into())));
+            return Ok(Some(ClaimedBefore::Row(row.into())));
         }
 
         let (mut members, _) =
             Members::of_json(&object).map_err(|error| format!("`--before`: it is not JSON: {error}"))?;
         reading.mapping.rename(reading.system, &mut members, true);
-        table::state(entity, &members).filter(|it| !it.is_null()).map(|it| state(&it.text())).transpose()
+        let state = table::state(entity, &members).filter(|state| !state.is_null());
+        state.map(|state| earlier_state(reading, entity, &state.text())).transpose()
     }
+}
+
+fn earlier_state(reading: Reading, entity: &Entity, text: &str) -> Result<ClaimedBefore, String> {
+    let Some(index) = reading.state(entity, text) else {
+        let shown = abridged(&format!("{text:?}"), LONGEST_VALUE);
+        return Err(format!("`--before`: {shown} is no state of {}", entity.name));
+    };
+    Ok(ClaimedBefore::State(StateId(index)))
 }

@@ -2,40 +2,39 @@
 //!
 //! Unknown rows may or may not be selected. So the result is a constant only if no such row could change it: one
 //! witness decides `some`, one counterexample `all`, one duplicate `unique`, and a count becomes a lower limit.
+//!
+//! For example, with three known bookings and perhaps further ones, their count is `AtLeast(3)`. So `count <= 2` is
+//! false, and `count <= 5` is unknown.
 
-use super::{Evaluator, RowRef, Term};
-use crate::follow::index::{Group, IndexKey, IndexPlan, IndexPosition, IndexSource, Summary};
+use super::{QuantifiedRow, RowRef, Term, TermEvaluator};
+use crate::follow::index::{IndexGroup, IndexKey, IndexPlace, IndexPlan, IndexSource, Summary};
 use selvedge_spec::internal::Aggregate;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, Expr, Path, Root, Slot, Step, Type, TypeKind};
 use std::collections::BTreeMap;
 
 /// The part of an index that an aggregate needs.
-struct Found<'i> {
+struct IndexLookup<'i> {
     summary: Summary<'i>,
-    group: Option<&'i Group>,
+    group: Option<&'i IndexGroup>,
     has_duplicates: bool,
     /// True if further rows may belong to the group.
     is_open: bool,
 }
 
-impl<'a> Evaluator<'a> {
+impl<'a> TermEvaluator<'a> {
     pub(super) fn aggregate(&self, expr: &Expr) -> Term {
         let Some(aggregate) = Aggregate::of(expr) else { return Term::Unknown };
         let Some(others) = self.others else {
             return if matches!(expr, Expr::Count(_)) { Term::AtLeast(0) } else { Term::Unknown };
         };
         let entity = aggregate.entity;
-        let Some(Found { summary, group, has_duplicates, is_open }) = self.find(expr, entity) else {
+        let Some(IndexLookup { summary, group, has_duplicates, is_open }) = self.find(expr, entity) else {
             self.record(|| IndexSource::AllRows(entity));
             return self.scan(expr, aggregate, others.listed(entity), &mut others.rows(entity));
         };
 
         let count = group.map_or(0, |group| group.count);
-        let total = |known| {
-            let unknown = if is_open { self.unknown_summand(aggregate) } else { Term::Int(0) };
-            Term::sum([Term::Int(known), unknown])
-        };
         match summary {
             // The group has the witnesses of `some`, or the counterexamples of `all`.
             Summary::Any if count > 0 => Term::Bool(aggregate.wanted),
@@ -43,8 +42,8 @@ impl<'a> Evaluator<'a> {
             Summary::Any | Summary::Unique(_) if is_open => Term::Unknown,
             Summary::Any => Term::Bool(!aggregate.wanted),
             Summary::Unique(_) => Term::Bool(true),
-            Summary::Count => total(count.into()),
-            Summary::Sum(_) => total(group.map_or(0, |group| group.sum)),
+            Summary::Count => self.total(aggregate, is_open, count.into()),
+            Summary::Sum(_) => self.total(aggregate, is_open, group.map_or(0, |group| group.sum)),
             Summary::Keys => {
                 let rows = group.into_iter().flat_map(|group| &group.keys).map(|key| others.row(entity, key));
                 let cost = group.map_or(0, |group| group.keys.len());
@@ -53,29 +52,35 @@ impl<'a> Evaluator<'a> {
         }
     }
 
+    /// A count or a sum to which the known rows contribute `known`. If `is_open`, unknown rows may add to it.
+    fn total(&self, aggregate: Aggregate, is_open: bool, known: i128) -> Term {
+        let unknown = if is_open { self.unknown_summand(aggregate) } else { Term::Int(0) };
+        Term::sum([Term::Int(known), unknown])
+    }
+
     /// Computes the place of a row in an index.
-    pub(crate) fn place(&self, plan: &IndexPlan, row: RowRef) -> IndexPosition {
+    pub(crate) fn place(&self, plan: &IndexPlan, row: RowRef) -> IndexPlace {
         match row {
-            RowRef::Absent => return IndexPosition::Outside,
-            RowRef::Unknown => return IndexPosition::Unknown,
+            RowRef::Absent => return IndexPlace::Outside,
+            RowRef::Unknown => return IndexPlace::Unknown,
             _ => {}
         }
 
-        let inner = Evaluator { bound: Some((plan.depth, row, self)), ..*self };
-        let passes = |(filter, wanted): &(&Expr, bool)| inner.holds(filter).equals(&Term::Bool(*wanted));
-        match Term::all(plan.filters.iter().map(passes)) {
-            Term::Bool(false) => IndexPosition::Outside,
-            Term::Bool(true) => inner.place_in_group(plan).unwrap_or(IndexPosition::Unknown),
-            _ => IndexPosition::Unknown,
+        let inner = TermEvaluator { bound: Some(QuantifiedRow { depth: plan.depth, row, outer: self }), ..*self };
+        let filters = plan.filters.iter().map(|(filter, wanted)| inner.holds(filter).equals(&Term::Bool(*wanted)));
+        match Term::all(filters) {
+            Term::Bool(false) => IndexPlace::Outside,
+            Term::Bool(true) => inner.place_in_group(plan).unwrap_or(IndexPlace::Unknown),
+            _ => IndexPlace::Unknown,
         }
     }
 
     /// The place of the bound row, which passes all filters. `None` if its group or its amount is no constant.
-    fn place_in_group(&self, plan: &IndexPlan) -> Option<IndexPosition> {
+    fn place_in_group(&self, plan: &IndexPlan) -> Option<IndexPlace> {
         let amount = match plan.summary {
             Summary::Unique(path) => {
                 let value = self.path(path).value()?;
-                return Some(IndexPosition::In(Some(value), 0));
+                return Some(IndexPlace::In(Some(value), 0));
             }
             Summary::Sum(path) => {
                 let Value::Int(amount) = self.path(path).value()? else { return None };
@@ -83,19 +88,19 @@ impl<'a> Evaluator<'a> {
             }
             Summary::Any | Summary::Count | Summary::Keys => 0,
         };
-        let group = group_key(plan.joins.iter().map(|(own, _)| self.term(own)))?;
-        Some(IndexPosition::In(group, amount))
+        let group = group_key(plan.joins.iter().map(|join| self.term(join.row_side)))?;
+        Some(IndexPlace::In(group, amount))
     }
 
     /// Looks an aggregate up. That needs an index that is up to date, and constants on the outer side of its joins.
-    fn find(&self, expr: &Expr, entity: EntityId) -> Option<Found<'a>> {
+    fn find(&self, expr: &Expr, entity: EntityId) -> Option<IndexLookup<'a>> {
         let others = self.others?;
         let (position, plan, index) = others.indexes.of(expr)?;
-        let key = group_key(plan.joins.iter().map(|(_, outer)| self.term(outer)))?;
+        let key = group_key(plan.joins.iter().map(|join| self.term(join.outer_side)))?;
         let group = index.groups.get(&key);
         self.record(|| IndexSource::Group(position, key));
         let is_open = index.unknown > 0 || others.is_open(entity);
-        Some(Found { summary: plan.summary, group, has_duplicates: index.duplicates > 0, is_open })
+        Some(IndexLookup { summary: plan.summary, group, has_duplicates: index.duplicates > 0, is_open })
     }
 
     /// Evaluates an aggregate on each of these rows. `cost` is their number.
@@ -138,29 +143,38 @@ impl<'a> Evaluator<'a> {
             Root::Other(lookup) => lookup.entity,
             _ => return None,
         };
-        let kind = |ty: &Type| if let Type::Named(id) = ty { Some(&self.system.type_def(*id).kind) } else { None };
         let [Step::Slot(Slot::Field(id)), rest @ ..] = &path.steps[..] else { return None };
 
-        let mut current = kind(&self.system.entity(entity).field(*id).ty)?;
+        let mut current = self.named_kind(&self.system.entity(entity).field(*id).ty)?;
         for step in rest {
             let TypeKind::Record(fields) = current else { return None };
             let Step::Field(index) = step else { return None };
-            current = kind(&fields[*index].ty)?;
+            current = self.named_kind(&fields[*index].ty)?;
         }
         if let TypeKind::Newtype(_, Some(range)) = current { Some(range.low) } else { None }
+    }
+
+    fn named_kind(&self, ty: &Type) -> Option<&'a TypeKind> {
+        if let Type::Named(id) = ty { Some(&self.system.type_def(*id).kind) } else { None }
     }
 }
 
 /// The key for these sides of joins, if all are values or absent.
 fn group_key(mut sides: impl ExactSizeIterator<Item = Term>) -> Option<IndexKey> {
-    // The outer `None` is a side that is no constant, the inner one an absent value.
-    let part = |side: Term| if side == Term::Absent { Some(None) } else { side.value().map(Some) };
     let key = match sides.len() {
         0 => None,
-        1 => part(sides.next()?)?,
-        _ => Some(Value::Record(sides.map(part).collect::<Option<_>>()?)),
+        1 => key_of_side(sides.next()?)?,
+        _ => Some(Value::Record(sides.map(key_of_side).collect::<Option<_>>()?)),
     };
     Some(key)
+}
+
+/// The key for one side of a join, if it is constant. An absent value is a key too.
+fn key_of_side(side: Term) -> Option<IndexKey> {
+    match side {
+        Term::Absent => Some(None),
+        present => present.value().map(Some),
+    }
 }
 
 /// The condition under which no two selected rows have the same value. Each row comes with its condition and value.

@@ -1,6 +1,6 @@
 //! Operations on lists and sets. Terms have no operators for them, so the result for an unknown list is unknown.
 
-use super::{Evaluator, Term};
+use super::{Term, TermEvaluator};
 use crate::follow::symbolic::term::{Variable, VariableDomain};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Elements, ListEdit, ListQuery, ValueExpr};
@@ -8,7 +8,7 @@ use selvedge_spec::ir::{Elements, ListEdit, ListQuery, ValueExpr};
 /// The length of an unknown text is a variable of its own, whose number is greater by this.
 const FIRST_LENGTH: u32 = 1 << 31;
 
-impl Evaluator<'_> {
+impl TermEvaluator<'_> {
     pub(super) fn over_elements(&self, over: &Elements) -> Term {
         let list = self.path(&over.list);
         if let Term::Variable(Variable { id, domain: VariableDomain::Text(shortest, longest) }) = list {
@@ -17,7 +17,7 @@ impl Evaluator<'_> {
 
         let Some(items) = list.value().and_then(|list| list.elements()) else { return Term::Unknown };
         let results = items.iter().map(|item| {
-            let inner = Evaluator { elements: &[self.elements, &[item]].concat(), ..*self };
+            let inner = TermEvaluator { elements: &[self.elements, &[item]].concat(), ..*self };
             let holds = inner.holds(&over.condition);
             if holds == Term::Unknown || !over.is_number() {
                 return holds;

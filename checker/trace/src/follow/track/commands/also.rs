@@ -2,11 +2,14 @@
 //!
 //! Each row gets its possibilities alone: those of every execution, selected or not. That forgets which contents of
 //! two rows belong together, so it allows more worlds than the command can leave, but never fewer.
+//!
+//! For example, one possible execution cancels the bookings 1 and 2, and another is a rejection. Afterwards each is
+//! held or cancelled, which makes four worlds, although the command has cancelled both or neither.
 
 use super::{Execution, OtherRow};
 use crate::follow::symbolic::{Possibility, RowRef, Satisfiable, Solver, Term};
 use crate::follow::track::Tracker;
-use crate::follow::track::rules::Evidence;
+use crate::follow::track::rules::LineKind;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, Target};
 use std::collections::BTreeSet;
@@ -55,7 +58,7 @@ impl Tracker<'_> {
             self.knowledge.open(entity);
             let mut failures = Vec::new();
             self.setup.judge.row(self.line, entity, RowRef::Unknown, &mut failures);
-            self.record(failures, Evidence::Command);
+            self.record(failures, LineKind::Command);
         }
 
         others
