@@ -125,13 +125,16 @@ impl Checklist {
     /// Returns what a headline has to add to the verdict, such as `2 not examined, 1 left out`, if anything.
     #[must_use]
     pub fn gaps(&self) -> Option<String> {
-        let count = |is: fn(&Finding) -> bool| self.entries.iter().filter(|entry| is(&entry.finding)).count();
         let counts = [
-            (count(|finding| matches!(finding, Finding::NotExamined { .. })), "not examined"),
-            (count(|finding| matches!(finding, Finding::LeftOut { .. })), "left out"),
+            (self.count(|finding| matches!(finding, Finding::NotExamined { .. })), "not examined"),
+            (self.count(|finding| matches!(finding, Finding::LeftOut { .. })), "left out"),
         ];
         let gaps = counts.iter().filter(|(count, _)| *count > 0).map(|(count, words)| format!("{count} {words}"));
         Some(gaps.collect::<Vec<_>>().join(", ")).filter(|text| !text.is_empty())
+    }
+
+    fn count(&self, is_counted: fn(&Finding) -> bool) -> usize {
+        self.entries.iter().filter(|entry| is_counted(&entry.finding)).count()
     }
 }
 

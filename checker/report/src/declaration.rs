@@ -27,7 +27,7 @@ pub struct Declaration {
     pub path: String,
     /// The text.
     pub text: Arc<str>,
-    /// The line and column of each source position to which the system refers. An [`At`] is an index of this list.
+    /// The line and column of each source position to which the system refers. A [`SpanId`] is an index of this list.
     positions: Arc<[(usize, usize)]>,
     warnings: Arc<[Warning]>,
     /// Empty unless this copy belongs to a report.
@@ -202,17 +202,17 @@ impl Declaration {
         // A `due` has no semicolon, and neither has the name of a machine, at which its implicit outcomes stand. They end before the
         // first block that has one.
         let is_heading = rest.starts_with("due ") || self.system.entities.iter().any(|entity| entity.name.at == at);
-        let mut block = 0;
+        let mut block_start = 0;
 
         while !rest.is_empty() {
             let (token, after) = rest.split_at(token_length(rest));
             match token {
                 "{" => {
-                    block = if depth == 0 { statement.len() } else { block };
+                    block_start = if depth == 0 { statement.len() } else { block_start };
                     depth += 1;
                 }
                 ";" if is_heading && depth > 0 => {
-                    statement.truncate(block);
+                    statement.truncate(block_start);
                     break;
                 }
                 "}" if depth == 0 => break,

@@ -1,4 +1,7 @@
 //! The checklist of a report, from which its verdict, its headline and the exit code follow.
+//!
+//! For example, an `always` rule holds in a declared bound, but has no proof. Its entry is established, and the headline
+//! adds `1 not proved`. If the proof file lists the rule as proved, its entry is not examined, and the check fails.
 
 use crate::checklist::{Checklist, Finding};
 use crate::numbers::plural;
@@ -39,7 +42,7 @@ impl Report {
                 list.record(entry, self.inapplicable(&name));
             }
         }
-        for (subject, cause) in exemptions(system) {
+        for ExemptClaim { subject, cause } in exemptions(system) {
             let entry = list.add(subject);
             list.record(entry, Finding::LeftOut { cause });
         }
@@ -63,8 +66,8 @@ impl Report {
     pub(super) fn gaps(&self) -> Option<String> {
         let mut gaps = Vec::from_iter(self.checklist().gaps());
 
-        let is_unproved = |rule: &&RuleReport| self.lacks_proof(rule) && !self.needs_proof(rule);
-        let unproved = self.rules.iter().filter(is_unproved).count();
+        // A missing proof that is needed counts as not examined already.
+        let unproved = self.rules.iter().filter(|rule| self.lacks_proof(rule) && !self.needs_proof(rule)).count();
         if unproved > 0 {
             gaps.push(format!("{unproved} not proved"));
         }
@@ -136,8 +139,13 @@ impl Report {
     }
 }
 
-/// Lists the parts of built-in rules that the declaration switches off, each with the reason.
-fn exemptions(system: &System) -> Vec<(String, String)> {
+/// A part of a built-in rule that the declaration switches off.
+struct ExemptClaim {
+    subject: String,
+    cause: String,
+}
+
+fn exemptions(system: &System) -> Vec<ExemptClaim> {
     let mut all = Vec::new();
     for exemption in &system.exemptions {
         match ExemptionOrigin::of(system, exemption) {
@@ -152,13 +160,14 @@ fn exemptions(system: &System) -> Vec<(String, String)> {
                 format!("{}.{}", command.name, command.outcome(outcome).name)
             }
         };
-        all.push((format!("{} for {part}", exemption.rule), format!("allowed: {}", exemption.reason)));
+        let subject = format!("{} for {part}", exemption.rule);
+        all.push(ExemptClaim { subject, cause: format!("allowed: {}", exemption.reason) });
     }
     for entity in &system.entities {
         for state in entity.state_ids().filter(|state| entity.facts[state.0].is_none()) {
             let subject =
                 format!("{} for {}.{}", Builtin::EveryStateReached.name(), entity.name, entity.state(state).name);
-            all.push((subject, "allowed: unreachable_state".to_owned()));
+            all.push(ExemptClaim { subject, cause: "allowed: unreachable_state".to_owned() });
         }
     }
     all

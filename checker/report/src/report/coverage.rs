@@ -26,7 +26,7 @@ pub fn coverage(
     coverage_within(system, &PermanentRows::default(), cells, moves, states)
 }
 
-/// The same, without the answers to commands whose rows exist in every world.
+/// Like [`coverage`], but does not demand an answer for the absence of a row that exists in every world.
 #[must_use]
 pub fn coverage_within(
     system: &System,
@@ -44,7 +44,7 @@ pub fn coverage_within(
         let id = CommandId(index);
         let entity = system.entity(command.entity);
         for outcome in command.outcome_ids() {
-            if !answered.contains(&(id, outcome)) && permanent.rule_out(index, command, command.outcome(outcome)) {
+            if !answered.contains(&(id, outcome)) && permanent.rule_out(id, command, command.outcome(outcome)) {
                 continue;
             }
             let name = || format!("{}.{}", command.name, command.outcome(outcome).wire);

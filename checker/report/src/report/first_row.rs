@@ -18,24 +18,28 @@ impl FirstRowReport {
     /// Describes all rows of a world.
     #[must_use]
     pub fn all(system: &System, world: &World) -> Vec<Self> {
-        let row = |(entity, row)| Self {
+        let visible = world.all_rows().filter(|(entity, _)| !system.is_hidden(*entity));
+        let reports = visible.map(|(entity, row)| Self {
             entity: system.entity(entity).name.text.clone(),
             row: wire::encode_row(system, entity, row),
-        };
-        world.all_rows().filter(|(entity, _)| !system.is_hidden(*entity)).map(row).collect()
+        });
+        reports.collect()
     }
 }
 
 /// The rows in words: `Jug(jug: 1, level: 0, state: Standing)`; empty without rows.
 #[must_use]
 pub fn first_rows_text(rows: &[FirstRowReport]) -> String {
-    let value = |(name, value): (&String, &Value)| match value.as_str() {
-        Some(state) if name == "state" => format!("{name}: {state}"),
-        _ => format!("{name}: {value}"),
-    };
-    let row = |first: &FirstRowReport| {
-        let columns: Vec<String> = first.row.as_object().into_iter().flatten().map(value).collect();
-        format!("{}({})", first.entity, columns.join(", "))
-    };
-    rows.iter().map(row).collect::<Vec<_>>().join(", ")
+    rows.iter().map(row_text).collect::<Vec<_>>().join(", ")
+}
+
+fn row_text(first: &FirstRowReport) -> String {
+    let mut columns = Vec::new();
+    for (name, value) in first.row.as_object().into_iter().flatten() {
+        columns.push(match value.as_str() {
+            Some(state) if name == "state" => format!("{name}: {state}"),
+            _ => format!("{name}: {value}"),
+        });
+    }
+    format!("{}({})", first.entity, columns.join(", "))
 }

@@ -1,4 +1,7 @@
 //! Who sends the command of each step of a path, and which emission each delivery belongs to.
+//!
+//! For example, step 1 emits a message, step 2 cancels the row that it is for, and step 3 delivers it. That is one
+//! [`Flight`], from step 1 to step 3, which step 2 has *overtaken*.
 
 use crate::report::StepReport;
 use selvedge_spec::interpret::{self, Input, StepResult, Value, wire};
@@ -7,7 +10,7 @@ use selvedge_spec::ir::{CommandId, EntityId, EventId, System, Type, TypeKind};
 /// The sender of a step, and the messages that it emits.
 #[derive(Clone, Debug, Default)]
 pub struct StepFlow {
-    pub(super) sender: Sender,
+    pub(super) sender: StepSender,
     /// The addressed row, if the step is a command.
     pub(super) row: Option<RowName>,
     /// The command with its input, without a word about its sender.
@@ -16,7 +19,7 @@ pub struct StepFlow {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) enum Sender {
+pub(super) enum StepSender {
     /// The actor of the step, or any client.
     #[default]
     Client,
@@ -61,10 +64,10 @@ impl StepFlow {
         let command = system.command(id);
         let sender = match &command.from {
             Some(from) => {
-                Sender::Message { event: from.name.text.clone(), is_repeat: interpret::is_repeat(command, input) }
+                StepSender::Message { event: from.name.text.clone(), is_repeat: interpret::is_repeat(command, input) }
             }
-            None if command.due.is_some() => Sender::Timer,
-            None => Sender::Client,
+            None if command.due.is_some() => StepSender::Timer,
+            None => StepSender::Client,
         };
         let row = declared.0[command.key_input].as_ref().map(|key| RowName::new(system, command.entity, key));
 
@@ -152,9 +155,20 @@ impl Flight<'_> {
         let SentMessage { event, origin, target, .. } = self.message;
         (self.sent + 1..end).rev().find(|index| {
             let step = &path[*index];
-            let is_same_event = matches!(&step.flow.sender, Sender::Message { event: own, .. } if own == event);
+            let is_same_event =
+                matches!(&step.flow.sender, StepSender::Message { event: delivered, .. } if delivered == event);
             !is_same_event && (origin.is_moved_by(step) || target.is_moved_by(step))
         })
+    }
+
+    /// Returns true if the message was emitted before the step at this index, and its last delivery is still to come.
+    pub(super) fn is_under_way_at(&self, index: usize) -> bool {
+        self.sent < index && (!self.is_accepted || self.deliveries.iter().any(|step| *step >= index))
+    }
+
+    fn describe(&self) -> String {
+        let SentMessage { event, origin, target, command, .. } = self.message;
+        format!("`{event}` from {} to `{command}` on {}, since step {}", origin.text(), target.text(), self.sent + 1)
     }
 }
 
@@ -162,11 +176,11 @@ impl Flight<'_> {
 pub(super) fn flights(path: &[StepReport]) -> Vec<Flight<'_>> {
     let mut flights: Vec<Flight> = Vec::new();
     for (index, step) in path.iter().enumerate() {
-        if let Sender::Message { is_repeat, .. } = step.flow.sender {
+        if let StepSender::Message { is_repeat, .. } = step.flow.sender {
             let waiting = flights.iter().position(|flight| flight.message.wire == step.wire && !flight.is_accepted);
-            let any = || flights.iter().rposition(|flight| flight.message.wire == step.wire);
+            let latest = || flights.iter().rposition(|flight| flight.message.wire == step.wire);
 
-            if let Some(position) = waiting.or_else(any) {
+            if let Some(position) = waiting.or_else(latest) {
                 flights[position].deliveries.push(index);
                 flights[position].is_accepted |= !is_repeat && step.error.is_none();
             }
@@ -181,9 +195,5 @@ pub(super) fn flights(path: &[StepReport]) -> Vec<Flight<'_>> {
 /// Describes the messages that wait at the end of a path. Backticks mark code.
 #[must_use]
 pub fn messages_in_flight(path: &[StepReport]) -> Vec<String> {
-    let describe = |Flight { message, sent, .. }: Flight| {
-        let SentMessage { event, origin, target, command, .. } = message;
-        format!("`{event}` from {} to `{command}` on {}, since step {}", origin.text(), target.text(), sent + 1)
-    };
-    flights(path).into_iter().filter(|flight| !flight.is_accepted).map(describe).collect()
+    flights(path).iter().filter(|flight| !flight.is_accepted).map(Flight::describe).collect()
 }

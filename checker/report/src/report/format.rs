@@ -48,10 +48,10 @@ impl Format {
     /// # Errors
     /// If there is none; the message lists the formats and suggests the nearest.
     pub fn named(name: &str) -> Result<Self, String> {
-        let phrases = Self::ALL.map(|(_, word)| word);
+        let words = Self::ALL.map(|(_, word)| word);
         Self::ALL.iter().find(|(_, word)| *word == name).map(|(format, _)| *format).ok_or_else(|| {
-            let near = nearest(name, phrases).map_or(String::new(), |near| format!(", did you mean `{near}`?"));
-            format!("`{name}` is no format of a report{near} (formats: {})", phrases.join(", "))
+            let near = nearest(name, words).map_or(String::new(), |near| format!(", did you mean `{near}`?"));
+            format!("`{name}` is no format of a report{near} (formats: {})", words.join(", "))
         })
     }
 

@@ -21,7 +21,7 @@ pub fn github(reports: &[Report]) -> String {
     for report in reports {
         let verdict = format!("{}{}", report.verdict.word(), report.gaps_text());
         let head = format!("{}, bound {}: {verdict}; {}", report.system, report.bound, sizes(report));
-        lines.push(Line::Log(head));
+        lines.push(WorkflowLine::Log(head));
         for rule in report.unmet() {
             lines.push(annotation(level(rule.verdict), report, rule, rule.verdict.word()));
         }
@@ -33,19 +33,19 @@ pub fn github(reports: &[Report]) -> String {
 }
 
 /// A line of the output.
-pub(super) enum Line {
+pub(super) enum WorkflowLine {
     Log(String),
     Annotation { level: &'static str, file: String, line: usize, title: String, text: String },
 }
 
 /// Writes all lines. If a level has more annotations than GitHub shows, the last one summarises the rest.
-pub(super) fn render(lines: &[Line]) -> String {
+pub(super) fn render(lines: &[WorkflowLine]) -> String {
     let mut out = String::new();
     let mut counts = BTreeMap::new();
     for line in lines {
         match line {
-            Line::Log(text) => _ = writeln!(out, "{text}"),
-            Line::Annotation { level, file, line, title, text } => {
+            WorkflowLine::Log(text) => _ = writeln!(out, "{text}"),
+            WorkflowLine::Annotation { level, file, line, title, text } => {
                 let number = *counts.entry(level).and_modify(|count| *count += 1).or_insert(1);
                 if number > MAX_SHOWN {
                     continue;
@@ -69,7 +69,7 @@ pub(super) fn render(lines: &[Line]) -> String {
     out
 }
 
-impl Line {
+impl WorkflowLine {
     /// The title of an annotation of this level.
     fn title_at(&self, wanted: &str) -> Option<&str> {
         match self {
@@ -80,13 +80,13 @@ impl Line {
 }
 
 /// One annotation for all rules that are neither proved nor refuted.
-fn undecided(report: &Report) -> Option<Line> {
+fn undecided(report: &Report) -> Option<WorkflowLine> {
     let reason = report.incomplete.as_ref()?;
     let (line, _) = report.declaration.line(report.declaration.system.name.at);
     let names = report.undecided();
     let rules =
         if names.is_empty() { String::new() } else { format!("\nNeither proved nor refuted: {}", names.join(", ")) };
-    Some(Line::Annotation {
+    Some(WorkflowLine::Annotation {
         level: "warning",
         file: path_in_repository(&report.path),
         line,
@@ -103,9 +103,9 @@ fn level(verdict: Verdict) -> &'static str {
     }
 }
 
-fn annotation(level: &'static str, report: &Report, rule: &RuleReport, word: &str) -> Line {
+fn annotation(level: &'static str, report: &Report, rule: &RuleReport, word: &str) -> WorkflowLine {
     let SourceLine { path, line, .. } = report.deciding_line(rule);
-    Line::Annotation {
+    WorkflowLine::Annotation {
         level,
         file: path_in_repository(path),
         line,

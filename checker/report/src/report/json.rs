@@ -14,11 +14,11 @@ pub(super) const SCHEMA_VERSION: u32 = 1;
 struct ReportDocument<'a> {
     schema_version: u32,
     verdict: Verdict,
-    systems: Vec<SystemEntry<'a>>,
+    systems: Vec<CheckEntry<'a>>,
 }
 
 #[derive(Serialize)]
-struct SystemEntry<'a> {
+struct CheckEntry<'a> {
     name: &'a str,
     declaration: &'a str,
     bound: &'a str,
@@ -124,8 +124,8 @@ fn released_policy(policy: &str) -> &str {
     if policy == "published" { "seed" } else { policy }
 }
 
-fn system(report: &Report) -> SystemEntry<'_> {
-    SystemEntry {
+fn system(report: &Report) -> CheckEntry<'_> {
+    CheckEntry {
         name: &report.system,
         declaration: &report.path,
         bound: &report.bound,

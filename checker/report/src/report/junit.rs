@@ -42,18 +42,20 @@ pub fn junit(reports: &[Report]) -> String {
 }
 
 fn tally(report: &Report) -> CaseCounts {
-    let with = |verdicts: &[Verdict]| {
-        let failures = report.rules.iter().filter_map(|rule| CaseFailure::of(report, rule));
-        failures.filter(|failure| verdicts.contains(&failure.verdict)).count()
-    };
     let skipped = report.not_applicable.len();
     CaseCounts {
         // One more than there are rules: the exploration itself is a test case.
         tests: report.rules.len() + skipped + 1,
-        failures: with(&[Verdict::Violated]),
-        errors: with(&[Verdict::Incomplete, Verdict::Vacuous]) + usize::from(unexplored(report).is_some()),
+        failures: count_failures(report, &[Verdict::Violated]),
+        errors: count_failures(report, &[Verdict::Incomplete, Verdict::Vacuous])
+            + usize::from(unexplored(report).is_some()),
         skipped,
     }
+}
+
+fn count_failures(report: &Report, verdicts: &[Verdict]) -> usize {
+    let failures = report.rules.iter().filter_map(|rule| CaseFailure::of(report, rule));
+    failures.filter(|failure| verdicts.contains(&failure.verdict)).count()
 }
 
 /// The counts that the root element can have. The schema of Jenkins' xUnit plugin knows no `skipped` there.

@@ -105,14 +105,17 @@ fn failures(out: &mut String, report: &Report) {
 
 /// Escapes the characters that Markdown or GitHub would interpret, outside of code.
 fn prose(text: &str) -> String {
-    let escaped = |c: char| match c {
+    let spans = code_spans(text).into_iter();
+    spans.map(|(is_code, part)| if is_code { code(part) } else { part.chars().map(escaped).collect() }).collect()
+}
+
+fn escaped(character: char) -> String {
+    match character {
         // A word joiner is invisible, and prevents the mention of a user.
         '@' => "@&#8288;".to_owned(),
-        _ if "\\`*_[]<>|#~$&".contains(c) => format!("\\{c}"),
-        _ => c.to_string(),
-    };
-    let part = |(is_code, part): (bool, &str)| if is_code { code(part) } else { part.chars().map(escaped).collect() };
-    code_spans(text).into_iter().map(part).collect()
+        _ if "\\`*_[]<>|#~$&".contains(character) => format!("\\{character}"),
+        _ => character.to_string(),
+    }
 }
 
 fn steps(out: &mut String, path: &[StepReport]) {

@@ -19,12 +19,19 @@ pub(super) fn repeat_text(command: &Command, before: &World, input: &Input) -> &
 
 /// Iterates over the other commands that the outbox executes in one transaction with this one.
 pub fn siblings<'s>(system: &'s System, command: &'s Command) -> impl Iterator<Item = &'s Command> {
-    let routed_from = |command: &Command| command.inbox.as_ref().filter(|it| it.is_routed()).map(|inbox| inbox.slots);
-    let own = routed_from(command);
     system
         .commands
         .iter()
-        .filter(move |it| own.is_some() && routed_from(it) == own && it.name.text != command.name.text)
+        .filter(move |sibling| share_routed_inbox(command, sibling) && sibling.name.text != command.name.text)
+}
+
+fn share_routed_inbox(command: &Command, sibling: &Command) -> bool {
+    let (Some(first), Some(second)) = (&command.inbox, &sibling.inbox) else { return false };
+    first.is_routed() && second.is_routed() && first.slots == second.slots
+}
+
+fn ordered_inboxes(system: &System) -> impl Iterator<Item = &Inbox> {
+    system.commands.iter().filter_map(|command| command.inbox.as_ref()).filter(|inbox| inbox.is_ordered())
 }
 
 /// Lists what a check assumes about the messages of each command.
@@ -45,11 +52,10 @@ pub(super) fn assumptions(system: &System, bound: &Bound) -> Vec<String> {
         ));
     }
 
-    let ordered = || system.commands.iter().filter_map(|it| it.inbox.as_ref()).filter(|inbox| inbox.is_ordered());
-    if ordered().any(|inbox| !inbox.is_routed()) {
+    if ordered_inboxes(system).any(|inbox| !inbox.is_routed()) {
         assumptions.push("the outbox's function accepts a message only when its outside commands have".to_owned());
     }
-    if ordered().next().is_some() {
+    if ordered_inboxes(system).next().is_some() {
         assumptions.push(NONE_SET_ASIDE.to_owned());
     }
 
@@ -68,7 +74,7 @@ pub(super) fn assumptions_of_liveness(system: &System, bound: &Bound) -> Vec<Str
         }
     }
 
-    if system.commands.iter().filter_map(|it| it.inbox.as_ref()).any(Inbox::is_ordered) {
+    if ordered_inboxes(system).next().is_some() {
         assumptions.push(NONE_SET_ASIDE.to_owned());
     }
     assumptions

@@ -1,4 +1,7 @@
 //! What a bound leaves out or derives, and what other bounds reach in its place.
+//!
+//! For example, the bound `small` leaves out `Refund`, so `every_outcome_reached` is vacuous there. If the check within
+//! another bound reaches the missing outcomes, [`add_coverage`] makes that rule hold in the report on `small`.
 
 use crate::report::bound_values::assumed_values;
 use crate::report::coverage::coverage_within;
@@ -18,8 +21,8 @@ impl Report {
     /// Lists the commands after `without`.
     pub(super) fn left_out_commands(&self) -> Vec<&str> {
         let system = &self.declaration.system;
-        let is_left_out = |id: &CommandId| self.declared_bound().is_some_and(|bound| bound.leaves_out(system, *id));
-        let commands = (0..system.commands.len()).map(CommandId).filter(is_left_out);
+        let Some(bound) = self.declared_bound() else { return Vec::new() };
+        let commands = (0..system.commands.len()).map(CommandId).filter(|id| bound.leaves_out(system, *id));
         commands.map(|id| system.command(id).name.as_str()).collect()
     }
 
@@ -78,13 +81,13 @@ fn has_met_premise(rule: &RuleReport) -> bool {
 }
 
 /// Counts what the check within another bound, or without one, has reached and exercised. Returns true if that adds something.
-pub fn add_coverage(report: &mut Report, other: &Report) -> bool {
+pub fn add_coverage(report: &mut Report, elsewhere: &Report) -> bool {
     let system = &report.declaration.system;
     let Some(bound) = report.declared_bound() else { return false };
     let mut reached = report.coverage.reached.clone();
-    reached.cells.extend(&other.coverage.reached.cells);
-    reached.moves.extend(&other.coverage.reached.moves);
-    reached.states.extend(&other.coverage.reached.states);
+    reached.cells.extend(&elsewhere.coverage.reached.cells);
+    reached.moves.extend(&elsewhere.coverage.reached.moves);
+    reached.states.extend(&elsewhere.coverage.reached.states);
 
     let permanent = PermanentRows::new(system, bound);
     let joint = coverage_within(system, &permanent, &reached.cells, &reached.moves, &reached.states);
@@ -98,17 +101,18 @@ pub fn add_coverage(report: &mut Report, other: &Report) -> bool {
     let mut has_added = false;
     for rule in report.rules.iter_mut().filter(|rule| matches!(rule.verdict, Verdict::Vacuous | Verdict::Incomplete)) {
         let share = shares.iter().find(|(builtin, _)| builtin.name() == rule.name);
-        let is_exercised = other.rules.iter().any(|it| it.name == rule.name && has_met_premise(it));
+        let is_exercised =
+            elsewhere.rules.iter().any(|namesake| namesake.name == rule.name && has_met_premise(namesake));
         let (verdict, detail) = match share.map(|(_, share)| &share.missing[..]) {
             Some([]) => (Verdict::Holds, String::new()),
             Some(missing) => (rule.verdict, format!("never reached: {}", missing.join(", "))),
             // An unfinished search may hide a violation, so a premise does not settle such a rule.
             None if rule.verdict == Verdict::Incomplete => continue,
-            None if is_about_way_back(rule) && other.leaves_out_steps() && rule.worlds_exercised > 0 => continue,
-            None if is_exercised && other.has_no_bound() => {
+            None if is_about_way_back(rule) && elsewhere.leaves_out_steps() && rule.worlds_exercised > 0 => continue,
+            None if is_exercised && elsewhere.has_no_bound() => {
                 (Verdict::Holds, "exercised only beyond the bounds".to_owned())
             }
-            None if is_exercised => (Verdict::Holds, format!("exercised only within the bound {}", other.bound)),
+            None if is_exercised => (Verdict::Holds, format!("exercised only within the bound {}", elsewhere.bound)),
             None => continue,
         };
         has_added |= detail != rule.detail;

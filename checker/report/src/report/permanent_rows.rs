@@ -4,12 +4,20 @@
 //! deletes them, such an answer cannot be reached there, and its absence from the coverage says nothing.
 
 use selvedge_spec::interpret::{Scope, World, first_worlds, inputs};
-use selvedge_spec::ir::{Bound, Command, CommandId, Effect, EntityId, Expr, Outcome, Root, Start, System};
+use selvedge_spec::ir::{Bound, Command, CommandId, Effect, EntityId, Expr, Outcome, Root, System};
+
+/// A bound with one of its first worlds. Each of them has all permanent rows.
+struct BoundStart<'a> {
+    system: &'a System,
+    bound: &'a Bound,
+    world: World,
+}
 
 /// The entities whose rows of the bound exist in every world.
 #[derive(Default)]
 pub struct PermanentRows<'a> {
-    start: Option<(&'a System, &'a Bound, World)>,
+    start: Option<BoundStart<'a>>,
+    /// For each entity, true if its rows are permanent.
     entities: Vec<bool>,
 }
 
@@ -17,17 +25,10 @@ impl<'a> PermanentRows<'a> {
     /// Finds those of a bound.
     #[must_use]
     pub fn new(system: &'a System, bound: &'a Bound) -> Self {
-        let exists = |entity: EntityId| {
-            let has_all = |start: &Start| {
-                start.rows.iter().filter(|row| row.entity == entity).count() == bound.keys[entity.0].len()
-            };
-            let is_deleted =
-                || system.changes().any(|change| change.entity == entity && matches!(change.effect, Effect::Delete));
-            !bound.start.is_empty() && bound.start.iter().all(has_all) && !is_deleted()
-        };
-        let entities: Vec<_> = (0..system.entities.len()).map(EntityId).map(exists).collect();
+        let entities: Vec<_> =
+            (0..system.entities.len()).map(|index| has_permanent_rows(system, bound, EntityId(index))).collect();
         let first = if entities.contains(&true) { first_worlds(system, bound).into_iter().next() } else { None };
-        Self { start: first.map(|first| (system, bound, first)), entities }
+        Self { start: first.map(|world| BoundStart { system, bound, world }), entities }
     }
 
     /// Returns true if the rows of an entity exist in every world.
@@ -35,50 +36,46 @@ impl<'a> PermanentRows<'a> {
         self.entities.get(entity.0).is_some_and(|exists| *exists)
     }
 
-    /// Returns true if the guard of an outcome needs a row to be absent that never is. `index` is that of the command.
-    pub(super) fn rule_out(&self, index: usize, command: &Command, outcome: &Outcome) -> bool {
-        outcome.guard.as_ref().is_some_and(|guard| self.is_always(guard, false, index, command))
+    /// Returns true if the guard of an outcome needs a row to be absent that never is.
+    pub(super) fn rule_out(&self, id: CommandId, command: &Command, outcome: &Outcome) -> bool {
+        outcome.guard.as_ref().is_some_and(|guard| self.is_always(guard, false, id, command))
     }
 
     /// Returns true if a condition has this value whatever else the rows are.
-    fn is_always(&self, condition: &Expr, value: bool, index: usize, command: &Command) -> bool {
-        let all = |parts: &[Expr], value| parts.iter().all(|part| self.is_always(part, value, index, command));
-        let any = |parts: &[Expr], value| parts.iter().any(|part| self.is_always(part, value, index, command));
+    fn is_always(&self, condition: &Expr, value: bool, id: CommandId, command: &Command) -> bool {
         match condition {
             Expr::Exists(Root::Row, exists) => self.contain(command.entity) && *exists == value,
             Expr::Exists(Root::Other(lookup), exists) => {
                 let found = Expr::Exists(Root::Other(lookup.clone()), true);
-                *exists == value && self.contain(lookup.entity) && self.is_found(&found, index, command)
+                *exists == value && self.contain(lookup.entity) && self.is_found(&found, id, command)
             }
-            Expr::Not(inner) => self.is_always(inner, !value, index, command),
-            Expr::All(parts) => {
-                if value {
-                    all(parts, true)
-                } else {
-                    any(parts, false)
-                }
-            }
-            Expr::Any(parts) => {
-                if value {
-                    any(parts, true)
-                } else {
-                    all(parts, false)
-                }
-            }
+            Expr::Not(inner) => self.is_always(inner, !value, id, command),
+            // A true conjunction and a false disjunction need all parts. Otherwise one part decides.
+            Expr::All(parts) if value => parts.iter().all(|part| self.is_always(part, value, id, command)),
+            Expr::Any(parts) if !value => parts.iter().all(|part| self.is_always(part, value, id, command)),
+            Expr::All(parts) | Expr::Any(parts) => parts.iter().any(|part| self.is_always(part, value, id, command)),
             _ => false,
         }
     }
 
     /// Returns true if `exists` reads no other row and finds one for every input of the command.
-    fn is_found(&self, exists: &Expr, index: usize, command: &Command) -> bool {
-        let Some((system, bound, first)) = &self.start else { return false };
+    fn is_found(&self, exists: &Expr, id: CommandId, command: &Command) -> bool {
+        let Some(BoundStart { system, bound, world }) = &self.start else { return false };
         let mut reads_rows = false;
         exists.visit_paths(&mut |path| reads_rows |= !matches!(path.root, Root::Input | Root::Key(..)));
         !reads_rows
             && command.from.is_none()
-            && inputs(bound, CommandId(index)).all(|input| {
-                let scope = Scope::guard(system, first, command, &input, None);
+            && inputs(bound, id).all(|input| {
+                let scope = Scope::guard(system, world, command, &input, None);
                 scope.holds(exists).unwrap_or(false)
             })
     }
+}
+
+/// Returns true if each first world has a row of an entity for every key of the bound, and no command deletes one.
+fn has_permanent_rows(system: &System, bound: &Bound, entity: EntityId) -> bool {
+    let mut row_counts = bound.start.iter().map(|start| start.rows.iter().filter(|row| row.entity == entity).count());
+    !bound.start.is_empty()
+        && row_counts.all(|count| count == bound.keys[entity.0].len())
+        && !system.changes().any(|change| change.entity == entity && matches!(change.effect, Effect::Delete))
 }

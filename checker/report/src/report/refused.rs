@@ -49,9 +49,9 @@ fn words(error: &DeclarationError) -> String {
     error.help.iter().fold(error.message.clone(), |message, help| format!("{message}\nhelp: {help}"))
 }
 
-fn annotation(error: &DeclarationError) -> github::Line {
+fn annotation(error: &DeclarationError) -> github::WorkflowLine {
     let file = path_in_repository(&error.path);
-    github::Line::Annotation {
+    github::WorkflowLine::Annotation {
         level: "error",
         file,
         line: error.line,
@@ -84,38 +84,39 @@ fn junit(errors: &[DeclarationError]) -> String {
 
 fn sarif_log(errors: &[DeclarationError]) -> String {
     let codes: BTreeSet<&str> = errors.iter().map(|error| error.code).collect();
-    let rule = |code: &&str| {
-        let page = ProblemCode::named(code).map_or("The file cannot be read as one declaration.", ProblemCode::page);
-        json!({
-            "id": format!("declaration/{code}"),
-            "name": code,
-            "shortDescription": { "text": code },
-            "fullDescription": { "text": page },
-            "help": { "text": page },
-            "defaultConfiguration": { "level": "error" },
-        })
-    };
-
-    let result = |error: &DeclarationError| {
-        json!({
-            "ruleId": format!("declaration/{}", error.code),
-            "ruleIndex": codes.range(..error.code).count(),
-            "level": "error",
-            "message": { "text": words(error) },
-            "locations": [{ "physicalLocation": {
-                "artifactLocation": { "uri": sarif::uri(&path_in_repository(&error.path)) },
-                "region": {
-                    "startLine": error.line,
-                    "startColumn": error.column,
-                    "endLine": error.end_line,
-                    "endColumn": error.end_column,
-                },
-            } }],
-        })
-    };
-
     let exit = errors.iter().map(DeclarationError::exit).min_by_key(|exit| *exit as u8).unwrap_or(Exit::Holds);
     let invocation = json!({ "executionSuccessful": exit != Exit::Usage, "exitCode": exit as u8 });
-    let results: Vec<Value> = errors.iter().map(result).collect();
-    sarif::log(&codes.iter().map(rule).collect::<Vec<_>>(), &invocation, &results, &[])
+    let results: Vec<Value> = errors.iter().map(|error| sarif_result(error, &codes)).collect();
+    sarif::log(&codes.iter().copied().map(sarif_rule).collect::<Vec<_>>(), &invocation, &results, &[])
+}
+
+fn sarif_rule(code: &str) -> Value {
+    let page = ProblemCode::named(code).map_or("The file cannot be read as one declaration.", ProblemCode::page);
+    json!({
+        "id": format!("declaration/{code}"),
+        "name": code,
+        "shortDescription": { "text": code },
+        "fullDescription": { "text": page },
+        "help": { "text": page },
+        "defaultConfiguration": { "level": "error" },
+    })
+}
+
+/// The result for an error. It refers to its rule by the position of its code among `codes`.
+fn sarif_result(error: &DeclarationError, codes: &BTreeSet<&str>) -> Value {
+    json!({
+        "ruleId": format!("declaration/{}", error.code),
+        "ruleIndex": codes.range(..error.code).count(),
+        "level": "error",
+        "message": { "text": words(error) },
+        "locations": [{ "physicalLocation": {
+            "artifactLocation": { "uri": sarif::uri(&path_in_repository(&error.path)) },
+            "region": {
+                "startLine": error.line,
+                "startColumn": error.column,
+                "endLine": error.end_line,
+                "endColumn": error.end_column,
+            },
+        } }],
+    })
 }

@@ -27,13 +27,14 @@ pub(super) fn unfolded(path: &[StepReport]) -> Vec<PathPart<'_>> {
 /// Lists the steps, but only the first round of a stretch whose commands and outcomes repeat. The last step always shows.
 #[must_use]
 pub fn folded(path: &[StepReport]) -> Vec<PathPart<'_>> {
+    // Waits of any length count as the same step.
     let kind = |step: &StepReport| if step.passes_ms.is_some() { String::new() } else { short_step(step) };
     let kinds: Vec<_> = path.iter().map(kind).collect();
 
     let mut parts = Vec::new();
     let mut next = 0;
     while next < path.len() {
-        let Stretch { period, repeats } = longest_stretch(&kinds[next..path.len() - 1]);
+        let RepeatedPrefix { period, repeats } = longest_stretch(&kinds[next..path.len() - 1]);
         let shown = next..next + period;
         parts.extend(shown.clone().map(|index| PathPart::Step(index + 1, &path[index])));
         next = shown.end + period * repeats;
@@ -53,19 +54,19 @@ pub fn folded(path: &[StepReport]) -> Vec<PathPart<'_>> {
 
 /// The first `period` items of a list, and the number of times that they follow again.
 #[derive(Debug, PartialEq)]
-struct Stretch {
+struct RepeatedPrefix {
     period: usize,
     repeats: usize,
 }
 
 /// Returns the shortest stretch that hides the most items, or else one item without repeats.
-fn longest_stretch<T: PartialEq>(items: &[T]) -> Stretch {
-    let mut best = Stretch { period: 1, repeats: 0 };
+fn longest_stretch<T: PartialEq>(items: &[T]) -> RepeatedPrefix {
+    let mut best = RepeatedPrefix { period: 1, repeats: 0 };
     for period in 1..=MAX_PERIOD.min(items.len()) {
         let repeats = items.chunks_exact(period).skip(1).take_while(|round| *round == &items[..period]).count();
         let hidden = period * repeats;
         if hidden >= MIN_HIDDEN && hidden > best.period * best.repeats {
-            best = Stretch { period, repeats };
+            best = RepeatedPrefix { period, repeats };
         }
     }
     best
@@ -78,9 +79,9 @@ mod tests {
     #[test]
     fn the_shortest_period_is_taken_and_few_repeats_stay() {
         let stretch = |text: &str| longest_stretch(text.as_bytes());
-        assert_eq!(stretch(&format!("{}ac", "ab".repeat(10))), Stretch { period: 2, repeats: 9 });
-        assert_eq!(stretch(&"a".repeat(100)), Stretch { period: 1, repeats: 99 });
-        assert_eq!(stretch("aaaab"), Stretch { period: 1, repeats: 0 });
-        assert_eq!(stretch(""), Stretch { period: 1, repeats: 0 });
+        assert_eq!(stretch(&format!("{}ac", "ab".repeat(10))), RepeatedPrefix { period: 2, repeats: 9 });
+        assert_eq!(stretch(&"a".repeat(100)), RepeatedPrefix { period: 1, repeats: 99 });
+        assert_eq!(stretch("aaaab"), RepeatedPrefix { period: 1, repeats: 0 });
+        assert_eq!(stretch(""), RepeatedPrefix { period: 1, repeats: 0 });
     }
 }

@@ -66,6 +66,10 @@ impl Report {
         self.unbounded.as_ref()?.scopes.iter().find(|(name, _)| name == rule).map(|(_, scope)| scope)
     }
 
+    pub(super) fn has_extent(&self, rule: &RuleReport, extent: Extent) -> bool {
+        self.scope(&rule.name).is_some_and(|scope| scope.extent == extent)
+    }
+
     /// Returns true if the sizes and the coverage are not those of a bound.
     pub(super) fn has_no_bound(&self) -> bool {
         self.unbounded.is_some() && self.bound == "none" && self.factors.is_empty()
@@ -137,17 +141,21 @@ impl NumberedGrounds {
 
     /// Lists the cited grounds with their numbers, and then the notes on the whole check.
     pub(super) fn lines(&self, report: &Report) -> Vec<String> {
-        let grounds = self.0.iter().enumerate().map(|(index, ground)| {
-            let has = |earlier: &String, clause| earlier.split("; ").any(|own| own == clause);
-            let mut clauses: Vec<String> = (ground.split("; "))
-                .map(|clause| match self.0[..index].iter().position(|earlier| has(earlier, clause)) {
-                    Some(earlier) if clause.len() > LONGEST_REPEATED => format!("as in [{}]", earlier + 1),
-                    _ => clause.to_owned(),
-                })
-                .collect();
-            clauses.dedup();
-            format!("[{}] {}", index + 1, clauses.join("; "))
-        });
+        let grounds = (0..self.0.len()).map(|index| self.line(index));
         grounds.chain(report.notes()).collect()
+    }
+
+    /// One ground with its number. A long clause that an earlier ground has too becomes a reference to that.
+    fn line(&self, index: usize) -> String {
+        let mut clauses = Vec::new();
+        for clause in self.0[index].split("; ") {
+            let earlier = self.0[..index].iter().position(|ground| ground.split("; ").any(|known| known == clause));
+            clauses.push(match earlier {
+                Some(earlier) if clause.len() > LONGEST_REPEATED => format!("as in [{}]", earlier + 1),
+                _ => clause.to_owned(),
+            });
+        }
+        clauses.dedup();
+        format!("[{}] {}", index + 1, clauses.join("; "))
     }
 }

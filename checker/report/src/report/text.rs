@@ -172,10 +172,7 @@ impl Page {
         if let Some((first, rest)) = text.split_once('\n') {
             self.line(indent, first);
             for line in rest.lines() {
-                self.line(
-                    indent,
-                    &if line.starts_with(' ') { line.replace(' ', &NO_BREAK.to_string()) } else { line.to_owned() },
-                );
+                self.line(indent, &if line.starts_with(' ') { unbroken(line) } else { line.to_owned() });
             }
             return;
         }
@@ -259,18 +256,20 @@ impl Page {
     }
 
     fn coverage(&mut self, report: &Report) {
-        let share = |page: &Self, name: &str, share: &Share| {
-            let text = format!("{name} {}/{}", share.reached, share.declared);
-            if share.missing.is_empty() { text } else { page.inked(Ink::Warn, &text) }
-        };
         let all = &report.coverage;
         let parts = [
-            share(self, "outcomes", &all.outcomes),
-            share(self, "moves", &all.moves),
-            share(self, "states", &all.states),
-            share(self, "cells", &all.cells),
+            self.share("outcomes", &all.outcomes),
+            self.share("moves", &all.moves),
+            self.share("states", &all.states),
+            self.share("cells", &all.cells),
         ];
         self.line(2, &format!("reached: {}", parts.join(" · ")));
+    }
+
+    /// `outcomes 3/4`, as a warning if some are missing.
+    fn share(&self, name: &str, share: &Share) -> String {
+        let text = format!("{name} {}/{}", share.reached, share.declared);
+        if share.missing.is_empty() { text } else { self.inked(Ink::Warn, &text) }
     }
 
     /// Writes the grounds of the verdicts and the notes of a check without a bound.
@@ -339,10 +338,14 @@ fn kind_and_name(rule: &RuleReport) -> String {
 
 /// Keeps each piece of code in a text on one line, so that it can be pasted.
 fn unbroken_code(text: &str) -> String {
-    let part = |(is_code, part): (bool, &str)| {
-        if is_code { format!("`{}`", part.replace(' ', &NO_BREAK.to_string())) } else { part.to_owned() }
-    };
-    code_spans(text).into_iter().map(part).collect()
+    let parts = code_spans(text)
+        .into_iter()
+        .map(|(is_code, part)| if is_code { format!("`{}`", unbroken(part)) } else { part.to_owned() });
+    parts.collect()
+}
+
+fn unbroken(text: &str) -> String {
+    text.replace(' ', &NO_BREAK.to_string())
 }
 
 /// The width of a word, without colour codes.

@@ -43,6 +43,12 @@ pub(super) fn wait(time: i64, now: i64) -> StepReport {
     StepReport { passes_ms: Some(time), ..StepReport::bare(format!("{length} {verb}"), serde_json::json!({}), outcome) }
 }
 
+/// The assumption about the delay of a timer.
+struct TimerDelay {
+    has_limit: bool,
+    text: String,
+}
+
 impl Report {
     /// Returns the method, followed by the assumptions.
     pub(super) fn method_with_assumptions(&self) -> String {
@@ -54,13 +60,15 @@ impl Report {
         Some(self.declaration.system.clock_start).filter(|start| *start != CLOCK_START)
     }
 
-    /// Describes the delay of each timer, with true if it has a limit.
-    fn timer_delays(&self, bound: &Bound) -> impl Iterator<Item = (bool, String)> {
+    fn timer_delays(&self, bound: &Bound) -> impl Iterator<Item = TimerDelay> {
         let commands = self.declaration.system.commands.iter().zip(&bound.delay);
-        commands.filter(|(command, _)| command.due.is_some()).map(|(command, delay)| match delay {
-            None => (false, format!("{} fires with any delay", command.name)),
-            Some(0) => (true, format!("{} fires without delay", command.name)),
-            Some(delay) => (true, format!("{} fires at most {} late", command.name, duration(*delay))),
+        commands.filter(|(command, _)| command.due.is_some()).map(|(command, delay)| {
+            let text = match delay {
+                None => format!("{} fires with any delay", command.name),
+                Some(0) => format!("{} fires without delay", command.name),
+                Some(delay) => format!("{} fires at most {} late", command.name, duration(*delay)),
+            };
+            TimerDelay { has_limit: delay.is_some(), text }
         })
     }
 
@@ -79,32 +87,38 @@ impl Report {
     pub(super) fn needed_assumptions(&self) -> Vec<String> {
         let system = &self.declaration.system;
         let Some(bound) = self.declared_bound() else { return Vec::new() };
-        let is_proved = |rule: &RuleReport| self.scope(&rule.name).is_some_and(|it| it.extent == Extent::Unbounded);
-        let needs_bound = |rule: &&RuleReport| match rule.verdict {
-            Verdict::Holds => rule.kind != Kind::Builtin && !rule.kind.is_search() && !is_proved(rule),
-            Verdict::Violated => rule.path.is_none() || rule.loop_from.is_some(),
-            Verdict::Incomplete | Verdict::Vacuous => self.verdict != Verdict::Violated,
-        };
-        let bounded: Vec<_> = self.rules.iter().filter(needs_bound).collect();
+        let bounded: Vec<_> = self.rules.iter().filter(|rule| self.depends_on_bound(rule)).collect();
 
         let mut needed = Vec::new();
         if self.unbounded.is_none()
-            || bounded.iter().any(|it| it.kind != Kind::Eventually || it.verdict != Verdict::Holds)
+            || bounded.iter().any(|rule| rule.kind != Kind::Eventually || rule.verdict != Verdict::Holds)
         {
             needed = self.assumptions();
         } else {
             // A liveness rule names its bound in its line, so only what the running system has to keep is left.
             if !bounded.is_empty() {
-                needed.extend(self.timer_delays(bound).filter(|(has_limit, _)| *has_limit).map(|(_, text)| text));
+                needed.extend(self.timer_delays(bound).filter(|delay| delay.has_limit).map(|delay| delay.text));
                 needed.extend(super::messages::assumptions_of_liveness(system, bound));
             }
             needed.extend(self.skews(bound));
         }
 
-        if self.rules.iter().any(is_proved) && system.as_declared().bounds.iter().any(|it| !it.start.is_empty()) {
+        let has_proofs = self.rules.iter().any(|rule| self.has_extent(rule, Extent::Unbounded));
+        if has_proofs && system.as_declared().bounds.iter().any(|bound| !bound.start.is_empty()) {
             needed.push("the proofs start from the first worlds of the bounds".to_owned());
         }
         needed
+    }
+
+    /// Returns true if a reader needs the assumptions of the bound to judge the verdict on a rule.
+    fn depends_on_bound(&self, rule: &RuleReport) -> bool {
+        match rule.verdict {
+            Verdict::Holds => {
+                rule.kind != Kind::Builtin && !rule.kind.is_search() && !self.has_extent(rule, Extent::Unbounded)
+            }
+            Verdict::Violated => rule.path.is_none() || rule.loop_from.is_some(),
+            Verdict::Incomplete | Verdict::Vacuous => self.verdict != Verdict::Violated,
+        }
     }
 
     /// Lists what the check assumed about time, messages and symmetry, and what its bound leaves out or derives.
@@ -119,7 +133,7 @@ impl Report {
         let start = self.early_clock_start().map(|start| format!("the clock starts at {}", instant_text(start)));
         start
             .into_iter()
-            .chain(self.timer_delays(bound).map(|(_, text)| text))
+            .chain(self.timer_delays(bound).map(|delay| delay.text))
             .chain(self.skews(bound))
             .chain(super::messages::assumptions(system, bound))
             .chain(symmetry)

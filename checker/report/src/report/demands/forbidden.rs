@@ -1,6 +1,9 @@
 //! The states and outcomes that a rule about single rows forbids, whatever the rest of the world is.
 //!
 //! The rule is evaluated on what is known of a row: its state, and the constants that an outcome writes into it.
+//!
+//! The logic has three values. For an outcome that enters `Shipped` and sets `paid` to false, the condition
+//! `o in Shipped implies o.paid` is false. If the outcome leaves `paid` alone, it is unknown, and forbids nothing.
 
 use selvedge_spec::internal::entered_state;
 use selvedge_spec::ir::{
@@ -71,7 +74,7 @@ impl<'a> KnownRow<'a> {
     }
 }
 
-/// Joins the values of a chain, which one part with the `deciding` value decides.
+/// The conjunction of the values if `deciding` is false, and else their disjunction. `None` is unknown.
 fn join(values: impl IntoIterator<Item = Option<bool>>, deciding: bool) -> Option<bool> {
     let mut joined = Some(!deciding);
     for value in values {

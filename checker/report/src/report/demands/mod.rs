@@ -12,8 +12,7 @@ use forbidden::{breaks_rule, is_forbidden};
 use overflow::guards_against_overflow;
 use selvedge_spec::internal::{ExemptionOrigin, entered_state};
 use selvedge_spec::ir::{
-    Change, Command, CommandId, Effect, EntityId, EventId, ExemptPart, Exemption, Expr, MoveId, Outcome, OutcomeId,
-    Root, StateId, System,
+    Change, Command, CommandId, Effect, EntityId, ExemptPart, Expr, MoveId, Outcome, OutcomeId, Root, StateId, System,
 };
 use std::collections::BTreeSet;
 
@@ -70,10 +69,9 @@ impl<'a> Demands<'a> {
     /// Returns true if some row has to take a move.
     #[must_use]
     pub fn has_move(&self, entity: EntityId, id: MoveId) -> bool {
-        let takes_it =
-            |change: &Change<'_>| change.entity == entity && matches!(change.effect, Effect::Move(it) if *it == id);
         let declared = self.system.entity(entity).move_(id);
-        self.outcomes_with(&takes_it).any(|(command, outcome)| self.is_wanted(command, outcome))
+        self.outcomes_with(&|change| takes_move(change, entity, id))
+            .any(|(command, outcome)| self.is_wanted(command, outcome))
             && self.has_state(entity, declared.to)
             && declared.from.iter().any(|state| self.has_state(entity, *state))
     }
@@ -93,7 +91,7 @@ impl<'a> Demands<'a> {
         let command = self.system.command(id);
         Self::has_cells(command)
             && self.has_outcome(id, outcome)
-            && place.is_none_or(|it| self.has_state(command.entity, it))
+            && place.is_none_or(|state| self.has_state(command.entity, state))
             && !starts_from_group(self.system, id, outcome)
             && !rejects_the_rest(command.outcome(outcome))
     }
@@ -111,7 +109,8 @@ impl<'a> Demands<'a> {
     /// Returns true unless an outcome is excused, or needs a row in a waived state.
     fn is_wanted(&self, id: CommandId, outcome: OutcomeId) -> bool {
         let command = self.system.command(id);
-        let states = self.system.entity(command.entity).state_ids().filter(|it| self.has_state(command.entity, *it));
+        let states =
+            self.system.entity(command.entity).state_ids().filter(|state| self.has_state(command.entity, *state));
         let mut places = states.map(Some).chain([None]);
         !self.excused.contains(&(id, outcome)) && places.any(|place| command.answers.at(place).contains(&outcome))
     }
@@ -121,7 +120,9 @@ impl<'a> Demands<'a> {
         let entity = self.system.entity(id);
         let enters = |change: &Change<'_>| change.entity == id && entered_state(entity, change.effect) == Some(state);
         let mut ways = self.outcomes_with(&enters).peekable();
-        self.has_state(id, state) && ways.peek().is_some() && !ways.any(|(command, it)| self.is_wanted(command, it))
+        self.has_state(id, state)
+            && ways.peek().is_some()
+            && !ways.any(|(command, outcome)| self.is_wanted(command, outcome))
     }
 
     fn outcomes_with(&self, is_sought: &dyn Fn(&Change<'_>) -> bool) -> impl Iterator<Item = (CommandId, OutcomeId)> {
@@ -142,6 +143,10 @@ fn states(system: &System) -> impl Iterator<Item = (EntityId, StateId)> {
     entities.flat_map(|(index, entity)| entity.state_ids().map(move |state| (EntityId(index), state)))
 }
 
+fn takes_move(change: &Change<'_>, entity: EntityId, id: MoveId) -> bool {
+    change.entity == entity && matches!(change.effect, Effect::Move(taken) if *taken == id)
+}
+
 /// Returns true for `otherwise => reject ...`. Its author has not said that anything is left to reject in each state.
 fn rejects_the_rest(outcome: &Outcome) -> bool {
     outcome.guard.is_none() && outcome.is_rejection()
@@ -150,17 +155,21 @@ fn rejects_the_rest(outcome: &Outcome) -> bool {
 /// Returns true for a machine's transition from `any` or from a group. Its author has not written each of these states.
 fn starts_from_group(system: &System, id: CommandId, outcome: OutcomeId) -> bool {
     let command = system.command(id);
-    let is_refusal = |exemption: &Exemption| {
-        matches!(exemption.part, ExemptPart::Outcome(of, _) if of == id)
-            && ExemptionOrigin::of(system, exemption) == ExemptionOrigin::Implicit
-    };
-    if command.due.is_some() || !system.exemptions.iter().any(is_refusal) {
+    if command.due.is_some() || !has_implicit_refusal(system, id) {
         return false;
     }
 
     let entity = system.entity(command.entity);
-    let is_group = |states: &BTreeSet<StateId>| states.len() > 1 && entity.groups.iter().any(|it| it.states == *states);
-    command.outcome(outcome).guard.as_ref().and_then(source_states).is_none_or(is_group)
+    let Some(states) = command.outcome(outcome).guard.as_ref().and_then(source_states) else { return true };
+    states.len() > 1 && entity.groups.iter().any(|group| group.states == *states)
+}
+
+/// Returns true for a command of a machine that has an implicit outcome for when no transition applies.
+fn has_implicit_refusal(system: &System, id: CommandId) -> bool {
+    system.exemptions.iter().any(|exemption| {
+        matches!(exemption.part, ExemptPart::Outcome(command, _) if command == id)
+            && ExemptionOrigin::of(system, exemption) == ExemptionOrigin::Implicit
+    })
 }
 
 /// Returns the states with which the guard of a transition begins; `None` for `any`.
@@ -185,8 +194,11 @@ fn is_precaution(system: &System, command: &Command, outcome: OutcomeId) -> bool
     }
 
     // The outbox sends the service neither repeats nor messages out of order. The last outcome has to answer whatever is left.
-    let is_own_event = |event: EventId| system.boundary.is_none_or(|own| event.0 < own.events);
-    let is_routed =
-        !system.is_outside(command.entity) && command.from.iter().filter_map(|from| from.event).any(is_own_event);
-    is_routed && (changes_nothing || outcome.0 + 1 == command.outcomes.len())
+    is_routed(system, command) && (changes_nothing || outcome.0 + 1 == command.outcomes.len())
+}
+
+/// Returns true if both a command and the event that sends it belong to the service.
+fn is_routed(system: &System, command: &Command) -> bool {
+    let Some(event) = command.from.as_ref().and_then(|from| from.event) else { return false };
+    !system.is_outside(command.entity) && system.boundary.is_none_or(|service| event.0 < service.events)
 }

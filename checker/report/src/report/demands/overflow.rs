@@ -42,7 +42,7 @@ impl FarEnd<'_> {
     }
 
     fn depends_on(&self, tested: &Expr) -> bool {
-        tested.contains(|part| matches!(part, Expr::Path(_)) && self.stored.contains(|own| own == part))
+        tested.contains(|part| matches!(part, Expr::Path(_)) && self.stored.contains(|operand| operand == part))
     }
 }
 

@@ -25,13 +25,13 @@ fn table(command: &Command, entity: &Entity, printer: &Printer<'_>) -> String {
     let head = ["Outcome", "When", "The row", "Event or error", "Answers in"];
     let mut table = HtmlTable::new("decisions stacked", &format!("Outcomes of {}", command.name), head);
     for (index, outcome) in command.outcomes.iter().enumerate() {
-        let own = printer.row_effects(outcome, true);
-        let message = codes(printer.effects_in_full(outcome).into_iter().skip(own.len()));
+        let row_effects = printer.row_effects(outcome, true);
+        let message = codes(printer.effects_in_full(outcome).into_iter().skip(row_effects.len()));
         table.row(
             &format!("{}. {}", index + 1, code(&outcome.wire)),
             [
                 plain(code(&printer.guard(outcome.guard.as_ref()))),
-                plain(row(entity, outcome, &own)),
+                plain(row(entity, outcome, &row_effects)),
                 plain(message),
                 plain(places(entity, command, OutcomeId(index))),
             ],
@@ -79,12 +79,9 @@ pub(super) fn facts(report: &Report) -> String {
         let mut table = HtmlTable::new("facts", &caption, std::iter::once("Field".to_owned()).chain(states));
         for (position, field) in entity.fields.iter().enumerate() {
             let cells =
-                entity.facts.iter().map(|facts| {
-                    let fact = facts.as_ref().and_then(|facts| facts.fields.get(position));
-                    plain(fact.map_or_else(
-                        || "no row reaches this state".to_owned(),
-                        |fact| text(&printer.fact(field, fact)),
-                    ))
+                entity.facts.iter().map(|facts| match facts.as_ref().and_then(|facts| facts.fields.get(position)) {
+                    Some(fact) => plain(text(&printer.fact(field, fact))),
+                    None => plain("no row reaches this state"),
                 });
             table.row(&code(&field.name.text), cells);
         }

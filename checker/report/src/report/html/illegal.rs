@@ -7,8 +7,13 @@ use selvedge_spec::ir::{Entity, EntityId, System};
 /// Three tables for each entity.
 pub(super) fn matrices(report: &Report) -> String {
     let system = report.declaration.system.as_declared();
-    let of = |id: EntityId| [commands(system, id), moves(system.entity(id)), states(system.entity(id))];
-    (0..system.entities.len()).flat_map(|index| of(EntityId(index))).map(|matrix| finish(&matrix)).collect()
+    let mut out = String::new();
+    for (index, entity) in system.entities.iter().enumerate() {
+        for matrix in [commands(system, EntityId(index)), moves(entity), states(entity)] {
+            out.push_str(&finish(&matrix));
+        }
+    }
+    out
 }
 
 /// A table of legal and illegal pairs.

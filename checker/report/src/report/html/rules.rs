@@ -94,8 +94,8 @@ pub(super) fn failures(report: &Report) -> String {
     let mut out = String::new();
     let mut drawn: Vec<&RuleReport> = Vec::new();
     for rule in report.unmet() {
-        let path = |rule: &RuleReport| serde_json::json!([rule.path, rule.start, rule.loop_from]);
-        failure(&mut out, report, rule, drawn.iter().copied().find(|other| path(other) == path(rule)));
+        let twin = drawn.iter().copied().find(|earlier| counterexample(earlier) == counterexample(rule));
+        failure(&mut out, report, rule, twin);
         drawn.push(rule);
     }
     let undecided = report.undecided();
@@ -109,6 +109,11 @@ pub(super) fn failures(report: &Report) -> String {
         );
     }
     out
+}
+
+/// The counterexample of a rule as JSON, because steps cannot be compared directly.
+fn counterexample(rule: &RuleReport) -> serde_json::Value {
+    serde_json::json!([rule.path, rule.start, rule.loop_from])
 }
 
 /// `twin` is an earlier rule with the same counterexample.

@@ -21,12 +21,15 @@ pub(super) fn stamp(reports: &[Report]) -> String {
 /// The commit of the Git repository in which the declaration's file lies.
 fn revision(declaration: &Declaration) -> Option<String> {
     let file = Path::new(&declaration.path).canonicalize().ok()?;
-    let git = |arguments: &[&str]| {
-        let output = Command::new("git").args(arguments).current_dir(file.parent()?).output().ok()?;
-        if output.status.success() { String::from_utf8(output.stdout).ok() } else { None }
-    };
-    let commit = git(&["rev-parse", "--short", "HEAD"])?;
-    let committed = git(&["cat-file", "blob", &format!("HEAD:./{}", file.file_name()?.to_str()?)]);
+    let folder = file.parent()?;
+    let commit = git(folder, &["rev-parse", "--short", "HEAD"])?;
+    let committed = git(folder, &["cat-file", "blob", &format!("HEAD:./{}", file.file_name()?.to_str()?)]);
     let is_committed = committed.is_some_and(|text| text.lines().eq(declaration.text.lines()));
     Some(format!("revision {}{}", commit.trim(), if is_committed { "" } else { " with a changed declaration" }))
+}
+
+/// Runs Git in a folder, and returns its output if it succeeds.
+fn git(folder: &Path, arguments: &[&str]) -> Option<String> {
+    let output = Command::new("git").args(arguments).current_dir(folder).output().ok()?;
+    if output.status.success() { String::from_utf8(output.stdout).ok() } else { None }
 }

@@ -46,7 +46,7 @@ pub(super) fn banner(out: &mut String, report: &Report) {
 }
 
 fn sentence(report: &Report) -> String {
-    let with = |wanted: Verdict| report.claims().filter(|rule| rule.verdict == wanted).count() as u128;
+    let count_of = |wanted: Verdict| report.claims().filter(|rule| rule.verdict == wanted).count() as u128;
     let worlds = report.worlds_text();
     let all = report.claims().count() as u128;
     let mut parts = match report.verdict {
@@ -54,12 +54,12 @@ fn sentence(report: &Report) -> String {
             vec![format!("All {} hold", plural(all, "rule"))]
         }
         Verdict::Holds => vec![format!("All {} hold in all {worlds}", plural(all, "rule"))],
-        _ => vec![format!("Of {} in {worlds}, {} hold", plural(all, "rule"), grouped(with(Verdict::Holds)))],
+        _ => vec![format!("Of {} in {worlds}, {} hold", plural(all, "rule"), grouped(count_of(Verdict::Holds)))],
     };
     for unmet in [Verdict::Violated, Verdict::Incomplete, Verdict::Vacuous] {
-        if with(unmet) > 0 {
-            let verb = if with(unmet) == 1 { "is" } else { "are" };
-            parts.push(format!("{} {verb} {}", grouped(with(unmet)), unmet.word()));
+        if count_of(unmet) > 0 {
+            let verb = if count_of(unmet) == 1 { "is" } else { "are" };
+            parts.push(format!("{} {verb} {}", grouped(count_of(unmet)), unmet.word()));
         }
     }
     let mut sentence = format!("{}.", parts.join(", "));

@@ -29,15 +29,11 @@ pub fn captioned_overview(
     caption_of: &dyn Fn(&Report) -> Option<Caption>,
 ) -> String {
     let title_of = |report: &Report| caption_of(report).map(|caption| caption.title);
-    let is_same_system = |one: &Report, next: &Report| match title_of(one) {
-        None => differ_in_bound(one, next),
-        title => title == title_of(next),
-    };
     let mut page = Page::new(style);
     let mut listed = Vec::new();
     let mut blames = Vec::new();
 
-    for system in reports.chunk_by(is_same_system) {
+    for system in reports.chunk_by(|report, next| is_same_system(report, next, title_of)) {
         let causes = caption_of(&system[0]).map(|caption| caption.causes).unwrap_or_default();
         page.begin_system(title_of(&system[0]));
         for bounds in system.chunk_by(differ_in_bound) {
@@ -63,16 +59,24 @@ pub fn captioned_overview(
     page.hint("defines a word of this report")
 }
 
+/// Returns true if two reports belong under one heading: they have the same title, or else differ only in their bound.
+fn is_same_system(report: &Report, next: &Report, title_of: impl Fn(&Report) -> Option<&'static str>) -> bool {
+    match title_of(report) {
+        None => differ_in_bound(report, next),
+        title => title == title_of(next),
+    }
+}
+
 fn is_brief(report: &Report) -> bool {
     report.verdict == Verdict::Holds && report.unbounded.is_none()
 }
 
 /// Returns true if two reports are about the same check in two bounds.
-fn differ_in_bound(one: &Report, other: &Report) -> bool {
-    Arc::ptr_eq(&one.declaration.system, &other.declaration.system)
-        && (&one.system, &one.engine, &one.subject) == (&other.system, &other.engine, &other.subject)
-        && one.assumptions() == other.assumptions()
-        && one.bound != other.bound
+fn differ_in_bound(report: &Report, next: &Report) -> bool {
+    Arc::ptr_eq(&report.declaration.system, &next.declaration.system)
+        && (&report.system, &report.engine, &report.subject) == (&next.system, &next.engine, &next.subject)
+        && report.assumptions() == next.assumptions()
+        && report.bound != next.bound
 }
 
 impl Page {

@@ -81,13 +81,13 @@ impl Page {
 
     /// `Built-in rules: 14 hold; 2 incomplete`.
     pub(super) fn count_built_in(&mut self, report: &Report, rules: &[&RuleReport]) {
-        let is_tested = |rule: &&RuleReport| report.scope(&rule.name).is_some_and(|it| it.extent == Extent::Tried);
         let (holding, open): (Vec<&RuleReport>, Vec<_>) = rules.iter().partition(|rule| rule.verdict == Verdict::Holds);
 
         let mut parts = Vec::new();
         if !holding.is_empty() {
             let word = self.inked(Ink::Good, if holding.len() == 1 { "holds" } else { "hold" });
-            let extent = if holding.iter().any(is_tested) { " for the rows and values tried" } else { "" };
+            let is_only_tested = holding.iter().any(|rule| report.has_extent(rule, Extent::Tried));
+            let extent = if is_only_tested { " for the rows and values tried" } else { "" };
             parts.push(format!("{} {word}{extent}", holding.len()));
         }
         if !open.is_empty() {

@@ -11,7 +11,7 @@ use crate::report::phrases::{short_step, step_result};
 use crate::report::{RuleReport, StepReport};
 use crate::rules::Builtin;
 use selvedge_spec::internal::{has_added_key, is_implicit_refusal, is_machine, transition_name};
-use selvedge_spec::ir::{CommandId, Due, Outcome, System, TIMER_RULES};
+use selvedge_spec::ir::{Command, CommandId, Due, Outcome, System, TIMER_RULES};
 
 pub(super) struct Wording<'a> {
     system: &'a System,
@@ -113,11 +113,14 @@ pub fn written_part(declaration: &Declaration, part: &str) -> Option<String> {
 
     let (name, state) = part.split_at(part.find(" in ").unwrap_or(part.len()));
     system.commands.iter().find_map(|command| {
-        let is_named = |outcome: &&Outcome| {
-            name.split_once('.') == Some((command.name.as_str(), &outcome.wire))
-                || outcome.taken_move().is_some_and(|id| system.entity(command.entity).move_(id).name.text == name)
-        };
-        let (line, _) = declaration.line(command.outcomes.iter().find(is_named)?.name.at);
+        let outcome = command.outcomes.iter().find(|outcome| is_named(system, command, outcome, name))?;
+        let (line, _) = declaration.line(outcome.name.at);
         Some(format!("{} (line {line}){state}", transition_name(system, command)))
     })
+}
+
+/// Returns true if a name is that of an outcome, as `Ack.closed`, or that of its move.
+fn is_named(system: &System, command: &Command, outcome: &Outcome, name: &str) -> bool {
+    name.split_once('.') == Some((command.name.as_str(), &outcome.wire))
+        || outcome.taken_move().is_some_and(|id| system.entity(command.entity).move_(id).name.text == name)
 }

@@ -1,6 +1,6 @@
 //! The lanes of a sequence diagram, and their order.
 
-use crate::report::flow::{Flight, RowName, Sender};
+use crate::report::flow::{Flight, RowName, StepSender};
 use crate::report::{ChangedRow, StepReport};
 
 /// A vertical line of the diagram.
@@ -18,10 +18,10 @@ impl<'a> Lane<'a> {
     pub(super) fn sender(step: &'a StepReport) -> Self {
         let is_outside = step.flow.row.as_ref().is_some_and(|row| row.is_outside);
         match step.flow.sender {
-            Sender::Client if is_outside && step.by.is_none() => Self::Outside,
-            Sender::Client => Self::Actor(step.by.as_deref().unwrap_or("client")),
-            Sender::Timer => Self::Timers,
-            Sender::Message { .. } => Self::Actor("elsewhere"),
+            StepSender::Client if is_outside && step.by.is_none() => Self::Outside,
+            StepSender::Client => Self::Actor(step.by.as_deref().unwrap_or("client")),
+            StepSender::Timer => Self::Timers,
+            StepSender::Message { .. } => Self::Actor("elsewhere"),
         }
     }
 

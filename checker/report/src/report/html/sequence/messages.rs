@@ -10,10 +10,8 @@ impl SequenceDrawing<'_> {
     /// The position of the texts of a step whose arrow begins at `arrow`. If there is room, they lie left of the
     /// messages that pass the step, whose lines would run through them.
     pub(super) fn start_of_labels(&self, index: usize, arrow: usize) -> usize {
-        let passes = |flight: &&Flight| {
-            flight.sent < index && (!flight.is_accepted || flight.deliveries.iter().any(|step| *step >= index))
-        };
-        let origins = self.flights.iter().filter(passes).map(|flight| self.x(Lane::Row(&flight.message.origin)));
+        let passing = self.flights.iter().filter(|flight| flight.is_under_way_at(index));
+        let origins = passing.map(|flight| self.x(Lane::Row(&flight.message.origin)));
         let Some(origin) = origins.filter(|origin| *origin >= arrow).min() else { return arrow + 6 };
 
         let call = self.with_plain_keys(&self.path[index].flow.call).chars().count();
@@ -22,8 +20,8 @@ impl SequenceDrawing<'_> {
     }
 
     /// The arrow of a message that a step delivers, and its label.
-    pub(super) fn delivery(&mut self, position: usize, index: usize, left: usize, to: usize) {
-        let flight = &self.flights[position];
+    pub(super) fn delivery(&mut self, flight_index: usize, index: usize, left: usize, to: usize) {
+        let flight = &self.flights[flight_index];
         let is_first = flight.deliveries.first() == Some(&index);
         let overtaking = if is_first { flight.overtaken_by(self.path, index) } else { None };
         let late = if overtaking.is_some() { " q-late" } else { "" };
@@ -34,16 +32,17 @@ impl SequenceDrawing<'_> {
         self.lines(&format!("q-event{late}"), left, &label);
 
         self.y -= 8;
-        let channel = self.departure(position, late, &format!("H{to}"));
+        let channel = self.departure(flight_index, late, &format!("H{to}"));
         self.tip(&format!("q-tip q-event{late}"), channel, to);
     }
 
     /// Draws a message from its emission down to the current position, and on with `rest`. Returns the position of
     /// the vertical part, which lies beside the lane of its origin.
-    fn departure(&mut self, position: usize, class: &str, rest: &str) -> usize {
-        let Flight { message, sent, .. } = &self.flights[position];
+    fn departure(&mut self, flight_index: usize, class: &str, rest: &str) -> usize {
+        let Flight { message, sent, .. } = &self.flights[flight_index];
         let from = self.x(Lane::Row(&message.origin));
-        let earlier = self.flights[..position].iter().filter(|other| other.message.origin == message.origin);
+        // Messages from one row take turns among four channels, so that their lines do not cover each other.
+        let earlier = self.flights[..flight_index].iter().filter(|other| other.message.origin == message.origin);
         let distance = (self.lane_width / 2).min(STATE_WIDTH / 2 + 8) - 2 - 4 * (earlier.count() % 4);
         let channel = if self.x(Lane::Row(&message.target)) < from { from - distance } else { from + distance };
 
@@ -60,13 +59,13 @@ impl SequenceDrawing<'_> {
     /// The messages that no step has accepted. Their lines end in the air.
     pub(super) fn still_in_flight(&mut self) {
         let flights = self.flights;
-        for (position, flight) in flights.iter().enumerate().filter(|(_, flight)| !flight.is_accepted) {
+        for (flight_index, flight) in flights.iter().enumerate().filter(|(_, flight)| !flight.is_accepted) {
             let overtaking = flight.overtaken_by(self.path, self.path.len());
             let late = if overtaking.is_some() { " q-late" } else { "" };
             let after = overtaking.map_or_else(String::new, |step| format!(", overtaken by step {}", step + 1));
 
             self.y += 14;
-            let channel = self.departure(position, &format!(" q-waiting{late}"), "");
+            let channel = self.departure(flight_index, &format!(" q-waiting{late}"), "");
             self.y += LINE;
             let event = &flight.message.event;
             let target = flight.message.target.text();

@@ -107,22 +107,22 @@ impl SequenceDrawing<'_> {
 
     /// Writes the name above each lane. Returns the position at which the lanes begin.
     fn headings(&mut self) -> usize {
-        let most = chars_in(self.lane_width - 4);
+        let most_chars = chars_in(self.lane_width - 4);
         let mut bottom = 0;
 
         for lane in &self.lanes {
             let x = self.x(*lane);
             let mut lines = Vec::new();
             match lane {
-                Lane::Actor(name) => lines.push(("q-head q-key", shortened(name, most))),
+                Lane::Actor(name) => lines.push(("q-head q-key", shortened(name, most_chars))),
                 Lane::Timers => lines.push(("q-head q-key", "timers".to_owned())),
                 Lane::Outside => lines.push(("q-head q-key", "outside".to_owned())),
                 Lane::Row(row) => {
                     if row.is_outside {
                         lines.push(("q-head q-outside", "outside".to_owned()));
                     }
-                    lines.push(("q-head", shortened(&row.entity, most)));
-                    let key = wrapped(&shortened(&row.key, most * KEY_LINES), most);
+                    lines.push(("q-head", shortened(&row.entity, most_chars)));
+                    let key = wrapped(&shortened(&row.key, most_chars * KEY_LINES), most_chars);
                     lines.extend(key.into_iter().map(|line| ("q-head q-key", line)));
                 }
             }
@@ -190,7 +190,8 @@ impl SequenceDrawing<'_> {
         let flights = self.flights;
         let step = &path[index];
         let flight = flights.iter().position(|flight| flight.deliveries.contains(&index));
-        let from = self.x(flight.map_or_else(|| Lane::sender(step), |it| Lane::Row(&flights[it].message.origin)));
+        let from =
+            self.x(flight.map_or_else(|| Lane::sender(step), |position| Lane::Row(&flights[position].message.origin)));
         let to = self.x(Lane::Row(row));
         let left = self.start_of_labels(index, from.min(to));
 
@@ -212,8 +213,8 @@ impl SequenceDrawing<'_> {
             self.y += 26;
         }
         for lane in self.lanes.clone() {
-            if let Some(other) = lane.changed_by_also(step).filter(|other| other.from != other.to) {
-                self.state(self.x(lane), &other.to, STATE_WIDTH);
+            if let Some(changed) = lane.changed_by_also(step).filter(|changed| changed.from != changed.to) {
+                self.state(self.x(lane), &changed.to, STATE_WIDTH);
                 self.y += 26;
             }
         }
@@ -233,8 +234,8 @@ impl SequenceDrawing<'_> {
         let _ = writeln!(self.arrows, "<path class=\"{class}\" d=\"M{to} {y}L{back} {}V{}z\"/>", y - 4, y + 4);
     }
 
-    /// The position and the length of lines that begin at `left`, or further left if `wanted` characters would get
-    /// too little room.
+    /// Returns the left edge of a text, and the number of characters in each of its lines. It begins at `left`, or
+    /// further left if its `wanted` characters would get too little room.
     fn room(&self, left: usize, wanted: usize) -> (usize, usize) {
         let right = self.width() - 8;
         let left = left.clamp(GUTTER + 4, right - width_of(wanted.clamp(1, FEWEST_CHARS)));
@@ -267,13 +268,13 @@ impl SequenceDrawing<'_> {
     }
 
     /// A box on a lane with the row's new state.
-    fn state(&mut self, x: usize, name: &str, most: usize) {
+    fn state(&mut self, x: usize, name: &str, widest: usize) {
         let natural = width_of(name.chars().count()) + 16;
-        let width = natural.min(most);
+        let width = natural.min(widest);
         let x = x.min(self.width() - 2 - width / 2);
         let class = if name == "absent" { "q-state q-absent" } else { "q-state" };
-        let squeezed = if natural > most {
-            format!(" textLength=\"{}\" lengthAdjust=\"spacingAndGlyphs\"", most - 12)
+        let squeezed = if natural > widest {
+            format!(" textLength=\"{}\" lengthAdjust=\"spacingAndGlyphs\"", widest - 12)
         } else {
             String::new()
         };
