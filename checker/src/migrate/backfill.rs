@@ -52,14 +52,18 @@ pub(super) fn row_commands(union: &Union<'_>, system: &mut System, template: &Co
 
 /// The condition that the conversion would change no row. `None` if all legal rows of the new version satisfy it.
 pub(super) fn settled(union: &Union<'_>) -> Option<Expr> {
-    let each = union.backfilled().filter_map(|conversion| {
+    let mut of_entities = Vec::new();
+    for conversion in union.backfilled() {
         let fields = (0..conversion.sources.len()).flat_map(|field| settled_field(union, conversion, FieldId(field)));
         let parts: Vec<_> = settled_states(union, conversion).into_iter().chain(fields).collect();
-        (!parts.is_empty()).then(|| all_rows(conversion.new, Expr::All(parts)))
-    });
-    each.reduce(|first, second| Expr::All(vec![first, second]))
+        if !parts.is_empty() {
+            of_entities.push(all_rows(conversion.new, Expr::All(parts)));
+        }
+    }
+    of_entities.into_iter().reduce(|first, second| Expr::All(vec![first, second]))
 }
 
+/// The conditions that no split would move a row: an earlier split of its state takes precedence, or it does not apply.
 fn settled_states(union: &Union<'_>, conversion: &RowConversion) -> Vec<Expr> {
     let renumber = Renumber::new(union).bind(conversion.old);
     let mut parts = Vec::new();
@@ -76,6 +80,8 @@ fn settled_states(union: &Union<'_>, conversion: &RowConversion) -> Vec<Expr> {
     parts
 }
 
+/// The conditions that no default would change a field. If a default is the first that applies to a row, the field is
+/// present. A recomputed field also equals that default, and is absent if none applies.
 fn settled_field(union: &Union<'_>, conversion: &RowConversion, id: FieldId) -> Vec<Expr> {
     let field = union.new.entity(conversion.new).field(id);
     let is_recomputed = conversion.recomputed.contains(&id);
@@ -101,7 +107,9 @@ fn settled_field(union: &Union<'_>, conversion: &RowConversion, id: FieldId) -> 
         parts.push(Expr::Any([&earlier[..], &[not(applies.clone()), Expr::All(claim)]].concat()));
         earlier.push(applies);
     }
-    parts.extend(is_recomputed.then(|| Expr::Any([&earlier[..], &[Expr::Is(path, false)]].concat())));
+    if is_recomputed {
+        parts.push(Expr::Any([&earlier[..], &[Expr::Is(path, false)]].concat()));
+    }
     parts
 }
 

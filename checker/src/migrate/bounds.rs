@@ -1,10 +1,22 @@
 //! The bound of a phased system.
+//!
+//! A declared bound is joined with its old counterpart, so that each version meets the rows of the other:
+//!
+//! ```text
+//!             keys of Order   amount of the old Pay   amount of the new Pay
+//! old bound   1               5
+//! new bound   2                                       7
+//! joined      2, 1            5, 7                    7
+//! ```
+//!
+//! The old command *borrows* the 7: the new rules are checked for the new values, so old rows must be able to have them.
 
 use super::influence::Cone;
 use super::phases::{OLD, Purpose};
 use super::renumber::Renumber;
-use super::samples::{Samples, literal};
+use super::samples::{SampleValues, literal};
 use super::senders::has_sender;
+use super::time::VersionBounds;
 use super::union::Union;
 use selvedge_spec::interpret::{Value, admits};
 use selvedge_spec::ir::{
@@ -45,7 +57,7 @@ impl BoundChoice {
     /// Finds a command that the bound of its version leaves out.
     pub(super) fn left_out_command<'u>(self, union: &'u Union<'_>) -> Option<&'u Name> {
         let Self::Declared(_) = self else { return None };
-        let [new, old] = union.assuming_bounds(self);
+        let VersionBounds { old, new } = union.assuming_bounds(self);
         let is_left_out = |command: &usize| match command.checked_sub(union.new.commands.len()) {
             Some(index) => old.is_some_and(|bound| bound.leaves_out(union.old, CommandId(index))),
             None => new.is_some_and(|bound| bound.leaves_out(union.new, CommandId(*command))),
@@ -64,6 +76,7 @@ pub(super) struct BoundBuilder<'a> {
     pub(super) numbers: &'a [i64],
 }
 
+/// The values of one input. `None` stands for an absent one.
 type Domain = Vec<Option<Literal>>;
 
 impl<'a> BoundBuilder<'a> {
@@ -72,8 +85,7 @@ impl<'a> BoundBuilder<'a> {
     }
 
     fn old_bound(&self) -> Option<&'a Bound> {
-        let (bounds, name) = (&self.union.old.bounds, self.new_bound().map(|bound| &bound.name.text));
-        bounds.iter().find(|bound| Some(&bound.name.text) == name).or(bounds.first())
+        bound_or_first(self.union.old, self.new_bound().map(|bound| bound.name.as_str()))
     }
 
     /// The bound for a phased system of the union.
@@ -81,9 +93,11 @@ impl<'a> BoundBuilder<'a> {
         let start = self.start(phased);
         let mut keys: Vec<_> =
             (0..self.union.system.entities.len()).map(|it| self.keys(EntityId(it), &start)).collect();
-        let samples = Samples::new([self.union.new, self.union.old], self.numbers);
+        let samples = SampleValues::new([self.union.new, self.union.old], self.numbers);
         let commands = 0..self.union.system.commands.len();
         let mut inputs: Vec<_> = commands.map(|command| self.inputs(command, &keys, &samples)).collect();
+
+        // The entity of the phase has one row.
         keys.push(vec![Literal::Int(1)]);
         // In a search, the commands of the migration itself have no input but a key.
         for command in &phased.commands[inputs.len()..] {
@@ -91,6 +105,7 @@ impl<'a> BoundBuilder<'a> {
             domains[0] = keys[command.entity.0].iter().cloned().map(Some).collect();
             inputs.push(domains);
         }
+
         let mut late = vec![0; keys.len()];
         for rule in &phased.rules {
             if let RuleBody::Step(step) = &rule.body
@@ -116,21 +131,11 @@ impl<'a> BoundBuilder<'a> {
 
     /// The first worlds of the old version, in the phase `Old`.
     fn start(&self, phased: &System) -> Vec<Start> {
-        let renumber = Renumber::new(self.union);
-        let first_row = |old: &FirstRow| {
-            let (place, entity) = (&self.union.entities[old.entity.0], self.union.old.entity(old.entity));
-            let mut fields = vec![vec![None]; phased.entity(place.id).fields.len()];
-            for ((values, id), field) in old.fields.iter().zip(&place.fields).zip(&entity.fields) {
-                fields[id.0] = values.iter().map(|it| Some(renumber.literal_of(&field.ty, it.as_ref()?))).collect();
-            }
-            let states = old.states.iter().map(|state| place.states[state.0]).collect();
-            FirstRow { entity: place.id, key: renumber.literal_of(&entity.key.ty, &old.key), states, fields }
-        };
         let entity = EntityId(self.union.system.entities.len());
         let phase = FirstRow { entity, key: Literal::Int(1), states: vec![OLD], fields: Vec::new() };
         let mut old: Vec<Vec<_>> = Vec::new();
         for start in self.old_bound().iter().flat_map(|bound| &bound.start) {
-            old.push(start.rows.iter().map(first_row).collect());
+            old.push(start.rows.iter().map(|row| self.renumbered_row(phased, row)).collect());
         }
         if old.is_empty() {
             old.push(Vec::new());
@@ -144,16 +149,33 @@ impl<'a> BoundBuilder<'a> {
         starts
     }
 
+    /// A first row of the old version as one of the union, in which the new fields are absent.
+    fn renumbered_row(&self, phased: &System, old: &FirstRow) -> FirstRow {
+        let renumber = Renumber::new(self.union);
+        let place = &self.union.entities[old.entity.0];
+        let entity = self.union.old.entity(old.entity);
+
+        let mut fields = vec![vec![None]; phased.entity(place.id).fields.len()];
+        for ((values, id), field) in old.fields.iter().zip(&place.fields).zip(&entity.fields) {
+            fields[id.0] = values.iter().map(|value| Some(renumber.literal_of(&field.ty, value.as_ref()?))).collect();
+        }
+        let states = old.states.iter().map(|state| place.states[state.0]).collect();
+        FirstRow { entity: place.id, key: renumber.literal_of(&entity.key.ty, &old.key), states, fields }
+    }
+
     /// The choices of rows for the new entities that no command fills. Old code does not read them, so they can exist
     /// from the start.
     fn added_rows(&self) -> Vec<Vec<FirstRow>> {
-        let is_kept = |entity: &EntityId| self.union.conversions.iter().any(|it| it.new == *entity);
-        let added: Vec<_> = self.union.entered_by_hand().filter(|entity| !is_kept(entity)).collect();
-        let [bound, _] = self.union.assuming_bounds(self.choice);
-        let starts = bound.iter().flat_map(|bound| &bound.start).filter(|_| self.purpose != Purpose::Induction);
+        let added: Vec<_> = self.union.entered_by_hand().filter(|entity| !self.union.has_old_rows(*entity)).collect();
 
-        let of_added = |start: &Start| start.rows.iter().filter(|row| added.contains(&row.entity)).cloned().collect();
-        let mut choices: Vec<Vec<_>> = starts.map(of_added).collect();
+        let mut choices: Vec<Vec<_>> = Vec::new();
+        if self.purpose != Purpose::Induction
+            && let Some(bound) = self.union.assuming_bounds(self.choice).new
+        {
+            for start in &bound.start {
+                choices.push(start.rows.iter().filter(|row| added.contains(&row.entity)).cloned().collect());
+            }
+        }
         choices.retain(|rows| !rows.is_empty());
         // The tables are empty right after the step. A rule about runs may wait until somebody has filled them.
         if choices.is_empty() || self.purpose == Purpose::Safety {
@@ -164,9 +186,11 @@ impl<'a> BoundBuilder<'a> {
 
     /// The keys of both bounds, so that each version can address the rows of the other.
     fn keys(&self, entity: EntityId, start: &[Start]) -> Vec<Literal> {
-        let (system, ty) = (&self.union.system, self.union.system.identity(entity));
+        let system = &self.union.system;
+        let ty = system.identity(entity);
         let mut keys: Vec<Literal> = self.new_bound().and_then(|it| it.keys.get(entity.0)).cloned().unwrap_or_default();
-        if let Some(bound) = self.old_bound().filter(|_| self.new_bound().is_some())
+        if self.new_bound().is_some()
+            && let Some(bound) = self.old_bound()
             && let Some(old) = self.union.entities.iter().position(|place| place.id == entity)
         {
             let ty = self.union.old.identity(EntityId(old));
@@ -174,7 +198,7 @@ impl<'a> BoundBuilder<'a> {
         }
         if keys.is_empty() {
             let rows = if let BoundChoice::Small(rows) = self.choice { rows } else { 2 };
-            keys.extend(Samples::default().of(system, ty, rows).iter().map(|key| literal(system, ty, key)));
+            keys.extend(SampleValues::default().of(system, ty, rows).iter().map(|key| literal(system, ty, key)));
         }
         keys.extend(start.iter().flat_map(|it| &it.rows).filter(|row| row.entity == entity).map(|row| row.key.clone()));
         let mut known = std::collections::BTreeSet::new();
@@ -182,16 +206,14 @@ impl<'a> BoundBuilder<'a> {
         keys
     }
 
-    fn inputs(&self, index: usize, keys: &[Vec<Literal>], samples: &Samples) -> Vec<Domain> {
+    /// The values of each input of a command of the union. One with a sender gets none, so no search sends it.
+    fn inputs(&self, index: usize, keys: &[Vec<Literal>], samples: &SampleValues) -> Vec<Domain> {
         let command = &self.union.system.commands[index];
         let (version, declared) = self.union.declared(index);
         if has_sender(declared) {
             return vec![Vec::new(); command.inputs.len()];
         }
 
-        let own = |ty: &Type, value: &Literal| {
-            if self.union.is_old(index) { Renumber::new(self.union).literal_of(ty, value) } else { value.clone() }
-        };
         let mut domains = Vec::new();
         let mut sampled = Vec::new();
         for (position, (input, field)) in command.inputs.iter().zip(&declared.inputs).enumerate() {
@@ -202,66 +224,66 @@ impl<'a> BoundBuilder<'a> {
             let given = self.declared_values(index, position, field);
             let absent = given.map_or(field.optional, |values| values.contains(&None)).then_some(None);
             domains.push(match (given, entity) {
-                (Some(values), _) if entity.is_none() || self.restricts_keys(index, position) => {
-                    // Borrowed values are plain, and have the ids of the union already.
-                    let is_borrowed = self.union.is_old(index) && self.old_bound().is_none();
-                    let each = values.iter().map(|value| Some(own(&field.ty, value.as_ref()?)));
-                    let mut all = if is_borrowed { values.clone() } else { each.collect() };
-                    // The new rules are checked for the new values, so old rows must be able to have them too.
-                    let borrowed =
-                        if self.union.is_old(index) && entity.is_none() { self.borrowed_values(field) } else { None };
-                    all.extend(borrowed.into_iter().flatten().cloned());
-                    let mut known = std::collections::BTreeSet::new();
-                    all.retain(|value| known.insert(value.as_ref().map(Value::from)));
-                    all
+                (Some(values), None) => self.joined_values(index, field, values, self.union.is_old(index)),
+                (Some(values), Some(_)) if self.restricts_keys(index, position) => {
+                    self.joined_values(index, field, values, false)
                 }
                 (_, Some(entity)) => {
                     let admitted = keys[entity.0].iter().filter(|key| fits(version, &field.ty, key));
                     admitted.cloned().map(Some).chain(absent).collect()
                 }
-                _ => {
+                (None, None) => {
                     sampled.push(position);
                     let count = if self.cone.inputs.contains(&(index, position)) { MAX_VALUES } else { 1 };
                     let values = samples.of(version, &field.ty, count);
-                    let values = values.iter().map(|it| Some(own(&field.ty, &literal(version, &field.ty, it))));
+                    let values =
+                        values.iter().map(|it| Some(self.in_union(index, &field.ty, &literal(version, &field.ty, it))));
                     let all: Domain = absent.into_iter().chain(values).collect();
                     if count == 1 { all[..1].to_vec() } else { all }
                 }
             });
         }
-        while sampled.iter().fold(1, |count: usize, it| count.saturating_mul(domains[*it].len())) > MAX_INPUTS
-            && let Some(longest) = sampled.iter().max_by_key(|it| domains[**it].len())
-        {
-            domains[*longest].pop();
-        }
+        limit_combinations(&mut domains, &sampled);
         domains
+    }
+
+    /// The declared values of an input with the ids of the union. If it `borrows`, those of the new bound follow.
+    fn joined_values(&self, command: usize, field: &Field, declared: &Domain, borrows: bool) -> Domain {
+        // Without an old bound the values are borrowed ones, which have the ids of the union already.
+        let mut values = if self.union.is_old(command) && self.old_bound().is_none() {
+            declared.clone()
+        } else {
+            declared.iter().map(|value| Some(self.in_union(command, &field.ty, value.as_ref()?))).collect()
+        };
+        if borrows && let Some(borrowed) = self.borrowed_values(field) {
+            values.extend_from_slice(borrowed);
+        }
+
+        let mut known = std::collections::BTreeSet::new();
+        values.retain(|value| known.insert(value.as_ref().map(Value::from)));
+        values
+    }
+
+    /// A constant of a command's version, with the ids of the union.
+    fn in_union(&self, command: usize, ty: &Type, value: &Literal) -> Literal {
+        if self.union.is_old(command) { Renumber::new(self.union).literal_of(ty, value) } else { value.clone() }
     }
 
     /// The values that a declared bound gives an input, in the terms of its version.
     fn declared_values(&self, command: usize, position: usize, field: &Field) -> Option<&'a Domain> {
-        let (new, bound) = (self.union.new, self.new_bound()?);
+        let new = self.union.new;
+        let bound = self.new_bound()?;
         let Some(old) = command.checked_sub(new.commands.len()) else { return Some(&bound.inputs[command][position]) };
         self.old_bound().map(|bound| &bound.inputs[old][position]).or_else(|| self.borrowed_values(field))
     }
 
     /// The values that the new bound gives an input with the name of this old one, if they fit it.
     fn borrowed_values(&self, field: &Field) -> Option<&'a Domain> {
-        let (new, bound) = (self.union.new, self.new_bound()?);
+        let new = self.union.new;
+        let bound = self.new_bound()?;
         let inputs = new.commands.iter().zip(&bound.inputs).flat_map(|(it, domains)| it.inputs.iter().zip(domains));
-        let is_plain = |value: &Literal| match (value, self.union.old.underlying_type(&field.ty)) {
-            (Literal::Int(_), Type::Int)
-            | (Literal::Text(_), Type::String)
-            | (Literal::Timestamp(_), Type::Timestamp) => fits(self.union.old, &field.ty, value),
-            _ => false,
-        };
-        let usable = |value: &Option<Literal>| match value {
-            Some(Literal::Newtype(_, base)) => is_plain(base),
-            other => other.as_ref().map_or(field.optional, is_plain),
-        };
-        inputs
-            .filter(|(it, _)| it.name.text == field.name.text)
-            .map(|(_, values)| values)
-            .find(|it| it.iter().all(usable))
+        let mut of_namesakes = inputs.filter(|(input, _)| input.name.text == field.name.text).map(|(_, values)| values);
+        of_namesakes.find(|values| values.iter().all(|value| can_borrow(self.union.old, field, value.as_ref())))
     }
 
     /// Returns true if the own bound of a command gives an input only some of the keys of an entity.
@@ -274,6 +296,36 @@ impl<'a> BoundBuilder<'a> {
         let entity = if let Type::Ref(entity) = declared.inputs[position].ty { entity } else { declared.entity };
         bound.is_some_and(|it| !it.inputs[index][position].iter().flatten().eq(&it.keys[entity.0]))
     }
+}
+
+/// Returns true if an old input can take a value of the new bound. That is a number, a text or an instant, which
+/// means the same in both versions.
+fn can_borrow(old: &System, input: &Field, value: Option<&Literal>) -> bool {
+    let base = match value {
+        None => return input.optional,
+        Some(Literal::Newtype(_, base)) => base,
+        Some(plain) => plain,
+    };
+    match (base, old.underlying_type(&input.ty)) {
+        (Literal::Int(_), Type::Int) | (Literal::Text(_), Type::String) | (Literal::Timestamp(_), Type::Timestamp) => {
+            fits(old, &input.ty, base)
+        }
+        _ => false,
+    }
+}
+
+/// Shortens the longest of the domains at the `sampled` positions, until they have at most [`MAX_INPUTS`] combinations.
+fn limit_combinations(domains: &mut [Domain], sampled: &[usize]) {
+    while sampled.iter().map(|input| domains[*input].len()).fold(1, usize::saturating_mul) > MAX_INPUTS
+        && let Some(longest) = sampled.iter().max_by_key(|input| domains[**input].len())
+    {
+        domains[*longest].pop();
+    }
+}
+
+/// The bound with this name, or else the first.
+pub(super) fn bound_or_first<'s>(system: &'s System, name: Option<&str>) -> Option<&'s Bound> {
+    system.bounds.iter().find(|bound| Some(bound.name.as_str()) == name).or(system.bounds.first())
 }
 
 /// A bound without values. An induction with time needs some bound, and takes only the first worlds and the skews from it.

@@ -20,38 +20,43 @@ impl Union<'_> {
 /// The commands that enter such rows whenever a condition holds. `template` has one input, and its last outcome changes
 /// nothing.
 pub(super) fn commands(union: &Union<'_>, system: &mut System, template: &Command, when: &Expr) -> Vec<Command> {
-    let otherwise = template.outcomes.last().expect("the template has outcomes");
     let mut commands = Vec::new();
     for id in union.entered_by_hand() {
         let entity = union.new.entity(id);
         let inputs: Vec<_> = std::iter::once(&entity.key).chain(&entity.fields).cloned().collect();
-        let mut add = |name: String, row: Expr, effect: Effect, sets: Vec<Assignment>| {
-            let guard = Some(Expr::All(vec![when.clone(), row]));
-            let done = Outcome { guard, effect, sets, wire: "done".to_owned(), ..otherwise.clone() };
-            let outcomes = vec![done, otherwise.clone()];
-            let mut command = Command { entity: id, inputs: inputs.clone(), outcomes, ..template.clone() };
-            command.name.text = name;
-            commands.push(command);
-        };
+        let blank = Command { entity: id, inputs, ..template.clone() };
 
-        let copy = |index: usize| {
-            let input = Path { root: Root::Input, steps: vec![Step::Input(index + 1)] };
-            Assignment { field: FieldId(index), value: ValueExpr::Path(input), at: SpanId::default() }
-        };
-        let sets = (0..entity.fields.len()).map(copy).collect();
-        add(format!("enter {}", entity.name), Expr::Exists(Root::Row, false), Effect::Create, sets);
+        let is_absent = Expr::All(vec![when.clone(), Expr::Exists(Root::Row, false)]);
+        let sets = (0..entity.fields.len()).map(copy_from_input).collect();
+        commands.push(entering(&blank, format!("enter {}", entity.name), is_absent, Effect::Create, sets));
 
         // A row is created in the initial state, so one that is entered in another takes a second step.
         for state in first_states(union.new, id).into_iter().filter(|state| *state != entity.initial) {
-            let known = system.entities[union.system.entities.len()].moves[0].clone();
+            let move_of_phase = system.entities[union.system.entities.len()].moves[0].clone();
             let moves = &mut system.entities[id.0].moves;
-            moves.push(Move { from: [entity.initial].into(), to: state, ..known });
+            moves.push(Move { from: [entity.initial].into(), to: state, ..move_of_phase });
 
             let name = format!("enter {} in {}", entity.name, entity.state(state).name);
-            add(name, Expr::In(Root::Row, [entity.initial].into()), Effect::Move(MoveId(moves.len() - 1)), Vec::new());
+            let is_initial = Expr::All(vec![when.clone(), Expr::In(Root::Row, [entity.initial].into())]);
+            commands.push(entering(&blank, name, is_initial, Effect::Move(MoveId(moves.len() - 1)), Vec::new()));
         }
     }
     commands
+}
+
+/// A copy of `blank` that has an effect if the guard holds, and otherwise changes nothing.
+fn entering(blank: &Command, name: String, guard: Expr, effect: Effect, sets: Vec<Assignment>) -> Command {
+    let otherwise = blank.outcomes.last().expect("the template has outcomes");
+    let done = Outcome { guard: Some(guard), effect, sets, wire: "done".to_owned(), ..otherwise.clone() };
+    let mut command = Command { outcomes: vec![done, otherwise.clone()], ..blank.clone() };
+    command.name.text = name;
+    command
+}
+
+/// Sets a field to its input. The inputs are the key, and then the fields.
+fn copy_from_input(field: usize) -> Assignment {
+    let input = Path { root: Root::Input, steps: vec![Step::Input(field + 1)] };
+    Assignment { field: FieldId(field), value: ValueExpr::Path(input), at: SpanId::default() }
 }
 
 /// The initial states of an entity, and those of its first rows in all bounds.

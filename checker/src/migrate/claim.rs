@@ -2,8 +2,9 @@
 
 use super::SETTLED;
 use super::bounds::BoundChoice;
-use super::engine::Engine;
-use super::evidence::{Conclusion, Evidence};
+use super::counterexample;
+use super::engine::MigrationEngine;
+use super::evidence::{ClaimEvidence, Conclusion, RefutingRun};
 use super::influence::Cone;
 use super::phases::{MIGRATION, Phases, Purpose};
 use super::senders::limits_delays;
@@ -17,6 +18,7 @@ use selvedge_spec::ir::{Rule, RuleBody, RuleKind};
 pub(super) const RESETTABLE: &str = "rows_come_back";
 const LEGAL_ROWS: &str = "legal rows";
 
+/// What a claim states.
 #[derive(Clone, Copy)]
 pub(super) enum ClaimSubject<'a> {
     Rule(&'a Rule),
@@ -27,6 +29,7 @@ pub(super) enum ClaimSubject<'a> {
     Settled,
 }
 
+/// A claim, and what the methods have found out about it so far.
 pub(super) struct RuleClaim<'a> {
     pub(super) entry: EntryId,
     pub(super) subject: ClaimSubject<'a>,
@@ -35,7 +38,7 @@ pub(super) struct RuleClaim<'a> {
     /// The final result.
     pub(super) finding: Option<Conclusion>,
     /// The widest search that was complete and found nothing.
-    pub(super) searched: Option<Evidence>,
+    pub(super) searched: Option<ClaimEvidence>,
     /// True if the last search visited all worlds of its bound.
     pub(super) is_search_complete: bool,
     /// True if an induction has proved the claim, even if only as a lemma.
@@ -83,6 +86,7 @@ impl RuleClaim<'_> {
         matches!(&self.finding, Some(Conclusion::Established(evidence)) if evidence.is_inherited())
     }
 
+    /// Returns true for a rule with `within`.
     pub(super) fn is_restricted(&self) -> bool {
         matches!(self.subject, ClaimSubject::Rule(rule) if !rule.within.is_empty())
     }
@@ -93,7 +97,7 @@ impl RuleClaim<'_> {
     }
 
     /// The reason why a complete search is not enough. A bound that the user has named counts as it is.
-    pub(super) fn gap_in(&self, engine: &Engine<'_>, union: &Union<'_>, bound: BoundChoice) -> Option<String> {
+    pub(super) fn gap_in(&self, engine: &MigrationEngine<'_>, union: &Union<'_>, bound: BoundChoice) -> Option<String> {
         if self.is_restricted() || engine.options.bound.is_some() {
             return None;
         }
@@ -101,7 +105,7 @@ impl RuleClaim<'_> {
         Some(format!("the bound leaves out `{name}`; choose a bound with `--bound`, or with `within` in the rule"))
     }
 
-    /// Returns true for such a claim that is open, and that a phased system has.
+    /// Returns true for an open claim of safety that an induction over a phased system can prove.
     pub(super) fn wants_proof(&self) -> bool {
         self.finding.is_none() && self.claims_safety() && !self.is_outside
     }
@@ -138,6 +142,7 @@ impl RuleClaim<'_> {
         report.rules.iter().find(|rule| rule.name == self.name() && rule.verdict == Verdict::Violated)
     }
 
+    /// The claim as a rule of a phased system; `None` if it needs no rule there.
     pub(super) fn phased(&self, phases: &Phases<'_>) -> Option<Rule> {
         match self.subject {
             ClaimSubject::Rule(rule) => Some(phases.rule(rule)),
@@ -149,19 +154,20 @@ impl RuleClaim<'_> {
 }
 
 /// Takes the result for a claim from a report. Fails with the reason if the report does not decide it.
-pub(super) fn read(
+pub(super) fn record_search(
     claim: &mut RuleClaim<'_>,
     report: &Report,
-    engine: &Engine<'_>,
+    engine: &MigrationEngine<'_>,
     bound: BoundChoice,
 ) -> Result<(), String> {
     let within = bound.describe(engine.union.new);
     let found = claim.violation(report).or_else(|| report.rules.iter().find(|rule| rule.name == claim.name()));
     // A row that cannot return before the step cannot return after it, unless the step fails or changes its state.
-    let is_plain = engine.union.conversions.iter().all(|it| it.is_proved_legal && engine.union.keeps_states(it));
+    let keeps_all_states =
+        engine.union.conversions.iter().all(|it| it.is_proved_legal && engine.union.keeps_states(it));
     match (found.map(|rule| (rule.verdict, rule)), &report.incomplete) {
         (Some((Verdict::Violated, rule)), _)
-            if matches!(claim.subject, ClaimSubject::Resettable) && !is_plain && !has_started(rule) =>
+            if matches!(claim.subject, ClaimSubject::Resettable) && !keeps_all_states && !has_started(rule) =>
         {
             return Err("an old row cannot return to its initial state, unless the step converts it".to_owned());
         }
@@ -176,7 +182,7 @@ pub(super) fn read(
         }
         _ if claim.sender.is_some() => {}
         (_, Some(reason)) => return Err(format!("the search within {within} is incomplete: {reason}")),
-        _ if let Some(evidence) = Evidence::of_search(report, claim.name(), bound, engine.union.new) => {
+        _ if let Some(evidence) = ClaimEvidence::of_search(report, claim.name(), bound, engine.union.new) => {
             if let Some(reason) = claim.gap_in(engine, engine.union, bound) {
                 return Err(reason);
             }
@@ -190,13 +196,24 @@ pub(super) fn read(
     Ok(())
 }
 
-pub(super) fn refuted(words: &str, engine: &Engine<'_>, rule: &RuleReport) -> Conclusion {
-    let path = engine.describe(rule);
-    Conclusion::Refuted {
-        example: format!("{words}{}{path}", if path.is_empty() || path.starts_with('\n') { "" } else { ": " }),
-    }
+/// The conclusion from a counterexample of a phased system. Its text begins with `words`.
+pub(super) fn refuted(words: &str, engine: &MigrationEngine<'_>, rule: &RuleReport) -> Conclusion {
+    Conclusion::Refuted { example: example_text(words, engine, rule), run: RefutingRun::AcrossMigration }
 }
 
+/// The conclusion from a counterexample in the check of the new version.
+pub(super) fn refuted_alone(engine: &MigrationEngine<'_>, rule: &RuleReport) -> Conclusion {
+    let example = example_text("violated by the new version alone", engine, rule);
+    Conclusion::Refuted { example, run: RefutingRun::NewVersionAlone }
+}
+
+fn example_text(words: &str, engine: &MigrationEngine<'_>, rule: &RuleReport) -> String {
+    let path = counterexample::describe(engine.union, rule);
+    let separator = if path.is_empty() || path.starts_with('\n') { "" } else { ": " };
+    format!("{words}{separator}{path}")
+}
+
+/// Returns true if a counterexample gets past the conversion of the rows.
 fn has_started(rule: &RuleReport) -> bool {
     rule.path.iter().flatten().any(|step| step.entity == MIGRATION && step.from == "Converted")
 }

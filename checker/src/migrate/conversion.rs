@@ -1,4 +1,12 @@
 //! The step of a migration as changes of rows in the [`Union`].
+//!
+//! Rows are divided by their state, then by the splits of that state, and then by the default that applies to each field.
+//! For a new field with the defaults `fee=0 if self.total > 50` and `fee=5`, the state `Open` gives two changes:
+//!
+//! ```text
+//! each row in Open with total > 50       set fee = 0
+//! each row in Open with !(total > 50)    set fee = 5
+//! ```
 
 use super::legal::{all_rows, field_path};
 use super::renumber::Renumber;
@@ -19,6 +27,16 @@ const MAX_CASES: usize = 256;
 struct ConversionCase {
     conditions: Vec<Expr>,
     sets: Vec<Assignment>,
+}
+
+impl ConversionCase {
+    /// The rows that are in both cases, with the assignments of both.
+    fn and(&self, other: &Self) -> Self {
+        Self {
+            conditions: [&self.conditions[..], &other.conditions].concat(),
+            sets: [&self.sets[..], &other.sets].concat(),
+        }
+    }
 }
 
 /// The step under construction. It adds moves and fields to a copy of the union.
@@ -69,18 +87,19 @@ impl<'a> Conversion<'a> {
                 changes.extend(self.convert(conversion, selected, [*from, split.to])?);
                 rest.push(not(condition));
             }
-            let to = conversion.states[index].unwrap_or_else(|| self.foreign(conversion, *from));
+            let to = conversion.states[index].unwrap_or_else(|| self.illegal_state(conversion, *from));
             changes.extend(self.convert(conversion, rest, [*from, to])?);
         }
         Ok(changes)
     }
 
     /// A state for the rows of a removed one, in which they are illegal.
-    fn foreign(&self, conversion: &RowConversion, own: StateId) -> StateId {
-        let first = self.union.new.entity(conversion.new).states.len();
-        if own.0 >= first { own } else { StateId(first) }
+    fn illegal_state(&self, conversion: &RowConversion, from: StateId) -> StateId {
+        let first_old = self.union.new.entity(conversion.new).states.len();
+        if from.0 >= first_old { from } else { StateId(first_old) }
     }
 
+    /// The changes that take the rows with these conditions from one state to another, one for each combination of defaults.
     fn convert(
         &mut self,
         conversion: &RowConversion,
@@ -89,15 +108,11 @@ impl<'a> Conversion<'a> {
     ) -> Result<Vec<RelatedChange>, String> {
         let mut cases = vec![ConversionCase { conditions, sets: Vec::new() }];
         for index in 0..conversion.sources.len() {
-            let own = self.field_cases(conversion, FieldId(index), to);
-            if cases.len() * own.len() > MAX_CASES {
+            let of_field = self.field_cases(conversion, FieldId(index), to);
+            if cases.len() * of_field.len() > MAX_CASES {
                 return Err("the defaults divide the rows into too many cases".to_owned());
             }
-            let combined = |case: &ConversionCase, more: &ConversionCase| ConversionCase {
-                conditions: [&case.conditions[..], &more.conditions].concat(),
-                sets: [&case.sets[..], &more.sets].concat(),
-            };
-            cases = cases.iter().flat_map(|case| own.iter().map(move |more| combined(case, more))).collect();
+            cases = cases.iter().flat_map(|case| of_field.iter().map(move |more| case.and(more))).collect();
         }
         let effect = if from == to { Effect::Update } else { Effect::Move(self.add_move(conversion.new, from, to)) };
         let changes = cases.into_iter().filter(|case| from != to || !case.sets.is_empty()).map(|case| RelatedChange {
@@ -112,11 +127,11 @@ impl<'a> Conversion<'a> {
     }
 
     fn add_move(&mut self, entity: EntityId, from: StateId, to: StateId) -> MoveId {
-        let mut own = self.system.entities.last().expect("the entity of the phase").moves[0].clone();
-        own.from = [from].into();
-        own.to = to;
+        let mut added = self.system.entities.last().expect("the entity of the phase").moves[0].clone();
+        added.from = [from].into();
+        added.to = to;
         let moves = &mut self.system.entities[entity.0].moves;
-        moves.push(own);
+        moves.push(added);
         MoveId(moves.len() - 1)
     }
 
@@ -127,7 +142,7 @@ impl<'a> Conversion<'a> {
         let applies = |it: &&FieldDefault| it.field == field && it.state.is_none_or(|only| only == state);
         let defaults: Vec<_> = conversion.defaults.iter().filter(applies).collect();
         let mut cases = Vec::new();
-        let mut rest = Vec::new();
+        let mut no_earlier_case = Vec::new();
         // A backfill can have filled a new field earlier.
         let is_filled_once = conversion.is_backfilled
             && !conversion.recomputed.contains(&field)
@@ -138,7 +153,7 @@ impl<'a> Conversion<'a> {
             }
             let is_present = |truth| Expr::Is(field_path(&self.row, field), truth);
             cases.push(ConversionCase { conditions: vec![is_present(true)], sets: Vec::new() });
-            rest.push(is_present(false));
+            no_earlier_case.push(is_present(false));
         }
         for default in defaults {
             let condition = default.condition.as_ref().map(|it| self.expr(conversion, it));
@@ -150,13 +165,13 @@ impl<'a> Conversion<'a> {
                 },
             };
             cases.push(ConversionCase {
-                conditions: rest.iter().cloned().chain(condition.clone()).collect(),
+                conditions: no_earlier_case.iter().cloned().chain(condition.clone()).collect(),
                 sets: set(value),
             });
             let Some(condition) = condition else { return cases };
-            rest.push(not(condition));
+            no_earlier_case.push(not(condition));
         }
-        cases.push(ConversionCase { conditions: rest, sets: set(ValueExpr::Absent) });
+        cases.push(ConversionCase { conditions: no_earlier_case, sets: set(ValueExpr::Absent) });
         cases
     }
 
@@ -164,26 +179,27 @@ impl<'a> Conversion<'a> {
         if self.row == Root::Row {
             return Renumber::addressing(self.union, conversion.old).expr(expr);
         }
-        let mut own = Renumber::new(self.union).bind(conversion.old).expr(expr);
+        let mut renumbered = Renumber::new(self.union).bind(conversion.old).expr(expr);
         if self.equations.is_some() {
-            self.name_sums(conversion.new, &mut own);
+            self.name_sums(conversion.new, &mut renumbered);
         }
-        own
+        renumbered
     }
 
+    /// Replaces each count and sum by a new field of the entity, and records the equation of the two.
     fn name_sums(&mut self, entity: EntityId, expr: &mut Expr) {
         match expr {
             Expr::Count(_) | Expr::Sum(..) => {
-                let own = &mut self.system.entities[entity.0];
-                let mut field = own.key.clone();
-                field.name.text = format!("sum {}", own.fields.len());
+                let extended = &mut self.system.entities[entity.0];
+                let mut field = extended.key.clone();
+                field.name.text = format!("sum {}", extended.fields.len());
                 field.wire.clone_from(&field.name.text);
                 field.ty = Type::Int;
                 field.optional = true;
-                own.fields.push(field);
+                extended.fields.push(field);
                 // As a computed number, it is never absent.
                 let named =
-                    Expr::Convert(None, Expr::Path(field_path(&self.row, FieldId(own.fields.len() - 1))).into());
+                    Expr::Convert(None, Expr::Path(field_path(&self.row, FieldId(extended.fields.len() - 1))).into());
                 let sum = std::mem::replace(expr, named.clone());
                 let equation = all_rows(entity, compare(Comparison::Eq, named, sum));
                 self.equations.iter_mut().for_each(|all| all.push(equation.clone()));

@@ -1,9 +1,10 @@
 //! Runs the searches and the induction of the engine on phased systems, within one time limit.
 
-use super::backfill::ROW_COMMAND;
 use super::bounds::{BoundBuilder, BoundChoice, empty_bound};
+use super::counterexample;
 use super::influence::Cone;
-use super::phases::{MIGRATION, Phases};
+use super::lemmas::InferredInvariants;
+use super::phases::Phases;
 use super::premises::needs_test;
 use super::senders::with_any_inputs;
 use super::union::Union;
@@ -12,8 +13,8 @@ use selvedge_engine::check::{CheckPlan, Options, PlanProgress, check_interpreted
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::internal::{reset_progress, with_kept_paths_only};
 use selvedge_engine::limits::{Limits, Stop};
-use selvedge_engine::report::internal::{PathPart, folded, proof_text, with_proof_text, with_rules, with_system};
-use selvedge_engine::report::{ChangedRow, Report, RuleReport, StepReport, first_rows_text, skew_text};
+use selvedge_engine::report::Report;
+use selvedge_engine::report::internal::{proof_text, with_proof_text, with_rules, with_system};
 use selvedge_engine::unbounded::Induction;
 use selvedge_engine::unbounded::internal::{Inference, ProofTask, Proofs, all_invariants, prove_with_invariants};
 use selvedge_spec::ir::{Expr, Rule, RuleKind, System};
@@ -27,13 +28,14 @@ const FEW_LEMMAS: usize = 4;
 /// A function that gets the name of each method that begins, and the rules for which it runs.
 pub(crate) type MethodObserver<'a> = &'a dyn Fn(&str, &[&str]);
 
-pub(super) struct Engine<'a> {
+/// The model checker, set up for one migration.
+pub(super) struct MigrationEngine<'a> {
     pub(super) union: &'a Union<'a>,
     /// The union of both versions with their outside items, if there is one.
     pub(super) whole: Option<&'a Union<'a>>,
     old: &'a Declaration,
     new: &'a Declaration,
-    /// Those of the old version, and of the new one.
+    /// The known paths of the old version, and those of the new one.
     pub(super) paths: [KnownPaths; 2],
     /// The proof file that the check of the new version would write.
     checked_proofs: OnceCell<String>,
@@ -54,10 +56,18 @@ pub(super) struct SearchExtent<'a> {
 
 /// The lemmas that a further induction adds.
 #[derive(Clone, Copy)]
-enum Attempt {
+enum LemmaSource {
     NewInvariants,
     OldInvariants,
     Guesses,
+}
+
+/// The result of an induction over one version by itself.
+#[derive(Default)]
+struct VersionProofs {
+    invariants: Vec<Expr>,
+    /// The names of the rules that stay open.
+    unproved: BTreeSet<String>,
 }
 
 /// The names of the rules that have no proof.
@@ -70,7 +80,7 @@ fn reason(error: &CommandError) -> String {
     error.message.trim_start_matches("error: ").to_owned()
 }
 
-impl<'a> Engine<'a> {
+impl<'a> MigrationEngine<'a> {
     pub(super) fn new(
         [old, new]: [&'a Declaration; 2],
         union: &'a Union<'a>,
@@ -103,6 +113,7 @@ impl<'a> Engine<'a> {
         (self.observer)(method, &rules.collect::<Vec<_>>());
     }
 
+    /// The options for the next method, with the time that is left and at most this many worlds.
     pub(super) fn options(&self, worlds: Option<usize>) -> Options {
         let given = self.options.limits;
         let time = given.time.map(|limit| limit.saturating_sub(self.started.elapsed()));
@@ -122,6 +133,7 @@ impl<'a> Engine<'a> {
         with_proof_text(with_system(self.new, system), self.known_proofs())
     }
 
+    /// Builds a phased system with these rules, and with the bound of a search.
     fn phased(
         &self,
         phases: &Phases<'_>,
@@ -151,7 +163,7 @@ impl<'a> Engine<'a> {
         let report = check_interpreted(declaration, &self.options(worlds)).map_err(|error| reason(&error))?;
         // The search does not go on after a command that has no result, so it may have missed worlds.
         match report.rules.iter().find(|rule| rule.name == "one_outcome" && rule.path.is_some()) {
-            Some(fault) => Err(format!("a command has no result: {}", self.describe(fault))),
+            Some(fault) => Err(format!("a command has no result: {}", counterexample::describe(self.union, fault))),
             None => Ok(report),
         }
     }
@@ -164,13 +176,13 @@ impl<'a> Engine<'a> {
         goals: &[Rule],
         is_listed: &dyn Fn(&Rule) -> bool,
     ) -> Result<Proofs, String> {
-        let mut inferred = [Vec::new(), Vec::new()];
+        let mut inferred = InferredInvariants::default();
         let lemmas = phases.lemmas(is_listed, &inferred);
 
         // Each lemma needs a proof of its own, and most are about rules that the migration does not touch.
-        let own = phases.old_namesakes(goals);
-        if lemmas.len() > own.len() + FEW_LEMMAS {
-            let proofs = self.induction(phases, goals, own, Inference::None)?;
+        let old_namesakes = phases.old_namesakes(goals);
+        if lemmas.len() > old_namesakes.len() + FEW_LEMMAS {
+            let proofs = self.induction(phases, goals, old_namesakes, Inference::None)?;
             if unproved(goals, &proofs).is_empty() {
                 return Ok(proofs);
             }
@@ -179,26 +191,26 @@ impl<'a> Engine<'a> {
 
         // The runs across a migration include those of a new database, so a rule without a proof there has none here.
         let mut wanted = unproved(goals, &proofs);
-        let (invariants, hopeless) = self.prove_version(self.union.new, &wanted);
-        wanted.retain(|name| !hopeless.contains(name));
-        inferred[1] = invariants;
+        let in_new_database = self.prove_version(self.union.new, &wanted);
+        wanted.retain(|name| !in_new_database.unproved.contains(name));
+        inferred.new = in_new_database.invariants;
 
-        for attempt in [Attempt::NewInvariants, Attempt::OldInvariants, Attempt::Guesses] {
+        for source in [LemmaSource::NewInvariants, LemmaSource::OldInvariants, LemmaSource::Guesses] {
             let open = unproved(goals, &proofs);
             wanted.retain(|name| open.contains(name));
             if wanted.is_empty() {
                 break;
             }
-            let inference = match attempt {
-                Attempt::NewInvariants => Inference::None,
-                Attempt::OldInvariants => {
-                    inferred[0] = self.prove_version(self.union.old, &wanted).0;
-                    if inferred[0].is_empty() {
+            let inference = match source {
+                LemmaSource::NewInvariants => Inference::None,
+                LemmaSource::OldInvariants => {
+                    inferred.old = self.prove_version(self.union.old, &wanted).invariants;
+                    if inferred.old.is_empty() {
                         continue;
                     }
                     Inference::None
                 }
-                Attempt::Guesses => Inference::Plain,
+                LemmaSource::Guesses => Inference::Plain,
             };
 
             // A limit that ends this attempt leaves the earlier proofs.
@@ -210,6 +222,7 @@ impl<'a> Engine<'a> {
         Ok(proofs)
     }
 
+    /// Runs one induction over the goals and the lemmas together. The result has an entry only for each goal.
     fn induction(
         &self,
         phases: &Phases<'_>,
@@ -258,21 +271,20 @@ impl<'a> Engine<'a> {
         if std::ptr::eq(version, self.union.old) { with_system(self.old, system) } else { self.declaration(system) }
     }
 
-    /// Proves some rules of one version as `selvedge check` does. Returns the invariants, and the rules that stay open.
-    fn prove_version(&self, version: &System, names: &BTreeSet<String>) -> (Vec<Expr>, BTreeSet<String>) {
+    /// Proves some rules of one version as `selvedge check` does.
+    fn prove_version(&self, version: &System, names: &BTreeSet<String>) -> VersionProofs {
         let declaration = self.alone(version);
         let rules = &declaration.system.rules;
         let is_goal = |rule: &Rule| names.contains(rule.name.as_str());
         if !rules.iter().any(is_goal) {
-            return Default::default();
+            return VersionProofs::default();
         }
 
         let task = ProofTask { is_goal: &is_goal, ..ProofTask::new(Inference::Wide) };
         let Ok(proofs) = prove_with_invariants(&declaration, &self.options(None), task) else {
-            return Default::default();
+            return VersionProofs::default();
         };
-        let open = unproved(rules, &proofs);
-        (proofs.invariants, open)
+        VersionProofs { unproved: unproved(rules, &proofs), invariants: proofs.invariants }
     }
 
     /// All wanted invariants of the old version that can be inferred, or the reason why Z3 did not answer.
@@ -308,68 +320,5 @@ impl<'a> Engine<'a> {
             declaration = with_kept_paths_only(with_rules(&declaration, &|rule| rule.end_of_runs().is_some()));
         }
         plan.check_interpreted(&declaration, &self.options(None)).map_err(|error| reason(&error))
-    }
-
-    /// Describes the counterexample of a rule: its explanation, and a line for each step.
-    pub(super) fn describe(&self, rule: &RuleReport) -> String {
-        let first: Vec<_> = rule.start.iter().filter(|row| row.entity != MIGRATION).cloned().collect();
-        let mut lines = vec![rule.detail.clone()];
-        lines.extend((!first.is_empty()).then(|| format!("  from {}", first_rows_text(&first))));
-        let path = rule.path.as_deref().unwrap_or_default();
-        if rule.loop_from.is_none() {
-            let shown: Vec<_> = path.iter().filter(|step| self.describe_step(step).is_some()).cloned().collect();
-            lines.extend(folded(&shown).into_iter().map(|part| match part {
-                PathPart::Step(number, step) => format!("  {number}. {}", self.describe_step(step).unwrap_or_default()),
-                PathPart::Repeats(sentence) => format!("  {sentence}"),
-            }));
-            return lines.join("\n");
-        }
-
-        let mut number = 0;
-        for (index, step) in path.iter().enumerate() {
-            lines.extend((rule.loop_from == Some(index)).then(|| "  then again and again:".to_owned()));
-            if let Some(text) = self.describe_step(step) {
-                number += 1;
-                lines.push(format!("  {number}. {text}"));
-            }
-        }
-        lines.extend((rule.loop_from == Some(path.len())).then(|| "  then nothing has to happen any more".to_owned()));
-        lines.join("\n")
-    }
-
-    fn describe_step(&self, step: &StepReport) -> Option<String> {
-        if step.command.starts_with(ROW_COMMAND) {
-            return Some(step.command.clone());
-        }
-        if step.entity != MIGRATION {
-            return Some(format!("{}: {}{}", step.command, skew_text(step), step.outcome_text()));
-        }
-        match (step.from.as_str(), step.to.as_str()) {
-            ("Old" | "Written", "Converted") => {
-                let rows: Vec<_> = step.others.iter().filter_map(|row| self.describe_row(row)).collect();
-                let changed = if rows.is_empty() { "no row".to_owned() } else { rows.join(", ") };
-                match (step.from.as_str(), self.union.has_backfill()) {
-                    ("Written", _) => (!rows.is_empty()).then(|| format!("a trigger changes {changed}")),
-                    (_, true) => Some(format!("the backfill changes {changed}")),
-                    (_, false) => Some(format!("before.sql changes {changed}")),
-                }
-            }
-            ("Both", "New") => Some("the old code stops".to_owned()),
-            _ => None,
-        }
-    }
-
-    fn describe_row(&self, row: &ChangedRow) -> Option<String> {
-        // Before the step, a state of the union can stand for an old state with another name.
-        let mut places = self.union.entities.iter().zip(&self.union.old.entities);
-        let old_state = places.find_map(|(place, old)| {
-            let entity = Some(self.union.system.entity(place.id)).filter(|it| it.name.text == row.entity)?;
-            let index = place.states.iter().position(|state| entity.state(*state).name.text == row.from)?;
-            Some(old.states[index].name.as_str())
-        });
-        let state = old_state.filter(|old| *old != row.to).map(|old| format!("{old} -> {}", row.to));
-        let fields = row.changes.iter().map(|it| format!("{} = {}", it.field, it.after.as_deref().unwrap_or("none")));
-        let changes = state.into_iter().chain(fields).reduce(|first, second| format!("{first}, {second}"))?;
-        Some(format!("{}[{}] ({changes})", row.entity, row.row))
     }
 }

@@ -13,9 +13,9 @@ pub(super) fn with_new_events(union: &Union<'_>, index: usize) -> Result<Command
     }
 
     for outcome in &mut command.outcomes {
-        let mut own = messages(union, outcome.own_emissions())?.into_iter();
-        outcome.emits = own.next();
-        outcome.more_emits = own.collect();
+        let mut emissions = messages(union, outcome.own_emissions())?.into_iter();
+        outcome.emits = emissions.next();
+        outcome.more_emits = emissions.collect();
         for also in &mut outcome.also {
             also.emits = messages(union, also.emits.iter())?;
         }
@@ -47,23 +47,24 @@ fn messages<'e>(union: &Union<'_>, emissions: impl Iterator<Item = &'e Emission>
 
 /// Finds the new event whose fields have the positions and the values of an old one's.
 fn new_event(union: &Union<'_>, id: EventId) -> Result<EventId, String> {
-    let system = &union.system;
     let old = &union.old.events[id.0];
-    let is_same = |(old, new): (&Field, &Field)| {
-        let ty = Renumber::new(union).ty(&old.ty);
-        let has_same_values = match (system.underlying_kind(&ty), system.underlying_kind(&new.ty)) {
-            (Some(TypeKind::Enum(old)), Some(TypeKind::Enum(new))) => {
-                old.iter().map(|it| &it.0.text).eq(new.iter().map(|it| &it.0.text))
-            }
-            _ => system.underlying_type(&ty) == system.underlying_type(&new.ty),
-        };
-        has_same_values && old.wire == new.wire && old.optional == new.optional
-    };
-
     let found = union.new.events.iter().position(|new| {
         new.name.text == old.name.text
             && new.fields.len() == old.fields.len()
-            && old.fields.iter().zip(&new.fields).all(is_same)
+            && old.fields.iter().zip(&new.fields).all(|(old, new)| is_same_field(union, old, new))
     });
     found.map(EventId).ok_or_else(|| format!("the fields of `{}` may differ between the versions", old.name))
+}
+
+/// Returns true if the fields of an old and a new event have the same name on the wire, and the same values.
+fn is_same_field(union: &Union<'_>, old: &Field, new: &Field) -> bool {
+    let system = &union.system;
+    let old_type = Renumber::new(union).ty(&old.ty);
+    let has_same_values = match (system.underlying_kind(&old_type), system.underlying_kind(&new.ty)) {
+        (Some(TypeKind::Enum(old)), Some(TypeKind::Enum(new))) => {
+            old.iter().map(|(name, _)| &name.text).eq(new.iter().map(|(name, _)| &name.text))
+        }
+        _ => system.underlying_type(&old_type) == system.underlying_type(&new.ty),
+    };
+    has_same_values && old.wire == new.wire && old.optional == new.optional
 }

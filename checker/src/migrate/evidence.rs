@@ -1,7 +1,7 @@
 //! The grounds on which a claim about a migration is established.
 //!
-//! Each constructor of [`Evidence`] runs a method or takes its result, and returns `None` unless that has succeeded. So
-//! code that has run out of methods has nothing from which to make one.
+//! Each constructor of [`ClaimEvidence`] runs a method or takes its result, and returns `None` unless that has
+//! succeeded. So code that has run out of methods has nothing from which to make one.
 
 use super::backfill;
 use super::bounds::BoundChoice;
@@ -19,33 +19,41 @@ const PROVED: &str = "proved for every value and any number of rows";
 /// The result for a claim. Unlike a [`Finding`], it cannot be established by words alone.
 #[derive(Clone)]
 pub(super) enum Conclusion {
-    Established(Evidence),
+    Established(ClaimEvidence),
     LeftOut { cause: String },
     NotExamined { cause: String },
-    Refuted { example: String },
+    Refuted { example: String, run: RefutingRun },
+}
+
+/// The kind of run that refutes a claim.
+#[derive(Clone, Copy)]
+pub(super) enum RefutingRun {
+    AcrossMigration,
+    /// A run in a new database. No default or rename can prevent it.
+    NewVersionAlone,
 }
 
 impl From<Conclusion> for Finding {
     fn from(conclusion: Conclusion) -> Self {
         match conclusion {
-            Conclusion::Established(Evidence { scope, .. }) => Self::Established { scope },
+            Conclusion::Established(ClaimEvidence { scope, .. }) => Self::Established { scope },
             Conclusion::LeftOut { cause } => Self::LeftOut { cause },
             Conclusion::NotExamined { cause } => Self::NotExamined { cause },
-            Conclusion::Refuted { example } => Self::Refuted { example },
+            Conclusion::Refuted { example, .. } => Self::Refuted { example },
         }
     }
 }
 
 /// The success of a method.
 #[derive(Clone)]
-pub(super) struct Evidence {
+pub(super) struct ClaimEvidence {
     scope: String,
     bound: Option<BoundChoice>,
     /// True if it only says that the claim holds if it did in the old version.
     is_inherited: bool,
 }
 
-impl Evidence {
+impl ClaimEvidence {
     fn given(has_succeeded: bool, scope: &str) -> Option<Self> {
         has_succeeded.then_some(Self { scope: scope.to_owned(), bound: None, is_inherited: false })
     }

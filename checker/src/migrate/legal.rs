@@ -1,4 +1,10 @@
 //! The constraints of a schema as a condition of the language.
+//!
+//! If an order has an optional `payer`, which the analysis finds absent in `Placed` and present in `Paid`, a row is legal if:
+//!
+//! ```text
+//! (in Placed && payer is none) || (in Paid && payer is some)
+//! ```
 
 use selvedge_spec::internal::{not, range};
 use selvedge_spec::ir::{
@@ -48,11 +54,12 @@ pub(super) fn legal_row(system: &System, id: EntityId, row: &Root) -> Expr {
     all([key].into_iter().chain(types).chain([Expr::Any(states.collect())]))
 }
 
+/// A flat conjunction. That of no parts is true.
 fn all(parts: impl IntoIterator<Item = Expr>) -> Expr {
     Expr::All(parts.into_iter().flat_map(|part| if let Expr::All(parts) = part { parts } else { vec![part] }).collect())
 }
 
-fn inner(path: &Path, index: usize) -> Path {
+fn record_field(path: &Path, index: usize) -> Path {
     Path { root: path.root.clone(), steps: [&path.steps[..], &[Step::Field(index)]].concat() }
 }
 
@@ -61,8 +68,14 @@ fn compare(path: &Path, comparison: Comparison, literal: Literal) -> Expr {
 }
 
 fn between(path: &Path, low: i64, high: i64) -> Expr {
-    let above = (low > i64::MIN).then(|| compare(path, Comparison::Ge, Literal::Int(low)));
-    all(above.into_iter().chain((high < i64::MAX).then(|| compare(path, Comparison::Le, Literal::Int(high)))))
+    let mut limits = Vec::new();
+    if low > i64::MIN {
+        limits.push(compare(path, Comparison::Ge, Literal::Int(low)));
+    }
+    if high < i64::MAX {
+        limits.push(compare(path, Comparison::Le, Literal::Int(high)));
+    }
+    all(limits)
 }
 
 fn one_of(system: &System, ty: &Type, path: &Path, variants: impl Iterator<Item = usize>) -> Expr {
@@ -83,7 +96,8 @@ fn has_type(system: &System, ty: &Type, path: &Path) -> Expr {
     match system.underlying_kind(ty) {
         Some(TypeKind::Enum(variants)) => one_of(system, ty, path, 0..variants.len()),
         Some(TypeKind::Record(fields)) => {
-            all(fields.iter().enumerate().map(|(index, field)| field_has_type(system, field, &inner(path, index))))
+            let fields = fields.iter().enumerate();
+            all(fields.map(|(index, field)| field_has_type(system, field, &record_field(path, index))))
         }
         _ => between(path, range(system, ty).low, range(system, ty).high),
     }
@@ -97,7 +111,7 @@ fn satisfies(system: &System, field: &Field, fact: &Fact, path: &Path) -> Expr {
         Known::Enum(set) => one_of(system, &field.ty, path, set.iter().copied()),
         Known::Record(facts) => {
             let each = record_fields(system, &field.ty).iter().zip(facts).enumerate();
-            all(each.map(|(index, (field, fact))| satisfies(system, field, fact, &inner(path, index))))
+            all(each.map(|(index, (field, fact))| satisfies(system, field, fact, &record_field(path, index))))
         }
     };
     match fact.presence {

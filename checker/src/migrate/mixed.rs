@@ -9,6 +9,9 @@
 //!
 //! A real run ends with new commands only, so it is fair to the commands, timers and messages of this system. Old timers
 //! are ordinary commands here, and no `delay` is assumed.
+//!
+//! Suppose that only the guard of `Ship` changes. The mixed system is then the new version and one more command,
+//! `old Ship`, whose messages go to the same receivers.
 
 use super::analysis::forget_analysis;
 use super::bounds::{BoundBuilder, BoundChoice, empty_bound};
@@ -156,6 +159,7 @@ impl<'a> MixedSystem<'a> {
         bound.start.iter_mut().for_each(|start| start.rows.retain(|row| row.entity.0 < entities));
         bound.late.clone_from(&declared.late);
 
+        // The bound of a phased system gives a command with a sender no values, so that takes the declared ones.
         let commands = (0..union.system.commands.len()).filter(|it| !union.is_old(*it) || self.changed.contains(it));
         let source =
             |command: usize| if union.new.commands.get(command).is_some_and(has_sender) { declared } else { &bound };
@@ -199,6 +203,7 @@ fn add_placeholders(union: &Union<'_>, entity: EntityId, effect: &Effect, sets: 
     }
 }
 
+/// An old command of the union as one of the mixed system.
 fn old_command(union: &Union<'_>, index: usize) -> Result<Command, String> {
     let mut command = with_new_events(union, index)?;
     command.name = as_old(&command.name);

@@ -3,6 +3,14 @@
 //! `selvedge-sql-schema` writes the steps and proves that each row stays legal. This module adds the rules. It builds one
 //! system that executes the old commands, the step and the new commands, and gives it to the engine.
 //!
+//! *The step* is the SQL that converts the stored rows. Suppose that the new version adds `Order.paid`, and the rule
+//! that every shipped order is paid. With `--default Order.paid=false`, this run refutes the rule, although no run in a
+//! new database need do so:
+//!
+//! ```text
+//! old Place, old Ship, the step (paid = false)
+//! ```
+//!
 //! | modules | job |
 //! |---|---|
 //! | `union`, `renumber`, `analysis` | one system with the rows and commands of both versions |
@@ -18,6 +26,7 @@
 //! | `engine`, `lemmas`, `claim`, `rules` | the searches and the induction, and the finding for each rule |
 //! | `evidence` | the only ways to establish a claim |
 //! | `premises`, `old_rows` | what the findings assume of the stored rows, which the first step tests |
+//! | `counterexample`, `render` | the text of a run, and that of the verdict |
 
 mod analysis;
 mod backfill;
@@ -25,6 +34,7 @@ mod bounds;
 mod by_hand;
 mod claim;
 mod conversion;
+mod counterexample;
 mod engine;
 mod events;
 mod evidence;
@@ -37,6 +47,7 @@ mod namesakes;
 mod old_rows;
 mod phases;
 mod premises;
+mod render;
 mod renumber;
 mod rules;
 mod samples;
@@ -49,8 +60,8 @@ mod with_messages;
 
 use crate::diff::{exchanged_meaning, owner_in};
 use engine::MethodObserver;
-use evidence::{Conclusion, Evidence};
-use premises::Premises;
+use evidence::{ClaimEvidence, Conclusion};
+use premises::RowPremises;
 use selvedge_engine::check::Options;
 use selvedge_engine::checklist::{Checklist, Finding};
 use selvedge_engine::declaration::{CommandError, Declaration};
@@ -70,10 +81,6 @@ const TENANTS: &str = "tenants stay apart";
 const MESSAGES: &str = "waiting messages can be decoded";
 const WRITES: &str = "no value that is still written is lost";
 const PREMISES: &str = "the step tests what the proofs assume";
-/// The claims that are printed only if they are not established. One that is refuted ends the work.
-const STAGES: [&str; 7] = [DATA, ROWS, OVERLAP, TENANTS, MESSAGES, WRITES, PREMISES];
-/// The most tests of the first step that are printed.
-const MAX_TESTS: usize = 8;
 
 /// The options of `selvedge migrate`.
 #[derive(Clone, Debug)]
@@ -115,6 +122,8 @@ pub struct JudgedMigration {
     row_limits: Vec<String>,
     /// The reason why the first step tests only declared rules, although a search assumes more.
     without_inference: Option<String>,
+    /// True if a rule breaks without any old row, so that no default or rename can help.
+    is_new_version_faulty: bool,
 }
 
 /// Writes the steps from one declaration to the next, and judges them.
@@ -136,7 +145,8 @@ pub(crate) fn judge_observed(
     options: &MigrateOptions,
     observer: MethodObserver<'_>,
 ) -> Result<JudgedMigration, CommandError> {
-    let (old, new) = (&old.service(), &new.service());
+    let old = &old.service();
+    let new = &new.service();
     let request = MigrationRequest {
         options: &options.migration,
         old_text: Some(&old.text),
@@ -150,45 +160,44 @@ pub(crate) fn judge_observed(
     let mut checklist = Checklist::default();
     let data = checklist.add(DATA);
     let rows = checklist.add(ROWS);
-    let overlap = (!options.migration.offline).then(|| checklist.add(OVERLAP));
+    let overlap = if options.migration.offline { None } else { Some(checklist.add(OVERLAP)) };
     let mut claims = rules::RuleClaims::list(new, options, &mut checklist)?;
 
     if steps.conversions.iter().any(|conversion| conversion.is_backfilled) {
         claims.add_settled(checklist.add(SETTLED));
     }
 
-    // The induction takes over the other undecided problems. It knows nothing about Rust types, so it must not get these.
     let unknown = unknown_values([&old.system, &new.system], &steps.conversions, options.migration.offline);
-    let describe = |kind| {
-        let problems = steps.problems.iter().filter(|problem| problem.kind == kind && !unknown.contains(problem));
-        Some(problems.map(Problem::to_string).collect::<Vec<_>>().join("\n")).filter(|text| !text.is_empty())
-    };
-    let refuted_by = |kind| match Evidence::of_steps(&steps, kind) {
-        Some(evidence) => Conclusion::Established(evidence).into(),
-        None => Finding::Refuted { example: describe(kind).unwrap_or_default() },
-    };
-    let unproved = |cause, finding| if options.unproved { Finding::LeftOut { cause } } else { finding };
+    let problems = StepProblems { steps: &steps, of_rust_types: &unknown };
+
     // Each stage needs those before it, and the problems of the later ones would mostly repeat theirs.
-    checklist.record(data, refuted_by(ProblemKind::Data));
+    checklist.record(data, problems.finding(ProblemKind::Data));
     if checklist.verdict() != Verdict::Violated {
-        match (describe(ProblemKind::IllegalRow), describe(ProblemKind::Overflow), describe(ProblemKind::Undecided)) {
-            (Some(example), ..) => checklist.record(rows, unproved(example.clone(), Finding::Refuted { example })),
-            (_, Some(cause), _) => checklist.record(rows, unproved(cause.clone(), Finding::NotExamined { cause })),
-            (.., Some(cause)) => claims.add_legal_rows(rows, cause),
-            (None, None, None) => checklist.record(rows, refuted_by(ProblemKind::IllegalRow)),
+        if let Some(example) = problems.describe(ProblemKind::IllegalRow) {
+            let finding =
+                if options.unproved { Finding::LeftOut { cause: example } } else { Finding::Refuted { example } };
+            checklist.record(rows, finding);
+        } else if let Some(cause) = problems.describe(ProblemKind::Overflow) {
+            checklist.record(rows, undecided(options, cause));
+        } else if let Some(cause) = problems.describe(ProblemKind::Undecided) {
+            claims.add_legal_rows(rows, cause);
+        } else {
+            checklist.record(rows, problems.finding(ProblemKind::IllegalRow));
         }
         if !unknown.is_empty() {
             let cause = unknown.iter().map(Problem::to_string).collect::<Vec<_>>().join("\n");
             let entry = checklist.add(VALUES);
-            checklist.record(entry, unproved(cause.clone(), Finding::NotExamined { cause }));
+            checklist.record(entry, undecided(options, cause));
         }
         if let Some(cause) = changed_meaning(old, new, &steps) {
             let entry = checklist.add(MEANING);
-            checklist.record(entry, unproved(cause.clone(), Finding::NotExamined { cause }));
+            checklist.record(entry, undecided(options, cause));
         }
     }
-    if let Some(overlap) = overlap.filter(|_| checklist.verdict() != Verdict::Violated) {
-        checklist.record(overlap, refuted_by(ProblemKind::Overlap));
+    if let Some(overlap) = overlap
+        && checklist.verdict() != Verdict::Violated
+    {
+        checklist.record(overlap, problems.finding(ProblemKind::Overlap));
     }
 
     let has_events = !old.system.events.is_empty() || !new.system.events.is_empty();
@@ -199,7 +208,7 @@ pub(crate) fn judge_observed(
     ] {
         if applies {
             let entry = checklist.add(subject);
-            checklist.record(entry, refuted_by(kind));
+            checklist.record(entry, problems.finding(kind));
         }
     }
     for event in &options.skipped_events {
@@ -208,11 +217,12 @@ pub(crate) fn judge_observed(
     }
 
     let is_bounded = checklist.verdict() != Verdict::Violated && claims.examine(old, &steps, &mut checklist, observer);
-    let Premises { tested, assumed, row_limits, obstacles, without_inference } = claims.premises;
+    let is_new_version_faulty = claims.is_new_version_faulty();
+    let RowPremises { tested, assumed, row_limits, obstacles, without_inference } = claims.premises;
     if !obstacles.is_empty() {
         let cause = obstacles.join("\n");
         let entry = checklist.add(PREMISES);
-        checklist.record(entry, unproved(cause.clone(), Finding::NotExamined { cause }));
+        checklist.record(entry, undecided(options, cause));
     }
     if !tested.is_empty() {
         let request = MigrationRequest { premises: &tested, ..request };
@@ -228,7 +238,39 @@ pub(crate) fn judge_observed(
         assumed,
         row_limits: Vec::from_iter(row_limits),
         without_inference,
+        is_new_version_faulty,
     })
+}
+
+/// The problems that the proofs about single rows and messages have left.
+struct StepProblems<'a> {
+    steps: &'a Migration,
+    /// The values that a Rust type may refuse. They get an entry of their own, because the induction that takes over
+    /// the other undecided problems knows nothing about Rust types.
+    of_rust_types: &'a [Problem],
+}
+
+impl StepProblems<'_> {
+    /// A line for each problem of a kind; `None` if there is none.
+    fn describe(&self, kind: ProblemKind) -> Option<String> {
+        let of_kind = self.steps.problems.iter().filter(|problem| problem.kind == kind);
+        let listed = of_kind.filter(|problem| !self.of_rust_types.contains(problem));
+        let text = listed.map(Problem::to_string).collect::<Vec<_>>().join("\n");
+        if text.is_empty() { None } else { Some(text) }
+    }
+
+    /// The finding for the claim that there is no problem of a kind.
+    fn finding(&self, kind: ProblemKind) -> Finding {
+        match ClaimEvidence::of_steps(self.steps, kind) {
+            Some(evidence) => Conclusion::Established(evidence).into(),
+            None => Finding::Refuted { example: self.describe(kind).unwrap_or_default() },
+        }
+    }
+}
+
+/// The finding for a claim that is neither established nor refuted, which only `--unproved` accepts.
+fn undecided(options: &MigrateOptions, cause: String) -> Finding {
+    if options.unproved { Finding::LeftOut { cause } } else { Finding::NotExamined { cause } }
 }
 
 /// Describes a column whose values would name the rows of another entity, have another external type, or no longer
@@ -250,115 +292,11 @@ fn changed_meaning(old: &Declaration, new: &Declaration, steps: &Migration) -> O
                 ));
             }
 
-            let (one, other) = exchanged_meaning((&old.system, &source.ty), (&new.system, &field.ty))?;
-            Some(format!("`{}.{}` was stored as {one} and is read as {other}; add a new field", after.name, field.name))
+            let (stored, read) = exchanged_meaning((&old.system, &source.ty), (&new.system, &field.ty))?;
+            Some(format!(
+                "`{}.{}` was stored as {stored} and is read as {read}; add a new field",
+                after.name, field.name
+            ))
         })
     })
-}
-
-impl JudgedMigration {
-    fn finding(&self, subject: &str) -> Option<&Finding> {
-        self.checklist.entries().iter().find(|entry| entry.subject == subject).map(|entry| &entry.finding)
-    }
-
-    /// Returns true if a rule breaks without any old row, so that no default or rename can help.
-    fn is_new_version_faulty(&self) -> bool {
-        let mut findings = self.checklist.entries().iter().map(|entry| &entry.finding);
-        findings.any(
-            |finding| matches!(finding, Finding::Refuted { example } if example.starts_with(rules::VIOLATED_ALONE)),
-        )
-    }
-
-    /// Returns the verdict in a line.
-    #[must_use]
-    pub fn headline(&self) -> String {
-        let is_refuted = |subject| matches!(self.finding(subject), Some(Finding::Refuted { .. }));
-        let gaps = self.checklist.gaps();
-
-        let words = match self.checklist.verdict() {
-            Verdict::Violated if is_refuted(DATA) => "refused: the steps cannot keep all data",
-            Verdict::Violated if is_refuted(ROWS) => {
-                "refused: old rows can be illegal; see `--default`, `--rename` and `--unproved`"
-            }
-            Verdict::Violated if is_refuted(OVERLAP) => {
-                "refused: old and new code cannot run at once; pass `--offline`"
-            }
-            Verdict::Violated if is_refuted(TENANTS) => "refused: a row can get the data of another tenant",
-            Verdict::Violated if is_refuted(MESSAGES) => {
-                "refused: a worker cannot handle the other version's messages; see `--offline` and `--skip-event`"
-            }
-            Verdict::Violated if is_refuted(WRITES) => "refused: a write of the old code can be lost",
-            Verdict::Violated if is_refuted(SETTLED) => {
-                "refused: the triggers would change what new code writes; pass `--offline`"
-            }
-            Verdict::Violated if self.is_new_version_faulty() => {
-                "refused: the new version breaks a rule by itself; mend it, or see `--skip-rule`"
-            }
-            Verdict::Violated => "refused: a rule can break; see `--default`, `--rename` and `--skip-rule`",
-            Verdict::Incomplete | Verdict::Vacuous => "undecided: see `--bound`, `--skip-rule` and `--unproved`",
-            Verdict::Holds if self.finding(VALUES).is_some() => {
-                "not proved: a Rust type may refuse a stored value, and no step tests that"
-            }
-            Verdict::Holds if matches!(self.finding(ROWS), Some(Finding::LeftOut { .. })) => {
-                "not proved: the step fails if the database has an illegal row"
-            }
-            Verdict::Holds if gaps.is_some() => "not proved: every old row is legal, but rules were left out",
-            Verdict::Holds if self.is_bounded => {
-                "holds within a bound: every old row is legal, and no rule breaks there"
-            }
-            Verdict::Holds if self.finding(OVERLAP).is_none() => "proved: every old row is legal in the new version",
-            Verdict::Holds => "proved: every row is legal in both versions, and they can run at once",
-        };
-
-        let mut headline = gaps.map_or_else(|| words.to_owned(), |gaps| format!("{words} ({gaps})"));
-        if self.checklist.verdict() == Verdict::Holds && !self.assumed.is_empty() {
-            headline += "; with untested premises about messages or outside systems";
-        }
-        headline
-    }
-
-    /// Returns the problems of the rows, and the finding for each rule. Each line is indented.
-    #[must_use]
-    pub fn details(&self) -> String {
-        let has_ended = STAGES.iter().any(|stage| matches!(self.finding(stage), Some(Finding::Refuted { .. })));
-        let mut text = String::new();
-        for entry in self.checklist.entries() {
-            let (subject, detail) = (&entry.subject, entry.finding.detail());
-            let lines = match (&entry.finding, STAGES.contains(&subject.as_str())) {
-                (Finding::Established { .. }, true) => continue,
-                (Finding::NotExamined { cause }, _) if has_ended || cause == rules::REFUSED_ALREADY => continue,
-                (_, true) => detail.replace("\n    ", "\n  "),
-                (Finding::Established { .. } | Finding::Refuted { .. }, false) => format!("{subject}: {detail}"),
-                (Finding::LeftOut { .. }, false) => format!("{subject}: left out: {detail}"),
-                (Finding::NotExamined { .. } | Finding::Vacuous { .. }, false) => {
-                    format!("{subject}: undecided: {detail}")
-                }
-            };
-            text.extend(lines.lines().map(|line| format!("  {line}\n")));
-        }
-        if self.checklist.verdict() == Verdict::Holds {
-            text += &self.tests();
-        }
-        text.extend(self.timers.iter().filter(|_| !has_ended).map(|timer| format!("  {timer}\n")));
-        text.extend(self.steps.advice.iter().filter(|_| has_ended).map(|advice| format!("  help: {advice}\n")));
-        text.extend(
-            self.steps.held_back.iter().filter(|_| !has_ended).map(|it| format!("  refused until after.sql: {it}\n")),
-        );
-        text
-    }
-
-    /// Describes the tests of the first step, and the premises without one.
-    fn tests(&self) -> String {
-        let tested = &self.steps.tested;
-        let mut lines: Vec<_> = tested.iter().take(MAX_TESTS).map(|it| format!("before.sql tests {it}")).collect();
-        if tested.len() > MAX_TESTS {
-            lines.push(format!("before.sql has {} more tests", tested.len() - MAX_TESTS));
-        }
-        if let Some(reason) = &self.without_inference {
-            lines.push(format!("before.sql tests no inferred invariant, although the search assumes them: {reason}"));
-        }
-        lines.extend(self.row_limits.iter().map(|limits| format!("assumed, so that sums are exact: {limits}")));
-        lines.extend(self.assumed.iter().map(|premise| format!("assumed, because no step can test it: {premise}")));
-        lines.iter().map(|line| format!("  {line}\n")).collect()
-    }
 }

@@ -1,6 +1,13 @@
 //! Rewrites a condition of a phased system as one of the old version, for the time before the first step.
 //!
 //! Then the phase is `Old`, the new entities have no rows, and the new fields are absent. What reads them is constant.
+//!
+//! With a new field `fee`:
+//!
+//! ```text
+//! the phase is Old implies all o in Order: o.total >= 0    becomes   all o in Order: o.total >= 0
+//! all o in Order: o.fee is none || o.fee >= 0              becomes   true
+//! ```
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
@@ -26,6 +33,7 @@ pub(super) struct OldRows<'a> {
     elements: Vec<&'a Type>,
 }
 
+/// What a row of the phased system is before the step.
 enum OldRow {
     Stored(Root, EntityId),
     /// The row of the phase, if this condition holds, and else none.
@@ -34,6 +42,7 @@ enum OldRow {
     Missing,
 }
 
+/// What a path reads before the step: a value with its old path and type, or nothing.
 enum OldPlace<'a> {
     Stored(Path, &'a Type),
     Absent,
@@ -146,9 +155,9 @@ impl<'a> OldRows<'a> {
     }
 
     fn compare(&self, comparison: Comparison, left: &Expr, right: &Expr) -> Option<Expr> {
-        // No stored value is a variant that only the new version has.
-        let is_new_variant = |operand: &Expr| matches!(operand, Expr::Literal(variant @ Literal::Variant(..)) if self.literal(variant).is_none());
-        if is_new_variant(left) != is_new_variant(right) && matches!(comparison, Comparison::Eq | Comparison::Ne) {
+        if self.is_new_variant(left) != self.is_new_variant(right)
+            && matches!(comparison, Comparison::Eq | Comparison::Ne)
+        {
             return Some(constant(comparison == Comparison::Ne));
         }
 
@@ -160,8 +169,13 @@ impl<'a> OldRows<'a> {
         })
     }
 
-    /// A part that cannot be expressed does not matter if another decides the chain, as `x is some` does before a use
-    /// of a new field.
+    /// Returns true for a variant that only the new version has. No stored value equals it.
+    fn is_new_variant(&self, operand: &Expr) -> bool {
+        matches!(operand, Expr::Literal(variant @ Literal::Variant(..)) if self.literal(variant).is_none())
+    }
+
+    /// Rewrites a conjunction or a disjunction. A part that cannot be expressed does not matter if another decides the
+    /// chain, as `x is some` does before a use of a new field.
     fn chain(&self, parts: &[Expr], is_conjunction: bool) -> Option<Expr> {
         let each: Vec<_> = parts.iter().map(|part| self.expr(part)).collect();
         if each.contains(&Some(constant(!is_conjunction))) {
@@ -256,8 +270,8 @@ impl<'a> OldRows<'a> {
     fn row(&self, root: &Root) -> Option<OldRow> {
         let lookup = match root {
             Root::Bound(depth) => {
-                let own = Root::Bound(self.bound[..*depth].iter().flatten().count());
-                return Some(self.bound[*depth].map_or(OldRow::Phase(TRUE), |entity| OldRow::Stored(own, entity)));
+                let old_root = Root::Bound(self.bound[..*depth].iter().flatten().count());
+                return Some(self.bound[*depth].map_or(OldRow::Phase(TRUE), |entity| OldRow::Stored(old_root, entity)));
             }
             Root::Other(lookup) => lookup,
             Root::Input | Root::Row | Root::Before | Root::After | Root::Basis | Root::Key(..) | Root::Element(_) => {

@@ -8,7 +8,7 @@
 //! - A search assumes all that is true of the reachable worlds. The step tests as much of that as can be named: the old
 //!   rules and the inferred invariants about the columns on which the rule depends.
 
-use super::engine::Engine;
+use super::engine::MigrationEngine;
 use super::influence::Cone;
 use super::legal::invariant;
 use super::old_rows::{OldRows, TRUE};
@@ -22,7 +22,7 @@ use std::collections::BTreeSet;
 
 /// The conditions that the first step tests.
 #[derive(Default)]
-pub(super) struct Premises {
+pub(super) struct RowPremises {
     pub(super) tested: Vec<Premise>,
     /// The premises about messages and outside rows, in words. The database has neither those rows nor the messages that
     /// can come again.
@@ -44,10 +44,10 @@ pub(super) fn needs_test(union: &Union<'_>, invariant: &Expr) -> bool {
 pub(super) fn is_obstacle(union: &Union<'_>, invariant: &Expr) -> bool {
     let is_stored = |entity: EntityId| entity.0 < union.new.entities.len() && !union.new.is_outside(entity);
     Cone::of_condition(union, invariant).entities().all(is_stored)
-        && OldRows::new(union).expr(invariant).is_none_or(|it| Premises::default().add(union, it).is_err())
+        && OldRows::new(union).expr(invariant).is_none_or(|it| RowPremises::default().add(union, it).is_err())
 }
 
-impl Premises {
+impl RowPremises {
     pub(super) fn assume(&mut self, words: String) {
         if !self.assumed.contains(&words) {
             self.assumed.push(words);
@@ -68,20 +68,10 @@ impl Premises {
     }
 
     /// Adds what is known of the reachable worlds of the old version, within the cone of the searched rules.
-    pub(super) fn add_search(&mut self, engine: &Engine<'_>, cone: &Cone<'_>) {
+    pub(super) fn add_search(&mut self, engine: &MigrationEngine<'_>, cone: &Cone<'_>) {
         let union = engine.union;
-        // The rows that no command creates can be any.
-        let is_wanted = |condition: &Expr| {
-            let read = Cone::of_condition(union, &Renumber::new(union).expr(condition));
-            let mut own = union.entities.iter().enumerate().filter(|(_, place)| read.has(place.id, Slot::Key));
-            cone.covers(&read) && own.all(|(index, _)| union.old.creates_rows(EntityId(index)))
-        };
-        let is_skipped = |rule: &Rule| union.options.skipped_rules.contains(&rule.name.text);
-        let (left_out, rules): (Vec<_>, Vec<_>) = union
-            .old
-            .rules
-            .iter()
-            .partition(|rule| is_skipped(rule) || is_constraint(union.old, rule) || !rule.within.is_empty());
+        let is_wanted = |condition: &Expr| is_assumed_by_search(union, cone, condition);
+        let (left_out, rules): (Vec<_>, Vec<_>) = union.old.rules.iter().partition(|rule| is_left_out(union, rule));
         let left_out: Vec<_> = left_out.into_iter().filter_map(invariant).collect();
 
         // A rule that reads the clock can be false while a timer is late. It counts only if induction proves it.
@@ -96,14 +86,9 @@ impl Premises {
         conditions.into_iter().for_each(|condition| _ = self.add(union, condition));
     }
 
+    /// Adds a test of a condition of the old version. Fails with the reason if no step can test it.
     fn add(&mut self, union: &Union<'_>, condition: Expr) -> Result<(), String> {
-        let is_rule = |rule: &&Rule| {
-            invariant(rule).is_some_and(|own| {
-                own == condition
-                    || OldRows::new(union).expr(&Renumber::new(union).expr(&own)).as_ref() == Some(&condition)
-            })
-        };
-        let words = match union.old.rules.iter().find(is_rule) {
+        let words = match union.old.rules.iter().find(|rule| states_condition(union, rule, &condition)) {
             Some(rule) => format!("the rule `{}`", rule.name),
             None => format!("the invariant `{}`", Printer::new(union.old).expr(&condition)),
         };
@@ -118,4 +103,23 @@ impl Premises {
         self.tested.push(premise);
         Ok(())
     }
+}
+
+/// Returns true if a condition of the old version reads only columns of the cone, and only rows that commands create.
+/// Rows that are entered by hand can have any content.
+fn is_assumed_by_search(union: &Union<'_>, cone: &Cone<'_>, condition: &Expr) -> bool {
+    let read = Cone::of_condition(union, &Renumber::new(union).expr(condition));
+    let mut old_entities = union.entities.iter().enumerate().filter(|(_, place)| read.has(place.id, Slot::Key));
+    cone.covers(&read) && old_entities.all(|(index, _)| union.old.creates_rows(EntityId(index)))
+}
+
+/// Returns true for an old rule that gets no test: the user skips it, the schema enforces it, or it has `within`.
+fn is_left_out(union: &Union<'_>, rule: &Rule) -> bool {
+    union.options.skipped_rules.contains(&rule.name.text) || is_constraint(union.old, rule) || !rule.within.is_empty()
+}
+
+/// Returns true if a condition is the claim of an old rule, as declared or as it comes back from the union.
+fn states_condition(union: &Union<'_>, rule: &Rule, condition: &Expr) -> bool {
+    let Some(claim) = invariant(rule) else { return false };
+    claim == *condition || OldRows::new(union).expr(&Renumber::new(union).expr(&claim)).as_ref() == Some(condition)
 }

@@ -1,4 +1,7 @@
 //! Rewrites parts of the old version with the ids that they have in the [`Union`].
+//!
+//! An id is a position. If the old fields are `note, total` and the new ones are `total, tax`, the union has
+//! `total, tax, old note`. So an old guard that reads field 1 must read field 0 there.
 
 use super::union::{EntityPlace, Union};
 use selvedge_spec::internal::PathRoots;
@@ -15,6 +18,7 @@ pub(super) struct Renumber<'a> {
     union: &'a Union<'a>,
     roots: PathRoots,
     inputs: &'a [Field],
+    /// The old type of each element that a condition over a list binds, the outermost first.
     elements: Vec<&'a Type>,
     /// True if the outermost bound row becomes the addressed one.
     addresses: bool,
@@ -30,7 +34,7 @@ impl<'a> Renumber<'a> {
         Self { roots: self.roots.bind(entity), ..self.clone() }
     }
 
-    /// The scope of an option, whose row is to be the addressed one of a command.
+    /// The scope of an expression from `--default` or `--rename`, whose row becomes the addressed one of a command.
     pub(super) fn addressing(union: &'a Union<'a>, entity: EntityId) -> Self {
         Self { addresses: true, ..Self::new(union).bind(entity) }
     }
@@ -43,6 +47,7 @@ impl<'a> Renumber<'a> {
         self.union.types[id.0].id
     }
 
+    /// The position in the union of a variant or a field of an old type.
     fn member(&self, id: TypeId, index: usize) -> usize {
         self.union.types[id.0].members.as_ref().map_or(index, |members| members[index])
     }
@@ -68,13 +73,13 @@ impl<'a> Renumber<'a> {
         all
     }
 
-    /// Rewrites a constant of a type.
+    /// Rewrites a constant of a type. A set is sorted again, because its variants can have another order in the union.
     pub(super) fn literal_of(&self, ty: &Type, literal: &Literal) -> Literal {
-        let mut own = self.literal(literal);
-        if let (Type::Set(_), Literal::List(items)) = (self.union.old.underlying_type(ty), &mut own) {
+        let mut renumbered = self.literal(literal);
+        if let (Type::Set(_), Literal::List(items)) = (self.union.old.underlying_type(ty), &mut renumbered) {
             items.sort_by_key(|item| Value::from(item));
         }
-        own
+        renumbered
     }
 
     fn literal(&self, literal: &Literal) -> Literal {
@@ -223,15 +228,15 @@ impl<'a> Renumber<'a> {
     /// Rewrites a command, except for its errors and the ids of its events.
     pub(super) fn command(&self, command: &'a Command) -> Command {
         let scope = Self { roots: PathRoots::new(Some(command.entity), None), inputs: &command.inputs, ..self.clone() };
-        let mut own = Command { entity: self.place(command.entity).id, ..command.clone() };
-        own.actor = command.actor.map(|actor| ActorId(self.union.new.actors.len() + actor.0));
-        own.inputs.iter_mut().for_each(|input| input.ty = self.ty(&input.ty));
-        own.reads.iter_mut().for_each(|(_, field)| *field = self.place(command.entity).fields[field.0]);
-        if let Some(due) = &mut own.due {
+        let mut renumbered = Command { entity: self.place(command.entity).id, ..command.clone() };
+        renumbered.actor = command.actor.map(|actor| ActorId(self.union.new.actors.len() + actor.0));
+        renumbered.inputs.iter_mut().for_each(|input| input.ty = self.ty(&input.ty));
+        renumbered.reads.iter_mut().for_each(|(_, field)| *field = self.place(command.entity).fields[field.0]);
+        if let Some(due) = &mut renumbered.due {
             (due.instant, due.condition) = (scope.expr(&due.instant), scope.expr(&due.condition));
         }
 
-        for outcome in &mut own.outcomes {
+        for outcome in &mut renumbered.outcomes {
             outcome.guard = outcome.guard.as_ref().map(|guard| scope.expr(guard));
             scope.change(command.entity, &mut outcome.effect, &mut outcome.sets, &mut outcome.clears);
             outcome.emits.iter_mut().chain(&mut outcome.more_emits).for_each(|it| scope.emission(it));
@@ -252,13 +257,13 @@ impl<'a> Renumber<'a> {
             }
         }
 
-        own
+        renumbered
     }
 
     pub(super) fn rule(&self, body: &RuleBody) -> RuleBody {
         let shifted = |id: CommandId| CommandId(self.union.new.commands.len() + id.0);
-        let mut own = body.clone();
-        match &mut own {
+        let mut renumbered = body.clone();
+        match &mut renumbered {
             RuleBody::World(condition) => *condition = self.expr(condition),
             RuleBody::Step(step) => {
                 let inputs = step.command.map_or(&[][..], |id| &self.union.old.command(id).inputs);
@@ -279,6 +284,6 @@ impl<'a> Renumber<'a> {
             }
             RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {}
         }
-        own
+        renumbered
     }
 }

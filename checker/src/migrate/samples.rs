@@ -4,19 +4,19 @@ use jiff::{SignedDuration, Timestamp};
 use selvedge_spec::internal::values::{nth, text};
 use selvedge_spec::internal::{constants_in, range, rule_conditions};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Literal, System, Type, TypeKind};
+use selvedge_spec::ir::{Field, Literal, System, Type, TypeKind};
 use selvedge_spec::storage::record_fields;
 use std::sync::Arc;
 
 /// Values to try, the most promising first.
 #[derive(Default)]
-pub(super) struct Samples {
+pub(super) struct SampleValues {
     numbers: Vec<i64>,
     texts: Vec<Arc<str>>,
     instants: Vec<Timestamp>,
 }
 
-impl Samples {
+impl SampleValues {
     /// Collects the constants of guards and rules. `numbers` come before all others.
     pub(super) fn new(versions: [&System; 2], numbers: &[i64]) -> Self {
         let mut samples = Self { numbers: [numbers, &[1, 2]].concat(), ..Self::default() };
@@ -47,13 +47,8 @@ impl Samples {
         let values: Vec<Value> = match (system.underlying_type(ty), system.underlying_kind(ty)) {
             (_, Some(TypeKind::Enum(variants))) => return (0..variants.len()).map(Value::Variant).collect(),
             (_, Some(TypeKind::Record(fields))) => {
-                let each: Vec<_> = fields.iter().map(|field| self.of(system, &field.ty, count)).collect();
-                let record = |index: usize| {
-                    let is_present = |optional: bool| !optional || index != 1;
-                    let values = fields.iter().zip(&each);
-                    values.map(|(it, all)| is_present(it.optional).then(|| all[index % all.len()].clone())).collect()
-                };
-                (0..count).map(|index| Value::Record(record(index))).collect()
+                let of_fields: Vec<_> = fields.iter().map(|field| self.of(system, &field.ty, count)).collect();
+                (0..count).map(|index| nth_record(fields, &of_fields, index)).collect()
             }
             (Type::Bool, _) => vec![Value::Bool(false), Value::Bool(true)],
             (Type::Int, _) => {
@@ -86,6 +81,14 @@ impl Samples {
         }
         distinct
     }
+}
+
+/// The record in which each field has its sample at this index. The second record lacks all optional fields.
+fn nth_record(fields: &[Field], of_fields: &[Vec<Value>], index: usize) -> Value {
+    let values = fields.iter().zip(of_fields).map(|(field, samples)| {
+        if field.optional && index == 1 { None } else { Some(samples[index % samples.len()].clone()) }
+    });
+    Value::Record(values.collect())
 }
 
 /// The constant for a value of a type.

@@ -36,24 +36,26 @@ pub(super) fn sender_in(union: &Union<'_>, cone: &Cone<'_>) -> Option<String> {
 
 /// Returns true if a bound limits the delay of a message. A path in which none is delivered may then be no real one.
 pub(super) fn limits_delays(union: &Union<'_>) -> bool {
-    let limits = |system: &System| {
-        let mut delays = system.bounds.iter().flat_map(|bound| system.commands.iter().zip(&bound.delay));
-        delays.any(|(command, delay)| command.from.is_some() && delay.is_some())
-    };
-    union.uses_time() && (limits(union.old) || limits(union.new))
+    union.uses_time() && (limits_message_delay(union.old) || limits_message_delay(union.new))
+}
+
+fn limits_message_delay(system: &System) -> bool {
+    let mut delays = system.bounds.iter().flat_map(|bound| system.commands.iter().zip(&bound.delay));
+    delays.any(|(command, delay)| command.from.is_some() && delay.is_some())
 }
 
 /// The conversions of the outside entities. No step touches their rows, so names alone relate the two versions.
 pub(super) fn outside_conversions([old, new]: [&System; 2]) -> Vec<RowConversion> {
-    let outside = |system: &System| -> Vec<_> {
-        (0..system.entities.len()).map(EntityId).filter(|entity| system.is_outside(*entity)).collect()
-    };
-    let earlier = outside(old);
-    let pairs = outside(new).into_iter().filter_map(|id| {
+    let earlier = outside_entities(old);
+    let pairs = outside_entities(new).into_iter().filter_map(|id| {
         let before = earlier.iter().find(|it| old.entity(**it).name.text == new.entity(id).name.text)?;
         Some(by_name([*before, id], [old.entity(*before), new.entity(id)]))
     });
     pairs.collect()
+}
+
+fn outside_entities(system: &System) -> Vec<EntityId> {
+    (0..system.entities.len()).map(EntityId).filter(|entity| system.is_outside(*entity)).collect()
 }
 
 fn by_name([old, new]: [EntityId; 2], [before, after]: [&Entity; 2]) -> RowConversion {

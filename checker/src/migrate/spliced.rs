@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 /// The most places of the step in one path, apart from its beginning.
 const MAX_PLACES: usize = 16;
 
-/// The commands that convert the rows, and commit the step.
+/// The number of commands that the step takes: one converts the rows, and one commits.
 const ADVANCES: usize = 2;
 
 /// Returns the runs for the paths of the old version and of the new one.
@@ -95,11 +95,11 @@ impl Splicer<'_> {
         let Union { old, new, .. } = self.union;
         let (code, offset) = if is_old { (*old, new.commands.len()) } else { (*new, 0) };
         let name = &self.version.command(command.id).name.text;
-        let own = CommandId(code.commands.iter().position(|it| it.name.text == *name)?);
-        let id = self.phased.places[offset + own.0]?;
+        let namesake = CommandId(code.commands.iter().position(|it| it.name.text == *name)?);
+        let id = self.phased.places[offset + namesake.0]?;
 
-        let input = convert_input((self.version, command.id), &command.input, (code, own))?;
-        let input = convert_input((code, own), &input, (&self.phased.system, id))?;
+        let input = convert_input((self.version, command.id), &command.input, (code, namesake))?;
+        let input = convert_input((code, namesake), &input, (&self.phased.system, id))?;
         Some(TimedCommand { at: command.at, id, input })
     }
 

@@ -4,7 +4,7 @@
 //! they are ordinary commands, whose outcome `not_due` keeps them from being early. That allows every `delay`, so what
 //! holds there holds in the real system. A path counts only if no timer in it is too late ([`punctual`]).
 
-use super::bounds::BoundChoice;
+use super::bounds::{BoundChoice, bound_or_first};
 use super::legal::all_rows;
 use super::union::Union;
 use crate::diff::{FALSE, in_state};
@@ -16,23 +16,35 @@ use selvedge_spec::ir::{
 };
 use selvedge_spec::print::Printer;
 
+/// A bound of each version that has one.
+pub(super) struct VersionBounds<'a> {
+    pub(super) old: Option<&'a Bound>,
+    pub(super) new: Option<&'a Bound>,
+}
+
+/// A timer that a bound gives a `delay`.
+pub(super) struct UnionTimerDelay<'a> {
+    /// The index of its command in the union.
+    command: usize,
+    due: &'a Due,
+    delay: i64,
+}
+
 impl<'a> Union<'a> {
     /// The bounds of the new and the old version whose assumptions about time apply.
-    pub(super) fn assuming_bounds(&self, choice: BoundChoice) -> [Option<&'a Bound>; 2] {
-        let named = |system: &'a System, name: Option<&str>| {
-            system.bounds.iter().find(|bound| Some(bound.name.as_str()) == name).or(system.bounds.first())
-        };
+    pub(super) fn assuming_bounds(&self, choice: BoundChoice) -> VersionBounds<'a> {
         let new = match choice {
             BoundChoice::Declared(index) => self.new.bounds.get(index),
-            BoundChoice::Small(_) => named(self.new, self.options.check.bound.as_deref()),
+            BoundChoice::Small(_) => bound_or_first(self.new, self.options.check.bound.as_deref()),
         };
-        [new, named(self.old, new.map(|bound| bound.name.as_str()))]
+        VersionBounds { old: bound_or_first(self.old, new.map(|bound| bound.name.as_str())), new }
     }
 
     /// The skew of each actor of the union. A proof names no bound, so without a declared one this is the greatest of all.
     pub(super) fn skews(&self, choice: BoundChoice) -> Vec<i64> {
         let mut skews = Vec::new();
-        for (system, chosen) in [self.new, self.old].into_iter().zip(self.assuming_bounds(choice)) {
+        let VersionBounds { old, new } = self.assuming_bounds(choice);
+        for (system, chosen) in [(self.new, new), (self.old, old)] {
             let bounds: Vec<_> = match choice {
                 BoundChoice::Declared(_) => chosen.into_iter().collect(),
                 BoundChoice::Small(_) => system.bounds.iter().collect(),
@@ -43,30 +55,39 @@ impl<'a> Union<'a> {
         skews
     }
 
-    /// The timers that have a `delay`: the index of each command, its timer, and that delay.
-    pub(super) fn delays(&self, choice: BoundChoice) -> Vec<(usize, &Due, i64)> {
-        let [new, old] = self.assuming_bounds(choice);
-        let delay = |index: usize| match index.checked_sub(self.new.commands.len()) {
-            Some(index) => old?.delay[index],
-            None => new?.delay[index],
-        };
-        self.timers.iter().filter_map(|(index, due)| Some((*index, due, delay(*index)?))).collect()
+    /// The timers that have a `delay`.
+    pub(super) fn delays(&self, choice: BoundChoice) -> Vec<UnionTimerDelay<'_>> {
+        let VersionBounds { old, new } = self.assuming_bounds(choice);
+        let delayed = self.timers.iter().filter_map(|(command, due)| {
+            let bound = if self.is_old(*command) { old } else { new }?;
+            Some(UnionTimerDelay { command: *command, due, delay: bound.delay[self.declared_index(*command)]? })
+        });
+        delayed.collect()
+    }
+
+    /// The index that a command of the union has in its own version.
+    fn declared_index(&self, command: usize) -> usize {
+        command.checked_sub(self.new.commands.len()).unwrap_or(command)
     }
 
     /// Returns true if some bound of its version gives a command a `delay`.
     pub(super) fn has_delay(&self, index: usize) -> bool {
-        let own = index.checked_sub(self.new.commands.len()).unwrap_or(index);
-        self.declared(index).0.bounds.iter().any(|bound| bound.delay[own].is_some())
+        let in_version = self.declared_index(index);
+        self.declared(index).0.bounds.iter().any(|bound| bound.delay[in_version].is_some())
     }
 
     /// Describes what the bounds of its version assume about a command that reads the clock or delivers messages.
     pub(super) fn timing(&self, index: usize) -> String {
         let (version, command) = self.declared(index);
-        let own = index.checked_sub(self.new.commands.len()).unwrap_or(index);
+        let in_version = self.declared_index(index);
         let is_timed = command.reads_clock() || command.from.is_some();
-        let bounds = version.bounds.iter().filter(|_| is_timed);
-        let skew = |bound: &Bound| command.actor.map_or(0, |actor| bound.skew[actor.0]);
-        let mut assumed: Vec<_> = bounds.map(|bound| (bound.name.as_str(), (bound.delay[own], skew(bound)))).collect();
+        let mut assumed = Vec::new();
+        if is_timed {
+            for bound in &version.bounds {
+                let skew = command.actor.map_or(0, |actor| bound.skew[actor.0]);
+                assumed.push((bound.name.as_str(), (bound.delay[in_version], skew)));
+            }
+        }
         assumed.sort_unstable();
 
         // A rule can rest on the assumptions that stand together in one bound, so the names matter unless all agree.
@@ -82,15 +103,15 @@ impl<'a> Union<'a> {
 /// The condition that no timer of one version is later than its `delay`, whichever clock judges that.
 pub(super) fn punctual(union: &Union<'_>, choice: BoundChoice, is_old: bool) -> Expr {
     let skew = union.skews(choice).into_iter().max().unwrap_or(0);
-    let own = union.delays(choice).into_iter().filter(|(index, ..)| union.is_old(*index) == is_old);
-    let each = own.map(|(index, due, delay)| {
+    let timers = union.delays(choice).into_iter().filter(|timer| union.is_old(timer.command) == is_old);
+    let conditions = timers.map(|UnionTimerDelay { command, due, delay }| {
         let margin = Expr::Literal(Literal::Int(delay - skew));
         let latest = compute(Arithmetic::Add, of_row(&due.instant, &Root::Bound(0)), margin);
         let is_in_time = compare(Comparison::Le, Expr::Time(Time::Now), latest);
         let body = implies(of_row(&due.condition, &Root::Bound(0)), is_in_time);
-        all_rows(union.system.commands[index].entity, body)
+        all_rows(union.system.commands[command].entity, body)
     });
-    Expr::All(each.collect())
+    Expr::All(conditions.collect())
 }
 
 /// Lets each timer with `due months(anchor, count)` fire from its anchor on, because induction does not cover the
@@ -109,13 +130,13 @@ pub(super) fn without_calendar(union: &Union<'_>, system: &mut System) {
 
 /// Rewrites a part of a timer, which reads nothing but `self`, for another row.
 fn of_row(expr: &Expr, row: &Root) -> Expr {
-    let mut own = expr.map_children(|child, _| of_row(child, row));
-    match &mut own {
+    let mut rewritten = expr.map_children(|child, _| of_row(child, row));
+    match &mut rewritten {
         Expr::Path(path) | Expr::Is(path, _) if path.root == Root::Row => path.root = row.clone(),
         Expr::In(root, _) | Expr::Exists(root, _) => *root = row.clone(),
         _ => {}
     }
-    own
+    rewritten
 }
 
 /// States `timers_advance` as a rule over steps, for each outcome of a timer that may leave its condition true.

@@ -2,6 +2,16 @@
 //!
 //! The union extends the new version, so the new commands and rules are valid in it as they are. A row has the fields of
 //! both versions, as it has the columns of both in the database.
+//!
+//! ```text
+//!          fields                 states                 commands
+//! old      note, total            Open, Held             Pay
+//! new      total, tax             Open, Paid             Pay, Refund
+//! union    total, tax, old note   Open, Paid, old Held   Pay, Refund, Pay
+//! ```
+//!
+//! Here `Held` is merged into `Open`, and keeps a state of its own for the time before the step. `tax` and `old note`
+//! are optional in the union, because the rows of one version lack them.
 
 use super::MigrateOptions;
 use super::renumber::Renumber;
@@ -28,11 +38,13 @@ pub(super) struct Union<'a> {
     pub(super) types: Vec<TypePlace>,
 }
 
+/// The ids in the union of an old entity and its parts. The lists are indexed by the old ids.
 pub(super) struct EntityPlace {
     pub(super) id: EntityId,
     pub(super) fields: Vec<FieldId>,
     /// Different old states have different places.
     pub(super) states: Vec<StateId>,
+    /// The position of the first old move, after the new ones.
     pub(super) first_move: usize,
 }
 
@@ -85,10 +97,12 @@ impl<'a> Union<'a> {
         }
     }
 
+    /// Widens the key and the fields of an entity, so that they also hold the old values and the computed defaults.
     fn merge_stored_types(&mut self, conversion: &RowConversion) -> Result<(), String> {
-        let (old, new) = (self.old.entity(conversion.old), self.new.entity(conversion.new));
-        let in_field = |field: &Field| format!("the values of `{}.{}` change their kind", new.name, field.name);
-        let key = self.merge_types(&old.key.ty, &new.key.ty).ok_or_else(|| in_field(&new.key))?;
+        let old = self.old.entity(conversion.old);
+        let new = self.new.entity(conversion.new);
+        let kind_changes = |field: &Field| format!("the values of `{}.{}` change their kind", new.name, field.name);
+        let key = self.merge_types(&old.key.ty, &new.key.ty).ok_or_else(|| kind_changes(&new.key))?;
         self.system.entities[conversion.new.0].key.ty = key;
         for (index, (field, source)) in new.fields.iter().zip(&conversion.sources).enumerate() {
             let source = source.map(|id| old.field(id));
@@ -98,26 +112,24 @@ impl<'a> Union<'a> {
             });
             let mut merged = field.ty.clone();
             for ty in source.map(|source| &source.ty).into_iter().chain(computed) {
-                merged = self.merge_types(ty, &merged).ok_or_else(|| in_field(field))?;
+                merged = self.merge_types(ty, &merged).ok_or_else(|| kind_changes(field))?;
             }
-            let own = &mut self.system.entities[conversion.new.0].fields[index];
-            own.ty = merged;
-            own.optional |= source.is_none_or(|source| source.optional);
+            let widened = &mut self.system.entities[conversion.new.0].fields[index];
+            widened.ty = merged;
+            widened.optional |= source.is_none_or(|source| source.optional);
         }
         Ok(())
     }
 
     /// Returns a type for the values of an old and a new one. Extends enums and records as needed.
     fn merge_types(&mut self, old: &Type, new: &Type) -> Option<Type> {
-        let (from, to) = (self.old, self.new);
-        let is_json = |system: &System, ty| {
-            *system.underlying_type(ty) == Type::Json
-                || matches!(system.underlying_kind(ty), Some(TypeKind::External(_)))
-        };
+        let from = self.old;
+        let to = self.new;
         match (from.underlying_type(old), to.underlying_type(new)) {
             _ if is_json(from, old) && is_json(to, new) => {}
             (Type::Int, Type::Int) => {
-                let (old, new) = (range(from, old), range(to, new));
+                let old = range(from, old);
+                let new = range(to, new);
                 if !new.contains(old.low) || !new.contains(old.high) {
                     return Some(Type::Int);
                 }
@@ -140,6 +152,7 @@ impl<'a> Union<'a> {
         Some(new.clone())
     }
 
+    /// Lets a new enum or record stand for an old one too, matching their members by name. `None` if it cannot.
     fn merge_declared(&mut self, old: TypeId, new: TypeId) -> Option<()> {
         if self.types[old.0].members.is_some() {
             return (self.types[old.0].id == new).then_some(());
@@ -152,7 +165,9 @@ impl<'a> Union<'a> {
                 for variant in old {
                     let known = variants.iter().position(|(name, _)| name.text == variant.0.text);
                     members.push(known.unwrap_or(variants.len()));
-                    variants.extend(known.is_none().then(|| variant.clone()));
+                    if known.is_none() {
+                        variants.push(variant.clone());
+                    }
                 }
                 self.system.types[new.0].kind = TypeKind::Enum(variants);
             }
@@ -171,34 +186,38 @@ impl<'a> Union<'a> {
         Some(())
     }
 
+    /// Adds the old fields and states that have no place in the new entity.
     fn merge_entity(&mut self, old: &Entity, conversion: &RowConversion) -> EntityPlace {
         let entity = &mut self.system.entities[conversion.new.0];
         let mut fields = Vec::new();
         for (index, field) in old.fields.iter().enumerate() {
             let kept = conversion.sources.iter().position(|source| *source == Some(FieldId(index)));
             fields.push(FieldId(kept.unwrap_or(entity.fields.len())));
-            entity.fields.extend(kept.is_none().then(|| Field { optional: true, ..as_old_field(field) }));
+            if kept.is_none() {
+                entity.fields.push(Field { optional: true, ..as_old_field(field) });
+            }
         }
+
         let mut states = Vec::new();
         for (state, target) in old.states.iter().zip(&conversion.states) {
             // Of the states that become one, that with its name takes its place, or else the first.
-            let has_rival = |target: &StateId| {
-                let name = &entity.state(*target).name.text;
-                let mut all = old.states.iter().zip(&conversion.states);
-                *name != state.name.text && all.any(|(it, to)| it.name.text == *name && *to == Some(*target))
-            };
-            let place = target.filter(|target| !states.contains(target) && !has_rival(target));
+            let place = target.filter(|target| {
+                let name = &entity.state(*target).name;
+                let has_rival = name.text != state.name.text && becomes(old, conversion, name, *target);
+                !states.contains(target) && !has_rival
+            });
             states.push(place.unwrap_or(StateId(entity.states.len())));
             if place.is_none() {
-                let mut own = state.clone();
-                own.name = as_old(&own.name);
-                own.is_final = true;
-                entity.states.push(own);
+                let mut added = state.clone();
+                added.name = as_old(&added.name);
+                added.is_final = true;
+                entity.states.push(added);
             }
         }
         EntityPlace { id: conversion.new, fields, states, first_move: entity.moves.len() }
     }
 
+    /// Adds an old entity that the new version lacks.
     fn add_entity(&mut self, old: &Entity) -> EntityPlace {
         let id = EntityId(self.system.entities.len());
         let entity = Entity { name: as_old(&old.name), moves: Vec::new(), is_resettable: false, ..old.clone() };
@@ -237,16 +256,21 @@ impl<'a> Union<'a> {
             }
 
             for declared in &old.moves {
-                let mut own = declared.clone();
-                own.from = declared.from.iter().map(|state| place.states[state.0]).collect();
-                own.to = place.states[declared.to.0];
-                entity.moves.push(own);
+                let mut renumbered = declared.clone();
+                renumbered.from = declared.from.iter().map(|state| place.states[state.0]).collect();
+                renumbered.to = place.states[declared.to.0];
+                entity.moves.push(renumbered);
             }
         }
 
         system.actors.extend(self.old.actors.iter().cloned());
         system.commands.extend(self.old.commands.iter().map(|command| renumber.command(command)));
         self.system = system;
+    }
+
+    /// Returns true if the step takes old rows to an entity of the new version.
+    pub(super) fn has_old_rows(&self, entity: EntityId) -> bool {
+        self.conversions.iter().any(|conversion| conversion.new == entity)
     }
 
     /// Returns true if the step leaves every row of an entity in its state of the union.
@@ -299,6 +323,15 @@ impl<'a> Union<'a> {
             None => (self.new, &self.new.commands[command]),
         }
     }
+}
+
+/// Returns true if the step takes the old state with this name to a new one.
+fn becomes(old: &Entity, conversion: &RowConversion, name: &Name, target: StateId) -> bool {
+    old.states.iter().zip(&conversion.states).any(|(state, to)| state.name.text == name.text && *to == Some(target))
+}
+
+fn is_json(system: &System, ty: &Type) -> bool {
+    *system.underlying_type(ty) == Type::Json || matches!(system.underlying_kind(ty), Some(TypeKind::External(_)))
 }
 
 /// Returns true for two newtypes with the same numbers or the same texts.

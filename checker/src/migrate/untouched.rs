@@ -11,8 +11,9 @@ use super::influence::Cone;
 use super::renumber::Renumber;
 use super::union::Union;
 use crate::diff::{CommandLikeness, covers_bound};
-use selvedge_spec::ir::{EntityId, Field, Rule, RuleBody, StateId};
+use selvedge_spec::ir::{EntityId, Field, Rule, RuleBody};
 use selvedge_spec::print::Printer;
+use selvedge_sql_schema::RowConversion;
 
 /// The differences within a cone that do not count.
 #[derive(Clone, Copy)]
@@ -21,30 +22,12 @@ pub(super) enum Tolerated<'l> {
     /// The instants at which timers are due, if nothing else in the cone reads the clock or has a `delay`. The old version
     /// can then take the same steps in the same order: it only waits before each timer until that is due.
     Deadlines,
-    /// Commands of which enough is proved. There is an entry for each new command.
+    /// Changed commands that are proved to add no step to the old ones. There is an entry for each new command.
     LikeCommands(&'l [CommandLikeness]),
 }
 
 /// Returns true if a migration changes nothing on which a rule of the new version depends.
 pub(super) fn is_unaffected(union: &Union<'_>, rule: &Rule, tolerated: Tolerated<'_>) -> bool {
-    let printer = Printer::new(&union.system);
-    let meaning = |body: &RuleBody| {
-        (printer.rule(body), if let RuleBody::Run(run) = body { printer.fairness(run) } else { String::new() })
-    };
-    // The old rule speaks only for what its own bounds allow.
-    let is_covered = |old: &Rule| {
-        let covers = |before: usize, after: usize| {
-            covers_bound((union.old, &union.old.bounds[before]), (union.new, &union.new.bounds[after]))
-        };
-        old.within.is_empty()
-            || !rule.within.is_empty()
-                && rule.within.iter().all(|after| old.within.iter().any(|it| covers(*it, *after)))
-    };
-    let is_same = |old: &Rule| {
-        (old.kind, meaning(&Renumber::new(union).rule(&old.body))) == (rule.kind, meaning(&rule.body))
-            && is_covered(old)
-    };
-
     let mut cone = Cone::new(union);
     cone.add_rule(rule);
     match tolerated {
@@ -54,7 +37,43 @@ pub(super) fn is_unaffected(union: &Union<'_>, rule: &Rule, tolerated: Tolerated
         Tolerated::LikeCommands(likenesses) => add_stand_ins(&mut cone, union, likenesses, rule),
     }
 
-    // The old command reads the same inputs for the rule, and they need the same values.
+    add_inputs_of_namesake(&mut cone, union, rule);
+
+    let is_old_rule =
+        union.old.rules.iter().any(|old| says_the_same(union, old, rule) && covers_bounds(union, old, rule));
+    is_old_rule && cone.close() && !(cone.ignores_deadlines && cone.is_timed)
+}
+
+/// Returns true if an old and a new rule have the same kind, conditions and fairness, whatever their names are.
+fn says_the_same(union: &Union<'_>, old: &Rule, new: &Rule) -> bool {
+    let printer = Printer::new(&union.system);
+    let old_body = Renumber::new(union).rule(&old.body);
+    old.kind == new.kind
+        && printer.rule(&old_body) == printer.rule(&new.body)
+        && fairness_text(&printer, &old_body) == fairness_text(&printer, &new.body)
+}
+
+fn fairness_text(printer: &Printer<'_>, body: &RuleBody) -> String {
+    if let RuleBody::Run(run) = body { printer.fairness(run) } else { String::new() }
+}
+
+/// Returns true if an old rule is claimed wherever a new one is. With `within`, it speaks only for what its bounds allow.
+fn covers_bounds(union: &Union<'_>, old: &Rule, new: &Rule) -> bool {
+    if old.within.is_empty() {
+        return true;
+    }
+    if new.within.is_empty() {
+        return false;
+    }
+
+    new.within.iter().all(|after| {
+        let mut old_bounds = old.within.iter().map(|before| &union.old.bounds[*before]);
+        old_bounds.any(|before| covers_bound((union.old, before), (union.new, &union.new.bounds[*after])))
+    })
+}
+
+/// Adds the inputs of the old command that a rule reads in the new one, because they need the same values.
+fn add_inputs_of_namesake(cone: &mut Cone<'_>, union: &Union<'_>, rule: &Rule) {
     if let RuleBody::Step(step) = &rule.body
         && let Some(new) = step.command.map(|id| union.new.command(id))
         && let Some(index) = union.old.commands.iter().position(|old| old.name.text == new.name.text)
@@ -65,7 +84,6 @@ pub(super) fn is_unaffected(union: &Union<'_>, rule: &Rule, tolerated: Tolerated
         let inputs: Vec<_> = inputs.map(|(input, _)| (union.new.commands.len() + index, input)).collect();
         cone.inputs.extend(inputs);
     }
-    union.old.rules.iter().any(is_same) && cone.close() && !(cone.ignores_deadlines && cone.is_timed)
 }
 
 /// Lets old commands stand in for the new ones of which enough is proved, and which get the same inputs.
@@ -85,18 +103,23 @@ fn add_stand_ins<'a>(cone: &mut Cone<'a>, union: &Union<'a>, likenesses: &[Comma
 /// Returns true if a migration changes nothing that decides whether rows can return to their initial state.
 pub(super) fn keeps_resettable(union: &Union<'_>) -> bool {
     let mut cone = Cone::new(union);
-    let mut entities = union.new.entities.iter().enumerate().filter(|(_, entity)| entity.is_resettable);
-    let was_resettable = entities.all(|(index, new)| {
+    for (index, _) in union.new.entities.iter().enumerate().filter(|(_, entity)| entity.is_resettable) {
         cone.add_states(EntityId(index));
-        union.conversions.iter().filter(|it| it.new.0 == index).all(|conversion| {
-            let old = union.old.entity(conversion.old);
-            let keeps_role = |before: StateId, after: StateId| {
-                old.state(before).is_final == new.state(after).is_final
-                    && old.is_initial(before) == new.is_initial(after)
-            };
-            let mut states = old.state_ids().zip(&conversion.states);
-            old.is_resettable && states.all(|(before, after)| after.is_some_and(|after| keeps_role(before, after)))
+        let mut conversions = union.conversions.iter().filter(|conversion| conversion.new.0 == index);
+        if !conversions.all(|conversion| resets_as_before(union, conversion)) {
+            return false;
+        }
+    }
+    cone.close()
+}
+
+/// Returns true if the old entity was resettable, and each of its states is initial or final exactly if its new one is.
+fn resets_as_before(union: &Union<'_>, conversion: &RowConversion) -> bool {
+    let old = union.old.entity(conversion.old);
+    let new = union.new.entity(conversion.new);
+    old.is_resettable
+        && old.state_ids().zip(&conversion.states).all(|(before, after)| {
+            let Some(after) = *after else { return false };
+            old.state(before).is_final == new.state(after).is_final && old.is_initial(before) == new.is_initial(after)
         })
-    });
-    was_resettable && cone.close()
 }

@@ -2,11 +2,11 @@
 
 use super::bounds::BoundChoice;
 use super::claim::{ClaimSubject, RuleClaim};
-use super::engine::Engine;
-use super::evidence::{Conclusion, Evidence};
+use super::engine::MigrationEngine;
+use super::evidence::{ClaimEvidence, Conclusion};
 use super::influence::Cone;
 use super::mixed::MixedSystem;
-use super::premises::{Premises, is_obstacle};
+use super::premises::{RowPremises, is_obstacle};
 use super::union::Union;
 use selvedge_engine::unbounded::Induction;
 use selvedge_engine::unbounded::internal::{Inference, ProofTask, Proofs};
@@ -18,14 +18,18 @@ use std::collections::BTreeMap;
 const SEARCH_PREMISE: &str =
     "that the commands of the two versions can produce the stored rows, the messages and the outside rows together";
 
-/// An open claim, and its rule for all bounds.
-type OpenRule<'c, 'a> = (&'c mut RuleClaim<'a>, Rule);
+/// An open claim that a search of the mixed system can establish.
+struct SearchGoal<'c, 'a> {
+    claim: &'c mut RuleClaim<'a>,
+    /// Its rule without `within`, because the searched system has only one bound.
+    rule: Rule,
+}
 
 pub(super) struct MessageJudge<'j> {
-    pub(super) engine: &'j Engine<'j>,
+    pub(super) engine: &'j MigrationEngine<'j>,
     /// The union of both versions with their outside items.
     pub(super) whole: &'j Union<'j>,
-    pub(super) premises: &'j mut Premises,
+    pub(super) premises: &'j mut RowPremises,
     /// True once an induction has proved that built-in rule for the new timers.
     pub(super) timers_advance: bool,
 }
@@ -45,14 +49,14 @@ impl MessageJudge<'_> {
 
     /// Establishes some open claims within their bounds, and gives the others a reason.
     pub(super) fn search_bounds(&mut self, claims: &mut [RuleClaim<'_>]) {
-        let mut bounded: Vec<_> = claims.iter_mut().filter_map(open_rule).collect();
-        bounded.retain(|(claim, _)| !claim.claims_safety() || self.engine.options.bound.is_some());
+        let mut bounded: Vec<_> = claims.iter_mut().filter_map(search_goal).collect();
+        bounded.retain(|goal| !goal.claim.claims_safety() || self.engine.options.bound.is_some());
 
         let mut by_bound: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        bounded.into_iter().for_each(|open| by_bound.entry(open.0.bound).or_default().push(open));
+        bounded.into_iter().for_each(|goal| by_bound.entry(goal.claim.bound).or_default().push(goal));
         for (bound, mut open) in by_bound {
             if let Err(reason) = self.search(bound, &mut open) {
-                open.iter_mut().for_each(|(claim, _)| give_up(claim, &reason));
+                open.iter_mut().for_each(|goal| give_up(goal.claim, &reason));
             }
         }
     }
@@ -92,26 +96,27 @@ impl MessageJudge<'_> {
         Ok(())
     }
 
-    fn search(&mut self, bound: Option<usize>, open: &mut [OpenRule<'_, '_>]) -> Result<(), String> {
+    fn search(&mut self, bound: Option<usize>, open: &mut [SearchGoal<'_, '_>]) -> Result<(), String> {
         let mixed = MixedSystem::new(self.whole)?;
         let bound = bound.ok_or("the new version has no bound; `selvedge check` prints one")?;
         let choice = BoundChoice::Declared(bound);
         let within = choice.describe(self.whole.new);
         let mut cone = Cone::new(self.whole);
-        open.iter().for_each(|(_, rule)| cone.add_rule(rule));
+        open.iter().for_each(|goal| cone.add_rule(&goal.rule));
         cone.close();
 
-        self.engine.announce(&within, open.iter().map(|(claim, _)| claim.name()));
+        self.engine.announce(&within, open.iter().map(|goal| goal.claim.name()));
         let system = mixed.for_search(rules_of(open), bound, &cone)?;
         let report = self.engine.check(&self.engine.declaration(system), None)?;
-        for (claim, _) in open.iter_mut() {
+        for SearchGoal { claim, .. } in open.iter_mut() {
             let verdict = report.rules.iter().find(|rule| rule.name == claim.name()).map(|rule| rule.verdict);
             claim.message_doubt = Some(match (verdict, &report.incomplete) {
                 (Some(Verdict::Holds), None) if let Some(reason) = claim.gap_in(self.engine, self.whole, choice) => {
                     reason
                 }
                 (Some(Verdict::Holds), None) => {
-                    claim.finding = Evidence::of_search(&report, claim.name(), choice, self.whole.new).map(established);
+                    claim.finding =
+                        ClaimEvidence::of_search(&report, claim.name(), choice, self.whole.new).map(established);
                     continue;
                 }
                 (Some(Verdict::Violated), _) => {
@@ -123,7 +128,7 @@ impl MessageJudge<'_> {
             });
         }
 
-        if open.iter().any(|(claim, _)| claim.finding.is_some()) {
+        if open.iter().any(|goal| goal.claim.finding.is_some()) {
             self.premises.assume(SEARCH_PREMISE.to_owned());
         }
         Ok(())
@@ -141,6 +146,7 @@ fn is_goal(claim: &RuleClaim<'_>) -> bool {
     claim.finding.is_none() && claim.needs_messages() && safety_rule(claim).is_some()
 }
 
+/// Records the result of an induction for a claim, which was a goal or a lemma.
 fn record(claim: &mut RuleClaim<'_>, result: &Induction, proofs: &Proofs) {
     claim.is_inductive |= *result == Induction::Proved;
     if !is_goal(claim) {
@@ -148,7 +154,7 @@ fn record(claim: &mut RuleClaim<'_>, result: &Induction, proofs: &Proofs) {
     }
 
     let conclusion = if proofs.beyond_service.is_empty() { Conclusion::Established } else { established };
-    claim.finding = Evidence::of_induction(result).map(conclusion);
+    claim.finding = ClaimEvidence::of_induction(result).map(conclusion);
     if let Induction::Failed { reason, .. } = result
         && !reason.is_empty()
     {
@@ -157,7 +163,7 @@ fn record(claim: &mut RuleClaim<'_>, result: &Induction, proofs: &Proofs) {
 }
 
 /// Selects a claim that a search of the mixed system can establish.
-fn open_rule<'c, 'a>(claim: &'c mut RuleClaim<'a>) -> Option<OpenRule<'c, 'a>> {
+fn search_goal<'c, 'a>(claim: &'c mut RuleClaim<'a>) -> Option<SearchGoal<'c, 'a>> {
     let ClaimSubject::Rule(rule) = claim.subject else { return None };
 
     // The system does not know when the step comes, so the rule must hold from every point of a run on. One over steps
@@ -167,15 +173,18 @@ fn open_rule<'c, 'a>(claim: &'c mut RuleClaim<'a>) -> Option<OpenRule<'c, 'a>> {
         RuleBody::Run(run) => run.premise.is_some() && run.nested.is_empty(),
         RuleBody::Step(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => false,
     };
-    (is_suitable && claim.needs_messages() && claim.finding.is_none())
-        .then(|| (claim, Rule { within: Vec::new(), ..rule.clone() }))
+    if is_suitable && claim.needs_messages() && claim.finding.is_none() {
+        Some(SearchGoal { claim, rule: Rule { within: Vec::new(), ..rule.clone() } })
+    } else {
+        None
+    }
 }
 
-fn rules_of(open: &[OpenRule<'_, '_>]) -> Vec<Rule> {
-    open.iter().map(|(_, rule)| rule.clone()).collect()
+fn rules_of(open: &[SearchGoal<'_, '_>]) -> Vec<Rule> {
+    open.iter().map(|goal| goal.rule.clone()).collect()
 }
 
-fn established(evidence: Evidence) -> Conclusion {
+fn established(evidence: ClaimEvidence) -> Conclusion {
     Conclusion::Established(evidence.with_messages())
 }
 

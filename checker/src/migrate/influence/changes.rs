@@ -15,11 +15,15 @@ pub(in crate::migrate) fn changed_commands(union: &Union<'_>) -> Vec<usize> {
     }
 
     let commands = &union.system.commands;
-    let texts: Vec<_> = commands.iter().enumerate().map(|(index, command)| cone.slice(index, command)).collect();
-    let (new, old) = texts.split_at(union.new.commands.len());
-    let is_changed = |index: &usize| {
-        let others = if union.is_old(*index) { new } else { old };
-        texts[*index].is_some() && !others.contains(&texts[*index])
-    };
-    (0..commands.len()).filter(is_changed).collect()
+    let slices: Vec<_> = commands.iter().enumerate().map(|(index, command)| cone.slice(index, command)).collect();
+    let (new, old) = slices.split_at(union.new.commands.len());
+
+    let mut changed = Vec::new();
+    for (index, slice) in slices.iter().enumerate() {
+        let of_other_version = if union.is_old(index) { new } else { old };
+        if slice.is_some() && !of_other_version.contains(slice) {
+            changed.push(index);
+        }
+    }
+    changed
 }

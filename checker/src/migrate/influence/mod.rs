@@ -1,8 +1,20 @@
 //! The part of a system on which a rule depends (its cone of influence), and the test whether a migration changes it.
+//!
+//! ```text
+//! the rule reads   Account.balance
+//! Withdraw         writes balance, under a guard that reads limit
+//! SetLimit         writes limit
+//! Rename           writes name
+//! ```
+//!
+//! The cone begins with `balance`, and [`Cone::close`] adds `limit`. The *slice* of a command is a text that describes
+//! what it does to the cone. `Rename` has none, so the versions may differ in it. The migration leaves the cone as it is
+//! if both versions have the same slices, and the step converts none of its columns.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
 mod changes;
+mod reads;
 
 pub(super) use changes::changed_commands;
 
@@ -12,8 +24,8 @@ use super::renumber::Renumber;
 use super::union::Union;
 use selvedge_spec::internal::PathRoots;
 use selvedge_spec::ir::{
-    Change, Command, CommandId, Effect, Emission, EntityId, Expr, Fairness, FieldId, Outcome, Path, Root, Rule,
-    RuleBody, Slot, Step, Target, ValueExpr,
+    Change, Command, CommandId, Effect, Emission, EntityId, Expr, Fairness, FieldId, Outcome, Root, Rule, RuleBody,
+    Slot, Target, ValueExpr,
 };
 use selvedge_spec::print::Printer;
 use selvedge_sql_schema::DefaultValue;
@@ -22,9 +34,9 @@ use std::collections::BTreeSet;
 /// The columns and inputs of the union on which something depends.
 pub(super) struct Cone<'a> {
     union: &'a Union<'a>,
-    /// The key stands for the existence of a row.
+    /// The slot `Key` stands for the existence of a row.
     columns: BTreeSet<(EntityId, Slot)>,
-    /// The index of each command and input.
+    /// Pairs of the index of a command and the position of one of its inputs.
     pub(super) inputs: BTreeSet<(usize, usize)>,
     /// The entities of which every step counts, even one that changes no column of the cone.
     watched: BTreeSet<EntityId>,
@@ -82,19 +94,23 @@ impl<'a> Cone<'a> {
                 run.entity.inspect(|entity| self.add_states(*entity));
                 let scope = world.bind(run.entity);
                 run.conditions().for_each(|condition| self.read(condition, &scope));
-                // Fairness counts the steps that change anything, so all that these commands write matters.
-                let commands = &self.union.system.commands;
-                for (id, _) in run.fair.iter().flat_map(Fairness::commands) {
-                    for command in commands.iter().filter(|it| it.name.text == commands[id.0].name.text) {
-                        for change in command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity)) {
-                            self.add_states(change.entity);
-                            let fields = change.sets.iter().map(|set| set.field).chain(change.clears.iter().copied());
-                            self.columns.extend(fields.map(|field| (change.entity, Slot::Field(field))));
-                        }
-                    }
+                for (command, _) in run.fair.iter().flat_map(Fairness::commands) {
+                    self.add_writes_of_fair(command);
                 }
             }
             RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {}
+        }
+    }
+
+    /// Adds all that a fair command writes in either version, because fairness counts the steps that change anything.
+    fn add_writes_of_fair(&mut self, id: CommandId) {
+        let commands = &self.union.system.commands;
+        for command in commands.iter().filter(|it| it.name.text == commands[id.0].name.text) {
+            for change in command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity)) {
+                self.add_states(change.entity);
+                let fields = change.sets.iter().map(|set| set.field).chain(change.clears.iter().copied());
+                self.columns.extend(fields.map(|field| (change.entity, Slot::Field(field))));
+            }
         }
     }
 
@@ -136,25 +152,30 @@ impl<'a> Cone<'a> {
         }
     }
 
-    /// Adds all that the commands read to change the cone. Returns true if the migration leaves the cone as it is.
+    /// Extends the cone to a fixed point, by all that the commands read to change it. Returns true if the migration leaves
+    /// the cone as it is.
     pub(super) fn close(&mut self) -> bool {
         loop {
             let size = (self.columns.len(), self.has_messages);
-            let mut versions = [BTreeSet::new(), BTreeSet::new()];
+            let mut old_slices = BTreeSet::new();
+            let mut new_slices = BTreeSet::new();
             for (index, command) in self.union.system.commands.iter().enumerate() {
                 if !self.stand_ins.contains(command.name.as_str()) {
-                    versions[usize::from(self.union.is_old(index))].extend(self.slice(index, command));
+                    let slices = if self.union.is_old(index) { &mut old_slices } else { &mut new_slices };
+                    slices.extend(self.slice(index, command));
                 } else if self.union.is_old(index) {
-                    // What it reads joins the cone, so that the step must keep all on which the proof of likeness rests.
+                    // A stand-in is not compared. But the proof that it is like the new command rests on what it reads,
+                    // so that joins the cone, and the step must keep it.
                     self.slice(index, command);
                 }
             }
             if size == (self.columns.len(), self.has_messages) {
-                return versions[0] == versions[1] && self.columns.iter().all(|column| self.is_kept(*column));
+                return old_slices == new_slices && self.columns.iter().all(|column| self.is_kept(*column));
             }
         }
     }
 
+    /// Returns true if the old version has a column, and the step changes none of its values.
     fn is_kept(&self, (entity, slot): (EntityId, Slot)) -> bool {
         let Some(conversion) = self.union.conversions.iter().find(|it| it.new == entity) else { return false };
         let Slot::Field(field) = slot else { return self.union.keeps_states(conversion) };
@@ -169,7 +190,7 @@ impl<'a> Cone<'a> {
         self.has_messages |= command.from.is_some();
         self.is_timed |= self.union.has_delay(index);
 
-        let own = PathRoots::new(Some(command.entity), Some(CommandId(index)));
+        let scope = PathRoots::new(Some(command.entity), Some(CommandId(index)));
         self.add_rows(command.entity);
         self.order.clear();
         self.read_input(index, command.key_input);
@@ -177,28 +198,14 @@ impl<'a> Cone<'a> {
             vec![format!("{} on {:?} {}", command.name, command.entity, self.input_name(index, command.key_input))];
         let mut outcomes = &command.outcomes[..=last];
         if self.ignores_deadlines
-            && let Some((_, due)) = self.union.timers.iter().find(|(it, _)| *it == index)
+            && let Some((_, due)) = self.union.timers.iter().find(|(timer, _)| *timer == index)
         {
             // This takes the place of the outcome `not_due`.
-            parts.push(self.text(&due.condition, &own));
+            parts.push(self.describe_expr(&due.condition, &scope));
             outcomes = &outcomes[1..];
         }
         for outcome in outcomes {
-            parts.push(outcome.name.text.clone());
-            parts.extend(outcome.guard.iter().map(|guard| self.text(guard, &own)));
-            // A rejected message comes again.
-            parts.extend((command.from.is_some() && outcome.is_rejection()).then(|| "rejects".to_owned()));
-
-            let own_row = (None, outcome.own_emissions().collect::<Vec<_>>());
-            let others = outcome.also.iter().map(|also| (Some(&also.target), also.emits.iter().collect()));
-            for (change, (target, mut emissions)) in
-                outcome.changes(command.entity).zip([own_row].into_iter().chain(others))
-            {
-                emissions.retain(|emission| self.is_message(index, emission));
-                if self.is_relevant(change) || !emissions.is_empty() {
-                    parts.push(self.change(change, target, &emissions, &own));
-                }
-            }
+            self.slice_outcome(command, outcome, &scope, &mut parts);
         }
 
         // A sender that has read a value which the bound lacks sends nothing, so each such input counts.
@@ -207,21 +214,41 @@ impl<'a> Cone<'a> {
         let (version, declared) = self.union.declared(index);
         let inputs = declared.inputs.iter().enumerate().filter(|(input, _)| self.inputs.contains(&(index, *input)));
         let inputs: BTreeSet<_> = inputs
-            .map(|(input, it)| {
+            .map(|(input, field)| {
                 let name = self.input_name(index, input);
-                format!("{name}: {} {}", values(version, it, 0), self.union.origin(index, input))
+                format!("{name}: {} {}", values(version, field, 0), self.union.origin(index, input))
             })
             .collect();
         Some(format!("{parts:?} {inputs:?} {}", self.union.timing(index)))
     }
 
+    /// Adds the texts of an outcome to the parts of a slice: its guard, and the changes that concern the cone.
+    fn slice_outcome(&mut self, command: &Command, outcome: &Outcome, scope: &PathRoots, parts: &mut Vec<String>) {
+        parts.push(outcome.name.text.clone());
+        parts.extend(outcome.guard.iter().map(|guard| self.describe_expr(guard, scope)));
+        // A rejected message comes again.
+        if command.from.is_some() && outcome.is_rejection() {
+            parts.push("rejects".to_owned());
+        }
+
+        let addressed_row = (None, outcome.own_emissions().collect::<Vec<_>>());
+        let other_rows = outcome.also.iter().map(|also| (Some(&also.target), also.emits.iter().collect()));
+        let rows = [addressed_row].into_iter().chain(other_rows);
+        for (change, (target, mut emissions)) in outcome.changes(command.entity).zip(rows) {
+            emissions.retain(|emission| self.is_message(scope.command.0, emission));
+            if self.is_relevant(change) || !emissions.is_empty() {
+                parts.push(self.describe_change(change, target, &emissions, scope));
+            }
+        }
+    }
+
+    /// Finds the last outcome that affects the cone. The guards above it decide whether it answers, so they count too.
     fn last_relevant_outcome(&self, index: usize, command: &Command) -> Option<usize> {
-        let is_relevant = |outcome: &Outcome| {
+        command.outcomes.iter().rposition(|outcome| {
             self.has_messages && command.from.is_some()
                 || outcome.emissions().any(|emission| self.is_message(index, emission))
                 || outcome.changes(command.entity).any(|change| self.is_relevant(change))
-        };
-        command.outcomes.iter().rposition(is_relevant)
+        })
     }
 
     /// Returns true if the cone depends on an event that a command emits.
@@ -230,7 +257,7 @@ impl<'a> Cone<'a> {
     }
 
     /// Describes an event with the fields that some command takes from it.
-    fn emission(&mut self, emission: &Emission, scope: &PathRoots) -> String {
+    fn describe_emission(&mut self, emission: &Emission, scope: &PathRoots) -> String {
         let version = self.union.declared(scope.command.0).0;
         let event = &version.events[emission.event.0];
 
@@ -244,7 +271,7 @@ impl<'a> Cone<'a> {
         }
 
         let fields = event.fields.iter().zip(&emission.payload).filter(|(field, _)| taken.contains(&field.wire));
-        let fields = fields.map(|(field, value)| (&field.wire, self.value(value, scope)));
+        let fields = fields.map(|(field, value)| (&field.wire, self.describe_value(value, scope)));
         format!("emit {} {:?}", event.name, fields.collect::<BTreeSet<_>>())
     }
 
@@ -257,20 +284,23 @@ impl<'a> Cone<'a> {
             || fields.any(|field| has(Slot::Field(*field)))
     }
 
-    fn change(
+    /// Describes the change of the rows of a target, or without one, of the addressed row.
+    fn describe_change(
         &mut self,
         change: Change<'_>,
         target: Option<&Target>,
         emissions: &[&Emission],
-        own: &PathRoots,
+        outer: &PathRoots,
     ) -> String {
         self.add_rows(change.entity);
         let (scope, rows) = match target {
-            None => (own.clone(), String::new()),
+            None => (outer.clone(), String::new()),
             Some(Target::One(lookup)) => {
-                (own.clone(), self.text(&Expr::Exists(Root::Other(lookup.clone().into()), true), own))
+                (outer.clone(), self.describe_expr(&Expr::Exists(Root::Other(lookup.clone().into()), true), outer))
             }
-            Some(Target::Each { entity, condition }) => (own.bind(*entity), self.text(condition, &own.bind(*entity))),
+            Some(Target::Each { entity, condition }) => {
+                (outer.bind(*entity), self.describe_expr(condition, &outer.bind(*entity)))
+            }
         };
 
         let effect = match change.effect {
@@ -286,26 +316,30 @@ impl<'a> Cone<'a> {
         let mut written = BTreeSet::new();
         for (field, value) in change.sets.iter().map(|set| (set.field, &set.value)).chain(cleared) {
             if self.columns.contains(&(change.entity, Slot::Field(field))) {
-                written.insert((field, self.value(value, &scope)));
+                written.insert((field, self.describe_value(value, &scope)));
             }
         }
 
-        let emitted: Vec<_> = emissions.iter().map(|emission| self.emission(emission, &scope)).collect();
+        let emitted: Vec<_> = emissions.iter().map(|emission| self.describe_emission(emission, &scope)).collect();
         format!("{rows} {effect} {written:?} {emitted:?}")
     }
 
-    fn value(&mut self, value: &ValueExpr, scope: &PathRoots) -> String {
+    fn describe_value(&mut self, value: &ValueExpr, scope: &PathRoots) -> String {
         let edits: Vec<_> = match value {
-            ValueExpr::Literal(literal) => return self.text(&Expr::Literal(literal.clone()), scope),
-            ValueExpr::Path(path) => return self.text(&Expr::Path(path.clone()), scope),
-            ValueExpr::Number(number) => return self.text(number, scope),
+            ValueExpr::Literal(literal) => return self.describe_expr(&Expr::Literal(literal.clone()), scope),
+            ValueExpr::Path(path) => return self.describe_expr(&Expr::Path(path.clone()), scope),
+            ValueExpr::Number(number) => return self.describe_expr(number, scope),
             ValueExpr::List(_, edits) => edits.iter().map(|(edit, _)| *edit).collect(),
             ValueExpr::Record(..) | ValueExpr::Absent => Vec::new(),
         };
-        format!("{edits:?} {:?}", value.parts().into_iter().map(|part| self.value(part, scope)).collect::<Vec<_>>())
+        format!(
+            "{edits:?} {:?}",
+            value.parts().into_iter().map(|part| self.describe_value(part, scope)).collect::<Vec<_>>()
+        )
     }
 
-    fn text(&mut self, expr: &Expr, scope: &PathRoots) -> String {
+    /// Describes an expression, and adds what it reads. It is printed inside a quantifier for each row that the scope binds.
+    fn describe_expr(&mut self, expr: &Expr, scope: &PathRoots) -> String {
         self.read(expr, scope);
         let system = &self.union.system;
         let closed = scope.bound.iter().rev().fold(expr.clone(), |body, entity| all_rows(*entity, body));
@@ -316,76 +350,12 @@ impl<'a> Cone<'a> {
         Printer::new(system).in_command(&command).expr(&closed)
     }
 
-    /// The name of an input does not matter, unless a rule over steps can refer to it.
+    /// Names an input by the order of reading, so that renaming it changes no slice. It keeps its declared name if a rule
+    /// over steps can refer to it.
     fn input_name(&self, command: usize, input: usize) -> String {
         match self.order.iter().position(|read| *read == input) {
             Some(rank) if self.watched.is_empty() => rank.to_string(),
             _ => self.union.system.commands[command].inputs[input].name.text.clone(),
-        }
-    }
-
-    fn read_input(&mut self, command: usize, input: usize) {
-        self.inputs.insert((command, input));
-        self.order.push(input);
-    }
-
-    fn read(&mut self, expr: &Expr, scope: &PathRoots) {
-        match expr {
-            Expr::Literal(_) | Expr::Gone => {}
-            Expr::Record(_, fields) => fields.iter().flatten().for_each(|field| self.read(field, scope)),
-            Expr::Time(time) => {
-                self.is_timed |= expr.reads_clock();
-                time.operands().for_each(|operand| self.read(operand, scope));
-            }
-            Expr::Path(path) | Expr::Is(path, _) => self.read_path(path, scope),
-            Expr::In(root, _) => self.read_root(root, scope).into_iter().for_each(|entity| self.add_states(entity)),
-            Expr::Exists(root, _) => _ = self.read_root(root, scope),
-            Expr::Compare(_, left, right) | Expr::Implies(left, right) | Expr::Arithmetic(_, left, right) => {
-                self.read(left, scope);
-                self.read(right, scope);
-            }
-            Expr::Not(inner) | Expr::Convert(_, inner) => self.read(inner, scope),
-            Expr::All(parts) | Expr::Any(parts) => parts.iter().for_each(|part| self.read(part, scope)),
-            Expr::Quantified { entity, body, .. } => {
-                self.add_rows(*entity);
-                self.read(body, &scope.bind(*entity));
-            }
-            Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => {
-                self.add_rows(rows.entity);
-                self.read(&rows.condition, &scope.bind(rows.entity));
-                if let Expr::Sum(path, _) | Expr::Unique(path, _) = expr {
-                    self.read_path(path, &scope.bind(rows.entity));
-                }
-            }
-            Expr::Elements(elements) => {
-                elements.paths().for_each(|path| self.read_path(path, scope));
-                self.read(&elements.condition, scope);
-            }
-        }
-    }
-
-    /// Returns the entity if the root is a row.
-    fn read_root(&mut self, root: &Root, scope: &PathRoots) -> Option<EntityId> {
-        match root {
-            Root::Input | Root::Element(_) => return None,
-            Root::Key(_, key) => {
-                self.read(key, scope);
-                return None;
-            }
-            Root::Other(lookup) => self.read_path(&lookup.key, scope),
-            Root::Row | Root::Before | Root::After | Root::Basis | Root::Bound(_) => {}
-        }
-
-        let entity = scope.entity_of(root);
-        self.add_rows(entity);
-        Some(entity)
-    }
-
-    fn read_path(&mut self, path: &Path, scope: &PathRoots) {
-        match (self.read_root(&path.root, scope), path.steps[0]) {
-            (Some(entity), Step::Slot(slot)) => _ = self.columns.insert((entity, slot)),
-            (_, Step::Input(index)) => self.read_input(scope.command.0, index),
-            _ => {}
         }
     }
 }

@@ -13,7 +13,7 @@ use crate::migrate::influence::Cone;
 use crate::migrate::senders::has_sender;
 use crate::migrate::union::Union;
 use selvedge_spec::ir::{
-    Bound, Command, CommandId, Effect, ErrorId, Expr, Name, Outcome, Payload, Rule, RuleBody, System,
+    Bound, Command, CommandId, Effect, ErrorId, EventId, Expr, Name, Outcome, Payload, Rule, RuleBody, System,
 };
 
 /// A phased system for runs.
@@ -58,18 +58,17 @@ impl Phases<'_> {
     /// Joins two receivers that have got their gates. The new outcomes keep their positions, by which rules name them.
     fn merged(&self, system: &System, receivers: &Receivers) -> Command {
         let declared = &self.union.system.commands;
-        let gates = |index: usize| system.commands[index].outcomes.len() - declared[index].outcomes.len();
         let mut command = system.commands[receivers.new].clone();
         command.name = declared[receivers.new].name.clone();
 
         // The last gate answers whenever the new code does not run, and would swallow the message.
-        let new_outcomes = command.outcomes.split_off(gates(receivers.new) - 1);
+        let new_outcomes = command.outcomes.split_off(self.gate_count(system, CommandId(receivers.new)) - 1);
         let name = Name { text: "not executed, because the new code does not run yet".to_owned(), at: command.name.at };
         let idle = Outcome { wire: name.text.clone(), name, guard: None, ..new_outcomes[0].clone() };
         command.outcomes.extend(new_outcomes.iter().map(|outcome| only_if(self.is_running(), outcome)));
 
         let old_outcomes = match receivers.old {
-            Some(old) => &system.commands[old].outcomes[gates(old)..],
+            Some(old) => &system.commands[old].outcomes[self.gate_count(system, CommandId(old))..],
             None => std::slice::from_ref(&idle),
         };
         let is_before_step = self.assuming(self.is_in([OLD]), &[]);
@@ -120,12 +119,14 @@ fn may_block_step(union: &Union<'_>, index: usize) -> bool {
         return false;
     }
 
-    let is_kept =
-        |old: &Command| union.new.commands.iter().any(|new| new.name.text == old.name.text && new.from.is_some());
     let mut emissions = union.declared(index).1.outcomes.iter().flat_map(Outcome::emissions);
-    with_new_events(union, index).is_err()
-        || emissions
-            .any(|emission| union.old.commands.iter().any(|old| old.comes_from(emission.event) && !is_kept(old)))
+    with_new_events(union, index).is_err() || emissions.any(|emission| loses_receiver(union, emission.event))
+}
+
+/// Returns true if an old event has a receiver whose name no receiver of the new version has.
+fn loses_receiver(union: &Union<'_>, event: EventId) -> bool {
+    let mut receivers = union.old.commands.iter().filter(|old| old.comes_from(event));
+    receivers.any(|old| !union.new.commands.iter().any(|new| new.name.text == old.name.text && new.from.is_some()))
 }
 
 /// Returns the union with the events of the new version, if it has senders and the old messages fit them.
@@ -165,18 +166,28 @@ fn with_messages(union: &Union<'_>) -> Option<(System, Vec<Receivers>)> {
 /// Pairs the receivers of the outbox by their names; `None` if an old one has no successor with the same inputs, or their
 /// order changes.
 fn receivers(union: &Union<'_>, system: &System) -> Option<Vec<Receivers>> {
-    let own_events = system.boundary.map_or(system.events.len(), |boundary| boundary.events);
-    let source = |index: usize| system.commands[index].from.as_ref().and_then(|from| from.event);
-    let all = (0..system.commands.len()).filter(|index| source(*index).is_some_and(|event| event.0 < own_events));
-    let (old, new): (Vec<_>, Vec<_>) = all.partition(|index| union.is_old(*index));
+    let of_outbox = (0..system.commands.len()).filter(|index| receives_from_outbox(system, &system.commands[*index]));
+    let (old, new): (Vec<_>, Vec<_>) = of_outbox.partition(|index| union.is_old(*index));
 
-    let signature = |index: usize| {
-        let command = &system.commands[index];
-        (command.name.as_str(), command.entity, command.key_input, union.sending(index))
-    };
     let mut pairs: Vec<_> = new.into_iter().map(|new| Receivers { new, old: None }).collect();
     for old in old {
-        pairs.iter_mut().find(|pair| signature(pair.new) == signature(old))?.old = Some(old);
+        pairs.iter_mut().find(|pair| is_successor(union, system, old, pair.new))?.old = Some(old);
     }
     Some(pairs)
+}
+
+/// Returns true if a command comes from an event of the service, and not from one of an outside system.
+fn receives_from_outbox(system: &System, command: &Command) -> bool {
+    let service_events = system.boundary.map_or(system.events.len(), |boundary| boundary.events);
+    command.from.as_ref().and_then(|from| from.event).is_some_and(|event| event.0 < service_events)
+}
+
+/// Returns true if a new receiver has the name of an old one, addresses the same row, and gets the same inputs.
+fn is_successor(union: &Union<'_>, system: &System, old: usize, new: usize) -> bool {
+    let before = &system.commands[old];
+    let after = &system.commands[new];
+    after.name.text == before.name.text
+        && after.entity == before.entity
+        && after.key_input == before.key_input
+        && union.sending(new) == union.sending(old)
 }

@@ -10,6 +10,14 @@
 //! | `New` | new | |
 //!
 //! A [backfill](super::backfill) adds the phase `Written`, and commands.
+//!
+//! Every other command gets a *gate*: a first outcome that changes nothing, and answers whenever the code of its version
+//! does not run. In a search of an online migration, `Pay` becomes:
+//!
+//! ```text
+//! old Pay:  closed when the phase is not in {Old, Both} => keep;  then the old outcomes
+//! new Pay:  closed when the phase is not in {Both, New} => keep;  then the new outcomes
+//! ```
 
 mod messages;
 mod rules;
@@ -23,13 +31,12 @@ use super::bounds::BoundChoice;
 use super::by_hand;
 use super::conversion::{Conversion, constant};
 use super::legal::{all_rows, legal_world};
-use super::namesakes::{Namesake, namesake};
 use super::renumber::Renumber;
 use super::time::{punctual, without_calendar};
 use super::union::{Union, as_old};
 use selvedge_spec::ir::{
-    Assignment, Command, Effect, EntityId, Expr, Literal, Lookup, Move, MoveId, Name, Outcome, OutcomeId, Path,
-    RelatedChange, Root, Rule, RuleBody, Slot, SpanId, State, StateId, Step, StepBody, System, Target,
+    Assignment, Command, CommandId, Effect, Entity, EntityId, Expr, Literal, Lookup, Move, MoveId, Name, Outcome,
+    OutcomeId, Path, RelatedChange, Root, Rule, RuleBody, Slot, SpanId, State, StateId, Step, System, Target,
 };
 use selvedge_spec::{declare_model, source};
 
@@ -79,7 +86,9 @@ pub(super) enum Purpose {
 pub(super) struct Phases<'a> {
     pub(super) union: &'a Union<'a>,
     pub(super) purpose: Purpose,
+    /// The condition that all rows satisfy the constraints of the old schema.
     old_legal: Expr,
+    /// The same for the new schema.
     new_legal: Expr,
     /// The condition that no timer is too late, if only such runs count.
     punctual: Option<Expr>,
@@ -100,26 +109,34 @@ impl<'a> Phases<'a> {
         Self { punctual: Some(Expr::All(each.into())), ..phases }
     }
 
-    fn row(&self) -> Lookup {
+    /// The only row of the entity of the phase, which follows the entities of the union.
+    fn phase_row(&self) -> Lookup {
         let entity = EntityId(self.union.system.entities.len());
         let key = Root::Key(entity, Expr::Literal(Literal::Int(1)).into());
         Lookup { entity, key: Path { root: key, steps: vec![Step::Slot(Slot::Key)] } }
     }
 
     pub(super) fn is_in<const N: usize>(&self, phases: [StateId; N]) -> Expr {
-        Expr::In(Root::Other(self.row().into()), phases.into())
+        Expr::In(Root::Other(self.phase_row().into()), phases.into())
     }
 
     /// Adds conditions that every stored world satisfies, if the purpose needs them.
     fn assuming(&self, condition: Expr, known: &[&Expr]) -> Expr {
-        let known = known.iter().filter(|_| self.purpose == Purpose::Induction).map(|it| (*it).clone());
-        Expr::All([condition].into_iter().chain(known).chain(self.punctual.clone()).collect())
+        let mut parts = vec![condition];
+        if self.purpose == Purpose::Induction {
+            parts.extend(known.iter().copied().cloned());
+        }
+        parts.extend(self.punctual.clone());
+        Expr::All(parts)
     }
 
     /// The condition under which new commands execute.
     fn is_running(&self) -> Expr {
-        let known = [&self.new_legal, &self.old_legal];
-        self.assuming(self.is_in([BOTH, NEW]), &known[..if self.stays_legal_for_old_code() { 2 } else { 1 }])
+        if self.stays_legal_for_old_code() {
+            self.assuming(self.is_in([BOTH, NEW]), &[&self.new_legal, &self.old_legal])
+        } else {
+            self.assuming(self.is_in([BOTH, NEW]), &[&self.new_legal])
+        }
     }
 
     /// Returns true if the proof about single rows shows that new code writes only what old code can read.
@@ -149,20 +166,11 @@ impl<'a> Phases<'a> {
     fn add_phases(&self, mut system: System, rules: Vec<Rule>) -> Result<System, String> {
         let tokens = source::tokens(TEMPLATE).expect("the template consists of tokens");
         let mut template = declare_model(tokens).system.expect("the template is a declaration");
-        let mut phase = template.entities.remove(0);
-        MIGRATION.clone_into(&mut phase.name.text);
-        if self.union.has_backfill() {
-            let name = Name { text: "Written".to_owned(), at: SpanId::default() };
-            phase.states.push(State { wire: name.text.clone(), name, ..phase.state(BOTH).clone() });
-            for (from, to) in [(BOTH, WRITTEN), (WRITTEN, CONVERTED)] {
-                phase.moves.push(Move { from: [from].into(), to, ..phase.moves[0].clone() });
-            }
-        }
-        system.entities.push(phase);
+        system.entities.push(self.phase_entity(template.entities.remove(0)));
         let advance = self.advance(template.commands.remove(0), &mut system)?;
         let mut row_commands = backfill::row_commands(self.union, &mut system, &advance)?;
+
         let closed = advance.outcomes.last().expect("the template has outcomes");
-        let judged: Vec<_> = rules.iter().filter_map(|rule| Some((rule.clone(), self.namesake(rule)?))).collect();
         let watches_steps = rules.iter().any(|it| matches!(&it.body, RuleBody::Step(step) if step.command.is_none()));
         let has_step_rules = rules.iter().any(|it| matches!(it.body, RuleBody::Step(_)));
         if self.purpose == Purpose::Induction && !has_step_rules {
@@ -171,36 +179,27 @@ impl<'a> Phases<'a> {
         for (index, command) in system.commands.iter_mut().enumerate() {
             if self.union.is_old(index) {
                 self.gate_old(command, closed, watches_steps);
-                continue;
-            }
-            command.name.text.insert_str(0, "new ");
-            command.outcomes.insert(0, guarded(closed, Expr::Not(self.is_running().into())));
-            if self.union.has_backfill() {
-                let is_refused = if has_step_rules { self.is_in([WRITTEN]) } else { Expr::Any(Vec::new()) };
-                command.outcomes.insert(0, self.ending(closed, is_refused));
+            } else {
+                self.gate_new(command, closed, has_step_rules);
             }
         }
         for command in &mut row_commands {
             let is_refused = Expr::Not(self.assuming(self.is_in([OLD]), &[&self.old_legal]).into());
             command.outcomes.insert(0, guarded(closed, is_refused.clone()));
-            command.outcomes.splice(..0, watches_steps.then(|| self.ending(closed, is_refused)));
+            if watches_steps {
+                command.outcomes.insert(0, self.ending(closed, is_refused));
+            }
         }
         if self.purpose == Purpose::Induction {
             row_commands.extend(by_hand::commands(self.union, &mut system, &advance, &self.is_in([BOTH, NEW])));
         }
         system.commands.push(advance);
         system.commands.append(&mut row_commands);
+
+        let copies = self.rules_for_namesakes(&system, &rules);
         system.rules = rules;
-        // A copy for each old outcome, under the same name. The outcomes that the gate has put on top are no steps.
-        for (rule, Namesake { command, outcomes }) in judged {
-            let RuleBody::Step(step) = &rule.body else { unreachable!("only rules over steps have namesakes") };
-            let gates = system.command(command).outcomes.len() - self.union.system.command(command).outcomes.len();
-            for outcome in outcomes {
-                let step =
-                    StepBody { command: Some(command), outcome: Some(OutcomeId(gates + outcome.0)), ..step.clone() };
-                system.rules.push(Rule { body: RuleBody::Step(step), ..rule.clone() });
-            }
-        }
+        system.rules.extend(copies);
+
         // The defaults of the migration can name instants too.
         let starts = [self.union.old.clock_start, self.union.new.clock_start];
         system.clock_start = starts.into_iter().fold(system.start_before_constants(None), i64::min);
@@ -209,34 +208,42 @@ impl<'a> Phases<'a> {
         Ok(system)
     }
 
-    /// The old steps that a rule judges too. A rule that cannot be evaluated on them is undecided before it comes here.
-    fn namesake(&self, phased: &Rule) -> Option<Namesake> {
-        let declared = self.union.new.rules.iter().find(|rule| rule.name.text == phased.name.text)?;
-        namesake(self.union, declared).ok().flatten()
+    /// Names the entity of the template, and gives it the phase `Written` if there is a backfill.
+    fn phase_entity(&self, mut phase: Entity) -> Entity {
+        MIGRATION.clone_into(&mut phase.name.text);
+        if self.union.has_backfill() {
+            let name = Name { text: "Written".to_owned(), at: SpanId::default() };
+            phase.states.push(State { wire: name.text.clone(), name, ..phase.state(BOTH).clone() });
+            for (from, to) in [(BOTH, WRITTEN), (WRITTEN, CONVERTED)] {
+                phase.moves.push(Move { from: [from].into(), to, ..phase.moves[0].clone() });
+            }
+        }
+        phase
     }
 
+    /// Completes the template's command, which advances the phase. Its outcome `converted` is the step.
     fn advance(&self, mut command: Command, system: &mut System) -> Result<Command, String> {
         let mut conversion = Conversion::new(self.union, system, self.purpose == Purpose::Induction);
         let changes = conversion.changes()?;
         let equations = Expr::All(conversion.equations.unwrap_or_default());
 
         let added = (0..self.union.new.entities.len()).map(EntityId);
-        let added = added.filter(|id| self.union.conversions.iter().all(|it| it.new != *id));
+        let added = added.filter(|id| !self.union.has_old_rows(*id));
         let are_empty = Expr::All(added.map(|id| all_rows(id, Expr::Any(Vec::new()))).collect());
-        let is = |phase| Expr::In(Root::Row, [phase].into());
-        let commits = Expr::All(vec![is(CONVERTED), self.new_legal.clone()]);
+        let in_phase = |phase| Expr::In(Root::Row, [phase].into());
+        let commits = Expr::All(vec![in_phase(CONVERTED), self.new_legal.clone()]);
 
         let [created, _, converted, overlapping, switched, _] = &mut command.outcomes[..] else {
             unreachable!("the template has six outcomes")
         };
         created.effect = Effect::Keep;
-        converted.guard = Some(self.assuming(is(OLD), &[&self.old_legal, &are_empty, &equations]));
+        converted.guard = Some(self.assuming(in_phase(OLD), &[&self.old_legal, &are_empty, &equations]));
         converted.also = changes;
 
         let never = Expr::Any(Vec::new());
         let (overlaps, switches) = match self.purpose {
             _ if self.union.offline => (never, commits),
-            Purpose::Runs => (commits, is(BOTH)),
+            Purpose::Runs => (commits, in_phase(BOTH)),
             Purpose::Safety | Purpose::Induction => (commits, never),
         };
         overlapping.guard = Some(overlaps);
@@ -247,26 +254,34 @@ impl<'a> Phases<'a> {
             conversion.is_repeated = true;
             let also = conversion.changes()?;
             let equations = Expr::All(conversion.equations.unwrap_or_default());
-            let guard = Some(self.assuming(is(WRITTEN), &[&self.old_legal, &equations]));
+            let guard = Some(self.assuming(in_phase(WRITTEN), &[&self.old_legal, &equations]));
             let wire = "converted again".to_owned();
             let again = Outcome { guard, effect: Effect::Move(CONVERT_AGAIN), also, wire, ..converted.clone() };
             // It goes before the outcome `otherwise`, and after `SWITCHED`, which has to keep its number.
             command.outcomes.insert(SWITCHED.0 + 1, again);
         }
 
-        command.entity = self.row().entity;
+        command.entity = self.phase_row().entity;
         MIGRATION.clone_into(&mut command.name.text);
         Ok(command)
     }
 
+    /// Lets an old command execute only while the old code runs. Online, it also gets what the database adds to its writes:
+    /// the defaults of new columns, and the triggers of a backfill.
+    ///
+    /// `watches_steps` says that some rule judges the steps of every command.
     fn gate_old(&self, command: &mut Command, closed: &Outcome, watches_steps: bool) {
         command.name = as_old(&command.name);
         let mut runs = vec![self.assuming(self.is_in([OLD]), &[&self.old_legal])];
         if !self.union.offline {
-            // Once a row is held back no more, the old code has stopped. So `Both` covers the time after it too.
-            let is_readable = self.union.options.hold_back.then(|| self.old_legal.clone());
-            let overlaps = Expr::All([self.is_in([BOTH])].into_iter().chain(is_readable).collect());
-            runs.push(self.assuming(overlaps, &[&self.old_legal, &self.new_legal]));
+            let mut overlaps = vec![self.is_in([BOTH])];
+            if self.union.options.hold_back {
+                // A row that old code cannot read exists only after that code has stopped. So old commands need legal
+                // rows, and `Both` stands for the time after them too.
+                overlaps.push(self.old_legal.clone());
+            }
+            runs.push(self.assuming(Expr::All(overlaps), &[&self.old_legal, &self.new_legal]));
+
             for outcome in &mut command.outcomes {
                 self.add_column_defaults(command.entity, &outcome.effect, &mut outcome.sets);
                 for also in &mut outcome.also {
@@ -278,7 +293,7 @@ impl<'a> Phases<'a> {
                     let condition = Expr::In(Root::Bound(0), [BOTH].into());
                     outcome
                         .also
-                        .push(change(Target::Each { entity: self.row().entity, condition }, Effect::Move(WRITE)));
+                        .push(change(Target::Each { entity: self.phase_row().entity, condition }, Effect::Move(WRITE)));
                 }
             }
         }
@@ -289,17 +304,33 @@ impl<'a> Phases<'a> {
         }
     }
 
-    /// A refused command is no step, but a rule over steps would take it for one that changes nothing. So this outcome
-    /// ends the run: without the row of the phase, no rule applies and no command executes.
+    /// Lets a new command execute only while the new code runs.
+    fn gate_new(&self, command: &mut Command, closed: &Outcome, has_step_rules: bool) {
+        command.name.text.insert_str(0, "new ");
+        command.outcomes.insert(0, guarded(closed, Expr::Not(self.is_running().into())));
+        if self.union.has_backfill() {
+            // The second gate exists even if it never answers, because `after_gates` counts it.
+            let is_refused = if has_step_rules { self.is_in([WRITTEN]) } else { Expr::Any(Vec::new()) };
+            command.outcomes.insert(0, self.ending(closed, is_refused));
+        }
+    }
+
+    /// The number of gates that a command of the union has in a phased system.
+    fn gate_count(&self, phased: &System, command: CommandId) -> usize {
+        phased.command(command).outcomes.len() - self.union.system.command(command).outcomes.len()
+    }
+
+    /// A gate that ends the run by deleting the row of the phase, without which no rule applies and no command executes.
+    /// A refused command is no step, but a rule over steps would take an ordinary gate for one that changes nothing.
     fn ending(&self, closed: &Outcome, is_refused: Expr) -> Outcome {
         let is_judged =
             if self.union.has_backfill() { self.is_in([BOTH, NEW, WRITTEN]) } else { self.is_in([BOTH, NEW]) };
         let mut ends = guarded(closed, Expr::All(vec![is_judged, is_refused]));
-        ends.also = vec![change(Target::One(self.row()), Effect::Delete)];
+        ends.also = vec![change(Target::One(self.phase_row()), Effect::Delete)];
         ends
     }
 
-    /// The id of an outcome of a new command, which has got more at its top.
+    /// The id that a declared outcome of a new command has below its gates.
     fn after_gates(&self, outcome: OutcomeId) -> OutcomeId {
         OutcomeId(outcome.0 + 1 + usize::from(self.union.has_backfill()))
     }
@@ -321,7 +352,9 @@ fn without_messages(command: &mut Command) {
     command.from = None;
     command.reads.clear();
     // An actor matters only for its clock.
-    command.actor = command.actor.filter(|_| command.reads_clock());
+    if !command.reads_clock() {
+        command.actor = None;
+    }
     for outcome in &mut command.outcomes {
         if outcome.is_rejection() {
             outcome.effect = Effect::Keep;

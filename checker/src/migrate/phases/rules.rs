@@ -3,7 +3,10 @@
 use super::{BOTH, CONVERTED, Phases, SWITCHED, WRITTEN};
 use crate::migrate::backfill;
 use crate::migrate::legal::{invariant, legal_row};
-use selvedge_spec::ir::{CommandId, Expr, Fairness, Name, Root, Rule, RuleBody, RuleKind, RunBody, SpanId, StepBody};
+use crate::migrate::namesakes::{Namesake, namesake};
+use selvedge_spec::ir::{
+    CommandId, Expr, Fairness, Name, OutcomeId, Root, Rule, RuleBody, RuleKind, RunBody, SpanId, StepBody, System,
+};
 
 impl Phases<'_> {
     /// A rule of the new version, restricted to the time from the step on.
@@ -23,37 +26,70 @@ impl Phases<'_> {
     }
 
     fn step_rule(&self, step: &StepBody, kind: RuleKind) -> StepBody {
-        let written = self.union.has_backfill().then(|| self.is_in([WRITTEN]));
-        let mut premise = vec![written.map_or_else(|| self.is_running(), |it| Expr::Any(vec![self.is_running(), it]))];
+        let is_judged = if self.union.has_backfill() {
+            Expr::Any(vec![self.is_running(), self.is_in([WRITTEN])])
+        } else {
+            self.is_running()
+        };
+        let mut premise = vec![is_judged];
         // The new code can have based a command only on a row that it can read.
-        premise.extend(step.reads_basis().then(|| legal_row(self.union.new, step.entity, &Root::Basis)));
+        if step.reads_basis() {
+            premise.push(legal_row(self.union.new, step.entity, &Root::Basis));
+        }
+
         let claim =
             if kind == RuleKind::Always { step.condition.clone() } else { Expr::Not(step.condition.clone().into()) };
         let condition = Expr::Implies(Expr::All(premise).into(), claim.into());
         StepBody { condition, outcome: step.outcome.map(|it| self.after_gates(it)), ..step.clone() }
     }
 
+    /// Lets the conditions of a rule about runs hold only while the new code runs. A run in which the step fails on an
+    /// illegal row never starts that code, so it counts as having reached the goal.
     fn run_rule(&self, run: &RunBody) -> RunBody {
-        let mut own = run.clone();
-        let nested = own.nested.iter_mut().flat_map(|it| it.trigger.iter_mut().chain([&mut it.condition]));
-        for condition in own.premise.iter_mut().chain(nested).chain([&mut own.goal]) {
+        let mut phased = run.clone();
+        let nested = phased.nested.iter_mut().flat_map(|it| it.trigger.iter_mut().chain([&mut it.condition]));
+        for condition in phased.premise.iter_mut().chain(nested).chain([&mut phased.goal]) {
             *condition = Expr::All(vec![self.is_running(), condition.clone()]);
         }
         let has_failed = Expr::All(vec![self.is_in([CONVERTED]), Expr::Not(self.new_legal.clone().into())]);
-        own.goal = Expr::Any(vec![own.goal, has_failed]);
-        for fair in &mut own.fair {
+        phased.goal = Expr::Any(vec![phased.goal, has_failed]);
+        for fair in &mut phased.fair {
             fair.outcome = fair.outcome.map(|it| self.after_gates(it));
             fair.alternatives.iter_mut().for_each(|(_, outcome)| *outcome = outcome.map(|it| self.after_gates(it)));
         }
+
         // The migration does not stop halfway.
         let command = CommandId(self.union.system.commands.len());
         let advances = Fairness { strong: false, command, outcome: None, alternatives: Vec::new(), any_row: false };
         let stops = Fairness { strong: true, outcome: Some(SWITCHED), ..advances.clone() };
         // A timer that stays due fires.
         let timers = self.union.timers.iter().filter(|(index, _)| !self.union.is_old(*index));
-        own.fair.extend(timers.map(|(index, _)| Fairness { command: CommandId(*index), ..advances.clone() }));
-        own.fair.extend([advances].into_iter().chain(self.union.has_backfill().then_some(stops)));
-        own
+        phased.fair.extend(timers.map(|(index, _)| Fairness { command: CommandId(*index), ..advances.clone() }));
+        phased.fair.extend([advances].into_iter().chain(self.union.has_backfill().then_some(stops)));
+        phased
+    }
+
+    /// Copies each rule about one command, under the same name, for each outcome of the old command that it judges too.
+    /// The gates of that command are no steps, and get no copy.
+    pub(super) fn rules_for_namesakes(&self, phased: &System, rules: &[Rule]) -> Vec<Rule> {
+        let mut copies = Vec::new();
+        for rule in rules {
+            let Some(Namesake { command, outcomes }) = self.namesake(rule) else { continue };
+            let RuleBody::Step(step) = &rule.body else { unreachable!("only rules over steps have namesakes") };
+            let gates = self.gate_count(phased, command);
+            for outcome in outcomes {
+                let step =
+                    StepBody { command: Some(command), outcome: Some(OutcomeId(gates + outcome.0)), ..step.clone() };
+                copies.push(Rule { body: RuleBody::Step(step), ..rule.clone() });
+            }
+        }
+        copies
+    }
+
+    /// The old steps that a rule judges too. A rule that cannot be evaluated on them is undecided before it comes here.
+    fn namesake(&self, phased: &Rule) -> Option<Namesake> {
+        let declared = self.union.new.rules.iter().find(|rule| rule.name.text == phased.name.text)?;
+        namesake(self.union, declared).ok().flatten()
     }
 
     /// The rule that the step makes every row legal, and that old commands keep it so.

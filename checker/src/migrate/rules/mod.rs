@@ -15,18 +15,16 @@ mod runs;
 mod searches;
 mod timers;
 
-pub(super) use new_version::VIOLATED_ALONE;
-
 use super::MigrateOptions;
 use super::backfill;
 use super::bounds::BoundChoice;
 use super::claim::{ClaimSubject, RESETTABLE, RuleClaim};
-use super::engine::{Engine, MethodObserver};
-use super::evidence::{Conclusion, Evidence};
+use super::engine::{MethodObserver, MigrationEngine};
+use super::evidence::{ClaimEvidence, Conclusion, RefutingRun};
 use super::influence::Cone;
 use super::namesakes::namesake;
 use super::phases::{Phases, Purpose};
-use super::premises::Premises;
+use super::premises::RowPremises;
 use super::senders::{outside_conversions, sender_in};
 use super::union::Union;
 use super::untouched::Tolerated;
@@ -58,7 +56,7 @@ pub(super) struct RuleClaims<'a> {
     /// The problems that [`ClaimSubject::LegalRows`] takes over.
     undecided_rows: String,
     /// What the findings assume of the stored rows.
-    pub(super) premises: Premises,
+    pub(super) premises: RowPremises,
 }
 
 impl<'a> RuleClaims<'a> {
@@ -73,22 +71,22 @@ impl<'a> RuleClaims<'a> {
         let has_bound = chosen.is_some() || !system.bounds.is_empty();
         let default_bound = if has_bound { Some(new.bound(chosen)?.0) } else { None };
         let (all, further, undecided_rows, premises) = Default::default();
-        let mut own =
+        let mut claims =
             Self { new, options, default_bound, all, further, timers_advance: false, undecided_rows, premises };
         for rule in &system.as_declared().rules {
-            own.add(checklist.add(format!("rule `{}`", rule.name)), ClaimSubject::Rule(rule));
+            claims.add(checklist.add(format!("rule `{}`", rule.name)), ClaimSubject::Rule(rule));
         }
         if system.entities.iter().any(|entity| entity.is_resettable) {
-            own.add(checklist.add(format!("rule `{RESETTABLE}`")), ClaimSubject::Resettable);
+            claims.add(checklist.add(format!("rule `{RESETTABLE}`")), ClaimSubject::Resettable);
         }
 
-        for name in options.skipped_rules.iter().filter(|name| own.all.iter().all(|claim| claim.name() != *name)) {
+        for name in options.skipped_rules.iter().filter(|name| claims.all.iter().all(|claim| claim.name() != *name)) {
             if rules_of(system.as_declared()).iter().all(|rule| rule.name != *name) {
                 return Err(CommandError::usage(format!("--skip-rule {name}: the new declaration has no such rule")));
             }
-            own.further.push((format!("rule `{name}`"), skipped()));
+            claims.further.push((format!("rule `{name}`"), skipped()));
         }
-        Ok(own)
+        Ok(claims)
     }
 
     /// Takes over the entry of the rows, with the problems that are left.
@@ -121,7 +119,7 @@ impl<'a> RuleClaims<'a> {
 
         if let ClaimSubject::Rule(rule) = subject {
             claim.is_outside = self.new.system.outside_rules().any(|it| it.name.text == rule.name.text);
-            if let Some(evidence) = Evidence::of_kept_runs(rule) {
+            if let Some(evidence) = ClaimEvidence::of_kept_runs(rule) {
                 claim.finding = Some(Conclusion::Established(evidence));
             } else if bound.is_some_and(|bound| !rule.is_decided_within(bound)) {
                 claim.bound = rule.within.first().copied();
@@ -151,14 +149,14 @@ impl<'a> RuleClaims<'a> {
 
         match Union::new([&old.system, &self.new.system], &steps.conversions, self.options) {
             Ok(union) => {
-                let engine = Engine::new([old, self.new], &union, whole.as_ref(), observer);
+                let engine = MigrationEngine::new([old, self.new], &union, whole.as_ref(), observer);
                 self.decide(&engine);
                 self.add_premises_of_searches(&engine);
             }
             Err(reason) => {
                 self.all.iter_mut().for_each(|claim| claim.obstacle = Some(reason.clone()));
                 let apart = Union::new([&old.system, &self.new.system], &[], self.options).expect("no rows are merged");
-                self.check_new_version(&Engine::new([old, self.new], &apart, None, observer));
+                self.check_new_version(&MigrationEngine::new([old, self.new], &apart, None, observer));
             }
         }
 
@@ -170,15 +168,15 @@ impl<'a> RuleClaims<'a> {
             let finding = if self.accepts_refutation(claim) { None } else { finding };
             checklist.record(claim.entry, finding.unwrap_or_else(|| self.without_verdict(claim)).into());
         }
-        for (subject, finding) in self.further.drain(..) {
-            let entry = checklist.add(subject);
-            checklist.record(entry, finding.into());
+        for (subject, finding) in &self.further {
+            let entry = checklist.add(subject.clone());
+            checklist.record(entry, finding.clone().into());
         }
         is_bounded
     }
 
     /// Applies the methods, the cheapest first. Each runs only for the claims that the earlier ones have left open.
-    fn decide(&mut self, engine: &Engine<'_>) {
+    fn decide(&mut self, engine: &MigrationEngine<'_>) {
         self.classify(engine);
         self.search_briefly(engine);
         if let Some(whole) = engine.whole {
@@ -200,7 +198,7 @@ impl<'a> RuleClaims<'a> {
         }
         self.judge_with_messages(engine, |judge, claims| judge.prove(claims, Inference::Narrow));
 
-        // The solver needs far longer to give up on a false rule than this to break it.
+        // The guided search breaks a false rule far sooner than the solver gives up on it, so it comes first.
         self.search_guided(engine);
         if !self.is_refused() {
             self.prove(engine, |claim| claim.sender.is_some());
@@ -212,7 +210,11 @@ impl<'a> RuleClaims<'a> {
         self.judge_timers(engine);
     }
 
-    fn judge_with_messages(&mut self, engine: &Engine<'_>, work: fn(&mut MessageJudge<'_>, &mut [RuleClaim<'_>])) {
+    fn judge_with_messages(
+        &mut self,
+        engine: &MigrationEngine<'_>,
+        work: fn(&mut MessageJudge<'_>, &mut [RuleClaim<'_>]),
+    ) {
         if let Some(whole) = engine.whole
             && !self.is_refused()
         {
@@ -223,7 +225,7 @@ impl<'a> RuleClaims<'a> {
     }
 
     /// Finds the claims that depend on messages, and settles those that need no method or suit none.
-    fn classify(&mut self, engine: &Engine<'_>) {
+    fn classify(&mut self, engine: &MigrationEngine<'_>) {
         for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none() && !claim.is_outside) {
             claim.sender = sender_in(engine.union, &cone_of(engine.union, &[claim]));
             claim.finding = match claim.subject {
@@ -234,7 +236,7 @@ impl<'a> RuleClaims<'a> {
                 ClaimSubject::Rule(rule) => {
                     namesake(engine.union, rule).err().map(|cause| Conclusion::NotExamined { cause })
                 }
-                ClaimSubject::Settled => Evidence::of_idle_triggers(engine.union).map(Conclusion::Established),
+                ClaimSubject::Settled => ClaimEvidence::of_idle_triggers(engine.union).map(Conclusion::Established),
                 ClaimSubject::Resettable | ClaimSubject::LegalRows => None,
             };
         }
@@ -249,13 +251,13 @@ impl<'a> RuleClaims<'a> {
         for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none()) {
             let evidence = match claim.subject {
                 ClaimSubject::Rule(rule) => {
-                    let despite = |tolerated| Evidence::of_untouched_rule(union, rule, tolerated);
+                    let despite = |tolerated| ClaimEvidence::of_untouched_rule(union, rule, tolerated);
                     match despite(Tolerated::Nothing).or_else(|| despite(Tolerated::Deadlines)) {
                         None if keeps_names => despite(Tolerated::LikeCommands(&likenesses)),
                         evidence => evidence,
                     }
                 }
-                ClaimSubject::Resettable => Evidence::of_untouched_resets(union),
+                ClaimSubject::Resettable => ClaimEvidence::of_untouched_resets(union),
                 ClaimSubject::LegalRows | ClaimSubject::Settled => None,
             };
             claim.finding = evidence.map(Conclusion::Established);
@@ -268,13 +270,23 @@ impl<'a> RuleClaims<'a> {
             && matches!((claim.subject, &claim.finding), (ClaimSubject::LegalRows, Some(Conclusion::Refuted { .. })))
     }
 
-    fn is_refused(&self) -> bool {
+    /// The findings so far, without the refutations that the user expects.
+    fn binding_findings(&self) -> impl Iterator<Item = &Conclusion> {
         let binding = self.all.iter().filter(|claim| !self.accepts_refutation(claim));
-        let mut findings = binding.flat_map(|claim| &claim.finding).chain(self.further.iter().map(|(_, it)| it));
-        findings.any(|finding| matches!(finding, Conclusion::Refuted { .. }))
+        binding.flat_map(|claim| &claim.finding).chain(self.further.iter().map(|(_, finding)| finding))
     }
 
-    fn add_premises_of_searches(&mut self, engine: &Engine<'_>) {
+    fn is_refused(&self) -> bool {
+        self.binding_findings().any(|finding| matches!(finding, Conclusion::Refuted { .. }))
+    }
+
+    /// Returns true if a rule breaks without any old row.
+    pub(super) fn is_new_version_faulty(&self) -> bool {
+        self.binding_findings()
+            .any(|finding| matches!(finding, Conclusion::Refuted { run: RefutingRun::NewVersionAlone, .. }))
+    }
+
+    fn add_premises_of_searches(&mut self, engine: &MigrationEngine<'_>) {
         let searched: Vec<_> = self.all.iter().filter(|claim| self.sufficient_search(claim).is_some()).collect();
         if !searched.is_empty() && !self.is_refused() {
             let cone = cone_of(engine.union, &searched);
@@ -282,8 +294,9 @@ impl<'a> RuleClaims<'a> {
         }
     }
 
-    /// Tries induction without messages for some claims. Returns the numbers of the steps for which it fails.
-    fn prove(&mut self, engine: &Engine<'_>, is_due: fn(&RuleClaim<'_>) -> bool) -> Vec<i64> {
+    /// Tries induction without messages for some claims. Returns a few numbers from the counterexamples to induction,
+    /// which the searches in small bounds try as inputs.
+    fn prove(&mut self, engine: &MigrationEngine<'_>, is_due: fn(&RuleClaim<'_>) -> bool) -> Vec<i64> {
         let mut open: Vec<_> = self.all.iter_mut().filter(|claim| claim.wants_proof() && is_due(claim)).collect();
         if open.is_empty() {
             return Vec::new();
@@ -301,7 +314,7 @@ impl<'a> RuleClaims<'a> {
             match proofs.as_ref().map(|proofs| &proofs.rules[index]) {
                 Ok(proved @ Induction::Proved) => {
                     claim.is_inductive = true;
-                    claim.finding = Evidence::of_induction(proved).map(Conclusion::Established);
+                    claim.finding = ClaimEvidence::of_induction(proved).map(Conclusion::Established);
                 }
                 Ok(Induction::Failed { numbers, reason }) => {
                     let usual = "induction does not prove it; a rule about the old rows may help";
@@ -313,14 +326,14 @@ impl<'a> RuleClaims<'a> {
                 Err(reason) => claim.doubt = Some(reason.clone()),
             }
         }
-        // The usual samples need their places too.
+        // An input gets only a few values, so more hints would displace the usual samples.
         hints.dedup();
         hints.truncate(2);
         hints
     }
 
     /// The complete search that establishes a claim that has no other finding.
-    fn sufficient_search(&self, claim: &RuleClaim<'_>) -> Option<Evidence> {
+    fn sufficient_search(&self, claim: &RuleClaim<'_>) -> Option<ClaimEvidence> {
         let bound = claim.searched_bound()?;
         let suffices = match (claim.subject, bound) {
             (ClaimSubject::LegalRows, _) => false,
@@ -330,6 +343,7 @@ impl<'a> RuleClaims<'a> {
         if suffices && claim.finding.is_none() { claim.searched.clone() } else { None }
     }
 
+    /// The conclusion for a claim that no method has decided, with the reason of each.
     fn without_verdict(&self, claim: &RuleClaim<'_>) -> Conclusion {
         if claim.needs_messages() && self.is_refused() {
             return Conclusion::NotExamined { cause: REFUSED_ALREADY.to_owned() };
@@ -364,7 +378,7 @@ fn skipped() -> Conclusion {
     Conclusion::LeftOut { cause: "`--skip-rule` names it".to_owned() }
 }
 
-/// All on which some claims depend, the step included.
+/// The cone of influence of some claims, with what the step reads.
 fn cone_of<'a>(union: &'a Union<'a>, claims: &[&RuleClaim<'_>]) -> Cone<'a> {
     let mut cone = Cone::new(union);
     claims.iter().for_each(|claim| claim.add_to(&mut cone));

@@ -4,8 +4,8 @@
 //! runs across a migration include those of a new database.
 
 use super::RuleClaims;
-use crate::migrate::claim::{ClaimSubject, RuleClaim, refuted};
-use crate::migrate::engine::Engine;
+use crate::migrate::claim::{ClaimSubject, RuleClaim, refuted_alone};
+use crate::migrate::engine::MigrationEngine;
 use crate::migrate::evidence::Conclusion;
 use selvedge_engine::internal::is_about_coverage;
 use selvedge_engine::limits::Stop;
@@ -13,11 +13,9 @@ use selvedge_engine::report::Report;
 use selvedge_engine::rules::{Kind, TimerRule, rules_of};
 use selvedge_engine::verdict::Verdict;
 
-pub(in crate::migrate) const VIOLATED_ALONE: &str = "violated by the new version alone";
-
 impl RuleClaims<'_> {
     /// Refutes the rules that the new version breaks without any old row.
-    pub(super) fn check_new_version(&mut self, engine: &Engine<'_>) {
+    pub(super) fn check_new_version(&mut self, engine: &MigrationEngine<'_>) {
         let due: Vec<_> = (0..self.all.len()).filter(|index| self.needs_check(&self.all[*index], engine)).collect();
         let mut built_in = self.built_in_rules();
         if self.timers_advance && !has_first_rows(engine) {
@@ -35,7 +33,7 @@ impl RuleClaims<'_> {
         for index in due {
             let claim = &mut self.all[index];
             if let Some(rule) = report.iter().find_map(|report| claim.violation(report)) {
-                claim.finding = Some(refuted(VIOLATED_ALONE, engine, rule));
+                claim.finding = Some(refuted_alone(engine, rule));
             } else if claim.is_inherited() && gap.is_some() {
                 claim.finding = None;
                 claim.doubt.clone_from(&gap);
@@ -44,7 +42,7 @@ impl RuleClaims<'_> {
 
         for rule in report.iter().flat_map(|report| &report.rules) {
             if rule.verdict == Verdict::Violated && built_in.contains(&rule.name) {
-                self.further.push((format!("rule `{}`", rule.name), refuted(VIOLATED_ALONE, engine, rule)));
+                self.further.push((format!("rule `{}`", rule.name), refuted_alone(engine, rule)));
             }
         }
         if let Some(cause) = gap {
@@ -60,7 +58,7 @@ impl RuleClaims<'_> {
         names
     }
 
-    fn needs_check(&self, claim: &RuleClaim<'_>, engine: &Engine<'_>) -> bool {
+    fn needs_check(&self, claim: &RuleClaim<'_>, engine: &MigrationEngine<'_>) -> bool {
         let chosen = if self.options.check.bound.is_some() { self.default_bound } else { None };
 
         match (claim.subject, &claim.finding) {
@@ -73,12 +71,12 @@ impl RuleClaims<'_> {
 }
 
 /// Returns true if an induction and a check may start in different worlds: the first rows of the old version, and of the new.
-fn has_first_rows(engine: &Engine<'_>) -> bool {
+fn has_first_rows(engine: &MigrationEngine<'_>) -> bool {
     let mut bounds = [engine.union.old, engine.union.new].into_iter().flat_map(|it| &it.as_declared().bounds);
     bounds.any(|bound| bound.start.iter().any(|start| !start.rows.is_empty()))
 }
 
-fn stop_of(report: &Report, engine: &Engine<'_>) -> Option<Stop> {
+fn stop_of(report: &Report, engine: &MigrationEngine<'_>) -> Option<Stop> {
     let lacks_memory = report.incomplete.as_ref().is_some_and(|reason| reason.contains(Stop::Memory.reason()));
     engine.stop().or(lacks_memory.then_some(Stop::Memory))
 }

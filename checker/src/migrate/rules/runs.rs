@@ -3,7 +3,7 @@
 use super::RuleClaims;
 use crate::migrate::bounds::BoundChoice;
 use crate::migrate::claim::{ClaimSubject, RuleClaim, refuted};
-use crate::migrate::engine::Engine;
+use crate::migrate::engine::MigrationEngine;
 use crate::migrate::influence::Cone;
 use crate::migrate::phases::Phases;
 use crate::migrate::renumber::Renumber;
@@ -17,13 +17,13 @@ use std::collections::BTreeMap;
 
 impl RuleClaims<'_> {
     /// Replays the paths of both versions for the claims that no bounded search reaches, before any proof is tried.
-    pub(super) fn replay_known_paths(&mut self, engine: &Engine<'_>) {
+    pub(super) fn replay_known_paths(&mut self, engine: &MigrationEngine<'_>) {
         let due = self.safety_claims(|claim| claim.finding.is_none() && claim.needs_messages());
         self.run(engine, &due, RunEffort::First);
     }
 
     /// Lets the guided search vary those paths, for the claims that are still undecided.
-    pub(super) fn search_guided(&mut self, engine: &Engine<'_>) {
+    pub(super) fn search_guided(&mut self, engine: &MigrationEngine<'_>) {
         let due = self.safety_claims(|claim| {
             claim.finding.is_none() && self.sufficient_search(claim).is_none() || may_be_mended(claim, engine)
         });
@@ -35,7 +35,7 @@ impl RuleClaims<'_> {
         due.map(|(index, _)| index).collect()
     }
 
-    fn run(&mut self, engine: &Engine<'_>, due: &[usize], effort: RunEffort) {
+    fn run(&mut self, engine: &MigrationEngine<'_>, due: &[usize], effort: RunEffort) {
         if due.is_empty() || self.is_refused() {
             return;
         }
@@ -53,7 +53,7 @@ impl RuleClaims<'_> {
 
 /// Returns true for a rule that holds as in the old version although its commands have changed. The old ones may have broken
 /// it, and a check of the new version would not show that.
-fn may_be_mended(claim: &RuleClaim<'_>, engine: &Engine<'_>) -> bool {
+fn may_be_mended(claim: &RuleClaim<'_>, engine: &MigrationEngine<'_>) -> bool {
     let (ClaimSubject::Rule(rule), Some(whole)) = (claim.subject, engine.whole) else { return false };
     claim.is_inherited() && !claim.is_inductive && is_touched(whole, rule)
 }
@@ -66,7 +66,7 @@ pub(super) fn is_touched(union: &Union<'_>, rule: &Rule) -> bool {
 
 /// Executes runs until one of some phased rules breaks; `None` if there can be none.
 pub(super) fn report_of_runs(
-    engine: &Engine<'_>,
+    engine: &MigrationEngine<'_>,
     rules: &dyn Fn(&Phases<'_>) -> Vec<Rule>,
     effort: RunEffort,
 ) -> Option<Report> {

@@ -2,9 +2,11 @@
 
 use super::{RuleClaims, cone_of};
 use crate::migrate::bounds::BoundChoice;
-use crate::migrate::claim::{ClaimSubject, RuleClaim, read};
-use crate::migrate::engine::{Engine, SearchExtent};
+use crate::migrate::claim::{ClaimSubject, RuleClaim, record_search};
+use crate::migrate::engine::{MigrationEngine, SearchExtent};
+use crate::migrate::influence::Cone;
 use crate::migrate::phases::{Phases, Purpose};
+use selvedge_engine::report::Report;
 
 const NEEDS_DELAY: &str = "it breaks if a timer is late, and no `delay` is assumed across a migration";
 
@@ -17,28 +19,26 @@ const MOST_ROWS: usize = 4;
 
 impl RuleClaims<'_> {
     /// Seeks short counterexamples, before any proof is tried.
-    pub(super) fn search_briefly(&mut self, engine: &Engine<'_>) {
+    pub(super) fn search_briefly(&mut self, engine: &MigrationEngine<'_>) {
         let first = self.default_bound.map_or(BoundChoice::Small(2), BoundChoice::Declared);
         let default_bound = self.default_bound;
-        self.search(engine, SearchExtent { bound: first, worlds: Some(FIRST_WORLDS), numbers: &[] }, &|it| {
-            it.bound == default_bound
+        self.search(engine, SearchExtent { bound: first, worlds: Some(FIRST_WORLDS), numbers: &[] }, &|claim| {
+            claim.bound == default_bound
         });
     }
 
     /// Searches bounds with a few rows, whose inputs include these numbers.
-    pub(super) fn search_small_bounds(&mut self, engine: &Engine<'_>, numbers: &[i64]) {
-        // The declared values are often the only ones with which a run makes progress, so other values judge only safety.
-        let is_sampled = |it: &RuleClaim<'_>| it.wants_proof() || it.bound.is_none();
+    pub(super) fn search_small_bounds(&mut self, engine: &MigrationEngine<'_>, numbers: &[i64]) {
         let small = |rows| SearchExtent { bound: BoundChoice::Small(rows), worlds: Some(SMALL_WORLDS), numbers };
         // Each further row multiplies the orders of the instants.
         for rows in 2..=if engine.union.uses_time() { 2 } else { MOST_ROWS } {
-            self.search(engine, small(rows), &|it| is_sampled(it) && (rows == 2 || it.is_search_complete));
+            self.search(engine, small(rows), &|it| suits_small_bound(it) && (rows == 2 || it.is_search_complete));
         }
-        self.search(engine, small(1), &|it| is_sampled(it) && it.searched.is_none() && !it.is_search_complete);
+        self.search(engine, small(1), &|it| suits_small_bound(it) && it.searched.is_none() && !it.is_search_complete);
     }
 
     /// Searches the bound of each claim to its end, and then the further ones.
-    pub(super) fn search_declared_bounds(&mut self, engine: &Engine<'_>) {
+    pub(super) fn search_declared_bounds(&mut self, engine: &MigrationEngine<'_>) {
         for index in 0..self.new.system.bounds.len() {
             let bound = BoundChoice::Declared(index);
             let is_due = |it: &RuleClaim<'_>| it.bound == Some(index) && it.searched_bound() != Some(bound);
@@ -50,59 +50,91 @@ impl RuleClaims<'_> {
     }
 
     /// Seeks counterexamples in the other bounds that apply to a rule. As in a check, these need not be finished.
-    fn search_further_bounds(&mut self, engine: &Engine<'_>) {
+    fn search_further_bounds(&mut self, engine: &MigrationEngine<'_>) {
         let obstacles: Vec<_> = self.all.iter().map(|claim| claim.obstacle.clone()).collect();
         let searched: Vec<_> = self.all.iter().map(|claim| claim.searched.clone()).collect();
         for index in 0..self.new.system.bounds.len() {
-            let is_due = |it: &RuleClaim<'_>| {
-                it.bound != Some(index)
-                    && matches!(it.subject, ClaimSubject::Rule(rule) if rule.is_decided_within(index))
-            };
+            let is_due = |claim: &RuleClaim<'_>| is_further_bound(claim, index);
             let bound = BoundChoice::Declared(index);
             self.search(engine, SearchExtent { bound, worlds: Some(SMALL_WORLDS), numbers: &[] }, &is_due);
         }
 
+        // Only a counterexample counts here, so each claim gets back what the search of its own bound has shown.
         for ((claim, obstacle), searched) in self.all.iter_mut().zip(obstacles).zip(searched) {
             (claim.obstacle, claim.searched) = (obstacle, searched);
         }
     }
 
     /// Searches for paths that refute some open claims.
-    fn search(&mut self, engine: &Engine<'_>, search: SearchExtent<'_>, is_due: &dyn Fn(&RuleClaim<'_>) -> bool) {
+    fn search(
+        &mut self,
+        engine: &MigrationEngine<'_>,
+        search: SearchExtent<'_>,
+        is_due: &dyn Fn(&RuleClaim<'_>) -> bool,
+    ) {
         for purpose in [Purpose::Safety, Purpose::Runs] {
-            let due = self
-                .all
-                .iter_mut()
-                .filter(|it| it.can_be_searched(engine.union) && it.purpose() == purpose && is_due(it));
-            let due: Vec<_> = due.collect();
-            if due.is_empty() {
-                continue;
-            }
-
-            engine.announce(&search.bound.describe(engine.union.new), due.iter().map(|claim| claim.name()));
-            let cone = cone_of(engine.union, &due.iter().map(|claim| &**claim).collect::<Vec<_>>());
-            let run = |phases: Phases<'_>| match engine.stop() {
-                Some(stop) => Err(stop.reason().to_owned()),
-                None => engine.search(&phases, due.iter().filter_map(|it| it.phased(&phases)).collect(), &cone, search),
-            };
-            let report = run(Phases::new(engine.union, purpose));
-
-            // A violation may need a timer that is later than its `delay`. So it counts only if a search without late
-            // timers finds one too. Only safety rules get that second search.
-            let has_delays = !engine.union.delays(search.bound).is_empty();
-            let may_be_late = |it: &RuleClaim<'_>| has_delays && report.iter().any(|all| it.violation(all).is_some());
-            let is_repeated = purpose == Purpose::Safety && due.iter().any(|claim| may_be_late(claim));
-            let punctual = if is_repeated { run(Phases::punctual(engine.union, search.bound)).ok() } else { None };
-
-            for claim in due {
-                claim.is_search_complete = report.as_ref().is_ok_and(|it| it.incomplete.is_none());
-                let own = if may_be_late(claim) {
-                    punctual.as_ref().filter(|it| claim.violation(it).is_some()).ok_or_else(|| NEEDS_DELAY.to_owned())
-                } else {
-                    report.as_ref().map_err(String::clone)
-                };
-                claim.obstacle = own.and_then(|it| read(claim, it, engine, search.bound)).err();
+            let open = self.all.iter_mut().filter(|claim| claim.can_be_searched(engine.union));
+            let due: Vec<_> = open.filter(|claim| claim.purpose() == purpose && is_due(claim)).collect();
+            if !due.is_empty() {
+                search_and_record(engine, search, purpose, due);
             }
         }
     }
+}
+
+/// Returns true if a claim may be judged with sampled values. The declared ones are often the only values with which a
+/// run makes progress, so where there are any, samples judge only safety.
+fn suits_small_bound(claim: &RuleClaim<'_>) -> bool {
+    claim.wants_proof() || claim.bound.is_none()
+}
+
+/// Returns true if a declared bound applies to a claim, but is not the one that establishes it.
+fn is_further_bound(claim: &RuleClaim<'_>, index: usize) -> bool {
+    claim.bound != Some(index) && matches!(claim.subject, ClaimSubject::Rule(rule) if rule.is_decided_within(index))
+}
+
+/// Searches one bound for claims with the same purpose, and records the result in each.
+fn search_and_record(
+    engine: &MigrationEngine<'_>,
+    search: SearchExtent<'_>,
+    purpose: Purpose,
+    due: Vec<&mut RuleClaim<'_>>,
+) {
+    engine.announce(&search.bound.describe(engine.union.new), due.iter().map(|claim| claim.name()));
+    let claims: Vec<_> = due.iter().map(|claim| &**claim).collect();
+    let cone = cone_of(engine.union, &claims);
+    let report = search_unless_stopped(engine, &Phases::new(engine.union, purpose), &claims, &cone, search);
+
+    // A violation may need a timer that is later than its `delay`. So it counts only if a search without late timers
+    // finds one too. Only safety rules get that second search.
+    let has_delays = !engine.union.delays(search.bound).is_empty();
+    let may_be_late = |claim: &RuleClaim<'_>| has_delays && report.iter().any(|it| claim.violation(it).is_some());
+    let punctual = if purpose == Purpose::Safety && claims.iter().any(|claim| may_be_late(claim)) {
+        search_unless_stopped(engine, &Phases::punctual(engine.union, search.bound), &claims, &cone, search).ok()
+    } else {
+        None
+    };
+
+    for claim in due {
+        claim.is_search_complete = report.as_ref().is_ok_and(|report| report.incomplete.is_none());
+        let deciding = if may_be_late(claim) {
+            punctual.as_ref().filter(|report| claim.violation(report).is_some()).ok_or_else(|| NEEDS_DELAY.to_owned())
+        } else {
+            report.as_ref().map_err(String::clone)
+        };
+        claim.obstacle = deciding.and_then(|report| record_search(claim, report, engine, search.bound)).err();
+    }
+}
+
+fn search_unless_stopped(
+    engine: &MigrationEngine<'_>,
+    phases: &Phases<'_>,
+    claims: &[&RuleClaim<'_>],
+    cone: &Cone<'_>,
+    search: SearchExtent<'_>,
+) -> Result<Report, String> {
+    if let Some(stop) = engine.stop() {
+        return Err(stop.reason().to_owned());
+    }
+    engine.search(phases, claims.iter().filter_map(|claim| claim.phased(phases)).collect(), cone, search)
 }

@@ -6,7 +6,7 @@
 use super::RuleClaims;
 use super::runs::{is_touched, report_of_runs};
 use crate::migrate::claim::refuted;
-use crate::migrate::engine::Engine;
+use crate::migrate::engine::MigrationEngine;
 use crate::migrate::evidence::Conclusion;
 use crate::migrate::phases::{Phases, Purpose};
 use crate::migrate::time::advancing_timers;
@@ -21,7 +21,7 @@ const UNPROVED: &str =
 
 impl RuleClaims<'_> {
     /// Adds a finding unless the timers that the migration touches are proved to advance.
-    pub(super) fn judge_timers(&mut self, engine: &Engine<'_>) {
+    pub(super) fn judge_timers(&mut self, engine: &MigrationEngine<'_>) {
         let name = TimerRule::TimersAdvance.name();
         if self.timers_advance || self.is_refused() || self.options.skipped_rules.iter().any(|it| it == name) {
             return;
@@ -37,7 +37,7 @@ impl RuleClaims<'_> {
         self.further.push((format!("rule `{name}`"), finding));
     }
 
-    fn prove_timers(&mut self, engine: &Engine<'_>, rules: &[Rule]) -> bool {
+    fn prove_timers(&mut self, engine: &MigrationEngine<'_>, rules: &[Rule]) -> bool {
         engine.announce("induction", [TimerRule::TimersAdvance.name()].into_iter());
         let phases = Phases::new(engine.union, Purpose::Induction);
         let Ok(proofs) = engine.prove(&phases, &phased(rules, &phases), &|_| false) else { return false };
@@ -51,7 +51,7 @@ impl RuleClaims<'_> {
 }
 
 /// Seeks a run in which a timer stays due.
-fn stuck_timer(engine: &Engine<'_>, rules: &[Rule]) -> Option<Conclusion> {
+fn stuck_timer(engine: &MigrationEngine<'_>, rules: &[Rule]) -> Option<Conclusion> {
     let report = report_of_runs(engine, &|phases| phased(rules, phases), RunEffort::Longest)?;
     let name = TimerRule::TimersAdvance.name();
     let rule = report.rules.iter().find(|rule| rule.name == name && rule.verdict == Verdict::Violated)?;

@@ -1,0 +1,80 @@
+//! The text of a counterexample. It describes the commands of the migration itself by what happens in the database.
+
+use super::backfill::ROW_COMMAND;
+use super::phases::MIGRATION;
+use super::union::Union;
+use selvedge_engine::report::internal::{PathPart, folded};
+use selvedge_engine::report::{ChangedRow, RuleReport, StepReport, first_rows_text, skew_text};
+
+/// Describes the counterexample of a rule: its explanation, and a line for each step.
+pub(super) fn describe(union: &Union<'_>, rule: &RuleReport) -> String {
+    let first: Vec<_> = rule.start.iter().filter(|row| row.entity != MIGRATION).cloned().collect();
+    let mut lines = vec![rule.detail.clone()];
+    if !first.is_empty() {
+        lines.push(format!("  from {}", first_rows_text(&first)));
+    }
+
+    let path = rule.path.as_deref().unwrap_or_default();
+    if rule.loop_from.is_none() {
+        let shown: Vec<_> = path.iter().filter(|step| describe_step(union, step).is_some()).cloned().collect();
+        lines.extend(folded(&shown).into_iter().map(|part| match part {
+            PathPart::Step(number, step) => format!("  {number}. {}", describe_step(union, step).unwrap_or_default()),
+            PathPart::Repeats(sentence) => format!("  {sentence}"),
+        }));
+        return lines.join("\n");
+    }
+
+    let mut number = 0;
+    for (index, step) in path.iter().enumerate() {
+        if rule.loop_from == Some(index) {
+            lines.push("  then again and again:".to_owned());
+        }
+        if let Some(text) = describe_step(union, step) {
+            number += 1;
+            lines.push(format!("  {number}. {text}"));
+        }
+    }
+    if rule.loop_from == Some(path.len()) {
+        lines.push("  then nothing has to happen any more".to_owned());
+    }
+    lines.join("\n")
+}
+
+/// Describes a step; `None` for a change of the phase that the user would not notice.
+fn describe_step(union: &Union<'_>, step: &StepReport) -> Option<String> {
+    if step.command.starts_with(ROW_COMMAND) {
+        return Some(step.command.clone());
+    }
+    if step.entity != MIGRATION {
+        return Some(format!("{}: {}{}", step.command, skew_text(step), step.outcome_text()));
+    }
+    match (step.from.as_str(), step.to.as_str()) {
+        ("Old" | "Written", "Converted") => {
+            let rows: Vec<_> = step.others.iter().filter_map(|row| describe_row(union, row)).collect();
+            let changed = if rows.is_empty() { "no row".to_owned() } else { rows.join(", ") };
+            match (step.from.as_str(), union.has_backfill()) {
+                ("Written", _) if rows.is_empty() => None,
+                ("Written", _) => Some(format!("a trigger changes {changed}")),
+                (_, true) => Some(format!("the backfill changes {changed}")),
+                (_, false) => Some(format!("before.sql changes {changed}")),
+            }
+        }
+        ("Both", "New") => Some("the old code stops".to_owned()),
+        _ => None,
+    }
+}
+
+/// Describes what the conversion changes in a row, if anything.
+fn describe_row(union: &Union<'_>, row: &ChangedRow) -> Option<String> {
+    // Before the step, a state of the union can stand for an old state with another name.
+    let mut places = union.entities.iter().zip(&union.old.entities);
+    let old_state = places.find_map(|(place, old)| {
+        let entity = Some(union.system.entity(place.id)).filter(|it| it.name.text == row.entity)?;
+        let index = place.states.iter().position(|state| entity.state(*state).name.text == row.from)?;
+        Some(old.states[index].name.as_str())
+    });
+    let state = old_state.filter(|old| *old != row.to).map(|old| format!("{old} -> {}", row.to));
+    let fields = row.changes.iter().map(|it| format!("{} = {}", it.field, it.after.as_deref().unwrap_or("none")));
+    let changes = state.into_iter().chain(fields).reduce(|first, second| format!("{first}, {second}"))?;
+    Some(format!("{}[{}] ({changes})", row.entity, row.row))
+}

@@ -1,0 +1,111 @@
+//! The verdict on a migration as text.
+
+use super::{DATA, JudgedMigration, MESSAGES, OVERLAP, PREMISES, ROWS, SETTLED, TENANTS, VALUES, WRITES, rules};
+use selvedge_engine::checklist::Finding;
+use selvedge_engine::verdict::Verdict;
+
+/// The claims that are printed only if they are not established. One that is refuted ends the work.
+const STAGES: [&str; 7] = [DATA, ROWS, OVERLAP, TENANTS, MESSAGES, WRITES, PREMISES];
+/// The most tests of the first step that are printed.
+const MAX_TESTS: usize = 8;
+
+impl JudgedMigration {
+    fn finding(&self, subject: &str) -> Option<&Finding> {
+        self.checklist.entries().iter().find(|entry| entry.subject == subject).map(|entry| &entry.finding)
+    }
+
+    /// Returns the verdict in a line.
+    #[must_use]
+    pub fn headline(&self) -> String {
+        let is_refuted = |subject| matches!(self.finding(subject), Some(Finding::Refuted { .. }));
+        let gaps = self.checklist.gaps();
+
+        let words = match self.checklist.verdict() {
+            Verdict::Violated if is_refuted(DATA) => "refused: the steps cannot keep all data",
+            Verdict::Violated if is_refuted(ROWS) => {
+                "refused: old rows can be illegal; see `--default`, `--rename` and `--unproved`"
+            }
+            Verdict::Violated if is_refuted(OVERLAP) => {
+                "refused: old and new code cannot run at once; pass `--offline`"
+            }
+            Verdict::Violated if is_refuted(TENANTS) => "refused: a row can get the data of another tenant",
+            Verdict::Violated if is_refuted(MESSAGES) => {
+                "refused: a worker cannot handle the other version's messages; see `--offline` and `--skip-event`"
+            }
+            Verdict::Violated if is_refuted(WRITES) => "refused: a write of the old code can be lost",
+            Verdict::Violated if is_refuted(SETTLED) => {
+                "refused: the triggers would change what new code writes; pass `--offline`"
+            }
+            Verdict::Violated if self.is_new_version_faulty => {
+                "refused: the new version breaks a rule by itself; mend it, or see `--skip-rule`"
+            }
+            Verdict::Violated => "refused: a rule can break; see `--default`, `--rename` and `--skip-rule`",
+            Verdict::Incomplete | Verdict::Vacuous => "undecided: see `--bound`, `--skip-rule` and `--unproved`",
+            Verdict::Holds if self.finding(VALUES).is_some() => {
+                "not proved: a Rust type may refuse a stored value, and no step tests that"
+            }
+            Verdict::Holds if matches!(self.finding(ROWS), Some(Finding::LeftOut { .. })) => {
+                "not proved: the step fails if the database has an illegal row"
+            }
+            Verdict::Holds if gaps.is_some() => "not proved: every old row is legal, but rules were left out",
+            Verdict::Holds if self.is_bounded => {
+                "holds within a bound: every old row is legal, and no rule breaks there"
+            }
+            Verdict::Holds if self.finding(OVERLAP).is_none() => "proved: every old row is legal in the new version",
+            Verdict::Holds => "proved: every row is legal in both versions, and they can run at once",
+        };
+
+        let mut headline = gaps.map_or_else(|| words.to_owned(), |gaps| format!("{words} ({gaps})"));
+        if self.checklist.verdict() == Verdict::Holds && !self.assumed.is_empty() {
+            headline += "; with untested premises about messages or outside systems";
+        }
+        headline
+    }
+
+    /// Returns the problems of the rows, and the finding for each rule. Each line is indented.
+    #[must_use]
+    pub fn details(&self) -> String {
+        let has_ended = STAGES.iter().any(|stage| matches!(self.finding(stage), Some(Finding::Refuted { .. })));
+        let mut text = String::new();
+        for entry in self.checklist.entries() {
+            let subject = &entry.subject;
+            let detail = entry.finding.detail();
+            let lines = match (&entry.finding, STAGES.contains(&subject.as_str())) {
+                (Finding::Established { .. }, true) => continue,
+                (Finding::NotExamined { cause }, _) if has_ended || cause == rules::REFUSED_ALREADY => continue,
+                (_, true) => detail.replace("\n    ", "\n  "),
+                (Finding::Established { .. } | Finding::Refuted { .. }, false) => format!("{subject}: {detail}"),
+                (Finding::LeftOut { .. }, false) => format!("{subject}: left out: {detail}"),
+                (Finding::NotExamined { .. } | Finding::Vacuous { .. }, false) => {
+                    format!("{subject}: undecided: {detail}")
+                }
+            };
+            text.extend(lines.lines().map(|line| format!("  {line}\n")));
+        }
+        if self.checklist.verdict() == Verdict::Holds {
+            text += &self.tests();
+        }
+        if has_ended {
+            text.extend(self.steps.advice.iter().map(|advice| format!("  help: {advice}\n")));
+        } else {
+            text.extend(self.timers.iter().map(|timer| format!("  {timer}\n")));
+            text.extend(self.steps.held_back.iter().map(|rows| format!("  refused until after.sql: {rows}\n")));
+        }
+        text
+    }
+
+    /// Describes the tests of the first step, and the premises without one.
+    fn tests(&self) -> String {
+        let tested = &self.steps.tested;
+        let mut lines: Vec<_> = tested.iter().take(MAX_TESTS).map(|it| format!("before.sql tests {it}")).collect();
+        if tested.len() > MAX_TESTS {
+            lines.push(format!("before.sql has {} more tests", tested.len() - MAX_TESTS));
+        }
+        if let Some(reason) = &self.without_inference {
+            lines.push(format!("before.sql tests no inferred invariant, although the search assumes them: {reason}"));
+        }
+        lines.extend(self.row_limits.iter().map(|limits| format!("assumed, so that sums are exact: {limits}")));
+        lines.extend(self.assumed.iter().map(|premise| format!("assumed, because no step can test it: {premise}")));
+        lines.iter().map(|line| format!("  {line}\n")).collect()
+    }
+}
