@@ -1,4 +1,7 @@
 //! The instants at which a command is tried: at each point where one of its comparisons turns, and next to it.
+//!
+//! The guard `now >= self.deadline` turns at the stored deadline. So the command is tried then, a millisecond earlier and
+//! a millisecond later, and also at the *usual* instant, shortly after the latest stored one.
 
 use selvedge_spec::interpret::{self, Input, Scope, StepResult, Value, World};
 use selvedge_spec::ir::{Command, CommandId, EntityId, Expr, System, Target};
@@ -34,11 +37,11 @@ pub(super) fn steps(system: &System, has_time: bool, world: &World, id: CommandI
         instants.retain(|(now, _)| USABLE.contains(now));
     }
 
-    let execute = |(now, class)| {
+    let executed = instants.into_iter().filter_map(|(now, class)| {
         let step = interpret::step_at(system, world, id, input, now).ok()?;
         Some(TimedStep { step, now, class })
-    };
-    instants.into_iter().filter_map(execute).collect()
+    });
+    executed.collect()
 }
 
 /// The rows with each instant replaced by its rank. A search continues from one world of each such shape.
@@ -144,7 +147,6 @@ impl<'a> Turns<'a> {
         }
     }
 
-    /// The difference of the sides is taken to be linear in `now`. Where it is not, the instant is merely another one.
     fn add_comparison(&mut self, scope: &Scope<'a>, comparison: &'a Expr, left: &Expr, right: &Expr) {
         let known = self.comparisons.iter().position(|other| std::ptr::eq(*other, comparison));
         let number = known.unwrap_or_else(|| {
@@ -152,16 +154,19 @@ impl<'a> Turns<'a> {
             self.comparisons.len() - 1
         });
 
-        let difference = |now| {
-            let scope = scope.clone().at(now);
-            scope.number(left).ok()?.checked_sub(scope.number(right).ok()?)
-        };
-        let turn = || {
-            let first = difference(self.usual)?;
-            let slope = difference(self.usual + 1)?.checked_sub(first)?;
-            Some((i64::try_from(number).ok()?, self.usual.checked_sub(first.checked_div(slope)?)?))
-        };
-        let turn = turn();
-        self.found.extend(turn);
+        self.found.extend(i64::try_from(number).ok().zip(meeting_instant(scope, left, right, self.usual)));
     }
+}
+
+/// The instant at which two numbers are equal, extrapolated from their difference at `from` and a millisecond later. If
+/// that is not linear in `now`, the result is some other instant, which gives a valid vector too.
+fn meeting_instant(scope: &Scope<'_>, left: &Expr, right: &Expr, from: i64) -> Option<i64> {
+    let first = difference_at(scope, left, right, from)?;
+    let slope = difference_at(scope, left, right, from + 1)?.checked_sub(first)?;
+    from.checked_sub(first.checked_div(slope)?)
+}
+
+fn difference_at(scope: &Scope<'_>, left: &Expr, right: &Expr, now: i64) -> Option<i64> {
+    let scope = scope.clone().at(now);
+    scope.number(left).ok()?.checked_sub(scope.number(right).ok()?)
 }

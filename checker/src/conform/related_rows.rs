@@ -22,11 +22,11 @@ pub(super) fn find_vectors(system: &System, kept: &mut VectorSet) {
     let whole = system.as_declared();
     let Some(first) = whole.bounds.first() else { return from_runs(system, kept) };
     // Instants multiply the worlds, but hardly the ways in which a guard is evaluated.
-    let most = if kept.has_time { MAX_STEPS / 20 } else { MAX_STEPS };
+    let max_steps = if kept.has_time { MAX_STEPS / 20 } else { MAX_STEPS };
 
-    within(system, first, most, kept);
-    whole.bounds[1..].iter().for_each(|bound| within(system, bound, most / 4, kept));
-    within(system, &widened(whole, first), most / 4, kept);
+    within(system, first, max_steps, kept);
+    whole.bounds[1..].iter().for_each(|bound| within(system, bound, max_steps / 4, kept));
+    within(system, &widened(whole, first), max_steps / 4, kept);
 }
 
 /// Takes the steps of the runs with which a check without a bound reaches the outcomes.
@@ -36,10 +36,10 @@ fn from_runs(service: &System, kept: &mut VectorSet) {
             continue;
         }
 
-        let own_rows = rows_of(service, &world);
-        for timed in steps(service, kept.has_time, &own_rows, command, &input) {
-            let evaluation = evaluation(service, &own_rows, (command, &input), &timed);
-            kept.keep((command, &input), &own_rows, timed, evaluation);
+        let service_rows = rows_of(service, &world);
+        for timed in steps(service, kept.has_time, &service_rows, command, &input) {
+            let evaluation = evaluation(service, &service_rows, (command, &input), &timed);
+            kept.keep((command, &input), &service_rows, timed, evaluation);
         }
     }
 }
@@ -49,21 +49,21 @@ fn from_runs(service: &System, kept: &mut VectorSet) {
 ///
 /// Outside commands take part only for their events. An event that was emitted anywhere is delivered in all later
 /// worlds: a vector is a single step, and needs no run that leads to it.
-fn within(service: &System, bound: &Bound, most: usize, kept: &mut VectorSet) {
+fn within(service: &System, bound: &Bound, max_steps: usize, kept: &mut VectorSet) {
     let whole = service.as_declared();
     let has_time = whole.reads_clock();
     let is_sent = |(id, _): &(CommandId, Input)| whole.command(*id).from.is_none();
-    let mut commands: Vec<_> = interpret::commands(whole, bound).filter(is_sent).take(most).collect();
+    let mut commands: Vec<_> = interpret::commands(whole, bound).filter(is_sent).take(max_steps).collect();
     let mut delivered = BTreeSet::new();
     let mut open = VecDeque::from(interpret::first_worlds(whole, bound));
     let mut visited: BTreeSet<World> = open.iter().map(|world| shape(whole, world)).collect();
 
-    let mut left = most;
+    let mut left = max_steps;
     for turn in 0_usize.. {
         let next = if turn.is_multiple_of(2) { open.pop_front() } else { open.pop_back() };
         let (Some(world), Some(rest)) = (next, left.checked_sub(commands.len())) else { break };
         left = rest;
-        let own_rows = rows_of(service, &world);
+        let service_rows = rows_of(service, &world);
 
         // The list grows by the deliveries that these steps cause.
         let mut index = 0;
@@ -89,7 +89,7 @@ fn within(service: &System, bound: &Bound, most: usize, kept: &mut VectorSet) {
 
                 if !whole.is_outside(step.entity) {
                     let evaluation = evaluation(whole, &world, (command, &input), &timed);
-                    kept.keep((command, &input), &own_rows, timed, evaluation);
+                    kept.keep((command, &input), &service_rows, timed, evaluation);
                 }
             }
         }
@@ -98,11 +98,11 @@ fn within(service: &System, bound: &Bound, most: usize, kept: &mut VectorSet) {
 
 /// The rows of the service alone.
 fn rows_of(service: &System, world: &World) -> World {
-    let mut own = World::empty(service);
+    let mut rows = World::empty(service);
     for (entity, row) in world.shared_rows().filter(|(entity, _)| entity.0 < service.entities.len()) {
-        own.put_shared(entity, Arc::clone(row));
+        rows.put_shared(entity, Arc::clone(row));
     }
-    own
+    rows
 }
 
 /// The bound in which every input takes the values of all inputs of its type. Its state space is too large to explore
@@ -177,12 +177,15 @@ impl GuardTrace<'_> {
             Expr::Not(inner) => Ok(!self.holds(inner)?),
             Expr::Implies(premise, conclusion) => Ok(!self.holds(premise)? || self.holds(conclusion)?),
             Expr::Quantified { all, entity, body } => {
-                let mut satisfied = [0, 0];
+                let mut some_fails = false;
+                let mut some_holds = false;
                 for row in self.world.rows(*entity) {
-                    satisfied[usize::from(self.scope.clone().with_bound_row(*entity, row).holds(body)?)] = 1;
+                    let holds = self.scope.clone().with_bound_row(*entity, row).holds(body)?;
+                    some_fails |= !holds;
+                    some_holds |= holds;
                 }
-                self.recorded.extend(satisfied);
-                Ok(satisfied[usize::from(!all)] == i64::from(!all))
+                self.recorded.extend([some_fails, some_holds].map(i64::from));
+                Ok(if *all { !some_fails } else { some_holds })
             }
             Expr::Compare(comparison, left, right) => self.compared(*comparison, left, right, condition),
             _ => {
@@ -209,6 +212,7 @@ impl GuardTrace<'_> {
         Ok(holds)
     }
 
+    /// Evaluates the parts of a chain as long as they have the wanted value: true for `&&`, and false for `||`.
     fn each(&mut self, parts: &[Expr], wanted: bool) -> Result<bool, EvalError> {
         for part in parts {
             if self.holds(part)? != wanted {

@@ -24,7 +24,8 @@ pub fn text(found: &Conformance, system: &str) -> String {
     };
 
     let _ = writeln!(out, "{system}: {verdict}");
-    let (failed, unsupported) = (found.failed.len(), found.unsupported.len());
+    let failed = found.failed.len();
+    let unsupported = found.unsupported.len();
     let _ =
         write!(out, "  {} vectors: {} passed, {failed} failed, {unsupported} unsupported", found.vectors, found.passed);
     let rest = found.vectors - sent;

@@ -3,9 +3,9 @@
 
 use super::instants::steps;
 use super::vectors::VectorSet;
-use crate::inputs::{Candidates, GuardReads, sample};
+use crate::inputs::{CandidateValues, GuardReads, sample};
 use selvedge_spec::interpret::{self, Input, Row, Value, World};
-use selvedge_spec::ir::{CommandId, EntityId, FieldId, Slot, Step, System};
+use selvedge_spec::ir::{Command, CommandId, EntityId, FieldId, Slot, Step, System};
 use std::collections::BTreeSet;
 
 /// The greatest number of classes of rows to continue from.
@@ -33,7 +33,7 @@ impl SingleRowSearch<'_> {
     fn entity(&mut self, entity: EntityId) {
         let system = self.system;
         let commands = reads(system, entity);
-        let mut constants = Candidates::default();
+        let mut constants = CandidateValues::default();
         commands.iter().for_each(|(_, reads)| constants.add_all(&reads.constants));
         let key = sample(system, system.identity(entity), &[]);
 
@@ -60,9 +60,9 @@ impl SingleRowSearch<'_> {
                     for timed in steps(system, self.kept.has_time, &world, *id, &input) {
                         let mut after = world.clone();
                         interpret::apply(&mut after, &timed.step);
-                        let own = after.row(entity, &timed.step.key);
-                        if seen.len() < MOST_ROWS && seen.insert(row_class(&commands, &constants, own)) {
-                            open.push(own.cloned());
+                        let row_after = after.row(entity, &timed.step.key);
+                        if seen.len() < MOST_ROWS && seen.insert(row_class(&commands, &constants, row_after)) {
+                            open.push(row_after.cloned());
                         }
                         let class = input_class(&input, reads, &candidates);
                         self.kept.keep((*id, &input), &world, timed, class);
@@ -82,15 +82,21 @@ fn first_rows(system: &System, entity: EntityId, key: &Value) -> BTreeSet<Row> {
 
 /// The reads of each command on an entity: by its guards, and by conditions that distinguish the rows it writes.
 fn reads(system: &System, entity: EntityId) -> Vec<(CommandId, GuardReads<'_>)> {
-    let filters = || system.views.iter().filter(|view| view.entity == entity).filter_map(|view| view.filter.as_ref());
-    let guards = |command| filters().fold(GuardReads::new(system, command).with_samples(), GuardReads::with_condition);
-    let commands: Vec<_> = system.commands_on(entity).map(|(id, command)| (id, guards(command))).collect();
+    let commands: Vec<_> =
+        system.commands_on(entity).map(|(id, command)| (id, reads_with_views(system, command))).collect();
     let fields: BTreeSet<FieldId> = commands.iter().flat_map(|(_, reads)| reads.fields()).collect();
     commands.into_iter().map(|(id, reads)| (id, reads.with_writes_to(&fields))).collect()
 }
 
+/// What the guards of a command read, and the filters of the views of its entity.
+fn reads_with_views<'a>(system: &'a System, command: &'a Command) -> GuardReads<'a> {
+    let views = system.views.iter().filter(|view| view.entity == command.entity);
+    let filters = views.filter_map(|view| view.filter.as_ref());
+    filters.fold(GuardReads::new(system, command).with_samples(), GuardReads::with_condition)
+}
+
 /// The class of a row: its state, its present fields, and how the fields that guards read compare with the constants.
-fn row_class(commands: &[(CommandId, GuardReads)], constants: &Candidates, row: Option<&Row>) -> Vec<i64> {
+fn row_class(commands: &[(CommandId, GuardReads)], constants: &CandidateValues, row: Option<&Row>) -> Vec<i64> {
     let Some(row) = row else { return Vec::new() };
     let state = constants.relative_position(&Value::Variant(row.state.0));
     let there = row.fields.iter().map(|field| i64::from(field.is_some()));
@@ -104,7 +110,7 @@ fn row_class(commands: &[(CommandId, GuardReads)], constants: &Candidates, row: 
 }
 
 /// The class of an input: how it compares with the candidate values.
-fn input_class(input: &Input, reads: &GuardReads, candidates: &Candidates) -> Vec<i64> {
+fn input_class(input: &Input, reads: &GuardReads, candidates: &CandidateValues) -> Vec<i64> {
     let input_class = reads.paths().flat_map(|path| candidates.relative_position_of(input_value(input, path)));
     let there = input.0.iter().map(|value| i64::from(value.is_some()));
     input_class.chain(there).collect()

@@ -7,14 +7,19 @@ use super::logic::{FALSE, TRUE, all, any, differ};
 use super::notes::Notes;
 use super::observe::ComparedItem;
 use super::outcomes::Differences;
-use super::proof::{Method, ProofResult, Question};
+use super::proof::{ProofMeans, ProofResult, ScopedCondition};
 use super::timers::runs_unasked;
 use super::translate::{Gap, Translator};
-use super::walk::ExampleSearch;
-use super::{Comparison, Paired, Versions, paired};
+use super::walk::DifferenceSearch;
+use super::{Paired, VersionComparison, Versions, paired};
 use selvedge_spec::ir::{Command, CommandId, Entity, Expr, Root, Slot, System, View};
 
-pub(super) fn command<'a>(comparison: &mut Comparison<'a>, before: &'a Command, after: &'a Command, notes: &mut Notes) {
+pub(super) fn command<'a>(
+    comparison: &mut VersionComparison<'a>,
+    before: &'a Command,
+    after: &'a Command,
+    notes: &mut Notes,
+) {
     let mut goal = None;
     let (breaks, accepts) = match Differences::new(comparison.versions, before, after) {
         Ok(Differences { breaks, accepts, .. }) => {
@@ -23,13 +28,14 @@ pub(super) fn command<'a>(comparison: &mut Comparison<'a>, before: &'a Command, 
                 if runs_unasked(after) { (any([breaks, accepts]), FALSE) } else { (breaks, accepts) };
             goal = Some(breaks.clone());
 
-            let mut ask = |condition| comparison.prover.answer(&Question::about_command(before, condition));
+            let mut ask = |condition| comparison.prover.answer(&ScopedCondition::about_command(before, condition));
             (ask(breaks), ask(accepts))
         }
         Err(gap) => (ProofResult::Unknown(gap.cause()), ProofResult::Unknown(gap.cause())),
     };
-    let id = |system: &System| system.commands.iter().take_while(|other| other.name.text != before.name.text).count();
-    let subject = ComparedItem::Command(CommandId(id(comparison.versions.old)), CommandId(id(comparison.versions.new)));
+
+    let Versions { old, new } = comparison.versions;
+    let subject = ComparedItem::Command(id_in(old, before), id_in(new, before));
     settle(comparison, subject, goal.as_ref(), &breaks, &accepts, notes);
     if matches!(breaks, ProofResult::Never(_)) && !matches!(accepts, ProofResult::Never(_)) && notes.changes.is_empty()
     {
@@ -37,10 +43,20 @@ pub(super) fn command<'a>(comparison: &mut Comparison<'a>, before: &'a Command, 
     }
 }
 
-pub(super) fn view_rows<'a>(comparison: &mut Comparison<'a>, before: &'a View, after: &'a View, notes: &mut Notes) {
+/// The id of the command with this one's name, which the system must have.
+fn id_in(system: &System, command: &Command) -> CommandId {
+    CommandId(system.commands.iter().take_while(|other| other.name.text != command.name.text).count())
+}
+
+pub(super) fn view_rows<'a>(
+    comparison: &mut VersionComparison<'a>,
+    before: &'a View,
+    after: &'a View,
+    notes: &mut Notes,
+) {
     let versions = comparison.versions;
     let breaks = match rows_differ(versions, before, after) {
-        Ok(condition) => comparison.prover.answer(&Question::about_row(versions.old, before.entity, condition)),
+        Ok(condition) => comparison.prover.answer(&ScopedCondition::about_row(versions.old, before.entity, condition)),
         Err(gap) => ProofResult::Unknown(gap.cause()),
     };
     settle(
@@ -48,37 +64,47 @@ pub(super) fn view_rows<'a>(comparison: &mut Comparison<'a>, before: &'a View, a
         ComparedItem::View(before, after),
         None,
         &breaks,
-        &ProofResult::Never(Method::NormalForm),
+        &ProofResult::Never(ProofMeans::NormalForm),
         notes,
     );
 }
 
 /// States that a row is in only one of two views. Both must take their common columns from the same fields.
 fn rows_differ(versions @ Versions { old, new }: Versions<'_>, before: &View, after: &View) -> Result<Expr, Gap> {
-    let source = |entity: &Entity, slot| match slot {
-        Slot::Key => Some(entity.key.wire.clone()),
-        Slot::Field(id) => Some(entity.field(id).wire.clone()),
-        Slot::State => None,
-    };
-    let (first, second) = (old.entity(before.entity), new.entity(after.entity));
+    let old_entity = old.entity(before.entity);
+    let new_entity = new.entity(after.entity);
     let columns = paired(&before.fields, &after.fields, |field| field.wire.as_str());
     let mut columns = columns.into_iter().filter_map(Paired::both);
-    if first.name.text != second.name.text
-        || columns.any(|(one, other)| source(first, one.slot) != source(second, other.slot))
+    if old_entity.name.text != new_entity.name.text
+        || columns.any(|(was, is)| column_source(old_entity, was.slot) != column_source(new_entity, is.slot))
     {
         return Err(Gap::Unknown("a source for the columns".to_owned()));
     }
-    let filter = |system, view: &View| {
-        let translator = Translator::new(versions, system).on(view.entity);
-        view.filter.as_ref().map_or(Ok(TRUE), |filter| translator.condition(filter))
-    };
-    Ok(all([Expr::Exists(Root::Row, true), differ(filter(old, before)?, filter(new, after)?)]))
+
+    Ok(all([
+        Expr::Exists(Root::Row, true),
+        differ(normal_filter(versions, old, before)?, normal_filter(versions, new, after)?),
+    ]))
+}
+
+/// The wire name of the key or the field that a column shows; `None` for the state.
+fn column_source(entity: &Entity, slot: Slot) -> Option<&str> {
+    match slot {
+        Slot::Key => Some(&entity.key.wire),
+        Slot::Field(id) => Some(&entity.field(id).wire),
+        Slot::State => None,
+    }
+}
+
+fn normal_filter(versions: Versions<'_>, system: &System, view: &View) -> Result<Expr, Gap> {
+    let translator = Translator::new(versions, system).on(view.entity);
+    view.filter.as_ref().map_or(Ok(TRUE), |filter| translator.condition(filter))
 }
 
 /// Searches for examples of what the proofs left open, and notes what remains open after that. `goal` is the condition
 /// under which a command breaks clients.
 fn settle<'a>(
-    comparison: &Comparison<'a>,
+    comparison: &VersionComparison<'a>,
     subject: ComparedItem<'a>,
     goal: Option<&Expr>,
     breaks: &ProofResult,
@@ -97,7 +123,7 @@ fn settle<'a>(
         ProofResult::Never(_) | ProofResult::Unknown(_) => None,
     });
     let may_break = !matches!(breaks, ProofResult::Never(_));
-    let searched = ExampleSearch::new(comparison, subject, may_break).run(goal, &hints.collect::<Vec<_>>(), notes);
+    let searched = DifferenceSearch::new(comparison, subject, may_break).run(goal, &hints.collect::<Vec<_>>(), notes);
     let unproved = match breaks {
         ProofResult::Never(_) => return,
         ProofResult::Possible(_) => "Z3 does not exclude a difference, perhaps only in worlds that no run reaches",

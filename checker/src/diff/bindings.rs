@@ -68,14 +68,16 @@ fn sources_in<'s>(system: &'s System, name: &str) -> BTreeMap<String, &'s str> {
 
 /// Compares whether a view has a route for one row.
 pub(super) fn routes(Versions { old, new }: Versions<'_>, view: &View, notes: &mut Notes) {
-    let route = |system| {
-        let mut all = operations(system).into_iter();
-        all.find(|it| matches!(it.action, Action::Row(own) if own.name.text == view.name.text)).map(|it| it.path())
-    };
-
-    match (route(old), route(new)) {
+    match (row_route(old, view), row_route(new, view)) {
         (Some(path), None) => notes.breaks(format!("the route `{path}` is removed"), None),
         (None, Some(path)) => notes.fits(format!("the route `{path}` is new"), None),
         (Some(_), Some(_)) | (None, None) => {}
     }
+}
+
+/// The path at which a system serves one row of the view with this one's name.
+fn row_route(system: &System, view: &View) -> Option<String> {
+    let mut all = operations(system).into_iter();
+    let found = all.find(|operation| matches!(operation.action, Action::Row(read) if read.name.text == view.name.text));
+    found.map(|operation| operation.path())
 }

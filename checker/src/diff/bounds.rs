@@ -1,4 +1,7 @@
 //! Compares bounds, by the JSON of their values.
+//!
+//! Each row of a `start` has one or more *forms*. `Lamp[1] in {Off, On}` has two, and with a second such row there are four
+//! first worlds. Starts are compared row by row, and their worlds are listed only if that fails.
 
 use super::Versions;
 use super::notes::Notes;
@@ -29,11 +32,8 @@ struct FirstWorlds(Vec<BTreeSet<String>>);
 
 impl FirstWorlds {
     fn new(versions: Versions<'_>, system: &System, Start { rows, at: _ }: &Start) -> Self {
-        let forms = |first: &FirstRow| {
-            let json = |row| with_entity(system, first.entity, row_json(versions, system, first.entity, &row));
-            interpret::first_rows(first).into_iter().map(|row| json(row).to_string()).collect()
-        };
-        Self(rows.iter().filter(|row| versions.share(system.entity(row.entity))).map(forms).collect())
+        let shared = rows.iter().filter(|row| versions.share(system.entity(row.entity)));
+        Self(shared.map(|row| forms_of(versions, system, row)).collect())
     }
 
     /// Returns true if all worlds of another `start` are among these. Rows have different keys, so no two of them
@@ -44,15 +44,23 @@ impl FirstWorlds {
 
     /// Each world on its own.
     fn each(&self) -> impl Iterator<Item = Self> {
-        (0..self.0.iter().map(BTreeSet::len).product()).map(|mut number: usize| {
-            let form = |forms: &BTreeSet<String>| {
-                let index = number % forms.len();
-                number /= forms.len();
-                forms.iter().nth(index).into_iter().cloned().collect()
-            };
-            Self(self.0.iter().map(form).collect())
-        })
+        (0..self.0.iter().map(BTreeSet::len).product()).map(|number| self.nth(number))
     }
+
+    /// The world with a number, whose digits in a mixed radix choose the form of each row.
+    fn nth(&self, mut number: usize) -> Self {
+        let mut rows = Vec::new();
+        for forms in &self.0 {
+            rows.push(forms.iter().nth(number % forms.len()).into_iter().cloned().collect());
+            number /= forms.len();
+        }
+        Self(rows)
+    }
+}
+
+fn forms_of(versions: Versions<'_>, system: &System, first: &FirstRow) -> BTreeSet<String> {
+    let forms = interpret::first_rows(first).into_iter().map(|row| row_json(versions, system, first.entity, &row));
+    forms.map(|json| with_entity(system, first.entity, json).to_string()).collect()
 }
 
 /// Finds a world of some starts that the others lack, as JSON.
@@ -65,11 +73,11 @@ fn world_outside(starts: &[FirstWorlds], others: &[FirstWorlds]) -> Option<Strin
 /// Returns true if a bound of the old declaration allows all that one of the new declaration does.
 pub(crate) fn covers_bound((old, before): (&System, &Bound), (new, after): (&System, &Bound)) -> bool {
     let versions = Versions { old, new };
-    Extent::new(versions, old, before).covers(&Extent::new(versions, new, after))
+    BoundExtent::new(versions, old, before).covers(&BoundExtent::new(versions, new, after))
 }
 
 /// Everything that a bound allows.
-pub(super) struct Extent {
+pub(super) struct BoundExtent {
     starts: Vec<FirstWorlds>,
     /// The values of each dimension, such as the keys of an entity or an input of a command.
     values: BTreeMap<String, BTreeSet<String>>,
@@ -79,26 +87,28 @@ pub(super) struct Extent {
     end: Option<String>,
 }
 
-impl Extent {
+impl BoundExtent {
     pub(super) fn new(versions: Versions<'_>, system: &System, bound: &Bound) -> Self {
         let Bound { keys, inputs, late, start, delay, skew, messages: _, name: _, docs: _, derived: _ } = bound;
-        let text = |ty: &Type, value: Option<&Literal>| {
-            value.map_or(String::new(), |value| wire::encode_value(system, ty, &Value::from(value)).to_string())
-        };
+
         let mut extent = BTreeMap::new();
         for ((entity, keys), late) in system.entities.iter().zip(keys).zip(late) {
-            let keys = keys.iter().map(|key| text(&entity.key.ty, Some(key)));
+            let keys = keys.iter().map(|key| value_text(system, &entity.key.ty, Some(key)));
             extent.insert(format!("{} keys", entity.name), keys.collect());
             extent.insert(format!("{} late", entity.name), (0..=*late).map(|count| count.to_string()).collect());
         }
         for (command, inputs) in system.commands.iter().zip(inputs) {
             for (field, values) in command.inputs.iter().zip(inputs) {
-                let values = values.iter().map(|value| text(&field.ty, value.as_ref()));
+                let values = values.iter().map(|value| value_text(system, &field.ty, value.as_ref()));
                 extent.insert(format!("{}.{}", command.name, field.wire), values.collect());
             }
         }
+
         let mut starts: Vec<_> = start.iter().map(|start| FirstWorlds::new(versions, system, start)).collect();
-        starts.extend(start.is_empty().then(|| FirstWorlds(Vec::new())));
+        if start.is_empty() {
+            starts.push(FirstWorlds(Vec::new()));
+        }
+
         let delays = system.commands.iter().zip(delay);
         let delays = delays.map(|(command, delay)| (format!("{}.delay", command.name), delay.unwrap_or(i64::MAX)));
         let skews = system.actors.iter().zip(skew).filter(|(actor, _)| !is_actor_list(&actor.name));
@@ -110,12 +120,15 @@ impl Extent {
     }
 
     /// Returns true if this bound allows all that another does, in the dimensions that both have.
-    pub(super) fn covers(&self, other: &Self) -> bool {
-        let has = |(name, values)| self.values.get::<String>(name).is_none_or(|own| own.is_superset(values));
-        let tolerates = |(name, most)| self.tolerances.get::<String>(name).is_none_or(|own| own >= most);
-        other.values.iter().all(has)
-            && other.tolerances.iter().all(tolerates)
-            && (self.end.is_none() || self.end == other.end)
-            && world_outside(&other.starts, &self.starts).is_none()
+    pub(super) fn covers(&self, narrow: &Self) -> bool {
+        narrow.values.iter().all(|(name, values)| self.values.get(name).is_none_or(|wide| wide.is_superset(values)))
+            && narrow.tolerances.iter().all(|(name, most)| self.tolerances.get(name).is_none_or(|wide| wide >= most))
+            && (self.end.is_none() || self.end == narrow.end)
+            && world_outside(&narrow.starts, &self.starts).is_none()
     }
+}
+
+/// A value as JSON; empty if it is absent.
+fn value_text(system: &System, ty: &Type, value: Option<&Literal>) -> String {
+    value.map_or(String::new(), |value| wire::encode_value(system, ty, &Value::from(value)).to_string())
 }

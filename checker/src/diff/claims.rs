@@ -2,8 +2,8 @@
 
 use super::notes::{Grounds, Notes};
 use super::{
-    Comparison, Concern, Paired, Versions, behaviour, bindings, bounds, facts, paired, promises, requests, rules,
-    timers, wire,
+    Concern, Paired, VersionComparison, Versions, behaviour, bindings, bounds, facts, paired, promises, requests,
+    rules, timers, wire,
 };
 use selvedge_spec::ir::{Command, Entity, Payload, Rule, System, View};
 
@@ -37,17 +37,17 @@ pub(super) fn list(Versions { old, new }: Versions<'_>) -> Vec<DiffClaim<'_>> {
         commands,
         views,
         rules,
-        // `Claim::Context`, `Claim::FirstRows` and `Claim::Exemptions` compare these, and `timers` the assumptions
-        // about time. Other parts of a bound matter only to a rule with `within`.
+        // `DiffClaim::Context`, `DiffClaim::FirstRows` and `DiffClaim::Exemptions` compare these, and `timers` the
+        // assumptions about time. Other parts of a bound matter only to a rule with `within`.
         name: _,
         bounds: _,
         exemptions: _,
         // Clients meet a type only in a field, and an actor only at a command. They are compared there.
         types: _,
         actors: _,
-        // `Claim::Context` compares these.
+        // `DiffClaim::Context` compares these.
         supplied: _,
-        // Both versions are services alone. `Claim::OutsideRule` compares what the rest promises.
+        // Both versions are services alone. `DiffClaim::OutsideRule` compares what the rest promises.
         boundary: _,
         declared: _,
         // It follows from the constants, which are compared where they stand.
@@ -69,10 +69,7 @@ pub(super) fn list(Versions { old, new }: Versions<'_>) -> Vec<DiffClaim<'_>> {
     claims.extend(entities().map(DiffClaim::Rows));
     claims.extend(commands().filter_map(Paired::both).map(|(old, new)| DiffClaim::Behaviour(old, new)));
     claims.extend(commands().filter_map(Paired::both).map(|(old, new)| DiffClaim::Actor(old, new)));
-    let runs_unasked = |command: &Paired<'_, Command>| {
-        timers::runs_unasked(command.item()) || matches!(command, Paired::Both(_, after) if timers::runs_unasked(after))
-    };
-    claims.extend(commands().filter(runs_unasked).map(DiffClaim::Unasked));
+    claims.extend(commands().filter(runs_unasked_in_some_version).map(DiffClaim::Unasked));
     claims.extend((old.reads_clock() || new.reads_clock()).then_some(DiffClaim::Skews));
     claims.extend(entities().filter_map(Paired::both).map(|(old, new)| DiffClaim::Lifecycle(old, new)));
     claims.extend(views().map(DiffClaim::View));
@@ -81,6 +78,10 @@ pub(super) fn list(Versions { old, new }: Versions<'_>) -> Vec<DiffClaim<'_>> {
     claims.extend(old.outside_rules().map(DiffClaim::OutsideRule));
     claims.extend([DiffClaim::Exemptions, DiffClaim::FirstRows]);
     claims
+}
+
+fn runs_unasked_in_some_version(command: &Paired<'_, Command>) -> bool {
+    timers::runs_unasked(command.item()) || matches!(command, Paired::Both(_, after) if timers::runs_unasked(after))
 }
 
 impl<'a> DiffClaim<'a> {
@@ -144,7 +145,7 @@ impl<'a> DiffClaim<'a> {
         }
     }
 
-    pub(super) fn examine(&self, comparison: &mut Comparison<'a>) -> Notes {
+    pub(super) fn examine(&self, comparison: &mut VersionComparison<'a>) -> Notes {
         let versions = comparison.versions;
         let mut notes = Notes { concern: self.concern(), changes: Vec::new(), gap: None, scope: Grounds::Missing };
         if self.is_read_off() {

@@ -1,6 +1,7 @@
 //! The clock of a random walk. It jumps to the instants at which a guard can change its value.
 
 use super::Versions;
+use super::draw::half_the_time;
 use super::observe::Worlds;
 use fastrand::Rng;
 use selvedge_instant::millis::clamped;
@@ -23,11 +24,17 @@ pub(super) fn next_instant(versions: Versions<'_>, worlds: &Worlds, numbers: &[V
         let commands = (0..system.commands.len()).map(CommandId).filter(|id| system.command(*id).entity == entity);
         instants.extend(commands.filter_map(|id| due(system, id, row)));
         for value in row.fields.iter().flatten() {
-            if matches!(value, Value::Timestamp(_)) { &mut instants } else { &mut offsets }.extend(value.millis());
+            match value {
+                Value::Timestamp(_) => instants.extend(value.millis()),
+                _ => offsets.extend(value.millis()),
+            }
         }
     }
+
     let base = random.choice(instants).unwrap_or(worlds.now);
-    let offset = random.choice(offsets).filter(|_| random.bool()).unwrap_or(random.i64(-1..=1));
+    let known_offset = half_the_time(random.choice(offsets), random);
+    let small_offset = random.i64(-1..=1);
+    let offset = known_offset.unwrap_or(small_offset);
     let sign = if random.u8(..4) == 0 { -1 } else { 1 };
     clamped(i128::from(base) + sign * i128::from(offset)).max(worlds.now)
 }

@@ -4,7 +4,7 @@
 //! bookings for each customer shows only in a walk with many keys and one customer.
 
 use super::Versions;
-use crate::inputs::Candidates;
+use crate::inputs::CandidateValues;
 use fastrand::Rng;
 use selvedge_engine::internal::{DrawValues, share_tenant};
 use selvedge_spec::internal::places::{ValueSort, sort_of};
@@ -15,8 +15,8 @@ use selvedge_spec::ir::{Bound, CommandId, EntityId, Field, IntRange, Outcome, Sy
 use std::collections::BTreeMap;
 
 /// The values that both declarations mention, with their neighbours.
-pub(super) fn constants(Versions { old, new }: Versions<'_>) -> Candidates {
-    let mut found = Candidates::default();
+pub(super) fn constants(Versions { old, new }: Versions<'_>) -> CandidateValues {
+    let mut found = CandidateValues::default();
     for system in [old, new] {
         let outcomes = || system.commands.iter().flat_map(|command| &command.outcomes);
         let filters = system.views.iter().filter_map(|view| view.filter.as_ref());
@@ -28,6 +28,11 @@ pub(super) fn constants(Versions { old, new }: Versions<'_>) -> Candidates {
     found.with_neighbours(1)
 }
 
+/// Keeps a value with a chance of one half. It draws no random number if there is no value.
+pub(super) fn half_the_time<T>(value: Option<T>, random: &mut Rng) -> Option<T> {
+    if value.is_some() && random.bool() { value } else { None }
+}
+
 /// The habits of one walk.
 pub(super) struct Habits<'a> {
     pub(super) random: Rng,
@@ -37,7 +42,7 @@ pub(super) struct Habits<'a> {
     commands: Vec<CommandId>,
     /// The chance in 64 that a command is sent again after it has changed a row.
     insists: u8,
-    pub(super) constants: &'a Candidates,
+    pub(super) constants: &'a CandidateValues,
     /// Values of fields with which Z3 satisfies the condition for a difference.
     hints: &'a [(String, Value)],
     /// The number of different keys.
@@ -53,7 +58,7 @@ impl<'a> Habits<'a> {
     pub(super) fn new(
         mut random: Rng,
         leader: &System,
-        constants: &'a Candidates,
+        constants: &'a CandidateValues,
         hints: &'a [(String, Value)],
         length: u32,
     ) -> Self {
@@ -62,6 +67,8 @@ impl<'a> Habits<'a> {
         let last = hints.iter().map(|(name, value)| (name.as_str(), Some(value.clone()))).collect();
         let insists = [0, 0, 48, 63][random.usize(..4)];
         let share = [16, 16, 8, 4][random.usize(..4)];
+
+        // Each command takes part with a chance of `share` in 16, and one more in any case.
         let ids = (0..leader.commands.len()).map(CommandId);
         let mut commands: Vec<_> = ids.clone().filter(|_| random.u8(..16) < share).collect();
         commands.extend(random.choice(ids));
@@ -81,7 +88,9 @@ impl<'a> Habits<'a> {
         last: Option<&(CommandId, Input)>,
         world: &World,
     ) -> Option<(CommandId, Input)> {
-        if let Some(last) = last.filter(|_| self.random.u8(..64) < self.insists) {
+        if let Some(last) = last
+            && self.random.u8(..64) < self.insists
+        {
             return Some(last.clone());
         }
         let id = *self.random.choice(&self.commands)?;
@@ -91,15 +100,18 @@ impl<'a> Habits<'a> {
     /// Draws an input. The values of a bound are likely to pass the guards, so they lead far into a lifecycle.
     fn input(&mut self, system: &'a System, bound: Option<&Bound>, id: CommandId, world: &World) -> Input {
         let command = system.command(id);
-        let value = |(index, field): (usize, &'a Field)| {
-            let values = bound.map(|bound| &bound.inputs[id.0][index]).filter(|it| !it.is_empty() && self.chance(15));
-            match values.and_then(|values| self.random.choice(values)) {
+        let mut input = Input(Vec::with_capacity(command.inputs.len()));
+        for (index, field) in command.inputs.iter().enumerate() {
+            let of_bound = match bound.map(|bound| &bound.inputs[id.0][index]) {
+                Some(values) if !values.is_empty() && self.chance(15) => self.random.choice(values),
+                _ => None,
+            };
+            input.0.push(match of_bound {
                 Some(value) => value.as_ref().map(Value::from),
                 None if index == command.key_input => Some(self.key(system, command.entity, world)),
                 None => self.field(system, field, world),
-            }
-        };
-        let mut input = Input(command.inputs.iter().enumerate().map(value).collect());
+            });
+        }
         share_tenant(system, id, &mut input);
         input
     }
@@ -108,7 +120,7 @@ impl<'a> Habits<'a> {
     pub(super) fn probe(&mut self, system: &'a System, bound: Option<&Bound>, id: CommandId, world: &World) -> Input {
         let habits = (self.repeats, self.last.clone());
         self.repeats = [0, 8, 14][self.random.usize(..3)];
-        let bound = bound.filter(|_| self.chance(8));
+        let bound = if bound.is_some() && self.chance(8) { bound } else { None };
         let input = self.input(system, bound, id, world);
         (self.repeats, self.last) = habits;
         input
@@ -121,7 +133,7 @@ impl<'a> Habits<'a> {
 
     /// Draws a number, a string or an instant. It may be outside the type.
     fn candidate(&mut self, system: &System, ty: &Type, world: &World) -> Option<Value> {
-        let mut near = Candidates::default();
+        let mut near = CandidateValues::default();
         let candidates = match self.random.u8(..8) {
             0..=2 => self.constants.values(system, ty),
             3 | 4 => {
@@ -151,7 +163,7 @@ impl<'a> DrawValues<'a> for Habits<'a> {
         {
             return last.clone();
         }
-        let value = (!field.optional || self.chance(11)).then(|| self.value(system, &field.ty, world));
+        let value = if !field.optional || self.chance(11) { Some(self.value(system, &field.ty, world)) } else { None };
         self.last.insert(name, value.clone());
         value
     }

@@ -32,14 +32,19 @@ pub(super) fn compare(versions: Versions<'_>, before: &Entity, after: &Entity, n
 
 /// Lists the old facts that do not follow from the new ones. `wire` reports a field that one version lacks.
 fn weakened<'a>(versions: Versions<'_>, fields: [&'a [Field]; 2], facts: [&'a [Fact]; 2]) -> Vec<FieldFact<'a>> {
-    let [old, new] = [0, 1].map(|version| -> Vec<FieldFact<'a>> {
-        fields[version].iter().zip(facts[version].iter().chain(std::iter::repeat(&NOTHING_KNOWN))).collect()
-    });
+    let old = with_facts(fields[0], facts[0]);
+    let new = with_facts(fields[1], facts[1]);
 
     let shared = paired(&old, &new, |(field, _)| field.wire.as_str()).into_iter().filter_map(Paired::both);
     shared.filter(|(old, new)| !is_kept(versions, **old, **new)).map(|(old, _)| *old).collect()
 }
 
+/// Pairs each field with its fact. `facts` is empty for a record of which nothing is known.
+fn with_facts<'a>(fields: &'a [Field], facts: &'a [Fact]) -> Vec<FieldFact<'a>> {
+    fields.iter().zip(facts.iter().chain(std::iter::repeat(&NOTHING_KNOWN))).collect()
+}
+
+/// Returns true if the old fact of a field follows from its new fact and type.
 fn is_kept(
     versions @ Versions { old, new }: Versions<'_>,
     (before, promised): FieldFact<'_>,

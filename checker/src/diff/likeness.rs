@@ -2,10 +2,10 @@
 
 use super::logic::any;
 use super::outcomes::Differences;
-use super::proof::{ProofResult, Prover, Question};
-use super::{Deadline, Versions};
+use super::proof::{ConditionProver, ProofResult, ScopedCondition};
+use super::{DiffDeadline, Versions};
 use selvedge_engine::check::Options;
-use selvedge_spec::ir::{Command, System};
+use selvedge_spec::ir::{Command, Expr, System};
 use std::time::Instant;
 
 /// What is proved about a changed command, for every world and input that its declaration can encode.
@@ -24,23 +24,27 @@ pub(crate) enum CommandLikeness {
 pub(crate) fn command_likenesses(original: &System, changed: &System, options: &Options) -> Vec<CommandLikeness> {
     // The proofs range over what their old version can encode, and here that must be all steps of the changed one.
     let versions = Versions { old: changed, new: original };
-    let mut prover = Prover::new(versions, Deadline { options, started: Instant::now() });
+    let mut prover = ConditionProver::new(versions, DiffDeadline { options, started: Instant::now() });
 
-    let likeness = |command: &Command| {
-        let namesake = original.commands.iter().find(|it| it.name.text == command.name.text);
-        let Some(Ok(differences)) = namesake.map(|it| Differences::new(versions, command, it)) else {
-            return CommandLikeness::Unknown;
-        };
+    changed.commands.iter().map(|command| likeness(&mut prover, versions, command)).collect()
+}
 
-        let mut is_never =
-            |condition| matches!(prover.answer(&Question::about_command(command, condition)), ProofResult::Never(_));
-        if is_never(any([differences.breaks, differences.accepts])) {
-            CommandLikeness::Equal
-        } else if is_never(differences.changes_success) {
-            CommandLikeness::Stricter
-        } else {
-            CommandLikeness::Unknown
-        }
+/// Compares a command of `versions.old`, the changed declaration, with its namesake.
+fn likeness(prover: &mut ConditionProver<'_>, versions: Versions<'_>, command: &Command) -> CommandLikeness {
+    let namesake = versions.new.commands.iter().find(|original| original.name.text == command.name.text);
+    let Some(Ok(differences)) = namesake.map(|original| Differences::new(versions, command, original)) else {
+        return CommandLikeness::Unknown;
     };
-    changed.commands.iter().map(likeness).collect()
+
+    if never_holds(prover, command, any([differences.breaks, differences.accepts])) {
+        CommandLikeness::Equal
+    } else if never_holds(prover, command, differences.changes_success) {
+        CommandLikeness::Stricter
+    } else {
+        CommandLikeness::Unknown
+    }
+}
+
+fn never_holds(prover: &mut ConditionProver<'_>, command: &Command, condition: Expr) -> bool {
+    matches!(prover.answer(&ScopedCondition::about_command(command, condition)), ProofResult::Never(_))
 }

@@ -3,6 +3,8 @@
 //! Negations stand only at atoms, chains are flat and sorted, constants are folded, and the only comparisons are `==`
 //! and `<=`. Sorting may move `x == 1` before `x is some`, so the interpreter must not evaluate a normal form. Proofs
 //! can use it: the declared condition never reads an absent value, so its result is the same whatever such an atom says.
+//!
+//! For example, `x > 4`, `x >= 5` and `!(x < 5)` all become `!(x <= 4)`.
 
 use selvedge_spec::ir::{Arithmetic, Comparison, EntityId, Expr, Literal, Root, StateId};
 
@@ -62,11 +64,11 @@ fn chain(neutral: bool, parts: impl IntoIterator<Item = Expr>) -> Expr {
 }
 
 /// States that exactly one of two conditions holds.
-pub(super) fn differ(one: Expr, other: Expr) -> Expr {
-    if one == other {
+pub(super) fn differ(first: Expr, second: Expr) -> Expr {
+    if first == second {
         return FALSE;
     }
-    any([all([one.clone(), not(other.clone())]), all([not(one), other])])
+    any([all([first.clone(), not(second.clone())]), all([not(first), second])])
 }
 
 /// States that some row of an entity satisfies a condition.

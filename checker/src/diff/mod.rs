@@ -52,7 +52,7 @@ pub(crate) use paths::KnownPaths;
 pub use render::{json, text};
 pub(crate) use wire::exchanged_meaning;
 
-use proof::Prover;
+use proof::ConditionProver;
 use selvedge_engine::check::Options;
 use selvedge_engine::checklist::{Checklist, Finding};
 use selvedge_engine::declaration::Declaration;
@@ -132,12 +132,13 @@ pub(crate) fn compare_observed(
     let [old, new] = &declarations.map(|declaration| declaration.system.service());
     let paths = &declarations.map(KnownPaths::new);
     let versions = Versions { old, new };
-    let deadline = Deadline { options, started: Instant::now() };
+    let deadline = DiffDeadline { options, started: Instant::now() };
     let claims = claims::list(versions);
     let mut checklist = Checklist::default();
     let entries: Vec<_> = claims.iter().map(|claim| checklist.add(claim.subject())).collect();
 
-    let mut comparison = Comparison { versions, paths, deadline, prover: Prover::new(versions, deadline) };
+    let mut comparison =
+        VersionComparison { versions, paths, deadline, prover: ConditionProver::new(versions, deadline) };
     let mut changes = Vec::new();
     for (claim, entry) in claims.iter().zip(entries) {
         observer(&claim.subject());
@@ -161,12 +162,12 @@ struct Versions<'a> {
 
 /// The limits of a comparison. They end proofs and searches; what can be read off the declarations is always compared.
 #[derive(Clone, Copy)]
-struct Deadline<'a> {
+struct DiffDeadline<'a> {
     options: &'a Options,
     started: Instant,
 }
 
-impl Deadline<'_> {
+impl DiffDeadline<'_> {
     /// The options with the time that is left.
     fn remaining(self) -> Options {
         let mut options = Options { bound: None, ..self.options.clone() };
@@ -180,12 +181,12 @@ impl Deadline<'_> {
 }
 
 /// A comparison in progress.
-struct Comparison<'a> {
+struct VersionComparison<'a> {
     versions: Versions<'a>,
-    /// Those of the old version, and of the new one.
+    /// The known paths of the old version, and those of the new one.
     paths: &'a [KnownPaths; 2],
-    deadline: Deadline<'a>,
-    prover: Prover<'a>,
+    deadline: DiffDeadline<'a>,
+    prover: ConditionProver<'a>,
 }
 
 /// An item of the old declaration, of the new one, or of both.
@@ -208,7 +209,8 @@ impl<'a, T> Paired<'a, T> {
 
 /// Pairs the items with the same name: first the old ones in their order, then the added ones.
 fn paired<'a, T>(old: &'a [T], new: &'a [T], name: impl Fn(&T) -> &str) -> Vec<Paired<'a, T>> {
-    let find = |all: &'a [T], sought: &T| all.iter().find(|other| name(other) == name(sought));
-    let kept = old.iter().map(|one| find(new, one).map_or(Paired::Removed(one), |other| Paired::Both(one, other)));
-    kept.chain(new.iter().filter(|one| find(old, one).is_none()).map(Paired::Added)).collect()
+    let find = |all: &'a [T], sought: &T| all.iter().find(|item| name(item) == name(sought));
+    let kept =
+        old.iter().map(|item| find(new, item).map_or(Paired::Removed(item), |namesake| Paired::Both(item, namesake)));
+    kept.chain(new.iter().filter(|item| find(old, item).is_none()).map(Paired::Added)).collect()
 }

@@ -1,6 +1,6 @@
 //! The notes that the examination of one claim leaves.
 
-use super::proof::Method;
+use super::proof::ProofMeans;
 use super::{Change, Concern};
 use selvedge_engine::checklist::Finding;
 
@@ -19,6 +19,7 @@ impl Notes {
         self.add(true, what, witness);
     }
 
+    /// Adds a compatible change.
     pub(super) fn fits(&mut self, what: String, witness: Option<String>) {
         self.add(false, what, witness);
     }
@@ -47,7 +48,7 @@ pub(super) enum Grounds {
     Declarations,
     /// A decoder has accepted a sample of each class of values.
     Decoders,
-    Proof(Method),
+    Proof(ProofMeans),
 }
 
 impl Grounds {
@@ -56,9 +57,9 @@ impl Grounds {
             Self::Missing => return Finding::NotExamined { cause: "no proof was found".to_owned() },
             Self::Declarations => "as declared",
             Self::Decoders => "for every value",
-            Self::Proof(Method::NormalForm) => "for every value and any number of rows, by equal normal forms",
-            Self::Proof(Method::Guards) => "for every value and any number of rows, by the analysis of guards",
-            Self::Proof(Method::Solver) => "for every value and any number of rows, by Z3",
+            Self::Proof(ProofMeans::NormalForm) => "for every value and any number of rows, by equal normal forms",
+            Self::Proof(ProofMeans::Guards) => "for every value and any number of rows, by the analysis of guards",
+            Self::Proof(ProofMeans::Solver) => "for every value and any number of rows, by Z3",
         };
         Finding::Established { scope: scope.to_owned() }
     }

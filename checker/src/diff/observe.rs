@@ -43,20 +43,29 @@ pub(super) fn entity_named(system: &System, name: &str) -> Option<EntityId> {
 }
 
 /// Converts a value to that of a field of another declaration, as the wire does.
-pub(super) fn convert_value((from, field): (&System, &Field), value: &Value, to: (&System, &Field)) -> Option<Value> {
-    wire::decode_value(to.0, &to.1.ty, wire::encode_value(from, &field.ty, value)).ok()
+pub(super) fn convert_value(
+    (from, source): (&System, &Field),
+    value: &Value,
+    (to, target): (&System, &Field),
+) -> Option<Value> {
+    wire::decode_value(to, &target.ty, wire::encode_value(from, &source.ty, value)).ok()
 }
 
 /// Converts the values of some fields, and drops those that the other declaration lacks. `None` if it refuses one.
-fn convert(from: (&System, &[Field]), values: &[Option<Value>], to: (&System, &[Field])) -> Option<Vec<Option<Value>>> {
-    let value = |field: &Field| {
-        let source = from.1.iter().zip(values).find(|(source, _)| source.wire == field.wire);
-        match source {
-            Some((source, Some(value))) => convert_value((from.0, source), value, (to.0, field)).map(Some),
-            _ => field.optional.then_some(None),
-        }
-    };
-    to.1.iter().map(value).collect()
+fn convert(
+    (from, sources): (&System, &[Field]),
+    values: &[Option<Value>],
+    (to, targets): (&System, &[Field]),
+) -> Option<Vec<Option<Value>>> {
+    let mut converted = Vec::new();
+    for target in targets {
+        converted.push(match sources.iter().zip(values).find(|(source, _)| source.wire == target.wire) {
+            Some((source, Some(value))) => Some(convert_value((from, source), value, (to, target))?),
+            _ if target.optional => None,
+            _ => return None,
+        });
+    }
+    Some(converted)
 }
 
 /// Converts the inputs of a command to those of a command of another declaration.
@@ -130,21 +139,17 @@ struct Visible {
 impl Visible {
     fn new(versions: Versions<'_>, system: &System, world: &World, step: &StepResult) -> Self {
         let json = |entity, row: Option<&Row>| row.map_or(Json::Null, |row| row_json(versions, system, entity, row));
-        let after = |entity, key, change: &RowChange| match change {
-            RowChange::Created(row) | RowChange::Replaced(row) => json(entity, Some(row)),
-            RowChange::Unchanged => json(entity, world.row(entity, key)),
-            RowChange::Deleted => Json::Null,
-        };
+
         let mut others = Vec::new();
-        for other in &step.others {
-            let entity = system.entity(other.entity);
-            match after(other.entity, &other.key, &other.change) {
-                row if row == json(other.entity, world.row(other.entity, &other.key)) => {}
+        for related in &step.others {
+            let entity = system.entity(related.entity);
+            match json(related.entity, row_after(world, related.entity, &related.key, &related.change)) {
+                row if row == json(related.entity, world.row(related.entity, &related.key)) => {}
                 Json::Null => {
-                    let key = wire::encode_value(system, &entity.key.ty, &other.key);
+                    let key = wire::encode_value(system, &entity.key.ty, &related.key);
                     others.push(json!({ "entity": entity.name.text, "deleted": key }));
                 }
-                row => others.push(with_entity(system, other.entity, row)),
+                row => others.push(with_entity(system, related.entity, row)),
             }
         }
         others.sort_by_cached_key(Json::to_string);
@@ -155,12 +160,21 @@ impl Visible {
         Self {
             rejects: step.error.is_some(),
             reply,
-            row: after(step.entity, &step.key, &step.change),
+            row: json(step.entity, row_after(world, step.entity, &step.key, &step.change)),
             others: others.into(),
         }
     }
 }
 
+fn row_after<'w>(before: &'w World, entity: EntityId, key: &Value, change: &'w RowChange) -> Option<&'w Row> {
+    match change {
+        RowChange::Created(row) | RowChange::Replaced(row) => Some(row),
+        RowChange::Unchanged => before.row(entity, key),
+        RowChange::Deleted => None,
+    }
+}
+
+/// Executes a command under both declarations, and describes the first part in which the results differ.
 fn observe_step(
     versions @ Versions { old, new }: Versions<'_>,
     (before, after): (CommandId, CommandId),
@@ -170,25 +184,27 @@ fn observe_step(
     let command = old.command(before);
     let converted = convert_input((old, before), input, (new, after))?;
     let step = interpret::step_at(old, &worlds.old, before, input, worlds.now).ok()?;
-    let one = Visible::new(versions, old, &worlds.old, &step);
-    let other = interpret::step_at(new, &worlds.new, after, &converted, worlds.now);
-    let other = other.map(|step| Visible::new(versions, new, &worlds.new, &step));
+    let in_old = Visible::new(versions, old, &worlds.old, &step);
+    let in_new = interpret::step_at(new, &worlds.new, after, &converted, worlds.now);
+    let in_new = in_new.map(|step| Visible::new(versions, new, &worlds.new, &step));
 
-    let outcome = &one.reply["outcome"];
-    let (breaking, what, first, second) = match other {
-        Err(error) => (true, format!("{outcome} has become an error"), one.reply, error.to_string().into()),
-        Ok(other) if *outcome != other.reply["outcome"] => {
-            let accepts = one.rejects && !other.rejects && !runs_unasked(new.command(after));
+    let outcome = &in_old.reply["outcome"];
+    let (breaking, what, old_part, new_part) = match in_new {
+        Err(error) => (true, format!("{outcome} has become an error"), in_old.reply, error.to_string().into()),
+        Ok(in_new) if *outcome != in_new.reply["outcome"] => {
+            let accepts = in_old.rejects && !in_new.rejects && !runs_unasked(new.command(after));
             let end = if accepts { ", which accepts what was rejected" } else { "" };
-            let what = format!("the outcome was {outcome} and is now {}{end}", other.reply["outcome"]);
-            (!accepts, what, one.reply, other.reply)
+            let what = format!("the outcome was {outcome} and is now {}{end}", in_new.reply["outcome"]);
+            (!accepts, what, in_old.reply, in_new.reply)
         }
-        Ok(other) if one.reply != other.reply => (true, format!("{outcome} has another reply"), one.reply, other.reply),
-        Ok(other) if one.row != other.row => {
-            (true, format!("{outcome} leaves the row with other content"), one.row, other.row)
+        Ok(in_new) if in_old.reply != in_new.reply => {
+            (true, format!("{outcome} has another reply"), in_old.reply, in_new.reply)
         }
-        Ok(other) if one.others != other.others => {
-            (true, format!("{outcome} changes other rows differently"), one.others, other.others)
+        Ok(in_new) if in_old.row != in_new.row => {
+            (true, format!("{outcome} leaves the row with other content"), in_old.row, in_new.row)
+        }
+        Ok(in_new) if in_old.others != in_new.others => {
+            (true, format!("{outcome} changes other rows differently"), in_old.others, in_new.others)
         }
         Ok(_) => return None,
     };
@@ -198,8 +214,8 @@ fn observe_step(
     let witness = json!({
         "row": row.map(|row| wire::encode_row(old, step.entity, row)),
         "command": wire::encode_command(old, before, input),
-        "old": first,
-        "new": second,
+        "old": old_part,
+        "new": new_part,
     });
     Some(ObservedResult { breaking, what: format!("`{}` {place}: {what}", command.name), witness })
 }
@@ -210,25 +226,46 @@ fn observe_view(
     (before, after): (&View, &View),
     worlds: &Worlds,
 ) -> Option<ObservedResult> {
-    let is_shared = |wire: &str| [before, after].iter().all(|view| view.fields.iter().any(|field| field.wire == wire));
-    let rows = |system: &System, view: &View, world: &World| {
+    let columns = SharedColumns { old, before, after };
+    let old_rows = columns.rows(old, before, &worlds.old, worlds.now)?;
+    let new_rows = columns.rows(new, after, &worlds.new, worlds.now)?;
+    if old_rows == new_rows {
+        return None;
+    }
+
+    let is_same_entity = old.entity(before.entity).name.text == new.entity(after.entity).name.text;
+    let what = if is_same_entity { "has another filter" } else { "shows another entity" };
+    Some(ObservedResult {
+        breaking: true,
+        what: format!("the view `{}` {what}", before.name),
+        witness: json!({ "old": old_rows, "new": new_rows }),
+    })
+}
+
+/// The columns that both versions of a view show.
+struct SharedColumns<'a> {
+    old: &'a System,
+    before: &'a View,
+    after: &'a View,
+}
+
+impl SharedColumns<'_> {
+    fn contains(&self, wire: &str) -> bool {
+        [self.before, self.after].iter().all(|view| view.fields.iter().any(|field| field.wire == wire))
+    }
+
+    /// Reads either version of the view, in these columns and in a fixed order.
+    fn rows(&self, system: &System, view: &View, world: &World, now: i64) -> Option<Vec<Json>> {
         let mut rows = Vec::new();
-        for row in interpret::view_rows_at(system, view, world, worlds.now).ok()? {
+        for row in interpret::view_rows_at(system, view, world, now).ok()? {
             let json = wire::encode_view_row(system, view, &row);
-            let decoded = wire::decode_view_row(old, before, &json);
-            let mut json = decoded.map_or(json, |row| wire::encode_view_row(old, before, &row));
-            json.as_object_mut()?.retain(|wire, _| is_shared(wire));
+            // Decoding sorts the sets of the row as the old declaration does.
+            let decoded = wire::decode_view_row(self.old, self.before, &json);
+            let mut json = decoded.map_or(json, |row| wire::encode_view_row(self.old, self.before, &row));
+            json.as_object_mut()?.retain(|wire, _| self.contains(wire));
             rows.push(json);
         }
         rows.sort_by_cached_key(Json::to_string);
         Some(rows)
-    };
-    let (first, second) = (rows(old, before, &worlds.old)?, rows(new, after, &worlds.new)?);
-    let is_same_entity = old.entity(before.entity).name.text == new.entity(after.entity).name.text;
-    let what = if is_same_entity { "has another filter" } else { "shows another entity" };
-    (first != second).then(|| ObservedResult {
-        breaking: true,
-        what: format!("the view `{}` {what}", before.name),
-        witness: json!({ "old": first, "new": second }),
-    })
+    }
 }

@@ -5,8 +5,8 @@ use super::timers::runs_unasked;
 use super::{Paired, Versions, covers_bound, paired};
 use selvedge_spec::internal::{actor_names, initial_names};
 use selvedge_spec::ir::{
-    ALLOWABLE_RULES, ActorId, Command, CommandId, Entity, Freshness, Move, Rule, RuleBody, State, System, View,
-    ViewField,
+    ALLOWABLE_RULES, ActorId, Command, CommandId, Entity, Freshness, Move, Rule, RuleBody, RuleKind, State, System,
+    View, ViewField,
 };
 use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
@@ -28,21 +28,25 @@ impl ActorChange {
             return None;
         }
 
-        let describe = |names: &[&str]| {
-            if names.is_empty() { "any actor".to_owned() } else { format!("`{}`", names.join("` or `")) }
-        };
         let excludes = !after.is_empty() && (before.is_empty() || !keeps_all);
-        Some(Self { before: describe(&before), after: describe(&after), excludes })
+        Some(Self { before: actors_text(&before), after: actors_text(&after), excludes })
     }
 }
 
+fn actors_text(names: &[&str]) -> String {
+    if names.is_empty() { "any actor".to_owned() } else { format!("`{}`", names.join("` or `")) }
+}
+
+/// Compares who sends a command.
 pub(super) fn actor(versions: Versions<'_>, before: &Command, after: &Command, notes: &mut Notes) {
     if let Some(change) = ActorChange::of(versions, before.actor, after.actor) {
         let what = format!("`{}` was issued by {} and is now issued by {}", before.name, change.before, change.after);
         // One more actor can give a timer or a message a worse clock.
         notes.add(change.excludes || (after.actor.is_some() && runs_unasked(after)), what, None);
     }
-    let (first, second) = (sender(before), sender(after));
+
+    let first = sender(before);
+    let second = sender(after);
     if first != second {
         notes.breaks(format!("`{}` was sent {first} and is now sent {second}", before.name), None);
     }
@@ -51,16 +55,9 @@ pub(super) fn actor(versions: Versions<'_>, before: &Command, after: &Command, n
 /// Compares a rule about outside items by its text and its bounds.
 pub(super) fn outside_rule(Versions { old, new }: Versions<'_>, before: &Rule, notes: &mut Notes) {
     let [old, new] = [old, new].map(System::as_declared);
-    let text = |system: &System, rule: &Rule| {
-        let printer = Printer::new(system);
-        let bounds: Vec<_> = rule.within.iter().map(|bound| system.bounds[*bound].name.text.clone()).collect();
-        let fairness = if let RuleBody::Run(run) = &rule.body { printer.fairness(run) } else { String::new() };
-        (rule.kind, bounds, fairness, printer.rule(&rule.body))
-    };
-
     match new.rules.iter().find(|after| after.name.text == before.name.text) {
         None => notes.breaks(format!("the rule `{}` is removed", before.name), None),
-        Some(after) if text(old, before) == text(new, after) => {
+        Some(after) if RuleWording::new(old, before) == RuleWording::new(new, after) => {
             for (was, is) in before.within.iter().zip(&after.within) {
                 let bound = &new.bounds[*is];
                 if !covers_bound((new, bound), (old, &old.bounds[*was])) {
@@ -72,6 +69,24 @@ pub(super) fn outside_rule(Versions { old, new }: Versions<'_>, before: &Rule, n
             notes.gap =
                 Some("it has changed, and rules about outside items are compared only by their text".to_owned());
         }
+    }
+}
+
+/// A rule as it is written, without its name.
+#[derive(PartialEq)]
+struct RuleWording {
+    kind: RuleKind,
+    bounds: Vec<String>,
+    fairness: String,
+    body: String,
+}
+
+impl RuleWording {
+    fn new(system: &System, rule: &Rule) -> Self {
+        let printer = Printer::new(system);
+        let bounds = rule.within.iter().map(|bound| system.bounds[*bound].name.text.clone()).collect();
+        let fairness = if let RuleBody::Run(run) = &rule.body { printer.fairness(run) } else { String::new() };
+        Self { kind: rule.kind, bounds, fairness, body: printer.rule(&rule.body) }
     }
 }
 
@@ -103,9 +118,8 @@ pub(super) fn lifecycle(before: &Entity, after: &Entity, notes: &mut Notes) {
         table: _,
         docs: _,
     } = before;
-    let initial =
-        |entity: &Entity| -> BTreeSet<_> { entity.initial_states().map(|id| entity.state(id).wire.clone()).collect() };
-    if initial(before) != initial(after) {
+
+    if initial_wire_names(before) != initial_wire_names(after) {
         let [first, second] = [before, after].map(initial_names);
         notes.breaks(format!("the initial state of `{name}` was {first} and is now {second}"), None);
     }
@@ -123,7 +137,8 @@ pub(super) fn lifecycle(before: &Entity, after: &Entity, notes: &mut Notes) {
         }
     }
     // A client makes a transition only by a command, and those are compared on their own.
-    let (old, new) = (transitions(before), transitions(after));
+    let old = transitions(before);
+    let new = transitions(after);
     for (from, to) in old.difference(&new) {
         notes.fits(format!("`{name}` no longer has a move from `{from}` to `{to}`"), None);
     }
@@ -134,6 +149,10 @@ pub(super) fn lifecycle(before: &Entity, after: &Entity, notes: &mut Notes) {
             notes.fits(format!("`{name}` has a new move from `{from}` to `{to}`"), None);
         }
     }
+}
+
+fn initial_wire_names(entity: &Entity) -> BTreeSet<&str> {
+    entity.initial_states().map(|id| entity.state(id).wire.as_str()).collect()
 }
 
 /// Returns true if clients may rely on a row staying in the state with this wire name.
@@ -188,7 +207,8 @@ pub(super) fn exemptions(Versions { old, new }: Versions<'_>, notes: &mut Notes)
     for rule in ALLOWABLE_RULES {
         // No client relies on an outcome being reached within a bound.
         let is_promise = rule != "every_outcome_reached";
-        let (covered, exempt) = (outcomes(old, rule, false), outcomes(old, rule, true));
+        let covered = outcomes(old, rule, false);
+        let exempt = outcomes(old, rule, true);
         for (command, outcome) in covered.intersection(&outcomes(new, rule, true)) {
             notes.add(is_promise, format!("the rule `{rule}` no longer applies to `{command}.{outcome}`"), None);
         }

@@ -38,15 +38,17 @@ pub(super) fn supplied(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
 
 /// Compares the places that the server fills in the inputs that both versions have.
 fn filled(Versions { old, new }: Versions<'_>, [before, after]: [&[Field]; 2], owner: &str, notes: &mut Notes) {
-    let places = |system: &System, input: &Field| -> BTreeSet<String> {
-        let parts = system.supplied_parts(std::slice::from_ref(input)).unwrap_or_default();
-        parts.iter().map(|part| format!("{} {}", part.path.join("."), part.value.field.name)).collect()
-    };
     for (before, after) in paired(before, after, |it| it.wire.as_str()).into_iter().filter_map(Paired::both) {
-        if places(old, before) != places(new, after) {
+        if supplied_places(old, before) != supplied_places(new, after) {
             notes.breaks(format!("the server supplies other parts of `{}` of {owner}", before.wire), None);
         }
     }
+}
+
+/// Describes each part of an input that the server fills, with the name of the supplied value.
+fn supplied_places(system: &System, input: &Field) -> BTreeSet<String> {
+    let parts = system.supplied_parts(std::slice::from_ref(input)).unwrap_or_default();
+    parts.iter().map(|part| format!("{} {}", part.path.join("."), part.value.field.name)).collect()
 }
 
 pub(super) fn query(versions @ Versions { old, new }: Versions<'_>, before: &View, after: &View, notes: &mut Notes) {
@@ -60,8 +62,9 @@ pub(super) fn query(versions @ Versions { old, new }: Versions<'_>, before: &Vie
         (Some(_), None) => return notes.breaks(format!("{view} is no longer read in pages"), None),
         (Some(first), Some(second)) => (first, second),
     };
-    let (old_form, new_form) =
-        (WireForm { system: old, view: before, query: first }, WireForm { system: new, view: after, query: second });
+
+    let old_form = WireForm { system: old, view: before, query: first };
+    let new_form = WireForm { system: new, view: after, query: second };
     if old_form.order() != new_form.order() {
         notes.breaks(format!("{view} has another order: `{}`", Printer::new(new).view_order(after).join(", ")), None);
     }
@@ -94,6 +97,15 @@ struct WireForm<'a> {
     query: &'a Query,
 }
 
+/// One key of the order of a view, in wire names.
+#[derive(PartialEq)]
+struct WireSortKey<'a> {
+    column: Vec<&'a str>,
+    is_descending: bool,
+    /// Its variants or states. They sort as declared, so their order is a part of the view's.
+    choices: Vec<&'a str>,
+}
+
 impl WireForm<'_> {
     fn path(&self, path: &Path) -> Vec<&str> {
         let fields = self.system.fields_along(self.system.entity(self.view.entity), &self.query.parameters, path);
@@ -107,7 +119,8 @@ impl WireForm<'_> {
         Some((printer.expr(condition), self.wire_names(condition, &PathRoots::new(Some(self.view.entity), None))))
     }
 
-    /// Two fields or states can swap their declared names, and keep those on the wire.
+    /// Lists the wire names of all that a condition reads. Its text is not enough: two fields or states can swap their
+    /// declared names, and keep those on the wire.
     fn wire_names(&self, part: &Expr, roots: &PathRoots) -> Vec<&str> {
         let mut names = Vec::new();
         let entity = |root: &Root| self.system.entity(roots.entity_of(root));
@@ -130,15 +143,14 @@ impl WireForm<'_> {
         names
     }
 
-    /// Variants and states sort as declared, so their order is a part of the view's.
-    fn order(&self) -> Vec<(Vec<&str>, bool, Vec<&str>)> {
+    fn order(&self) -> Vec<WireSortKey<'_>> {
         let Some(stored) = selvedge_spec::storage::query(self.system, self.view) else { return Vec::new() };
         let each = self.query.order.iter().map(|key| {
             let choices = match &stored.values[stored.position(&key.column)].kind {
                 selvedge_spec::storage::SortKind::Choice(names) => names.iter().map(|(_, wire)| *wire).collect(),
                 _ => Vec::new(),
             };
-            (self.path(&key.column), key.is_descending, choices)
+            WireSortKey { column: self.path(&key.column), is_descending: key.is_descending, choices }
         });
         each.collect()
     }

@@ -1,11 +1,11 @@
 //! Compares declared rules: their conditions, their fairness assumptions, and the bounds in which they are checked.
 
-use super::bounds::Extent;
+use super::bounds::BoundExtent;
 use super::logic::{differ, not};
 use super::notes::Notes;
-use super::proof::{ProofResult, Question};
+use super::proof::{ProofResult, ScopedCondition};
 use super::translate::{Gap, Translator};
-use super::{Comparison, Paired, Versions};
+use super::{Paired, VersionComparison, Versions};
 use selvedge_spec::internal::RuleOrigin;
 use selvedge_spec::ir::{
     CommandId, EntityId, Expr, Fairness, NestedPremise, OutcomeId, Rule, RuleBody, RuleKind, RunBody, StepBody, System,
@@ -13,7 +13,7 @@ use selvedge_spec::ir::{
 use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
 
-pub(super) fn compare<'a>(comparison: &mut Comparison<'a>, rule: &Paired<'a, Rule>, notes: &mut Notes) {
+pub(super) fn compare<'a>(comparison: &mut VersionComparison<'a>, rule: &Paired<'a, Rule>, notes: &mut Notes) {
     let versions @ Versions { old, new } = comparison.versions;
     let Rule { name, kind, body, within: _, docs: _ } = rule.item();
     match RuleOrigin::of(rule.item()) {
@@ -46,28 +46,28 @@ pub(super) fn compare<'a>(comparison: &mut Comparison<'a>, rule: &Paired<'a, Rul
 
 /// Finds the added rule that says the same as a removed one.
 fn successor<'a>(versions: Versions<'a>, before: &Rule) -> Option<&'a Rule> {
-    let meaning = Meaning::new(versions, versions.old, before).ok()?;
+    let meaning = NormalRule::new(versions, versions.old, before).ok()?;
     let mut added =
         versions.new.rules.iter().filter(|rule| versions.old.rules.iter().all(|old| old.name.text != rule.name.text));
-    added.find(|rule| Meaning::new(versions, versions.new, rule).is_ok_and(|other| other == meaning))
+    added.find(|rule| NormalRule::new(versions, versions.new, rule).is_ok_and(|other| other == meaning))
 }
 
 /// A rule is a promise by its wording, so a change breaks it unless the two conditions are shown to be equivalent.
-fn conditions(comparison: &mut Comparison<'_>, before: &Rule, after: &Rule, notes: &mut Notes) {
+fn conditions(comparison: &mut VersionComparison<'_>, before: &Rule, after: &Rule, notes: &mut Notes) {
     let versions @ Versions { old, new } = comparison.versions;
 
     let mut doubt = String::new();
-    if let (Ok(first), Ok(second)) = (Meaning::new(versions, old, before), Meaning::new(versions, new, after)) {
+    if let (Ok(first), Ok(second)) = (NormalRule::new(versions, old, before), NormalRule::new(versions, new, after)) {
         if first == second {
             return;
         }
-        if let ([one], [other]) = (&first.conditions[..], &second.conditions[..])
+        if let ([was], [is]) = (&first.conditions[..], &second.conditions[..])
             && first.frame == second.frame
             && matches!(before.body, RuleBody::World(_))
             && !old.entities.is_empty()
         {
             // A question needs an addressed row. Any will do: it may be absent, so no world is left out.
-            let question = Question::about_row(old, EntityId(0), differ(one.clone(), other.clone()));
+            let question = ScopedCondition::about_row(old, EntityId(0), differ(was.clone(), is.clone()));
             match comparison.prover.answer(&question) {
                 ProofResult::Never(method) => {
                     notes.scope = method.scope();
@@ -93,13 +93,13 @@ fn conditions(comparison: &mut Comparison<'_>, before: &Rule, after: &Rule, note
 
 /// The normal form of a rule, without its bounds and its fairness assumptions.
 #[derive(PartialEq)]
-struct Meaning {
+struct NormalRule {
     /// Everything but the conditions, in words.
     frame: String,
     conditions: Vec<Expr>,
 }
 
-impl Meaning {
+impl NormalRule {
     fn new(versions: Versions<'_>, system: &System, rule: &Rule) -> Result<Self, Gap> {
         let mut translator = Translator::new(versions, system);
         let mut conditions = Vec::new();
@@ -149,18 +149,9 @@ fn step_name(system: &System, (command, outcome): (CommandId, Option<OutcomeId>)
 
 /// Compares the bounds to which a rule is restricted. A rule without `within` claims to hold in any.
 fn within(versions: Versions<'_>, before: &Rule, after: &Rule, notes: &mut Notes) {
-    let extents = |system: &System, rule: &Rule| -> Vec<Extent> {
-        rule.within.iter().map(|index| Extent::new(versions, system, &system.bounds[*index])).collect()
-    };
-    let covers = |wide: &[Extent], narrow: &[Extent]| {
-        wide.is_empty() || !narrow.is_empty() && narrow.iter().all(|bound| wide.iter().any(|other| other.covers(bound)))
-    };
-    let text = |system: &System, rule: &Rule| {
-        let names: Vec<&str> = rule.within.iter().map(|index| system.bounds[*index].name.as_str()).collect();
-        if names.is_empty() { "every bound".to_owned() } else { format!("within {}", names.join(", ")) }
-    };
-    let (old, new) = (extents(versions.old, before), extents(versions.new, after));
-    let witness = Some(format!("{} -> {}", text(versions.old, before), text(versions.new, after)));
+    let old = extents(versions, versions.old, before);
+    let new = extents(versions, versions.new, after);
+    let witness = Some(format!("{} -> {}", within_text(versions.old, before), within_text(versions.new, after)));
     if !covers(&new, &old) {
         // A world that a small bound reaches is reached by the system, so `reach` and `hazard` lose nothing.
         let is_weaker = !matches!(before.kind, RuleKind::Reach | RuleKind::Hazard);
@@ -170,28 +161,56 @@ fn within(versions: Versions<'_>, before: &Rule, after: &Rule, notes: &mut Notes
     }
 }
 
+fn extents(versions: Versions<'_>, system: &System, rule: &Rule) -> Vec<BoundExtent> {
+    rule.within.iter().map(|index| BoundExtent::new(versions, system, &system.bounds[*index])).collect()
+}
+
+/// Returns true if each narrow bound lies within a wide one. An empty list stands for every bound.
+fn covers(wide: &[BoundExtent], narrow: &[BoundExtent]) -> bool {
+    wide.is_empty() || !narrow.is_empty() && narrow.iter().all(|bound| wide.iter().any(|other| other.covers(bound)))
+}
+
+fn within_text(system: &System, rule: &Rule) -> String {
+    let names: Vec<&str> = rule.within.iter().map(|index| system.bounds[*index].name.as_str()).collect();
+    if names.is_empty() { "every bound".to_owned() } else { format!("within {}", names.join(", ")) }
+}
+
 /// Compares fairness assumptions. Each assumption excludes runs, so one more weakens the rule.
 fn fairness(Versions { old, new }: Versions<'_>, name: &str, before: &RunBody, after: &RunBody, notes: &mut Notes) {
-    type Assumption = (bool, (BTreeSet<String>, bool));
-    let assumptions = |system: &System, body: &RunBody| -> Vec<Assumption> {
-        let assumption = |fair: &Fairness| {
-            let Fairness { strong, any_row, command: _, outcome: _, alternatives: _ } = fair;
-            (*strong, (fair.commands().map(|step| step_name(system, step)).collect(), *any_row))
-        };
-        body.fair.iter().map(assumption).collect()
-    };
-    // Strong fairness implies weak fairness of the same steps.
-    let implies = |given: &[Assumption], others: &[Assumption]| {
-        others.iter().all(|(strong, steps)| given.iter().any(|given| given.0 >= *strong && given.1 == *steps))
-    };
-    let text = |system, body: &RunBody| {
-        if body.fair.is_empty() { "no fairness".to_owned() } else { Printer::new(system).fairness(body) }
-    };
-    let (first, second) = (assumptions(old, before), assumptions(new, after));
-    let witness = Some(format!("{} -> {}", text(old, before), text(new, after)));
-    if !implies(&first, &second) {
+    let old_assumptions: Vec<_> = before.fair.iter().map(|fair| NormalFairness::new(old, fair)).collect();
+    let new_assumptions: Vec<_> = after.fair.iter().map(|fair| NormalFairness::new(new, fair)).collect();
+    let witness = Some(format!("{} -> {}", fairness_text(old, before), fairness_text(new, after)));
+    if !implies_all(&old_assumptions, &new_assumptions) {
         notes.breaks(format!("the rule `{name}` has a new fairness assumption"), witness);
-    } else if !implies(&second, &first) {
+    } else if !implies_all(&new_assumptions, &old_assumptions) {
         notes.fits(format!("the rule `{name}` assumes less fairness"), witness);
     }
+}
+
+/// A fairness assumption with names instead of ids.
+struct NormalFairness {
+    is_strong: bool,
+    steps: BTreeSet<String>,
+    any_row: bool,
+}
+
+impl NormalFairness {
+    fn new(system: &System, fair: &Fairness) -> Self {
+        let Fairness { strong, any_row, command: _, outcome: _, alternatives: _ } = fair;
+        let steps = fair.commands().map(|step| step_name(system, step)).collect();
+        Self { is_strong: *strong, steps, any_row: *any_row }
+    }
+
+    /// Strong fairness implies weak fairness of the same steps.
+    fn implies(&self, other: &Self) -> bool {
+        (self.is_strong || !other.is_strong) && self.steps == other.steps && self.any_row == other.any_row
+    }
+}
+
+fn implies_all(given: &[NormalFairness], wanted: &[NormalFairness]) -> bool {
+    wanted.iter().all(|wanted| given.iter().any(|given| given.implies(wanted)))
+}
+
+fn fairness_text(system: &System, body: &RunBody) -> String {
+    if body.fair.is_empty() { "no fairness".to_owned() } else { Printer::new(system).fairness(body) }
 }

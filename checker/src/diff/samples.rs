@@ -39,8 +39,8 @@ impl Sampler<'_> {
                 examples.chain(rust.extreme_json().map(|json| Value::Json(json.into()))).collect()
             }
             _ if *system.underlying_type(ty) == Type::String => {
-                let own = system.text_length(ty).unwrap_or(IntRange::ANY_LENGTH);
-                let lengths = limits.iter().flat_map(|limit| own.probes_of(*limit));
+                let allowed = system.text_length(ty).unwrap_or(IntRange::ANY_LENGTH);
+                let lengths = limits.iter().flat_map(|limit| allowed.probes_of(*limit));
                 let texts: BTreeSet<_> = lengths.map(|length| Value::text(&length.fitted(""))).collect();
                 std::iter::once(sample(system, ty, &[])).chain(texts).collect()
             }

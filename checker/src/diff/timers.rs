@@ -49,23 +49,31 @@ pub(super) fn unasked(
 /// Lists the commands from the same event that a command now precedes, if their order can matter.
 fn overtaken<'a>(Versions { old, new }: Versions<'a>, command: &Command) -> Vec<&'a Command> {
     let Some(from) = &command.from else { return Vec::new() };
-    let has_event = |other: &&Command| other.from.as_ref().is_some_and(|it| it.name.text == from.name.text);
-    let is_other = |other: &&Command| other.name.text != command.name.text;
-    let relates_rows = |it: &Command| it.outcomes.iter().any(Outcome::relates_rows);
+    let name = &command.name.text;
 
-    let earlier: Vec<_> = old.commands.iter().filter(has_event).take_while(is_other).collect();
-    let later = new.commands.iter().filter(has_event).skip_while(is_other).skip(1);
-    let swapped = later.filter(|other| earlier.iter().any(|it| it.name.text == other.name.text));
-    swapped.filter(|other| other.entity == command.entity || relates_rows(other) || relates_rows(command)).collect()
+    let earlier: Vec<_> = receivers(old, &from.name).take_while(|receiver| receiver.name.text != *name).collect();
+    let later = receivers(new, &from.name).skip_while(|receiver| receiver.name.text != *name).skip(1);
+    let swapped = later.filter(|receiver| earlier.iter().any(|it| it.name.text == receiver.name.text));
+    swapped.filter(|receiver| may_share_rows(receiver, command)).collect()
 }
 
+/// The commands that come from an event, in the order in which they run.
+fn receivers<'a>(system: &'a System, event: &Name) -> impl Iterator<Item = &'a Command> {
+    system.commands.iter().filter(|command| command.from.as_ref().is_some_and(|from| from.name.text == event.text))
+}
+
+fn may_share_rows(first: &Command, second: &Command) -> bool {
+    first.entity == second.entity || first.outcomes.iter().chain(&second.outcomes).any(Outcome::relates_rows)
+}
+
+/// Notes what clients can notice of a new timer or receiver.
 fn added(versions @ Versions { old, new }: Versions<'_>, command: &Command, notes: &mut Notes) {
     let subject = match &command.from {
         Some(from) => format!("the new command `{}` from `{}`", command.name, from.name),
         None => format!("the new timer `{}`", command.name),
     };
     let mut breaks = |what: String| notes.breaks(format!("{subject} {what}, although no client asks"), None);
-    let own = new.entity(command.entity);
+    let addressed = new.entity(command.entity);
 
     for outcome in &command.outcomes {
         for change in outcome.changes(command.entity).filter(|it| versions.share(new.entity(it.entity))) {
@@ -79,10 +87,9 @@ fn added(versions @ Versions { old, new }: Versions<'_>, command: &Command, note
 
         for emission in outcome.emissions() {
             let event = &new.events[emission.event.0].name;
-            let receives = |other: &&Command| other.from.as_ref().is_some_and(|from| from.name.text == event.text);
-            if versions.share(own) {
-                breaks(format!("emits events for rows of `{}`", own.name));
-            } else if let Some(receiver) = old.as_declared().commands.iter().find(receives) {
+            if versions.share(addressed) {
+                breaks(format!("emits events for rows of `{}`", addressed.name));
+            } else if let Some(receiver) = receivers(old.as_declared(), event).next() {
                 breaks(format!("emits `{event}`, which sends `{}`", receiver.name));
             }
         }
@@ -108,10 +115,8 @@ pub(super) fn skews(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
     let actors = paired(&old.actors, &new.actors, |actor| actor.name.as_str());
     for (actor, _) in actors.into_iter().filter_map(Paired::both).filter(|(it, _)| !is_actor_list(&it.name)) {
         let name = &actor.name;
-        let [before, after] = [old, new].map(|system| {
-            let index = system.actors.iter().position(|other| other.name.text == name.text);
-            system.bounds.iter().filter_map(|bound| Some(bound.skew[index?])).max().unwrap_or(0)
-        });
+        let before = skew(old, name);
+        let after = skew(new, name);
         let mut unasked = new.commands.iter().filter(|command| runs_unasked(command));
         let acts_unasked = unasked.any(|command| actor_names(new, command.actor).contains(&name.as_str()));
         if before != after {
@@ -119,4 +124,10 @@ pub(super) fn skews(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
             notes.add(after < before || acts_unasked, what, None);
         }
     }
+}
+
+/// The greatest `skew` that a bound states for an actor.
+fn skew(system: &System, actor: &Name) -> i64 {
+    let index = system.actors.iter().position(|other| other.name.text == actor.text);
+    system.bounds.iter().filter_map(|bound| Some(bound.skew[index?])).max().unwrap_or(0)
 }

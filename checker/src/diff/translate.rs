@@ -3,6 +3,15 @@
 //! Entities and variants are matched by their names, and states and fields by their names on the wire. Names of types and
 //! the order of declarations play no part. The result describes what the source does with rows and inputs that the old
 //! declaration can encode.
+//!
+//! If the new declaration adds the state `Held`, and an optional input `coupon` that clients choose:
+//!
+//! ```text
+//! in {Open, Held}         becomes   in Open, because no old row is held
+//! input.coupon is some    becomes   false, because no old client sends it
+//! ```
+//!
+//! A condition that reads a new stored field has no translation, and gives a [`Gap`].
 
 use super::Versions;
 use super::logic::{FALSE, all, any, compare, compute, constant, has_value, not, some_row};
@@ -51,6 +60,7 @@ pub(super) struct Translator<'a> {
     roots: PathRoots,
     /// The command in the old declaration and in the source.
     command: Option<(&'a Command, &'a Command)>,
+    /// The types of each element that a condition over a list binds, the outermost first.
     elements: Vec<Types<'a>>,
 }
 
@@ -126,12 +136,12 @@ impl<'a> Translator<'a> {
             }
             Expr::Exists(root, exists) => has_value(Expr::Exists(self.root(root)?.0, true), *exists),
             Expr::Gone => Expr::Gone,
-            // Only `key` knows the old type.
+            // A record occurs only as a key, and `Self::key` translates that, because it knows the old type.
             Expr::Record(id, _) => return Err(self.other_type(&Type::Named(*id))),
             Expr::Time(time) => {
                 let mut gap = None;
-                let time = time.map_operands(|it| {
-                    self.operand(it).unwrap_or_else(|found| {
+                let time = time.map_operands(|part| {
+                    self.operand(part).unwrap_or_else(|found| {
                         gap = Some(found);
                         FALSE
                     })
@@ -139,6 +149,7 @@ impl<'a> Translator<'a> {
                 gap.map_or(Ok(Expr::Time(time)), Err)?
             }
             Expr::Quantified { all, entity, body } => {
+                // The normal form has only `some`: `all x: p` is `!(some x: !p)`.
                 let body = has_value(self.bind(*entity).condition(body)?, !all);
                 has_value(some_row(self.entity(*entity)?, body), !all)
             }
@@ -300,41 +311,46 @@ impl<'a> Translator<'a> {
         Ok(place)
     }
 
+    /// Translates a path step by step: each field of the source becomes the old one with the same name on the wire.
     fn place(&self, Path { root, steps }: &Path) -> Result<TranslatedPath<'a>, Gap> {
         let old = self.versions.old;
         let (root, entity) = self.root(root)?;
         let types = match root {
             Root::Element(depth) => self.elements[depth],
+            // A placeholder, which the first step replaces.
             _ => Types { old: &Type::Json, source: &Type::Json },
         };
         let mut place = TranslatedPath { path: Path { root, steps: Vec::new() }, types, optional: false };
         for step in steps {
             let records = (old.underlying_kind(place.types.old), self.source.underlying_kind(place.types.source));
-            let (fields, field, step_to): (&[Field], &Field, fn(usize) -> Step) = match (*step, self.command, records) {
-                (Step::Element, ..) => {
-                    place.path.steps.push(Step::Element);
-                    continue;
-                }
-                (Step::Input(index), Some((old, source)), _) => (&old.inputs, &source.inputs[index], Step::Input),
-                (Step::Slot(Slot::Key), ..) => {
-                    let key = std::slice::from_ref(&old.entity(self.entity(entity)?).key);
-                    (key, &self.source.entity(entity).key, |_| Step::Slot(Slot::Key))
-                }
-                (Step::Slot(Slot::Field(id)), ..) => {
-                    let fields = &old.entity(self.entity(entity)?).fields;
-                    (fields, self.source.entity(entity).field(id), |index| Step::Slot(Slot::Field(FieldId(index))))
-                }
-                (Step::Field(index), _, (Some(TypeKind::Record(old)), Some(TypeKind::Record(source)))) => {
-                    (old, &source[index], Step::Field)
-                }
-                _ => return Err(self.other_type(place.types.source)),
-            };
-            let Some(index) = fields.iter().position(|old| old.wire == field.wire) else {
+            let (old_fields, field, step_with_index): (&[Field], &Field, fn(usize) -> Step) =
+                match (*step, self.command, records) {
+                    (Step::Element, ..) => {
+                        place.path.steps.push(Step::Element);
+                        continue;
+                    }
+                    (Step::Input(index), Some((old, source)), _) => (&old.inputs, &source.inputs[index], Step::Input),
+                    (Step::Slot(Slot::Key), ..) => {
+                        let key = std::slice::from_ref(&old.entity(self.entity(entity)?).key);
+                        (key, &self.source.entity(entity).key, |_| Step::Slot(Slot::Key))
+                    }
+                    (Step::Slot(Slot::Field(id)), ..) => {
+                        let old_fields = &old.entity(self.entity(entity)?).fields;
+                        (old_fields, self.source.entity(entity).field(id), |index| {
+                            Step::Slot(Slot::Field(FieldId(index)))
+                        })
+                    }
+                    (Step::Field(index), _, (Some(TypeKind::Record(old)), Some(TypeKind::Record(source)))) => {
+                        (old, &source[index], Step::Field)
+                    }
+                    _ => return Err(self.other_type(place.types.source)),
+                };
+            let Some(index) = old_fields.iter().position(|old| old.wire == field.wire) else {
                 return Err(self.gap_at(steps[0], field));
             };
-            place.path.steps.push(step_to(index));
-            place.types = Types { old: &fields[index].ty, source: &field.ty };
-            place.optional = fields[index].optional;
+            place.path.steps.push(step_with_index(index));
+            place.types = Types { old: &old_fields[index].ty, source: &field.ty };
+            place.optional = old_fields[index].optional;
         }
         // The key of the addressed row is the input that addresses it.
         if let (Root::Row, Step::Slot(Slot::Key), Some((command, _))) = (&place.path.root, steps[0], self.command) {

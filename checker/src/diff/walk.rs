@@ -3,15 +3,19 @@
 //! One declaration, the *leader*, executes the commands of a walk from one of its first worlds. Each world is converted
 //! for the other declaration, and the subject is tried in both. A breadth-first search would need a bound, and a bound
 //! that suits the rules is often too small for a changed limit. The seed is fixed, so the output repeats.
+//!
+//! The *subject* is the compared command or view. Suppose that `Book` now rejects the third booking of a customer. A walk
+//! executes some dozen commands, and tries `Book` before each. Once the replies differ, commands are removed from the run
+//! as long as they still do, which leaves little more than two bookings.
 
 use super::clock::{instant_json, next_instant};
-use super::draw::{Habits, constants};
+use super::draw::{Habits, constants, half_the_time};
 use super::notes::Notes;
 use super::observe::{
     ComparedItem, ObservedResult, Worlds, changed_rows, convert_input, convert_row, convert_value, entity_named,
     rows_json,
 };
-use super::{Comparison, Deadline, KnownPaths, Versions};
+use super::{DiffDeadline, KnownPaths, VersionComparison, Versions};
 use fastrand::Rng;
 use selvedge_engine::support::numbers::grouped;
 use selvedge_engine::unbounded::internal::{TimedCommand, TimedRun};
@@ -35,7 +39,7 @@ const SHORTENING_STEPS: usize = 50_000;
 
 /// A run of the leader.
 #[derive(Clone)]
-struct Run<'a> {
+struct LeaderRun<'a> {
     leader: &'a System,
     first: World,
     /// The commands that changed a row.
@@ -46,52 +50,54 @@ struct Run<'a> {
     now: i64,
 }
 
-pub(super) struct ExampleSearch<'a> {
+pub(super) struct DifferenceSearch<'a> {
     versions: Versions<'a>,
     paths: &'a [KnownPaths; 2],
-    deadline: Deadline<'a>,
+    deadline: DiffDeadline<'a>,
     subject: ComparedItem<'a>,
     /// False if it is proved that only compatible changes can be found.
     may_break: bool,
     /// The number of worlds that the search may still visit.
-    left: usize,
+    worlds_left: usize,
     /// True once the verdict has its example.
     has_example: bool,
 }
 
-impl<'a> ExampleSearch<'a> {
-    pub(super) fn new(comparison: &Comparison<'a>, subject: ComparedItem<'a>, may_break: bool) -> Self {
-        let &Comparison { versions, paths, deadline, .. } = comparison;
-        let left = deadline.options.limits.worlds.unwrap_or(DEFAULT_WORLDS);
-        Self { versions, paths, deadline, subject, may_break, left, has_example: false }
+impl<'a> DifferenceSearch<'a> {
+    pub(super) fn new(comparison: &VersionComparison<'a>, subject: ComparedItem<'a>, may_break: bool) -> Self {
+        let &VersionComparison { versions, paths, deadline, .. } = comparison;
+        let worlds_left = deadline.options.limits.worlds.unwrap_or(DEFAULT_WORLDS);
+        Self { versions, paths, deadline, subject, may_break, worlds_left, has_example: false }
     }
 
     /// Notes the differences that it finds, and returns the reason why it ended. `hints` are models of Z3.
     pub(super) fn run(mut self, goal: Option<&Expr>, hints: &[&[(String, Value)]], notes: &mut Notes) -> String {
-        let exhausted = format!("no example was found in {} worlds", grouped(self.left as u64));
+        let exhausted = format!("no example was found in {} worlds", grouped(self.worlds_left as u64));
         let constants = constants(self.versions);
         let leaders = [self.versions.old, self.versions.new].map(|system| (system, first_worlds(system)));
         let mut random = Rng::with_seed(0);
         let mut walks: u32 = 0;
-        while self.left > 0 && self.deadline.stop().is_none() {
+        while self.worlds_left > 0 && self.deadline.stop().is_none() {
             walks += 1;
             // Each length gets about the same share of the worlds, up to 2,048 steps.
             let length = 8 << walks.trailing_zeros().min(8);
-            let (leader, starts) = &leaders[usize::from(walks > OLD_WALKS && random.u8(..3) == 0)];
-            let (bound, first) = &starts[random.usize(..starts.len())];
-            let bound = bound.filter(|_| random.bool());
-            let hints = random.choice(hints).filter(|_| random.bool()).copied().unwrap_or_default();
-            let first = first[random.usize(..first.len())].clone();
-            let run = Run {
+            let is_led_by_new = walks > OLD_WALKS && random.u8(..3) == 0;
+            let (leader, starts) = &leaders[usize::from(is_led_by_new)];
+            let (bound, worlds) = &starts[random.usize(..starts.len())];
+            let bound = half_the_time(*bound, &mut random);
+            let hints = half_the_time(random.choice(hints), &mut random).copied().unwrap_or_default();
+            let first = worlds[random.usize(..worlds.len())].clone();
+
+            let run = LeaderRun {
                 leader,
                 first,
                 path: Vec::new(),
                 instants: Vec::new(),
                 now: self.versions.old.clock_start.min(self.versions.new.clock_start),
             };
-            self.left -= 1;
+            self.worlds_left -= 1;
             self.walk(run, bound, &mut Habits::new(random.fork(), leader, &constants, hints, length), notes);
-            if walks == FIRST_WALKS && self.left > 0 {
+            if walks == FIRST_WALKS && self.worlds_left > 0 {
                 self.try_known_paths(goal, notes);
             }
         }
@@ -101,7 +107,7 @@ impl<'a> ExampleSearch<'a> {
     /// Extends a run, and tries the subject in each of its worlds. `None` if the run ends early.
     fn walk<'h>(
         &mut self,
-        mut run: Run<'a>,
+        mut run: LeaderRun<'a>,
         bound: Option<&Bound>,
         habits: &mut Habits<'h>,
         notes: &mut Notes,
@@ -113,31 +119,42 @@ impl<'a> ExampleSearch<'a> {
         let is_old = self.is_old(leader);
         let mut worlds = self.replay(&run)?;
         let mut has_changed = false;
-        let numbers = self.versions.read_clock().then(|| habits.constants.values(leader, &Type::Int));
+        let numbers = if self.versions.read_clock() { Some(habits.constants.values(leader, &Type::Int)) } else { None };
         for _ in 0..habits.length {
-            if let Some(numbers) = numbers.as_ref().filter(|_| habits.random.bool()) {
+            if let Some(numbers) = half_the_time(numbers.as_ref(), &mut habits.random) {
                 run.now = next_instant(self.versions, &worlds, numbers, &mut habits.random);
                 worlds.now = run.now;
             }
-            let last = run.path.last().filter(|_| has_changed);
+
+            let last = if has_changed { run.path.last() } else { None };
             let next = habits.command(leader, bound, last, if is_old { &worlds.old } else { &worlds.new });
             let input = match (self.subject, &next) {
-                (ComparedItem::Command(id, _), Some(next)) if is_old && id == next.0 => Some(next.1.clone()),
+                (ComparedItem::Command(id, _), Some((drawn, input))) if is_old && id == *drawn => Some(input.clone()),
                 (ComparedItem::Command(id, _), _) => {
-                    Some(habits.probe(self.versions.old, bound.filter(|_| is_old), id, &worlds.old))
+                    let old_bound = if is_old { bound } else { None };
+                    Some(habits.probe(self.versions.old, old_bound, id, &worlds.old))
                 }
                 // Reading a view takes time for each row, so in a large world it is read less often.
                 (ComparedItem::View(..), _) => {
-                    (habits.random.usize(..=worlds.old.all_rows().count()) < 8).then(|| Input(Vec::new()))
+                    let is_read = habits.random.usize(..=worlds.old.all_rows().count()) < 8;
+                    if is_read { Some(Input(Vec::new())) } else { None }
                 }
             };
             if let Some(input) = input {
                 self.try_subject(&run, &worlds, &input, notes);
             }
-            self.left = self.left.checked_sub(1).filter(|_| self.deadline.stop().is_none())?;
-            has_changed = self.advance(leader, &mut worlds, next.as_ref()?)?;
-            run.path.extend(next.filter(|_| has_changed));
-            run.instants.resize(run.path.len(), run.now);
+
+            if self.worlds_left == 0 || self.deadline.stop().is_some() {
+                return None;
+            }
+            self.worlds_left -= 1;
+
+            let next = next?;
+            has_changed = self.advance(leader, &mut worlds, &next)?;
+            if has_changed {
+                run.path.push(next);
+                run.instants.push(run.now);
+            }
         }
         Some(())
     }
@@ -170,7 +187,7 @@ impl<'a> ExampleSearch<'a> {
         let Versions { old, new } = self.versions;
         let (_, starts) = first_worlds(leader).swap_remove(0);
         let first = starts.into_iter().nth(path.first)?;
-        let mut run = Run { leader, first, path: Vec::new(), instants: Vec::new(), now: leader.clock_start };
+        let mut run = LeaderRun { leader, first, path: Vec::new(), instants: Vec::new(), now: leader.clock_start };
         let mut worlds = self.replay(&run)?;
 
         // The commands of outside systems have the last ids. Only their messages reach the service.
@@ -201,25 +218,26 @@ impl<'a> ExampleSearch<'a> {
     }
 
     /// Compares the results of the subject at the end of a run, and notes a difference that is new.
-    fn try_subject(&mut self, run: &Run<'_>, worlds: &Worlds, input: &Input, notes: &mut Notes) {
-        let Some(seen) = self.subject.observe(self.versions, worlds, input) else { return };
+    fn try_subject(&mut self, run: &LeaderRun<'_>, worlds: &Worlds, input: &Input, notes: &mut Notes) {
+        let Some(mut seen) = self.subject.observe(self.versions, worlds, input) else { return };
         if notes.changes.iter().any(|change| change.what == seen.what) {
             return;
         }
 
         if seen.breaking || !self.may_break {
             self.has_example = true;
-            self.left = self.left.min(FURTHER_WORLDS);
+            self.worlds_left = self.worlds_left.min(FURTHER_WORLDS);
         }
-        self.note(run.clone(), input, seen, notes);
+        let shortened = self.shorten(run.clone(), input, &mut seen);
+        self.note(&shortened, seen, notes);
     }
 
     fn is_old(&self, system: &System) -> bool {
         std::ptr::eq(system, self.versions.old)
     }
 
-    /// Notes a difference, with a run from which commands are removed as long as the difference stays.
-    fn note(&self, mut run: Run<'_>, input: &Input, mut seen: ObservedResult, notes: &mut Notes) {
+    /// Removes commands from a run as long as the difference stays (delta debugging). `seen` becomes that of the result.
+    fn shorten<'r>(&self, mut run: LeaderRun<'r>, input: &Input, seen: &mut ObservedResult) -> LeaderRun<'r> {
         // A pass tries to remove one stretch of `width` commands after another. If none can go, the width is halved.
         let mut spent = 0;
         let mut width = run.path.len();
@@ -235,7 +253,8 @@ impl<'a> ExampleSearch<'a> {
                 let again =
                     self.replay(&shorter).and_then(|worlds| self.subject.observe(self.versions, &worlds, input));
                 if let Some(again) = again.filter(|again| again.what == seen.what) {
-                    (run, seen) = (shorter, again);
+                    run = shorter;
+                    *seen = again;
                 }
                 end = start;
             }
@@ -244,7 +263,13 @@ impl<'a> ExampleSearch<'a> {
             }
         }
 
-        if let Some(Worlds { old, .. }) = self.replay(&run)
+        run
+    }
+
+    /// Notes a difference, and adds the run that leads to it to its witness.
+    fn note(&self, run: &LeaderRun<'_>, mut seen: ObservedResult, notes: &mut Notes) {
+        // The witness has the addressed row already, so the rows are listed only if there are others.
+        if let Some(Worlds { old, .. }) = self.replay(run)
             && old.all_rows().count() > usize::from(!seen.witness["row"].is_null())
         {
             seen.witness["rows"] = rows_json(self.versions.old, &old);
@@ -266,7 +291,7 @@ impl<'a> ExampleSearch<'a> {
     }
 
     /// Returns the worlds at the end of a run; `None` if the other declaration cannot read a row.
-    fn replay(&self, run: &Run<'_>) -> Option<Worlds> {
+    fn replay(&self, run: &LeaderRun<'_>) -> Option<Worlds> {
         let mut worlds =
             Worlds { old: World::empty(self.versions.old), new: World::empty(self.versions.new), now: run.now };
         for (entity, row) in run.first.all_rows() {
@@ -283,7 +308,12 @@ impl<'a> ExampleSearch<'a> {
     fn advance(&self, leader: &System, worlds: &mut Worlds, (id, input): &(CommandId, Input)) -> Option<bool> {
         let world = if self.is_old(leader) { &worlds.old } else { &worlds.new };
         let step = interpret::step_at(leader, world, *id, input, worlds.now).ok()?;
-        changed_rows(&step).try_fold(false, |_, change| self.change(leader, worlds, change).map(|()| true))
+        let mut has_changed = false;
+        for change in changed_rows(&step) {
+            self.change(leader, worlds, change)?;
+            has_changed = true;
+        }
+        Some(has_changed)
     }
 
     /// Makes a change of the leader in both worlds.

@@ -2,6 +2,10 @@
 //!
 //! Decoders are strict. The new system must decode the commands of old clients and the rows that the old system has
 //! stored. Old clients must decode the replies, events, errors and rows of the new system.
+//!
+//! Suppose that a type of the numbers from 1 to 100 now ends at 50. The old samples are 1 and 100, and the new decoder
+//! refuses the second. That breaks clients if an input has the type. If only an event has it, the new system is the
+//! writer, and old clients decode both 1 and 50.
 
 use super::notes::{Grounds, Notes};
 use super::samples::samples;
@@ -46,11 +50,11 @@ pub(super) fn messages(Versions { old, new }: Versions<'_>, command: &Paired<'_,
         Paired::Added(_) => return notes.fits(format!("the command `{name}` is new"), None),
         Paired::Both(_, after) => after,
     };
-    read(notes, &format!("the input of `{name}`"), (old, inputs), (new, &after.inputs));
-    wider(notes, &format!("the input of `{name}` accepts more"), (old, inputs), (new, &after.inputs));
+    note_unreadable(notes, &format!("the input of `{name}`"), (old, inputs), (new, &after.inputs));
+    note_wider_reader(notes, &format!("the input of `{name}` accepts more"), (old, inputs), (new, &after.inputs));
     if !(key_parts.is_empty() && after.key_parts.is_empty()) {
         let requests = [command.item(), after].map(Command::declared_inputs);
-        read(notes, &format!("a request for `{name}`"), (old, &requests[0]), (new, &requests[1]));
+        note_unreadable(notes, &format!("a request for `{name}`"), (old, &requests[0]), (new, &requests[1]));
         if key_sources(old, command.item()) != key_sources(new, after) {
             notes.breaks(format!("`{name}` builds its key from other inputs"), None);
         }
@@ -85,8 +89,8 @@ pub(super) fn payload(Versions { old, new }: Versions<'_>, noun: &str, item: &Pa
             } else if *is_unordered && !after.is_unordered {
                 notes.breaks(format!("{subject} is no longer unordered, so it can hold other messages back"), None);
             }
-            read(notes, &subject, (new, &after.fields), (old, fields));
-            wider(notes, &format!("{subject} has fewer"), (new, &after.fields), (old, fields));
+            note_unreadable(notes, &subject, (new, &after.fields), (old, fields));
+            note_wider_reader(notes, &format!("{subject} has fewer"), (new, &after.fields), (old, fields));
         }
     }
 }
@@ -102,9 +106,15 @@ pub(super) fn rows(Versions { old, new }: Versions<'_>, entity: &Paired<'_, Enti
         notes.breaks(format!("the key of `{name}` was `{}` and is now `{}`", before.key.wire, after.key.wire), None);
     }
     let columns = |entity: &Entity| [std::slice::from_ref(&entity.key), &entity.fields].concat();
-    let (first, second) = (columns(before), columns(after));
-    read(notes, &format!("a stored row of `{name}`"), (old, &first), (new, &second));
-    read(notes, &format!("a row of `{name}`, as its clients read it,"), (new, &second), (old, &first));
+    let old_columns = columns(before);
+    let new_columns = columns(after);
+    note_unreadable(notes, &format!("a stored row of `{name}`"), (old, &old_columns), (new, &new_columns));
+    note_unreadable(
+        notes,
+        &format!("a row of `{name}`, as its clients read it,"),
+        (new, &new_columns),
+        (old, &old_columns),
+    );
     for state in paired(&before.states, &after.states, |state| state.wire.as_str()) {
         let text = &state.item().wire;
         let what = match state {
@@ -117,7 +127,12 @@ pub(super) fn rows(Versions { old, new }: Versions<'_>, entity: &Paired<'_, Enti
 }
 
 /// Decodes the samples of a writer's fields with a reader's fields.
-fn read(notes: &mut Notes, subject: &str, (writer, written): (&System, &[Field]), (reader, read): (&System, &[Field])) {
+fn note_unreadable(
+    notes: &mut Notes,
+    subject: &str,
+    (writer, written): (&System, &[Field]),
+    (reader, read): (&System, &[Field]),
+) {
     notes.scope = Grounds::Decoders;
     for field in paired(written, read, |field| field.wire.as_str()) {
         // `bindings` compares what follows from the declared name.
@@ -149,14 +164,19 @@ fn read(notes: &mut Notes, subject: &str, (writer, written): (&System, &[Field])
         for (json, error) in refused((writer, field.item()), (reader, read)) {
             notes.breaks(format!("{subject} has an incompatible `{wire}`: {error}"), witness(&json));
         }
-        if let Some((one, other)) = exchanged_meaning((writer, ty), (reader, &read.ty)) {
-            notes.gap = Some(format!("`{wire}` is written as {one} and read as {other}; compare these types"));
+        if let Some((written_as, read_as)) = exchanged_meaning((writer, ty), (reader, &read.ty)) {
+            notes.gap = Some(format!("`{wire}` is written as {written_as} and read as {read_as}; compare these types"));
         }
     }
 }
 
 /// Notes the fields of which a reader accepts all values of the writer, and more.
-fn wider(notes: &mut Notes, words: &str, (writer, written): (&System, &[Field]), (reader, read): (&System, &[Field])) {
+fn note_wider_reader(
+    notes: &mut Notes,
+    words: &str,
+    (writer, written): (&System, &[Field]),
+    (reader, read): (&System, &[Field]),
+) {
     for (written, read) in paired(written, read, |field| field.wire.as_str()).into_iter().filter_map(Paired::both) {
         if refused((writer, written), (reader, read)).is_empty()
             && let Some((json, _)) = refused((reader, read), (writer, written)).first()
@@ -168,52 +188,61 @@ fn wider(notes: &mut Notes, words: &str, (writer, written): (&System, &[Field]),
 
 /// Lists the samples of a written field that a reader refuses, each with the error.
 fn refused((writer, written): (&System, &Field), (reader, read): (&System, &Field)) -> Vec<(Json, String)> {
-    let decode = |json: Json| match wire::decode_value(reader, &read.ty, &json) {
-        Err(error) => Some((json, error.to_string())),
-        Ok(_) if read.optional && json.is_null() => Some((json, "an optional field cannot be `null`".to_owned())),
-        Ok(value) => {
-            let illegal = doubts(reader, &read.ty, &value).into_iter().find(|it| it.legality == Legality::Illegal)?;
-            Some((json, format!("a value of `{}` is expected", illegal.path)))
-        }
-    };
     let limits: Vec<_> = reader.types.iter().filter_map(|def| def.length).collect();
     let samples = samples(writer, &limits, &written.ty, written.optional);
-    let mut refused: Vec<_> =
-        samples.iter().map(|value| wire::encode_value(writer, &written.ty, value)).filter_map(decode).collect();
+    let mut refused = Vec::new();
+    for value in &samples {
+        let json = wire::encode_value(writer, &written.ty, value);
+        if let Some(error) = decoding_error(reader, read, &json) {
+            refused.push((json, error));
+        }
+    }
 
     // One text shows a limit, however many lengths were tried.
     refused.dedup_by(|(_, later), (_, first)| !limits.is_empty() && later == first);
     refused
 }
 
+/// The reason why a field of the reader does not accept some JSON, if there is one.
+fn decoding_error(reader: &System, field: &Field, json: &Json) -> Option<String> {
+    match wire::decode_value(reader, &field.ty, json) {
+        Err(error) => Some(error.to_string()),
+        Ok(_) if field.optional && json.is_null() => Some("an optional field cannot be `null`".to_owned()),
+        Ok(value) => {
+            let illegal = doubts(reader, &field.ty, &value).into_iter().find(|it| it.legality == Legality::Illegal)?;
+            Some(format!("a value of `{}` is expected", illegal.path))
+        }
+    }
+}
+
 /// Finds a place at which two types can have equal values with different meanings: references to different entities,
 /// different external or Rust types, a number and a duration, or a record that contains itself in only one of them.
 /// Returns both types in words.
-pub(crate) fn exchanged_meaning(first: (&System, &Type), second: (&System, &Type)) -> Option<(String, String)> {
-    exchanged_meaning_within(&[], first, second)
+pub(crate) fn exchanged_meaning(written: (&System, &Type), read: (&System, &Type)) -> Option<(String, String)> {
+    exchanged_meaning_within(&[], written, read)
 }
 
 /// `records` are the pairs of records around the two types.
 fn exchanged_meaning_within(
     records: &[[&Type; 2]],
-    (one, first): (&System, &Type),
-    (other, second): (&System, &Type),
+    (writer, written): (&System, &Type),
+    (reader, read): (&System, &Type),
 ) -> Option<(String, String)> {
-    if let (Type::Ref(first), Type::Ref(second)) = (first, second) {
-        let names = [&one.entity(*first).name.text, &other.entity(*second).name.text];
+    if let (Type::Ref(written), Type::Ref(read)) = (written, read) {
+        let names = [&writer.entity(*written).name.text, &reader.entity(*read).name.text];
         if names[0] != names[1] {
             return Some(names.map(|name| format!("`ref {name}`")).into());
         }
     }
 
-    if let (Type::List(first) | Type::Set(first), Type::List(second) | Type::Set(second)) =
-        (one.underlying_type(first), other.underlying_type(second))
+    if let (Type::List(written) | Type::Set(written), Type::List(read) | Type::Set(read)) =
+        (writer.underlying_type(written), reader.underlying_type(read))
     {
-        return exchanged_meaning_within(records, (one, first), (other, second));
+        return exchanged_meaning_within(records, (writer, written), (reader, read));
     }
 
     // Only a Rust type knows its values, so no sample can show that another type has the same.
-    let types = [RustType::of(one, first), RustType::of(other, second)];
+    let types = [RustType::of(writer, written), RustType::of(reader, read)];
     if !is_read_by(types[0].as_ref(), types[1].as_ref()) || !is_read_by(types[1].as_ref(), types[0].as_ref()) {
         if let [Some(written), Some(read)] = &types
             && written.path == read.path
@@ -223,29 +252,32 @@ fn exchanged_meaning_within(
         return Some(types.map(|it| it.map_or("a declared type".to_owned(), |it| format!("`{}`", it.path))).into());
     }
 
-    let units = [one.is_duration(first), other.is_duration(second)];
-    if units[0] != units[1] && [one.underlying_type(first), other.underlying_type(second)] == [&Type::Int; 2] {
+    let units = [writer.is_duration(written), reader.is_duration(read)];
+    if units[0] != units[1] && [writer.underlying_type(written), reader.underlying_type(read)] == [&Type::Int; 2] {
         return Some(units.map(|is_duration| if is_duration { "milliseconds" } else { "a number" }.to_owned()).into());
     }
 
-    match (one.underlying_kind(first)?, other.underlying_kind(second)?) {
-        (TypeKind::External(first), TypeKind::External(second)) if first != second => {
-            Some((format!("`{first}`"), format!("`{second}`")))
+    match (writer.underlying_kind(written)?, reader.underlying_kind(read)?) {
+        (TypeKind::External(written), TypeKind::External(read)) if written != read => {
+            Some((format!("`{written}`"), format!("`{read}`")))
         }
-        (TypeKind::Record(own), TypeKind::Record(its)) => {
-            let pair = [one.underlying_type(first), other.underlying_type(second)];
+        (TypeKind::Record(written_fields), TypeKind::Record(read_fields)) => {
+            let pair = [writer.underlying_type(written), reader.underlying_type(read)];
             if records.contains(&pair) {
                 return None;
             }
             // The samples do not vary an inner record that repeats an outer one.
             if records.iter().any(|outer| outer[0] == pair[0]) {
-                let names = [Printer::new(one).ty(first), Printer::new(other).ty(second)];
+                let names = [Printer::new(writer).ty(written), Printer::new(reader).ty(read)];
                 return Some(names.map(|name| format!("`{name}`")).into());
             }
 
             let records = [records, &[pair]].concat();
-            let mut fields = paired(own, its, |field| field.wire.as_str()).into_iter().filter_map(Paired::both);
-            fields.find_map(|(first, second)| exchanged_meaning_within(&records, (one, &first.ty), (other, &second.ty)))
+            let mut fields =
+                paired(written_fields, read_fields, |field| field.wire.as_str()).into_iter().filter_map(Paired::both);
+            fields.find_map(|(written, read)| {
+                exchanged_meaning_within(&records, (writer, &written.ty), (reader, &read.ty))
+            })
         }
         _ => None,
     }

@@ -12,13 +12,13 @@ const LONGEST_LIST: usize = 12;
 
 /// Numbers, instants and strings. For other types every value is a candidate, or a single default.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Candidates {
+pub(crate) struct CandidateValues {
     numbers: BTreeSet<i64>,
     instants: BTreeSet<Timestamp>,
     texts: BTreeSet<Arc<str>>,
 }
 
-impl Candidates {
+impl CandidateValues {
     /// Adds a value and its parts.
     pub(crate) fn add(&mut self, value: &Value) {
         match value {
@@ -151,7 +151,7 @@ mod tests {
 
     #[test]
     fn neighbours_stand_on_both_sides_and_texts_are_new() {
-        let mut candidates = Candidates::default();
+        let mut candidates = CandidateValues::default();
         for value in [Value::Int(5), Value::Int(i64::MAX), Value::text("other 1")] {
             candidates.add(&value);
         }

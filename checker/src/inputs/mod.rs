@@ -5,7 +5,7 @@
 
 mod candidates;
 
-pub(crate) use candidates::Candidates;
+pub(crate) use candidates::CandidateValues;
 
 use selvedge_spec::internal::values;
 use selvedge_spec::interpret::{Input, Value};
@@ -26,7 +26,7 @@ pub(crate) struct GuardReads<'a> {
     /// True if inputs that no guard reads get distinct values, so that a test shows where each is written.
     samples: bool,
     /// The constants in the guards.
-    pub(crate) constants: Candidates,
+    pub(crate) constants: CandidateValues,
     /// True if the command computes numbers.
     computes: bool,
 }
@@ -39,7 +39,7 @@ impl<'a> GuardReads<'a> {
             paths: Vec::new(),
             row_paths: Vec::new(),
             samples: false,
-            constants: Candidates::default(),
+            constants: CandidateValues::default(),
             computes: false,
         };
         for guard in command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref()) {
@@ -139,7 +139,7 @@ impl<'a> GuardReads<'a> {
     }
 
     /// Every input for the row of this key, with each candidate for a value that guards read. `None` if there are too many.
-    pub(crate) fn inputs(&self, key: &Value, candidates: &Candidates) -> Option<Vec<Input>> {
+    pub(crate) fn inputs(&self, key: &Value, candidates: &CandidateValues) -> Option<Vec<Input>> {
         let combined = self.computes.then(|| candidates.with_sums());
         let candidates = combined.as_ref().unwrap_or(candidates);
         let values = self.command.inputs.iter().enumerate().map(|(index, field)| {
@@ -153,7 +153,13 @@ impl<'a> GuardReads<'a> {
     }
 
     /// The values to try at a path of the input.
-    fn values(&self, ty: &Type, optional: bool, way: &[Step], candidates: &Candidates) -> Option<Vec<Option<Value>>> {
+    fn values(
+        &self,
+        ty: &Type,
+        optional: bool,
+        way: &[Step],
+        candidates: &CandidateValues,
+    ) -> Option<Vec<Option<Value>>> {
         let is_read = self.paths.iter().any(|path| path.starts_with(way));
         let values = match self.record(ty) {
             _ if !is_read && self.samples => vec![sample(self.system, ty, way)],

@@ -5,15 +5,25 @@
 //!
 //! These conditions are guards, so the analysis and Z3 decide them like any other. Only a run counts as an example,
 //! because the world of a solver may be unreachable.
+//!
+//! ```text
+//! old:  too_much when input.amount > 100 => reject ...;   paid otherwise => move pay;
+//! new:  too_much when input.amount > 200 => reject ...;   paid otherwise => move pay;
+//! ```
+//!
+//! Here [`Differences::accepts`] holds for the amounts from 101 to 200, and no amount satisfies [`Differences::breaks`].
+//! With the versions exchanged, those amounts satisfy `breaks`.
+
+mod results;
 
 use super::Versions;
-use super::logic::{FALSE, TRUE, all, any, compare, constant, differ, not, some_row};
+use super::logic::{FALSE, TRUE, all, any, not};
 use super::observe::entity_named;
 use super::translate::{Gap, Translator, Types};
 use super::type_likeness::Likeness;
 use selvedge_spec::ir::{
-    Assignment, Change, Command, Comparison, Effect, Emission, EntityId, Expr, Field, FieldId, ListEdit, Outcome, Path,
-    Payload, RelatedChange, Root, Slot, StateId, Step, System, Target, Type, TypeKind, ValueExpr,
+    Assignment, Change, Command, Effect, Emission, EntityId, Expr, Field, FieldId, ListEdit, Outcome, Path, Payload,
+    RelatedChange, StateId, System, Target, TypeKind, ValueExpr,
 };
 use std::collections::BTreeMap;
 
@@ -34,24 +44,26 @@ impl Differences {
 
         let mut accepts = Vec::new();
         let mut breaks = Vec::new();
-        for one in &old {
-            let same = new.iter().find(|other| other.wire == one.wire);
-            let differs = match (&one.result, same.and_then(|other| other.result.as_ref())) {
-                (Some(one), Some(other)) => one.differs(other, versions.old),
+        for outcome in &old {
+            let namesake = new.iter().find(|it| it.wire == outcome.wire);
+            let differs = match (&outcome.result, namesake.and_then(|it| it.result.as_ref())) {
+                (Some(old_result), Some(new_result)) => old_result.differs(new_result, versions.old),
                 _ => TRUE,
             };
-            if same.is_some_and(|other| other.answers == one.answers) {
-                breaks.push(all([one.answers.clone(), differs]));
+            if namesake.is_some_and(|it| it.answers == outcome.answers) {
+                breaks.push(all([outcome.answers.clone(), differs]));
                 continue;
             }
-            let is_same = all([same.map_or(FALSE, |other| other.answers.clone()), not(differs)]);
-            let accepting = new.iter().filter(|other| one.rejects && !other.rejects && other.wire != one.wire);
-            let is_accepted = any(accepting.map(|other| other.answers.clone()));
-            accepts.push(all([one.answers.clone(), is_accepted.clone()]));
-            breaks.push(all([one.answers.clone(), not(is_same), not(is_accepted)]));
+
+            // Where this outcome answered, the new command does the same, accepts what was rejected, or breaks clients.
+            let is_same = all([namesake.map_or(FALSE, |it| it.answers.clone()), not(differs)]);
+            let accepting = new.iter().filter(|it| outcome.rejects && !it.rejects && it.wire != outcome.wire);
+            let is_accepted = any(accepting.map(|it| it.answers.clone()));
+            accepts.push(all([outcome.answers.clone(), is_accepted.clone()]));
+            breaks.push(all([outcome.answers.clone(), not(is_same), not(is_accepted)]));
         }
 
-        let of_successes = old.iter().zip(&breaks).filter(|(outcome, _)| !outcome.rejects);
+        let of_successes = old.iter().zip(&breaks).filter(|(it, _)| !it.rejects);
         let changes_success = any(of_successes.map(|(_, condition)| condition.clone()));
         Ok(Self { accepts: any(accepts), breaks: any(breaks), changes_success })
     }
@@ -60,7 +72,7 @@ impl Differences {
 struct NormalOutcome<'a> {
     wire: &'a str,
     rejects: bool,
-    /// The guard holds, and none above it.
+    /// The condition that this outcome answers: its guard holds, and none above it.
     answers: Expr,
     /// `None` if the old declaration cannot express the result.
     result: Option<NormalResult<'a>>,
@@ -87,9 +99,11 @@ fn normal_forms<'a>(
     Ok(outcomes)
 }
 
+/// All that an outcome does, with the ids of the old declaration.
 struct NormalResult<'a> {
-    own: RowResult<'a>,
-    error: Vec<Message<'a>>,
+    addressed: RowResult<'a>,
+    /// Empty unless the outcome rejects.
+    error: Vec<NormalPayload<'a>>,
     others: Vec<(Target, RowResult<'a>)>,
 }
 
@@ -100,7 +114,7 @@ struct RowResult<'a> {
     /// The state after the step, if the outcome sets it.
     state: Option<StateId>,
     fields: BTreeMap<FieldId, WrittenValue>,
-    events: Vec<Message<'a>>,
+    events: Vec<NormalPayload<'a>>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -111,7 +125,10 @@ enum Existence {
 }
 
 /// An event or an error of the old declaration, with a term for each of its fields.
-type Message<'a> = (&'a Payload, Vec<WrittenValue>);
+struct NormalPayload<'a> {
+    declared: &'a Payload,
+    values: Vec<WrittenValue>,
+}
 
 /// The normal form of a value expression.
 #[derive(Clone, PartialEq)]
@@ -129,20 +146,19 @@ impl<'a> Translator<'a> {
     fn result(&self, entity: EntityId, outcome: &Outcome) -> Result<NormalResult<'a>, Gap> {
         let Outcome { effect, sets, clears, also, emits, more_emits, guard: _, wire: _, name: _, docs: _, guard_at: _ } =
             outcome;
-        let own = self.row_result(Change { entity, effect, sets, clears }, emits.iter().chain(more_emits))?;
+        let addressed = self.row_result(Change { entity, effect, sets, clears }, emits.iter().chain(more_emits))?;
         let mut error = Vec::new();
         if let Effect::Reject { error: id, payload } = effect {
             error.push(self.message(&self.versions.old.errors, &self.source.errors[id.0], payload)?);
         }
         let mut others = also.iter().map(|also| self.related(also)).collect::<Result<Vec<_>, _>>()?;
         // All values are read before the step, so the order of changes shows only in the order of their events.
-        others.sort_by_cached_key(|(target, row)| {
-            row.events.is_empty().then(|| match target {
-                Target::One(lookup) => (row.entity, Some(lookup.clone()), None),
-                Target::Each { condition, .. } => (row.entity, None, Some(condition.clone())),
-            })
+        others.sort_by_cached_key(|(target, row)| match target {
+            _ if !row.events.is_empty() => None,
+            Target::One(lookup) => Some((row.entity, Some(lookup.clone()), None)),
+            Target::Each { condition, .. } => Some((row.entity, None, Some(condition.clone()))),
         });
-        Ok(NormalResult { own, error, others })
+        Ok(NormalResult { addressed, error, others })
     }
 
     fn related(&self, also: &RelatedChange) -> Result<(Target, RowResult<'a>), Gap> {
@@ -150,7 +166,8 @@ impl<'a> Translator<'a> {
         Ok(match target {
             Target::One(lookup) => (Target::One(self.lookup(lookup)?), self.row_result(also.change(), emits)?),
             Target::Each { entity, condition } => {
-                let (inner, old) = (self.bind(*entity), self.entity(*entity)?);
+                let inner = self.bind(*entity);
+                let old = self.entity(*entity)?;
                 if !emits.is_empty() {
                     // The events come in the order of the keys.
                     let keys = Types { old: self.versions.old.identity(old), source: self.source.identity(*entity) };
@@ -168,7 +185,8 @@ impl<'a> Translator<'a> {
         emits: impl IntoIterator<Item = &'e Emission>,
     ) -> Result<RowResult<'a>, Gap> {
         let Versions { old, new } = self.versions;
-        let (entity, source) = (self.entity(id)?, self.source.entity(id));
+        let entity = self.entity(id)?;
+        let source = self.source.entity(id);
         let (existence, state) = match effect {
             Effect::Create | Effect::CreateIn(_) => (Existence::Created, Some(source.created_in(effect))),
             Effect::Move(taken) => (Existence::Unchanged, Some(source.move_(*taken).to)),
@@ -190,25 +208,32 @@ impl<'a> Translator<'a> {
                 fields.insert(FieldId(index), self.term(value, types)?);
             }
         }
-        let event =
-            |Emission { event, payload }: &Emission| self.message(&old.events, &self.source.events[event.0], payload);
-        let events = emits.into_iter().map(event).collect::<Result<_, _>>()?;
+
+        let mut events = Vec::new();
+        for Emission { event, payload } in emits {
+            events.push(self.message(&old.events, &self.source.events[event.0], payload)?);
+        }
         Ok(RowResult { entity, existence, state, fields, events })
     }
 
-    fn message(&self, known: &'a [Payload], source: &'a Payload, values: &[ValueExpr]) -> Result<Message<'a>, Gap> {
+    fn message(
+        &self,
+        known: &'a [Payload],
+        source: &'a Payload,
+        values: &[ValueExpr],
+    ) -> Result<NormalPayload<'a>, Gap> {
         let old = known.iter().find(|old| old.name.text == source.name.text);
         let old = old.ok_or_else(|| Gap::Unknown(format!("`{}`", source.name)))?;
-        Ok((old, self.terms(&old.fields, &source.fields, values)?))
+        Ok(NormalPayload { declared: old, values: self.terms(&old.fields, &source.fields, values)? })
     }
 
     /// Translates the values of the source's fields to one term for each old field.
     fn terms(&self, old: &'a [Field], source: &'a [Field], values: &[ValueExpr]) -> Result<Vec<WrittenValue>, Gap> {
-        let term = |field: &'a Field| match source.iter().position(|other| other.wire == field.wire) {
+        let terms = old.iter().map(|field| match source.iter().position(|other| other.wire == field.wire) {
             Some(index) => self.term(&values[index], Types { old: &field.ty, source: &source[index].ty }),
             None => Ok(WrittenValue::Absent),
-        };
-        old.iter().map(term).collect()
+        });
+        terms.collect()
     }
 
     /// Translates a value that is written to a place with these types.
@@ -240,129 +265,5 @@ impl<'a> Translator<'a> {
                 WrittenValue::List(Box::new(self.term(list, types)?), edits.collect::<Result<_, Gap>>()?)
             }
         })
-    }
-}
-
-impl NormalResult<'_> {
-    fn differs(&self, other: &Self, old: &System) -> Expr {
-        let mut parts = vec![
-            self.own.differs(&other.own, &Root::Row, old),
-            messages_differ(&self.error, &other.error, old),
-            constant(self.others.len() != other.others.len()),
-        ];
-        for ((first, one), (second, other)) in self.others.iter().zip(&other.others) {
-            parts.push(match (first, second) {
-                _ if one.entity != other.entity => TRUE,
-                (Target::One(first), Target::One(second)) => {
-                    let keys = [first, second].map(|lookup| WrittenValue::Read(lookup.key.clone(), false));
-                    let row = Root::Other(Box::new(first.clone()));
-                    any([keys[0].differs(&keys[1], old.identity(one.entity), old), one.differs(other, &row, old)])
-                }
-                (Target::Each { condition: first, .. }, Target::Each { condition: second, .. }) => {
-                    let changed = all([first.clone(), one.differs(other, &Root::Bound(0), old)]);
-                    some_row(one.entity, any([differ(first.clone(), second.clone()), changed]))
-                }
-                _ => TRUE,
-            });
-        }
-        any(parts)
-    }
-}
-
-impl RowResult<'_> {
-    /// States that two changes of one row leave it different, or emit different events.
-    fn differs(&self, other: &Self, row: &Root, old: &System) -> Expr {
-        if self.existence != other.existence {
-            return TRUE;
-        }
-        let state = match (self.state, other.state) {
-            (Some(state), None) | (None, Some(state)) => not(Expr::In(row.clone(), [state].into())),
-            (one, other) => constant(one != other),
-        };
-        let fields = self.fields.keys().chain(other.fields.keys()).map(|id| {
-            let field = old.entity(self.entity).field(*id);
-            let unwritten = match self.existence {
-                Existence::Unchanged => WrittenValue::Read(
-                    Path { root: row.clone(), steps: vec![Step::Slot(Slot::Field(*id))] },
-                    field.optional,
-                ),
-                Existence::Created | Existence::Deleted => WrittenValue::Absent,
-            };
-            let [one, other] = [self, other].map(|result| result.fields.get(id).unwrap_or(&unwritten));
-            one.differs(other, &field.ty, old)
-        });
-        any(fields.chain([state, messages_differ(&self.events, &other.events, old)]))
-    }
-}
-
-fn messages_differ(one: &[Message<'_>], other: &[Message<'_>], old: &System) -> Expr {
-    let differs = |((first, one), (second, other)): (&Message<'_>, &Message<'_>)| {
-        if first.name.text == second.name.text { fields_differ(&first.fields, one, other, old) } else { TRUE }
-    };
-    any(one.iter().zip(other).map(differs).chain([constant(one.len() != other.len())]))
-}
-
-fn fields_differ(fields: &[Field], one: &[WrittenValue], other: &[WrittenValue], old: &System) -> Expr {
-    any(fields.iter().zip(one.iter().zip(other)).map(|(field, (one, other))| one.differs(other, &field.ty, old)))
-}
-
-impl WrittenValue {
-    fn differs(&self, other: &Self, ty: &Type, old: &System) -> Expr {
-        if self == other {
-            return FALSE;
-        }
-        let values = match (old.underlying_kind(ty), old.underlying_type(ty)) {
-            (Some(TypeKind::Record(fields)), _) => {
-                fields_differ(fields, &self.parts(fields), &other.parts(fields), old)
-            }
-            // Conditions cannot compare these.
-            (Some(TypeKind::External(_)), _) | (_, Type::Json | Type::List(_) | Type::Set(_)) => TRUE,
-            _ => match self.scalar().zip(other.scalar()) {
-                Some((one, other)) if one.is_condition() || other.is_condition() => differ(one, other),
-                Some((one, other)) => compare(Comparison::Ne, one, other),
-                None => TRUE,
-            },
-        };
-        any([differ(self.is_present(), other.is_present()), all([self.is_present(), other.is_present(), values])])
-    }
-
-    fn is_present(&self) -> Expr {
-        match self {
-            Self::Read(path, true) => Expr::Is(path.clone(), true),
-            other => constant(*other != Self::Absent),
-        }
-    }
-
-    fn scalar(&self) -> Option<Expr> {
-        match self {
-            Self::Value(value) => Some(value.clone()),
-            Self::Read(path, _) => Some(Expr::Path(path.clone())),
-            Self::Absent | Self::Record(_) | Self::List(..) => None,
-        }
-    }
-
-    fn of_key_field(field: Option<&Expr>) -> Self {
-        match field {
-            None => Self::Absent,
-            Some(Expr::Path(path)) => Self::Read(path.clone(), false),
-            Some(Expr::Record(_, fields)) => {
-                Self::Record(fields.iter().map(|field| Self::of_key_field(field.as_ref())).collect())
-            }
-            Some(value) => Self::Value(value.clone()),
-        }
-    }
-
-    /// The fields of a record that is present.
-    fn parts(&self, fields: &[Field]) -> Vec<Self> {
-        let part = |(index, field): (usize, &Field)| match self {
-            Self::Record(parts) => parts[index].clone(),
-            Self::Read(path, _) if let Some(parts) = path.built_key() => Self::of_key_field(parts[index].as_ref()),
-            Self::Read(Path { root, steps }, _) => Self::Read(
-                Path { root: root.clone(), steps: [steps, &[Step::Field(index)][..]].concat() },
-                field.optional,
-            ),
-            Self::Absent | Self::Value(_) | Self::List(..) => self.clone(),
-        };
-        fields.iter().enumerate().map(part).collect()
     }
 }
