@@ -1,16 +1,18 @@
 //! Faults in the changes of rows that the command does not address.
 
-use super::rewrite::rewrites;
+use super::rewrite::{GuardRewrite, rewrites};
 use super::{Mutant, OutcomeRef, outcomes_of};
 use selvedge_spec::ir::{Effect, Lookup, MoveId, Path, RelatedChange, Root, Step, System, Target};
 
 /// Every fault of this family.
 pub(super) fn mutants(system: &System) -> Vec<Mutant> {
-    let outcome_mutants = |outcome_ref: OutcomeRef<'_>| {
-        let also = outcome_ref.outcome.also.iter().enumerate();
-        also.flat_map(|(index, also)| change_mutants(system, &outcome_ref, index, also)).collect::<Vec<_>>()
-    };
-    outcomes_of(system).flat_map(outcome_mutants).collect()
+    let mut mutants = Vec::new();
+    for outcome_ref in outcomes_of(system) {
+        for (index, also) in outcome_ref.outcome.also.iter().enumerate() {
+            mutants.extend(change_mutants(system, &outcome_ref, index, also));
+        }
+    }
+    mutants
 }
 
 fn change_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, index: usize, also: &RelatedChange) -> Vec<Mutant> {
@@ -62,7 +64,7 @@ fn target_mutants(
     place: &str,
 ) -> Vec<Mutant> {
     match &also.target {
-        Target::One(lookup) => others(system, outcome_ref, lookup)
+        Target::One(lookup) => other_keys(system, outcome_ref, lookup)
             .into_iter()
             .map(|(words, key)| {
                 let target = Target::One(Lookup { entity: lookup.entity, key });
@@ -72,7 +74,7 @@ fn target_mutants(
             .collect(),
         Target::Each { entity, condition } => rewrites(system, outcome_ref.command.entity, Some(*entity), condition)
             .into_iter()
-            .map(|(_, words, condition)| {
+            .map(|GuardRewrite { words, changed: condition, .. }| {
                 let target = Target::Each { entity: *entity, condition };
                 let place = format!("{place}/{words}");
                 outcome_ref.mutant("also-misplaced", &place, move |outcome| outcome.also[index].target = target.clone())
@@ -82,7 +84,7 @@ fn target_mutants(
 }
 
 /// Other inputs whose type allows them as the row's identity.
-fn others(system: &System, outcome_ref: &OutcomeRef<'_>, lookup: &Lookup) -> Vec<(String, Path)> {
+fn other_keys(system: &System, outcome_ref: &OutcomeRef<'_>, lookup: &Lookup) -> Vec<(String, Path)> {
     let identity = system.identity(lookup.entity);
     let inputs = outcome_ref.command.inputs.iter().enumerate();
     let named = inputs.map(|(index, input)| (input, Path { root: Root::Input, steps: vec![Step::Input(index)] }));

@@ -85,9 +85,9 @@ fn error_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, error: ErrorId, 
 }
 
 /// The outcome reports another error; one mutant for each error that it can fill.
-fn rejecting(system: &System, outcome_ref: &OutcomeRef<'_>, own: Option<ErrorId>) -> Vec<Mutant> {
-    let operator = if own.is_some() { "error-exchanged" } else { "success-to-error" };
-    let errors = system.errors.iter().enumerate().filter(|(index, _)| own != Some(ErrorId(*index)));
+fn rejecting(system: &System, outcome_ref: &OutcomeRef<'_>, declared: Option<ErrorId>) -> Vec<Mutant> {
+    let operator = if declared.is_some() { "error-exchanged" } else { "success-to-error" };
+    let errors = system.errors.iter().enumerate().filter(|(index, _)| declared != Some(ErrorId(*index)));
     let mutants = errors.filter_map(|(index, error)| {
         let effect = Effect::Reject { error: ErrorId(index), payload: filled(system, outcome_ref, error)? };
         let place = format!("{}/{}", outcome_ref.name(), error.name);

@@ -19,7 +19,7 @@ use std::sync::Arc;
 const MIN_WORLDS: usize = 2_000_000;
 
 /// A declaration with one of its bounds and the commands of that bound.
-pub(super) struct BoundedSystem {
+pub(super) struct SurveyBound {
     /// The checked declaration, which contains the bound.
     pub(super) system: Arc<System>,
     /// The bound's name.
@@ -32,7 +32,7 @@ pub(super) struct BoundedSystem {
     pub(super) reachable: Option<ReachableRows>,
 }
 
-impl BoundedSystem {
+impl SurveyBound {
     /// `bound` is a bound of the declaration, or derived from one as it is declared.
     pub(super) fn new(declared: &System, bound: Bound) -> Result<Self, CommandError> {
         let name = bound.name.text.clone();
@@ -86,11 +86,11 @@ impl BoundedSystem {
 /// every mutant would count as killed.
 pub(super) struct Bounds {
     /// The given bound.
-    pub(super) given: BoundedSystem,
+    pub(super) given: SurveyBound,
     /// The given bound with more values, if there are any.
-    pub(super) sharpened: Option<BoundedSystem>,
+    pub(super) sharpened: Option<SurveyBound>,
     /// The given bound with two identities of each entity, if it has fewer.
-    pub(super) widened: Option<BoundedSystem>,
+    pub(super) widened: Option<SurveyBound>,
     /// The names of the derived bounds that were left out.
     pub(super) left_out: Vec<String>,
 }
@@ -102,9 +102,9 @@ impl Bounds {
         let bound = system.bounds.iter().find(|declared| declared.name.text == bound.name.text).unwrap_or(bound);
 
         // A derived bound that is too large is left out; the given one must not be.
-        let within = |bound: Option<Bound>| bound.and_then(|bound| BoundedSystem::new(system, bound).ok());
+        let within = |bound: Option<Bound>| bound.and_then(|bound| SurveyBound::new(system, bound).ok());
         Ok(Self {
-            given: BoundedSystem::new(system, bound.clone())?,
+            given: SurveyBound::new(system, bound.clone())?,
             sharpened: within(sharpened(system, bound)),
             widened: within(widened(system, bound)),
             left_out: Vec::new(),
@@ -114,7 +114,7 @@ impl Bounds {
     /// Leaves out the derived bounds for which `sound` is false.
     pub(super) fn leave_out(
         &mut self,
-        sound: impl Fn(&BoundedSystem) -> Result<bool, CommandError>,
+        sound: impl Fn(&SurveyBound) -> Result<bool, CommandError>,
     ) -> Result<(), CommandError> {
         for derived in [&mut self.sharpened, &mut self.widened] {
             if let Some(within) = derived
@@ -142,7 +142,7 @@ impl Bounds {
     }
 
     /// The bounds within which a mutant is checked, in order.
-    pub(super) fn for_mutant(&self, crosses_rows: bool) -> Vec<&BoundedSystem> {
+    pub(super) fn for_mutant(&self, crosses_rows: bool) -> Vec<&SurveyBound> {
         if crosses_rows {
             return vec![self.widened.as_ref().unwrap_or(&self.given)];
         }
@@ -150,7 +150,7 @@ impl Bounds {
     }
 
     /// Every bound.
-    pub(super) fn all(&self) -> impl Iterator<Item = &BoundedSystem> {
+    pub(super) fn all(&self) -> impl Iterator<Item = &SurveyBound> {
         std::iter::once(&self.given).chain(&self.sharpened).chain(&self.widened)
     }
 }
@@ -163,6 +163,7 @@ fn derived(bound: &Bound, how: &str) -> Bound {
     copy
 }
 
+/// The bound with a second key for each entity that has only one; `None` if that adds nothing.
 fn widened(system: &System, bound: &Bound) -> Option<Bound> {
     let mut wide = derived(bound, "widened");
     for keys in &mut wide.keys {
@@ -197,6 +198,7 @@ fn another(system: &System, key: &Literal) -> Option<Literal> {
     }
 }
 
+/// The bound with more values for the inputs; `None` if there are none to add.
 fn sharpened(system: &System, bound: &Bound) -> Option<Bound> {
     let mut sharp = derived(bound, "sharpened");
     // These mutants affect a single row. But a message needs its key in the bound.
@@ -206,8 +208,8 @@ fn sharpened(system: &System, bound: &Bound) -> Option<Bound> {
     for (command, inputs) in system.commands.iter().zip(&mut sharp.inputs) {
         for (index, (field, values)) in command.inputs.iter().zip(inputs).enumerate() {
             if index != command.key_input && command.from.is_none() {
-                let more = more(system, command, (index, field), values);
-                values.extend(more);
+                let added = further_values(system, command, index, field, values);
+                values.extend(added);
             }
         }
     }
@@ -215,10 +217,11 @@ fn sharpened(system: &System, bound: &Bound) -> Option<Bound> {
 }
 
 /// Additional values for an input.
-fn more(
+fn further_values(
     system: &System,
     command: &Command,
-    (index, field): (usize, &Field),
+    index: usize,
+    field: &Field,
     values: &[Option<Literal>],
 ) -> Vec<Option<Literal>> {
     let mut wanted: Vec<Option<Literal>> = Vec::new();
@@ -253,7 +256,6 @@ fn more(
 
 /// Each integer constant that a guard compares the input with, and its neighbours.
 fn compared_values(guard: &Expr, input: usize) -> Vec<Option<Literal>> {
-    let each = |parts: &[Expr]| parts.iter().flat_map(|part| compared_values(part, input)).collect();
     match guard {
         Expr::Compare(_, left, right) => match (&**left, &**right) {
             (Expr::Path(path), Expr::Literal(Literal::Int(value)))
@@ -266,7 +268,7 @@ fn compared_values(guard: &Expr, input: usize) -> Vec<Option<Literal>> {
             _ => Vec::new(),
         },
         Expr::Not(inner) | Expr::Quantified { body: inner, .. } => compared_values(inner, input),
-        Expr::All(parts) | Expr::Any(parts) => each(parts),
+        Expr::All(parts) | Expr::Any(parts) => parts.iter().flat_map(|part| compared_values(part, input)).collect(),
         Expr::Implies(premise, conclusion) => {
             [compared_values(premise, input), compared_values(conclusion, input)].concat()
         }

@@ -6,15 +6,18 @@
 //! Most faults have no state of their own. Up to its first difference, such a mutant has the worlds of the system, which
 //! are explored once for all mutants if rows are related. Otherwise a search executes every command on pairs of worlds,
 //! one of each system.
+//!
+//! Both go breadth first. If a mutant drops the event of `Ship`, and the shortest path to that is `Place`, `Pay`, `Ship`,
+//! the result is `Differs(3, ..)`.
 
-use super::bounds::BoundedSystem;
+use super::bounds::SurveyBound;
 use super::subject::{MutantWorld, MutatedSystem, Suspects};
 use selvedge_engine::progress::Watch;
 use selvedge_engine::search::{ReachableRows, StepAt};
 use selvedge_engine::state_graph::WorldId;
 use selvedge_engine::subject::Subject;
 use selvedge_engine::support::fast_map::Set;
-use selvedge_spec::interpret::can_be_sent;
+use selvedge_spec::interpret::{World, can_be_sent};
 use std::collections::BTreeSet;
 
 /// The result of a comparison.
@@ -28,7 +31,7 @@ pub(super) enum ComparisonResult {
     TooMany,
 }
 
-/// All places in [`BoundedSystem::reachable`] at which the first difference shows. Empty after a search over pairs.
+/// All places in [`SurveyBound::reachable`] at which the first difference shows. Empty after a search over pairs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct DifferingPlaces {
     /// The worlds with other views.
@@ -38,26 +41,32 @@ pub(super) struct DifferingPlaces {
 }
 
 /// Compares a mutant with the system, with at most this many steps.
-pub(super) fn compare(within: &BoundedSystem, mutant: &MutatedSystem, most: usize, watch: &Watch) -> ComparisonResult {
+pub(super) fn compare(
+    within: &SurveyBound,
+    mutant: &MutatedSystem,
+    max_steps: usize,
+    watch: &Watch,
+) -> ComparisonResult {
     match within.reachable.as_ref().zip(mutant.suspects()) {
-        Some((reachable, suspects)) => compare_in_worlds(within, reachable, (mutant, &suspects), most, watch),
-        None => compare_pairs(within, mutant, most, watch),
+        Some((reachable, suspects)) => compare_in_worlds(within, reachable, mutant, &suspects, max_steps, watch),
+        None => compare_pairs(within, mutant, max_steps, watch),
     }
 }
 
+/// Compares a mutant without a state of its own in the known worlds of the system, level by level.
+///
+/// A *deciding step* is the first in which a command reads some combination of data. A later step that reads the same
+/// has the same result, so it shows no new difference. A *suspected* command may read anything, and is tried everywhere.
 fn compare_in_worlds(
-    within: &BoundedSystem,
+    within: &SurveyBound,
     reachable: &ReachableRows,
-    (mutant, suspects): (&MutatedSystem, &Suspects<'_>),
-    mut most: usize,
+    mutant: &MutatedSystem,
+    suspects: &Suspects<'_>,
+    mut max_steps: usize,
     watch: &Watch,
 ) -> ComparisonResult {
-    let sound = &MutatedSystem::sound(within);
-    let pair = |id| {
-        let world = MutatedSystem::world(reachable.rows(id));
-        (world.clone(), world)
-    };
-    let differs = |pair: &_, command| step(sound, mutant, pair, command).is_none_or(|(left, right)| left != right);
+    let systems = SystemPair { sound: MutatedSystem::sound(within), mutant };
+    let pair_at = |id| WorldPair::with_rows(reachable.rows(id));
 
     let (deciding, suspected) = match suspects {
         Suspects::Declared(system) => (Some(reachable.deciding_steps(system)), None),
@@ -66,13 +75,14 @@ fn compare_in_worlds(
     let mut deciding = deciding.into_iter().flatten().peekable();
     let suspected = (0..within.commands.len()).filter(|index| Some(within.commands[*index].0) == suspected);
     let suspected: BTreeSet<usize> = suspected.collect();
-    let has_other_views = !mutant.has_views_of(sound);
+    let has_other_views = !mutant.has_views_of(&systems.sound);
 
-    let (mut found, mut depth) = (DifferingPlaces::default(), 0);
+    let mut found = DifferingPlaces::default();
+    let mut depth = 0;
     for level in reachable.levels() {
         let worlds = || level.clone().take_while(|_| !watch.is_interrupted());
         if has_other_views {
-            found.worlds.extend(worlds().filter(|id| !are_observed_equal(sound, mutant, &pair(*id))));
+            found.worlds.extend(worlds().filter(|id| !systems.are_observed_equal(&pair_at(*id))));
         }
         // Steps that differ were found in the level before and lead to this one, so `depth` fits them too.
         if found != DifferingPlaces::default() {
@@ -82,19 +92,19 @@ fn compare_in_worlds(
         // No earlier level has a difference, so a command that differs in this one does so in a deciding step.
         let mut commands = suspected.clone();
         while let Some((id, command)) = deciding.next_if(|(id, _)| *id < level.end && !watch.is_interrupted()) {
-            if !commands.contains(&command) && differs(&pair(id), command) {
+            if !commands.contains(&command) && systems.step_differs(&pair_at(id), command) {
                 commands.insert(command);
             }
         }
 
-        let Some(left) = most.checked_sub(level.len() * suspected.len()) else { return ComparisonResult::TooMany };
+        let Some(left) = max_steps.checked_sub(level.len() * suspected.len()) else { return ComparisonResult::TooMany };
         for id in worlds().take_while(|_| !commands.is_empty()) {
-            let pair = pair(id);
-            found
-                .steps
-                .extend(commands.iter().filter(|command| differs(&pair, **command)).map(|command| (id, *command)));
+            let pair = pair_at(id);
+            let differing = commands.iter().filter(|command| systems.step_differs(&pair, **command));
+            found.steps.extend(differing.map(|command| (id, *command)));
         }
-        (most, depth) = (left, depth + 1);
+        max_steps = left;
+        depth += 1;
     }
 
     if watch.is_interrupted() {
@@ -108,18 +118,20 @@ fn compare_in_worlds(
     }
 }
 
-fn compare_pairs(within: &BoundedSystem, mutant: &MutatedSystem, most: usize, watch: &Watch) -> ComparisonResult {
-    let (sound, commands) = (&MutatedSystem::sound(within), within.commands.len());
+/// Searches the product of both systems.
+fn compare_pairs(within: &SurveyBound, mutant: &MutatedSystem, max_steps: usize, watch: &Watch) -> ComparisonResult {
+    let systems = SystemPair { sound: MutatedSystem::sound(within), mutant };
     let differs = |depth| ComparisonResult::Differs(depth, DifferingPlaces::default());
-    let first = within.first_worlds().into_iter().map(MutatedSystem::world);
-    let (mut level, mut depth) = (first.map(|world| (world.clone(), world)).collect::<Vec<_>>(), 0);
-    if !level.iter().all(|pair| are_observed_equal(sound, mutant, pair)) {
+    let mut level: Vec<_> = within.first_worlds().into_iter().map(WorldPair::with_rows).collect();
+    if !level.iter().all(|pair| systems.are_observed_equal(pair)) {
         return differs(0);
     }
+
+    let mut depth = 0;
     let mut seen: Set<_> = level.iter().cloned().collect();
     while !level.is_empty() {
         depth += 1;
-        if seen.len().saturating_mul(commands) > most {
+        if seen.len().saturating_mul(within.commands.len()) > max_steps {
             return ComparisonResult::TooMany;
         }
         let mut next = Vec::new();
@@ -128,12 +140,12 @@ fn compare_pairs(within: &BoundedSystem, mutant: &MutatedSystem, most: usize, wa
                 return ComparisonResult::TooMany;
             }
             for (command, (id, input)) in within.commands.iter().enumerate() {
-                if !can_be_sent(within.system.command(*id), &pair.0.rows, input) {
+                if !can_be_sent(within.system.command(*id), &pair.sound.rows, input) {
                     continue;
                 }
-                let Some(after) = step(sound, mutant, pair, command) else { return differs(depth) };
+                let Some(after) = systems.step(pair, command) else { return differs(depth) };
                 if after != *pair && !seen.contains(&after) {
-                    if !are_observed_equal(sound, mutant, &after) {
+                    if !systems.are_observed_equal(&after) {
                         return differs(depth);
                     }
                     seen.insert(after.clone());
@@ -144,27 +156,48 @@ fn compare_pairs(within: &BoundedSystem, mutant: &MutatedSystem, most: usize, wa
         level = next;
     }
 
-    if seen.iter().any(|(world, _)| within.has_lost_message(&world.rows)) {
+    if seen.iter().any(|pair| within.has_lost_message(&pair.sound.rows)) {
         return ComparisonResult::TooMany;
     }
     ComparisonResult::Equal(seen.len())
 }
 
-/// The pair of worlds after a command; `None` if the replies differ.
-fn step(
-    sound: &MutatedSystem,
-    mutant: &MutatedSystem,
-    pair: &(MutantWorld, MutantWorld),
-    command: usize,
-) -> Option<(MutantWorld, MutantWorld)> {
-    let (left, reply) = sound.step(&pair.0, command).ok()?;
-    let (right, other) = mutant.step(&pair.1, command).ok()?;
-    (reply == other).then_some((left, right))
+/// The worlds of the unchanged system and of the mutant after the same commands.
+#[derive(Clone, PartialEq, Eq, Hash)]
+struct WorldPair {
+    sound: MutantWorld,
+    mutant: MutantWorld,
 }
 
-fn are_observed_equal(sound: &MutatedSystem, mutant: &MutatedSystem, pair: &(MutantWorld, MutantWorld)) -> bool {
-    match (sound.observe(&pair.0), mutant.observe(&pair.1)) {
-        (Ok(left), Ok(right)) => left == right,
-        _ => false,
+impl WorldPair {
+    fn with_rows(rows: World) -> Self {
+        let world = MutatedSystem::world(rows);
+        Self { sound: world.clone(), mutant: world }
+    }
+}
+
+/// The unchanged system and a mutant, which execute in lock-step.
+struct SystemPair<'a> {
+    sound: MutatedSystem,
+    mutant: &'a MutatedSystem,
+}
+
+impl SystemPair<'_> {
+    /// The worlds after a command; `None` if the replies differ, or one is missing.
+    fn step(&self, pair: &WorldPair, command: usize) -> Option<WorldPair> {
+        let (sound, expected) = self.sound.step(&pair.sound, command).ok()?;
+        let (mutant, reply) = self.mutant.step(&pair.mutant, command).ok()?;
+        (expected == reply).then_some(WorldPair { sound, mutant })
+    }
+
+    fn step_differs(&self, pair: &WorldPair, command: usize) -> bool {
+        self.step(pair, command).is_none_or(|after| after.sound != after.mutant)
+    }
+
+    fn are_observed_equal(&self, pair: &WorldPair) -> bool {
+        match (self.sound.observe(&pair.sound), self.mutant.observe(&pair.mutant)) {
+            (Ok(expected), Ok(observed)) => expected == observed,
+            _ => false,
+        }
     }
 }

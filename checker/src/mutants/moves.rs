@@ -30,10 +30,10 @@ fn initial(index: usize, entity: &Entity) -> impl Iterator<Item = Mutant> + '_ {
     })
 }
 
-fn move_mutants(index: usize, entity: &Entity, (number, mv): (usize, &Move)) -> Vec<Mutant> {
-    let change = |operator, place: &str, to: StateId, from: BTreeSet<StateId>| {
+fn move_mutants(entity_index: usize, entity: &Entity, (move_index, mv): (usize, &Move)) -> Vec<Mutant> {
+    let with_ends = |operator, place: &str, to: StateId, from: BTreeSet<StateId>| {
         Mutant::declared(operator, place, move |system| {
-            let mv = &mut system.entities[index].moves[number];
+            let mv = &mut system.entities[entity_index].moves[move_index];
             (mv.to, mv.from) = (to, from.clone());
         })
     };
@@ -41,15 +41,17 @@ fn move_mutants(index: usize, entity: &Entity, (number, mv): (usize, &Move)) -> 
     let mut mutants = Vec::new();
     for state in entity.state_ids().filter(|state| *state != mv.to) {
         let place = format!("{name}/{}", entity.state(state).name);
-        mutants.push(change("move-retargeted", &place, state, mv.from.clone()));
+        mutants.push(with_ends("move-retargeted", &place, state, mv.from.clone()));
     }
     if let Some(first) = mv.from.iter().find(|state| **state != mv.to) {
-        mutants.push(change("move-reversed", &name, *first, BTreeSet::from([mv.to])));
+        mutants.push(with_ends("move-reversed", &name, *first, BTreeSet::from([mv.to])));
     }
-    for state in mv.from.iter().filter(|_| mv.from.len() > 1) {
-        let place = format!("{name}/{}", entity.state(*state).name);
-        let fewer = mv.from.iter().copied().filter(|other| other != state).collect();
-        mutants.push(change("move-source-dropped", &place, mv.to, fewer));
+    if mv.from.len() > 1 {
+        for state in &mv.from {
+            let place = format!("{name}/{}", entity.state(*state).name);
+            let fewer = mv.from.iter().copied().filter(|other| other != state).collect();
+            mutants.push(with_ends("move-source-dropped", &place, mv.to, fewer));
+        }
     }
     mutants
 }

@@ -45,17 +45,17 @@ impl OwnRules {
 
         let check = DesignCheck::new(declaration, survey, options)?;
         let results =
-            for_each_mutant(declaration, &mutants, threads, observer, &|own, mutant| check.finds(own, mutant))?;
+            for_each_mutant(declaration, &mutants, threads, observer, &|parsed, mutant| check.finds(parsed, mutant))?;
 
-        let mut own = Self { scope: check.scope(declaration), found: Vec::new(), missed: Vec::new() };
+        let mut tally = Self { scope: check.scope(declaration), found: Vec::new(), missed: Vec::new() };
         for (mutant, is_found) in mutants.into_iter().zip(results) {
             match is_found {
-                Some(true) => own.found.push(mutant.id),
-                Some(false) => own.missed.push(mutant.id),
+                Some(true) => tally.found.push(mutant.id),
+                Some(false) => tally.missed.push(mutant.id),
                 None => return Ok(None),
             }
         }
-        Ok(if observer.watch.is_interrupted() { None } else { Some(own) })
+        Ok(if observer.watch.is_interrupted() { None } else { Some(tally) })
     }
 }
 

@@ -31,7 +31,8 @@ pub(super) fn mutants(system: &System) -> Vec<Mutant> {
     }
 
     for (index, command) in system.commands.iter().enumerate() {
-        let (id, name) = (CommandId(index), command.name.as_str());
+        let id = CommandId(index);
+        let name = command.name.as_str();
         mutants.push(Mutant::planted("identity-skipped", name, InterpreterFault::IdentitySkipped(id)));
         mutants.push(Mutant::planted("answer-for-another", name, InterpreterFault::AnswerForAnother(id)));
     }

@@ -1,4 +1,14 @@
 //! Rewrites of conditions that change one part.
+//!
+//! Some of those of `in Open && amount > 5`:
+//!
+//! ```text
+//! operator             words    condition
+//! guard-part-dropped   part-1   amount > 5
+//! state-set-changed    +Paid    in {Open, Paid} && amount > 5
+//! comparison-changed   >:>=     in Open && amount >= 5
+//! constant-changed     6        in Open && amount > 6
+//! ```
 
 use selvedge_spec::internal::{PathRoots, compare, compute, not};
 use selvedge_spec::ir::{
@@ -7,19 +17,37 @@ use selvedge_spec::ir::{
 use selvedge_spec::print::duration;
 use std::collections::BTreeSet;
 
-/// A rewritten condition: the mutation operator, the changed part in words, and the condition.
-pub(super) type Rewrite = (&'static str, String, Expr);
+/// A condition with one changed part.
+#[derive(Clone)]
+pub(super) struct GuardRewrite {
+    /// The mutation operator.
+    pub(super) operator: &'static str,
+    /// The changed part, for the name of the mutant. It may be empty.
+    pub(super) words: String,
+    pub(super) changed: Expr,
+}
+
+impl GuardRewrite {
+    fn new(operator: &'static str, words: String, changed: Expr) -> Self {
+        Self { operator, words, changed }
+    }
+}
 
 /// Every condition that differs from `condition` in one part, without duplicates. The condition reads a row of
 /// `entity`, and one of `bound`.
-pub(super) fn rewrites(system: &System, entity: EntityId, bound: Option<EntityId>, condition: &Expr) -> Vec<Rewrite> {
-    let place = ConditionScope { system, roots: PathRoots::new(Some(entity), None).bind(bound) };
-    let mut all = vec![("guard-negated", String::new(), not(condition.clone()))];
-    all.push(("guard-never", String::new(), Expr::Literal(Literal::Bool(false))));
-    all.extend(place.within(condition));
-    let mut distinct: Vec<Rewrite> = Vec::new();
+pub(super) fn rewrites(
+    system: &System,
+    entity: EntityId,
+    bound: Option<EntityId>,
+    condition: &Expr,
+) -> Vec<GuardRewrite> {
+    let scope = ConditionScope { system, roots: PathRoots::new(Some(entity), None).bind(bound) };
+    let mut all = vec![GuardRewrite::new("guard-negated", String::new(), not(condition.clone()))];
+    all.push(GuardRewrite::new("guard-never", String::new(), Expr::Literal(Literal::Bool(false))));
+    all.extend(scope.within(condition));
+    let mut distinct: Vec<GuardRewrite> = Vec::new();
     for rewrite in all {
-        if rewrite.2 != *condition && distinct.iter().all(|(_, _, other)| *other != rewrite.2) {
+        if rewrite.changed != *condition && distinct.iter().all(|known| known.changed != rewrite.changed) {
             distinct.push(rewrite);
         }
     }
@@ -33,77 +61,89 @@ struct ConditionScope<'a> {
 }
 
 impl ConditionScope<'_> {
-    fn within(&self, condition: &Expr) -> Vec<Rewrite> {
+    fn within(&self, condition: &Expr) -> Vec<GuardRewrite> {
         [self.here(condition), self.below(condition)].concat()
     }
 
     /// Rewrites of the conditions inside an expression.
-    fn below(&self, expr: &Expr) -> Vec<Rewrite> {
+    fn below(&self, expr: &Expr) -> Vec<GuardRewrite> {
         let mut all = Vec::new();
         expr.for_each_child(|child, role| {
             let scope = Self { system: self.system, roots: self.roots.bind(role.bound) };
             let rewrites = if role.is_condition { scope.within(child) } else { scope.below(child) };
-            all.extend(rewrites.into_iter().map(|(kind, words, changed)| {
-                let replace = |other: &Expr, _| if std::ptr::eq(other, child) { &changed } else { other }.clone();
-                (kind, words, expr.map_children(replace))
-            }));
+            for rewrite in rewrites {
+                all.push(GuardRewrite { changed: with_child(expr, child, &rewrite.changed), ..rewrite });
+            }
         });
         all
     }
 
     /// Rewrites of the outermost operator.
-    fn here(&self, condition: &Expr) -> Vec<Rewrite> {
+    fn here(&self, condition: &Expr) -> Vec<GuardRewrite> {
         match condition {
             Expr::Compare(comparison, left, right) => {
                 let mut all = comparisons(*comparison, left, right);
                 for (words, changed) in self.constants(right) {
-                    all.push(("constant-changed", words, Expr::Compare(*comparison, left.clone(), Box::new(changed))));
+                    all.push(GuardRewrite::new(
+                        "constant-changed",
+                        words,
+                        Expr::Compare(*comparison, left.clone(), Box::new(changed)),
+                    ));
                 }
                 for (words, changed) in self.constants(left) {
-                    all.push(("constant-changed", words, Expr::Compare(*comparison, Box::new(changed), right.clone())));
+                    all.push(GuardRewrite::new(
+                        "constant-changed",
+                        words,
+                        Expr::Compare(*comparison, Box::new(changed), right.clone()),
+                    ));
                 }
                 all
             }
             Expr::In(root, states) => {
                 let entity = self.system.entity(self.roots.entity_of(root));
-                let change = |state| {
+                let rewrites = entity.state_ids().map(|state| {
                     let sign = if states.contains(&state) { '-' } else { '+' };
                     let words = format!("{sign}{}", entity.state(state).name);
-                    ("state-set-changed", words, Expr::In(root.clone(), toggled(states, state)))
-                };
-                entity.state_ids().map(change).collect()
+                    GuardRewrite::new("state-set-changed", words, Expr::In(root.clone(), toggled(states, state)))
+                });
+                rewrites.collect()
             }
-            Expr::Is(path, some) => vec![("test-reversed", "is".to_owned(), Expr::Is(path.clone(), !some))],
+            Expr::Is(path, some) => {
+                vec![GuardRewrite::new("test-reversed", "is".to_owned(), Expr::Is(path.clone(), !some))]
+            }
             Expr::Exists(root, exists) => {
-                vec![("test-reversed", "row".to_owned(), Expr::Exists(root.clone(), !exists))]
+                vec![GuardRewrite::new("test-reversed", "row".to_owned(), Expr::Exists(root.clone(), !exists))]
             }
             Expr::Quantified { all, entity, body } => {
                 let changed = Expr::Quantified { all: !all, entity: *entity, body: body.clone() };
-                vec![("quantifier-exchanged", String::new(), changed)]
+                vec![GuardRewrite::new("quantifier-exchanged", String::new(), changed)]
             }
             Expr::Elements(over) => [("all", ListQuery::All), ("some", ListQuery::Some), ("first", ListQuery::First)]
                 .map(|(word, query)| {
-                    ("quantifier-exchanged", word.to_owned(), Elements { query, ..(**over).clone() }.into())
+                    GuardRewrite::new(
+                        "quantifier-exchanged",
+                        word.to_owned(),
+                        Elements { query, ..(**over).clone() }.into(),
+                    )
                 })
                 .into(),
-            Expr::Not(inner) => vec![("guard-part-dropped", "not".to_owned(), (**inner).clone())],
-            Expr::All(parts) => parted(parts, Expr::All, Expr::Any),
-            Expr::Any(parts) => parted(parts, Expr::Any, Expr::All),
+            Expr::Not(inner) => vec![GuardRewrite::new("guard-part-dropped", "not".to_owned(), (**inner).clone())],
+            Expr::All(parts) => chain_rewrites(parts, Expr::All, Expr::Any),
+            Expr::Any(parts) => chain_rewrites(parts, Expr::Any, Expr::All),
             _ => Vec::new(),
         }
     }
 
     /// Other constants in place of a constant.
     fn constants(&self, side: &Expr) -> Vec<(String, Expr)> {
-        let other = |literal: Literal, words: String| (words, Expr::Literal(literal));
         match side {
             Expr::Literal(Literal::Int(_)) | Expr::Arithmetic(..) => numbers(side),
-            Expr::Literal(Literal::Bool(value)) => vec![other(Literal::Bool(!value), (!value).to_string())],
+            Expr::Literal(Literal::Bool(value)) => vec![((!value).to_string(), Expr::Literal(Literal::Bool(!value)))],
             Expr::Literal(Literal::Variant(ty, index)) => match &self.system.type_def(*ty).kind {
                 TypeKind::Enum(variants) => {
                     let variants = variants.iter().enumerate().filter(|(number, _)| number != index);
                     variants
-                        .map(|(number, (name, _))| other(Literal::Variant(*ty, number), name.text.clone()))
+                        .map(|(number, (name, _))| (name.text.clone(), Expr::Literal(Literal::Variant(*ty, number))))
                         .collect()
                 }
                 _ => Vec::new(),
@@ -119,7 +159,7 @@ pub(super) fn numbers(number: &Expr) -> Vec<(String, Expr)> {
     match number {
         Expr::Arithmetic(operator, left, right) => {
             let with = |operator, left: &Expr, right: &Expr| compute(operator, left.clone(), right.clone());
-            let other = match operator {
+            let replacement = match operator {
                 Add => Sub,
                 Sub | Mul => Add,
                 Div => Rem,
@@ -127,7 +167,8 @@ pub(super) fn numbers(number: &Expr) -> Vec<(String, Expr)> {
                 Min => Max,
                 Max => Min,
             };
-            let mut all = vec![(format!("{}:{}", operator.symbol(), other.symbol()), with(other, left, right))];
+            let mut all =
+                vec![(format!("{}:{}", operator.symbol(), replacement.symbol()), with(replacement, left, right))];
             if *operator == Sub {
                 all.push(("exchanged".to_owned(), with(Sub, right, left)));
             }
@@ -160,6 +201,11 @@ pub(super) fn numbers(number: &Expr) -> Vec<(String, Expr)> {
     }
 }
 
+/// Replaces one child of an expression. It is found by its address, because two children can be equal.
+fn with_child(parent: &Expr, replaced: &Expr, replacement: &Expr) -> Expr {
+    parent.map_children(|child, _| if std::ptr::eq(child, replaced) { replacement.clone() } else { child.clone() })
+}
+
 fn toggled(states: &BTreeSet<StateId>, state: StateId) -> BTreeSet<StateId> {
     let mut states = states.clone();
     if !states.remove(&state) {
@@ -169,16 +215,16 @@ fn toggled(states: &BTreeSet<StateId>, state: StateId) -> BTreeSet<StateId> {
 }
 
 /// Other comparisons: all of them for ordered values, otherwise `==` and `!=`.
-fn comparisons(comparison: Comparison, left: &Expr, right: &Expr) -> Vec<Rewrite> {
+fn comparisons(comparison: Comparison, left: &Expr, right: &Expr) -> Vec<GuardRewrite> {
     use Comparison::{Eq, Ge, Gt, Le, Lt, Ne};
     let is_ordered = !is_unordered(left) && !is_unordered(right);
     let others = [Eq, Ne, Lt, Le, Gt, Ge].into_iter().filter(|other| *other != comparison);
     let others = others.filter(|other| is_ordered || matches!(other, Eq | Ne));
-    let rewrite = |other: Comparison| {
-        let changed = compare(other, left.clone(), right.clone());
-        ("comparison-changed", format!("{}:{}", comparison.symbol(), other.symbol()), changed)
-    };
-    others.map(rewrite).collect()
+    let rewrites = others.map(|replacement| {
+        let words = format!("{}:{}", comparison.symbol(), replacement.symbol());
+        GuardRewrite::new("comparison-changed", words, compare(replacement, left.clone(), right.clone()))
+    });
+    rewrites.collect()
 }
 
 fn is_unordered(side: &Expr) -> bool {
@@ -186,15 +232,15 @@ fn is_unordered(side: &Expr) -> bool {
 }
 
 /// The condition without one of its operands, and with the other connective.
-fn parted(parts: &[Expr], same: fn(Vec<Expr>) -> Expr, other: fn(Vec<Expr>) -> Expr) -> Vec<Rewrite> {
+fn chain_rewrites(parts: &[Expr], connective: fn(Vec<Expr>) -> Expr, dual: fn(Vec<Expr>) -> Expr) -> Vec<GuardRewrite> {
     if parts.len() < 2 {
         return Vec::new();
     }
-    let mut all = vec![("connective-exchanged", String::new(), other(parts.to_vec()))];
+    let mut all = vec![GuardRewrite::new("connective-exchanged", String::new(), dual(parts.to_vec()))];
     for index in 0..parts.len() {
         let mut fewer = parts.to_vec();
         fewer.remove(index);
-        all.push(("guard-part-dropped", format!("part-{}", index + 1), same(fewer)));
+        all.push(GuardRewrite::new("guard-part-dropped", format!("part-{}", index + 1), connective(fewer)));
     }
     all
 }

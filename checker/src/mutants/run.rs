@@ -1,6 +1,6 @@
 //! Checks every mutant of a system.
 
-use super::bounds::{BoundedSystem, Bounds};
+use super::bounds::{Bounds, SurveyBound};
 use super::runner::{MAX_STEPS, MutantRunner, holds};
 use super::subject::MutatedSystem;
 use super::threads::for_each_mutant;
@@ -28,7 +28,7 @@ impl Mutant {
     /// # Errors
     /// If the bound is unknown or too large.
     pub fn check(&self, declaration: &Declaration, options: &CheckOptions) -> Result<Report, CommandError> {
-        let within = BoundedSystem::new(&declaration.system, declaration.bound(options.bound.as_deref())?.1.clone())?;
+        let within = SurveyBound::new(&declaration.system, declaration.bound(options.bound.as_deref())?.1.clone())?;
         check_subject(declaration, options, |_, _| Ok(MutatedSystem::new(&within, self)))
     }
 }

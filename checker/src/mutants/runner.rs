@@ -1,6 +1,6 @@
 //! Finds the rule that kills a mutant, or shows that the mutant is equivalent to the system.
 
-use super::bounds::{BoundedSystem, Bounds};
+use super::bounds::{Bounds, SurveyBound};
 use super::compare::{ComparisonResult, DifferingPlaces, compare};
 use super::subject::MutatedSystem;
 use super::{FaultKind, Mutant, MutantResult, Proof};
@@ -25,7 +25,7 @@ pub(super) const MAX_STEPS: usize = 20_000_000;
 /// Returns true if the unchanged declaration violates no rule. Otherwise that rule would kill every mutant.
 pub(super) fn holds(
     declaration: &Declaration,
-    within: &BoundedSystem,
+    within: &SurveyBound,
     threads: usize,
     watch: &Arc<Watch>,
 ) -> Result<bool, CommandError> {
@@ -36,7 +36,7 @@ pub(super) fn holds(
     Ok(report.verdict != Verdict::Violated)
 }
 
-fn options(within: &BoundedSystem, engine: EngineChoice, depth: Option<u32>, watch: &Arc<Watch>) -> CheckOptions {
+fn options(within: &SurveyBound, engine: EngineChoice, depth: Option<u32>, watch: &Arc<Watch>) -> CheckOptions {
     let watch = Arc::clone(watch);
     let limits = Limits { depth, ..Limits::default() };
     CheckOptions {
@@ -127,7 +127,7 @@ impl MutantRunner<'_> {
     /// Executes a mutant, or the unchanged system, in random runs.
     pub(super) fn check_in_runs(&self, mutant: Option<&Mutant>) -> Result<MutantResult, CommandError> {
         let subject = self.without_bound(mutant);
-        // The shared runs follow for the others.
+        // A mutant that changes commands gets its long runs later, from `check_in_shared_runs`.
         let effort = if subject.changed_commands().is_empty() { RunEffort::Longest } else { RunEffort::First };
 
         let options = Options { watch: Arc::clone(self.watch), ..Options::default() };
@@ -174,7 +174,10 @@ impl MutantRunner<'_> {
     fn without_bound(&self, mutant: Option<&Mutant>) -> MutatedSystem {
         let system = &self.declaration.system;
         let sound = MutatedSystem::for_commands(system.declared.as_ref().unwrap_or(system), [].into());
-        mutant.into_iter().fold(sound, MutatedSystem::with_fault_of)
+        match mutant {
+            Some(mutant) => sound.with_fault_of(mutant),
+            None => sound,
+        }
     }
 
     /// Returns the result if any rule is violated, also an ignored one.
@@ -190,7 +193,7 @@ impl MutantRunner<'_> {
     /// shorter, because the mutant behaves like the system until then.
     fn killed_at(
         &self,
-        within: &BoundedSystem,
+        within: &SurveyBound,
         mutant: &Mutant,
         depth: u32,
         at: &DifferingPlaces,
@@ -198,13 +201,14 @@ impl MutantRunner<'_> {
         let mut rules =
             within.reachable.as_ref()?.violated_rules(MutatedSystem::new(within, mutant), &at.worlds, &at.steps);
         rules.retain(|rule| !self.without.contains(rule));
-        let killed =
-            |rules| MutantResult::Killed { rules, path_length: Some(depth as usize), bound: within.name.clone() };
-        Some(rules).filter(|rules| !rules.is_empty()).map(killed)
+        if rules.is_empty() {
+            return None;
+        }
+        Some(MutantResult::Killed { rules, path_length: Some(depth as usize), bound: within.name.clone() })
     }
 
     /// Checks a mutant that differs: first up to the depth of the first difference, and then completely.
-    fn check_rules(&self, within: &BoundedSystem, mutant: &Mutant, depth: u32) -> Result<MutantResult, CommandError> {
+    fn check_rules(&self, within: &SurveyBound, mutant: &Mutant, depth: u32) -> Result<MutantResult, CommandError> {
         let bound = within.name.clone();
         let mut is_complete = false;
         let declaration = within.declaration(self.declaration);

@@ -63,7 +63,7 @@ pub(super) fn wrong(
     all.extend(
         constants(system, target.ty)
             .into_iter()
-            .map(|literal| (constant(system, &literal), ValueExpr::Literal(literal))),
+            .map(|literal| (constant_text(system, &literal), ValueExpr::Literal(literal))),
     );
     if target.optional {
         all.push(("none".to_owned(), ValueExpr::Absent));
@@ -118,12 +118,12 @@ pub(super) fn constants(system: &System, ty: &Type) -> Vec<Literal> {
     }
 }
 
-fn constant(system: &System, literal: &Literal) -> String {
+fn constant_text(system: &System, literal: &Literal) -> String {
     match literal {
         Literal::Bool(value) => value.to_string(),
         Literal::Int(value) => value.to_string(),
         Literal::Text(text) | Literal::Timestamp(text) => format!("{text:?}"),
-        Literal::Newtype(_, base) => constant(system, base),
+        Literal::Newtype(_, base) => constant_text(system, base),
         Literal::Variant(id, index) => match &system.type_def(*id).kind {
             TypeKind::Enum(variants) => variants.get(*index).map_or("?".to_owned(), |(name, _)| name.text.clone()),
             _ => "?".to_owned(),
@@ -135,17 +135,24 @@ fn constant(system: &System, literal: &Literal) -> String {
 /// The payload, filled by the names of its fields as a declaration fills it; `None` if a required value is missing.
 pub(super) fn filled(system: &System, outcome_ref: &OutcomeRef<'_>, payload: &Payload) -> Option<Vec<ValueExpr>> {
     let entity = system.entity(outcome_ref.command.entity);
-    payload.fields.iter().map(|field| named(entity, outcome_ref.command, field, has_row(outcome_ref))).collect()
+    payload
+        .fields
+        .iter()
+        .map(|field| source_by_name(entity, outcome_ref.command, field, has_row(outcome_ref)))
+        .collect()
 }
 
-fn named(entity: &Entity, command: &Command, field: &Field, has_row: bool) -> Option<ValueExpr> {
-    let fits = |other: &Field| {
-        other.name.text == field.name.text && other.ty == field.ty && (field.optional || !other.optional)
-    };
-    if let Some(index) = command.inputs.iter().position(fits) {
+/// The source of a field of a payload: the input of its name, or else the stored field, or else none if it is optional.
+fn source_by_name(entity: &Entity, command: &Command, field: &Field, has_row: bool) -> Option<ValueExpr> {
+    if let Some(index) = command.inputs.iter().position(|input| can_fill(input, field)) {
         return Some(path(Root::Input, Step::Input(index)));
     }
-    let stored = entity.fields.iter().position(fits).filter(|_| has_row);
-    let stored = stored.map(|index| path(Root::Row, Step::Slot(Slot::Field(FieldId(index)))));
-    stored.or_else(|| field.optional.then_some(ValueExpr::Absent))
+    if has_row && let Some(index) = entity.fields.iter().position(|stored| can_fill(stored, field)) {
+        return Some(path(Root::Row, Step::Slot(Slot::Field(FieldId(index)))));
+    }
+    field.optional.then_some(ValueExpr::Absent)
+}
+
+fn can_fill(source: &Field, target: &Field) -> bool {
+    source.name.text == target.name.text && source.ty == target.ty && (target.optional || !source.optional)
 }

@@ -1,6 +1,10 @@
 //! A mutant as the system under check: an interpreter that executes a changed declaration, or executes it with a fault.
+//!
+//! A step is interpreted as usual. Then the fault may change its rows or its reply, and update a memory of its own. For
+//! example, `event-repeated` on `Pay.paid` remembers the event of that outcome, and adds it to the next reply that has
+//! none. The memory is a part of the world, so a search tells apart equal rows with different memories.
 
-use super::bounds::BoundedSystem;
+use super::bounds::SurveyBound;
 use super::{FaultKind, Mutant};
 use selvedge_engine::subject::{Fault, Observed, Opaque, Subject, ViewRows};
 use selvedge_spec::interpret::wire::Reply;
@@ -47,7 +51,7 @@ pub(super) enum Suspects<'a> {
 }
 
 /// An event with its payload.
-type Emitted = (EventId, Vec<Option<Value>>);
+type RepeatedEvent = (EventId, Vec<Option<Value>>);
 
 /// A world of a mutant: its rows, and the state that only the fault has.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -65,7 +69,7 @@ enum FaultMemory {
     /// The last deleted row of each identity.
     Deleted(World),
     /// The event to emit again.
-    Event(Emitted),
+    Event(RepeatedEvent),
 }
 
 /// A mutant that executes the commands of a bound.
@@ -81,7 +85,7 @@ pub(crate) struct MutatedSystem {
 
 impl MutatedSystem {
     /// The unchanged system.
-    pub(super) fn sound(within: &BoundedSystem) -> Self {
+    pub(super) fn sound(within: &SurveyBound) -> Self {
         Self::for_commands(&within.system, Arc::clone(&within.commands))
     }
 
@@ -92,7 +96,7 @@ impl MutatedSystem {
     }
 
     /// The system with the mutant's fault.
-    pub(super) fn new(within: &BoundedSystem, mutant: &Mutant) -> Self {
+    pub(super) fn new(within: &SurveyBound, mutant: &Mutant) -> Self {
         Self::sound(within).with_fault_of(mutant)
     }
 
@@ -220,9 +224,10 @@ impl MutatedSystem {
     }
 
     /// Applies the fault to the rows after a step.
-    fn apply_fault(&self, held: &MutantWorld, command: CommandId, step: &StepResult, rows: &mut World) {
+    fn apply_fault(&self, previous: &MutantWorld, command: CommandId, step: &StepResult, rows: &mut World) {
         let is_here = |at: (CommandId, OutcomeId)| at == (command, step.outcome);
-        let (before, after) = (held.rows.row(step.entity, &step.key), rows.row(step.entity, &step.key).cloned());
+        let before = previous.rows.row(step.entity, &step.key);
+        let after = rows.row(step.entity, &step.key).cloned();
 
         match self.fault {
             Some(InterpreterFault::StateKept(at)) if is_here(at) => {
@@ -241,7 +246,7 @@ impl MutatedSystem {
                 }
             }
             Some(InterpreterFault::DeletionRemembered(entity)) if entity == step.entity => {
-                if let (FaultMemory::Deleted(deleted), RowChange::Created(row)) = (&held.memory, &step.change)
+                if let (FaultMemory::Deleted(deleted), RowChange::Created(row)) = (&previous.memory, &step.change)
                     && let Some(old) = deleted.row(entity, &step.key)
                 {
                     let fields = row.fields.iter().zip(&old.fields).map(|(new, old)| new.clone().or(old.clone()));
@@ -253,15 +258,15 @@ impl MutatedSystem {
     }
 
     /// The state of the fault after a step; this may also add an event to the reply.
-    fn remember(&self, held: &MutantWorld, step: &StepResult, reply: &mut Reply) -> FaultMemory {
+    fn remember(&self, previous: &MutantWorld, step: &StepResult, reply: &mut Reply) -> FaultMemory {
         match self.fault {
-            Some(InterpreterFault::ViewLate(_)) => FaultMemory::Before(held.rows.clone()),
+            Some(InterpreterFault::ViewLate(_)) => FaultMemory::Before(previous.rows.clone()),
             Some(InterpreterFault::ViewKeepsDeleted(_) | InterpreterFault::DeletionRemembered(_)) => {
-                let mut deleted = match &held.memory {
+                let mut deleted = match &previous.memory {
                     FaultMemory::Deleted(deleted) => deleted.clone(),
                     _ => World::empty(&self.whole),
                 };
-                match (&step.change, held.rows.row(step.entity, &step.key)) {
+                match (&step.change, previous.rows.row(step.entity, &step.key)) {
                     (RowChange::Deleted, Some(row)) if self.may_show(step.entity, row) => {
                         deleted.put(step.entity, row.clone());
                     }
@@ -270,7 +275,7 @@ impl MutatedSystem {
                 }
                 FaultMemory::Deleted(deleted)
             }
-            Some(InterpreterFault::EventRepeated(at)) => match (&reply.event, &held.memory) {
+            Some(InterpreterFault::EventRepeated(at)) => match (&reply.event, &previous.memory) {
                 (Some(event), _) if at == (reply.command, reply.outcome) => FaultMemory::Event(event.clone()),
                 (None, FaultMemory::Event(event)) => {
                     reply.event = Some(event.clone());

@@ -21,19 +21,12 @@ pub(super) fn for_each_mutant<T: Send>(
         let declaration = Declaration::parse(path, text, false)?;
         let mut results = Vec::new();
         while let Some((index, mutant)) = next_item(&next, mutants) {
-            let mut result = None;
-            if !observer.watch.is_interrupted() {
-                (observer.progress)(index, mutants.len());
-                let found = check(&declaration, mutant)?;
-                // A search that was cut off may have missed the rule that kills the mutant.
-                if !observer.watch.is_interrupted() {
-                    result = Some(found);
-                }
-            }
+            let result = check_unless_interrupted(observer, index, mutants.len(), || check(&declaration, mutant))?;
             results.push((index, result));
         }
         Ok(results)
     };
+
     let done: Vec<Result<Vec<_>, CommandError>> = thread::scope(|scope| {
         let running: Vec<_> = (0..threads.clamp(1, mutants.len().max(1))).map(|_| scope.spawn(work)).collect();
         running.into_iter().map(|handle| handle.join().unwrap_or_else(|_| Err(panicked()))).collect()
@@ -41,6 +34,23 @@ pub(super) fn for_each_mutant<T: Send>(
     let mut results: Vec<_> = done.into_iter().collect::<Result<Vec<_>, _>>()?.into_iter().flatten().collect();
     results.sort_by_key(|(index, _)| *index);
     Ok(results.into_iter().map(|(_, fate)| fate).collect())
+}
+
+/// Reports that the mutant with this index begins, and checks it; `None` after an interruption.
+fn check_unless_interrupted<T>(
+    observer: SurveyWatch<'_>,
+    index: usize,
+    count: usize,
+    check: impl FnOnce() -> Result<T, CommandError>,
+) -> Result<Option<T>, CommandError> {
+    if observer.watch.is_interrupted() {
+        return Ok(None);
+    }
+    (observer.progress)(index, count);
+    let result = check()?;
+
+    // A search that was cut off may have missed the rule that kills the mutant.
+    Ok(if observer.watch.is_interrupted() { None } else { Some(result) })
 }
 
 fn panicked() -> CommandError {

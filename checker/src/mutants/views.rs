@@ -1,7 +1,7 @@
 //! Faults in views that a declaration can express: other rows, or other columns.
 
 use super::Mutant;
-use super::rewrite::rewrites;
+use super::rewrite::{GuardRewrite, rewrites};
 use selvedge_spec::internal::not;
 use selvedge_spec::ir::{Entity, Expr, Root, Slot, System, View};
 use std::collections::BTreeSet;
@@ -20,7 +20,7 @@ fn view_mutants(system: &System, index: usize, view: &View) -> Vec<Mutant> {
             system.views[index].filter = None;
         });
         mutants.push(dropped);
-        for (operator, words, changed) in rewrites(system, view.entity, None, filter) {
+        for GuardRewrite { operator, words, changed } in rewrites(system, view.entity, None, filter) {
             let place = format!("{}/{operator}/{words}", view.name);
             mutants.push(Mutant::declared("view-filter", place.trim_end_matches('/'), move |system| {
                 system.views[index].filter = Some(changed.clone());
@@ -46,9 +46,10 @@ fn hidden(index: usize, view: &View, entity: &Entity) -> Vec<Mutant> {
 fn columns(index: usize, view: &View, entity: &Entity) -> Vec<Mutant> {
     let mut mutants = Vec::new();
     for (number, shown) in view.fields.iter().enumerate() {
-        for other in view.fields.iter().filter(|other| other.slot != shown.slot) {
-            if shape(entity, other.slot) == shape(entity, shown.slot) {
-                let (slot, place) = (other.slot, format!("{}.{}/{}", view.name, shown.wire, other.wire));
+        for substitute in view.fields.iter().filter(|substitute| substitute.slot != shown.slot) {
+            if shape(entity, substitute.slot) == shape(entity, shown.slot) {
+                let slot = substitute.slot;
+                let place = format!("{}.{}/{}", view.name, shown.wire, substitute.wire);
                 mutants.push(Mutant::declared("view-column", &place, move |system| {
                     system.views[index].fields[number].slot = slot;
                 }));
@@ -58,6 +59,7 @@ fn columns(index: usize, view: &View, entity: &Entity) -> Vec<Mutant> {
     mutants
 }
 
+/// The type of a column, and whether it is optional; `None` for the state.
 fn shape(entity: &Entity, slot: Slot) -> Option<(&selvedge_spec::ir::Type, bool)> {
     match slot {
         Slot::Key => Some((&entity.key.ty, false)),

@@ -1,7 +1,7 @@
 //! The results of all mutants as JSON.
 
 use super::super::{Case, MutantResult, OwnRules, Survey};
-use super::{Counts, by_operator, why};
+use super::{OperatorEntry, ResultCounts, by_operator, why};
 use serde::Serialize;
 
 /// Increased when a field changes its meaning or is removed, not when one is added.
@@ -15,19 +15,11 @@ struct SurveyDocument<'a> {
     bounds: &'a [String],
     bounds_left_out: &'a [String],
     rules_disregarded: &'a [String],
-    counts: Counts,
+    counts: ResultCounts,
     operators: Vec<OperatorEntry>,
     mutants: Vec<MutantEntry<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     declared_rules: Option<&'a OwnRules>,
-}
-
-#[derive(Serialize)]
-struct OperatorEntry {
-    name: &'static str,
-    says: &'static str,
-    #[serde(flatten)]
-    counts: Counts,
 }
 
 #[derive(Serialize)]
@@ -75,7 +67,6 @@ pub fn json(survey: &Survey) -> String {
 
 /// The same, with what the declared rules find by themselves.
 pub(crate) fn json_with(survey: &Survey, declared_rules: Option<&OwnRules>) -> String {
-    let operator = |(name, says, counts)| OperatorEntry { name, says, counts };
     let document = SurveyDocument {
         schema_version: SCHEMA_VERSION,
         system: &survey.system,
@@ -83,8 +74,8 @@ pub(crate) fn json_with(survey: &Survey, declared_rules: Option<&OwnRules>) -> S
         bounds: &survey.bounds,
         bounds_left_out: &survey.left_out,
         rules_disregarded: &survey.without,
-        counts: Counts::count(&survey.cases),
-        operators: by_operator(survey).into_iter().map(operator).collect(),
+        counts: ResultCounts::count(&survey.cases),
+        operators: by_operator(survey),
         mutants: survey.cases.iter().map(entry).collect(),
         declared_rules,
     };

@@ -13,7 +13,7 @@ use serde::Serialize;
 
 /// The number of mutants, by result.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-struct Counts {
+struct ResultCounts {
     planted: usize,
     killed: usize,
     equivalent: usize,
@@ -21,7 +21,7 @@ struct Counts {
     undecided: usize,
 }
 
-impl Counts {
+impl ResultCounts {
     fn count<'r>(cases: impl IntoIterator<Item = &'r Case>) -> Self {
         let mut counts = Self::default();
         for case in cases {
@@ -39,13 +39,21 @@ impl Counts {
     }
 }
 
+#[derive(Serialize)]
+struct OperatorEntry {
+    name: &'static str,
+    says: &'static str,
+    #[serde(flatten)]
+    counts: ResultCounts,
+}
+
 /// The operators with at least one mutant, each with its description and results.
-fn by_operator(survey: &Survey) -> Vec<(&'static str, &'static str, Counts)> {
-    let counts = OPERATORS.iter().map(|(operator, says)| {
-        let of_it = survey.cases.iter().filter(|case| case.operator == *operator);
-        (*operator, *says, Counts::count(of_it))
+fn by_operator(survey: &Survey) -> Vec<OperatorEntry> {
+    let entries = OPERATORS.iter().map(|&(name, says)| {
+        let cases = survey.cases.iter().filter(|case| case.operator == name);
+        OperatorEntry { name, says, counts: ResultCounts::count(cases) }
     });
-    counts.filter(|(_, _, counts)| counts.planted > 0).collect()
+    entries.filter(|entry| entry.counts.planted > 0).collect()
 }
 
 /// The reason why a mutant of this operator is equivalent. Replies name their outcome, so equal replies mean equal

@@ -1,7 +1,7 @@
 //! The results of all mutants as text for people.
 
 use super::super::{Case, MutantResult, OwnRules, Proof, Survey};
-use super::{Counts, by_operator, why};
+use super::{OperatorEntry, ResultCounts, by_operator, why};
 use crate::mutants::runner::NO_BOUND;
 use selvedge_engine::support::numbers::plural;
 use std::collections::BTreeMap;
@@ -17,7 +17,7 @@ pub fn text(survey: &Survey, verbose: bool) -> String {
 }
 
 /// The same, with what the declared rules find by themselves.
-pub(crate) fn text_with(survey: &Survey, own: Option<&OwnRules>, verbose: bool) -> String {
+pub(crate) fn text_with(survey: &Survey, declared_rules: Option<&OwnRules>, verbose: bool) -> String {
     let mut text = format!("{} ({})\n", survey.system, survey.path);
     let scope = if survey.bounds.is_empty() { within(NO_BOUND) } else { format!("within {}", quoted(&survey.bounds)) };
     let _ = writeln!(text, "mutants of the interpreted declaration {scope}");
@@ -36,15 +36,15 @@ pub(crate) fn text_with(survey: &Survey, own: Option<&OwnRules>, verbose: bool) 
     }
     results(&mut text, survey, "undecided", undecided);
     results(&mut text, survey, "survived", survived);
-    if let Some(own) = own {
-        own_rules(&mut text, own, verbose);
+    if let Some(declared_rules) = declared_rules {
+        own_rules(&mut text, declared_rules, verbose);
     }
     let _ = writeln!(text, "{}", summary(survey));
     text
 }
 
-fn own_rules(text: &mut String, own: &OwnRules, verbose: bool) {
-    let OwnRules { scope, found, missed } = own;
+fn own_rules(text: &mut String, declared_rules: &OwnRules, verbose: bool) {
+    let OwnRules { scope, found, missed } = declared_rules;
     if !missed.is_empty() {
         let shown = if verbose { missed.len() } else { missed.len().min(MAX_MISSED) };
         let _ = writeln!(text, "found only by the comparison with the declaration\n  {}", missed[..shown].join("\n  "));
@@ -64,8 +64,8 @@ fn quoted(names: &[String]) -> String {
 
 fn operators(text: &mut String, survey: &Survey) {
     let _ = writeln!(text, "  {:<22} {:>7} {:>7} {:>10} {:>8}", "fault", "mutants", "killed", "equivalent", "survived");
-    for (operator, says, counts) in by_operator(survey) {
-        let Counts { planted, killed, equivalent, survived, .. } = counts;
+    for OperatorEntry { name: operator, says, counts } in by_operator(survey) {
+        let ResultCounts { planted, killed, equivalent, survived, .. } = counts;
         let _ = writeln!(text, "  {operator:<22} {planted:>7} {killed:>7} {equivalent:>10} {survived:>8}  {says}");
     }
     text.push('\n');
@@ -152,7 +152,7 @@ fn survived(fate: &MutantResult) -> Option<String> {
 }
 
 fn summary(survey: &Survey) -> String {
-    let Counts { planted, killed, equivalent, survived, undecided } = Counts::count(&survey.cases);
+    let ResultCounts { planted, killed, equivalent, survived, undecided } = ResultCounts::count(&survey.cases);
     if planted == 0 {
         return "no mutants: there is nothing to change".to_owned();
     }
