@@ -22,11 +22,11 @@ pub(crate) fn notes(system: &System, only_actor: Option<&str>) -> Vec<String> {
         let Action::Command(command) = operation.action else { continue };
         let senders = least_senders(system, command, only_actor);
 
-        for (emission, each) in emissions(command).filter(|(it, _)| !system.events[it.event.0].is_internal) {
+        for (emission, also_entity) in emissions(command).filter(|(it, _)| !system.events[it.event.0].is_internal) {
             let mut copied = Vec::new();
             emission.payload.iter().for_each(|value| add_copied_paths(value, &mut copied));
 
-            let fields = copied.into_iter().filter_map(|path| stored_field(path, command.entity, each));
+            let fields = copied.into_iter().filter_map(|path| stored_field(path, command.entity, also_entity));
             for field in fields {
                 for sender in senders.iter().filter(|sender| !is_shown(system, **sender, field)) {
                     hidden_fields.entry((emission.event, *sender)).or_default().insert(field);
@@ -35,34 +35,33 @@ pub(crate) fn notes(system: &System, only_actor: Option<&str>) -> Vec<String> {
         }
     }
 
-    let note = |((event, actor), fields): (&(_, _), _)| describe(system, *event, *actor, fields);
-    hidden_fields.iter().map(note).collect()
+    hidden_fields.iter().map(|((event, sender), fields)| describe(system, *event, *sender, fields)).collect()
 }
 
 /// Those who can send a command.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Sender {
+enum CommandCaller {
     /// A caller without a role, which can read only the views without `by`.
     Anybody,
     Actor(ActorId),
 }
 
 /// The senders of a command that have the fewest views; none if the actor that is asked for cannot send it.
-fn least_senders(system: &System, command: &Command, only_actor: Option<&str>) -> Vec<Sender> {
+fn least_senders(system: &System, command: &Command, only_actor: Option<&str>) -> Vec<CommandCaller> {
     if only_actor.is_none() && command.actor.is_none() {
-        return vec![Sender::Anybody];
+        return vec![CommandCaller::Anybody];
     }
 
     let asked = declared_actors(system).filter(|(_, actor)| only_actor.is_none_or(|name| actor.name.text == name));
-    asked.filter(|(id, _)| permits(system, command.actor, *id)).map(|(id, _)| Sender::Actor(id)).collect()
+    asked.filter(|(id, _)| permits(system, command.actor, *id)).map(|(id, _)| CommandCaller::Actor(id)).collect()
 }
 
 /// The events of all outcomes, each with the entity of its `also` if it is in one.
 fn emissions(command: &Command) -> impl Iterator<Item = (&Emission, Option<EntityId>)> {
     command.outcomes.iter().flat_map(|outcome| {
-        let own = outcome.own_emissions().map(|emission| (emission, None));
+        let addressed = outcome.own_emissions().map(|emission| (emission, None));
         let others = outcome.also.iter().flat_map(|also| also.emits.iter().map(|it| (it, Some(also.entity()))));
-        own.chain(others)
+        addressed.chain(others)
     })
 }
 
@@ -88,27 +87,27 @@ fn add_copied_paths<'a>(value: &'a ValueExpr, paths: &mut Vec<&'a Path>) {
 }
 
 /// The field that a path reads. A reply names the rows of its events anyway, so keys do not count.
-fn stored_field(path: &Path, addressed: EntityId, each: Option<EntityId>) -> Option<(EntityId, FieldId)> {
+fn stored_field(path: &Path, addressed: EntityId, also_entity: Option<EntityId>) -> Option<(EntityId, FieldId)> {
     let Step::Slot(Slot::Field(field)) = path.steps[0] else { return None };
     let entity = match &path.root {
         Root::Row => addressed,
         Root::Other(lookup) => lookup.entity,
-        Root::Bound(_) => each?,
+        Root::Bound(_) => also_entity?,
         Root::Input | Root::Before | Root::After | Root::Basis | Root::Key(..) | Root::Element(_) => return None,
     };
     Some((entity, field))
 }
 
-fn is_shown(system: &System, sender: Sender, (entity, field): (EntityId, FieldId)) -> bool {
+fn is_shown(system: &System, sender: CommandCaller, (entity, field): (EntityId, FieldId)) -> bool {
     let readable = system.views.iter().filter(|view| match sender {
-        Sender::Anybody => view.actor.is_none(),
-        Sender::Actor(actor) => permits(system, view.actor, actor),
+        CommandCaller::Anybody => view.actor.is_none(),
+        CommandCaller::Actor(actor) => permits(system, view.actor, actor),
     });
     let mut columns = readable.filter(|view| view.entity == entity).flat_map(|view| &view.fields);
     columns.any(|column| column.slot == Slot::Field(field))
 }
 
-fn describe(system: &System, event: EventId, sender: Sender, fields: &BTreeSet<(EntityId, FieldId)>) -> String {
+fn describe(system: &System, event: EventId, sender: CommandCaller, fields: &BTreeSet<(EntityId, FieldId)>) -> String {
     let name = |(entity, field): &(EntityId, FieldId)| {
         let entity = system.entity(*entity);
         format!("`{}.{}`", entity.name, entity.field(*field).name)
@@ -116,8 +115,8 @@ fn describe(system: &System, event: EventId, sender: Sender, fields: &BTreeSet<(
     let fields = fields.iter().map(name).collect::<Vec<_>>().join(", ");
 
     let (reader, views) = match sender {
-        Sender::Anybody => ("every caller".to_owned(), "no view without `by`"),
-        Sender::Actor(actor) => (format!("`{}`", system.actors[actor.0].name), "none of its views"),
+        CommandCaller::Anybody => ("every caller".to_owned(), "no view without `by`"),
+        CommandCaller::Actor(actor) => (format!("`{}`", system.actors[actor.0].name), "none of its views"),
     };
     format!(
         "a reply with the event `{}` shows {reader} {fields}, which {views} shows; to leave the event out, declare it \

@@ -3,7 +3,7 @@
 use super::output::{self, Output};
 use super::progress::ProgressReporter;
 use super::signals::CaughtSignals;
-use super::target::{Target, Targets};
+use super::target::{CliTarget, Targets};
 use super::watchdog::guarded;
 use super::{CheckArgs, ExactArgs};
 use crate::check::{CheckOptions, EngineChoice};
@@ -33,13 +33,82 @@ const JOB_SUMMARY: &str = "GITHUB_STEP_SUMMARY";
 /// Checks every target and reports on all of them.
 pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> Result<Exit, CommandError> {
     let files = args.report.iter().map(|report| report_file(report, Format::named)).collect::<Result<Vec<_>, _>>()?;
-    let ExactArgs { symmetry, no_symmetry, memory, full: _ } = args.exact;
-    if args.engine.unwrap_or_default() != EngineChoice::Exact && symmetry {
+    if args.engine.unwrap_or_default() != EngineChoice::Exact && args.exact.symmetry {
         return Err(CommandError::usage("`--symmetry` needs the exact engine: omit it, or omit `--engine`"));
     }
 
     let signals = CaughtSignals::new()?;
-    let options = CheckOptions {
+    let options = check_options(args, signals.watch());
+
+    let mut refused = Vec::new();
+    let found = targets.all(&args.targets);
+    let mut targets = Vec::new();
+    for target in found {
+        match target {
+            Ok(target) => targets.push(target),
+            Err(refusal) => refused.push(refusal),
+        }
+    }
+    if !refused.is_empty() {
+        return publish_errors(args.format, &files, refused);
+    }
+
+    targets.iter().for_each(|target| super::lint::warn(&target.declaration));
+    if options.unbounded.enabled && args.targets.is_empty() {
+        targets.retain(|target| !target.is_loop());
+    }
+    if args.policy.is_some() && !targets.iter().any(CliTarget::is_loop) {
+        output::complain("warning: `--policy` has no effect, because only the target `reconcile` has policies");
+    }
+    for target in &targets {
+        if target.is_loop() && !args.rule.is_empty() {
+            return Err(CommandError::usage("the loop of a controller checks all its rules: omit `--rule`"));
+        }
+        require_rules(&target.declaration, &args.rule)?;
+        if args.keep_proofs {
+            proof_text(&target.declaration).map_err(CommandError::usage)?;
+        }
+        warn_of_damaged_proofs(target, args.format);
+    }
+
+    let mut checks = Vec::new();
+    for target in &targets {
+        checks.extend(checks_of(args, target, &options).into_iter().map(|options| (target, options)));
+    }
+    let has_captions = is_main_job(args) && targets.iter().all(|target| !target.main_bounds().is_empty());
+    let publish = |reports: &[Report]| publish(args, &files, output, reports, has_captions, &options.watch);
+    let mut reports = Vec::new();
+    let mut proof_files = Vec::new();
+    for (index, (target, options)) in checks.iter().enumerate() {
+        // Giving up ends the process, so this check and all later ones are reported as given up.
+        let give_up = |stop: Stop, so_far: Option<Report>| {
+            let mut lost: Vec<_> =
+                checks[index..].iter().map(|(target, options)| given_up(target, options, stop)).collect();
+            if let Some(report) = so_far {
+                lost[0] = cut_short(report, stop);
+            }
+            let exit = publish(&reports.iter().cloned().chain(lost).collect::<Vec<_>>()).unwrap_or_else(|error| {
+                output::complain(&error.message);
+                error.exit
+            });
+            std::process::exit(exit as i32);
+        };
+
+        let FinishedCheck { report, proofs } = run_check(args, target, options, output, give_up)?;
+        reports.push(report);
+        if args.keep_proofs {
+            proof_files.push((*target, proofs));
+        }
+    }
+
+    drop(signals);
+    let exit = publish(&reports);
+    proof_files.into_iter().try_for_each(|(target, text)| write_proof_file(target, text.as_deref())).and(exit)
+}
+
+fn check_options(args: &CheckArgs, watch: Arc<Watch>) -> CheckOptions {
+    let ExactArgs { symmetry, no_symmetry, memory, full: _ } = args.exact;
+    CheckOptions {
         bound: args.bound.clone(),
         policy: args.policy.unwrap_or_default(),
         engine: args.engine.unwrap_or_default(),
@@ -54,87 +123,55 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
         no_symmetry,
         slicing: Slicing::default(),
         threads: args.threads.map(std::num::NonZero::get),
-        watch: signals.watch(),
+        watch,
         unbounded: UnboundedOptions {
             enabled: args.unbounded || args.certificate.is_some(),
             solver: args.solver.clone(),
             certificate: args.certificate.is_some(),
             after_full_room: true,
         },
+    }
+}
+
+struct FinishedCheck {
+    report: Report,
+    /// The text for the proof file, if `--keep-proofs` has produced one.
+    proofs: Option<String>,
+}
+
+/// Runs one check, and shows its progress. If it overruns a limit, another thread calls `give_up` with the report of the
+/// methods that have ended.
+fn run_check(
+    args: &CheckArgs,
+    target: &CliTarget,
+    options: &CheckOptions,
+    output: &Output,
+    give_up: impl FnOnce(Stop, Option<Report>) + Send,
+) -> Result<FinishedCheck, CommandError> {
+    let so_far = Mutex::new(None);
+    let progress = ProgressReporter::start(&target.declaration.system.name.text, &options.watch, &args.progress);
+    let observer = |state: &PlanProgress<'_>| {
+        progress.show(state, Style { colour: output.colour, width: output.width, verbose: false });
+        *so_far.lock().unwrap_or_else(PoisonError::into_inner) = state.report.cloned();
     };
+    let kept = Mutex::new(None);
+    let keeper = |text: &str| *kept.lock().unwrap_or_else(PoisonError::into_inner) = Some(text.to_owned());
 
-    let mut refused = Vec::new();
-    let found = targets.all(&args.targets).into_iter();
-    let mut targets: Vec<Target> = found.filter_map(|target| target.map_err(|own| refused.push(own)).ok()).collect();
-    if !refused.is_empty() {
-        return publish_errors(args.format, &files, refused);
-    }
+    let check = || {
+        let plan =
+            without_methods(CheckPlan::new(), &args.without_method)?.only_rules(&args.rule).observed_by(&observer);
+        target.check_with(options, if args.keep_proofs { plan.keeping_proofs(&keeper) } else { plan })
+    };
+    let report = guarded(options.limits, &options.watch, check, |stop| give_up(stop, take(&so_far)))?;
+    Ok(FinishedCheck { report, proofs: take(&kept) })
+}
 
-    targets.iter().for_each(|target| super::lint::warn(&target.declaration));
-    if options.unbounded.enabled && args.targets.is_empty() {
-        targets.retain(|target| !target.is_loop());
-    }
-    if args.policy.is_some() && !targets.iter().any(Target::is_loop) {
-        output::complain("warning: `--policy` has no effect, because only the target `reconcile` has policies");
-    }
-    for target in &targets {
-        if target.is_loop() && !args.rule.is_empty() {
-            return Err(CommandError::usage("the loop of a controller checks all its rules: omit `--rule`"));
-        }
-        require_rules(&target.declaration, &args.rule)?;
-        if args.keep_proofs {
-            proof_text(&target.declaration).map_err(CommandError::usage)?;
-        }
-        warn_of_damaged_proofs(target, args.format);
-    }
-
-    let checks =
-        targets.iter().flat_map(|target| checks_of(args, target, &options).into_iter().map(move |own| (target, own)));
-    let checks: Vec<(&Target, CheckOptions)> = checks.collect();
-    let has_captions = is_main_job(args) && targets.iter().all(|target| !target.main_bounds().is_empty());
-    let publish = |reports: &[Report]| publish(args, &files, output, reports, has_captions, &options.watch);
-    let mut reports = Vec::new();
-    let mut proof_files = Vec::new();
-    for (index, (target, options)) in checks.iter().enumerate() {
-        let so_far: Mutex<Option<Report>> = Mutex::new(None);
-        let give_up = |stop: Stop| {
-            let mut lost: Vec<_> = checks[index..].iter().map(|(target, own)| given_up(target, own, stop)).collect();
-            if let Some(report) = so_far.lock().unwrap_or_else(PoisonError::into_inner).take() {
-                lost[0] = cut_short(report, stop);
-            }
-            let exit = publish(&reports.iter().cloned().chain(lost).collect::<Vec<_>>()).unwrap_or_else(|error| {
-                output::complain(&error.message);
-                error.exit
-            });
-            std::process::exit(exit as i32);
-        };
-
-        let progress = ProgressReporter::start(&target.declaration.system.name.text, &options.watch, &args.progress);
-        let observer = |state: &PlanProgress<'_>| {
-            progress.show(state, Style { colour: output.colour, width: output.width, verbose: false });
-            *so_far.lock().unwrap_or_else(PoisonError::into_inner) = state.report.cloned();
-        };
-        let kept = Mutex::new(None);
-        let keeper = |text: &str| *kept.lock().unwrap_or_else(PoisonError::into_inner) = Some(text.to_owned());
-        let check = || {
-            let plan =
-                without_methods(CheckPlan::new(), &args.without_method)?.only_rules(&args.rule).observed_by(&observer);
-            target.check_with(options, if args.keep_proofs { plan.keeping_proofs(&keeper) } else { plan })
-        };
-        let report = guarded(options.limits, &options.watch, check, give_up)?;
-        reports.push(report);
-        if args.keep_proofs {
-            proof_files.push((*target, kept.lock().unwrap_or_else(PoisonError::into_inner).take()));
-        }
-    }
-
-    drop(signals);
-    let exit = publish(&reports);
-    proof_files.into_iter().try_for_each(|(target, text)| write_proof_file(target, text.as_deref())).and(exit)
+fn take<T>(shared: &Mutex<Option<T>>) -> Option<T> {
+    shared.lock().unwrap_or_else(PoisonError::into_inner).take()
 }
 
 /// Names the damaged parts of a proof file on stderr, if the format has no place for notes.
-fn warn_of_damaged_proofs(target: &Target, format: Format) {
+fn warn_of_damaged_proofs(target: &CliTarget, format: Format) {
     if matches!(format, Format::Junit | Format::Sarif | Format::Github) {
         for problem in proof_file_problems(&target.declaration) {
             output::complain(&format!("warning: {problem}"));
@@ -142,7 +179,7 @@ fn warn_of_damaged_proofs(target: &Target, format: Format) {
     }
 }
 
-fn write_proof_file(target: &Target, text: Option<&str>) -> Result<(), CommandError> {
+fn write_proof_file(target: &CliTarget, text: Option<&str>) -> Result<(), CommandError> {
     let path = proof_path(&target.declaration);
     let Some(text) = text else {
         let reason = if target.is_loop() { "the loop of a controller has no proofs" } else { "a rule is violated" };
@@ -182,9 +219,9 @@ fn publish_errors(
 }
 
 /// The report on a check that did not end by itself after a limit, or that was to come after such a one.
-fn given_up(target: &Target, options: &CheckOptions, stop: Stop) -> Report {
+fn given_up(target: &CliTarget, options: &CheckOptions, stop: Stop) -> Report {
     let declaration = &target.declaration;
-    let bound = declaration.bound(options.bound.as_deref()).ok().filter(|_| !options.unbounded.enabled);
+    let bound = if options.unbounded.enabled { None } else { declaration.bound(options.bound.as_deref()).ok() };
     let reason = format!(
         "{}, and a search did not end by itself, so there are no results; look for deeply nested quantifiers",
         stop.reason()
@@ -252,7 +289,7 @@ fn write_certificate(path: &Path, reports: &[Report]) -> Result<(), CommandError
 }
 
 /// The options of each check of a target.
-fn checks_of(args: &CheckArgs, target: &Target, options: &CheckOptions) -> Vec<CheckOptions> {
+fn checks_of(args: &CheckArgs, target: &CliTarget, options: &CheckOptions) -> Vec<CheckOptions> {
     let mut options = options.clone();
     let mut bounds = vec![options.bound.clone()];
 
@@ -278,7 +315,7 @@ fn is_main_job(args: &CheckArgs) -> bool {
 }
 
 /// The policies under which a target is checked.
-fn policies<'p>(args: &'p CheckArgs, target: &Target) -> &'p [Policy] {
+fn policies<'p>(args: &'p CheckArgs, target: &CliTarget) -> &'p [Policy] {
     match &args.policy {
         Some(policy) => std::slice::from_ref(policy),
         None if args.targets.is_empty() && target.is_loop() => Policy::value_variants(),

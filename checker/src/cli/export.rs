@@ -2,7 +2,7 @@
 
 use super::migrate::DialectChoice;
 use super::output;
-use super::target::{Target, Targets};
+use super::target::{CliTarget, Targets};
 use crate::conform;
 use clap::{Args, ValueEnum};
 use selvedge_engine::declaration::CommandError;
@@ -124,7 +124,8 @@ pub(super) fn export(args: &ExportArgs, targets: Targets<'_>) -> Result<Exit, Co
 
 /// Rejects options that do not apply to the format.
 fn check_options(args: &ExportArgs) -> Result<(), CommandError> {
-    let (is_bounded, is_crd) = (args.format.is_bounded(), args.format == ExportFormat::Crd);
+    let is_bounded = args.format.is_bounded();
+    let is_crd = args.format == ExportFormat::Crd;
     let given = [
         ("--bound", args.bound.is_some(), is_bounded),
         ("--dialect", args.dialect.is_some(), args.format.is_sql()),
@@ -147,7 +148,7 @@ fn check_options(args: &ExportArgs) -> Result<(), CommandError> {
 /// An exporter: it takes a system, the index of a bound, and whether to include the declared rules.
 type Exporter = fn(&System, usize, bool) -> Result<String, Unexportable>;
 
-fn bounded(args: &ExportArgs, target: &Target, write: Exporter) -> Result<String, CommandError> {
+fn bounded(args: &ExportArgs, target: &CliTarget, write: Exporter) -> Result<String, CommandError> {
     let system = &target.declaration.system;
     let bound = target.declaration.bound(args.bound.as_deref())?.1;
     let index = system.bounds.iter().position(|declared| declared.name.text == bound.name.text).unwrap_or(0);
@@ -200,7 +201,7 @@ fn vectors(args: &ExportArgs, system: &System) -> Result<Exit, CommandError> {
     Ok(if vectors.missing.is_empty() { Exit::Holds } else { Exit::Inconclusive })
 }
 
-fn crd(args: &ExportArgs, target: &Target) -> Result<Value, CommandError> {
+fn crd(args: &ExportArgs, target: &CliTarget) -> Result<Value, CommandError> {
     let system = target.declaration.system.as_declared();
     let group = args.group.as_deref().or(target.group()).ok_or_else(|| {
         let place = format!("context {}", system.name);

@@ -122,26 +122,30 @@ pub(super) fn migrate(args: MigrateArgs, targets: Targets<'_>) -> Result<Exit, C
         skipped_events: args.skip_event,
         check: Options { bound: args.bound, limits, watch: signals.watch(), unbounded, ..Options::default() },
     };
-    let give_up = |stop: Stop| {
-        let reason = format!("{}, and a search did not end by itself, so there are no results", stop.reason());
-        // The process ends anyway, and its exit code says the same.
-        let _ = output::print(&format!("{}: undecided: {reason}\n", new.system.name));
-        std::process::exit(if stop == Stop::Interrupted { Exit::Interrupted } else { Exit::Inconclusive } as i32);
-    };
+
     let progress = ProgressReporter::start(&new.system.name.text, &options.check.watch, &args.progress);
     let judge = || judge_observed(&old, &new, &options, &|method, rules| progress.show_method(method, rules));
-    let judged = guarded(limits, &options.check.watch, judge, give_up)?;
+    let judged = guarded(limits, &options.check.watch, judge, |stop| give_up(&new.system.name.text, stop))?;
     drop(progress);
     drop(signals);
     let exit = if options.check.watch.is_interrupted() { Exit::Interrupted } else { judged.checklist.exit() };
     let mut text = format!("{}: {}\n{}", new.system.name, judged.headline(), judged.details());
     if exit == Exit::Holds {
-        text += &args
-            .output
-            .map_or(Ok("  `--output FOLDER` writes the steps\n".into()), |folder| write(&judged.steps, &folder))?;
+        match &args.output {
+            Some(folder) => text += &write(&judged.steps, folder)?,
+            None => text += "  `--output FOLDER` writes the steps\n",
+        }
     }
     output::print(&text)?;
     Ok(exit)
+}
+
+/// Ends the process, because a search has overrun its limit.
+fn give_up(system: &str, stop: Stop) -> ! {
+    let reason = format!("{}, and a search did not end by itself, so there are no results", stop.reason());
+    // The process ends anyway, and its exit code says the same.
+    let _ = output::print(&format!("{system}: undecided: {reason}\n"));
+    std::process::exit(if stop == Stop::Interrupted { Exit::Interrupted } else { Exit::Inconclusive } as i32)
 }
 
 fn write(planned: &Migration, folder: &Path) -> Result<String, CommandError> {

@@ -74,12 +74,12 @@ pub(super) fn mutants(args: &MutantsArgs, targets: Targets<'_>) -> Result<Exit, 
     let observer = SurveyWatch { watch, progress: &|begun, all| progress.show(begun, all) };
     let mut options = Options { bound: args.bound.clone(), watch: Arc::clone(watch), ..Options::default() };
     options.unbounded.enabled = args.unbounded;
-    let own = OwnRules::of(&declaration, &survey, options, threads, observer)?;
+    let declared_rules = OwnRules::of(&declaration, &survey, options, threads, observer)?;
     drop((progress, signals));
 
     output::print(&match args.format {
-        OutputFormat::Text => mutants::text_with(&survey, own.as_ref(), args.verbose),
-        OutputFormat::Json => mutants::json_with(&survey, own.as_ref()),
+        OutputFormat::Text => mutants::text_with(&survey, declared_rules.as_ref(), args.verbose),
+        OutputFormat::Json => mutants::json_with(&survey, declared_rules.as_ref()),
     })?;
     Ok(if watch.is_interrupted() { Exit::Interrupted } else { survey.exit() })
 }

@@ -143,19 +143,21 @@ pub(super) fn write(path: &Path, text: &str) -> Result<(), CommandError> {
     }
     let mut partial = file.clone().into_os_string();
     partial.push(format!(".{}.partial", std::process::id()));
-    let replace = || {
-        let mut new = File::create(&partial)?;
-        // Only root can give a file away. For others, the owner stays only if the file itself is written.
-        if fs::metadata(&file).is_ok_and(|old| imitate(&new, &old).is_err()) && fs::write(&file, text).is_ok() {
-            return fs::remove_file(&partial);
-        }
-        new.write_all(text.as_bytes())?;
-        fs::rename(&partial, &file)
-    };
-    replace().map_err(|error| {
+    replace(&file, Path::new(&partial), text).map_err(|error| {
         let _ = fs::remove_file(&partial);
         refuse(error)
     })
+}
+
+/// Writes a text to `partial`, and renames that to `file`.
+fn replace(file: &Path, partial: &Path, text: &str) -> io::Result<()> {
+    let mut new = File::create(partial)?;
+    // Only root can give a file away. For others, the owner stays only if the file itself is written.
+    if fs::metadata(file).is_ok_and(|old| imitate(&new, &old).is_err()) && fs::write(file, text).is_ok() {
+        return fs::remove_file(partial);
+    }
+    new.write_all(text.as_bytes())?;
+    fs::rename(partial, file)
 }
 
 /// Gives a new file the mode and the owner of an old one. It is still empty, so no secret is readable meanwhile.

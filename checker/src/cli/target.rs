@@ -22,29 +22,29 @@ pub(super) struct Targets<'s> {
 }
 
 /// A declaration, with the code generated from it if that is compiled in.
-pub(super) struct Target {
+pub(super) struct CliTarget {
     pub(super) declaration: Declaration,
     compiled: Option<NamedSystem>,
 }
 
 impl Targets<'_> {
     /// Finds a target by the name of a compiled system or by the path of a file.
-    pub(super) fn find(&self, name: &str) -> Result<Target, CommandError> {
+    pub(super) fn find(&self, name: &str) -> Result<CliTarget, CommandError> {
         Ok(self.examine(name)?)
     }
 
-    fn examine(&self, name: &str) -> Result<Target, RefusedDeclaration> {
+    fn examine(&self, name: &str) -> Result<CliTarget, RefusedDeclaration> {
         if let Some(system) = self.compiled(name) {
             return self.target(system).map_err(|error| RefusedDeclaration::unreadable(&system.path(), error));
         }
         if is_file(name) {
-            return Ok(Target { declaration: Declaration::examine(name, self.colour)?, compiled: None });
+            return Ok(CliTarget { declaration: Declaration::examine(name, self.colour)?, compiled: None });
         }
         Err(RefusedDeclaration::unreadable(name, self.unknown(name, self.near(name).map(|near| format!("`{near}`")))))
     }
 
     /// The named target, or the first compiled system.
-    pub(super) fn find_or_first(&self, name: Option<&str>) -> Result<Target, CommandError> {
+    pub(super) fn find_or_first(&self, name: Option<&str>) -> Result<CliTarget, CommandError> {
         match name {
             Some(name) => self.find(name),
             None => self.target(self.defaults()?[0]),
@@ -52,7 +52,7 @@ impl Targets<'_> {
     }
 
     /// The named targets, or every compiled system.
-    pub(super) fn all(&self, names: &[String]) -> Vec<Result<Target, RefusedDeclaration>> {
+    pub(super) fn all(&self, names: &[String]) -> Vec<Result<CliTarget, RefusedDeclaration>> {
         if !names.is_empty() {
             return names.iter().map(|name| self.examine(name)).collect();
         }
@@ -85,7 +85,7 @@ impl Targets<'_> {
     }
 
     /// The declaration at this path, of a compiled system or in a file.
-    pub(super) fn declared_at(&self, path: &str) -> Result<Target, CommandError> {
+    pub(super) fn declared_at(&self, path: &str) -> Result<CliTarget, CommandError> {
         match self.systems.iter().find(|system| system.path() == path) {
             Some(system) => self.target(system),
             None => self.find(path),
@@ -109,8 +109,8 @@ impl Targets<'_> {
         Some(self.unknown(name, Some(format!("the command `{near}`"))))
     }
 
-    fn target(&self, system: &NamedSystem) -> Result<Target, CommandError> {
-        Ok(Target { declaration: system.declaration(self.colour)?, compiled: Some(*system) })
+    fn target(&self, system: &NamedSystem) -> Result<CliTarget, CommandError> {
+        Ok(CliTarget { declaration: system.declaration(self.colour)?, compiled: Some(*system) })
     }
 
     fn near(&self, name: &str) -> Option<&'static str> {
@@ -126,7 +126,7 @@ impl Targets<'_> {
     }
 }
 
-impl Target {
+impl CliTarget {
     /// Gives the declaration a bound if it has none, and says so. `chosen` is the bound that the user has asked for.
     pub(super) fn derive_missing_bound(&mut self, chosen: Option<&str>) {
         let Some((bounded, text)) = with_derived_bound(&self.declaration) else { return };

@@ -12,7 +12,7 @@ const MOST_BYTES: usize = 8 << 10;
 
 /// A valid request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Request {
+pub(super) struct PageRequest {
     /// True if the client wants only the head of the response.
     pub(super) is_head: bool,
     /// The path, before `?`.
@@ -41,7 +41,7 @@ pub(super) enum Refusal {
 }
 
 /// Reads a request to the server at this port.
-pub(super) fn read(stream: &mut TcpStream, port: u16) -> Result<Request, Refusal> {
+pub(super) fn read(stream: &mut TcpStream, port: u16) -> Result<PageRequest, Refusal> {
     let head = head(stream)?;
     parse(&head, port)
 }
@@ -75,7 +75,7 @@ fn head(stream: &mut TcpStream) -> Result<Vec<u8>, Refusal> {
     }
 }
 
-fn parse(head: &[u8], port: u16) -> Result<Request, Refusal> {
+fn parse(head: &[u8], port: u16) -> Result<PageRequest, Refusal> {
     let text = str::from_utf8(head).map_err(|_| Refusal::Malformed)?;
     let mut lines = text.split("\r\n");
     let words: Vec<&str> = lines.next().unwrap_or_default().split(' ').collect();
@@ -89,7 +89,7 @@ fn parse(head: &[u8], port: u16) -> Result<Request, Refusal> {
         return Err(Refusal::Malformed);
     }
     let (path, query) = target.split_once('?').unwrap_or((target, ""));
-    Ok(Request { is_head: method == "HEAD", path: path.to_owned(), query: query.to_owned() })
+    Ok(PageRequest { is_head: method == "HEAD", path: path.to_owned(), query: query.to_owned() })
 }
 
 /// The lower-case name and the value of a header.
@@ -144,7 +144,7 @@ pub(super) fn field(query: &str, name: &str) -> Option<String> {
 mod tests {
     use super::*;
 
-    fn asked(head: &str) -> Result<Request, Refusal> {
+    fn asked(head: &str) -> Result<PageRequest, Refusal> {
         parse(head.as_bytes(), 7878)
     }
 

@@ -2,7 +2,7 @@
 
 use super::html::Html;
 use super::page;
-use super::request::{Refusal, Request, field};
+use super::request::{PageRequest, Refusal, field};
 use super::response::Response;
 use super::session::{LinkError, PathPosition, WebSession};
 use crate::replay::saved_from;
@@ -10,7 +10,7 @@ use selvedge_engine::report::THEME;
 use selvedge_spec::ir::RuleKind;
 
 /// Answers a request.
-pub(super) fn route(session: &WebSession, request: &Request) -> Response {
+pub(super) fn route(session: &WebSession, request: &PageRequest) -> Response {
     match request.path.as_str() {
         "/" => return Response::redirect(session.link(&[])),
         "/theme.css" => return Response::asset("text/css; charset=utf-8", THEME),

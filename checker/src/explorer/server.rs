@@ -62,7 +62,8 @@ impl Server {
     }
 
     fn serve(&self, mut stream: TcpStream, session: &Arc<WebSession>, clients: &Arc<AtomicUsize>) {
-        let (port, session) = (self.port, Arc::clone(session));
+        let port = self.port;
+        let session = Arc::clone(session);
         let Some(slot) = ClientSlot::acquire(clients, MAX_CLIENTS) else {
             let busy = Response::text("503 Service Unavailable", "Too many clients at once; try again.");
             let _ = stream.set_nonblocking(true);
@@ -85,7 +86,9 @@ impl ClientSlot {
     /// Counts a client, unless there are too many.
     fn acquire(clients: &Arc<AtomicUsize>, most: usize) -> Option<Self> {
         let before = clients.fetch_add(1, Ordering::SeqCst);
-        Some(Self(Arc::clone(clients))).filter(|_| before < most)
+        // A refused client gets a slot too, because dropping that takes back the count.
+        let slot = Self(Arc::clone(clients));
+        if before < most { Some(slot) } else { None }
     }
 }
 

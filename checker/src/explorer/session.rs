@@ -143,8 +143,9 @@ impl WebSession {
     /// The path that a link names, given without `/w/`.
     pub(super) fn path(&self, named: &str) -> Result<Vec<Action>, LinkError> {
         let (fingerprint, steps) = named.split_once('/').unwrap_or((named, ""));
-        let is_one = fingerprint.len() == self.fingerprint.len() && fingerprint.bytes().all(|b| b.is_ascii_hexdigit());
-        if !is_one {
+        let is_fingerprint =
+            fingerprint.len() == self.fingerprint.len() && fingerprint.bytes().all(|b| b.is_ascii_hexdigit());
+        if !is_fingerprint {
             return Err(LinkError::NoPath("It does not begin with the fingerprint of a declaration.".to_owned()));
         }
         if fingerprint != self.fingerprint {
@@ -214,7 +215,9 @@ impl WebSession {
             before = preview.rows_after();
         }
         let mut position = PathPosition { first, previews, steps, offered: Vec::new(), path };
-        if let Some(rows) = position.rows().filter(|_| position.path.len() < MAX_STEPS) {
+        if let Some(rows) = position.rows()
+            && position.path.len() < MAX_STEPS
+        {
             let offered = self.exploration.offered(&position.path).into_iter();
             position.offered =
                 offered.filter_map(|preview| Some((self.report(rows, &preview, now)?, preview))).collect();

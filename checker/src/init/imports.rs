@@ -14,15 +14,19 @@ pub(super) fn renamed(text: &str, placeholder: &str, library: &str) -> String {
     let (header, body) = text.split_at(start + 1);
     let prefix = format!("use {placeholder}::");
 
-    let mut own = String::new();
+    let mut library_imports = String::new();
     let mut rest = String::new();
     for line in body.split_inclusive('\n') {
         match line.strip_prefix(&prefix) {
-            Some(items) => own.push_str(&import(library, items.trim_end())),
+            Some(items) => library_imports.push_str(&import(library, items.trim_end())),
             None => rest.push_str(line),
         }
     }
-    if own.is_empty() { text.to_owned() } else { format!("{header}{own}\n{}", rest.trim_start()) }
+    if library_imports.is_empty() {
+        text.to_owned()
+    } else {
+        format!("{header}{library_imports}\n{}", rest.trim_start())
+    }
 }
 
 fn import(library: &str, items: &str) -> String {

@@ -95,12 +95,13 @@ fn git_url(name: &str) -> Option<String> {
 
 /// The clone of the repository in this directory, if there is one.
 fn clone_at(path: &Path) -> Option<Source> {
-    let holds = |folder: &str, name: &str| {
-        let manifest = std::fs::read_to_string(path.join(folder).join("Cargo.toml")).unwrap_or_default();
-        manifest.lines().any(|line| line.trim() == format!("name = \"{name}\""))
-    };
-    let is_whole = holds("runtime", "selvedge") && holds("checker/engine", "selvedge-engine");
+    let is_whole = has_crate(path, "runtime", "selvedge") && has_crate(path, "checker/engine", "selvedge-engine");
     if is_whole { canonical(path).map(Source::Clone) } else { None }
+}
+
+fn has_crate(root: &Path, folder: &str, name: &str) -> bool {
+    let manifest = std::fs::read_to_string(root.join(folder).join("Cargo.toml")).unwrap_or_default();
+    manifest.lines().any(|line| line.trim() == format!("name = \"{name}\""))
 }
 
 /// The canonical path, without the prefix `\\?\` that it has on Windows. Cargo's own paths lack that prefix.
@@ -129,8 +130,8 @@ fn installed_in(root: &Path) -> Option<Source> {
 fn installed_from(list: &str) -> Option<Source> {
     let list: Value = serde_json::from_str(list).ok()?;
     // `selvedge-checker 0.1.0 (git+https://example.org/selvedge?branch=main#0123abc)`
-    let own = format!("{} {} (git+", env!("CARGO_PKG_NAME"), env!("CARGO_PKG_VERSION"));
-    let source = list["installs"].as_object()?.keys().find_map(|package| package.strip_prefix(&own))?;
+    let prefix = format!("{} {} (git+", env!("CARGO_PKG_NAME"), env!("CARGO_PKG_VERSION"));
+    let source = list["installs"].as_object()?.keys().find_map(|package| package.strip_prefix(&prefix))?;
     let (url, rev) = source.strip_suffix(')')?.rsplit_once('#')?;
     let url = url.split_once('?').map_or(url, |(url, _)| url);
     Some(Source::Git { url: url.to_owned(), rev: Some(rev.to_owned()) })

@@ -28,13 +28,13 @@ struct Context {
 }
 
 /// An occurrence of a name, with the items that it refers to.
-pub(super) struct Name<'d> {
+pub(super) struct NameOccurrence<'d> {
     pub(super) range: Range,
     /// The referenced items. There are several if a field is set from the input of the same name.
     pub(super) declared: Vec<(Range, &'d Definition)>,
 }
 
-impl Name<'_> {
+impl NameOccurrence<'_> {
     /// Returns true if the name refers to something, and is at the position or directly before it.
     pub(super) fn is_at(&self, position: Position) -> bool {
         self.range.start <= position && position <= self.range.end && !self.declared.is_empty()
@@ -115,25 +115,25 @@ impl Document {
     }
 
     /// Every name that is declared or refers to something declared.
-    pub(super) fn names(&self) -> Vec<Name<'_>> {
+    pub(super) fn names(&self) -> Vec<NameOccurrence<'_>> {
         self.contexts.iter().flat_map(|context| self.names_of(context)).collect()
     }
 
-    fn names_of<'d>(&'d self, context: &'d Context) -> impl Iterator<Item = Name<'d>> {
+    fn names_of<'d>(&'d self, context: &'d Context) -> impl Iterator<Item = NameOccurrence<'d>> {
         let Context { declared, definitions, .. } = context;
         let itself = definitions.keys().map(|at| (*at, BTreeSet::from([*at])));
         let mut uses: BTreeMap<SpanId, BTreeSet<SpanId>> = BTreeMap::new();
         for (at, to) in &declared.uses.declared {
             uses.entry(*at).or_default().insert(*to);
         }
-        itself.chain(uses).map(move |(at, to)| Name {
+        itself.chain(uses).map(move |(at, to)| NameOccurrence {
             range: self.range(declared, at),
             declared: to.iter().filter_map(|at| Some((self.range(declared, *at), definitions.get(at)?))).collect(),
         })
     }
 
     /// The name at the position, or directly before it.
-    pub(super) fn name_at(&self, position: Position) -> Option<Name<'_>> {
+    pub(super) fn name_at(&self, position: Position) -> Option<NameOccurrence<'_>> {
         self.names().into_iter().find(|name| name.is_at(position))
     }
 
@@ -193,14 +193,14 @@ impl Document {
     /// The byte offset of a position, or of the end of its line if the position is behind that.
     pub(super) fn offset(&self, position: Position) -> usize {
         let (start, line) = self.line(position.line as usize);
-        let (mut units, mut bytes) = (0, 0);
-        for letter in line.chars().take_while(|letter| {
+        let mut units = 0;
+        for (index, letter) in line.char_indices() {
             units += letter.len_utf16();
-            units <= position.character as usize
-        }) {
-            bytes += letter.len_utf8();
+            if units > position.character as usize {
+                return start + index;
+            }
         }
-        start + bytes
+        start + line.len()
     }
 }
 

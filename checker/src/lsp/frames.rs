@@ -46,7 +46,9 @@ fn body(input: &mut impl BufRead) -> io::Result<Option<Vec<u8>>> {
         let line = String::from_utf8_lossy(&bytes).to_ascii_lowercase();
         if let Some((_, number)) = line.rsplit_once("content-length:") {
             length = number.trim().parse().ok().filter(|length| *length <= LONGEST);
-        } else if let Some(length) = length.filter(|_| line.trim().is_empty()) {
+        } else if let Some(length) = length
+            && line.trim().is_empty()
+        {
             bytes.clear();
             return Ok((input.take(length).read_to_end(&mut bytes)? as u64 == length).then_some(bytes));
         }

@@ -8,17 +8,18 @@ use selvedge_spec::ir::{Name, TypeKind};
 
 /// The items of all declarations, in the order of the text.
 pub(super) fn outline(document: &Document) -> Vec<DocumentSymbol> {
-    let mut items: Vec<_> = document.analyses().flat_map(|declared| Outline { document, declared }.items()).collect();
+    let mut items: Vec<_> =
+        document.analyses().flat_map(|declared| OutlineBuilder { document, declared }.items()).collect();
     items.sort_by_key(|item| item.range.start);
     items
 }
 
-struct Outline<'a> {
+struct OutlineBuilder<'a> {
     document: &'a Document,
     declared: &'a Analysis,
 }
 
-impl Outline<'_> {
+impl OutlineBuilder<'_> {
     fn items(&self) -> Vec<DocumentSymbol> {
         let Some(system) = &self.declared.system else { return Vec::new() };
         let mut items = Vec::new();
@@ -71,16 +72,16 @@ impl Outline<'_> {
 
     /// A symbol that reaches from its name to that of its last member.
     fn symbol(&self, name: &Name, keyword: &str, kind: SymbolKind, mut members: Vec<DocumentSymbol>) -> DocumentSymbol {
-        let own = self.document.range(self.declared, name.at);
+        let name_range = self.document.range(self.declared, name.at);
         members.sort_by_key(|member| member.range.start);
-        let end = members.last().map_or(own.end, |last| last.range.end.max(own.end));
+        let end = members.last().map_or(name_range.end, |last| last.range.end.max(name_range.end));
 
         DocumentSymbol {
             name: name.text.clone(),
             detail: keyword.to_owned(),
             kind,
-            range: Range { start: own.start, end },
-            selection_range: own,
+            range: Range { start: name_range.start, end },
+            selection_range: name_range,
             children: members,
         }
     }

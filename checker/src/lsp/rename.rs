@@ -1,6 +1,6 @@
 //! Renames a declared item, unless that would change the meaning of the declaration.
 
-use super::document::{Document, Name};
+use super::document::{Document, NameOccurrence};
 use super::protocol::{Position, Range, TextEdit};
 
 /// The edits that rename the item at the position.
@@ -20,7 +20,7 @@ pub(super) fn rename(document: &Document, position: Position, to: &str) -> Resul
         return Err(format!("fix the errors first: {error}"));
     }
 
-    let places: Vec<&Name> =
+    let places: Vec<&NameOccurrence> =
         names.iter().filter(|name| name.declared.iter().any(|(range, _)| range == target)).collect();
     if places.iter().any(|name| name.declared.len() > 1) {
         return Err(
@@ -28,12 +28,11 @@ pub(super) fn rename(document: &Document, position: Position, to: &str) -> Resul
         );
     }
 
-    // The type `ClaimState` refers to the entity `Claim`.
-    let text = |range: &Range| &document.text[document.offset(range.start)..document.offset(range.end)];
-    let suffix =
-        |name: &Name| text(&name.range).strip_prefix(text(target)).filter(|rest| *rest == "State").unwrap_or_default();
-    let mut edits: Vec<TextEdit> =
-        places.iter().map(|name| TextEdit { range: name.range, new_text: format!("{to}{}", suffix(name)) }).collect();
+    let mut edits = Vec::new();
+    for name in places {
+        let suffix = kept_suffix(text_at(document, &name.range), text_at(document, target));
+        edits.push(TextEdit { range: name.range, new_text: format!("{to}{suffix}") });
+    }
     // A name in a constant is resolved wherever the constant is used.
     edits.sort_by_key(|edit| edit.range.start);
     edits.dedup();
@@ -52,6 +51,15 @@ pub(super) fn rename(document: &Document, position: Position, to: &str) -> Resul
         )),
         None => Ok(edits),
     }
+}
+
+fn text_at<'d>(document: &'d Document, range: &Range) -> &'d str {
+    &document.text[document.offset(range.start)..document.offset(range.end)]
+}
+
+/// The end of a name that stays when its item is renamed: the type `ClaimState` refers to the entity `Claim`.
+fn kept_suffix(used: &str, declared: &str) -> &'static str {
+    if used.strip_prefix(declared) == Some("State") { "State" } else { "" }
 }
 
 /// For each input of a command and each parameter of a view, true if the server supplies it.
@@ -83,7 +91,7 @@ fn applied(document: &Document, edits: &[TextEdit]) -> String {
 
 /// For each name, in the order of the text, the indices of the names that it refers to. This does not depend on their
 /// spelling.
-fn shape(names: &[Name]) -> Vec<Vec<usize>> {
+fn shape(names: &[NameOccurrence]) -> Vec<Vec<usize>> {
     let mut names = Vec::from_iter(names);
     names.sort_by_key(|name| (name.range.start, name.range.end));
     let place = |range: &Range| names.partition_point(|name| name.range.start < range.start);

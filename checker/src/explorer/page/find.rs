@@ -5,7 +5,8 @@ use super::super::session::WebSession;
 use selvedge_spec::ir::RuleKind;
 
 pub(super) fn section(session: &WebSession) -> Html {
-    let (system, mut html) = (session.system(), Html::default());
+    let system = session.system();
+    let mut html = Html::default();
     html.raw("<section id=\"find\"><h2>Go to</h2><p class=\"faint\">Each takes the shortest path from the start.</p>");
     let violated: Vec<_> = session.violations().filter(|rule| rule.path.is_some()).collect();
     if !violated.is_empty() {

@@ -29,7 +29,8 @@ pub(super) fn section(session: &WebSession, position: &PathPosition, title: &str
 
 /// One drawing for each entity. That of the last step is open, or else the first with a possible move.
 fn drawings(session: &WebSession, position: &PathPosition, world: &World) -> Html {
-    let (system, mut html) = (session.system(), Html::default());
+    let system = session.system();
+    let mut html = Html::default();
     let marked = marked_diagrams(session, position, world);
     let last =
         position.steps.last().and_then(|step| system.entities.iter().position(|own| own.name.text == step.entity));
@@ -62,9 +63,10 @@ fn marked_diagrams(session: &WebSession, position: &PathPosition, world: &World)
     for (report, preview) in position.offered.iter().filter(|(_, preview)| preview.act.way == Delivery::AtOnce) {
         let (command, input) = &session.input.commands[preview.act.command as usize];
         let Ok(step) = interpret::step_at(system, world, *command, input, now) else { continue };
-        let own = (step.entity, &step.key, &step.change, system.command(*command).outcome(step.outcome).taken_move());
+        let addressed =
+            (step.entity, &step.key, &step.change, system.command(*command).outcome(step.outcome).taken_move());
         let others = step.others.iter().map(|other| (other.entity, &other.key, &other.change, other.taken));
-        for (entity, key, change, taken) in std::iter::once(own).chain(others) {
+        for (entity, key, change, taken) in std::iter::once(addressed).chain(others) {
             // The rows that hold messages have no diagram.
             let Some((diagram, marks)) = all.get_mut(entity.0) else { continue };
             let state = world.row(entity, key).map(|row| row.state.0);
@@ -73,17 +75,23 @@ fn marked_diagrams(session: &WebSession, position: &PathPosition, world: &World)
             } else {
                 taken.map(|id| system.entity(entity).move_(id).wire.clone())
             };
-            let is_taken = |edge: &Edge| match (diagram.nodes[edge.from].kind, diagram.nodes[edge.to].kind) {
-                (NodeKind::Start, _) => matches!(change, RowChange::Created(_)),
-                (from, _) if from != NodeKind::AnyState && state != Some(edge.from) => false,
-                (_, NodeKind::End) => *change == RowChange::Deleted,
-                _ => edge.step == name,
-            };
-            if let Some(edge) = diagram.edges.iter().position(is_taken) {
+            if let Some(edge) =
+                diagram.edges.iter().position(|edge| takes_edge(diagram, edge, state, change, name.as_deref()))
+            {
                 let link = || (session.link(&[&position.path[..], &[preview.act]].concat()), report.command.clone());
                 marks.links.entry(edge).or_insert_with(link);
             }
         }
     }
     all
+}
+
+/// Returns true if a change takes an edge. `state` is that of the row before, and `label` names its move.
+fn takes_edge(diagram: &Diagram, edge: &Edge, state: Option<usize>, change: &RowChange, label: Option<&str>) -> bool {
+    match (diagram.nodes[edge.from].kind, diagram.nodes[edge.to].kind) {
+        (NodeKind::Start, _) => matches!(change, RowChange::Created(_)),
+        (from, _) if from != NodeKind::AnyState && state != Some(edge.from) => false,
+        (_, NodeKind::End) => *change == RowChange::Deleted,
+        _ => edge.step.as_deref() == label,
+    }
 }

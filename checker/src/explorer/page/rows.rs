@@ -43,7 +43,7 @@ fn in_flight(session: &WebSession, flights: &[InFlightCommand]) -> Html {
 
 /// The row before the last step.
 #[derive(Clone, Copy)]
-enum Before<'a> {
+enum PreviousRow<'a> {
     /// There was no step.
     NoStep,
     /// There was no such row.
@@ -57,9 +57,9 @@ fn tables(system: &System, before: Option<&World>, now: &World) -> Html {
         let id = EntityId(index);
         for row in now.rows(id) {
             let was = match before.map(|before| before.row(id, &row.key)) {
-                None => Before::NoStep,
-                Some(None) => Before::Absent,
-                Some(Some(was)) => Before::Was(was),
+                None => PreviousRow::NoStep,
+                Some(None) => PreviousRow::Absent,
+                Some(Some(was)) => PreviousRow::Was(was),
             };
             tables.add(&table(system, entity, was, row));
         }
@@ -81,26 +81,26 @@ fn name(system: &System, entity: &Entity, row: &Row) -> Html {
     name
 }
 
-fn table(system: &System, entity: &Entity, before: Before<'_>, row: &Row) -> Html {
+fn table(system: &System, entity: &Entity, before: PreviousRow<'_>, row: &Row) -> Html {
     let mut table = Html::default();
     table.raw("<table><caption>").add(&name(system, entity, row)).raw(" <span class=\"chip\">");
     table.text(&entity.state(row.state).name.text).raw("</span>");
     match before {
-        Before::Absent => {
+        PreviousRow::Absent => {
             table.raw(" <mark>created</mark>");
         }
-        Before::Was(was) if was.state != row.state => {
+        PreviousRow::Was(was) if was.state != row.state => {
             table.raw(" <mark>was ").text(&entity.state(was.state).name.text).raw("</mark>");
         }
-        Before::Was(_) | Before::NoStep => {}
+        PreviousRow::Was(_) | PreviousRow::NoStep => {}
     }
     table.raw("</caption><tbody>");
     for (index, field) in entity.fields.iter().enumerate() {
         let value = shown(system, field, row, index);
         let old = match before {
-            Before::NoStep => value.clone(),
-            Before::Absent => None,
-            Before::Was(was) => shown(system, field, was, index),
+            PreviousRow::NoStep => value.clone(),
+            PreviousRow::Absent => None,
+            PreviousRow::Was(was) => shown(system, field, was, index),
         };
         table.add(&line(&field.name.text, old.as_deref(), value.as_deref()));
     }

@@ -76,18 +76,20 @@ struct LocalStatus {
 
 /// Every rule that is evaluated on this world or on the last step.
 fn statuses<'g>(session: &'g WebSession, position: &PathPosition) -> Vec<(&'g RuleInfo, LocalStatus)> {
-    let here = position.here().ok();
-    let step = position.previews.last();
-    let local = |index: usize| {
-        let of_step = step.map(|preview| &preview.lights[index]).filter(|light| **light != RuleStatus::Elsewhere);
-        let of_world = here.map(|view| &view.lights[index]).filter(|light| **light != RuleStatus::Elsewhere);
-        match (of_step, of_world) {
-            (Some(light), _) => Some(LocalStatus { light: light.clone(), of_step: true }),
-            (None, Some(light)) => Some(LocalStatus { light: light.clone(), of_step: false }),
-            (None, None) => None,
-        }
-    };
-    session.rules.iter().enumerate().filter_map(|(index, rule)| Some((rule, local(index)?))).collect()
+    session.rules.iter().enumerate().filter_map(|(index, rule)| Some((rule, local_status(position, index)?))).collect()
+}
+
+/// The status of the rule with this index on the last step, or else in this world.
+fn local_status(position: &PathPosition, index: usize) -> Option<LocalStatus> {
+    if let Some(step) = position.previews.last()
+        && step.lights[index] != RuleStatus::Elsewhere
+    {
+        return Some(LocalStatus { light: step.lights[index].clone(), of_step: true });
+    }
+    match &position.here().ok()?.lights[index] {
+        RuleStatus::Elsewhere => None,
+        light => Some(LocalStatus { light: light.clone(), of_step: false }),
+    }
 }
 
 fn list(rules: &[&(&RuleInfo, LocalStatus)]) -> Html {
@@ -133,7 +135,9 @@ fn word(kind: Kind, light: &RuleStatus) -> Html {
 
 /// `12 hold, none broken, 4 not exercised`
 fn count_statuses<'l>(lights: impl Iterator<Item = &'l RuleStatus>) -> String {
-    let (mut hold, mut broken, mut idle) = (0, 0, 0);
+    let mut hold = 0;
+    let mut broken = 0;
+    let mut idle = 0;
     for light in lights {
         match light {
             RuleStatus::Holds => hold += 1,
@@ -155,11 +159,12 @@ pub(super) fn verdicts(
     step: &[RuleStatus],
     after: Option<&[RuleStatus]>,
 ) -> Html {
-    let lights = || step.iter().chain(after.into_iter().flatten());
+    let lights = step.iter().chain(after.into_iter().flatten());
     let mut html = Html::default();
     let here = position.here().map_or(&[][..], |view| &view.lights);
 
-    for (index, light) in lights().enumerate() {
+    for (index, light) in lights.enumerate() {
+        // Each of the two lists has a status for every rule.
         let index = index % session.rules.len();
         let rule = &session.rules[index];
         match light {
