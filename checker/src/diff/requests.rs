@@ -135,7 +135,7 @@ impl WireForm<'_> {
             Expr::In(root, states) => names.extend(states.iter().map(|state| entity(root).state(*state).wire.as_str())),
             Expr::Literal(Literal::Variant(id, index)) => {
                 if let TypeKind::Enum(variants) = &self.system.type_def(*id).kind {
-                    names.push(&variants[*index].1);
+                    names.push(variants[*index].0.as_str());
                 }
             }
             _ => part.for_each_child(|child, role| names.extend(self.wire_names(child, &roots.bind(role.bound)))),

@@ -1,6 +1,7 @@
 //! Changes of initial states, of the limits of texts, of a built key, and of a condition on other rows.
 
 use super::{compare, parse};
+use selvedge_engine::verdict::Exit;
 use selvedge_tests::systems::forum::SOURCE;
 
 #[test]
@@ -27,4 +28,19 @@ fn each_change_is_noticed() {
 
     let one_initial = SOURCE.replace("initial final Shown", "final Shown").replace("create in Shown", "create");
     assert!(notes(&one_initial).contains("was `Held` or `Shown` and is now `Held`"));
+}
+
+#[test]
+fn the_documentation_of_a_variant_is_no_part_of_a_filter() {
+    let source = "context small.posts {
+    enum Tone { Calm, Loud }
+    entity Post { key id: Int; author: Int; tone: Tone; states initial final Shown; }
+    command Write(id: Int, author: Int, tone: Tone) on Post[id] { made when absent => create, set { author, tone }; again otherwise => keep; }
+    view Feed(author: Int) of Post { rows when self.author == input.author || self.tone == Loud; fresh read_your_writes; show { id }; }
+}";
+    let old = parse(source).unwrap();
+    let exit = |from: &str, to: &str| compare(&old, &parse(&source.replace(from, to)).unwrap(), false, 100).exit();
+
+    assert_eq!(exit("Calm, Loud", "Calm,\n/// Shouts.\nLoud"), Exit::Holds);
+    assert_ne!(exit("== Loud", "== Calm"), Exit::Holds);
 }
