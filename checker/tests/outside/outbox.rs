@@ -185,6 +185,23 @@ fn a_step_that_is_rolled_back_breaks_no_rule() {
 }
 
 #[test]
+fn a_step_with_a_wrong_clock_that_is_rolled_back_breaks_no_rule() {
+    let text = "context cars.keys {
+        actor clerk;
+        entity Car { key id: Int; at: Timestamp; states initial Parked, final Out; move leave: Parked -> Out; }
+        entity Bill { key id: Int; states initial final Sent; }
+        event Booked { id: Int }
+        error Gone {}
+        command Book(id: Int) on Car[id] { booked when absent => create, set { at = now }, emit Booked; known otherwise => keep; }
+        command Hand(id: Int) on Car[id] by clerk from Booked { out when in Parked && now < self.at => move leave; no when absent || present => keep; }
+        command Send(id: Int) on Bill[id] from Booked { sent when absent && Car[input.id] in Parked => create; no otherwise => reject Gone; }
+        bound one { Car: 1; Bill: 1; clerk.skew: 3s; }
+        never handed: step of Car by Hand.out: after in Out;
+    }";
+    expect(text, &[("handed", Incomplete)]);
+}
+
+#[test]
 fn endless_transactions_do_not_excuse_a_fair_command() {
     let text = "context clock.chimes {
     entity Bell { key id: Int; at: Timestamp; states initial Still, Ringing; move ring: Still -> Ringing; move rest: Ringing -> Still; }

@@ -34,6 +34,27 @@ fn a_token_keeps_out_the_holder_of_an_expired_lease() {
     }
 }
 
+#[test]
+fn a_basis_is_gone_if_only_a_wrong_clock_deletes_it() {
+    let text = "context small.sweep {
+    actor janitor;
+    entity Job { key id: Int; at: Timestamp; states initial final Kept; }
+    entity Broom { key id: Int; states initial final Used; }
+    command Start(id: Int) on Job[id] { made when absent => create, set { at = now + 1min }; again otherwise => keep; }
+    command Touch(id: Int) on Job[id] { lost when absent => keep; seen otherwise => keep; }
+    command Sweep(id: Int) on Broom[id] by janitor {
+        swept when absent && (some j in Job: j.at > now + 1min) => create, also each j in Job: j.at > now { delete };
+        idle otherwise => keep;
+    }
+    bound one { Job: 1; Broom: 1; Job.late: 1; janitor.skew: 3s; }
+    never revived: step of Job by Touch.seen: basis is gone;
+}";
+
+    let report = report(text);
+    assert_eq!(rule(&report, "revived").verdict, Verdict::Violated, "{}", shown(&report));
+    assert_eq!(replay_all(&report), 1);
+}
+
 /// A rule that reads the clock sends a declaration to zones, and changes none of its worlds.
 #[test]
 fn zones_find_the_worlds_and_verdicts_of_the_walk() {

@@ -116,7 +116,7 @@ pub(super) fn undone_reason(system: &System, commands: &[(CommandId, Input)], ru
     let last = path.last()?;
     let mut world = match &last.after {
         Some(after) => World::clone(after),
-        None => world_after(system, now, &last.before, commands.get(last.act.command as usize)?)?,
+        None => world_after(system, last.act.reading(now), &last.before, commands.get(last.act.command as usize)?)?,
     };
 
     let routed = commands.iter().filter(|(id, _)| system.command(*id).inbox.as_ref().is_some_and(Inbox::is_routed));

@@ -59,7 +59,7 @@ impl Lockstep {
             | Delivery::Skewed(_) => None,
         };
         if !in_flight.is_empty() {
-            let deleted = self.deleted_rows(rows, action, reply, world.now());
+            let deleted = self.deleted_rows(rows, action, reply, action.reading(world.now()));
             for waiting in in_flight.iter_mut().filter(|waiting| waiting.basis.is_some()) {
                 let (entity, key) = self.addressed_row(waiting.command as usize);
                 waiting.is_gone |= key.is_some_and(|key| deleted.contains(&(entity, key.clone())));
