@@ -267,6 +267,10 @@ fn call(cursor: &mut Cursor<'_>, at: SpanId) -> Parsed<Operand> {
         let Some((_, operator)) = function else {
             if inside.peek_comma() {
                 let message = format!("`{name}` is not a function of two values");
+                if name.text == "clamp" {
+                    let help = "`clamp` is a method: write `x.clamp(low, high)`";
+                    return Err(Problem::new(Code::Syntax, name.at, message).help(help).into());
+                }
                 return Err(
                     unknown_word(&name.text, name.at, message, "functions", &["min", "max", "months", "next"]).into()
                 );

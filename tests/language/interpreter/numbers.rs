@@ -173,6 +173,13 @@ fn number(random: &mut fastrand::Rng, depth: usize) -> String {
 
 /// Each error with its message.
 #[test]
+fn clamp_as_a_function_proposes_the_method() {
+    let text = counter(&cell("Big"), RARE, "clamp(self.b + 1, 0, 20)");
+    let analysis = declare(source::tokens(&text).expect("the text consists of tokens"));
+    assert_eq!(analysis.diagnostics[0].help.as_deref(), Some("`clamp` is a method: write `x.clamp(low, high)`"));
+}
+
+#[test]
 fn errors_are_explained() {
     for (guard, value, message) in [
         ("self.a + self.b > 3", "0", "type_mismatch: `Small` and `Big` are different types"),
