@@ -17,6 +17,7 @@ measure() {
     local name=$1 rounds=$2
     shift 2
     rounds=$rounds out=$place/$name.out /usr/bin/time -f '%U %S %e %M' -o "$place/time" \
-        bash -ec 'for ((round = 0; round < rounds; round++)); do "$@" >"$out"; done' measure "$@"
+        bash -ec 'for ((round = 0; round < rounds; round++)); do "$@" >"$out"; done' measure "$@" ||
+        { echo "error: \`$*\` has failed with the exit code $?:" >&2; tail -n 20 "$place/$name.out" >&2; return 1; }
     read -r "cpu[$name]" "wall[$name]" "peak[$name]" < <(awk -v rounds="$rounds" '{ printf "%f %f %.0f\n", ($1 + $2) / rounds, $3 / rounds, $4 * 1024 }' "$place/time")
 }

@@ -2,6 +2,7 @@
 
 mod copies;
 mod layers;
+mod release;
 mod style;
 
 use std::fs;
