@@ -6,7 +6,7 @@ mod left_out;
 
 use crate::commands::support::run_in;
 use crate::plan::laws::{assert_laws_of_options, assert_nothing_lost, with_kept_proofs};
-use crate::plan::{planned, without_solver};
+use crate::plan::planned;
 use crate::unbounded::support::{declared, shown};
 use left_out::{SLOW_FAULTY, SLOW_RIGHT, UNDECIDED_FAULTY, UNDECIDED_RIGHT};
 use selvedge_engine::check::{CheckPlan, Options};
@@ -52,8 +52,10 @@ fn right_designs_pass_and_faulty_ones_fail() {
 
 #[test]
 #[ignore = "slow: takes several seconds"]
-fn the_longer_search_finds_faults_that_need_several_things_at_once() {
-    let others = ["arrangements", "derived bound", "ranks and hangs", "search within a bound"].map(String::from);
+fn faults_that_need_several_things_at_once_are_found() {
+    need!(Z3);
+    let others =
+        ["arrangements", "derived bound", "ranks and hangs", "search within a bound", "inference"].map(String::from);
     let plan = without_methods(CheckPlan::new(), &others).expect("the methods exist");
     for (name, rule) in [
         ("write_back", "dirty_is_cached"),
@@ -62,12 +64,23 @@ fn the_longer_search_finds_faults_that_need_several_things_at_once() {
         ("coil_winder", "exact_turns"),
         ("dmx_fixture", "inside_universe"),
         ("custom_domains", "serves_verified_domains"),
+        ("telescope_time", "within_award"),
+        ("cpu_bandwidth", "overrun_at_most_two_slices"),
     ] {
         let text = std::fs::read_to_string(corpus().join(format!("faulty/{name}.life"))).expect("it is there");
-        let report = plan.only_rules(&[rule.to_owned()]).check_interpreted(&declared(&text), &without_solver());
+        let report = plan.only_rules(&[rule.to_owned()]).check_interpreted(&declared(&text), &Options::default());
         let report = report.expect("it can be checked");
         assert_eq!(report.verdict, Verdict::Violated, "{}", shown(&report));
     }
+}
+
+/// Its last retry needs four rounds with the provider, in each of which a message creates the row of the next command.
+#[test]
+#[ignore = "slow: takes several seconds"]
+fn the_billing_example_passes_without_its_proof_file() {
+    need!(Z3);
+    let report = planned(include_str!("../../../examples/billing/billing.life"), &Options::default());
+    assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
 }
 
 /// A question that Z3 gives up on can make a true fact look false. `lz4_block` has dozens of them.
@@ -152,8 +165,12 @@ fn polyhedral_invariants_can_be_kept() {
 fn the_invariants_of_each_kind_of_cell_and_variable_can_be_kept() {
     need!(Z3);
     assert_invariants_can_be_kept(&[
+        "annual_leave",
+        "bump_arena",
         "certificate_authority",
         "flatbed_knitter",
+        "handle_free_list",
+        "hotel_door_keys",
         "hpack_table",
         "nine_darts",
         "press_die",

@@ -9,7 +9,7 @@ use selvedge_tests::need;
 
 /// Asserts that the rule `r` is proved with an invariant that contains some words.
 #[track_caller]
-fn assert_inferred(text: &str, words: &str) {
+pub(super) fn assert_inferred(text: &str, words: &str) {
     let options = Options { threads: Some(1), ..Options::default() };
     let (report, proof_file) = with_kept_proofs(text, &options);
     assert!(is_proved(&report, "r") && proof_file.contains(words), "{proof_file}\n{}", shown(&report));
@@ -77,4 +77,37 @@ fn a_number_that_doubles_gets_a_table_of_limits() {
             => set { errors = self.errors + 1, wait = min(2 * self.wait, 4_000_000), pace = Slow, is_late = false };
         always r: self in Dead implies self.wait == 4_000_000; }";
     assert_inferred(text, "2000000");
+}
+
+#[test]
+fn a_number_is_followed_while_it_is_present() {
+    need!(Z3);
+    let text = "machine Arena { top: u32 = 0; objects: u32 = 0; states initial Open, Scoped { mark: u32, marked: u32 };
+        alloc(bytes: u32): {Open, Scoped} when bytes >= 16 && self.top + bytes <= 4096
+            => set { top += bytes, objects = self.objects.saturating_add(1) };
+        enter: Open -> Scoped { mark: self.top, marked: self.objects };
+        leave: Scoped -> Open => set { top = self.mark, objects = self.marked };
+        always r: self.objects <= 256; }";
+    assert_inferred(text, "a.marked");
+}
+
+#[test]
+fn a_limit_of_the_elements_is_tried_for_the_fields() {
+    need!(Z3);
+    let text = "machine Upload { parts: u32 = 0; sent: u32 = 0; flying: List<u32> = []; states initial Fresh, final On;
+        begin(size: u32): Fresh -> On when size <= 640_000 => set { parts = size / 64 };
+        send: On when self.sent < self.parts => set { sent += 1, flying = append(self.flying, self.sent + 1) };
+        always r: all p in self.flying: p <= 10_000; }";
+    assert_inferred(text, "a.parts");
+}
+
+#[test]
+fn a_counter_follows_one_variant_in_a_list() {
+    need!(Z3);
+    let text = "machine Pipeline { enum Sent { Query, Sync } queue: List<Sent> = []; callers: u16 = 0; states initial final On;
+        query: On when self.callers < 64 => set { queue = append(self.queue, Query), callers += 1 };
+        sync: On => set { queue = append(self.queue, Sync) };
+        answer: On when Query in self.queue => set { queue = remove(self.queue, Query), callers = self.callers.saturating_sub(1) };
+        always r: Query in self.queue implies self.callers > 0; }";
+    assert_inferred(text, "count(");
 }

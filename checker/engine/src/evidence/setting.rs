@@ -5,11 +5,11 @@ use crate::options::Options;
 use crate::report::internal::{Demands, with_system};
 use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{RuleId, RuleRef};
-use crate::simulation::{MessageLogs, Run, Simulation};
+use crate::simulation::{MessageLogs, Run, Simulation, is_isolated};
 use crate::subject::{Interpreted, Opaque};
 use crate::support::Instant;
-use selvedge_spec::internal::has_list_operations;
 use selvedge_spec::internal::places::{MAX_PLACES, ValuePlaces};
+use selvedge_spec::internal::{has_list_operations, rule_conditions};
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::interpret::{self, Input, World};
 use selvedge_spec::ir::Expr;
@@ -136,6 +136,19 @@ impl<'a> Setting<'a> {
     /// Returns the most steps that the limits allow a path.
     pub(crate) fn max_depth(&self) -> usize {
         self.options.limits.depth.map_or(usize::MAX, |depth| depth as usize)
+    }
+
+    /// Returns true if each command and each rule concerns one row, and all rows begin alike.
+    pub(crate) fn needs_one_row(&self) -> bool {
+        let system = self.system;
+        let mut conditions = system.rules.iter().flat_map(rule_conditions);
+        system.tenant().is_none()
+            && self.first.iter().all(|world| world.all_rows().next().is_none())
+            && system.commands.iter().all(|command| is_isolated(system, command))
+            && conditions.all(|condition| match condition {
+                Expr::Quantified { body, .. } => !body.relates_rows(),
+                _ => !condition.relates_rows(),
+            })
     }
 
     /// Starts a simulation in the first world with this index.

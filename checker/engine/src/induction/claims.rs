@@ -201,6 +201,15 @@ impl<'a> InductiveClaim<'a> {
     ) -> Option<String> {
         script.reads_changes = false;
         let broken = match &self.body {
+            // The other rows satisfy the claim before the step, and it reads nothing else. Z3 often gives up on arithmetic
+            // if it has to find that out by itself.
+            ClaimBody::World(Expr::Quantified { all, entity, body }, value)
+                if all == value
+                    && !body.relates_rows()
+                    && let Some(broken) = script.in_changed_row(*entity, body, !value) =>
+            {
+                broken
+            }
             ClaimBody::World(condition, value) => script.condition(condition, !value, &TermScope::world(Moment::After)),
             ClaimBody::Types(entity) => script.breaks_types(*entity),
             ClaimBody::Facts(entity) => script.facts(*entity, false, Moment::After),

@@ -11,7 +11,7 @@
 //! | `inference` | finds the invariants that a rule needs |
 //! | `counterexample` | shows the step at which an induction fails |
 //! | `ranks` | decides the liveness rules about one row |
-//! | `paths` | asks for short paths |
+//! | `paths`, `pattern`, `path_goals` | ask for paths |
 //! | `solver`, `session`, `model` | talk to the solver; `selvedge_smt::encoding` writes the formulas |
 //! | `alone`, `condition` | the induction and single questions, for `selvedge migrate` and `selvedge diff` |
 
@@ -21,7 +21,9 @@ mod condition;
 mod counterexample;
 mod inference;
 mod model;
+mod path_goals;
 mod paths;
+mod pattern;
 mod proof;
 mod ranks;
 mod session;

@@ -1,232 +1,242 @@
-//! Asks the solver for paths of a few steps (bounded model checking). It finds the values that no sample has.
+//! Asks the solver for paths (bounded model checking). It finds the values, and the coincidences of several rows, that no run has.
 //!
 //! A path counts only by what its execution shows, so the encoding may leave out worlds or admit too many.
 
 use super::Prover;
-use super::model::SolverModel;
+use super::claims::{StepId, steps_of};
+use super::path_goals::{conditions_of, reaches};
+use super::pattern::{Loops, SymbolicPath};
 use super::session::SmtSession;
 use crate::entity_reads::quantifier_depth;
 use crate::evidence::{Evidence, PathGoal};
-use crate::rules::premise;
-use crate::rules::row_liveness::RowLiveness;
-use crate::simulation::{Run, RunStep};
+use crate::simulation::Run;
 use selvedge_smt::encoding::formula::{Moment, TermScope};
-use selvedge_smt::encoding::paths::{AnyStep, MAX_ROWS};
-use selvedge_smt::encoding::script::SmtScript;
-use selvedge_smt::encoding::{and, or};
-use selvedge_spec::internal::places::ValuePlaces;
-use selvedge_spec::internal::searched_condition;
-use selvedge_spec::ir::{CommandId, Effect, Expr, OutcomeId, Root, Rule, RuleBody, RuleKind, System, Target};
+use selvedge_smt::encoding::or;
+use selvedge_spec::internal::{searched_condition, sort_by_key};
+use selvedge_spec::ir::{EntityId, Expr, System, Type};
+use std::collections::BTreeMap;
 
-/// The most steps of a path.
-const MAX_STEPS: usize = 12;
+#[derive(Clone, Copy)]
+struct PathSize {
+    rows: PathRows,
+    passes: usize,
+    loops: Loops,
+}
 
-/// The most steps of a path with one row.
-const MAX_STEPS_OF_ROW: usize = 6;
+#[derive(Clone, Copy)]
+enum PathRows {
+    /// This many of each entity.
+    Each(usize),
+    /// This many of each entity to which nothing refers. They share one row of each other, and so its limits.
+    Sharing(usize),
+    /// The row that a run has taken to a limit, such as a full list. The longest such run has the index 0.
+    AfterRun(usize),
+}
 
-/// The most first worlds from which a path can start.
-const MAX_FIRST_WORLDS: usize = 16;
+/// The sizes that are tried in turn.
+const SIZES: [PathSize; 15] = [
+    PathSize { rows: PathRows::Each(1), passes: 3, loops: Loops::None },
+    PathSize { rows: PathRows::Each(2), passes: 2, loops: Loops::None },
+    PathSize { rows: PathRows::Each(2), passes: 4, loops: Loops::None },
+    PathSize { rows: PathRows::Each(1), passes: 2, loops: Loops::Steps },
+    PathSize { rows: PathRows::AfterRun(0), passes: 1, loops: Loops::None },
+    PathSize { rows: PathRows::AfterRun(1), passes: 1, loops: Loops::None },
+    PathSize { rows: PathRows::Sharing(4), passes: 4, loops: Loops::None },
+    PathSize { rows: PathRows::Each(1), passes: 3, loops: Loops::Passes },
+    PathSize { rows: PathRows::Each(1), passes: 4, loops: Loops::Steps },
+    PathSize { rows: PathRows::AfterRun(0), passes: 3, loops: Loops::None },
+    PathSize { rows: PathRows::Each(3), passes: 3, loops: Loops::None },
+    PathSize { rows: PathRows::Each(1), passes: 5, loops: Loops::Passes },
+    PathSize { rows: PathRows::Each(1), passes: 8, loops: Loops::Steps },
+    PathSize { rows: PathRows::Each(6), passes: 1, loops: Loops::None },
+    PathSize { rows: PathRows::Each(1), passes: 12, loops: Loops::None },
+];
+
+/// The fewest steps of a run from whose end the solver goes on. It finds shorter ones by itself.
+const MIN_PREFIX: usize = 8;
+
+/// The passes of a path to a row that may hang.
+const PASSES_TO_ROW: usize = 4;
+
+/// The limits on the steps that loops skip. A path is sought within the first, and then within each further one.
+const SKIPPED_STEPS: [usize; 4] = [150_000, 15_000, 1_500, 150];
 
 /// The work for one question.
-const QUESTION_WORK: u64 = 1_500_000;
+const QUESTION_WORK: u64 = 2_000_000;
 
 /// The work for all questions.
-const TOTAL_WORK: u64 = 6_000_000;
+const TOTAL_WORK: u64 = 9_000_000;
+
+/// The greatest [cost](SymbolicPath::cost_of_pass) of all passes. Z3 does not count the work of reading them.
+const MAX_COST: usize = 1_200;
 
 /// The most combinations of rows over which nested quantifiers range.
-const MAX_COMBINATIONS: usize = 256;
-
-/// The random runs that continue each path.
-const FURTHER_RUNS: usize = 4;
+const MAX_COMBINATIONS: usize = 64;
 
 const FOUND_BY_SOLVER: &str = "Z3 found the path; a shorter one may exist";
 
-impl<'a> Prover<'_, 'a> {
-    /// Looks for paths to the goals that `wanted` lists, shortest first, and executes each.
-    pub(super) fn find_paths(&mut self, wanted: fn(&Evidence<'a>) -> Vec<PathGoal>) -> Result<(), String> {
-        let mut goals = wanted(self.evidence);
-        let first = &self.setting.first[..self.setting.first.len().min(MAX_FIRST_WORLDS)];
-        let mut script = SmtScript::small(self.setting.places, rows_for(self.setting.places, MAX_ROWS), first);
-        if goals.is_empty() || script.unsupported.is_some() {
-            return Ok(());
-        }
+/// Lists the goals that a check still lacks.
+type Wanted<'a> = fn(&Evidence<'a>) -> Vec<PathGoal>;
 
-        let mut session = SmtSession::start(self.setting.options, self.setting.started, TOTAL_WORK)?;
-        let start = script.start_in(first);
-        let mut steps: Vec<AnyStep> = Vec::new();
-        while steps.len() < MAX_STEPS.min(self.setting.max_depth()) && !goals.is_empty() && !session.is_exhausted() {
-            if let Some(previous) = steps.last() {
-                script.assert_changes_rows(previous);
-            }
-            let step = script.any_step();
-            if script.unsupported.is_some() {
+impl<'a> Prover<'_, 'a> {
+    /// Looks for paths to the goals that `wanted` lists, and executes each.
+    pub(super) fn find_paths(&mut self, wanted: Wanted<'a>) -> Result<(), String> {
+        let shortest = self.runs().shortest_runs_to_outcomes();
+        let pattern = pattern_of(self.setting.places.system, &shortest);
+        let prefixes = prefixes_of(&shortest);
+        let mut work = TOTAL_WORK;
+        for size in SIZES {
+            let goals = wanted(self.evidence);
+            if goals.is_empty() || work == 0 || self.evidence.fails_fast() {
                 break;
             }
 
-            // Each goal gets a Boolean constant, which implies that the new step reaches it.
-            let mut reached = Vec::new();
-            for goal in &goals {
-                if let Some(formula) = script.attempt(|script| reaches(script, *goal, &step)) {
-                    reached.push((*goal, script.implying(&formula)));
-                }
-            }
-            script.advance(first);
-            steps.push(step);
-
-            while !reached.is_empty() {
-                let names: Vec<_> = reached.iter().map(|(_, name)| name.clone()).collect();
-                let any = script.implying(&or(&names));
-                session.add(&mut script)?;
-                if session.check(&[any], QUESTION_WORK)? != Some(true) {
-                    break;
-                }
-
-                // A goal that the solver claims for this path is given up even if the execution misses it.
-                let mut claimed = Vec::new();
-                for ((goal, _), is_claimed) in reached.iter().zip(session.values(&names)?) {
-                    if is_claimed {
-                        claimed.push(*goal);
-                    }
-                }
-                if let Some(run) = SolverModel::new(&mut session.solver, &mut script).run(&start, &steps) {
-                    self.evidence.follow(run.clone(), FOUND_BY_SOLVER);
-                    let mut inputs = self.runs().random_inputs();
-                    (0..FURTHER_RUNS).for_each(|_| self.runs().continue_run(run.clone(), &mut inputs));
-                }
-                if self.evidence.fails_fast() {
-                    return Ok(());
-                }
-
-                let left = wanted(self.evidence);
-                goals.retain(|goal| left.contains(goal) && !claimed.contains(goal));
-                reached.retain(|(goal, _)| goals.contains(goal));
+            if let Some(mut path) = self.empty_path(size.rows, &prefixes, &conditions_of(self.setting.system, &goals))
+                && path.allows(&pattern, size.loops)
+                && size.passes * path.cost_of_pass(&pattern) <= MAX_COST
+            {
+                path.add_passes(&pattern, size.passes, size.loops);
+                let mut session = SmtSession::start(self.setting.options, self.setting.started, work)?;
+                self.reach_goals(&mut session, path, wanted)?;
+                work = work.saturating_sub(session.spent());
             }
         }
         Ok(())
     }
 
-    /// Looks for a short path with one row of each entity to a world that satisfies a condition.
-    pub(super) fn path_of_one_row(&self, condition: &Expr) -> Result<Option<Run>, String> {
-        let first = &self.setting.first[..1];
-        let mut script = SmtScript::small(self.setting.places, 1, first);
-        let mut session = SmtSession::start(self.setting.options, self.setting.started, QUESTION_WORK)?;
-        let start = script.start_in(first);
-
-        let mut steps = Vec::new();
-        while steps.len() < MAX_STEPS_OF_ROW && !session.is_exhausted() {
-            steps.push(script.any_step());
-            let formula = script.condition(condition, true, &TermScope::world(Moment::After));
-            let is_reached = script.implying(&formula);
-            script.advance(first);
-            if script.unsupported.is_some() {
-                break;
+    /// Returns the path without steps for some rows; `None` if these do not suit the declaration.
+    fn empty_path(&self, rows: PathRows, prefixes: &[Run], sought: &[&Expr]) -> Option<SymbolicPath<'a>> {
+        let setting = self.setting;
+        let system = setting.places.system;
+        let counts = match rows {
+            PathRows::AfterRun(_) if !setting.needs_one_row() => return None,
+            PathRows::AfterRun(index) => return Some(SymbolicPath::after(setting, prefixes.get(index)?, sought)),
+            PathRows::Each(count) | PathRows::Sharing(count)
+                if count > 1 && setting.needs_one_row()
+                    || count.saturating_pow(deepest_quantifier(system)) > MAX_COMBINATIONS =>
+            {
+                return None;
             }
-
-            session.add(&mut script)?;
-            if session.check(&[is_reached], QUESTION_WORK)? == Some(true) {
-                return Ok(SolverModel::new(&mut session.solver, &mut script).run(&start, &steps));
-            }
-        }
-        Ok(None)
-    }
-}
-
-/// Returns a number of rows, up to `most`, for which the script stays small: each quantifier multiplies its size by it.
-pub(super) fn rows_for(places: &ValuePlaces<'_>, most: usize) -> usize {
-    let system = places.system;
-    let guards = system.commands.iter().flat_map(|it| &it.outcomes).filter_map(|outcome| outcome.guard.as_ref());
-    let rules = system.rules.iter().filter_map(searched_condition);
-    let depth = guards.chain(rules).map(quantifier_depth).max().unwrap_or(0);
-    let fits =
-        |rows: &usize| rows * system.entities.len() <= 4 * MAX_ROWS && rows.saturating_pow(depth) <= MAX_COMBINATIONS;
-    (1..=most).rev().find(fits).unwrap_or(1)
-}
-
-impl SolverModel<'_, '_, '_> {
-    /// Reads the path of a model. `start` is the term for the index of its first world.
-    fn run(&mut self, start: &str, steps: &[AnyStep]) -> Option<Run> {
-        let first = self.index(start)?;
-        let mut run = Run { first, steps: Vec::new() };
-        let mut now = self.system().clock_start;
-        for time in 0..=steps.len() {
-            if let Some(later) = self.instant(&SmtScript::time_of_step(time)).filter(|later| *later > now) {
-                run.steps.push(RunStep::Wait(later - now));
-                now = later;
-            }
-            if let Some(step) = steps.get(time) {
-                let ((command, _), _) = step.outcomes.get(self.index(&step.choice)?)?;
-                run.steps.push(RunStep::Command(*command, self.input(*command, time)?));
-            }
-        }
-        Some(run)
-    }
-}
-
-/// States that a step reaches a goal.
-fn reaches(script: &mut SmtScript<'_>, goal: PathGoal, step: &AnyStep) -> String {
-    let system = script.places.system;
-    let rule = match goal {
-        PathGoal::Decision(rule) => Some(system.rules[rule].clone()),
-        PathGoal::Premise(rule) => Some(premise_as_rule(system, rule)),
-        PathGoal::Outcome(..) | PathGoal::Cell(_) | PathGoal::Move(..) => None,
-    };
-    if let Some(Rule { body: RuleBody::World(condition), kind, .. }) = &rule {
-        let later = TermScope { clock: step.until.clone(), ..TermScope::world(Moment::After) };
-        return script.condition(condition, *kind != RuleKind::Always, &later);
-    }
-    let mut cases = Vec::new();
-    for (index, &((command, outcome), ref scope)) in step.outcomes.iter().enumerate() {
-        let formula = match &rule {
-            Some(rule) => script.breaks(rule, outcome, scope),
-            None => covers(script, goal, (command, outcome), scope),
+            PathRows::Each(count) => vec![count; system.entities.len()],
+            PathRows::Sharing(count) => (0..system.entities.len())
+                .map(|entity| if is_referred_to(setting.system, EntityId(entity)) { 1 } else { count })
+                .collect(),
         };
-        cases.extend(formula.map(|formula| and(&[format!("(= {} {index})", step.choice), formula])));
+        Some(SymbolicPath::new(setting, &counts, sought))
     }
-    or(&cases)
-}
 
-/// States that an outcome adds a goal to the coverage; `None` if it cannot.
-fn covers(
-    script: &mut SmtScript<'_>,
-    goal: PathGoal,
-    answer: (CommandId, OutcomeId),
-    scope: &TermScope,
-) -> Option<String> {
-    let condition = match goal {
-        PathGoal::Outcome(command, outcome) if (command, outcome) == answer => Expr::All(Vec::new()),
-        PathGoal::Cell((command, state, outcome)) if (command, outcome) == answer => {
-            state.map_or(Expr::Exists(Root::Row, false), |state| Expr::In(Root::Row, [state].into()))
-        }
-        PathGoal::Move(entity, taken) => {
-            let (command, outcome) = answer;
-            let mut changes = script.places.system.command(command).outcome(outcome).also.iter();
-            let also =
-                changes.find(|it| it.entity() == entity && matches!(it.effect, Effect::Move(id) if id == taken))?;
-            match &also.target {
-                Target::One(_) => Expr::All(Vec::new()),
-                Target::Each { condition, .. } => {
-                    Expr::Quantified { all: false, entity, body: condition.clone().into() }
-                }
+    /// Adds a free last step to a path, and lets the solver complete it for one goal after the other.
+    fn reach_goals(
+        &mut self,
+        session: &mut SmtSession<'_>,
+        mut path: SymbolicPath<'a>,
+        wanted: Wanted<'a>,
+    ) -> Result<(), String> {
+        let last = path.script.any_step();
+        // Each goal gets a Boolean constant, which implies that the last step reaches it.
+        let mut open = Vec::new();
+        for goal in wanted(self.evidence) {
+            if let Some(formula) = path.script.attempt(|script| reaches(script, goal, &last)) {
+                open.push((goal, path.script.implying(&formula)));
             }
         }
-        _ => return None,
-    };
-    Some(script.condition(&condition, true, scope))
+        path.push(last);
+
+        while !open.is_empty() && !self.evidence.fails_fast() {
+            let names: Vec<_> = open.iter().map(|(_, name)| name.clone()).collect();
+            path.script.assert(&or(&names));
+            let Some(SolvedPath { run, claimed }) = short_run(session, &mut path, &names)? else { break };
+            self.runs().follow_and_continue(&run, FOUND_BY_SOLVER);
+
+            // A goal that the solver claims for this path waits for the next size, even if the execution has missed it.
+            let left = wanted(self.evidence);
+            let unclaimed = open.into_iter().zip(claimed).filter(|(_, is_claimed)| !is_claimed);
+            open = unclaimed.map(|(entry, _)| entry).filter(|(goal, _)| left.contains(goal)).collect();
+        }
+        Ok(())
+    }
+
+    /// Looks for a short path with one row of each entity to a world that satisfies a condition.
+    pub(super) fn path_of_one_row(&mut self, condition: &Expr) -> Result<Option<Run>, String> {
+        let system = self.setting.places.system;
+        let mut path = SymbolicPath::new(self.setting, &vec![1; system.entities.len()], &[condition]);
+        path.add_passes(&pattern_of(system, &self.runs().shortest_runs_to_outcomes()), PASSES_TO_ROW, Loops::None);
+        let formula = path.script.condition(condition, true, &TermScope::world(Moment::Before));
+        path.script.assert(&formula);
+        if path.script.unsupported.is_some() {
+            return Ok(None);
+        }
+
+        let mut session = SmtSession::start(self.setting.options, self.setting.started, QUESTION_WORK)?;
+        session.add(&mut path.script)?;
+        Ok(if session.check_unrolled(QUESTION_WORK)? == Some(true) { path.run_in_model(&mut session) } else { None })
+    }
 }
 
-/// Returns the rule that asks for an example of the premise of the one with an index.
-fn premise_as_rule(system: &System, index: usize) -> Rule {
-    let rule = &system.rules[index];
-    let mut example = Rule { kind: RuleKind::Reach, ..rule.clone() };
-    if let Some(liveness) = RowLiveness::of(system, index) {
-        return Rule { body: RuleBody::World(liveness.premise_of_some_row()), ..example };
-    }
+/// Lists the outcomes that change something, in the order of the shortest runs to them.
+fn pattern_of(system: &System, shortest: &BTreeMap<StepId, Run>) -> Vec<StepId> {
+    let mut pattern: Vec<_> = steps_of(system).collect();
+    pattern.retain(|(command, outcome)| system.command(*command).outcome(*outcome).changes_rows());
+    sort_by_key(&mut pattern, |step| shortest.get(step).map_or(usize::MAX, |run| run.steps.len()));
+    pattern
+}
 
-    let holds = rule.kind == RuleKind::Always;
-    match &mut example.body {
-        RuleBody::World(condition) => *condition = premise(condition, holds),
-        RuleBody::Step(body) => body.condition = premise(&body.condition, holds),
-        RuleBody::Run(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {}
+/// Lists the long ones of these runs without their last steps, the longest first.
+fn prefixes_of(shortest: &BTreeMap<StepId, Run>) -> Vec<Run> {
+    let mut prefixes: Vec<_> = shortest.values().filter(|run| run.steps.len() > MIN_PREFIX).cloned().collect();
+    prefixes.iter_mut().for_each(|run| _ = run.steps.pop());
+    sort_by_key(&mut prefixes, |run| run.steps.len());
+    // A run that is only a little longer than another has mostly passed the same limit.
+    prefixes.dedup_by(|longer, shorter| longer.steps.len() < shorter.steps.len() + MIN_PREFIX);
+    prefixes.reverse();
+    prefixes
+}
+
+fn is_referred_to(system: &System, entity: EntityId) -> bool {
+    system.entities.iter().flat_map(|other| &other.fields).any(|field| field.ty == Type::Ref(entity))
+}
+
+/// A run from the solver.
+struct SolvedPath {
+    run: Run,
+    /// For each goal, true if the run reaches it in the solver's model.
+    claimed: Vec<bool>,
+}
+
+/// Seeks a run that satisfies the script of a path, and skips few steps. `goals` has a Boolean constant for each goal.
+fn short_run(
+    session: &mut SmtSession<'_>,
+    path: &mut SymbolicPath<'_>,
+    goals: &[String],
+) -> Result<Option<SolvedPath>, String> {
+    session.add(&mut path.script)?;
+    let mut shortest: Option<SolvedPath> = None;
+    for limit in SKIPPED_STEPS {
+        if shortest.as_ref().is_none_or(|known| known.run.steps.len() > limit) {
+            let Some(found) = session.with(&path.limit_on_skips(limit), |session| solve(session, path, goals))? else {
+                break;
+            };
+            shortest = Some(found);
+        }
     }
-    example
+    Ok(shortest)
+}
+
+fn solve(
+    session: &mut SmtSession<'_>,
+    path: &mut SymbolicPath<'_>,
+    goals: &[String],
+) -> Result<Option<SolvedPath>, String> {
+    if session.check_unrolled(QUESTION_WORK)? != Some(true) {
+        return Ok(None);
+    }
+    let claimed = session.values(goals)?;
+    // Without a claimed goal, the same question would come again and again.
+    Ok(if claimed.contains(&true) { path.run_in_model(session).map(|run| SolvedPath { run, claimed }) } else { None })
+}
+
+/// Returns the deepest nesting of quantifiers. Each multiplies the size of a script by the number of rows.
+fn deepest_quantifier(system: &System) -> u32 {
+    let guards = system.commands.iter().flat_map(|it| &it.outcomes).filter_map(|outcome| outcome.guard.as_ref());
+    guards.chain(system.rules.iter().filter_map(searched_condition)).map(quantifier_depth).max().unwrap_or(0)
 }

@@ -71,13 +71,24 @@ impl<'a> SmtSession<'a> {
     /// Returns true if the assertions can be satisfied together with some literals. Returns `None` if that takes more
     /// than this work, or than is left.
     pub(super) fn check(&mut self, literals: &[String], work: u64) -> Result<Option<bool>, String> {
+        self.ask(&format!("(check-sat-assuming ({}))", literals.join(" ")), work)
+    }
+
+    /// Does the same without literals, for a large formula without quantifiers. Z3 first substitutes its equations, and then
+    /// uses its newer solver for arithmetic, which gets stuck less often on chains of counters.
+    pub(super) fn check_unrolled(&mut self, work: u64) -> Result<Option<bool>, String> {
+        let tactic =
+            "(then simplify propagate-values solve-eqs elim-uncnstr (! smt :arith.solver 6 :auto_config false))";
+        self.ask(&format!("(check-sat-using {tactic})"), work)
+    }
+
+    fn ask(&mut self, question: &str, work: u64) -> Result<Option<bool>, String> {
         if self.is_exhausted() {
             return Ok(None);
         }
         // A limit that is set during a `push` would apply to the whole scope.
         let work = work.min(self.budget - self.spent);
-        let question = format!("(set-option :rlimit {work})\n(check-sat-assuming ({}))", literals.join(" "));
-        let answer = self.solver.ask(&question)?;
+        let answer = self.solver.ask(&format!("(set-option :rlimit {work})\n{question}"))?;
         self.solver.check_time()?;
         self.solver.execute("(set-option :rlimit 0)")?;
         self.spent = self.solver.spent_work()?;

@@ -54,9 +54,9 @@ impl ProofMethod {
         Self::PathsToOutcomes,
         Self::PlainInference,
         Self::OneRow,
-        // The solver needs far longer to give up on a false rule than this to break it.
-        Self::LongerSearch,
+        // The wide inference needs far longer to give up on a false rule than these to break it.
         Self::PathsForRules,
+        Self::LongerSearch,
         Self::WideInference,
         // A rank may need what the inference has proved.
         Self::Progress,

@@ -7,50 +7,13 @@ use super::RandomRuns;
 use super::inputs::RandomInputs;
 use crate::simulation::tenants::edit_tenants;
 use crate::simulation::{Run, RunStep};
-use crate::state_graph::Cell;
-use selvedge_spec::internal::places::sort_of;
 use selvedge_spec::interpret::{Value, admits};
 use selvedge_spec::ir::{CommandId, System};
 
 /// The random commands after the short run.
 const COMMANDS: usize = 24;
 
-/// The most cells that get a short run.
-const MAX_CELLS: usize = 128;
-
-/// The most steps of such a run. A few longer ones would use up the work of a search that begins with them.
-const MAX_STEPS: usize = 5_000;
-
 impl RandomRuns<'_, '_> {
-    /// Returns short runs to the cells that were reached last, also with small numbers if these lead there too.
-    pub(super) fn short_runs(&self) -> Vec<Run> {
-        let mut short = Vec::new();
-        let affordable = self.corpus.beginnings.iter().rev().filter(|run| run.steps.len() <= MAX_STEPS);
-        for run in affordable.take(MAX_CELLS).take_while(|_| self.evidence.stop().is_none()) {
-            let mut run = run.clone();
-            let Some(last) = run.steps.pop() else { continue };
-            let mut run = self.needed_for(run, &last);
-            run.steps.push(last);
-
-            let small = with_small_numbers(self.setting.system, run.clone());
-            if self.last_cells(&small) == self.last_cells(&run) {
-                short.push(small);
-            }
-            short.push(run);
-        }
-        short
-    }
-
-    /// Returns the cells that the last step of a run reaches; `None` if that step is not possible.
-    fn last_cells(&self, run: &Run) -> Option<Vec<Cell>> {
-        let mut simulation = self.setting.simulation(run.first);
-        let mut last = None;
-        for step in &run.steps {
-            last = simulation.take(step);
-        }
-        last.map(|taken| taken.cells)
-    }
-
     /// Draws a run; `None` if no short run ends with the command.
     pub(super) fn aimed_run(&self, aim: CommandId, short: &[Run], inputs: &mut RandomInputs<'_>) -> Option<Run> {
         let to_aim = short.iter().filter(|run| run.steps.last().and_then(command_of) == Some(aim));
@@ -74,20 +37,6 @@ impl RandomRuns<'_, '_> {
 
 fn command_of(step: &RunStep) -> Option<CommandId> {
     if let RunStep::Command(id, _) = step { Some(*id) } else { None }
-}
-
-/// Brings each number as near to 1 as its type allows, so that few further steps reach a limit.
-pub(super) fn with_small_numbers(system: &System, mut run: Run) -> Run {
-    for step in &mut run.steps {
-        let RunStep::Command(id, input) = step else { continue };
-        for (field, value) in system.command(*id).inputs.iter().zip(&mut input.0) {
-            if let Some(Value::Int(_)) = value {
-                let (sort, (low, high)) = sort_of(system, &field.ty);
-                *value = Some(sort.value(1.clamp(low, high)));
-            }
-        }
-    }
-    run
 }
 
 /// Sends each command a second time, for another tenant or else with other texts. Each row then has a twin, with which
@@ -122,7 +71,7 @@ fn with_twins(system: &System, run: Run, of_other_tenant: bool, is_twin_first: b
 }
 
 /// Adds a mark to each text of a value, or removes it. So doing this twice keeps a tenant.
-pub(super) fn twin(value: &Value) -> Value {
+fn twin(value: &Value) -> Value {
     match value {
         Value::Text(text) => {
             Value::Text(text.strip_suffix('2').map_or_else(|| format!("{text}2"), str::to_owned).into())

@@ -4,6 +4,7 @@
 //! | modules | job |
 //! |---|---|
 //! | `inputs`, `boundaries`, `stored`, `text_lengths` | draw commands |
+//! | `seeds` | short runs to all that has been reached |
 //! | `guided` | makes further paths from those that have shown something new |
 //! | `hangs` | seeks a fair run in which one row waits forever |
 //! | `aimed` | runs towards the command that a mutant has changed |
@@ -22,6 +23,7 @@ pub(crate) mod exchange;
 mod guided;
 mod hangs;
 mod inputs;
+mod seeds;
 mod shrinking;
 mod skipped_steps;
 mod stored;
@@ -36,7 +38,7 @@ use crate::declaration::{CommandError, Declaration};
 use crate::evidence::{Evidence, MakeSubject, Setting, with_evidence};
 use crate::options::Options;
 #[cfg(feature = "solver")]
-use crate::simulation::Simulation;
+use crate::simulation::{MAX_SHORTENED, Simulation};
 use crate::simulation::{Run, RunStep};
 use crate::state_graph::Cell;
 use inputs::RandomInputs;
@@ -48,6 +50,10 @@ use std::sync::Arc;
 
 /// The number of runs at first.
 const RUNS: usize = 100;
+
+/// The runs that continue a path from the solver.
+#[cfg(feature = "solver")]
+const FURTHER_RUNS: usize = 4;
 
 /// The steps that every run gets.
 const BASE_STEPS: usize = 24;
@@ -202,6 +208,18 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
             }
         }
         run
+    }
+
+    /// Executes a path from the solver, and some random steps after it.
+    #[cfg(feature = "solver")]
+    pub(crate) fn follow_and_continue(&mut self, run: &Run, origin: &'static str) {
+        self.follow_all(vec![run.clone()], origin);
+        let mut inputs = self.random_inputs();
+        for _ in 0..FURTHER_RUNS {
+            if run.steps.len() <= MAX_SHORTENED && !self.evidence.fails_fast() {
+                self.continue_run(run.clone(), &mut inputs);
+            }
+        }
     }
 
     /// Executes the paths of the proof file.

@@ -5,13 +5,14 @@
 #![deny(clippy::wildcard_enum_match_arm)]
 
 use super::formula::{Moment, TermScope};
-use super::lists::ListTerm;
+use super::lists::{FIRST, ListTerm};
 use super::records::key_sort;
-use super::script::{KEY, RowFunction, SmtScript};
+use super::script::{KEY, RowFunction, SmtScript, is_among};
 use super::{INT, and, apply, between, clamped, integer, or};
 use selvedge_spec::internal::places::{PlaceId, ValueSort, number, sort_of};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Comparison, Elements, EntityId, Expr, ListEdit, ListQuery, Path, Root, Step, Type, ValueExpr};
+use std::collections::BTreeMap;
 
 /// The most occurrences of one value in a list that a script with finitely many rows adds up. More would need a product.
 const MAX_SUMMED_OCCURRENCES: usize = 2;
@@ -42,6 +43,9 @@ pub(crate) struct BuiltList {
     scope: TermScope,
     /// The condition under which the outcome answers.
     taken: String,
+    /// The [`SmtScript::time`] and the [`SmtScript::versions`] of its step.
+    time: usize,
+    versions: BTreeMap<(EntityId, RowFunction), usize>,
 }
 
 impl SmtScript<'_> {
@@ -88,10 +92,59 @@ impl SmtScript<'_> {
             result,
             scope: scope.clone(),
             taken: self.taken.clone(),
+            time: self.time,
+            versions: self.versions.clone(),
         };
         (0..self.list_queries.len()).for_each(|function| self.assert_answer(function, &list));
+        if self.reads_first_elements {
+            self.assert_first_element(&list);
+        }
         self.built_lists.push(list);
         number
+    }
+
+    /// Returns the term for the first element of the list with a number.
+    pub(super) fn first_element(&mut self, list: &str) -> String {
+        if !std::mem::replace(&mut self.reads_first_elements, true) {
+            self.built_lists.clone().iter().for_each(|list| self.assert_first_element(list));
+        }
+        format!("({FIRST} {list})")
+    }
+
+    fn assert_first_element(&mut self, list: &BuiltList) {
+        self.assert_of_step(list, |script| script.law_of_first_element(list));
+    }
+
+    /// Asserts a law of a list, if it has one. In a path, the law reads the inputs and the rows of the step that built the list.
+    fn assert_of_step(&mut self, list: &BuiltList, law: impl FnOnce(&mut Self) -> Option<String>) {
+        let time = std::mem::replace(&mut self.time, list.time);
+        let versions = std::mem::replace(&mut self.versions, list.versions.clone());
+        if let Some(law) = self.attempt(law).flatten() {
+            self.assert(&format!("(=> {} {law})", list.taken));
+        }
+        self.time = time;
+        self.versions = versions;
+    }
+
+    /// States that `append` keeps the first element unless there was none, and `remove` unless it takes that value.
+    fn law_of_first_element(&mut self, list: &BuiltList) -> Option<String> {
+        let is_empty = format!("(= {} 0)", list.base_length.as_ref()?);
+        let mut values = Vec::new();
+        for (value, _) in &list.edits {
+            values.push(match self.element_sort(list.place) {
+                (ValueSort::Record, _) => self.record_number(list.place, value, &list.scope)?,
+                _ => self.operand(&part_of(value, &[])?, &list.scope),
+            });
+        }
+
+        let [before, after] = [&list.base, &list.number].map(|number| format!("({FIRST} {number})"));
+        if list.only_appends {
+            Some(format!("(= {after} (ite {is_empty} {} {before}))", values.first()?))
+        } else if list.only_removes {
+            Some(or(&[is_empty, is_among(&before, &values), format!("(= {after} {before})")]))
+        } else {
+            None
+        }
     }
 
     /// Returns the term for the change of the length by each edit; `None` if the solver cannot compare the elements.
@@ -247,9 +300,7 @@ impl SmtScript<'_> {
     }
 
     fn assert_answer(&mut self, function: usize, list: &BuiltList) {
-        if let Some(law) = self.attempt(|script| script.answer(function, list)).flatten() {
-            self.assert(&format!("(=> {} {law})", list.taken));
-        }
+        self.assert_of_step(list, |script| script.answer(function, list));
     }
 
     /// States the value of a function for a built list; `None` if the question is about other lists, or has no law.

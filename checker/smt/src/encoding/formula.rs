@@ -215,7 +215,6 @@ impl SmtScript<'_> {
     }
 
     pub(crate) fn operand(&mut self, operand: &Expr, scope: &TermScope) -> String {
-        let select = |order, left, right| format!("(let ((a {left}) (b {right})) (ite ({order} a b) a b))");
         match operand {
             Expr::Literal(literal) => self.literal(&literal.into()),
             Expr::Path(path) => self.scalar(path, scope),
@@ -235,16 +234,7 @@ impl SmtScript<'_> {
             Expr::Arithmetic(operator, left, right) => {
                 let left = self.operand(left, scope);
                 let right = self.operand(right, scope);
-                match operator {
-                    Arithmetic::Min => select("<", left, right),
-                    Arithmetic::Max => select(">", left, right),
-                    // Divisors are positive, and for those SMT-LIB rounds down as the interpreter does.
-                    Arithmetic::Div => format!("(div {left} {right})"),
-                    Arithmetic::Rem => format!("(mod {left} {right})"),
-                    Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul => {
-                        format!("({} {left} {right})", operator.symbol())
-                    }
-                }
+                computed(*operator, &left, &right)
             }
             Expr::Count(rows) => self.sum(None, rows, scope),
             Expr::Sum(path, rows) => self.sum(Some(path), rows, scope),
@@ -315,5 +305,17 @@ impl SmtScript<'_> {
         };
         self.name_key(entity, &key);
         (entity, key, if *root == Root::Before { Moment::Before } else { scope.moment })
+    }
+}
+
+/// Applies an operator to two terms.
+pub(super) fn computed(operator: Arithmetic, left: &str, right: &str) -> String {
+    match operator {
+        Arithmetic::Min => format!("(let ((a {left}) (b {right})) (ite (< a b) a b))"),
+        Arithmetic::Max => format!("(let ((a {left}) (b {right})) (ite (> a b) a b))"),
+        // Divisors are positive, and for those SMT-LIB rounds down as the interpreter does.
+        Arithmetic::Div => format!("(div {left} {right})"),
+        Arithmetic::Rem => format!("(mod {left} {right})"),
+        Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul => format!("({} {left} {right})", operator.symbol()),
     }
 }

@@ -66,7 +66,8 @@ impl SmtScript<'_> {
         if self.is_finite {
             let counts: Vec<_> = self.elements.iter().map(|element| list.count(element)).collect();
             let mut parts: Vec<_> = self.elements.iter().map(|element| law(element)).collect();
-            parts.push(format!("(= {} {})", list.length, apply("+", "0", &counts)));
+            let order = if self.crowd.is_some() { ">=" } else { "=" };
+            parts.push(format!("({order} {} {})", list.length, apply("+", "0", &counts)));
             return and(&parts);
         }
         let has_element = format!("(or (= {} 0) (exists ((any Int)) {}))", list.length, list.contains("any"));

@@ -97,13 +97,13 @@ impl SmtScript<'_> {
     }
 
     pub fn input_list(&self, place: PlaceId) -> ListTerm {
-        let name = self.input_name(place);
+        let name = self.input_name(place, self.time);
         let occurrences = self.occurrences(format!("(|{name} occurrences| {ELEMENT})"));
         ListTerm { length: format!("|{name} length|"), occurrences }
     }
 
     pub(crate) fn declare_input_list(&mut self, place: PlaceId) {
-        let name = self.input_name(place);
+        let name = self.input_name(place, self.time);
         self.text += &format!("(declare-const |{name} length| Int)\n(declare-fun |{name} occurrences| (Int) Int)\n");
         let list = self.input_list(place);
         // The decoder and the interpreter refuse an input with an element outside its type.
@@ -292,17 +292,11 @@ impl SmtScript<'_> {
     /// the solver can choose any function whose result is in the list.
     fn of_first_element(&mut self, elements: &Elements, list: &ListTerm, value: bool, scope: &TermScope) -> String {
         self.approximated = Some(ORDER);
-        let mut parts = Vec::new();
-        // Only such an answer is followed through `append`.
-        if scope.elements.is_empty() && reads_only_elements(elements) {
-            parts.push(has_value(format!("(= 1 {})", self.any_value(elements, ORDER, scope)), value));
-        }
-
-        let first = format!("({FIRST} {})", self.path(&elements.list, 0, scope).1);
+        let (_, number) = self.path(&elements.list, 0, scope);
+        let first = self.first_element(&number);
         let of_element = self.is_witness(elements, list, &first, value, scope);
         // `first` is also false for an empty list.
-        parts.push(if value { of_element } else { or(&[format!("(= {} 0)", list.length), of_element]) });
-        and(&parts)
+        if value { of_element } else { or(&[format!("(= {} 0)", list.length), of_element]) }
     }
 
     /// Encodes a count or a sum over elements.

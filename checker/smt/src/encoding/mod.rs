@@ -9,6 +9,7 @@ pub mod clock;
 pub mod formula;
 mod list_laws;
 pub mod lists;
+pub mod loops;
 pub mod paths;
 mod products;
 mod record_elements;

@@ -4,32 +4,42 @@
 
 use super::clock::Months;
 use super::formula::{Moment, TermScope};
-use super::lists::ELEMENT;
+use super::lists::{ELEMENT, FIRST};
 use super::records::components_of;
-use super::script::{RowFunction, SmtScript, is_among};
-use super::{and, has_value, or};
-use selvedge_spec::internal::places::{ValuePlaces, ValueSort};
-use selvedge_spec::interpret::World;
+use super::script::{KEY, RowFunction, SmtScript};
+use super::{and, has_value, integer, or};
+use selvedge_spec::internal::places::{PlaceId, ValuePlaces, ValueSort};
+use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, OutcomeId};
-
-/// The most rows of an entity that a path creates.
-pub const MAX_ROWS: usize = 6;
 
 /// The code of the first key that is a string. Constants have smaller codes.
 pub(crate) const FIRST_KEY: usize = 1_000_000;
 
-/// One step of a path, which any outcome can answer.
-pub struct AnyStep {
-    /// The integer that is the index of the outcome.
-    pub choice: String,
-    pub outcomes: Vec<((CommandId, OutcomeId), TermScope)>,
+/// One step of a path, which any of some outcomes can answer.
+#[derive(Clone)]
+pub struct SymbolicStep {
+    /// The number of steps before it.
+    pub time: usize,
+    pub answers: Vec<PossibleAnswer>,
     /// The time of the next step, until which the world after this one lasts.
     pub until: String,
 }
 
+#[derive(Clone)]
+pub struct PossibleAnswer {
+    /// The formula that this outcome answers.
+    pub is_taken: String,
+    pub command: CommandId,
+    pub outcome: OutcomeId,
+    pub scope: TermScope,
+}
+
+/// Tells if nothing depends on the integers at a place but whether they are equal.
+pub type IsOpaque<'f> = &'f dyn Fn(PlaceId) -> bool;
+
 impl<'a> SmtScript<'a> {
     /// Declares a world with the keys of the first worlds and this many others for each entity.
-    pub fn small(places: &'a ValuePlaces<'a>, rows: usize, first: &[World]) -> Self {
+    pub fn small(places: &'a ValuePlaces<'a>, rows: &[usize], first: &[World], is_opaque: IsOpaque<'_>) -> Self {
         let mut script = Self::untyped(places, Some(&vec![0; places.entities.len()]));
         script.months = Months::Longest;
         for (entity, row) in first.iter().flat_map(World::all_rows) {
@@ -41,16 +51,32 @@ impl<'a> SmtScript<'a> {
 
         let tenant = script.only_tenant(first);
         for entity in (0..places.entities.len()).map(EntityId) {
-            for index in 0..rows {
-                match script.fixed_key(entity, index, &tenant) {
-                    Some(key) => script.named[entity.0].push(key),
-                    None => script.name_new_key(entity),
+            for index in 0..rows[entity.0] {
+                match script.fixed_key(entity, index, &tenant, is_opaque) {
+                    Some(key) if !script.named[entity.0].contains(&key) => script.named[entity.0].push(key),
+                    Some(_) | None => script.name_new_key(entity),
                 }
             }
         }
-        script.name_elements(rows + 1);
+        script.name_elements_of(first);
+        script.name_elements(script.elements.len() + rows.iter().max().unwrap_or(&0));
         script.assert_list_laws();
         script
+    }
+
+    /// Lets lists contain the values that they have in some worlds.
+    fn name_elements_of(&mut self, worlds: &[World]) {
+        let Some(free) = self.elements.first().cloned() else { return };
+        for value in worlds.iter().flat_map(World::all_rows).flat_map(|(_, row)| row.fields.iter().flatten()) {
+            let Value::List(items) = value else { continue };
+            for item in items.iter() {
+                let element = self.literal(item);
+                if !self.elements.contains(&element) {
+                    self.assert(&format!("(distinct {free} {element})"));
+                    self.elements.push(element);
+                }
+            }
+        }
     }
 
     /// Returns the tenant of the fixed keys: that of a first row, or else a new one.
@@ -66,26 +92,29 @@ impl<'a> SmtScript<'a> {
         }
     }
 
-    /// Returns the key with an index, if the keys of an entity are one string, perhaps with a tenant. Strings have no
-    /// order and tenants are kept apart, so fixing such keys loses few paths, and saves the solver many cases.
-    pub(crate) fn fixed_key(&self, entity: EntityId, index: usize, tenant: &str) -> Option<String> {
+    /// Returns the key with an index, if the keys of an entity are one string or one opaque integer, perhaps with a tenant.
+    /// These have no order and tenants are kept apart, so fixing such keys loses few paths, and saves the solver many cases.
+    fn fixed_key(&self, entity: EntityId, index: usize, tenant: &str, is_opaque: IsOpaque<'_>) -> Option<String> {
         let places = self.places;
         let key = places.key(entity);
         let mut components = Vec::new();
-        let mut strings = 0;
+        let mut own_parts = 0;
         for component in components_of(places, key) {
             let RowFunction::At(place) = component else { return None };
-            if places.all[place].sort != ValueSort::Unordered {
-                return None;
-            }
-            if place != key && places.system.is_tenant(&places.all[place].ty) {
-                components.push(tenant.to_owned());
-            } else {
-                components.push((FIRST_KEY + index).to_string());
-                strings += 1;
-            }
+            let is_tenant = place != key && places.system.is_tenant(&places.all[place].ty);
+            let (low, high) = places.all[place].range;
+            let number = low.max(0) + index as i128;
+            components.push(match places.all[place].sort {
+                ValueSort::Unordered if is_tenant => tenant.to_owned(),
+                ValueSort::Unordered => (FIRST_KEY + index).to_string(),
+                ValueSort::Int if !is_tenant && is_opaque(place) && number <= high => integer(number),
+                ValueSort::Int | ValueSort::Bool | ValueSort::Enum | ValueSort::Instant | ValueSort::Record => {
+                    return None;
+                }
+            });
+            own_parts += usize::from(!is_tenant);
         }
-        if strings == 1 { Some(self.key_from(entity, &components)) } else { None }
+        if own_parts == 1 { Some(self.key_from(entity, &components)) } else { None }
     }
 
     /// Asserts that the world is one of some worlds. Returns the integer that is its index.
@@ -122,7 +151,12 @@ impl<'a> SmtScript<'a> {
                     }
                     let stored = self.read(entity, RowFunction::At(place), key, Moment::Before);
                     parts.push(format!("(= {stored} {})", self.literal(&value)));
-                    if self.is_list(place) {
+                    if self.is_list(place)
+                        && let Value::List(items) = &value
+                    {
+                        parts.extend(
+                            items.first().map(|first| format!("(= ({FIRST} {stored}) {})", self.literal(first))),
+                        );
                         let stored = self.stored_list(entity, place, key, Moment::Before);
                         let given = self.constant_list(&value);
                         parts.push(format!("(= {} {})", stored.length, given.length));
@@ -138,23 +172,47 @@ impl<'a> SmtScript<'a> {
     }
 
     /// Defines the world after a step of any outcome.
-    pub fn any_step(&mut self) -> AnyStep {
-        let mut step = AnyStep { choice: self.constant(), outcomes: Vec::new(), until: self.wait_after_step() };
-        for (index, command) in self.places.system.commands.iter().enumerate() {
-            // Runs have no skew.
-            let scope = TermScope { clock: Self::time_of_step(self.time), ..self.declare_inputs(CommandId(index)) };
-            self.assert_one_tenant(CommandId(index));
-            for outcome in command.outcome_ids() {
-                self.taken = format!("(= {} {})", step.choice, step.outcomes.len());
-                self.add_changes(outcome, &scope);
-                self.assert_answers(outcome, &scope);
-                step.outcomes.push(((CommandId(index), outcome), scope.clone()));
+    pub fn any_step(&mut self) -> SymbolicStep {
+        let choice = self.constant();
+        let mut answers = Vec::new();
+        for command in (0..self.places.system.commands.len()).map(CommandId) {
+            let scope = self.declare_inputs_in_path(command);
+            for outcome in self.places.system.command(command).outcome_ids() {
+                let is_taken = format!("(= {choice} {})", answers.len());
+                answers.push(PossibleAnswer { is_taken, command, outcome, scope: scope.clone() });
             }
         }
-        self.taken = and(&[]);
-        self.assert(&format!("(< (- 1) {} {})", step.choice, step.outcomes.len()));
-        self.define_world_after();
+        self.assert(&format!("(< (- 1) {choice} {})", answers.len()));
+        self.step_with(answers)
+    }
+
+    /// Lets a path take a step of one outcome for one key, or leave it out. The world after it becomes the one before the next.
+    pub fn optional_step(&mut self, command: CommandId, outcome: OutcomeId, key: &str) -> SymbolicStep {
+        let mut scope = self.declare_inputs_in_path(command);
+        let is_taken = self.implying(&format!("(= {} {key})", scope.key));
+        key.clone_into(&mut scope.key);
+
+        let step = self.step_with(vec![PossibleAnswer { is_taken, command, outcome, scope }]);
+        self.advance();
         step
+    }
+
+    fn declare_inputs_in_path(&mut self, command: CommandId) -> TermScope {
+        // Runs have no skew.
+        let scope = TermScope { clock: Self::time_of_step(self.time), ..self.declare_inputs(command) };
+        self.assert_one_tenant(command);
+        scope
+    }
+
+    fn step_with(&mut self, answers: Vec<PossibleAnswer>) -> SymbolicStep {
+        for answer in &answers {
+            self.taken.clone_from(&answer.is_taken);
+            self.add_changes(answer.outcome, &answer.scope);
+            self.assert_answers(answer.outcome, &answer.scope);
+        }
+        self.taken = and(&[]);
+        self.define_world_after();
+        SymbolicStep { time: self.time, answers, until: self.wait_after_step() }
     }
 
     /// Asserts that the inputs of a command have one tenant, as those from the server do.
@@ -167,51 +225,55 @@ impl<'a> SmtScript<'a> {
         }
     }
 
-    /// A shortest path has no step that changes nothing, except as its last.
-    pub fn assert_changes_rows(&mut self, step: &AnyStep) {
-        let system = self.places.system;
-        let changing = step
-            .outcomes
-            .iter()
-            .enumerate()
-            .filter(|(_, ((command, outcome), _))| system.command(*command).outcome(*outcome).changes_rows());
-        self.assert(&is_among(&step.choice, &changing.map(|(index, _)| index.to_string()).collect::<Vec<_>>()));
-    }
-
-    /// Makes the world after the step the one before the next.
-    pub fn advance(&mut self, first: &[World]) {
-        let mut equations = Vec::new();
+    /// Makes the world after the step the one before the next. Only the functions that it changes get new names.
+    pub fn advance(&mut self) {
+        let mut tables = Vec::new();
         for entity in (0..self.places.entities.len()).map(EntityId) {
             for function in self.functions(entity) {
-                for key in self.named[entity.0].clone() {
-                    equations.push((entity, function, self.read(entity, function, &key, Moment::After), key));
+                if self.is_written(entity, function) {
+                    tables.push((entity, function, self.table_after(entity, function)));
                 }
             }
         }
+
         self.time += 1;
         self.changes.clear();
-        self.built_lists.clear();
-        self.declare_world();
-        for (entity, function, value, key) in equations {
-            let equation = format!("(= {} {value})", self.read(entity, function, &key, Moment::Before));
+        for (entity, function, table) in &tables {
+            self.versions.insert((*entity, *function), self.time);
+            let name = self.name(*entity, *function);
+            self.define_function(&name, *entity, *function, table);
+        }
+        // An edit keeps the laws of a list, unless the solver chooses the number of its element.
+        if tables.iter().any(|(_, function, _)| {
+            matches!(function, RowFunction::Length(place) if self.element_sort(*place).0 == ValueSort::Record)
+        }) {
+            self.assert_list_laws();
+        }
+    }
+
+    /// Names each value of a function after the step, and returns a term that selects among these.
+    fn table_after(&mut self, entity: EntityId, function: RowFunction) -> String {
+        let mut cases = Vec::new();
+        for key in self.named[entity.0].clone() {
+            let value = self.read(entity, function, &key, Moment::After);
             if matches!(function, RowFunction::Occurrences(_)) {
                 for element in self.elements.clone() {
-                    self.assert(&format!("(let (({ELEMENT} {element})) {equation})"));
+                    let count = self.named_value(function, &format!("(let (({ELEMENT} {element})) {value})"));
+                    cases.push((format!("(and (= {KEY} {key}) (= {ELEMENT} {element}))"), count));
                 }
             } else {
-                self.assert(&equation);
+                cases.push((format!("(= {KEY} {key})"), self.named_value(function, &value)));
             }
         }
-        self.assert_list_laws();
-        // Keys are interchangeable, so a path may as well use them in order: its first steps need only the first keys.
-        let tenant = self.only_tenant(first);
-        for entity in (0..self.places.entities.len()).map(EntityId) {
-            let later = (2 * self.time..MAX_ROWS).filter_map(|index| self.fixed_key(entity, index, &tenant));
-            let unused: Vec<_> = later.filter(|key| self.named[entity.0].contains(key)).collect();
-            for key in unused {
-                let exists = self.read(entity, RowFunction::Exists, &key, Moment::Before);
-                self.assert(&has_value(exists, false));
-            }
-        }
+
+        // Any other key has no row, and any other element does not occur, whatever the function says.
+        let (_, last) = cases.pop().expect("a path has a key for each entity");
+        cases.into_iter().rfold(last, |others, (test, value)| format!("(ite {test} {value} {others})"))
+    }
+
+    fn named_value(&mut self, function: RowFunction, term: &str) -> String {
+        let name = self.new_name();
+        self.text += &format!("(declare-const {name} {})\n(assert (= {name} {term}))\n", function.sort());
+        name
     }
 }

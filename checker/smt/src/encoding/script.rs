@@ -13,10 +13,11 @@ use selvedge_spec::internal::has_list_operations;
 use selvedge_spec::internal::places::PlaceId;
 use selvedge_spec::internal::places::{ValuePlaces, ValueSort, number};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::EntityId;
+use selvedge_spec::ir::{EntityId, FieldId};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A function from the keys of an entity.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RowFunction {
     Exists,
     State,
@@ -60,6 +61,8 @@ pub struct SmtScript<'a> {
     pub(crate) crowd: Option<String>,
     pub(crate) months: Months,
     pub(crate) built_lists: Vec<BuiltList>,
+    /// True if it has the laws for the first elements of these lists.
+    pub(crate) reads_first_elements: bool,
     /// The number of variables in scope.
     pub depth: usize,
     /// True if a formula may depend on the changes of the step.
@@ -84,6 +87,10 @@ pub struct SmtScript<'a> {
     pub(crate) list_queries: Vec<ListFunction>,
     /// The number of steps before the current one.
     pub time: usize,
+    /// Each function that those steps have changed, with the number of steps up to its last change.
+    pub(crate) versions: BTreeMap<(EntityId, RowFunction), usize>,
+    /// The fields whose assignments a path leaves out, since nothing that it asks for depends on them.
+    pub ignored: BTreeSet<(EntityId, FieldId)>,
     /// The condition under which the outcome answers that is being encoded, if the script has several.
     pub taken: String,
     pub(crate) changes: Vec<EncodedChange>,
@@ -93,12 +100,15 @@ pub struct SmtScript<'a> {
 impl<'a> SmtScript<'a> {
     /// Declares a world whose rows have their types: any, or one with at most these numbers of rows.
     pub fn new(places: &'a ValuePlaces<'a>, rows: Option<&[usize]>) -> Self {
-        let mut script = Self::untyped(places, rows);
-        for entity in (0..places.entities.len()).map(EntityId) {
-            let typed = script.types(entity, Moment::Before);
-            script.assert(&typed);
+        Self::untyped(places, rows).with_types()
+    }
+
+    fn with_types(mut self) -> Self {
+        for entity in (0..self.places.entities.len()).map(EntityId) {
+            let typed = self.types(entity, Moment::Before);
+            self.assert(&typed);
         }
-        script
+        self
     }
 
     /// Declares such a world with few rows, for a question whose answer only suggests something.
@@ -106,8 +116,26 @@ impl<'a> SmtScript<'a> {
         Self { months: Months::Longest, ..Self::new(places, Some(rows)) }
     }
 
+    /// Does the same, but counts, sums and lengths include any number of unseen rows and elements. Its models are no real worlds.
+    pub fn with_crowd(places: &'a ValuePlaces<'a>, rows: &[usize]) -> Self {
+        let mut script = Self::without_laws(places, Some(rows));
+        let crowd = script.constant();
+        script.assert(&format!("(>= {crowd} 0)"));
+        Self { months: Months::Longest, crowd: Some(crowd), ..script }.with_list_laws().with_types()
+    }
+
     /// Declares a world without any assumption about the values of its rows.
     pub fn untyped(places: &'a ValuePlaces<'a>, rows: Option<&[usize]>) -> Self {
+        Self::without_laws(places, rows).with_list_laws()
+    }
+
+    fn with_list_laws(mut self) -> Self {
+        self.assert_list_laws();
+        self.is_read.fill(false);
+        self
+    }
+
+    fn without_laws(places: &'a ValuePlaces<'a>, rows: Option<&[usize]>) -> Self {
         let mut script = Self {
             places,
             text: super::LOGIC.to_owned(),
@@ -120,6 +148,7 @@ impl<'a> SmtScript<'a> {
             crowd: None,
             months: Months::Undeclared,
             built_lists: Vec::new(),
+            reads_first_elements: false,
             depth: 0,
             reads_changes: false,
             unsupported: None,
@@ -132,13 +161,15 @@ impl<'a> SmtScript<'a> {
             elements: Vec::new(),
             list_queries: Vec::new(),
             time: 0,
+            ignored: BTreeSet::new(),
+            versions: BTreeMap::new(),
             taken: and(&[]),
             changes: Vec::new(),
             constants: 0,
         };
 
         script.declare_tuples();
-        script.declare_world();
+        script.declare_functions("");
         if script.has_lists {
             script.text += &format!("(declare-fun {} (Int) Int)\n", super::lists::FIRST);
             script.text += super::record_elements::RECORD_FUNCTIONS;
@@ -151,14 +182,7 @@ impl<'a> SmtScript<'a> {
             (0..rows.map_or(0, |rows| rows[entity.0])).for_each(|_| script.name_new_key(entity));
         }
         script.name_elements(rows.and_then(|rows| rows.iter().max()).map_or(0, |rows| rows + 1));
-        script.assert_list_laws();
-        script.is_read.fill(false);
         script
-    }
-
-    /// Declares the functions of the world before the step.
-    pub(crate) fn declare_world(&mut self) {
-        self.declare_functions("");
     }
 
     /// Declares the functions of a world, with a suffix to their names.
@@ -255,22 +279,25 @@ impl<'a> SmtScript<'a> {
     }
 
     pub fn name(&self, entity: EntityId, function: RowFunction) -> String {
-        self.at_time(match function {
+        let name = match function {
             RowFunction::Exists => format!("{} exists", self.places.system.entity(entity).name),
             RowFunction::State => format!("{} state", self.places.system.entity(entity).name),
             RowFunction::Has(place) => format!("{} is some", self.places.all[place].name),
             RowFunction::At(place) => format!("{} value", self.places.all[place].name),
             RowFunction::Length(place) => format!("{} length", self.places.all[place].name),
             RowFunction::Occurrences(place) => format!("{} occurrences", self.places.all[place].name),
-        })
+        };
+        at_time(name, self.versions.get(&(entity, function)).copied().unwrap_or(0))
     }
 
-    pub(crate) fn input_name(&self, place: PlaceId) -> String {
-        self.at_time(format!("input {}", self.places.all[place].name))
+    pub(crate) fn input_name(&self, place: PlaceId, time: usize) -> String {
+        at_time(format!("input {}", self.places.all[place].name), time)
     }
 
-    fn at_time(&self, name: String) -> String {
-        if self.time == 0 { name } else { format!("{name} {}", self.time) }
+    /// Returns true if the step may change a function.
+    pub(crate) fn is_written(&self, entity: EntityId, function: RowFunction) -> bool {
+        let changes = self.changes.iter().filter(|change| change.entity == entity);
+        changes.flat_map(|change| &change.writes).any(|(written, _)| *written == function)
     }
 
     /// Applies a function to a key, before or after the step.
@@ -281,8 +308,6 @@ impl<'a> SmtScript<'a> {
 
         self.is_read[entity.0] = true;
         let is_unchanged = self.unchanged_rest == Some(entity) && key == SUMMED;
-        let writes =
-            |change: &EncodedChange| change.entity == entity && change.writes.iter().any(|write| write.0 == function);
         let name = self.name(entity, function);
         let element =
             if matches!(function, RowFunction::Occurrences(_)) { format!(" {ELEMENT}") } else { String::new() };
@@ -291,7 +316,7 @@ impl<'a> SmtScript<'a> {
             RowFunction::At(place) if self.places.is_record(place) => integer(1),
             RowFunction::Has(place) if !self.places.all[place].optional => and(&[]),
             _ if moment == Moment::Issued => format!("(|{name}{ISSUED}| {key}{element})"),
-            _ if moment == Moment::After && !is_unchanged && self.changes.iter().any(writes) => {
+            _ if moment == Moment::After && !is_unchanged && self.is_written(entity, function) => {
                 self.reads_changes = true;
                 format!("(|{name} after| {key}{element})")
             }
@@ -305,7 +330,12 @@ impl<'a> SmtScript<'a> {
 
     /// Returns the presence and the value of an input.
     pub fn input(&self, place: PlaceId) -> (String, String) {
-        let name = self.input_name(place);
+        self.input_at(place, self.time)
+    }
+
+    /// Does the same for the step of a path that has `time` steps before it.
+    pub(crate) fn input_at(&self, place: PlaceId, time: usize) -> (String, String) {
+        let name = self.input_name(place, time);
         let has = if self.places.all[place].optional { format!("|{name} is some|") } else { and(&[]) };
         (has, format!("|{name}|"))
     }
@@ -316,6 +346,10 @@ impl<'a> SmtScript<'a> {
             self.named[entity.0].push(key.to_owned());
         }
     }
+}
+
+fn at_time(name: String, time: usize) -> String {
+    if time == 0 { name } else { format!("{name} {time}") }
 }
 
 /// States that a key is one of some keys.

@@ -8,17 +8,18 @@ use super::{and, or};
 use selvedge_spec::internal::PathRoots;
 use selvedge_spec::internal::places::PlaceId;
 use selvedge_spec::ir::{
-    Change, CommandId, Effect, EntityId, OutcomeId, Path, Root, Rule, RuleBody, RuleKind, Step, Target, ValueExpr,
+    Assignment, Change, CommandId, Comparison, Effect, EntityId, Expr, OutcomeId, Path, Root, Rule, RuleBody, RuleKind,
+    Slot, Step, Target, ValueExpr,
 };
 
 /// A change of the rows whose key satisfies a formula.
 #[derive(Clone)]
 pub(crate) struct EncodedChange {
-    answer: (CommandId, OutcomeId),
+    pub answer: (CommandId, OutcomeId),
     pub entity: EntityId,
     pub selects: String,
-    /// True if it changes one row, whose key is named.
-    pub is_named: bool,
+    /// The named key of the only row that it can change; `None` if it can change several.
+    pub only_key: Option<String>,
     pub writes: Vec<(RowFunction, String)>,
 }
 
@@ -70,14 +71,46 @@ impl SmtScript<'_> {
                 }
                 Target::Each { entity, condition } => {
                     let inner = scope.bind(*entity, KEY);
+                    let only_key = self.selected_key(*entity, condition, scope);
                     self.depth += 1;
                     let exists = self.read(*entity, RowFunction::Exists, KEY, Moment::Before);
                     let selects = and(&[exists, self.condition(condition, true, &inner)]);
-                    self.change(answer, also.change(), selects, &inner);
+                    self.change(answer, also.change(), selects, only_key, &inner);
                     self.depth -= 1;
                 }
             }
         }
+    }
+
+    /// Names the only key that a condition `... && x.key == path` can select. `also ... when` is translated to that.
+    fn selected_key(&mut self, entity: EntityId, condition: &Expr, scope: &TermScope) -> Option<String> {
+        let Expr::All(parts) = condition else { return None };
+        let (Comparison::Eq, [Expr::Path(own), Expr::Path(other)]) = parts.last()?.as_comparison()? else {
+            return None;
+        };
+        let is_own_key = own.root == Root::Bound(0) && own.steps == [Step::Slot(Slot::Key)];
+        if !is_own_key || !is_same_for_all_rows(&other) {
+            return None;
+        }
+
+        let key = self.key_at(entity, &other, scope);
+        self.name_key(entity, &key);
+        Some(key)
+    }
+
+    /// States that a row which the step changes gives a condition on that row a value; `None` if the step can change any
+    /// number of its entity.
+    pub fn in_changed_row(&mut self, entity: EntityId, condition: &Expr, value: bool) -> Option<String> {
+        let changes = self.changes.iter().filter(|change| change.entity == entity && !change.writes.is_empty());
+        let keys: Vec<String> = changes.map(|change| change.only_key.clone()).collect::<Option<_>>()?;
+
+        let mut cases = Vec::new();
+        for key in keys {
+            let exists = self.read(entity, RowFunction::Exists, &key, Moment::After);
+            let scope = TermScope::world(Moment::After).bind(entity, &key);
+            cases.push(and(&[exists, self.condition(condition, value, &scope)]));
+        }
+        Some(or(&cases))
     }
 
     pub(crate) fn define_world_after(&mut self) {
@@ -97,10 +130,17 @@ impl SmtScript<'_> {
         if self.is_finite {
             self.assert_if_taken(&is_among(key, &self.named[change.entity.0]));
         }
-        self.change(answer, change, format!("(= {KEY} {key})"), scope);
+        self.change(answer, change, format!("(= {KEY} {key})"), Some(key.to_owned()), scope);
     }
 
-    fn change(&mut self, answer: (CommandId, OutcomeId), change: Change<'_>, selects: String, scope: &TermScope) {
+    fn change(
+        &mut self,
+        answer: (CommandId, OutcomeId),
+        change: Change<'_>,
+        selects: String,
+        only_key: Option<String>,
+        scope: &TermScope,
+    ) {
         let places = self.places;
         let entity = change.entity;
         let declared = places.system.entity(entity);
@@ -120,12 +160,17 @@ impl SmtScript<'_> {
         for field in change.clears {
             self.write(places.field(entity, *field), &ValueExpr::Absent, scope, &mut writes);
         }
-        for set in change.sets {
+        for set in self.followed(entity, change.sets) {
             self.write(places.field(entity, set.field), &set.value, scope, &mut writes);
         }
 
         let selects = and(&[self.taken.clone(), selects]);
-        self.changes.push(EncodedChange { answer, entity, selects, is_named: self.depth == 0, writes });
+        self.changes.push(EncodedChange { answer, entity, selects, only_key, writes });
+    }
+
+    /// Lists the assignments to an entity that the script does not ignore.
+    pub(crate) fn followed<'s>(&self, entity: EntityId, sets: &'s [Assignment]) -> Vec<&'s Assignment> {
+        sets.iter().filter(|set| !self.ignored.contains(&(entity, set.field))).collect()
     }
 
     fn write(
@@ -187,14 +232,16 @@ impl SmtScript<'_> {
                 }
             }
             if after != before {
-                let name = self.name(entity, function);
-                let sort = function.sort();
-                let is_binary = matches!(function, RowFunction::Occurrences(_));
-                let element = if is_binary { format!(" ({ELEMENT} Int)") } else { String::new() };
-                let key = key_sort(self.places, entity);
-                self.text += &format!("(define-fun |{name} after| (({KEY} {key}){element}) {sort} {after})\n");
+                self.define_function(&format!("{} after", self.name(entity, function)), entity, function, &after);
             }
         }
+    }
+
+    pub(crate) fn define_function(&mut self, name: &str, entity: EntityId, function: RowFunction, body: &str) {
+        let is_binary = matches!(function, RowFunction::Occurrences(_));
+        let element = if is_binary { format!(" ({ELEMENT} Int)") } else { String::new() };
+        let key = key_sort(self.places, entity);
+        self.text += &format!("(define-fun |{name}| (({KEY} {key}){element}) {} {body})\n", function.sort());
     }
 
     /// Asserts that an outcome answers: its guard holds, and none above it. Leaving out a guard without an encoding only
@@ -255,5 +302,14 @@ impl SmtScript<'_> {
         } else {
             self.quantify(body.entity, Quantifier::Some, Moment::After, &fails_at)
         })
+    }
+}
+
+/// Returns true if a path certainly does not read the row that an `also each` binds.
+fn is_same_for_all_rows(path: &Path) -> bool {
+    match &path.root {
+        Root::Input | Root::Row => true,
+        Root::Other(lookup) => is_same_for_all_rows(&lookup.key),
+        Root::Bound(_) | Root::Key(..) | Root::Element(_) | Root::Before | Root::After | Root::Basis => false,
     }
 }

@@ -57,13 +57,6 @@ impl SmtScript<'_> {
         if fits { exact } else { clamped(&exact, INT) }
     }
 
-    /// Lets the counts and sums of a small world include any number of unseen rows. Its models are then no real worlds.
-    pub fn add_crowd(&mut self) {
-        let crowd = self.constant();
-        self.assert(&format!("(>= {crowd} 0)"));
-        self.crowd = Some(crowd);
-    }
-
     /// Returns what a key adds to a sum.
     fn term(&mut self, path: Option<&Path>, rows: &Rows, scope: &TermScope, key: &str) -> String {
         let inner = scope.bind(rows.entity, key);
@@ -84,7 +77,7 @@ impl SmtScript<'_> {
         }
 
         // A change of one row names its key. If the step has only such changes, it leaves the rows of the rest alone.
-        let is_unchanged = self.changes.iter().all(|change| change.entity != entity || change.is_named);
+        let is_unchanged = self.changes.iter().all(|change| change.entity != entity || change.only_key.is_some());
         self.unchanged_rest = is_unchanged.then_some(entity);
         let other_term = self.term(path, rows, scope, SUMMED);
         self.unchanged_rest = None;

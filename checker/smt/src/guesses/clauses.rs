@@ -17,7 +17,7 @@ const MAX_ENTITIES_FOR_TRIPLES: usize = 4;
 pub const NO_ROWS: Expr = Expr::Any(Vec::new());
 
 /// The clauses over different rows of some entities.
-#[derive(Clone)]
+#[derive(Clone, PartialEq)]
 pub struct ClauseSpace {
     pub entities: Vec<EntityId>,
     pub premises: Vec<Expr>,
@@ -157,7 +157,7 @@ impl ClauseSpace {
     }
 }
 
-fn negated(condition: Expr) -> Expr {
+pub(super) fn negated(condition: Expr) -> Expr {
     match condition {
         Expr::Compare(order, left, right) => Expr::Compare(order.negated(), left, right),
         Expr::Exists(root, exists) => Expr::Exists(root, !exists),

@@ -130,7 +130,9 @@ pub(super) fn greatest_common_divisor(one: i128, other: i128) -> i128 {
 
 /// Guesses equations between the counts and sums over whole entities.
 pub fn guess_for_worlds(all: &[Vocabulary<'_>], worlds: &[Vec<Scope<'_>>], guesses: &mut Guesses) {
-    let aggregates: Vec<_> = all.iter().flat_map(|entity| entity.aggregates(0, None)).collect();
+    // A log may lack any message, so nothing follows from their number.
+    let aggregates: Vec<_> =
+        all.iter().filter(|entity| !entity.is_log()).flat_map(|entity| entity.aggregates(0, None)).collect();
     guesses.add(all.first().into_iter().flat_map(|any| equations(any, &by_state(&aggregates), worlds)));
 }
 

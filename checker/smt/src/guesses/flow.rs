@@ -7,7 +7,8 @@ use selvedge_spec::internal::places::{PerPlace, PlaceId, ValuePlaces, ValueSort}
 use selvedge_spec::internal::{PathRoots, searched_condition};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
-    Assignment, CommandId, Comparison, EntityId, Expr, Lookup, Path, Root, Rule, RuleBody, Target, Type, ValueExpr,
+    Assignment, CommandId, Comparison, Elements, EntityId, Expr, Lookup, Path, Root, Rule, RuleBody, Target, Type,
+    ValueExpr,
 };
 use std::collections::BTreeSet;
 
@@ -17,6 +18,8 @@ pub struct ValueFlow<'a> {
     parents: PerPlace<PlaceId>,
     /// The classes with which the declaration computes, or whose order it tests.
     ordered: BTreeSet<PlaceId>,
+    /// The classes that meet a constant or a count.
+    pinned: BTreeSet<PlaceId>,
     /// The constants with whose order the declaration compares a number, each with the type of that number.
     pub(crate) limits: Vec<(Type, i64)>,
 }
@@ -24,8 +27,13 @@ pub struct ValueFlow<'a> {
 impl<'a> ValueFlow<'a> {
     pub fn new(places: &'a ValuePlaces<'a>) -> Self {
         let system = places.system;
-        let mut flow =
-            Self { places, parents: places.all.with_each(|place| place), ordered: BTreeSet::new(), limits: Vec::new() };
+        let mut flow = Self {
+            places,
+            parents: places.all.with_each(|place| place),
+            ordered: BTreeSet::new(),
+            pinned: BTreeSet::new(),
+            limits: Vec::new(),
+        };
 
         // The clock connects all instants.
         let mut instant = None;
@@ -43,7 +51,13 @@ impl<'a> ValueFlow<'a> {
         }
 
         flow.ordered = flow.ordered.iter().map(|place| flow.class(*place)).collect();
+        flow.pinned = flow.pinned.iter().map(|place| flow.class(*place)).collect();
         flow
+    }
+
+    /// Returns true if the declaration only copies the values of a place, and tests whether two are equal.
+    pub fn is_opaque(&self, place: PlaceId) -> bool {
+        !self.ordered.contains(&self.class(place)) && !self.pinned.contains(&self.class(place))
     }
 
     /// Returns the first place of the class.
@@ -125,7 +139,8 @@ impl<'a> ValueFlow<'a> {
                 return fields
                     .for_each(|(index, field)| self.store(self.places.record_field(place, index), field, roots));
             }
-            ValueExpr::Literal(_) | ValueExpr::Absent | ValueExpr::List(..) => return,
+            ValueExpr::Literal(literal) => Expr::Literal(literal.clone()),
+            ValueExpr::Absent | ValueExpr::List(..) => return,
         };
         self.expr(&source, roots);
         if !source.is_condition() || matches!(source, Expr::Path(_)) {
@@ -157,21 +172,28 @@ impl<'a> ValueFlow<'a> {
                 Root::Key(entity, key) => self.join_operands(&mut Some(self.places.key(*entity)), key, roots),
                 _ => {}
             },
+            Expr::Elements(elements) => self.note_limits_of_elements(elements, roots),
             _ => {}
         }
         expr.for_each_child(|child, role| self.expr(child, &roots.bind(role.bound)));
     }
 
     fn note_limit(&mut self, comparison: &Expr, roots: &PathRoots) {
-        let Expr::Compare(_, left, right) = comparison else { return };
-        for (value, limit) in [(left, right), (right, left)] {
-            if let (Expr::Path(path), Expr::Literal(limit)) = (&**value, &**limit)
-                && let Some(place) = self.end_of(path, roots)
-                && let Value::Int(limit) = limit.into()
-            {
-                add_new(&mut self.limits, (self.places.all[place].ty.clone(), limit));
-            }
+        if let Some((path, limit)) = limited_path(comparison)
+            && let Some(place) = self.end_of(path, roots)
+        {
+            add_new(&mut self.limits, (self.places.all[place].ty.clone(), limit));
         }
+    }
+
+    fn note_limits_of_elements(&mut self, elements: &Elements, roots: &PathRoots) {
+        let places = self.places;
+        let Some(ty) = self.end_of(&elements.list, roots).and_then(|list| places.element_type(list)) else { return };
+        elements.condition.visit(&mut |part| {
+            if let Some((Path { root: Root::Element(_), .. }, limit)) = limited_path(part) {
+                add_new(&mut self.limits, (ty.clone(), limit));
+            }
+        });
     }
 
     /// Joins the values from which an expression is computed with a place, which is the first of them by default.
@@ -191,7 +213,20 @@ impl<'a> ValueFlow<'a> {
         } else if matches!(expr, Expr::Compare(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(_)) {
             expr.for_each_child(|child, _| self.join_operands(first, child, roots));
         }
+        if expr.contains(|part| matches!(part, Expr::Literal(_) | Expr::Count(_) | Expr::Elements(_))) {
+            self.pinned.extend(*first);
+        }
     }
+}
+
+/// Returns the operands of a condition that compares a value with an integer.
+fn limited_path(condition: &Expr) -> Option<(&Path, i64)> {
+    let Expr::Compare(_, left, right) = condition else { return None };
+    let ((Expr::Path(path), Expr::Literal(limit)) | (Expr::Literal(limit), Expr::Path(path))) = (&**left, &**right)
+    else {
+        return None;
+    };
+    if let Value::Int(limit) = limit.into() { Some((path, limit)) } else { None }
 }
 
 /// Returns the roots of the condition of a rule.

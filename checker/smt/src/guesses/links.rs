@@ -22,7 +22,8 @@ pub(super) fn links_of(flow: &ValueFlow<'_>, entity: EntityId, restated: &Restat
             let is_own_key = target == entity && key == column(ROW, Slot::Key);
             // One tenant stands in each key that a row has.
             let is_repeated = system.is_tenant(&field.ty) && links.iter().any(|link: &Lookup| link.entity == target);
-            if field.ty == Type::Ref(target) || field.ty == wanted.ty && is_namesake && !is_own_key && !is_repeated {
+            let may_name = field.ty == wanted.ty && is_namesake && !is_own_key && !is_repeated;
+            if field.ty == Type::Ref(target) || may_name && meets_key(flow, entity, &key, target) {
                 links.push(Lookup { entity: target, key: key.clone() });
             }
         }
@@ -44,6 +45,12 @@ pub(super) fn links_of(flow: &ValueFlow<'_>, entity: EntityId, restated: &Restat
         }
     }
     links
+}
+
+/// Returns true if a value of a row has to do with the keys of a target. Unrelated entities often all have `id: Int`.
+fn meets_key(flow: &ValueFlow<'_>, entity: EntityId, value: &Path, target: EntityId) -> bool {
+    let [value, key] = [value.clone(), column(Root::Bound(1), Slot::Key)].map(Expr::Path);
+    flow.suggests(&compare(Comparison::Eq, &value, &key), &roots_within(&[entity, target]))
 }
 
 /// Builds keys of a target from the values of a row that flow into their fields, as a counter does into a number.

@@ -5,7 +5,7 @@ use super::terms::{
     BoundRow, ORDERS, ROW, RowValue, column, compare, conjunction, element, fields_of, int, lookup, not, over,
 };
 use selvedge_spec::internal::places::{ValueSort, sort_of};
-use selvedge_spec::ir::{Comparison, EntityId, Expr, ListQuery, Path, Root, Slot, System, Type};
+use selvedge_spec::ir::{Comparison, EntityId, Expr, ListQuery, Literal, Path, Root, Slot, System, Type, TypeKind};
 
 impl Vocabulary<'_> {
     /// Guesses that a list of a row contains a value of this row, or lacks it.
@@ -73,11 +73,18 @@ impl Vocabulary<'_> {
     }
 }
 
-/// Lists the sum of each list of numbers in a row.
+/// Lists the sum of each list of numbers in a row, and the count of each variant in a list of enums.
 pub(super) fn sums_of_lists(system: &System, entity: EntityId) -> Vec<RowValue> {
     let mut sums = Vec::new();
     for (list, item) in lists_of(system, entity, &ROW) {
-        if !system.is_duration(item) {
+        if let (Type::Named(id), Some(TypeKind::Enum(variants))) =
+            (system.underlying_type(item), system.underlying_kind(item))
+        {
+            for variant in (0..variants.len()).map(|index| Expr::Literal(Literal::Variant(*id, index))) {
+                let is_variant = compare(Comparison::Eq, &Expr::Path(element(0)), &variant);
+                sums.push(RowValue::count(over(ListQuery::Count, &list, is_variant)));
+            }
+        } else if !system.is_duration(item) {
             sums.extend(as_number(system, over(ListQuery::Sum(element(0)), &list, Expr::All(Vec::new())), item));
         }
     }

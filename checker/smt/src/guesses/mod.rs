@@ -8,6 +8,7 @@
 //! | `rings`, `updates`, `linear` | guess how the counters of a row keep in step if they wrap around |
 //! | `instants` | guesses that an instant has no fraction of a millisecond |
 //! | `clauses` | the premises and conclusions from which the engine builds invariants over one to three rows |
+//! | `preconditions`, `substitution` | further such parts, from a claim and the step that may break it |
 //! | `candidates`, `merging` | the invariants over one row that a migration tests, joined into few |
 //! | `horn` | the commands on one row as Horn clauses, from which invariants are derived |
 //! | `progress`, `enabling` | the ranks and facts for a proof of liveness, and when a fair command is enabled |
@@ -25,9 +26,11 @@ pub mod linear;
 mod links;
 mod lists;
 pub mod merging;
+pub mod preconditions;
 pub mod progress;
 pub mod restated;
 pub mod rings;
+mod substitution;
 pub mod templates;
 pub mod terms;
 pub mod units;

@@ -33,7 +33,7 @@ pub struct Vocabulary<'s> {
     pub links: Vec<Lookup>,
     pub(crate) restated: Restated,
     has_lists: bool,
-    /// The sum of each list of numbers.
+    /// The sum of each list of numbers, and the count of each variant in a list.
     pub(crate) list_sums: Vec<RowValue>,
     /// The constants that limit some number, each with its type.
     pub(super) limits: Vec<(Type, i64)>,
@@ -305,7 +305,11 @@ impl<'s> Vocabulary<'s> {
     pub(crate) fn as_int(&self, number: &Expr) -> Expr {
         match number {
             Expr::Literal(Literal::Newtype(_, base)) => Expr::Literal((**base).clone()),
-            _ if self.list_sums.iter().any(|sum| sum.expr == *number && sum.ty != Some(Type::Int)) => {
+            _ if self
+                .list_sums
+                .iter()
+                .any(|sum| sum.expr == *number && sum.ty.as_ref().is_some_and(|ty| *ty != Type::Int)) =>
+            {
                 Expr::Convert(None, number.clone().into())
             }
             Expr::Literal(_) | Expr::Count(_) | Expr::Elements(_) | Expr::Convert(None, _) => number.clone(),

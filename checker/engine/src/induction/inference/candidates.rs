@@ -6,11 +6,12 @@
 use super::focus::Focus;
 use super::table::{Clause, ClauseTable, NO_PREMISES, Premises, TimedWorld, has_rows, spread};
 use crate::evidence::Evidence;
-use crate::induction::claims::{InductiveClaim, asks_for_row, brings_rows};
+use crate::induction::claims::{InductiveClaim, StepId, asks_for_row, brings_rows};
 use selvedge_smt::guesses::candidates::{Breadth, Candidate, CandidateRows};
 use selvedge_smt::guesses::clauses::{ClauseSpace, NO_ROWS};
 use selvedge_smt::guesses::equations;
 use selvedge_smt::guesses::flow::{ValueFlow, roots_within};
+use selvedge_smt::guesses::preconditions::{spaces_for_steps, spaces_for_worlds};
 use selvedge_smt::guesses::rings;
 use selvedge_smt::guesses::templates::{Guesses, Vocabulary};
 use selvedge_smt::guesses::terms::{is_aggregate, not};
@@ -40,6 +41,9 @@ const FAILED_PENALTY: usize = 8;
 /// The fewest rows that satisfy the premises of a likely clause. With fewer, nearly every conclusion would hold.
 const MIN_SUPPORT: usize = 4;
 
+/// The most steps through which a rule is carried back. With a counter, each gives new atoms.
+const MAX_GENERATIONS: usize = 3;
+
 pub(super) struct Candidates<'f, 'a> {
     pub(super) flow: &'f ValueFlow<'a>,
     pub(super) focus: Option<Focus>,
@@ -62,12 +66,16 @@ pub(super) struct Candidates<'f, 'a> {
 struct LazyTable<'a> {
     space: ClauseSpace,
     table: Option<ClauseTable<'a>>,
+    /// The number of steps through which its atoms were carried back from a rule; `None` if they come from templates.
+    generation: Option<usize>,
 }
 
 /// A clause of a table. The lower its rank, the likelier it is to be true and to help.
 pub(super) struct RankedClause {
     pub(super) rank: usize,
     pub(super) is_costly: bool,
+    /// That of its table.
+    pub(super) generation: Option<usize>,
     table: usize,
     clause: Clause,
 }
@@ -102,7 +110,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
         for mut space in ClauseSpace::all(flow, &all.vocabularies, breadth) {
             space.premises.retain(|it| all.is_in_focus(it, &space.entities));
             space.conclusions.retain(|it| all.is_in_focus(it, &space.entities));
-            all.spaces.push(LazyTable { space, table: None });
+            all.spaces.push(LazyTable { space, table: None, generation: None });
         }
 
         let sample = spread(all.reached.iter().collect(), MAX_WORLDS_AT_FIRST);
@@ -118,6 +126,25 @@ impl<'f, 'a> Candidates<'f, 'a> {
         guesses.list.retain(|guess| all.is_in_focus(guess, &[]) && holds_in_sample(guess));
         all.of_worlds = guesses.list;
         all
+    }
+
+    /// Adds the clauses over the atoms of the weakest precondition of a claim, which is of some generation.
+    pub(super) fn add_precondition(&mut self, claim: &InductiveClaim<'_>, step: StepId, generation: usize) {
+        if !self.is_wide || generation >= MAX_GENERATIONS {
+            return;
+        }
+        let (command, outcome) = step;
+        let command = self.flow.places.system.command(command);
+        let spaces = match (claim.condition(), claim.about_steps()) {
+            (Some(condition), _) => spaces_for_worlds(&condition, command, outcome),
+            (_, Some((rule, value))) if !rule.reads_basis() => spaces_for_steps(rule, value, command, outcome),
+            _ => Vec::new(),
+        };
+        for space in spaces {
+            if self.spaces.iter().all(|known| known.space != space) {
+                self.spaces.push(LazyTable { space, table: None, generation: Some(generation + 1) });
+            }
+        }
     }
 
     fn is_in_focus(&self, condition: &Expr, bound: &[EntityId]) -> bool {
@@ -198,6 +225,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
         let mut ranked = Vec::new();
         for index in 0..self.spaces.len() {
             if has_rows(&self.spaces[index].space.entities, rows) {
+                let generation = self.spaces[index].generation;
                 let table = self.table(index);
                 for clause in table.excluding(world) {
                     let unread = table.space.entities.iter().filter(|entity| !is_read[entity.0]).count();
@@ -209,7 +237,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
                         + UNREAD_PENALTY * unread
                         + NO_WITNESS_PENALTY * usize::from(lacks_witness);
                     let is_costly = brings_rows(conclusion, true);
-                    ranked.push(RankedClause { rank, is_costly, table: index, clause });
+                    ranked.push(RankedClause { rank, is_costly, generation, table: index, clause });
                 }
             }
         }

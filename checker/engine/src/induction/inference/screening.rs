@@ -51,7 +51,12 @@ impl<'a> Prover<'_, 'a> {
         let is_alive = all.iter().map(|claim| claim.holds_at_first(self.setting)).collect();
         let mut screening = Screening { claims: &all, is_alive };
 
-        let mut world = SmtScript::small(self.setting.places, ROWS, &self.setting.first[..1]);
+        let mut world = SmtScript::small(
+            self.setting.places,
+            &vec![ROWS; system.entities.len()],
+            &self.setting.first[..1],
+            &|_| false,
+        );
         screening.assume_all(&mut world);
         let text = std::mem::take(&mut world.text);
         session.with(&text, |session| self.drop_claims(session, &world, &mut screening))?;

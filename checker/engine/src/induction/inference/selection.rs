@@ -33,6 +33,8 @@ pub(super) struct Selection<'f, 'a> {
     /// The index of the claim that states each condition.
     indices: BTreeMap<Expr, usize>,
     pub(super) failed: ClaimSet,
+    /// For the given claims 0, and for a clause from a weakest precondition the number of steps back from one of these.
+    pub(super) generations: BTreeMap<usize, usize>,
     /// For each claim that has passed its tests, and each step that keeps it, the claims that this assumes.
     uses: BTreeMap<usize, BTreeMap<StepId, ClaimSet>>,
     /// For some claims that have failed, the step and the guesses that did not exclude it.
@@ -49,6 +51,7 @@ impl<'f, 'a> Selection<'f, 'a> {
             candidates,
             given: claims.len(),
             listed: 0,
+            generations: (0..claims.len()).map(|claim| (claim, 0)).collect(),
             claims,
             indices,
             failed: ClaimSet::new(),

@@ -36,7 +36,7 @@ const RANK_OF_LISTED: usize = 6;
 pub(super) enum WorldSize {
     /// This many of each entity.
     Spare(usize),
-    /// Any number, which show only in counts and sums.
+    /// Any number, which show only in counts and sums. Lists likewise have elements that show only in their lengths.
     Crowd,
 }
 
@@ -60,11 +60,11 @@ impl<'a> Selection<'_, 'a> {
         size: WorldSize,
     ) -> Result<SmallWorlds, String> {
         let claim = &self.claims[question.claim];
-        let spare = if let WorldSize::Spare(rows) = size { rows } else { 0 };
-        let mut world = SmtScript::for_example(evidence.setting.places, &rows_for_step(&question.script, claim, spare));
-        if size == WorldSize::Crowd {
-            world.add_crowd();
-        }
+        let places = evidence.setting.places;
+        let world = match size {
+            WorldSize::Spare(spare) => SmtScript::for_example(places, &rows_for_step(&question.script, claim, spare)),
+            WorldSize::Crowd => SmtScript::with_crowd(places, &rows_for_step(&question.script, claim, 0)),
+        };
 
         let Some(mut script) = claim.broken_by(world, question.step) else {
             // The step does not concern the claim among these rows, which says nothing about more rows.
@@ -180,11 +180,18 @@ impl<'a> Selection<'_, 'a> {
                 let narrower = self.candidates.invariant_for_own_states(&clause);
                 index = self.add(narrower);
             }
+            if let Some(generation) = clause.generation {
+                self.generations.entry(index).or_insert(generation);
+            }
             if seen.insert(index) {
                 best.get_or_insert(clause.rank);
                 costly += usize::from(clause.is_costly);
                 found.push(RankedGuess { rank: clause.rank, claim: index });
             }
+        }
+        // An equation between counts can exclude all small worlds, only because these lack the rows of some entity.
+        if best.is_some_and(|best| best + RANK_RANGE < RANK_OF_LISTED) {
+            found.retain(|guess| guess.rank != RANK_OF_LISTED || !self.claims[guess.claim].is_costly());
         }
         found
     }

@@ -57,6 +57,9 @@ impl<'a> Selection<'_, 'a> {
             return Ok(Some(used));
         }
 
+        if let Some(generation) = self.generations.get(&claim) {
+            self.candidates.add_precondition(&self.claims[claim], step, *generation);
+        }
         let read = read_by_step(self.candidates.flow, &self.claims[claim], step);
         let mut question = Question { claim, step, script, read, free, accepted_costly, guesses: Vec::new() };
         let costly_guesses = match self.try_small_worlds(evidence, session, &mut question)? {

@@ -28,7 +28,7 @@ const MAX_TURNS: usize = 6;
 const WORK_PER_TURN: usize = 3_000;
 
 /// The most steps of a path with leaps that is executed in full. That is enough for a `u16` to wrap around.
-pub(super) const MAX_UNFOLDED_STEPS: u128 = 150_000;
+const MAX_UNFOLDED_STEPS: u128 = 150_000;
 
 /// Many equal rounds after a run.
 pub(super) struct Leap<'a> {

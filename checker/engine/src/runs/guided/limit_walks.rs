@@ -13,6 +13,9 @@ use crate::simulation::RunStep;
 /// The walks end after this much work without a far limit.
 const PATIENCE: usize = 3_000;
 
+/// The most steps of a walk. A longer counterexample takes seconds to execute and to report.
+const MAX_STEPS: u128 = 20_000;
+
 /// The most commands that a walk chooses.
 const MAX_CHOICES: usize = 48;
 
@@ -29,8 +32,8 @@ const MARGIN: u64 = 4;
 const OVERSHOOTS: [i64; 8] = [-3, -2, -1, 0, 0, 0, 1, 1];
 
 impl<'a> GuidedSearch<'_, '_, 'a> {
-    /// Spends some work on walks from the kept paths. No leap takes one beyond a number of steps.
-    pub(super) fn walk_between_limits(&mut self, work: usize, max_steps: u128) {
+    /// Spends some work on walks from the kept paths.
+    pub(super) fn walk_between_limits(&mut self, work: usize) {
         if !self.needs_one_row || self.runs.setting.options.limits.depth.is_some() {
             return;
         }
@@ -40,7 +43,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         while self.may_work_until(end.min(last_limit + PATIENCE)) {
             let Some(kept) = self.pool.choose(&mut self.inputs.random) else { return };
             self.inputs.change_style();
-            if self.walk_from(Path::clone(&kept.path), max_steps) {
+            if self.walk_from(Path::clone(&kept.path)) {
                 last_limit = self.work;
             }
             self.work += 1;
@@ -48,7 +51,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 
     /// Returns true if the walk has met a limit that lies more than a few rounds away.
-    fn walk_from(&mut self, mut path: Path<'a>, max_steps: u128) -> bool {
+    fn walk_from(&mut self, mut path: Path<'a>) -> bool {
         let mut has_gone_far = false;
         let mut chosen = Vec::new();
         while chosen.len() < MAX_CHOICES
@@ -56,16 +59,16 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         {
             chosen.push(step);
             let round = &chosen[chosen.len().saturating_sub(self.inputs.one_of(&ROUND_LENGTHS))..];
-            has_gone_far |= self.repeat_to_limit(&mut path, round, max_steps).is_some_and(|rounds| rounds > MARGIN);
+            has_gone_far |= self.repeat_to_limit(&mut path, round).is_some_and(|rounds| rounds > MARGIN);
         }
         has_gone_far
     }
 
     /// Repeats a round up to one of its own limits or those of other commands. Returns the rounds to that limit; `None` if
     /// none lies within the steps.
-    fn repeat_to_limit(&mut self, path: &mut Path<'a>, round: &[RunStep], max_steps: u128) -> Option<u64> {
+    fn repeat_to_limit(&mut self, path: &mut Path<'a>, round: &[RunStep]) -> Option<u64> {
         let system = self.runs.setting.system;
-        let room = max_steps.checked_sub(path.unfolded_length())?;
+        let room = MAX_STEPS.checked_sub(path.unfolded_length())?;
         let most = u64::try_from(room.checked_div(round.len() as u128)?).ok()?;
         self.work += round.len();
         let alike = accelerate(system, &path.end, round, most)?;

@@ -12,6 +12,7 @@ use super::pool::{Gain, Path, Pool};
 use super::stretch::Stretch;
 use crate::runs::boundaries::{number_inputs, set_number};
 use crate::runs::stored::wait_for_last_instant;
+use crate::simulation::tenants::share_tenant;
 use crate::simulation::{PossibleDelivery, Run, RunStep, Simulation};
 use selvedge_spec::interpret::{Input, due_at};
 use selvedge_spec::ir::CommandId;
@@ -182,8 +183,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         if command.inputs.len() == 1 { Some(RunStep::Command(id, Input(vec![Some(row.key.clone())]))) } else { None }
     }
 
-    /// Sends a client's command to the row that a path has addressed last, if that is of its entity. With tenants, the
-    /// other inputs could then be of another one.
+    /// Sends a client's command to the row that a path has addressed last, if that is of its entity.
     pub(super) fn address_last_row(&self, step: &mut RunStep, path: &Path<'a>) {
         let system = self.runs.setting.system;
         if let RunStep::Command(id, input) = step
@@ -191,13 +191,13 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             && let [command, last] = [*id, *last_id].map(|id| system.command(id))
             && command.from.is_none()
             && command.entity == last.entity
-            && system.tenant().is_none()
         {
             input.0[command.key_input].clone_from(&last_input.0[last.key_input]);
+            share_tenant(system, *id, input);
         }
     }
 
-    pub(super) fn addresses_row(&self, simulation: &Simulation<'_>, id: CommandId, input: &Input) -> bool {
+    fn addresses_row(&self, simulation: &Simulation<'_>, id: CommandId, input: &Input) -> bool {
         let command = self.runs.setting.system.command(id);
         input.0[command.key_input].as_ref().is_some_and(|key| simulation.world.row(command.entity, key).is_some())
     }
@@ -271,7 +271,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 
     /// Lists the position of each step that creates a row, with the simulation before it.
-    pub(super) fn creations(&mut self, run: &Run) -> Vec<(usize, Simulation<'a>)> {
+    fn creations(&mut self, run: &Run) -> Vec<(usize, Simulation<'a>)> {
         let mut simulation = self.empty_path(run.first).end;
         let mut creations = Vec::new();
         for (position, step) in run.steps.iter().enumerate() {

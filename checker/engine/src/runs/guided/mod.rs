@@ -13,8 +13,6 @@
 //! | `trial` | executes the steps of a new path on the interpreter, and offers it to the pool |
 //! | `variations`, `stretch` | make a new path from kept ones, at random |
 //! | `milestones` | does so for each path that has got somewhere new, in turn |
-//! | `interference` | lets other rows, one more command or an earlier life of its row interfere with such a path |
-//! | `crossing` | takes such a path twice, and mixes up the rows of both |
 //! | `leaps`, `acceleration` | skip the millions of equal rounds before a counter reaches its limit |
 //! | `limit_walks` | takes one row from limit to limit, at random |
 //!
@@ -22,9 +20,7 @@
 
 mod acceleration;
 mod conditions;
-mod crossing;
 mod features;
-mod interference;
 mod leaps;
 mod lens;
 mod limit_walks;
@@ -37,15 +33,12 @@ mod variations;
 use super::boundaries::numbers_in_guards;
 use super::inputs::RandomInputs;
 use super::{FOUND_BY_RUN, RandomRuns};
-use crate::evidence::Setting;
-use crate::simulation::{Run, is_isolated};
+use crate::simulation::Run;
 use features::{FeatureKind, Observer};
-use leaps::{Leap, MAX_UNFOLDED_STEPS};
+use leaps::Leap;
 use lens::Lens;
 use milestones::Milestones;
 use pool::Pool;
-use selvedge_spec::internal::rule_conditions;
-use selvedge_spec::ir::Expr;
 
 /// The work of a search, in steps on a small world.
 const BASE_WORK: usize = 100_000;
@@ -61,9 +54,6 @@ const PATIENCE_SHARE: usize = 8;
 
 /// It waits this much longer for each cell.
 const PATIENCE_PER_CELL: usize = 300;
-
-/// The most steps of the first walks between limits. A longer counterexample takes seconds to execute and to report.
-const SHORT_WALK_STEPS: u128 = 20_000;
 
 /// The most work of each later part of the longer search for a feature. A design that shows few has little to hide.
 const WORK_PER_FEATURE: usize = 400;
@@ -106,15 +96,8 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         search.keep_shortest_paths();
 
         let work = work.min(WORK_PER_FEATURE * search.pool.feature_counts().iter().sum::<usize>());
-        search.let_others_interfere(work / 2);
         search.start_over(work / 2);
-        search.vary_related_rows(work / 4, GuidedSearch::share_each_row);
-        search.vary_related_rows(work / 2, GuidedSearch::let_rows_turn_off);
-        search.vary_related_rows(work / 2, GuidedSearch::cross_copies);
-        search.walk_between_limits(work / 2, SHORT_WALK_STEPS);
-        search.walk_between_limits(work / 2, MAX_UNFOLDED_STEPS);
         search.go_on_with_lenses(work);
-        search.nudge_near_misses(work / 2);
         search.go_on_by_leaps();
     }
 
@@ -136,7 +119,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         let mut search = self.begin_search(max_work);
         search.run();
         search.keep_shortest_paths();
-        search.walk_between_limits(max_work / PATIENCE_SHARE, SHORT_WALK_STEPS);
+        search.walk_between_limits(max_work / PATIENCE_SHARE);
         search.go_on_by_leaps();
     }
 
@@ -165,7 +148,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         let nesting = trial::nesting_of(self.setting.system);
         let mut search = GuidedSearch {
             guard_numbers: numbers_in_guards(self.setting.system),
-            needs_one_row: needs_one_row(self.setting),
+            needs_one_row: self.setting.needs_one_row(),
             runs: self,
             inputs,
             observer,
@@ -227,17 +210,4 @@ impl GuidedSearch<'_, '_, '_> {
         let patience = self.max_work / PATIENCE_SHARE + PATIENCE_PER_CELL * self.runs.corpus.cells.len();
         self.work < self.max_work.min(self.last_progress + patience) && self.runs.evidence.stop().is_none()
     }
-}
-
-/// Returns true if each command and each rule concerns one row, and all rows begin alike.
-fn needs_one_row(setting: &Setting<'_>) -> bool {
-    let system = setting.system;
-    let mut conditions = system.rules.iter().flat_map(rule_conditions);
-    system.tenant().is_none()
-        && setting.first.iter().all(|world| world.all_rows().next().is_none())
-        && system.commands.iter().all(|command| is_isolated(system, command))
-        && conditions.all(|condition| match condition {
-            Expr::Quantified { body, .. } => !body.relates_rows(),
-            _ => !condition.relates_rows(),
-        })
 }

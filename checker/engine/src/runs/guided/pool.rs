@@ -148,13 +148,6 @@ impl<'a> Pool<'a> {
         self.by_kind[kind.index()].iter().map(|feature| self.path_to(*feature))
     }
 
-    /// Lists the paths at whose end a comparison of a rule would change its value if a number were one off.
-    pub(super) fn near_misses(&self) -> Vec<Rc<Path<'a>>> {
-        let features = self.by_kind[FeatureKind::Rule.index()].iter();
-        let near = features.filter(|it| self.kept[it].distance == 1 && !self.kept.contains_key(&it.opposite()));
-        near.map(|feature| Rc::clone(self.path_to(*feature))).collect()
-    }
-
     /// Lists the paths to the values of the parts of guards, whether or not their commands have a goal.
     pub(super) fn paths_to_guards(&self) -> impl Iterator<Item = &Rc<Path<'a>>> {
         let features = self.by_kind.iter().flatten();

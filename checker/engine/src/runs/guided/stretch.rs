@@ -132,6 +132,16 @@ impl<'a> Stretch<'a> {
         }
     }
 
+    /// Returns true if the step at a position has addressed the same row as the one before it. In a later round, a message
+    /// may choose that row.
+    pub(super) fn stays_with_row(&self, position: usize) -> bool {
+        let [.., RunStep::Command(earlier, old), RunStep::Command(later, new)] = &self.steps[..=position] else {
+            return false;
+        };
+        let [earlier, later] = [earlier, later].map(|id| self.system.command(*id));
+        earlier.entity == later.entity && old.0[earlier.key_input] == new.0[later.key_input]
+    }
+
     /// Returns the steps of one more round.
     pub(super) fn steps_after(&self, end: &Simulation<'_>) -> Vec<RunStep> {
         let round = Repetition { stretch: self, fresh: self.fresh_values(&end.world), shift: end.now - self.started };

@@ -73,18 +73,19 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 
     /// Takes a step that comes from another path, as nearly as this one allows: a timer waits until it is due, and a
-    /// delivery takes another message that is owed to its command.
+    /// delivery that changes nothing takes another message that is owed to its command.
     pub(super) fn take_alike(&mut self, path: &mut Path<'a>, step: RunStep) -> Option<StepGain> {
         let RunStep::Command(id, _) = step else { return self.take(path, step) };
         if let Some(wait) = self.wait_for_timer(&path.end, &step) {
             self.take(path, wait);
         }
 
-        self.take(path, step).or_else(|| {
-            let mut deliveries = path.end.deliveries().into_iter();
-            let other = deliveries.find(|delivery| delivery.command == id && delivery.is_owed)?;
-            self.take(path, other.into_step())
-        })
+        let taken = self.take(path, step);
+        if taken.is_some_and(|taken| taken.has_effect) || self.runs.setting.system.command(id).from.is_none() {
+            return taken;
+        }
+        let owed = path.end.deliveries().into_iter().find(|delivery| delivery.command == id && delivery.is_owed);
+        owed.and_then(|other| self.take(path, other.into_step())).or(taken)
     }
 
     fn wait_for_timer(&self, simulation: &Simulation<'_>, step: &RunStep) -> Option<RunStep> {

@@ -1,6 +1,7 @@
 //! The ways in which a new path is made from a kept one.
 
 use super::GuidedSearch;
+use super::features::FeatureKind;
 use super::pool::{Gain, KeptPath, Path};
 use super::stretch::Stretch;
 use super::trial::StepGain;
@@ -8,8 +9,11 @@ use crate::runs::boundaries::{number_inputs, set_number};
 use crate::runs::stored::{own_lists, own_numbers};
 use crate::simulation::{RunStep, Simulation};
 use selvedge_spec::internal::places::{ValueSort, number, sort_of};
+use selvedge_spec::internal::sort_by_key;
 use selvedge_spec::interpret::{Input, Value, World};
 use selvedge_spec::ir::Command;
+use std::cmp::Reverse;
+use std::rc::Rc;
 
 /// The choices for the number of random steps that extend a path.
 const EXTENSIONS: [usize; 6] = [1, 2, 3, 5, 8, 16];
@@ -20,8 +24,8 @@ const TRIES: usize = 4;
 /// The most steps of a path that is executed again from its start. A longer one only repeats a stretch.
 const MAX_REPLAYED: usize = 200;
 
-/// The number of steps at the beginning of a near miss whose numbers are changed.
-const MAX_NUDGED: usize = 8;
+/// The most steps of a path after which a row starts over.
+const MAX_FIRST_LIFE: usize = 32;
 
 /// The choices for the number of rounds that a stretch gets without bringing anything closer.
 const IDLE_ROUNDS: [usize; 8] = [1, 1, 1, 2, 2, 3, 5, 12];
@@ -157,33 +161,40 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
     }
 
-    /// Changes each number of a path that just misses a violation by one, however long the path is. If a guard is off by one,
-    /// it admits that number, and the last step can be taken once more.
-    pub(super) fn nudge_near_misses(&mut self, work: usize) {
-        let system = self.runs.setting.system;
+    /// Takes the longest path to an outcome again after each short one that is back in the initial state. A field that a reset
+    /// forgets may show only thousands of steps later.
+    pub(super) fn start_over(&mut self, work: usize) {
         let end = self.work + work;
-        for kept in self.pool.near_misses() {
-            let run = self.pool.run(&kept);
-            for (position, step) in run.steps.iter().enumerate().take(MAX_NUDGED) {
-                let RunStep::Command(id, input) = step else { continue };
-                let command = system.command(*id);
-                for (index, number) in
-                    number_inputs(command, input).flat_map(|(index, it)| [1, -1].map(|by| (index, i128::from(it) + by)))
-                {
-                    if command.from.is_some() || !self.may_work_until(end) {
-                        break;
-                    }
-                    let mut nudged = input.clone();
-                    set_number(system, command, &mut nudged, index, number);
-                    let mut path = self.replayed(run.first, &run.steps[..position]);
-                    if self.take_alike(&mut path, RunStep::Command(*id, nudged)).is_some_and(|taken| taken.has_effect) {
-                        for step in run.steps[position + 1..].iter().chain(run.steps.last()) {
-                            self.take_alike(&mut path, step.clone());
-                        }
-                    }
-                }
+        let longest = self.pool.paths_of(FeatureKind::Cell).max_by_key(|path| path.length);
+        let Some(run) = longest.map(|path| self.pool.run(path)) else { return };
+        if !self.needs_one_row || run.steps.len() <= MAX_FIRST_LIFE {
+            return;
+        }
+
+        for kept in self.paths_back_to_start() {
+            if !self.may_work_until(end) {
+                return;
+            }
+            let mut path = Path::clone(&kept);
+            for mut step in run.steps.iter().cloned() {
+                self.address_last_row(&mut step, &path);
+                self.take(&mut path, step);
             }
         }
+    }
+
+    /// Lists the short paths that leave a number behind in a row in its initial state, the longest first.
+    fn paths_back_to_start(&self) -> Vec<Rc<Path<'a>>> {
+        let system = self.runs.setting.system;
+        let mut paths: Vec<Rc<Path<'a>>> = Vec::new();
+        for path in self.pool.paths_of(FeatureKind::Number).filter(|path| path.length <= MAX_FIRST_LIFE) {
+            let is_back = path.end.world.all_rows().any(|(entity, row)| system.entity(entity).is_initial(row.state));
+            if is_back && !paths.iter().any(|known| Rc::ptr_eq(known, path)) {
+                paths.push(Rc::clone(path));
+            }
+        }
+        sort_by_key(&mut paths, |path| Reverse(path.length));
+        paths
     }
 
     /// Repeats the end of a path, or a part of it, for new rows or for the same.
@@ -261,6 +272,9 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let mut taken = Vec::new();
         for (position, mut step) in stretch.steps_after(&path.end).into_iter().enumerate() {
             stretch.echo(position, &mut step, &path.end.world);
+            if stretch.stays_with_row(position) && taken.last().is_some_and(|last: &StepGain| last.has_effect) {
+                self.address_last_row(&mut step, path);
+            }
             taken.extend(self.take_alike(path, step));
         }
         taken

@@ -128,9 +128,12 @@ impl<'t> ClauseBuilder<'t> {
         };
 
         match (part, &set.value) {
-            (RowPart::Presence(_), ValueExpr::Absent) => ZERO,
+            (_, ValueExpr::Absent) => ZERO,
             (RowPart::Presence(_), ValueExpr::Path(path)) => self.as_bit(&Expr::Is(path.clone(), true)),
             (RowPart::Presence(_), _) => ONE,
+            (RowPart::Value(_), ValueExpr::Path(path)) if self.tuple.index_of(RowPart::Presence(field)).is_some() => {
+                self.condition(&Expr::Is(path.clone(), true)).choose(self.value(&set.value), ZERO)
+            }
             (RowPart::Value(_), value) => self.value(value),
             (_, list) => self.list(list, part),
         }
@@ -204,7 +207,7 @@ impl<'t> ClauseBuilder<'t> {
                 Formula::Any(states.iter().map(|it| state.clone().compared(Comparison::Eq, it.0 as i128)).collect())
             }
             Expr::Is(path, false) => self.condition(&Expr::Is(path.clone(), true)).has_value(false),
-            Expr::Is(path, true) if self.input(path).is_some_and(|input| !input.optional) => Formula::constant(true),
+            Expr::Is(path, true) if self.is_required(path) => Formula::constant(true),
             Expr::Compare(order, left, right) => {
                 Formula::Compare(*order, [self.number(left), self.number(right)].into())
             }
@@ -245,6 +248,12 @@ impl<'t> ClauseBuilder<'t> {
             _ => None,
         };
         known.unwrap_or_else(|| self.unknown(operand))
+    }
+
+    /// Returns true for an input or a followed field that is not optional.
+    fn is_required(&self, path: &Path) -> bool {
+        self.input(path).is_some_and(|input| !input.optional)
+            || self.variable(path, RowPart::Value).is_some() && self.variable(path, RowPart::Presence).is_none()
     }
 
     fn input(&self, path: &Path) -> Option<&'t selvedge_spec::ir::Field> {

@@ -25,11 +25,12 @@ pub use elements::ElementLimit;
 pub use formula::{Formula, HornClause, Number};
 
 use super::terms::{ROW, column, compare, element, not, over};
-use selvedge_spec::internal::has_list_operations;
 use selvedge_spec::internal::places::{ValueSort, sort_of};
+use selvedge_spec::internal::{add_fields, has_list_operations};
 use selvedge_spec::ir::{
     Arithmetic, Comparison, Elements, EntityId, Expr, FieldId, ListQuery, Literal, Slot, System, Type,
 };
+use std::collections::BTreeSet;
 
 /// The most values of an enum that the clauses follow.
 const MAX_VARIANTS: i128 = 16;
@@ -90,13 +91,12 @@ impl<'s> RowTuple<'s> {
             |number: Expr, ty: &Type| if *ty == Type::Int { number } else { Expr::Convert(None, number.into()) };
         let (sort, range) = sort_of(system, &field.ty);
 
+        if field.optional {
+            let cases = [false, true].map(|is_some| Expr::Is(path.clone(), is_some));
+            self.variables.push(Variable::with_cases(RowPart::Presence(id), cases.into()));
+        }
         self.variables.extend(match (sort, system.underlying_type(&field.ty)) {
-            _ if field.optional => {
-                vec![Variable::with_cases(
-                    RowPart::Presence(id),
-                    vec![Expr::Is(path.clone(), false), Expr::Is(path, true)],
-                )]
-            }
+            _ if field.optional && sort != ValueSort::Int => Vec::new(),
             _ if field.ty == Type::Bool => {
                 vec![Variable::with_cases(RowPart::Value(id), vec![not(value.clone()), value])]
             }
@@ -108,6 +108,8 @@ impl<'s> RowTuple<'s> {
                 )]
             }
             (ValueSort::Int, _) if !matches!(field.ty, Type::Ref(_)) && !system.is_duration(&field.ty) => {
+                // An absent number counts as 0.
+                let range = if field.optional { (range.0.min(0), range.1.max(0)) } else { range };
                 vec![Variable::number(RowPart::Value(id), range, as_int(value, &field.ty))]
             }
             (_, Type::List(item) | Type::Set(item)) if has_list_operations(system) => {
@@ -129,6 +131,15 @@ impl<'s> RowTuple<'s> {
 
     pub fn is_number(&self, variable: usize) -> bool {
         matches!(self.variables.get(variable), Some(Variable { meaning: Meaning::Number(_), .. }))
+    }
+
+    /// Lists the variables for the presence of the optional fields that a number reads.
+    pub fn presences_for(&self, variable: usize) -> Vec<usize> {
+        let mut fields = BTreeSet::new();
+        if let Meaning::Number(number) = &self.variables[variable].meaning {
+            add_fields(number, &ROW, &mut fields);
+        }
+        fields.into_iter().filter_map(|field| self.index_of(RowPart::Presence(field))).collect()
     }
 
     fn index_of(&self, part: RowPart) -> Option<usize> {

@@ -66,7 +66,9 @@ pub(super) fn condition_of(steps: &Steps<'_>, regions: &CellRegions) -> Expr {
             }
         }
         for (sum, interval) in intervals_of(steps, &cell, region) {
-            parts.extend(comparisons(steps.tuple, &sum, interval));
+            parts.extend(
+                without_absent(steps, &cell, &sum).iter().flat_map(|sum| comparisons(steps.tuple, sum, interval)),
+            );
         }
         states_of.entry(parts).or_default().insert(StateId(values[0]));
     }
@@ -74,6 +76,18 @@ pub(super) fn condition_of(steps: &Steps<'_>, regions: &CellRegions) -> Expr {
     let cases = states_of.into_iter().map(|(parts, states)| [vec![Expr::In(Root::Bound(0), states)], parts].concat());
     let mut cases: Vec<_> = cases.map(conjunction).collect();
     if cases.len() == 1 { cases.remove(0) } else { any(cases) }
+}
+
+/// Drops the terms of a sum that are absent in a cell, and so count as 0. Returns `None` if none is left.
+fn without_absent(steps: &Steps<'_>, cell: &RowCell, sum: &Direction) -> Option<Direction> {
+    let mut rest = sum.clone();
+    for (variable, factor) in sum.terms() {
+        let presences = steps.tuple.presences_for(variable);
+        if steps.precision.flags.iter().zip(&cell.flags).any(|(flag, value)| presences.contains(flag) && *value == 0) {
+            rest = rest.plus(factor.checked_neg()?, &Direction::variable(variable))?;
+        }
+    }
+    if rest.terms().count() == 0 { None } else { Some(rest) }
 }
 
 /// Joins the neighbouring cells that have the same region.

@@ -74,6 +74,10 @@ pub(super) struct AnalysisPrecision {
 impl AnalysisPrecision {
     /// Follows some variables, and treats only the numbers of the smallest types like flags.
     pub(super) fn of(tuple: &RowTuple<'_>, variables: impl IntoIterator<Item = usize>) -> Self {
+        let variables: BTreeSet<_> = variables
+            .into_iter()
+            .flat_map(|variable| [vec![variable], tuple.presences_for(variable)].concat())
+            .collect();
         let (numbers, flags): (Vec<_>, _) = variables.into_iter().partition(|variable| tuple.is_number(*variable));
         let tiny = numbers.iter().filter_map(|number| match tuple.variables[*number].range {
             (0.., last @ ..=MAX_TINY_VALUE) => Some(Partition::by_value(*number, last.try_into().ok()?)),

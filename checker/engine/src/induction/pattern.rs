@@ -1,0 +1,203 @@
+//! All paths that follow a *pattern*, as one formula.
+//!
+//! The pattern lists the outcomes in the order in which runs first get to them: `Open, Apply, Offer, Accept`. In one *pass*,
+//! a path may take each of these for each row, or leave it out. So one pass with two rows has `Open(1), Apply(1), Apply(2),
+//! Offer(1), Offer(2), Accept(2)`, and only a step against that order needs another. The formula of a pass is about as large as
+//! that of one free step, and the solver need not try the orders of steps that do not matter.
+
+use super::claims::StepId;
+use super::model::SolverModel;
+use super::session::SmtSession;
+use crate::evidence::Setting;
+use crate::simulation::{Run, RunStep, Simulation};
+use selvedge_smt::encoding::clock::NOW;
+use selvedge_smt::encoding::paths::SymbolicStep;
+use selvedge_smt::encoding::script::SmtScript;
+use selvedge_smt::encoding::{apply, integer};
+use selvedge_smt::guesses::flow::ValueFlow;
+use selvedge_spec::internal::{entered_state, influencing_fields};
+use selvedge_spec::interpret::World;
+use selvedge_spec::ir::{EntityId, Expr, FieldId, Path, Root, System};
+use std::collections::BTreeSet;
+
+/// The most first worlds from which a path can start.
+const MAX_FIRST_WORLDS: usize = 16;
+
+/// The parts of a path that it can repeat any number of times.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Loops {
+    None,
+    /// Each step that counts, and keeps its state.
+    Steps,
+    /// Every second pass.
+    Passes,
+}
+
+/// Optional steps, of which the taken ones are repeated.
+struct Round {
+    steps: Vec<SymbolicStep>,
+    /// The term for the number of repeats.
+    repeats: Option<String>,
+}
+
+pub(super) struct SymbolicPath<'a> {
+    pub(super) script: SmtScript<'a>,
+    /// The term for the index of the first world.
+    start: String,
+    /// The run that leads to that world, unless it is one of the declaration's own.
+    prefix: Option<Run>,
+    /// The instant at its end.
+    now: i64,
+    rounds: Vec<Round>,
+    /// For each loop, the term for the number of its skipped steps.
+    skipped: Vec<String>,
+}
+
+impl<'a> SymbolicPath<'a> {
+    /// Creates the path without steps, with room for some rows of each entity. Besides the guards, only the `sought`
+    /// conditions will read them.
+    pub(super) fn new(setting: &Setting<'a>, rows: &[usize], sought: &[&Expr]) -> Self {
+        Self::starting_in(setting, &setting.first[..setting.first.len().min(MAX_FIRST_WORLDS)], rows, sought)
+    }
+
+    /// Does the same at the end of a run, for the rows that this has.
+    pub(super) fn after(setting: &Setting<'a>, prefix: &Run, sought: &[&Expr]) -> Self {
+        let Simulation { world, now, .. } = setting.end_of(prefix);
+        let entities = (0..setting.places.entities.len()).map(EntityId);
+        let rows: Vec<_> = entities.map(|entity| usize::from(world.rows(entity).len() == 0)).collect();
+
+        let mut path = Self::starting_in(setting, &[world], &rows, sought);
+        if path.script.clock.is_some() {
+            path.script.assert(&format!("(>= {NOW} {})", integer(now.into())));
+        }
+        Self { prefix: Some(prefix.clone()), now, ..path }
+    }
+
+    fn starting_in(setting: &Setting<'a>, worlds: &[World], rows: &[usize], sought: &[&Expr]) -> Self {
+        let flow = ValueFlow::new(setting.places);
+        let mut script = SmtScript::small(setting.places, rows, worlds, &|place| flow.is_opaque(place));
+        if setting.needs_one_row() {
+            script.ignored = without_influence(setting.system, sought);
+        }
+        let start = script.start_in(worlds);
+        Self { script, start, prefix: None, now: setting.system.clock_start, rounds: Vec::new(), skipped: Vec::new() }
+    }
+
+    /// Returns the number of values that one pass computes for each field.
+    pub(super) fn cost_of_pass(&self, pattern: &[StepId]) -> usize {
+        let system = self.script.places.system;
+        let keys = pattern.iter().map(|(command, _)| self.script.named[system.command(*command).entity.0].len());
+        keys.map(|keys| keys * keys.max(self.script.elements.len())).sum()
+    }
+
+    /// Returns true if a pattern has such loops, or none are wanted.
+    pub(super) fn allows(&self, pattern: &[StepId], loops: Loops) -> bool {
+        match loops {
+            Loops::None => true,
+            Loops::Steps => pattern.iter().any(|step| self.is_loop(*step)),
+            Loops::Passes => pattern.iter().any(|(command, outcome)| self.script.counts(*command, *outcome)),
+        }
+    }
+
+    /// Returns true if an outcome changes a counter, and can follow itself.
+    fn is_loop(&self, step: StepId) -> bool {
+        let (id, outcome) = step;
+        let system = self.script.places.system;
+        let command = system.command(id);
+        let entered = entered_state(system.entity(command.entity), &command.outcome(outcome).effect);
+        self.script.counts(id, outcome)
+            && entered.is_none_or(|state| command.answers.at(Some(state)).contains(&outcome))
+    }
+
+    pub(super) fn add_passes(&mut self, pattern: &[StepId], passes: usize, loops: Loops) {
+        for pass in 0..passes {
+            if loops == Loops::Passes && pass % 2 == 1 {
+                self.add_loop(pattern);
+                continue;
+            }
+            for step in pattern {
+                if loops == Loops::Steps && self.is_loop(*step) {
+                    self.add_loop(&[*step]);
+                } else {
+                    let steps = self.optional_steps(&[*step]);
+                    self.rounds.push(Round { steps, repeats: None });
+                }
+            }
+        }
+    }
+
+    fn optional_steps(&mut self, outcomes: &[StepId]) -> Vec<SymbolicStep> {
+        let mut steps = Vec::new();
+        for &(command, outcome) in outcomes {
+            for key in self.script.named[self.script.places.system.command(command).entity.0].clone() {
+                steps.push(self.script.optional_step(command, outcome, &key));
+            }
+        }
+        steps
+    }
+
+    fn add_loop(&mut self, outcomes: &[StepId]) {
+        let first = self.optional_steps(outcomes);
+        let repeats = self.script.skip_rounds(&first);
+        let last = self.optional_steps(outcomes);
+        self.skipped.push(self.script.assert_rounds_alike(&first, &last, &repeats));
+        self.rounds.extend([Round { steps: first, repeats: Some(repeats) }, Round { steps: last, repeats: None }]);
+    }
+
+    /// Appends a step that the script has just encoded.
+    pub(super) fn push(&mut self, step: SymbolicStep) {
+        self.script.advance();
+        self.rounds.push(Round { steps: vec![step], repeats: None });
+    }
+
+    /// Returns the assertion that the loops skip at most so many steps.
+    pub(super) fn limit_on_skips(&self, steps: usize) -> String {
+        format!("(assert (<= {} {steps}))", apply("+", "0", &self.skipped))
+    }
+
+    /// Reads the steps that the solver has chosen.
+    pub(super) fn run_in_model(&mut self, session: &mut SmtSession<'_>) -> Option<Run> {
+        let end = self.script.time;
+        let mut model = SolverModel::new(&mut session.solver, &mut self.script);
+        let mut run = self.prefix.clone().unwrap_or(Run { first: model.index(&self.start)?, steps: Vec::new() });
+        let mut now = self.now;
+        for round in &self.rounds {
+            let mut commands = Vec::new();
+            for step in &round.steps {
+                if let Some(answer) = step.answers.iter().find(|answer| model.index(&answer.is_taken) == Some(1)) {
+                    commands.push(RunStep::Command(answer.command, model.input(answer.command, step.time)?));
+                    run.steps.extend(wait_before(step.time, &mut now, &mut model));
+                    run.steps.extend(commands.last().cloned());
+                }
+            }
+            if let (Some(repeats), false) = (&round.repeats, commands.is_empty()) {
+                run.steps.extend(std::iter::repeat_n(commands, model.index(repeats)?).flatten());
+            }
+        }
+        run.steps.extend(wait_before(end, &mut now, &mut model));
+        Some(run)
+    }
+}
+
+/// Collects the fields on which no guard and none of some conditions depends, if rows are independent. A counter that only wraps
+/// around would still make the solver seek integer solutions.
+fn without_influence(system: &System, conditions: &[&Expr]) -> BTreeSet<(EntityId, FieldId)> {
+    let mut read = Vec::new();
+    for condition in conditions {
+        condition.visit_paths(&mut |path| read.push(Expr::Path(Path { root: Root::Bound(0), ..path.clone() })));
+    }
+
+    let mut fields = BTreeSet::new();
+    for entity in (0..system.entities.len()).map(EntityId) {
+        let influencing = influencing_fields(system, entity, &Vec::from_iter(&read));
+        let all = (0..system.entity(entity).fields.len()).map(FieldId);
+        fields.extend(all.filter(|field| !influencing.contains(field)).map(|field| (entity, field)));
+    }
+    fields
+}
+
+/// Moves `now` on to the instant of the step with an index, and returns that wait.
+fn wait_before(step: usize, now: &mut i64, model: &mut SolverModel<'_, '_, '_>) -> Option<RunStep> {
+    let later = model.instant(&SmtScript::time_of_step(step)).filter(|later| later > now)?;
+    Some(RunStep::Wait(later - std::mem::replace(now, later)))
+}

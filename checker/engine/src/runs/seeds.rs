@@ -1,0 +1,78 @@
+//! The short runs to the cells that have been reached, on which other methods build.
+
+use super::RandomRuns;
+use crate::simulation::{Run, RunStep};
+use crate::state_graph::Cell;
+use selvedge_spec::internal::places::sort_of;
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::System;
+#[cfg(feature = "solver")]
+use {
+    selvedge_spec::ir::{CommandId, OutcomeId},
+    std::collections::BTreeMap,
+};
+
+/// The most cells that get a short run.
+const MAX_CELLS: usize = 128;
+
+/// The most steps of such a run. A few longer ones would use up the work of a search that begins with them.
+const MAX_STEPS: usize = 5_000;
+
+impl RandomRuns<'_, '_> {
+    /// Returns short runs to the cells that were reached last, also with small numbers if these lead there too.
+    pub(super) fn short_runs(&self) -> Vec<Run> {
+        let mut short = Vec::new();
+        let affordable = self.corpus.beginnings.iter().rev().filter(|run| run.steps.len() <= MAX_STEPS);
+        for run in affordable.take(MAX_CELLS).take_while(|_| self.evidence.stop().is_none()) {
+            let mut run = run.clone();
+            let Some(last) = run.steps.pop() else { continue };
+            let mut run = self.needed_for(run, &last);
+            run.steps.push(last);
+
+            let small = with_small_numbers(self.setting.system, run.clone());
+            if self.last_cells(&small) == self.last_cells(&run) {
+                short.push(small);
+            }
+            short.push(run);
+        }
+        short
+    }
+
+    /// Returns the shortest known run to each outcome.
+    #[cfg(feature = "solver")]
+    pub(crate) fn shortest_runs_to_outcomes(&self) -> BTreeMap<(CommandId, OutcomeId), Run> {
+        let mut shortest: BTreeMap<_, Run> = BTreeMap::new();
+        for run in self.runs_to_cells().filter(|run| run.steps.len() <= MAX_STEPS) {
+            for (command, _, outcome) in self.last_cells(run).unwrap_or_default() {
+                if shortest.get(&(command, outcome)).is_none_or(|known| run.steps.len() < known.steps.len()) {
+                    shortest.insert((command, outcome), run.clone());
+                }
+            }
+        }
+        shortest
+    }
+
+    /// Returns the cells that the last step of a run reaches; `None` if that step is not possible.
+    fn last_cells(&self, run: &Run) -> Option<Vec<Cell>> {
+        let mut simulation = self.setting.simulation(run.first);
+        let mut last = None;
+        for step in &run.steps {
+            last = simulation.take(step);
+        }
+        last.map(|taken| taken.cells)
+    }
+}
+
+/// Brings each number as near to 1 as its type allows, so that few further steps reach a limit.
+fn with_small_numbers(system: &System, mut run: Run) -> Run {
+    for step in &mut run.steps {
+        let RunStep::Command(id, input) = step else { continue };
+        for (field, value) in system.command(*id).inputs.iter().zip(&mut input.0) {
+            if let Some(Value::Int(_)) = value {
+                let (sort, (low, high)) = sort_of(system, &field.ty);
+                *value = Some(sort.value(1.clamp(low, high)));
+            }
+        }
+    }
+    run
+}

@@ -1,0 +1,179 @@
+//! Lets a path repeat some steps any number of times (loop acceleration).
+//!
+//! Take `pulse when self.left > 0 => set { left = self.left - 1, angle = (self.angle + 3) % 360 }`. A path takes it once, then
+//! *skips* `n` rounds by `left - n` and `(angle + 3 * n) % 360`, and takes it once more. Most guards hold in all rounds if they
+//! do in the first and the last. The others only give a path that fails when it is executed.
+
+use super::formula::computed;
+use super::paths::{PossibleAnswer, SymbolicStep};
+use super::script::{KEY, RowFunction, SmtScript};
+use super::step::EncodedChange;
+use super::{and, apply, integer, or};
+use selvedge_spec::internal::places::number;
+use selvedge_spec::ir::{
+    Arithmetic, Assignment, CommandId, Comparison, Effect, Expr, OutcomeId, Path, Root, Slot, Step, ValueExpr,
+};
+use std::collections::BTreeSet;
+
+/// The way in which an assignment changes its field from round to round.
+#[derive(PartialEq)]
+enum Recurrence {
+    /// It adds the same amount, perhaps up to a limit or around a ring.
+    Stride,
+    /// The last round decides the value.
+    Overwrite,
+    Other,
+}
+
+impl Recurrence {
+    fn of(set: &Assignment) -> Self {
+        let own = &own_field(set);
+        match &set.value {
+            ValueExpr::Number(value) if has_stride(value, own) => Self::Stride,
+            ValueExpr::Number(value) if value.contains(|part| computes_from(part, own)) => Self::Other,
+            ValueExpr::List(base, _) if matches!(**base, ValueExpr::Path(_)) => Self::Other,
+            _ => Self::Overwrite,
+        }
+    }
+}
+
+fn own_field(set: &Assignment) -> Expr {
+    Expr::Path(Path { root: Root::Row, steps: vec![Step::Slot(Slot::Field(set.field))] })
+}
+
+fn has_stride(value: &Expr, own: &Expr) -> bool {
+    match value {
+        Expr::Convert(_, inner) => has_stride(inner, own),
+        Expr::Arithmetic(operation, left, right) if !right.contains(|part| part == own) => match operation {
+            Arithmetic::Add | Arithmetic::Sub => without_conversions(left) == own,
+            Arithmetic::Min | Arithmetic::Max | Arithmetic::Rem => has_stride(left, own),
+            Arithmetic::Mul | Arithmetic::Div => false,
+        },
+        _ => false,
+    }
+}
+
+fn without_conversions(value: &Expr) -> &Expr {
+    if let Expr::Convert(_, inner) = value { without_conversions(inner) } else { value }
+}
+
+fn computes_from(part: &Expr, own: &Expr) -> bool {
+    let selects = matches!(part, Expr::Arithmetic(Arithmetic::Min | Arithmetic::Max, ..));
+    matches!(part, Expr::Arithmetic(..) | Expr::Not(_)) && !selects && part.contains(|inner| inner == own)
+}
+
+/// Returns the nearest value to its constant that a condition such as `value < 100` allows.
+fn limit_of(value: &Expr, condition: &Expr) -> Option<i128> {
+    let Expr::Compare(order, limited, limit) = condition else { return None };
+    let (true, Expr::Literal(limit)) = (without_conversions(limited) == without_conversions(value), &**limit) else {
+        return None;
+    };
+    Some(number(&limit.into())? - i128::from(*order == Comparison::Lt) + i128::from(*order == Comparison::Gt))
+}
+
+impl<'a> SmtScript<'a> {
+    /// Lists the assignments of an outcome that have a stride; `None` if the script cannot skip rounds that have this outcome.
+    fn strides(&self, command: CommandId, outcome: OutcomeId) -> Option<Vec<&'a Assignment>> {
+        let command = self.places.system.command(command);
+        let outcome = command.outcome(outcome);
+        let mut sets = self.followed(command.entity, &outcome.sets);
+        let can_be_skipped = matches!(outcome.effect, Effect::Update | Effect::Move(_))
+            && outcome.also.is_empty()
+            && command.due.is_none()
+            && sets.iter().all(|set| Recurrence::of(set) != Recurrence::Other);
+        sets.retain(|set| Recurrence::of(set) == Recurrence::Stride);
+        can_be_skipped.then_some(sets)
+    }
+
+    /// Returns true if skipping rounds of an outcome gets a path further.
+    pub fn counts(&self, command: CommandId, outcome: OutcomeId) -> bool {
+        self.strides(command, outcome).is_some_and(|strides| !strides.is_empty())
+    }
+
+    /// Skips any number of further rounds of the optional steps that were just encoded. Returns the term for that number.
+    pub fn skip_rounds(&mut self, round: &[SymbolicStep]) -> String {
+        let rounds = self.constant();
+        self.assert(&format!("(>= {rounds} 0)"));
+        for answer in round.iter().flat_map(|step| &step.answers) {
+            match self.strides(answer.command, answer.outcome) {
+                Some(strides) => self.add_strides(answer, &strides, &rounds),
+                None => self.assert(&format!("(=> {} (= {rounds} 0))", answer.is_taken)),
+            }
+        }
+        rounds
+    }
+
+    fn add_strides(&mut self, answer: &PossibleAnswer, strides: &[&Assignment], rounds: &str) {
+        let entity = self.places.system.command(answer.command).entity;
+        let key = &answer.scope.key;
+        let mut writes = Vec::new();
+        for set in strides {
+            let ValueExpr::Number(value) = &set.value else { continue };
+            let place = self.places.field(entity, set.field);
+            let after = self.after_rounds(value, rounds, answer);
+            writes.push((RowFunction::At(place), after));
+        }
+
+        self.changes.push(EncodedChange {
+            answer: (answer.command, answer.outcome),
+            entity,
+            selects: and(&[answer.is_taken.clone(), format!("(> {rounds} 0)"), format!("(= {KEY} {key})")]),
+            only_key: Some(key.clone()),
+            writes,
+        });
+        self.define_world_after();
+        self.wait_after_step();
+        self.advance();
+    }
+
+    /// Encodes a value with a stride, in which that stride is multiplied by a number of rounds.
+    fn after_rounds(&mut self, value: &Expr, rounds: &str, answer: &PossibleAnswer) -> String {
+        let Expr::Arithmetic(operation, inner, operand) = without_conversions(value) else {
+            return self.operand(value, &answer.scope);
+        };
+        let inner = self.after_rounds(inner, rounds, answer);
+        let operand = match operation {
+            Arithmetic::Add | Arithmetic::Sub => self.total_stride(operand, rounds, answer),
+            _ => self.operand(operand, &answer.scope),
+        };
+        computed(*operation, &inner, &operand)
+    }
+
+    /// Multiplies a stride by a number of rounds. To keep that linear, one that is no constant has to be 0, 1 or a limit of the guard.
+    fn total_stride(&mut self, stride: &Expr, rounds: &str, answer: &PossibleAnswer) -> String {
+        let term = self.operand(stride, &answer.scope);
+        if matches!(stride, Expr::Literal(_)) {
+            return format!("(* {term} {rounds})");
+        }
+
+        let mut constants = BTreeSet::from([0, 1]);
+        if let Some(guard) = &self.places.system.command(answer.command).outcome(answer.outcome).guard {
+            guard.visit(&mut |part| constants.extend(limit_of(stride, part)));
+        }
+        let total = self.constant();
+        let mut cases = vec![format!("(= {rounds} 0)"), format!("(not {})", answer.is_taken)];
+        for constant in constants.into_iter().map(integer) {
+            cases.push(format!("(and (= {term} {constant}) (= {total} (* {constant} {rounds})))"));
+        }
+        self.assert(&or(&cases));
+        total
+    }
+
+    /// Asserts that two rounds have the same steps and inputs, if any are skipped between them. Returns the term for the
+    /// number of skipped steps.
+    pub fn assert_rounds_alike(&mut self, first: &[SymbolicStep], last: &[SymbolicStep], rounds: &str) -> String {
+        let mut equations = Vec::new();
+        let mut skipped = Vec::new();
+        for (earlier, later) in first.iter().zip(last) {
+            let [answer, repeat] = [earlier, later].map(|step| &step.answers[0]);
+            equations.push(format!("(= {} {})", answer.is_taken, repeat.is_taken));
+            skipped.push(format!("(ite {} {rounds} 0)", answer.is_taken));
+            for place in self.places.commands[answer.command.0].iter() {
+                let [(had, old), (has, new)] = [earlier, later].map(|step| self.input_at(place, step.time));
+                equations.extend([format!("(= {had} {has})"), format!("(= {old} {new})")]);
+            }
+        }
+        self.assert(&format!("(or (= {rounds} 0) {})", and(&equations)));
+        apply("+", "0", &skipped)
+    }
+}

@@ -1,0 +1,99 @@
+//! Replaces the rows and the values that an expression reads.
+
+use selvedge_spec::ir::{Expr, ListQuery, Path, Root};
+
+/// Lets a function edit each root, those in the keys of other roots first.
+pub(super) fn with_roots(expr: &Expr, edit: &mut dyn FnMut(&mut Root)) -> Expr {
+    let mut result = expr.map_children(|child, _| with_roots(child, edit));
+    match &mut result {
+        Expr::In(root, _) | Expr::Exists(root, _) => edit_root(root, edit),
+        other => own_paths(other).into_iter().for_each(|path| edit_root(&mut path.root, edit)),
+    }
+    result
+}
+
+fn edit_root(root: &mut Root, edit: &mut dyn FnMut(&mut Root)) {
+    if let Root::Other(lookup) = root {
+        edit_root(&mut lookup.key.root, edit);
+    }
+    edit(root);
+}
+
+/// Lists the roots of an expression, with repeats.
+pub(super) fn roots_in(expr: &Expr) -> Vec<Root> {
+    let mut roots = Vec::new();
+    with_roots(expr, &mut |root| roots.push(root.clone()));
+    roots
+}
+
+/// Paths, each with the value that takes its place; `None` for a value that no expression has.
+#[derive(Default)]
+pub(super) struct Substitution(pub(super) Vec<(Path, Option<Expr>)>);
+
+impl Substitution {
+    pub(super) fn replaces(&self, path: &Path) -> bool {
+        self.entry_for(path).is_some()
+    }
+
+    fn entry_for(&self, path: &Path) -> Option<&(Path, Option<Expr>)> {
+        self.0.iter().find(|(whole, _)| whole.root == path.root && path.steps.starts_with(&whole.steps))
+    }
+
+    /// Replaces all paths at once. Returns `None` if a value is unknown, or is computed where only a path can stand.
+    pub(super) fn apply(&self, expr: &Expr) -> Option<Expr> {
+        if let Expr::Path(path) = expr
+            && self.replaces(path)
+        {
+            return self.value(path);
+        }
+
+        let mut is_complete = true;
+        let mut result = expr.map_children(|child, _| {
+            let replaced = self.apply(child);
+            is_complete &= replaced.is_some();
+            replaced.unwrap_or_else(|| child.clone())
+        });
+        if let Expr::In(root, _) | Expr::Exists(root, _) = &mut result {
+            *root = self.root(root)?;
+        }
+        for path in own_paths(&mut result) {
+            *path = self.path(path)?;
+        }
+        is_complete.then_some(result)
+    }
+
+    fn value(&self, path: &Path) -> Option<Expr> {
+        let Some((whole, value)) = self.entry_for(path) else {
+            return Some(Expr::Path(Path { root: self.root(&path.root)?, steps: path.steps.clone() }));
+        };
+        match (value.as_ref()?, &path.steps[whole.steps.len()..]) {
+            (value, []) => Some(value.clone()),
+            (Expr::Path(record), fields) => Some(Expr::Path(record.extended(fields))),
+            _ => None,
+        }
+    }
+
+    fn path(&self, path: &Path) -> Option<Path> {
+        if let Expr::Path(path) = self.value(path)? { Some(path) } else { None }
+    }
+
+    fn root(&self, root: &Root) -> Option<Root> {
+        let mut root = root.clone();
+        if let Root::Other(lookup) = &mut root {
+            lookup.key = self.path(&lookup.key)?;
+        }
+        Some(root)
+    }
+}
+
+/// Lists the paths that an expression has besides its children.
+fn own_paths(expr: &mut Expr) -> Vec<&mut Path> {
+    match expr {
+        Expr::Path(path) | Expr::Is(path, _) | Expr::Sum(path, _) | Expr::Unique(path, _) => vec![path],
+        Expr::Elements(elements) => match &mut elements.query {
+            ListQuery::Sum(summand) => vec![&mut elements.list, summand],
+            ListQuery::All | ListQuery::Some | ListQuery::First | ListQuery::Count => vec![&mut elements.list],
+        },
+        _ => Vec::new(),
+    }
+}
