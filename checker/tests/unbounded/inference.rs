@@ -221,7 +221,7 @@ fn too_many_fields_end_with_the_budget_and_do_not_pass() {
     let sets = each(&|index| format!("f{index} = min((input.p * {}) % 1000, 901)", 2 * index + 2)).join(", ");
     let short = format!(
         "newtype N(Int in 0..=1000);\nfields {fields}\nmake(p: N) => set {{ {sets} }}
-        step(other: ref E) when E[input.other] is some => set {{ f0 = E[input.other].f1 }}
+        step(other: ref E, p: N) when E[input.other] is some => set {{ f0 = min(E[input.other].f1, input.p * 2) }}
         always r: all x in E: x.f0 * 3 != 999;"
     );
     let report = checked(&declared(&expanded(&short)), &with_short_searches());

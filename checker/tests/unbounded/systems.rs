@@ -142,7 +142,7 @@ fn too_many_arrangements_are_incomplete_and_name_their_fields() {
 fn a_failed_induction_shows_the_smallest_world_before_the_step() {
     need!(Z3);
     let short = "fields a: Int; b: Int;\nmake(a: Int) => set { a = 0, b = min(input.a % 50 * 2, 91) }
-        step(other: ref E) when E[input.other] is some => set { a = E[input.other].b }\nalways r: all x in E: x.a != 77;";
+        step(other: ref E, pairs: Int) when E[input.other] is some => set { a = min(E[input.other].b, input.pairs % 50 * 2) }\nalways r: all x in E: x.a != 77;";
     let report = checked(&declared(&expanded(short)), &unbounded());
     let reason = &report.scope("r").expect("a scope").reason;
     assert!(reason.starts_with("induction fails"), "{reason}");

@@ -141,7 +141,8 @@ impl SmtScript<'_> {
         if list.only_appends {
             Some(format!("(= {after} (ite {is_empty} {} {before}))", values.first()?))
         } else if list.only_removes {
-            Some(or(&[is_empty, is_among(&before, &values), format!("(= {after} {before})")]))
+            let remains = format!("(and (> {} 0) (= {after} {before}))", list.result.as_ref()?.length);
+            Some(or(&[is_empty, is_among(&before, &values), remains]))
         } else {
             None
         }

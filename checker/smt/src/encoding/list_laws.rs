@@ -9,6 +9,9 @@ use super::{and, apply, between};
 use selvedge_spec::internal::places::{PlaceId, ValueSort, sort_of};
 use selvedge_spec::ir::{EntityId, Type};
 
+/// The most variants of an enum whose counts in a list are added up.
+const MAX_VARIANTS: i128 = 16;
+
 impl SmtScript<'_> {
     /// Asserts the laws of all stored lists. A row that does not exist has empty ones, which obey them too.
     pub(crate) fn assert_list_laws(&mut self) {
@@ -46,7 +49,7 @@ impl SmtScript<'_> {
     }
 
     /// States what is true of every real list: no count is negative or exceeds the length, in a set none exceeds 1, and one is
-    /// positive if the length is.
+    /// positive if the length is. The counts of different variants together do not exceed it either.
     /// If `is_typed`, each element is also within the range of its type.
     pub(super) fn list_laws(&self, place: PlaceId, list: &ListTerm, is_typed: bool) -> String {
         let system = self.places.system;
@@ -71,7 +74,16 @@ impl SmtScript<'_> {
             return and(&parts);
         }
         let has_element = format!("(or (= {} 0) (exists ((any Int)) {}))", list.length, list.contains("any"));
-        and(&[between(&list.length, (0, i64::MAX.into())), format!("(forall ((any Int)) {})", law("any")), has_element])
+        let mut parts = vec![
+            between(&list.length, (0, i64::MAX.into())),
+            format!("(forall ((any Int)) {})", law("any")),
+            has_element,
+        ];
+        if sort == ValueSort::Enum && range.1 < MAX_VARIANTS {
+            let counts: Vec<_> = (0..=range.1).map(|variant| list.count(&variant.to_string())).collect();
+            parts.push(format!("(<= {} {})", apply("+", "0", &counts), list.length));
+        }
+        and(&parts)
     }
 
     /// Asserts the pigeonhole principle for a sum over an entity, and the lists of its keys in named rows. A length is the

@@ -94,18 +94,23 @@ impl<'a> SmtScript<'a> {
     pub fn skip_rounds(&mut self, round: &[SymbolicStep]) -> String {
         let rounds = self.constant();
         self.assert(&format!("(>= {rounds} 0)"));
-        for answer in round.iter().flat_map(|step| &step.answers) {
+        for step in round {
+            let answer = &step.answers[0];
             match self.strides(answer.command, answer.outcome) {
-                Some(strides) => self.add_strides(answer, &strides, &rounds),
+                Some(strides) => self.add_strides(step, &strides, &rounds),
                 None => self.assert(&format!("(=> {} (= {rounds} 0))", answer.is_taken)),
             }
         }
         rounds
     }
 
-    fn add_strides(&mut self, answer: &PossibleAnswer, strides: &[&Assignment], rounds: &str) {
+    fn add_strides(&mut self, step: &SymbolicStep, strides: &[&Assignment], rounds: &str) {
+        let answer = &step.answers[0];
         let entity = self.places.system.command(answer.command).entity;
         let key = &answer.scope.key;
+
+        // The values read the present rows, and the inputs of the step that is repeated.
+        let time = std::mem::replace(&mut self.time, step.time);
         let mut writes = Vec::new();
         for set in strides {
             let ValueExpr::Number(value) = &set.value else { continue };
@@ -113,6 +118,7 @@ impl<'a> SmtScript<'a> {
             let after = self.after_rounds(value, rounds, answer);
             writes.push((RowFunction::At(place), after));
         }
+        self.time = time;
 
         self.changes.push(EncodedChange {
             answer: (answer.command, answer.outcome),

@@ -3,6 +3,9 @@
 //! Over any number of rows, a sum is a constant: the terms of the named keys, plus a *rest* for all other keys. Laws
 //! relate these constants. Each is true of any world with finitely many rows, so it excludes no real one. The laws do not
 //! determine a sum, so a model may be no real world.
+//!
+//! If a step confirms the booking `k`, the count of confirmed bookings is `rest + 0` before it and `rest + 1` after it. The solver
+//! knows of `rest` only that it is not negative, and that is enough to see the count grow by one.
 
 use super::formula::TermScope;
 use super::records::key_sort;
@@ -68,6 +71,16 @@ impl SmtScript<'_> {
         format!("(ite {counts} {value} 0)")
     }
 
+    /// Returns what a key adds to the rest of a sum. A change of one row names its key. If the step has only such changes, the
+    /// rows of the rest are read as they were before it, and so the sums before and after share their rest.
+    fn term_of_unnamed_key(&mut self, path: Option<&Path>, rows: &Rows, scope: &TermScope) -> String {
+        let is_unchanged = self.changes.iter().all(|change| change.entity != rows.entity || change.only_key.is_some());
+        self.unchanged_rest = is_unchanged.then_some(rows.entity);
+        let term = self.term(path, rows, scope, SUMMED);
+        self.unchanged_rest = None;
+        term
+    }
+
     /// Returns the index of a sum, and declares it if it is new.
     fn declare_sum(&mut self, path: Option<&Path>, rows: &Rows, scope: &TermScope, row_limit: Option<u128>) -> usize {
         let entity = rows.entity;
@@ -76,11 +89,7 @@ impl SmtScript<'_> {
             return known;
         }
 
-        // A change of one row names its key. If the step has only such changes, it leaves the rows of the rest alone.
-        let is_unchanged = self.changes.iter().all(|change| change.entity != entity || change.only_key.is_some());
-        self.unchanged_rest = is_unchanged.then_some(entity);
-        let other_term = self.term(path, rows, scope, SUMMED);
-        self.unchanged_rest = None;
+        let other_term = self.term_of_unnamed_key(path, rows, scope);
 
         let index = self.sums.len();
         let sort = key_sort(self.places, entity);
@@ -109,29 +118,38 @@ impl SmtScript<'_> {
     pub fn relate_sums(&mut self) {
         self.name_shared_keys();
         for (index, EncodedSum { entity, rest, .. }) in self.sums.clone().into_iter().enumerate() {
-            let named = self.named[entity.0].clone();
-            let mut terms = vec![format!("rest{rest}")];
-            // Two terms can name the same key, whose row counts once.
-            for (position, key) in named.iter().enumerate() {
-                terms.push(format!("(ite {} 0 (term{index} {key}))", is_among(key, &named[..position])));
-            }
-            self.assert(&format!("(= sum{index} {})", apply("+", "0", &terms)));
+            self.define_sum(index, entity, rest);
             self.limit_lengths(index, entity);
             if rest != index {
                 continue;
             }
 
-            // Without negative terms, no term exceeds its rest.
-            let within = format!("(or {} (<= (other{rest} {SUMMED}) rest{rest}))", is_among(SUMMED, &named));
-            let sort = key_sort(self.places, entity);
-            let each = format!("(forall (({SUMMED} {sort})) {})", self.with_trigger(&within, entity, SUMMED));
-            self.assert_unless(&format!("(and (>= rest{rest} 0) {each})"), entity, &[], &[rest]);
-
+            self.limit_terms_by_rest(entity, rest);
+            // A rest is positive only if some term is.
             self.compare_rests(entity, &[rest], &[]);
             for other in self.rests_of(entity).into_iter().filter(|other| *other != rest) {
                 self.compare_rests(entity, &[rest], &[other]);
             }
         }
+    }
+
+    /// Asserts `sum = rest + term(k1) + term(k2) + ...` for the named keys.
+    fn define_sum(&mut self, sum: usize, entity: EntityId, rest: usize) {
+        let named = self.named[entity.0].clone();
+        let mut terms = vec![format!("rest{rest}")];
+        // Two terms can name the same key, whose row counts once.
+        for (position, key) in named.iter().enumerate() {
+            terms.push(format!("(ite {} 0 (term{sum} {key}))", is_among(key, &named[..position])));
+        }
+        self.assert(&format!("(= sum{sum} {})", apply("+", "0", &terms)));
+    }
+
+    /// Asserts `0 <= rest`, and `term(k) <= rest` for each key that is not named, unless one of these terms is negative.
+    fn limit_terms_by_rest(&mut self, entity: EntityId, rest: usize) {
+        let within = format!("(or {} (<= (other{rest} {SUMMED}) rest{rest}))", is_among(SUMMED, &self.named[entity.0]));
+        let sort = key_sort(self.places, entity);
+        let each = format!("(forall (({SUMMED} {sort})) {})", self.with_trigger(&within, entity, SUMMED));
+        self.assert_unless(&format!("(and (>= rest{rest} 0) {each})"), entity, &[], &[rest]);
     }
 
     /// Asserts the laws that few proofs need: of two parts and their whole, and of entities that share a key.

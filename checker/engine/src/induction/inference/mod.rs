@@ -42,9 +42,9 @@ use selection::Selection;
 use selvedge_smt::guesses::candidates::Breadth;
 use selvedge_smt::guesses::flow::ValueFlow;
 use selvedge_smt::guesses::units;
-use selvedge_spec::internal::PathRoots;
+use selvedge_spec::internal::{PathRoots, compute};
 use selvedge_spec::interpret::{Scope, World};
-use selvedge_spec::ir::{Expr, System};
+use selvedge_spec::ir::{Arithmetic, Expr, Literal, System};
 use selvedge_spec::print::Printer;
 
 /// The work that Z3 may spend on one rule with one range of guesses, in its own units.
@@ -174,7 +174,7 @@ impl<'a> Prover<'_, 'a> {
     fn report_invariant(&mut self, claim: &InductiveClaim<'a>) {
         let system = self.setting.places.system;
         let Some(condition) = claim.condition() else { return };
-        let text = Printer::new(system).expr(&folded(system, &condition));
+        let text = Printer::new(system).expr(&with_written_limits(&folded(system, &condition)));
 
         // A declaration cannot speak of the messages that have been emitted.
         let reads_messages = claim.entities().into_iter().flatten().any(|entity| system.is_hidden(entity));
@@ -198,4 +198,16 @@ fn folded(system: &System, condition: &Expr) -> Expr {
         return if value { Expr::All(Vec::new()) } else { Expr::Any(Vec::new()) };
     }
     condition.map_children(|child, _| folded(system, child))
+}
+
+/// Makes the printer write the `max(divisor, 1)` of each division. A guess may lack the guard that keeps its divisor positive.
+fn with_written_limits(expr: &Expr) -> Expr {
+    match expr.map_children(|child, _| with_written_limits(child)) {
+        Expr::Arithmetic(operation @ (Arithmetic::Div | Arithmetic::Rem), dividend, divisor)
+            if matches!(*divisor, Expr::Arithmetic(Arithmetic::Max, ..)) =>
+        {
+            compute(operation, *dividend, compute(Arithmetic::Max, *divisor, Expr::Literal(Literal::Int(1))))
+        }
+        other => other,
+    }
 }

@@ -1,5 +1,12 @@
 //! Collects guesses that exclude the small worlds from which a step breaks a claim. `question` defines the terms.
+//!
+//! A rule says that shipped orders are paid. The solver shows an unpaid order in `Packed`, which `Ship` would take. Every run
+//! agrees with the guess "packed orders are paid", and that world does not. So the guess is assumed, and the solver is asked again.
+//!
+//! No edit here can prove a false rule. The limits below decide which proofs are found within the budget, and
+//! `benches/scoreboard.sh right/` shows what a change wins or loses.
 
+use super::candidates::RankedClause;
 use super::question::{Question, RankedGuess, WORK, best_core};
 use super::selection::{ClaimSet, Selection};
 use super::table::TimedWorld;
@@ -102,7 +109,7 @@ impl<'a> Selection<'_, 'a> {
             let now = model.instant(NOW).unwrap_or(evidence.setting.system.clock_start);
             let Some(before) = model.world(Moment::Before).map(|world| (Arc::new(world), now)) else { break };
 
-            let added = self.excluding(&before, question, &assumed);
+            let added = self.choose_guesses(&before, question, &assumed);
             if added.is_empty() && size == WorldSize::Crowd {
                 break;
             }
@@ -139,60 +146,83 @@ impl<'a> Selection<'_, 'a> {
         Ok(core.map_or(costly, Vec::from_iter))
     }
 
-    /// Returns the best claims that exclude a world and are not assumed yet.
-    fn excluding(&mut self, world: &TimedWorld, question: &Question<'a>, assumed: &[usize]) -> Vec<RankedGuess> {
+    /// Chooses the best claims that exclude a world and are not assumed yet. New clauses among them become claims.
+    fn choose_guesses(&mut self, world: &TimedWorld, question: &Question<'a>, assumed: &[usize]) -> Vec<RankedGuess> {
+        let mut passed_over: ClaimSet = assumed.iter().chain(&self.failed).copied().collect();
+        let mut chosen = self.excluding_claims(world, question, &mut passed_over);
+        let clauses = self.add_excluding_clauses(world, question, &mut passed_over);
+
+        // An equation between counts can exclude all small worlds, only because these lack the rows of some entity.
+        if clauses.first().is_some_and(|best| best.rank + RANK_RANGE < RANK_OF_LISTED) {
+            chosen.retain(|guess| guess.rank != RANK_OF_LISTED || !self.claims[guess.claim].is_costly());
+        }
+        chosen.extend(clauses);
+        chosen
+    }
+
+    /// Lists the accepted claims, the given ones and the guesses about whole worlds that exclude a world.
+    fn excluding_claims(
+        &self,
+        world: &TimedWorld,
+        question: &Question<'a>,
+        passed_over: &mut ClaimSet,
+    ) -> Vec<RankedGuess> {
         let (rows, now) = world;
         let system = self.candidates.flow.places.system;
-        let mut seen: ClaimSet = assumed.iter().chain(&self.failed).copied().collect();
+        let accepted = question.accepted_costly.iter().map(|claim| (RANK_OF_ACCEPTED, *claim));
+        let given = (0..self.given).map(|claim| (RANK_OF_GIVEN, claim));
+        let of_worlds = (self.given..self.listed).map(|claim| (RANK_OF_LISTED, claim));
 
         let mut found = Vec::new();
-        for index in question.accepted_costly.iter().copied().chain(0..self.listed) {
-            if seen.contains(&index) || self.claims[index].holds_at(system, rows, *now) {
-                continue;
+        for (rank, claim) in accepted.chain(given).chain(of_worlds) {
+            if !passed_over.contains(&claim) && !self.claims[claim].holds_at(system, rows, *now) {
+                passed_over.insert(claim);
+                found.push(RankedGuess { rank, claim });
             }
-            seen.insert(index);
-            let rank = if question.accepted_costly.contains(&index) {
-                RANK_OF_ACCEPTED
-            } else if index < self.given {
-                RANK_OF_GIVEN
-            } else {
-                RANK_OF_LISTED
-            };
-            found.push(RankedGuess { rank, claim: index });
         }
+        found
+    }
 
-        let batch = found.len() + BATCH_LIMIT.max(question.guesses.len());
-        let mut best = None;
-        let mut costly = 0;
+    /// Makes claims of the best clauses that exclude a world, and lists them, the best first.
+    fn add_excluding_clauses(
+        &mut self,
+        world: &TimedWorld,
+        question: &Question<'a>,
+        passed_over: &mut ClaimSet,
+    ) -> Vec<RankedGuess> {
+        let most = BATCH_LIMIT.max(question.guesses.len());
         let needs_witness = self.claims[question.claim].needs_witness();
+        let mut found: Vec<RankedGuess> = Vec::new();
+        let mut costly = 0;
         for clause in self.candidates.excluding(world, &question.read, &question.script.is_read, needs_witness) {
-            if found.len() >= batch || best.is_some_and(|best| clause.rank > best + RANK_RANGE) {
+            if found.len() >= most || found.first().is_some_and(|best| clause.rank > best.rank + RANK_RANGE) {
                 break;
             }
             if clause.is_costly && costly >= MAX_COSTLY {
                 continue;
             }
 
-            let invariant = self.candidates.invariant(&clause);
-            let mut index = self.add(invariant);
-            // No run may have got far enough to show that the clause fails in another state.
-            if self.failed.contains(&index) {
-                let narrower = self.candidates.invariant_for_own_states(&clause);
-                index = self.add(narrower);
-            }
-            if let Some(generation) = clause.generation {
-                self.generations.entry(index).or_insert(generation);
-            }
-            if seen.insert(index) {
-                best.get_or_insert(clause.rank);
+            let claim = self.add_clause(&clause);
+            if passed_over.insert(claim) {
                 costly += usize::from(clause.is_costly);
-                found.push(RankedGuess { rank: clause.rank, claim: index });
+                found.push(RankedGuess { rank: clause.rank, claim });
             }
-        }
-        // An equation between counts can exclude all small worlds, only because these lack the rows of some entity.
-        if best.is_some_and(|best| best + RANK_RANGE < RANK_OF_LISTED) {
-            found.retain(|guess| guess.rank != RANK_OF_LISTED || !self.claims[guess.claim].is_costly());
         }
         found
+    }
+
+    /// Returns the claim for a clause in all states where it was seen to hold, or else in its own.
+    fn add_clause(&mut self, clause: &RankedClause) -> usize {
+        let invariant = self.candidates.invariant(clause);
+        let mut claim = self.add(invariant);
+        // No run may have got far enough to show that the clause fails in another state.
+        if self.failed.contains(&claim) {
+            let narrower = self.candidates.invariant_for_own_states(clause);
+            claim = self.add(narrower);
+        }
+        if let Some(generation) = clause.generation {
+            self.generations.entry(claim).or_insert(generation);
+        }
+        claim
     }
 }
