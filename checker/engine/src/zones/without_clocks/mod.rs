@@ -38,6 +38,16 @@ const GROWTH: usize = 16;
 /// The first search without clocks may take this fraction of the memory.
 const FIRST_SHARE: u64 = 4;
 
+/// The search whose result becomes that of the check.
+enum Winner {
+    /// Zones, without help from an outline.
+    Zones,
+    /// Zones, which have ended. The outline settles only some rules.
+    ZonesWithSettledRules(UntimedOutline),
+    /// The search without clocks. It has settled all rules, or got at least as far as zones before it was stopped.
+    WithoutClocks(UntimedOutline),
+}
+
 /// Lets zones and the search without clocks take turns. Either can be far larger than the other: deadlines may be all
 /// that keeps a counter small.
 ///
@@ -48,18 +58,33 @@ pub(super) fn explore(
     input: &ModelInput<'_>,
     first: &[World],
     system: &WithoutClocks,
-    mut work: usize,
+    work: usize,
 ) -> Result<Explored, String> {
+    Ok(match take_turns(&mut check, input, first, system, work)? {
+        Winner::Zones => check.finish(),
+        Winner::ZonesWithSettledRules(outline) => outline.add_to_result_of_zones(check),
+        Winner::WithoutClocks(outline) => outline.into_result(check),
+    })
+}
+
+/// Gives zones more work in each turn, and the search without clocks more memory.
+fn take_turns(
+    check: &mut ZoneCheck<'_>,
+    input: &ModelInput<'_>,
+    first: &[World],
+    system: &WithoutClocks,
+    mut work: usize,
+) -> Result<Winner, String> {
     let bytes = input.task.limits.max_bytes();
     let mut outline = None;
     for share in [bytes / FIRST_SHARE, bytes] {
         let zones_have_ended = check.search(input, first, work, None)?;
         if zones_have_ended {
-            return Ok(check.finish());
+            return Ok(Winner::Zones);
         }
         work = work.max(1) * GROWTH;
 
-        outline = UntimedOutline::search(&mut check, input, first, system, share)?;
+        outline = UntimedOutline::search(check, input, first, system, share)?;
         let needs_more_memory = outline.as_ref().is_some_and(|outline| outline.explored.stop == Some(Stop::Memory));
         if !needs_more_memory {
             break;
@@ -67,23 +92,36 @@ pub(super) fn explore(
     }
 
     let Some(outline) = outline else {
+        // The search without clocks has declined this system, for example because all its rules depend on time.
         check.search(input, first, usize::MAX, None)?;
-        return Ok(check.finish());
+        return Ok(Winner::Zones);
     };
 
-    // Zones may find the missing runs long before they are complete.
-    while outline.explored.stop.is_none() && !outline.settles_all(&check) {
-        let zones_have_ended = check.search(input, first, work, None)?;
-        if zones_have_ended {
-            outline.verify(&check, input)?;
-            return Ok(outline.complement(check));
+    match outline.explored.stop {
+        None => confirm_outline(check, input, first, outline, work),
+        // An outline that has stopped may lack real runs, so it is not verified. The search that got further wins.
+        Some(stop) if check.zones > outline.explored.worlds => {
+            check.stop = Some(stop);
+            Ok(Winner::Zones)
         }
+        Some(_) => Ok(Winner::WithoutClocks(outline)),
+    }
+}
+
+/// Lets zones seek real runs for what a complete outline leaves possible. They may find them long before they end.
+fn confirm_outline(
+    check: &mut ZoneCheck<'_>,
+    input: &ModelInput<'_>,
+    first: &[World],
+    outline: UntimedOutline,
+    mut work: usize,
+) -> Result<Winner, String> {
+    let mut zones_have_ended = false;
+    while !zones_have_ended && !outline.settles_all(check) {
+        zones_have_ended = check.search(input, first, work, None)?;
         work = work.saturating_mul(GROWTH);
     }
 
-    // An outline that has stopped may lack real runs.
-    if outline.explored.stop.is_none() {
-        outline.verify(&check, input)?;
-    }
-    Ok(outline.replace(check))
+    outline.verify(check, input)?;
+    Ok(if outline.settles_all(check) { Winner::WithoutClocks(outline) } else { Winner::ZonesWithSettledRules(outline) })
 }

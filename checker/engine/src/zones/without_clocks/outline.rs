@@ -5,7 +5,7 @@
 //! decided, which hands it to zones unless a real run decides it.
 
 use super::paths::PathFinder;
-use super::steps::repeat_with_clocks;
+use super::steps::{RepeatedSteps, repeat_with_clocks};
 use super::task::UntimedTask;
 use crate::explored::Explored;
 use crate::limits::Stop;
@@ -86,8 +86,10 @@ impl UntimedOutline {
             outline.count_exercised(input, &rules, &mut paths)?;
             outline.confirm_examples(&mut paths, &mut search, &examples)?;
 
-            let is_tested = repeat_with_clocks(&mut outline, &mut paths, &mut search, &examples, untimed)?;
-            return Ok(if is_tested { Some(outline) } else { None });
+            return match repeat_with_clocks(&mut outline, &mut paths, &mut search, &examples, untimed)? {
+                RepeatedSteps::Tested => Ok(Some(outline)),
+                RepeatedSteps::RowsRefused => Ok(None),
+            };
         }
     }
 
@@ -203,11 +205,7 @@ impl UntimedOutline {
     }
 
     /// Returns the result of zones that have ended. The settled rules keep their verdicts even if that was at a limit.
-    pub(super) fn complement(self, mut check: ZoneCheck<'_>) -> Explored {
-        if self.settles_all(&check) {
-            return self.replace(check);
-        }
-
+    pub(super) fn add_to_result_of_zones(self, mut check: ZoneCheck<'_>) -> Explored {
         let settled = self.settled(&check);
         check.doubts.retain(|doubt, _| doubt.rule().is_none_or(|rule| !settled.contains(&rule)));
         for rule in &settled {
@@ -219,14 +217,9 @@ impl UntimedOutline {
         check.finish()
     }
 
-    /// Returns the result of this search, with the real runs of a check. At a limit, that of zones if they got further.
-    pub(super) fn replace(self, mut check: ZoneCheck<'_>) -> Explored {
+    /// Returns the result of this search, with the real runs of a check.
+    pub(super) fn into_result(self, mut check: ZoneCheck<'_>) -> Explored {
         let Explored { worlds, steps, depth, stop, method, contents, symmetry_obstacles, .. } = self.explored;
-        if stop.is_some() && check.zones > worlds {
-            check.stop = stop;
-            return check.finish();
-        }
-
         let contents = if contents.is_empty() { std::mem::take(&mut check.contents) } else { contents };
         check.forget_zones();
         check.zones = worlds;

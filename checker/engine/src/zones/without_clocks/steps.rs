@@ -7,7 +7,6 @@
 
 use super::outline::UntimedOutline;
 use super::paths::PathFinder;
-use super::task::UntimedTask;
 use crate::rules::{RuleId, TimerRule};
 use crate::search::{ExampleSearch, Examples, Observation};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery};
@@ -23,7 +22,24 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The most worlds in which a real run is sought for the faults of one rule.
 const MAX_ATTEMPTS: usize = 16;
 
-/// Adds the built-in rules to an outline. Returns false if the system under check does not load all rows.
+/// Whether the steps could be repeated on the system under check.
+pub(super) enum RepeatedSteps {
+    /// It has loaded all rows that it was given.
+    Tested,
+    /// It has refused to load some rows. Their steps are untested, so the outline must not be used.
+    RowsRefused,
+}
+
+/// A command of the search without clocks. Several of them can be copies of one real command.
+#[derive(Clone, Copy)]
+struct CommandCopy {
+    /// Its index in the task without clocks.
+    untimed: usize,
+    /// The command of the real task.
+    real: CommandIndex,
+}
+
+/// Adds the built-in rules to an outline.
 ///
 /// # Errors
 /// If a branch contradicts the interpreter.
@@ -33,18 +49,20 @@ pub(super) fn repeat_with_clocks(
     search: &mut ExampleSearch<'_>,
     examples: &Examples,
     untimed: &WithoutClocks,
-) -> Result<bool, String> {
+) -> Result<RepeatedSteps, String> {
     let input = paths.model.input;
     let system = &*input.task.system;
     let task = paths.task;
-    let executes = !input.task.subject.interprets(system) || rebuilds_rows(system);
+    // The interpreter cannot differ from the declaration, so executing it tests only `events_rebuild_rows`.
+    let needs_execution = !input.task.subject.interprets(system) || rebuilds_rows(system);
     let timers_advance = TimerRule::TimersAdvance.id(system);
     let mut attempts: BTreeMap<RuleId, usize> = BTreeMap::new();
     let mut prober = Prober::thorough(input);
 
-    for (world, commands) in &examples.executed {
-        let timers = commands.iter().filter(|command| input.command(task.real_commands[**command]).due.is_some());
-        if !executes && timers.clone().next().is_none() {
+    for (world, executed) in &examples.executed {
+        let commands = executed.iter().map(|&index| CommandCopy { untimed: index, real: task.real_command(index) });
+        let timers = commands.clone().filter(|command| input.command(command.real.get()).due.is_some());
+        if !needs_execution && timers.clone().next().is_none() {
             continue;
         }
         if let Some(stop) = input.task.over() {
@@ -56,14 +74,14 @@ pub(super) fn repeat_with_clocks(
         let rows = search.rows(world);
         let mut model = TimedModel::new(input, &[]);
         let shape = with_any_values(&mut model.shapes, untimed, &rows);
-        let mut faults = if executes { execute(&mut model, &mut prober, task, shape, commands)? } else { Vec::new() };
+        let mut faults = if needs_execution { execute(&mut model, &mut prober, shape, commands)? } else { Vec::new() };
 
         for command in timers {
-            let index = task.real_commands[*command];
-            let timer = input.command(index);
-            let Some(outcome) = task.outcome(&rows, *command).filter(|outcome| timer.fires(*outcome)) else { continue };
+            let timer = input.command(command.real.get());
+            let outcome = task.outcome(&rows, command.untimed);
+            let Some(outcome) = outcome.filter(|outcome| timer.fires(*outcome)) else { continue };
             outline.exercised[timers_advance.0] += 1;
-            if deadline_reads_other_rows(timer, outcome) || model.may_stay_due(shape, index, outcome) {
+            if deadline_reads_other_rows(timer, outcome) || model.may_stay_due(shape, command.real.get(), outcome) {
                 faults.push(timers_advance);
             }
         }
@@ -81,20 +99,19 @@ pub(super) fn repeat_with_clocks(
     for (count, probed) in outline.exercised.iter_mut().zip(&prober.exercised) {
         *count = (*count).max(*probed);
     }
-    Ok(!prober.was_refused)
+    Ok(if prober.was_refused { RepeatedSteps::RowsRefused } else { RepeatedSteps::Tested })
 }
 
 /// Reads the views of a shape, and executes each branch of these commands. Returns the violated rules.
 fn execute(
     model: &mut TimedModel<'_>,
     prober: &mut Prober<'_>,
-    task: &UntimedTask,
     shape: ShapeId,
-    commands: &[usize],
+    commands: impl Iterator<Item = CommandCopy>,
 ) -> Result<Vec<RuleId>, String> {
     let mut branches = model.view_branches(shape);
-    for command in commands.iter().map(|command| task.real_commands[*command]).collect::<BTreeSet<_>>() {
-        branches.extend(model.step_branches(shape, Action::send(CommandIndex::new(command), Delivery::AtOnce)));
+    for command in commands.map(|command| command.real).collect::<BTreeSet<_>>() {
+        branches.extend(model.step_branches(shape, Action::send(command, Delivery::AtOnce)));
     }
 
     let location = model.location(shape);

@@ -20,7 +20,7 @@ use std::sync::Arc;
 pub(super) struct UntimedTask {
     pub(super) task: Task,
     /// For each command, the index of the real one, which has no choice.
-    pub(super) real_commands: Vec<usize>,
+    real_commands: Vec<usize>,
     /// For the index of each liveness rule, an added rule that seeks a world in which an obligation starts.
     pub(super) starts: BTreeMap<usize, RuleId>,
 }
@@ -89,6 +89,11 @@ impl UntimedTask {
         Ok(Self { task, real_commands, starts })
     }
 
+    /// Returns the real command of which a command of this task is a copy.
+    pub(super) fn real_command(&self, command: usize) -> CommandIndex {
+        CommandIndex::new(self.real_commands[command])
+    }
+
     pub(super) fn outcome(&self, rows: &World, command: usize) -> Option<OutcomeId> {
         let (id, input) = &self.task.commands[command];
         Some(interpret::step(&self.task.system, rows, *id, input).ok()?.outcome)
@@ -102,7 +107,7 @@ impl UntimedTask {
         let steps = steps.iter().map(|PathStep { before, act, .. }| {
             let command = act.command as usize;
             let outcome = if act.way == Delivery::Issued { None } else { self.outcome(before, command) };
-            (Action::send(CommandIndex::new(self.real_commands[command]), act.way), outcome)
+            (Action::send(self.real_command(command), act.way), outcome)
         });
         Some(UntimedPath { first, steps: steps.collect() })
     }
