@@ -154,25 +154,14 @@ fn combine(task: &Task, groups: &[Group], parts: &[Explored], mut joint: Explore
     let sizes = Sizes { parts, is_product: !task.system.uses_time() && !has_lost_message };
 
     for (rule, ruling) in (0..).map(RuleId).zip(&mut joint.rulings) {
-        let ruling_of = |part: usize| decides(groups, part, rule).then_some(&parts[part].rulings[rule.0]);
-        let mut exercised = sizes.with_any(&|part| ruling_of(part).map_or(0, |found| found.exercised));
-        if sizes.is_product && starts_once(&task.system, rule) {
-            exercised = exercised.min(1);
-        }
-
-        // Only the joint search can show that the code of one group disturbs another.
-        let is_builtin = matches!(rule.rule(), RuleRef::Builtin(_));
-        let least = if is_builtin || parts.len() < groups.len() { ruling.exercised } else { 0 };
-        let nearest = (0..parts.len()).filter_map(ruling_of).chain([&*ruling]).min_by_key(|found| distance(found));
-        *ruling = Ruling { exercised: exercised.max(least), ..nearest.cloned().unwrap_or_default() };
+        *ruling = combined_ruling(&task.system, groups, &sizes, rule, ruling);
     }
-
     for part in parts {
-        joint.cells.extend(&part.cells);
-        joint.moves.extend(&part.moves);
-        joint.states.extend(&part.states);
-        joint.event_faults.extend(part.event_faults.iter().cloned());
-        joint.contents.clone_from(&part.contents);
+        add_observations(&mut joint, part);
+    }
+    // The report uses `contents` to explain why memory or time ran out, which only the last search can have met.
+    if let Some(last) = parts.last() {
+        joint.contents.clone_from(&last.contents);
     }
 
     let mut zones = combined_zones(groups, parts);
@@ -180,18 +169,52 @@ fn combine(task: &Task, groups: &[Group], parts: &[Explored], mut joint: Explore
         zones.open_coverage = None;
     }
 
-    let limit = parts.iter().filter_map(|part| part.stop).find(|stop| *stop != Stop::Undecided);
-    let stop = limit.or_else(|| (!zones.reasons().is_empty()).then_some(Stop::Undecided));
     let searches = parts.iter().map(|part| (part.worlds, part.method.clone())).collect();
     Explored {
         worlds: sizes.with_any(&|part| parts[part].worlds),
         steps: sizes.steps(),
         depth: sizes.depth(),
-        stop,
+        stop: combined_stop(parts, &zones),
         method: Method::Groups { searches, zones: Box::new(zones) },
         symmetry_obstacles: Vec::new(),
         ..joint
     }
+}
+
+/// Returns the best path that any search has for a rule, and the number of worlds that exercise the rule.
+fn combined_ruling(system: &System, groups: &[Group], sizes: &Sizes<'_>, rule: RuleId, joint: &Ruling) -> Ruling {
+    let parts = sizes.parts;
+    let ruling_of = |part: usize| decides(groups, part, rule).then_some(&parts[part].rulings[rule.0]);
+    let mut exercised = sizes.with_any(&|part| ruling_of(part).map_or(0, |found| found.exercised));
+    if sizes.is_product && starts_once(system, rule) {
+        exercised = exercised.min(1);
+    }
+
+    // The count of the joint search is a lower bound where the groups may have missed something: only that search
+    // tests whether the code of one group disturbs another, and only it has seen the groups after a limit.
+    let is_builtin = matches!(rule.rule(), RuleRef::Builtin(_));
+    let has_unsearched_group = parts.len() < groups.len();
+    if is_builtin || has_unsearched_group {
+        exercised = exercised.max(joint.exercised);
+    }
+
+    let nearest = (0..parts.len()).filter_map(ruling_of).chain([joint]).min_by_key(|found| distance(found));
+    Ruling { exercised, ..nearest.cloned().unwrap_or_default() }
+}
+
+/// Adds the coverage and the faulty events of one group.
+fn add_observations(joint: &mut Explored, part: &Explored) {
+    joint.cells.extend(&part.cells);
+    joint.moves.extend(&part.moves);
+    joint.states.extend(&part.states);
+    joint.event_faults.extend(part.event_faults.iter().cloned());
+}
+
+/// Returns the reason why the combined result is incomplete. A group's `Undecided` is not taken over, because it may be
+/// about a rule that another group decides.
+fn combined_stop(parts: &[Explored], zones: &ZoneSummary) -> Option<Stop> {
+    let limit = parts.iter().filter_map(|part| part.stop).find(|stop| *stop != Stop::Undecided);
+    limit.or_else(|| (!zones.reasons().is_empty()).then_some(Stop::Undecided))
 }
 
 /// Returns true if the search of the group with this index counts for a rule. A rule that belongs to a group is decided
