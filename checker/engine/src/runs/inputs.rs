@@ -5,9 +5,10 @@
 //! the paths in reports.
 
 use super::boundaries::computes_keys;
+use super::odds::Odds;
 use super::stored::{collect_texts, stored_instants, stored_numbers};
+use super::style::{RunStyle, SCALES, ScaledCommand};
 use super::text_lengths::TextLengths;
-use crate::entity_reads::related_groups;
 use crate::random_values::DrawValues;
 use crate::simulation::tenants::edit_tenants;
 use crate::simulation::{RunStep, Simulation};
@@ -17,147 +18,110 @@ use selvedge_spec::internal::values::nth;
 use selvedge_spec::internal::{Lengths, RustType};
 use selvedge_spec::interpret::{Input, Row, Value, World, admits};
 use selvedge_spec::ir::{Command, CommandId, EntityId, Field, IntRange, System, Type};
-use std::collections::BTreeSet;
-
-/// The choices of a style for the number of keys of an entity.
-const KEYS: [usize; 6] = [1, 1, 2, 2, 3, 9];
-
-/// The number of keys of the one entity that has many rows in some runs.
-const CROWD: usize = 40;
-
-/// The choices for the largest small number of an input.
-const SCALES: [i128; 6] = [1, 3, 3, 7, 12, 100];
-
-/// The choices for the relative frequency of a command.
-const WEIGHTS: [usize; 8] = [0, 1, 1, 2, 2, 2, 4, 8];
 
 /// The most elements of a list.
 const MAX_LENGTH: usize = 256;
 
-/// The choices for the number of steps, of 16, before which time passes.
-const WAITS: [u8; 4] = [0, 1, 2, 5];
+/// The largest constant that a style without large numbers uses.
+const MAX_NARROW_CONSTANT: i128 = 100;
 
-/// The choices for the number of commands, of 16, that deliver a message if one waits.
-const DELIVERIES: [u8; 4] = [1, 3, 6, 12];
+/// The largest small number in a key that is drawn as any other value. A large key would hardly ever name a row.
+const KEY_SCALE: i128 = 3;
+
+/// Where a number comes from. A source that does not apply gives a small number.
+#[derive(Clone, Copy)]
+enum NumberSource {
+    Stored,
+    DifferenceOfStored,
+    Constant,
+    EndOfRange,
+    Negative,
+    Small,
+}
+
+const NUMBER_SOURCES: [(NumberSource, u8); 6] = [
+    (NumberSource::Stored, 3),
+    (NumberSource::DifferenceOfStored, 1),
+    (NumberSource::Constant, 3),
+    (NumberSource::EndOfRange, 1),
+    (NumberSource::Negative, 1),
+    (NumberSource::Small, 7),
+];
+
+/// Where a key comes from. A source that does not apply gives one of the style's keys.
+#[derive(Clone, Copy)]
+enum KeySource {
+    AnyValue,
+    ExistingRow,
+    EndOfRange,
+    Style,
+}
+
+const KEY_SOURCES: [(KeySource, u8); 4] =
+    [(KeySource::AnyValue, 1), (KeySource::ExistingRow, 7), (KeySource::EndOfRange, 3), (KeySource::Style, 5)];
 
 pub(crate) struct RandomInputs<'a> {
     system: &'a System,
     pub(super) constants: Vec<Value>,
     text_lengths: TextLengths<'a>,
     pub(super) random: Rng,
-    /// For each entity, the number of keys.
-    keys: Vec<usize>,
-    /// Each command as often as its weight says, with the largest small number of each input.
-    commands: Vec<(CommandId, Vec<i128>)>,
-    /// The number of strings other than the constants.
-    words: usize,
-    /// True if numbers can be large.
-    is_wide: bool,
+    style: RunStyle,
     /// True if a guard names a row by a computed number, which can leave the range of the key.
     computes_keys: bool,
-    /// True while a key at the ends of its range is being drawn.
-    is_at_end: bool,
-    /// The groups of related entities, if a run has to keep to one of them to get far.
-    groups: Vec<BTreeSet<EntityId>>,
-    /// The share of steps before which time passes, in sixteenths; `None` without time.
-    waits: Option<u8>,
-    /// The share of commands that are deliveries, in sixteenths; `None` without messages.
-    deliveries: Option<u8>,
+    context: ValueContext<'a>,
+}
+
+/// What the parts of a value need to know about the whole. The recursion of [`DrawValues`] has no parameter for it.
+struct ValueContext<'a> {
     /// The time of the command that is being drawn.
     now: i64,
     /// The largest small number of the input that is being drawn.
     scale: i128,
+    /// True while a key at the ends of its range is being drawn.
+    is_at_end: bool,
     open_lists: Vec<&'a Type>,
 }
 
 impl<'a> RandomInputs<'a> {
     pub(super) fn new(system: &'a System, constants: Vec<Value>, seed: u64) -> Self {
         let random = Rng::with_seed(seed);
-        let waits = system.uses_time().then_some(0);
-        let deliveries = system.commands.iter().any(|command| command.from.is_some()).then_some(0);
-        let groups = if waits.or(deliveries).is_some() { related_groups(system) } else { Vec::new() };
         Self {
             system,
             text_lengths: TextLengths::new(system, &constants),
             constants,
             random,
-            keys: Vec::new(),
-            commands: Vec::new(),
-            words: 1,
-            is_wide: false,
+            style: RunStyle::new(system),
             computes_keys: computes_keys(system),
-            is_at_end: false,
-            groups,
-            waits,
-            deliveries,
-            now: system.clock_start,
-            scale: 1,
-            open_lists: Vec::new(),
+            context: ValueContext { now: system.clock_start, scale: 1, is_at_end: false, open_lists: Vec::new() },
         }
     }
 
     pub(super) fn one_of<T: Copy>(&mut self, choices: &[T]) -> T {
-        choices[self.random.usize(..choices.len())]
+        self.random.one_of(choices)
     }
 
     /// Returns true with a probability of one in `times`.
     pub(super) fn one_in(&mut self, times: u8) -> bool {
-        self.random.u8(..times) == 0
+        self.random.one_in(times)
     }
 
     pub(super) fn change_style(&mut self) {
-        let system = self.system;
-        self.keys = system.entities.iter().map(|_| self.one_of(&KEYS)).collect();
-        // Limits on the rows that name one row show only if these are many, and stay.
-        let is_crowded = self.one_in(4) && !self.keys.is_empty();
-        if is_crowded {
-            self.keys.fill(1);
-            self.keys[self.random.usize(..system.entities.len())] = CROWD;
-        }
-        self.words = self.one_of(&[1, 2, 3, 6]);
-        self.is_wide = self.one_in(3);
-        self.waits = self.waits.map(|_| self.one_of(&WAITS));
-        self.deliveries = self.deliveries.map(|_| self.one_of(&DELIVERIES));
-
-        // A rule can still be about several groups, so some runs have all.
-        let keeps_to_group = self.groups.len() > 1 && self.random.u8(..8) > 0;
-        let group = if keeps_to_group { self.random.choice(&self.groups).cloned() } else { None };
-
-        self.commands.clear();
-        for (index, command) in system.commands.iter().enumerate() {
-            if command.from.is_some() || group.as_ref().is_some_and(|group| !group.contains(&command.entity)) {
-                continue;
-            }
-            let scales: Vec<_> = command.inputs.iter().map(|_| self.one_of(&SCALES)).collect();
-            let mut changes = command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity));
-            let creates = changes.any(|change| change.effect.creates());
-            let weights = if is_crowded && !creates { &WEIGHTS[..2] } else { &WEIGHTS };
-            let weight = self.one_of(weights).max(creates.into());
-            self.commands.extend(std::iter::repeat_n((CommandId(index), scales), weight));
-        }
+        self.style.change(self.system, &mut self.random);
     }
 
     /// Changes to a style with a few keys, in which clients and timers send only these commands.
     pub(super) fn keep_to(&mut self, commands: impl Iterator<Item = CommandId>) {
-        let system = self.system;
-        self.change_style();
-        self.keys.iter_mut().for_each(|keys| *keys = (*keys).clamp(2, 4));
-
-        self.commands.clear();
-        for id in commands.filter(|id| system.command(*id).from.is_none()) {
-            let scales = system.command(id).inputs.iter().map(|_| self.one_of(&SCALES)).collect();
-            self.commands.push((id, scales));
-        }
+        self.style.keep_to(self.system, commands, &mut self.random);
     }
 
     /// Returns the number of commands among which a run chooses.
     pub(super) fn command_count(&self) -> usize {
-        self.system.commands.len() / self.groups.len().max(1)
+        self.system.commands.len() / self.style.groups.len().max(1)
     }
 
     /// Sometimes returns a wait: until a timer is due, or for a duration that the declaration mentions.
     pub(super) fn wait(&mut self, simulation: &Simulation<'_>) -> Option<RunStep> {
-        if self.waits? <= self.random.u8(..16) {
+        if !self.random.sixteenths(self.style.waits?) {
             return None;
         }
 
@@ -190,7 +154,7 @@ impl<'a> RandomInputs<'a> {
 
     /// Returns a delivery, or a command with an input that its types admit; `None` if the style has no command.
     pub(super) fn command(&mut self, simulation: &Simulation<'_>) -> Option<RunStep> {
-        if self.deliveries.is_some_and(|share| self.random.u8(..16) < share) {
+        if self.style.deliveries.is_some_and(|share| self.random.sixteenths(share)) {
             let allows_repeat = self.one_in(4);
             let mut deliveries = simulation.deliveries();
             deliveries.retain(|delivery| delivery.is_owed || allows_repeat);
@@ -200,13 +164,13 @@ impl<'a> RandomInputs<'a> {
         }
 
         let world = &simulation.world;
-        self.now = simulation.now;
-        let (id, scales) = self.random.choice(&self.commands)?.clone();
+        self.context.now = simulation.now;
+        let ScaledCommand { id, scales } = self.random.choice(&self.style.commands)?.clone();
         let command = self.system.command(id);
         let mut values = Vec::new();
         for (index, input) in command.inputs.iter().enumerate() {
             let is_key = index == command.key_input;
-            self.scale = scales[index];
+            self.context.scale = scales[index];
             values.push(if is_key {
                 Some(self.key(self.system, command.entity, world))
             } else {
@@ -228,8 +192,8 @@ impl<'a> RandomInputs<'a> {
         let command = self.system.command(id);
         let index = self.random.usize(..values.len());
 
-        self.scale = self.one_of(&SCALES);
-        self.is_wide = self.random.bool();
+        self.context.scale = self.one_of(&SCALES);
+        self.style.is_wide = self.random.bool();
         values[index] = self.field(self.system, &command.inputs[index], &simulation.world);
         self.keep_to_one_tenant(command, &mut values, &simulation.world);
         Some(RunStep::Command(id, Input(values)))
@@ -240,7 +204,7 @@ impl<'a> RandomInputs<'a> {
         let system = self.system;
         for (input, value) in command.inputs.iter().zip(values) {
             let is_caller = system.supplier(input).is_some() && *system.underlying_type(&input.ty) == Type::String;
-            if is_caller && self.random.u8(..4) > 0 {
+            if is_caller && !self.one_in(4) {
                 let mut texts = Vec::new();
                 row.fields.iter().flatten().for_each(|field| collect_texts(field, &mut texts));
                 texts.retain(|text| admits(system, &input.ty, text));
@@ -291,23 +255,42 @@ impl<'a> RandomInputs<'a> {
 
     /// Draws a number for a type with this range. The caller clamps it.
     fn number(&mut self, low: i128, high: i128, world: &World) -> i128 {
-        if self.is_at_end {
+        if self.context.is_at_end {
             return self.one_of(&[low, high, high - 1]);
         }
 
-        let small = low.max(0) + self.random.i128(0..=self.scale);
+        let small = low.max(0) + self.random.i128(0..=self.context.scale);
         let offset = self.one_of(&[0, 0, 0, 1, -1]);
-        let special = match self.random.u8(..16) {
-            0..3 => self.stored_number(world),
-            3 => self.stored_number(world).zip(self.stored_number(world)).map(|(one, other)| (one - other).abs()),
-            4..7 => {
-                self.constant_like(&Value::Int(0)).as_ref().and_then(number).filter(|it| self.is_wide || *it <= 100)
+        let special = match self.random.weighted(&NUMBER_SOURCES) {
+            NumberSource::Stored => self.stored_number(world),
+            NumberSource::DifferenceOfStored => {
+                self.stored_number(world).zip(self.stored_number(world)).map(|(one, other)| (one - other).abs())
             }
-            7 if self.is_wide => Some(self.one_of(&[low, high])),
-            8 if low < 0 => Some(-small),
-            _ => None,
+            NumberSource::Constant => {
+                let constant = self.constant_like(&Value::Int(0)).as_ref().and_then(number);
+                constant.filter(|constant| self.style.is_wide || *constant <= MAX_NARROW_CONSTANT)
+            }
+            NumberSource::EndOfRange if self.style.is_wide => Some(self.one_of(&[low, high])),
+            NumberSource::Negative if low < 0 => Some(-small),
+            NumberSource::Small | NumberSource::EndOfRange | NumberSource::Negative => None,
         };
         special.map_or(small, |special| special + offset)
+    }
+
+    /// Draws a key as any other value of its type, whatever the scale of the input is.
+    fn small_key(&mut self, system: &'a System, ty: &'a Type, world: &World) -> Value {
+        let scale = std::mem::replace(&mut self.context.scale, KEY_SCALE);
+        let key = self.value(system, ty, world);
+        self.context.scale = scale;
+        key
+    }
+
+    /// Draws a key whose numbers are at the ends of their ranges.
+    fn key_at_end(&mut self, system: &'a System, ty: &'a Type, world: &World) -> Value {
+        self.context.is_at_end = true;
+        let key = self.value(system, ty, world);
+        self.context.is_at_end = false;
+        key
     }
 
     fn stored_number(&mut self, world: &World) -> Option<i128> {
@@ -319,22 +302,15 @@ impl<'a> DrawValues<'a> for RandomInputs<'a> {
     fn key(&mut self, system: &'a System, entity: EntityId, world: &World) -> Value {
         let ty = system.identity(entity);
         let rows = world.rows(entity).len();
-        match self.random.u8(..16) {
-            0 => {
-                // A large key would hardly ever name a row.
-                let scale = std::mem::replace(&mut self.scale, 3);
-                let key = self.value(system, ty, world);
-                self.scale = scale;
-                key
+        match self.random.weighted(&KEY_SOURCES) {
+            KeySource::AnyValue => self.small_key(system, ty, world),
+            KeySource::EndOfRange if self.computes_keys && self.style.is_wide => self.key_at_end(system, ty, world),
+            KeySource::ExistingRow if rows > 0 => {
+                world.rows(entity).nth(self.random.usize(..rows)).expect("a row").key.clone()
             }
-            8..11 if self.computes_keys && self.is_wide => {
-                self.is_at_end = true;
-                let key = self.value(system, ty, world);
-                self.is_at_end = false;
-                key
+            KeySource::Style | KeySource::EndOfRange | KeySource::ExistingRow => {
+                nth(system, ty, self.random.usize(..self.style.keys[entity.0]))
             }
-            1..8 if rows > 0 => world.rows(entity).nth(self.random.usize(..rows)).expect("a row").key.clone(),
-            _ => nth(system, ty, self.random.usize(..self.keys[entity.0])),
         }
     }
 
@@ -343,20 +319,20 @@ impl<'a> DrawValues<'a> for RandomInputs<'a> {
     }
 
     fn open_lists(&mut self) -> &mut Vec<&'a Type> {
-        &mut self.open_lists
+        &mut self.context.open_lists
     }
 
     fn scalar(&mut self, system: &System, ty: &Type, world: &World) -> Value {
         let (sort, (low, high)) = sort_of(system, ty);
         match system.underlying_type(ty) {
             _ if matches!(sort, ValueSort::Bool | ValueSort::Enum) => sort.value(self.random.i128(low..=high)),
-            Type::Timestamp if self.waits.is_some() && self.random.u8(..4) > 0 => {
+            Type::Timestamp if self.style.waits.is_some() && !self.one_in(4) => {
                 let direction = self.one_of(&[-1, 0, 1, 1, 1, 2]);
-                Value::instant(i128::from(self.now) + direction * i128::from(self.duration()))
+                Value::instant(i128::from(self.context.now) + direction * i128::from(self.duration()))
             }
             Type::Int => sort.value(self.number(low, high, world).clamp(low, high)),
             _ => {
-                let word = nth(system, ty, self.random.usize(..self.words * 2));
+                let word = nth(system, ty, self.random.usize(..self.style.words * 2));
                 if RustType::of(system, ty).is_some() {
                     return word;
                 }
@@ -375,7 +351,7 @@ impl<'a> DrawValues<'a> for RandomInputs<'a> {
     /// Returns the length of a list. Where no search follows the runs, it is sometimes just beyond a small constant.
     fn length(&mut self) -> usize {
         let short = self.random.u8(..3).into();
-        if self.waits.or(self.deliveries).is_none() || self.random.u8(..16) > 0 {
+        if self.style.waits.or(self.style.deliveries).is_none() || !self.one_in(16) {
             return short;
         }
         let constant = self.constant_like(&Value::Int(0)).as_ref().and_then(number);

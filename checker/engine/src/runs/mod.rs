@@ -3,7 +3,7 @@
 //!
 //! | modules | job |
 //! |---|---|
-//! | `inputs`, `boundaries`, `stored`, `text_lengths` | draw commands |
+//! | `inputs`, `style`, `odds`, `boundaries`, `stored`, `text_lengths` | draw commands |
 //! | `seeds` | short runs to all that has been reached |
 //! | `guided` | makes further paths from those that have shown something new |
 //! | `hangs` | seeks a fair run in which one row waits forever |
@@ -23,10 +23,12 @@ pub(crate) mod exchange;
 mod guided;
 mod hangs;
 mod inputs;
+mod odds;
 mod seeds;
 mod shrinking;
 mod skipped_steps;
 mod stored;
+mod style;
 mod text_lengths;
 
 pub(crate) use boundaries::constants_of;
