@@ -5,6 +5,7 @@
 
 use super::Traced;
 use super::evidence::WholeLog;
+use super::rule_gaps::RuleGap;
 use crate::follow::judge::RuleSubject;
 use crate::follow::knowledge::has_first_rows;
 use crate::follow::messages::{Messages, has_own_event};
@@ -12,9 +13,10 @@ use crate::follow::standing::{Standing, Standings};
 use crate::follow::timeline::{Timeline, Tolerance};
 use crate::follow::track::assumptions::Assumptions;
 use crate::options::TraceOptions;
+use crate::read::problems::LineProblem;
 use selvedge_engine::checklist::{Checklist, EntryId, Finding};
 use selvedge_engine::support::numbers::{grouped, plural};
-use selvedge_spec::ir::{CommandId, EntityId, Rule, RuleKind, System};
+use selvedge_spec::ir::{CommandId, Rule, RuleKind, System};
 
 /// The facts about a log that limit what it can show.
 #[derive(Default)]
@@ -244,8 +246,7 @@ impl<'a> Claims<'a> {
         }
     }
 
-    /// The finding for a rule that no line breaks. Parts that the user's options or the form of the log hide are left
-    /// out; any other gap is not examined.
+    /// The finding for a rule that no line breaks.
     fn unbroken(
         &self,
         log: WholeLog,
@@ -254,40 +255,10 @@ impl<'a> Claims<'a> {
         traced: &Traced,
         coverage: &LogCoverage,
     ) -> Finding {
-        let hiding = match self.options {
-            TraceOptions { gaps: true, .. } => Some("`--gaps`"),
-            TraceOptions { coalesced: Some(2..), .. } => Some("`--coalesced`"),
-            _ => None,
-        };
-        let has_first_rows = (0..self.system.entities.len()).any(|index| has_first_rows(self.system, EntityId(index)));
-        let midway = self.options.midway.then_some("`--midway`");
-        let unknown_rows = hiding.or(midway).or(has_first_rows.then_some("rows that no command creates"));
-
-        if let Some(line) = standing.unknown
-            && unknown_rows.is_none()
+        if let Some(gap) =
+            RuleGap::of(self.system, &self.options, subject, standing, coverage.has_steps_without_command)
         {
-            let cause = format!("at line {line} it depends on rows that the log leaves unknown");
-            return Finding::NotExamined { cause };
-        }
-        if let RuleSubject::Step(body) = subject
-            && body.command.is_some()
-            && coverage.has_steps_without_command
-        {
-            return left_out("`row` lines do not show the command of a step");
-        }
-
-        let limitation = match subject {
-            _ if standing.unknown.is_some() => unknown_rows,
-            RuleSubject::Step(_) | RuleSubject::World(_) => hiding,
-            RuleSubject::Row(..) => None,
-        };
-        if let Some(cause) = limitation {
-            return left_out(&format!("evaluated only as far as the log shows the rows ({cause})"));
-        }
-        if let RuleSubject::Row(_, body) | RuleSubject::World(body) = subject
-            && body.reads_clock()
-        {
-            return left_out("it reads `now`, and was evaluated only at the instants of lines");
+            return gap.finding();
         }
 
         let lines = if traced.unexplained.is_none() && traced.unreadable.is_empty() { "" } else { "explained " };
@@ -329,26 +300,17 @@ fn why_no_line_is_valid(traced: &Traced, coverage: &LogCoverage) -> String {
         return format!("no line has a record: {}", format.remedy());
     };
 
-    // The tested words are those of `spelling` and `parse`.
     if advice.is_some_and(|advice| !advice.options.is_empty()) {
-        "no line is valid with these options".to_owned()
-    } else if problem.contains("`--date-order") {
-        "no line is valid without `--date-order`".to_owned()
-    } else if let Some(field) = missing_field(problem) {
-        format!(
-            "no line is valid without `{field}`: add `--column {field}=COLUMN`, or check a copy of the declaration that lacks it"
-        )
-    } else if problem.starts_with("it is not a ") {
-        "no line is valid: is it the log of another system?".to_owned()
-    } else {
-        format!("no line is valid: {problem}")
+        return "no line is valid with these options".to_owned();
     }
-}
-
-/// Returns the required field that a row lacks, if that is the problem.
-fn missing_field(problem: &str) -> Option<&str> {
-    let (_, field) = problem.strip_prefix("it is not a row of ")?.strip_suffix(": missing key")?.split_once(": ")?;
-    Some(field)
+    match LineProblem::of(problem) {
+        LineProblem::AmbiguousDate => "no line is valid without `--date-order`".to_owned(),
+        LineProblem::MissingField(field) => format!(
+            "no line is valid without `{field}`: add `--column {field}=COLUMN`, or check a copy of the declaration that lacks it"
+        ),
+        LineProblem::Mismatch => "no line is valid: is it the log of another system?".to_owned(),
+        LineProblem::Other => format!("no line is valid: {problem}"),
+    }
 }
 
 fn left_out(cause: &str) -> Finding {

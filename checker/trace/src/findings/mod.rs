@@ -3,6 +3,7 @@
 pub(crate) mod advice;
 pub(crate) mod claims;
 mod evidence;
+mod rule_gaps;
 pub(crate) mod summary;
 mod traced;
 

@@ -20,6 +20,7 @@ pub(crate) mod members;
 pub(crate) mod parse;
 mod plain;
 mod precision;
+pub(crate) mod problems;
 pub(crate) mod reading;
 pub(crate) mod records;
 pub(crate) mod selection;

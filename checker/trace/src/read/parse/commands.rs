@@ -2,6 +2,7 @@
 
 use super::{Decoder, with_value};
 use crate::read::members::{Members, parsed};
+use crate::read::problems::not_a;
 use selvedge_spec::interpret::Input;
 use selvedge_spec::interpret::wire::{self, Reply};
 use selvedge_spec::ir::{Command, CommandId};
@@ -39,7 +40,7 @@ impl Decoder<'_> {
     }
 
     pub(super) fn not_a_command(&self, problem: &str) -> String {
-        self.with_unknown_keys(&format!("it is not a command of {}: {problem}", self.reading.system.name))
+        self.with_unknown_keys(&not_a("command", &self.reading.system.name, problem))
     }
 
     /// Proposes a command whose name is similar to an unknown one.
@@ -58,6 +59,6 @@ impl Decoder<'_> {
             self.passed_over.reply(self.reading, &mut json)?;
             wire::decode_reply(system, &json).map_err(|error| with_value(&error, &json))
         });
-        reply.map_err(|problem| self.with_unknown_keys(&format!("it is not a reply of {}: {problem}", system.name)))
+        reply.map_err(|problem| self.with_unknown_keys(&not_a("reply", &system.name, problem)))
     }
 }

@@ -13,6 +13,7 @@ mod rows;
 use super::lenient::PassedOver;
 use super::mapping::LINE_KEYS;
 use super::members::{Member, Members};
+use super::problems::not_a;
 use super::reading::{Reading, text_of};
 use super::spelling::{LONGEST_VALUE, abridged, is_field, is_same_name};
 use super::{table, unread};
@@ -127,7 +128,7 @@ impl<'a> Decoder<'a> {
             };
 
             if self.parts[position].replace(member).is_some() {
-                return Err(format!("it is not a line of a log: it has `{}` twice", LINE_KEYS[position]));
+                return Err(not_a("line", "a log", format!("it has `{}` twice", LINE_KEYS[position])));
             }
             if key != LINE_KEYS[position] {
                 self.passed_over.spelling(&key, LINE_KEYS[position]);
@@ -158,7 +159,7 @@ impl<'a> Decoder<'a> {
 
     fn take_text(&mut self, key: &str) -> Result<Option<std::borrow::Cow<'a, str>>, String> {
         match self.take(key).filter(|member| !member.is_null()) {
-            Some(member) if !member.is_text() => Err(format!("it is not a line of a log: `{key}` is no string")),
+            Some(member) if !member.is_text() => Err(not_a("line", "a log", format!("`{key}` is no string"))),
             member => Ok(member.map(|member| member.text())),
         }
     }
@@ -235,12 +236,9 @@ impl<'a> Decoder<'a> {
                 table::rename(entity, &mut members, |name| self.reading.mapping.column(name).is_some());
                 self.note_row(EntityId(0), &entity.key, &members);
             }
-            return Err(format!(
-                "it is not a command of {}: {}{}",
-                system.name,
-                abridged(&Json::from(&*name).to_string(), LONGEST_VALUE),
-                self.similar(&name)
-            ));
+            let quoted = Json::from(&*name).to_string();
+            let detail = format!("{}{}", abridged(&quoted, LONGEST_VALUE), self.similar(&name));
+            return Err(not_a("command", &system.name, detail));
         };
 
         table::rename(system.entity(command.entity), &mut members, |name| self.reading.mapping.column(name).is_some());

@@ -3,6 +3,7 @@
 use super::{Decoder, with_value};
 use crate::line::{ClaimedBefore, LogRecord};
 use crate::read::members::{Member, Members, Quotes};
+use crate::read::problems::not_a;
 use crate::read::reading::Reading;
 use crate::read::spelling::{LONGEST_VALUE, abridged};
 use crate::read::{table, unread};
@@ -51,8 +52,7 @@ impl<'a> Decoder<'a> {
             self.passed_over.row(self.reading, entity, &mut json)?;
             wire::decode_row(system, id, &json).map_err(|error| with_value(&error, &json))
         });
-        let row =
-            row.map_err(|problem| self.with_unknown_keys(&format!("it is not a row of {}: {problem}", entity.name)));
+        let row = row.map_err(|problem| self.with_unknown_keys(&not_a("row", &entity.name, problem)));
 
         let row = row.and_then(|row| unread::refuse_later_state(entity, row.state, &members).map(|()| row));
         row.inspect_err(|_| self.note_row(id, &entity.key, &members))

@@ -1,0 +1,110 @@
+//! The reasons why a log does not establish a rule, although no line breaks it.
+
+use crate::follow::judge::RuleSubject;
+use crate::follow::knowledge::has_first_rows;
+use crate::follow::standing::Standing;
+use crate::options::TraceOptions;
+use selvedge_engine::checklist::Finding;
+use selvedge_spec::ir::{EntityId, System};
+
+/// The part of a run on which a rule was not evaluated.
+#[derive(Clone, Copy)]
+pub(super) enum RuleGap {
+    /// The rule depends on unknown rows, and neither an option nor the declaration accounts for them.
+    UnknownRows { line: u64 },
+    /// The log is not expected to show all that the rule reads.
+    Hidden(HiddenBy),
+    /// The rule is about one command, and some steps do not name theirs.
+    UnknownCommands,
+    /// The rule reads the clock, so it could break between two lines.
+    BetweenLines,
+}
+
+impl RuleGap {
+    /// Returns the first gap that applies to a rule.
+    pub(super) fn of(
+        system: &System,
+        options: &TraceOptions,
+        subject: RuleSubject,
+        standing: Standing,
+        has_steps_without_command: bool,
+    ) -> Option<Self> {
+        let hidden_by = match (standing.unknown, subject) {
+            (Some(line), _) => {
+                let Some(cause) = HiddenBy::of_rows(system, options) else { return Some(Self::UnknownRows { line }) };
+                Some(cause)
+            }
+            (None, RuleSubject::Step(_) | RuleSubject::World(_)) => HiddenBy::of_steps(options),
+            (None, RuleSubject::Row(..)) => None,
+        };
+
+        match (subject, hidden_by) {
+            (RuleSubject::Step(body), _) if body.command.is_some() && has_steps_without_command => {
+                Some(Self::UnknownCommands)
+            }
+            (_, Some(cause)) => Some(Self::Hidden(cause)),
+            (RuleSubject::Row(_, body) | RuleSubject::World(body), None) if body.reads_clock() => {
+                Some(Self::BetweenLines)
+            }
+            (_, None) => None,
+        }
+    }
+
+    /// The finding for the rule. What the user's options or the form of the log hide is left out; any other gap is not
+    /// examined.
+    pub(super) fn finding(self) -> Finding {
+        match self {
+            Self::UnknownRows { line } => {
+                Finding::NotExamined { cause: format!("at line {line} it depends on rows that the log leaves unknown") }
+            }
+            Self::Hidden(by) => {
+                Finding::LeftOut { cause: format!("evaluated only as far as the log shows the rows ({})", by.words()) }
+            }
+            Self::UnknownCommands => {
+                Finding::LeftOut { cause: "`row` lines do not show the command of a step".to_owned() }
+            }
+            Self::BetweenLines => {
+                Finding::LeftOut { cause: "it reads `now`, and was evaluated only at the instants of lines".to_owned() }
+            }
+        }
+    }
+}
+
+/// The option, or the part of the declaration, because of which a log shows less than the whole run.
+#[derive(Clone, Copy)]
+pub(super) enum HiddenBy {
+    Gaps,
+    Coalesced,
+    Midway,
+    FirstRows,
+}
+
+impl HiddenBy {
+    /// Returns the reason why steps may be missing between two lines.
+    fn of_steps(options: &TraceOptions) -> Option<Self> {
+        match options {
+            TraceOptions { gaps: true, .. } => Some(Self::Gaps),
+            TraceOptions { coalesced: Some(2..), .. } => Some(Self::Coalesced),
+            _ => None,
+        }
+    }
+
+    /// Returns the reason why rows may be unknown.
+    fn of_rows(system: &System, options: &TraceOptions) -> Option<Self> {
+        let starts_with_rows = (0..system.entities.len()).any(|index| has_first_rows(system, EntityId(index)));
+        match Self::of_steps(options) {
+            None if options.midway => Some(Self::Midway),
+            None if starts_with_rows => Some(Self::FirstRows),
+            cause => cause,
+        }
+    }
+
+    fn words(self) -> &'static str {
+        match self {
+            Self::Gaps => "`--gaps`",
+            Self::Coalesced => "`--coalesced`",
+            Self::Midway => "`--midway`",
+            Self::FirstRows => "rows that no command creates",
+        }
+    }
+}
