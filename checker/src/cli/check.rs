@@ -31,7 +31,7 @@ use std::time::Duration;
 const JOB_SUMMARY: &str = "GITHUB_STEP_SUMMARY";
 
 /// Checks every target and reports on all of them.
-pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> Result<Exit, CommandError> {
+pub(super) fn check(args: &CheckArgs, known: Targets<'_>, output: &Output) -> Result<Exit, CommandError> {
     let files = args.report.iter().map(|report| report_file(report, Format::named)).collect::<Result<Vec<_>, _>>()?;
     if args.engine.unwrap_or_default() != EngineChoice::Exact && args.exact.symmetry {
         return Err(CommandError::usage("`--symmetry` needs the exact engine: omit it, or omit `--engine`"));
@@ -40,27 +40,54 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
     let signals = CaughtSignals::new()?;
     let options = check_options(args, signals.watch());
 
-    let mut refused = Vec::new();
-    let found = targets.all(&args.targets);
+    let mut targets = match load_targets(known, &args.targets) {
+        Ok(targets) => targets,
+        Err(refused) => return publish_errors(args.format, &files, refused),
+    };
+    targets.iter().for_each(|target| super::lint::warn(&target.declaration));
+    if options.unbounded.enabled && uses_default_targets(args) {
+        targets.retain(|target| !target.is_loop());
+    }
+    validate(args, &targets)?;
+
+    let checks: Vec<_> = targets.iter().flat_map(|target| checks_of(args, target, &options)).collect();
+    let has_captions = is_main_job(args) && targets.iter().all(|target| !target.main_bounds().is_empty());
+    let destination = ReportDestination { args, files: &files, output, has_captions, watch: &options.watch };
+    let mut reports = Vec::new();
+    let mut proof_files = Vec::new();
+    for (index, planned) in checks.iter().enumerate() {
+        let give_up = |stop, so_far| publish_and_exit(&destination, &reports, &checks[index..], stop, so_far);
+        let FinishedCheck { report, proofs } = run_check(args, planned, output, give_up)?;
+        reports.push(report);
+        if args.keep_proofs {
+            proof_files.push((planned.target, proofs));
+        }
+    }
+
+    drop(signals);
+    let exit = publish(&destination, &reports);
+    proof_files.into_iter().try_for_each(|(target, text)| write_proof_file(target, text.as_deref())).and(exit)
+}
+
+/// Returns the targets with these names, or else all that are refused.
+fn load_targets(known: Targets<'_>, names: &[String]) -> Result<Vec<CliTarget>, Vec<RefusedDeclaration>> {
     let mut targets = Vec::new();
-    for target in found {
-        match target {
+    let mut refused = Vec::new();
+    for found in known.all(names) {
+        match found {
             Ok(target) => targets.push(target),
             Err(refusal) => refused.push(refusal),
         }
     }
-    if !refused.is_empty() {
-        return publish_errors(args.format, &files, refused);
-    }
+    if refused.is_empty() { Ok(targets) } else { Err(refused) }
+}
 
-    targets.iter().for_each(|target| super::lint::warn(&target.declaration));
-    if options.unbounded.enabled && args.targets.is_empty() {
-        targets.retain(|target| !target.is_loop());
-    }
+/// Warns or fails if the arguments or the proof files do not suit the targets, before any check has taken time.
+fn validate(args: &CheckArgs, targets: &[CliTarget]) -> Result<(), CommandError> {
     if args.policy.is_some() && !targets.iter().any(CliTarget::is_loop) {
         output::complain("warning: `--policy` has no effect, because only the target `reconcile` has policies");
     }
-    for target in &targets {
+    for target in targets {
         if target.is_loop() && !args.rule.is_empty() {
             return Err(CommandError::usage("the loop of a controller checks all its rules: omit `--rule`"));
         }
@@ -70,40 +97,7 @@ pub(super) fn check(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
         }
         warn_of_damaged_proofs(target, args.format);
     }
-
-    let mut checks = Vec::new();
-    for target in &targets {
-        checks.extend(checks_of(args, target, &options).into_iter().map(|options| (target, options)));
-    }
-    let has_captions = is_main_job(args) && targets.iter().all(|target| !target.main_bounds().is_empty());
-    let publish = |reports: &[Report]| publish(args, &files, output, reports, has_captions, &options.watch);
-    let mut reports = Vec::new();
-    let mut proof_files = Vec::new();
-    for (index, (target, options)) in checks.iter().enumerate() {
-        // Giving up ends the process, so this check and all later ones are reported as given up.
-        let give_up = |stop: Stop, so_far: Option<Report>| {
-            let mut lost: Vec<_> =
-                checks[index..].iter().map(|(target, options)| given_up(target, options, stop)).collect();
-            if let Some(report) = so_far {
-                lost[0] = cut_short(report, stop);
-            }
-            let exit = publish(&reports.iter().cloned().chain(lost).collect::<Vec<_>>()).unwrap_or_else(|error| {
-                output::complain(&error.message);
-                error.exit
-            });
-            std::process::exit(exit as i32);
-        };
-
-        let FinishedCheck { report, proofs } = run_check(args, target, options, output, give_up)?;
-        reports.push(report);
-        if args.keep_proofs {
-            proof_files.push((*target, proofs));
-        }
-    }
-
-    drop(signals);
-    let exit = publish(&reports);
-    proof_files.into_iter().try_for_each(|(target, text)| write_proof_file(target, text.as_deref())).and(exit)
+    Ok(())
 }
 
 fn check_options(args: &CheckArgs, watch: Arc<Watch>) -> CheckOptions {
@@ -133,6 +127,12 @@ fn check_options(args: &CheckArgs, watch: Arc<Watch>) -> CheckOptions {
     }
 }
 
+/// A target with one bound and one policy.
+struct PlannedCheck<'a> {
+    target: &'a CliTarget,
+    options: CheckOptions,
+}
+
 struct FinishedCheck {
     report: Report,
     /// The text for the proof file, if `--keep-proofs` has produced one.
@@ -143,8 +143,7 @@ struct FinishedCheck {
 /// methods that have ended.
 fn run_check(
     args: &CheckArgs,
-    target: &CliTarget,
-    options: &CheckOptions,
+    PlannedCheck { target, options }: &PlannedCheck<'_>,
     output: &Output,
     give_up: impl FnOnce(Stop, Option<Report>) + Send,
 ) -> Result<FinishedCheck, CommandError> {
@@ -218,6 +217,28 @@ fn publish_errors(
     written.map(|()| exit)
 }
 
+/// Ends the process, because the first of the unfinished checks does not stop. It and all later ones are reported as
+/// given up, except for the results that it has `so_far`.
+fn publish_and_exit(
+    destination: &ReportDestination<'_>,
+    finished: &[Report],
+    unfinished: &[PlannedCheck<'_>],
+    stop: Stop,
+    so_far: Option<Report>,
+) -> ! {
+    let mut lost: Vec<_> = unfinished.iter().map(|planned| given_up(planned.target, &planned.options, stop)).collect();
+    if let Some(report) = so_far {
+        lost[0] = cut_short(report, stop);
+    }
+
+    let reports: Vec<_> = finished.iter().cloned().chain(lost).collect();
+    let exit = publish(destination, &reports).unwrap_or_else(|error| {
+        output::complain(&error.message);
+        error.exit
+    });
+    std::process::exit(exit as i32)
+}
+
 /// The report on a check that did not end by itself after a limit, or that was to come after such a one.
 fn given_up(target: &CliTarget, options: &CheckOptions, stop: Stop) -> Report {
     let declaration = &target.declaration;
@@ -236,19 +257,22 @@ fn cut_short(mut report: Report, stop: Stop) -> Report {
     report
 }
 
-/// Prints the reports, writes all files, and returns the exit code.
-fn publish(
-    args: &CheckArgs,
-    files: &[(Format, PathBuf)],
-    output: &Output,
-    reports: &[Report],
+/// Where the reports go, and in which form.
+struct ReportDestination<'a> {
+    args: &'a CheckArgs,
+    files: &'a [(Format, PathBuf)],
+    output: &'a Output,
     has_captions: bool,
-    watch: &Watch,
-) -> Result<Exit, CommandError> {
+    watch: &'a Watch,
+}
+
+/// Prints the reports, writes all files, and returns the exit code.
+fn publish(destination: &ReportDestination<'_>, reports: &[Report]) -> Result<Exit, CommandError> {
+    let ReportDestination { args, files, output, has_captions, watch } = *destination;
     let verdict = reports.iter().map(|report| report.verdict).max().unwrap_or(Verdict::Vacuous);
     let style = Style { colour: output.colour, width: output.width, verbose: args.verbose };
     let plain = Style { colour: false, ..style };
-    let is_overview = args.format == Format::Text && args.targets.is_empty() && reports.len() > 1 && !args.verbose;
+    let is_overview = args.format == Format::Text && uses_default_targets(args) && reports.len() > 1 && !args.verbose;
     let caption_of = |report: &Report| if has_captions { caption(report) } else { None };
     let text = if is_overview {
         captioned_overview(verdict, reports, style, &caption_of)
@@ -288,9 +312,9 @@ fn write_certificate(path: &Path, reports: &[Report]) -> Result<(), CommandError
     output::write(path, &text)
 }
 
-/// The options of each check of a target.
-fn checks_of(args: &CheckArgs, target: &CliTarget, options: &CheckOptions) -> Vec<CheckOptions> {
-    let mut options = options.clone();
+/// Lists the checks of a target.
+fn checks_of<'a>(args: &CheckArgs, target: &'a CliTarget, common: &CheckOptions) -> Vec<PlannedCheck<'a>> {
+    let mut options = common.clone();
     let mut bounds = vec![options.bound.clone()];
 
     // The check of all examples has to be quick, and to work without Z3.
@@ -304,21 +328,28 @@ fn checks_of(args: &CheckArgs, target: &CliTarget, options: &CheckOptions) -> Ve
 
     let mut checks = Vec::new();
     for &policy in policies(args, target) {
-        checks.extend(bounds.iter().map(|bound| CheckOptions { policy, bound: bound.clone(), ..options.clone() }));
+        checks.extend(bounds.iter().map(|bound| PlannedCheck {
+            target,
+            options: CheckOptions { policy, bound: bound.clone(), ..options.clone() },
+        }));
     }
     checks
 }
 
+fn uses_default_targets(args: &CheckArgs) -> bool {
+    args.targets.is_empty()
+}
+
 /// Returns true if the arguments choose neither the systems nor their bounds.
 fn is_main_job(args: &CheckArgs) -> bool {
-    args.targets.is_empty() && args.bound.is_none() && !args.unbounded && args.certificate.is_none()
+    uses_default_targets(args) && args.bound.is_none() && !args.unbounded && args.certificate.is_none()
 }
 
 /// The policies under which a target is checked.
 fn policies<'p>(args: &'p CheckArgs, target: &CliTarget) -> &'p [Policy] {
     match &args.policy {
         Some(policy) => std::slice::from_ref(policy),
-        None if args.targets.is_empty() && target.is_loop() => Policy::value_variants(),
+        None if uses_default_targets(args) && target.is_loop() => Policy::value_variants(),
         None => &[Policy::Seed],
     }
 }
