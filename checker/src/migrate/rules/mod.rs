@@ -9,35 +9,29 @@
 //! 4. The same two methods succeed with messages and outside systems.
 //!
 //! A constraint establishes nothing: a command that would break it fails, and its message then holds back its row.
+//!
+//! This module lists the claims and records their findings. `methods` has the order of the work, and the reasons for it.
 
+mod methods;
 mod new_version;
 mod runs;
 mod searches;
 mod timers;
 
 use super::MigrateOptions;
-use super::backfill;
 use super::bounds::BoundChoice;
 use super::claim::{ClaimSubject, RESETTABLE, RuleClaim};
 use super::engine::{MethodObserver, MigrationEngine};
 use super::evidence::{ClaimEvidence, Conclusion, RefutingRun};
 use super::influence::Cone;
-use super::namesakes::namesake;
-use super::phases::{Phases, Purpose};
+use super::phases::Purpose;
 use super::premises::RowPremises;
-use super::senders::{outside_conversions, sender_in};
+use super::senders::outside_conversions;
 use super::union::Union;
-use super::untouched::Tolerated;
-use super::with_messages::MessageJudge;
-use crate::diff::command_likenesses;
 use selvedge_engine::checklist::{Checklist, EntryId};
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::rules::rules_of;
-use selvedge_engine::unbounded::Induction;
-use selvedge_engine::unbounded::internal::Inference;
-use selvedge_spec::ir::Rule;
 use selvedge_sql_schema::Migration;
-use std::cell::LazyCell;
 
 /// The cause for a claim on which no further work was spent.
 pub(super) const REFUSED_ALREADY: &str = "the migration is refused already";
@@ -175,95 +169,6 @@ impl<'a> RuleClaims<'a> {
         is_bounded
     }
 
-    /// Applies the methods, the cheapest first. Each runs only for the claims that the earlier ones have left open.
-    fn decide(&mut self, engine: &MigrationEngine<'_>) {
-        self.classify(engine);
-        self.search_briefly(engine);
-        if let Some(whole) = engine.whole {
-            self.keep_unaffected(whole);
-        }
-        self.replay_known_paths(engine);
-
-        let numbers = self.prove(engine, |claim| !claim.needs_messages());
-        self.search_small_bounds(engine, &numbers);
-        self.search_declared_bounds(engine);
-
-        // The proof file usually has all the invariants. If not, the check of the new version infers them.
-        if !engine.known_proofs().is_empty() {
-            self.judge_with_messages(engine, |judge, claims| judge.prove(claims, Inference::Narrow));
-        }
-        // With messages, the check of a faulty version is long, and a refusal should not wait for further reasons.
-        if !self.is_refused() || !self.all.iter().any(RuleClaim::needs_messages) {
-            self.check_new_version(engine);
-        }
-        self.judge_with_messages(engine, |judge, claims| judge.prove(claims, Inference::Narrow));
-
-        // The guided search breaks a false rule far sooner than the solver gives up on it, so it comes first.
-        self.search_guided(engine);
-        if !self.is_refused() {
-            self.prove(engine, |claim| claim.sender.is_some());
-        }
-        self.judge_with_messages(engine, |judge, claims| {
-            judge.prove(claims, Inference::Wide);
-            judge.search_bounds(claims);
-        });
-        self.judge_timers(engine);
-    }
-
-    fn judge_with_messages(
-        &mut self,
-        engine: &MigrationEngine<'_>,
-        work: fn(&mut MessageJudge<'_>, &mut [RuleClaim<'_>]),
-    ) {
-        if let Some(whole) = engine.whole
-            && !self.is_refused()
-        {
-            let mut judge = MessageJudge { engine, whole, premises: &mut self.premises, timers_advance: false };
-            work(&mut judge, &mut self.all);
-            self.timers_advance |= judge.timers_advance;
-        }
-    }
-
-    /// Finds the claims that depend on messages, and settles those that need no method or suit none.
-    fn classify(&mut self, engine: &MigrationEngine<'_>) {
-        for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none() && !claim.is_outside) {
-            claim.sender = sender_in(engine.union, &cone_of(engine.union, &[claim]));
-            claim.finding = match claim.subject {
-                ClaimSubject::Rule(rule) if backfill::reads_converted_columns(engine.union, rule) => {
-                    let cause = "it judges steps, and reads what the backfill converts; pass `--offline`".to_owned();
-                    Some(Conclusion::NotExamined { cause })
-                }
-                ClaimSubject::Rule(rule) => {
-                    namesake(engine.union, rule).err().map(|cause| Conclusion::NotExamined { cause })
-                }
-                ClaimSubject::Settled => ClaimEvidence::of_idle_triggers(engine.union).map(Conclusion::Established),
-                ClaimSubject::Resettable | ClaimSubject::LegalRows => None,
-            };
-        }
-    }
-
-    /// Establishes the claims that the migration cannot affect.
-    fn keep_unaffected(&mut self, union: &Union<'_>) {
-        // These proofs relate columns and states by their names.
-        let keeps_names = union.keeps_wire_names();
-        let likenesses = LazyCell::new(|| command_likenesses(union.old, union.new, &self.options.check));
-
-        for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none()) {
-            let evidence = match claim.subject {
-                ClaimSubject::Rule(rule) => {
-                    let despite = |tolerated| ClaimEvidence::of_untouched_rule(union, rule, tolerated);
-                    match despite(Tolerated::Nothing).or_else(|| despite(Tolerated::Deadlines)) {
-                        None if keeps_names => despite(Tolerated::LikeCommands(&likenesses)),
-                        evidence => evidence,
-                    }
-                }
-                ClaimSubject::Resettable => ClaimEvidence::of_untouched_resets(union),
-                ClaimSubject::LegalRows | ClaimSubject::Settled => None,
-            };
-            claim.finding = evidence.map(Conclusion::Established);
-        }
-    }
-
     /// Returns true if a claim is refuted, and the user expects that.
     fn accepts_refutation(&self, claim: &RuleClaim<'_>) -> bool {
         self.options.unproved
@@ -294,53 +199,21 @@ impl<'a> RuleClaims<'a> {
         }
     }
 
-    /// Tries induction without messages for some claims. Returns a few numbers from the counterexamples to induction,
-    /// which the searches in small bounds try as inputs.
-    fn prove(&mut self, engine: &MigrationEngine<'_>, is_due: fn(&RuleClaim<'_>) -> bool) -> Vec<i64> {
-        let mut open: Vec<_> = self.all.iter_mut().filter(|claim| claim.wants_proof() && is_due(claim)).collect();
-        if open.is_empty() {
-            return Vec::new();
-        }
-        engine.announce("induction", open.iter().map(|claim| claim.name()));
-
-        let phases = Phases::new(engine.union, Purpose::Induction);
-        let goals: Vec<_> = open.iter().filter_map(|claim| claim.phased(&phases)).collect();
-        let is_listed = |rule: &Rule| open.iter().any(|claim| claim.name() == rule.name.text);
-        let proofs = engine.prove(&phases, &goals, &is_listed);
-        proofs.iter().for_each(|proofs| self.premises.add_proof(engine.union, proofs));
-
-        let mut hints = Vec::new();
-        for (index, claim) in open.iter_mut().enumerate() {
-            match proofs.as_ref().map(|proofs| &proofs.rules[index]) {
-                Ok(proved @ Induction::Proved) => {
-                    claim.is_inductive = true;
-                    claim.finding = ClaimEvidence::of_induction(proved).map(Conclusion::Established);
-                }
-                Ok(Induction::Failed { numbers, reason }) => {
-                    let usual = "induction does not prove it; a rule about the old rows may help";
-                    let is_inexpressible = reason.contains("does not cover");
-                    claim.doubt =
-                        Some(if is_inexpressible { format!("{reason}; see `--bound`") } else { usual.to_owned() });
-                    hints.extend(numbers.iter().filter(|number| !(0..=2).contains(*number)));
-                }
-                Err(reason) => claim.doubt = Some(reason.clone()),
-            }
-        }
-        // An input gets only a few values, so more hints would displace the usual samples.
-        hints.dedup();
-        hints.truncate(2);
-        hints
-    }
-
     /// The complete search that establishes a claim that has no other finding.
     fn sufficient_search(&self, claim: &RuleClaim<'_>) -> Option<ClaimEvidence> {
-        let bound = claim.searched_bound()?;
-        let suffices = match (claim.subject, bound) {
+        if claim.finding.is_some() {
+            return None;
+        }
+
+        let suffices = match (claim.subject, claim.searched_bound()?) {
+            // The stored rows can have values that no bound has.
             (ClaimSubject::LegalRows, _) => false,
+            // Induction proves no liveness, so without a declared bound there is no better evidence.
             (_, BoundChoice::Small(_)) => claim.bound.is_none() && claim.purpose() == Purpose::Runs,
-            _ => !claim.wants_proof() || self.options.check.bound.is_some(),
+            // Where a proof is possible, only the user can settle for a bound.
+            (_, BoundChoice::Declared(_)) => !claim.wants_proof() || self.options.check.bound.is_some(),
         };
-        if suffices && claim.finding.is_none() { claim.searched.clone() } else { None }
+        if suffices { claim.searched.clone() } else { None }
     }
 
     /// The conclusion for a claim that no method has decided, with the reason of each.
@@ -349,28 +222,47 @@ impl<'a> RuleClaims<'a> {
             return Conclusion::NotExamined { cause: REFUSED_ALREADY.to_owned() };
         }
 
-        let searched = claim.searched.as_ref().map(|evidence| format!("it {}", evidence.scope()));
-        let is_done = claim.bound.is_none() && searched.is_some();
-        let mut reasons: Vec<_> = searched.into_iter().chain(claim.doubt.clone()).collect();
-        reasons.extend(claim.obstacle.clone().filter(|reason| !is_done && !reasons.contains(reason)));
-        if let Some(doubt) = &claim.message_doubt {
-            reasons.push(doubt.clone());
-        } else if let Some(name) = &claim.sender {
-            reasons.push(format!("it depends on `{name}`, whose messages and reads were not followed for this rule"));
-        } else if claim.is_outside {
-            reasons
-                .push("it is about outside items, and the migration changes something that it depends on".to_owned());
-        }
-
         let cause = match claim.subject {
             ClaimSubject::LegalRows => self.undecided_rows.clone(),
-            _ => reasons.join("; "),
+            _ => open_reasons(claim).join("; "),
         };
         self.undecided(cause)
     }
 
     fn undecided(&self, cause: String) -> Conclusion {
         if self.options.unproved { Conclusion::LeftOut { cause } } else { Conclusion::NotExamined { cause } }
+    }
+}
+
+/// Says how far each method got with an open claim.
+fn open_reasons(claim: &RuleClaim<'_>) -> Vec<String> {
+    let mut reasons = Vec::new();
+    reasons.extend(claim.searched.as_ref().map(|evidence| format!("it {}", evidence.scope())));
+    reasons.extend(claim.doubt.clone());
+
+    // Small bounds grow until a search is incomplete, so the obstacle of the last is no news once one was complete.
+    let holds_in_small_bound = claim.bound.is_none() && claim.searched.is_some();
+    if let Some(obstacle) = &claim.obstacle
+        && !holds_in_small_bound
+        && !reasons.contains(obstacle)
+    {
+        reasons.push(obstacle.clone());
+    }
+
+    reasons.extend(reason_about_messages(claim));
+    reasons
+}
+
+/// Says why the methods with messages have not established a claim, if it needs them.
+fn reason_about_messages(claim: &RuleClaim<'_>) -> Option<String> {
+    if let Some(doubt) = &claim.message_doubt {
+        Some(doubt.clone())
+    } else if let Some(name) = &claim.sender {
+        Some(format!("it depends on `{name}`, whose messages and reads were not followed for this rule"))
+    } else if claim.is_outside {
+        Some("it is about outside items, and the migration changes something that it depends on".to_owned())
+    } else {
+        None
     }
 }
 
