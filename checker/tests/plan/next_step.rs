@@ -64,7 +64,7 @@ fn a_rule_without_a_proof_gets_a_bound() {
         entity Drawer { key id: Int; socks: Socks; spare: Socks; states initial final Open; }
         command Refill(id: Int, pairs: Socks, other: ref Drawer) on Drawer[id] {
             built when absent => create, set { socks = 0, spare = min(input.pairs % 50 * 2, 91) };
-            refilled when Drawer[input.other] is some => set { socks = Drawer[input.other].spare };
+            refilled when Drawer[input.other] is some => set { socks = min(Drawer[input.other].spare, input.pairs * 2) };
             lost otherwise => keep;
         }
         never odd: some d in Drawer: d.socks == 77;

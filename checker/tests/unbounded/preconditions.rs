@@ -1,6 +1,7 @@
 //! The invariants that no template has, and that come from the rule and a step. Each can be kept in a proof file.
 
 use super::single_rows::assert_inferred;
+use super::support::expanded;
 use selvedge_tests::need;
 
 #[test]
@@ -47,4 +48,15 @@ fn a_rule_about_worlds_or_steps_is_carried_back_through_a_copy() {
     {
         assert_inferred(&text.replace("RULE", rule), "error * 4");
     }
+}
+
+#[test]
+#[ignore = "slow: takes several seconds"]
+fn a_division_without_its_guard_is_still_a_valid_rule() {
+    need!(Z3);
+    let short = "fields total: u16; parts: u16; offered: u16;
+        make(total: u16, offered: u16) when input.offered > 0 && input.total / input.offered < 7 => set { total, offered, parts = 1 }
+        step() => set { parts = self.offered }
+        always r: all x in E: x.parts > 1 implies x.total / x.parts < 9;";
+    assert_inferred(&expanded(short), "max(a.offered, 1)");
 }

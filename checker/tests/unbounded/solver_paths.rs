@@ -89,3 +89,22 @@ fn a_question_about_a_list_follows_the_edits_of_all_earlier_steps() {
         never r: (first s in self.sizes: s * 3 == 3702) && sum(s for s in self.sizes) * 3 == 9999; }";
     assert_refuted(text, 3);
 }
+
+/// Z3 does not finish reading a definition that nests the tables of so many keys.
+#[test]
+fn a_change_of_each_row_can_read_many_other_rows() {
+    need!(Z3);
+    let reads = ["E[input.other].a", "E[input.other].b", "E[input.other].c", "y.a", "y.b", "y.c"];
+    let short = format!(
+        "fields a: u8; b: u8; c: u8;
+        entity F {{ key id: Int; states initial final Made; }}
+        make(a: u8, b: u8, c: u8) when input.id * 7 > 8638 && input.id < 1241 => set {{ a, b, c }}
+        command Mix(id: Int, other: Int) on F[id] {{
+            done when absent && E[input.other] is some => create, also each y in E: y.a > 0 {{ set {{ a = min({}, 255) }} }};
+            idle otherwise => keep;
+        }}
+        always r: count(x in E) < 6;",
+        reads.join(" + ")
+    );
+    assert_refuted(&expanded(&short), 6);
+}

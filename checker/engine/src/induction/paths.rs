@@ -132,7 +132,7 @@ impl<'a> Prover<'_, 'a> {
         mut path: SymbolicPath<'a>,
         wanted: Wanted<'a>,
     ) -> Result<(), String> {
-        let last = path.script.any_step();
+        let last = path.script.last_step();
         // Each goal gets a Boolean constant, which implies that the last step reaches it.
         let mut open = Vec::new();
         for goal in wanted(self.evidence) {

@@ -144,9 +144,8 @@ impl<'a> SymbolicPath<'a> {
         self.rounds.extend([Round { steps: first, repeats: Some(repeats) }, Round { steps: last, repeats: None }]);
     }
 
-    /// Appends a step that the script has just encoded.
+    /// Appends the last step, which the script has just encoded.
     pub(super) fn push(&mut self, step: SymbolicStep) {
-        self.script.advance();
         self.rounds.push(Round { steps: vec![step], repeats: None });
     }
 
@@ -157,7 +156,7 @@ impl<'a> SymbolicPath<'a> {
 
     /// Reads the steps that the solver has chosen.
     pub(super) fn run_in_model(&mut self, session: &mut SmtSession<'_>) -> Option<Run> {
-        let end = self.script.time;
+        let end = self.rounds.iter().flat_map(|round| &round.steps).next_back().map_or(0, |last| last.time + 1);
         let mut model = SolverModel::new(&mut session.solver, &mut self.script);
         let mut run = self.prefix.clone().unwrap_or(Run { first: model.index(&self.start)?, steps: Vec::new() });
         let mut now = self.now;

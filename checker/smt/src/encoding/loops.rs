@@ -127,7 +127,6 @@ impl<'a> SmtScript<'a> {
             only_key: Some(key.clone()),
             writes,
         });
-        self.define_world_after();
         self.wait_after_step();
         self.advance();
     }

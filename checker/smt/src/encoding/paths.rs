@@ -171,8 +171,8 @@ impl<'a> SmtScript<'a> {
         and(&parts)
     }
 
-    /// Defines the world after a step of any outcome.
-    pub fn any_step(&mut self) -> SymbolicStep {
+    /// Defines the world after the last step of a path, which any outcome can answer.
+    pub fn last_step(&mut self) -> SymbolicStep {
         let choice = self.constant();
         let mut answers = Vec::new();
         for command in (0..self.places.system.commands.len()).map(CommandId) {
@@ -183,7 +183,12 @@ impl<'a> SmtScript<'a> {
             }
         }
         self.assert(&format!("(< (- 1) {choice} {})", answers.len()));
-        self.step_with(answers)
+        let step = self.step_with(answers);
+        for (entity, function) in self.written_functions() {
+            let table = self.table_after(entity, function);
+            self.define_function(&self.name_after(entity, function), entity, function, &table);
+        }
+        step
     }
 
     /// Lets a path take a step of one outcome for one key, or leave it out. The world after it becomes the one before the next.
@@ -211,7 +216,6 @@ impl<'a> SmtScript<'a> {
             self.assert_answers(answer.outcome, &answer.scope);
         }
         self.taken = and(&[]);
-        self.define_world_after();
         SymbolicStep { time: self.time, answers, until: self.wait_after_step() }
     }
 
@@ -226,14 +230,10 @@ impl<'a> SmtScript<'a> {
     }
 
     /// Makes the world after the step the one before the next. Only the functions that it changes get new names.
-    pub fn advance(&mut self) {
+    pub(crate) fn advance(&mut self) {
         let mut tables = Vec::new();
-        for entity in (0..self.places.entities.len()).map(EntityId) {
-            for function in self.functions(entity) {
-                if self.is_written(entity, function) {
-                    tables.push((entity, function, self.table_after(entity, function)));
-                }
-            }
+        for (entity, function) in self.written_functions() {
+            tables.push((entity, function, self.table_after(entity, function)));
         }
 
         self.time += 1;
@@ -252,10 +252,13 @@ impl<'a> SmtScript<'a> {
     }
 
     /// Names each value of a function after the step, and returns a term that selects among these.
+    ///
+    /// The step itself must stand in no `define-fun`. Z3 4.8 can take minutes to read one that nests these tables, and no limit ends that.
     fn table_after(&mut self, entity: EntityId, function: RowFunction) -> String {
+        let after = self.term_after(entity, function);
         let mut cases = Vec::new();
         for key in self.named[entity.0].clone() {
-            let value = self.read(entity, function, &key, Moment::After);
+            let value = format!("(let (({KEY} {key})) {after})");
             if matches!(function, RowFunction::Occurrences(_)) {
                 for element in self.elements.clone() {
                     let count = self.named_value(function, &format!("(let (({ELEMENT} {element})) {value})"));
@@ -266,8 +269,14 @@ impl<'a> SmtScript<'a> {
             }
         }
 
-        // Any other key has no row, and any other element does not occur, whatever the function says.
-        let (_, last) = cases.pop().expect("a path has a key for each entity");
+        // Any other key has no row, and any other element does not occur. The other values of such a row do not matter.
+        let last = match function {
+            RowFunction::Exists => or(&[]),
+            RowFunction::Occurrences(_) => integer(0),
+            RowFunction::State | RowFunction::Has(_) | RowFunction::At(_) | RowFunction::Length(_) => {
+                cases.pop().expect("a path has a key for each entity").1
+            }
+        };
         cases.into_iter().rfold(last, |others, (test, value)| format!("(ite {test} {value} {others})"))
     }
 

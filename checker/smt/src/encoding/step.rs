@@ -115,7 +115,10 @@ impl SmtScript<'_> {
 
     pub(crate) fn define_world_after(&mut self) {
         let is_read = self.is_read.clone();
-        (0..self.places.entities.len()).for_each(|entity| self.define_after(EntityId(entity)));
+        for (entity, function) in self.written_functions() {
+            let after = self.term_after(entity, function);
+            self.define_function(&self.name_after(entity, function), entity, function, &after);
+        }
         self.is_read = is_read;
     }
 
@@ -218,23 +221,32 @@ impl SmtScript<'_> {
         }
     }
 
-    /// Defines the functions that the step changes. The last write of a change counts.
+    /// Lists the functions that the step may change.
+    pub(crate) fn written_functions(&self) -> Vec<(EntityId, RowFunction)> {
+        let mut written = Vec::new();
+        for entity in (0..self.places.entities.len()).map(EntityId) {
+            let functions = self.functions(entity).into_iter().filter(|function| self.is_written(entity, *function));
+            written.extend(functions.map(|function| (entity, function)));
+        }
+        written
+    }
+
+    pub(crate) fn name_after(&self, entity: EntityId, function: RowFunction) -> String {
+        format!("{} after", self.name(entity, function))
+    }
+
+    /// Returns the value of a function for [`KEY`] after the step. The last write of a change counts.
     ///
     /// The order of the changes does not matter: the static analysis lets no step change a row twice, and the
     /// interpreter refuses such a step.
-    fn define_after(&mut self, entity: EntityId) {
-        for function in self.functions(entity) {
-            let before = self.read(entity, function, KEY, Moment::Before);
-            let mut after = before.clone();
-            for change in self.changes.iter().filter(|change| change.entity == entity) {
-                if let Some((_, value)) = change.writes.iter().rfind(|write| write.0 == function) {
-                    after = format!("(ite {} {value} {after})", change.selects);
-                }
-            }
-            if after != before {
-                self.define_function(&format!("{} after", self.name(entity, function)), entity, function, &after);
+    pub(crate) fn term_after(&mut self, entity: EntityId, function: RowFunction) -> String {
+        let mut after = self.read(entity, function, KEY, Moment::Before);
+        for change in self.changes.iter().filter(|change| change.entity == entity) {
+            if let Some((_, value)) = change.writes.iter().rfind(|write| write.0 == function) {
+                after = format!("(ite {} {value} {after})", change.selects);
             }
         }
+        after
     }
 
     pub(crate) fn define_function(&mut self, name: &str, entity: EntityId, function: RowFunction, body: &str) {
