@@ -13,7 +13,7 @@ use crate::simulation::Run;
 use selvedge_smt::encoding::formula::{Moment, TermScope};
 use selvedge_smt::encoding::or;
 use selvedge_spec::internal::{searched_condition, sort_by_key};
-use selvedge_spec::ir::{EntityId, Expr, System, Type};
+use selvedge_spec::ir::{Entity, EntityId, Expr, System, Type, TypeKind};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy)]
@@ -27,6 +27,8 @@ struct PathSize {
 enum PathRows {
     /// This many of each entity.
     Each(usize),
+    /// Two of each entity, and four of one whose key is a record. Such a key mostly relates two rows, so each pair gets one.
+    Pairs,
     /// This many of each entity to which nothing refers. They share one row of each other, and so its limits.
     Sharing(usize),
     /// The row that a run has taken to a limit, such as a full list. The longest such run has the index 0.
@@ -34,13 +36,14 @@ enum PathRows {
 }
 
 /// The sizes that are tried in turn.
-const SIZES: [PathSize; 15] = [
+const SIZES: [PathSize; 16] = [
     PathSize { rows: PathRows::Each(1), passes: 3, loops: Loops::None },
     PathSize { rows: PathRows::Each(2), passes: 2, loops: Loops::None },
     PathSize { rows: PathRows::Each(2), passes: 4, loops: Loops::None },
     PathSize { rows: PathRows::Each(1), passes: 2, loops: Loops::Steps },
     PathSize { rows: PathRows::AfterRun(0), passes: 1, loops: Loops::None },
     PathSize { rows: PathRows::AfterRun(1), passes: 1, loops: Loops::None },
+    PathSize { rows: PathRows::Pairs, passes: 3, loops: Loops::None },
     PathSize { rows: PathRows::Sharing(4), passes: 4, loops: Loops::None },
     PathSize { rows: PathRows::Each(1), passes: 3, loops: Loops::Passes },
     PathSize { rows: PathRows::Each(1), passes: 4, loops: Loops::Steps },
@@ -108,20 +111,25 @@ impl<'a> Prover<'_, 'a> {
     fn empty_path(&self, rows: PathRows, prefixes: &[Run], sought: &[&Expr]) -> Option<SymbolicPath<'a>> {
         let setting = self.setting;
         let system = setting.places.system;
+        let has_record_key =
+            |entity: &Entity| matches!(system.underlying_kind(&entity.key.ty), Some(TypeKind::Record(_)));
         let counts = match rows {
             PathRows::AfterRun(_) if !setting.needs_one_row() => return None,
             PathRows::AfterRun(index) => return Some(SymbolicPath::after(setting, prefixes.get(index)?, sought)),
-            PathRows::Each(count) | PathRows::Sharing(count)
-                if count > 1 && setting.needs_one_row()
-                    || count.saturating_pow(deepest_quantifier(system)) > MAX_COMBINATIONS =>
-            {
-                return None;
-            }
             PathRows::Each(count) => vec![count; system.entities.len()],
+            PathRows::Pairs if !system.entities.iter().any(has_record_key) => return None,
+            PathRows::Pairs => {
+                system.entities.iter().map(|entity| if has_record_key(entity) { 4 } else { 2 }).collect()
+            }
             PathRows::Sharing(count) => (0..system.entities.len())
                 .map(|entity| if is_referred_to(setting.system, EntityId(entity)) { 1 } else { count })
                 .collect(),
         };
+
+        let most = counts.iter().copied().max().unwrap_or(0);
+        if most > 1 && setting.needs_one_row() || most.saturating_pow(deepest_quantifier(system)) > MAX_COMBINATIONS {
+            return None;
+        }
         Some(SymbolicPath::new(setting, &counts, sought))
     }
 
