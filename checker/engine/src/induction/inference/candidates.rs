@@ -5,6 +5,7 @@
 
 use super::focus::Focus;
 use super::table::{Clause, ClauseTable, NO_PREMISES, Premises, TimedWorld, has_rows, spread};
+use super::wider_limits::guess_wider_limits;
 use crate::evidence::Evidence;
 use crate::induction::claims::{InductiveClaim, StepId, asks_for_row, brings_rows};
 use selvedge_smt::guesses::candidates::{Breadth, Candidate, CandidateRows};
@@ -14,11 +15,10 @@ use selvedge_smt::guesses::flow::{ValueFlow, roots_within};
 use selvedge_smt::guesses::preconditions::{spaces_for_steps, spaces_for_worlds};
 use selvedge_smt::guesses::rings;
 use selvedge_smt::guesses::templates::{Guesses, Vocabulary};
-use selvedge_smt::guesses::terms::{is_aggregate, not};
-use selvedge_spec::internal::PathRoots;
+use selvedge_smt::guesses::terms::is_aggregate;
 use selvedge_spec::internal::places::{PlaceId, ValueSort};
 use selvedge_spec::interpret::Scope;
-use selvedge_spec::ir::{Comparison, EntityId, Expr, Path, Root, RuleBody, RuleKind, StateId, System};
+use selvedge_spec::ir::{Comparison, EntityId, Expr, Path};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -387,29 +387,4 @@ fn paths_of(condition: &Expr) -> BTreeSet<Path> {
     let mut paths = BTreeSet::new();
     condition.visit_paths(&mut |path| _ = paths.insert(path.clone()));
     paths
-}
-
-/// Guesses that a rule which counts or adds rows also holds with the rows in one more state.
-fn guess_wider_limits(system: &System, guesses: &mut Guesses) {
-    fn widened(expr: &Expr, roots: &PathRoots, entity: EntityId, added: StateId) -> Expr {
-        match expr {
-            Expr::In(Root::Bound(depth), states) if roots.bound[*depth] == entity => {
-                Expr::In(Root::Bound(*depth), states.iter().copied().chain([added]).collect())
-            }
-            _ => expr.map_children(|child, role| widened(child, &roots.bind(role.bound), entity, added)),
-        }
-    }
-
-    let roots = PathRoots::new(None, None);
-    for rule in system.rules.iter().filter(|rule| matches!(rule.kind, RuleKind::Always | RuleKind::Never)) {
-        let RuleBody::World(body) = &rule.body else { continue };
-        if !body.contains(is_aggregate) {
-            continue;
-        }
-        for (index, entity) in system.entities.iter().enumerate() {
-            let wider =
-                entity.state_ids().map(|state| widened(body, &roots, EntityId(index), state)).filter(|it| it != body);
-            guesses.add(wider.map(|it| if rule.kind == RuleKind::Always { it } else { not(it) }));
-        }
-    }
 }

@@ -30,6 +30,7 @@ mod single_rows;
 mod small_worlds;
 mod support;
 mod table;
+mod wider_limits;
 
 use super::claims::InductiveClaim;
 use super::proof::FailedClaim;
