@@ -16,7 +16,7 @@ fn checked_by_solver(text: &str) -> Report {
     report
 }
 
-/// Asserts that a path from Z3 with at least so many steps breaks the rule `r`.
+/// Asserts that a path from Z3 of at least the given length breaks the rule `r`.
 #[track_caller]
 fn assert_refuted(text: &str, steps: usize) {
     let report = checked_by_solver(text);
@@ -90,7 +90,7 @@ fn a_question_about_a_list_follows_the_edits_of_all_earlier_steps() {
     assert_refuted(text, 3);
 }
 
-/// Z3 does not finish reading a definition that nests the tables of so many keys.
+/// Z3 does not finish reading a definition that nests the tables of many keys.
 #[test]
 fn a_change_of_each_row_can_read_many_other_rows() {
     need!(Z3);

@@ -149,7 +149,7 @@ impl<'a> SymbolicPath<'a> {
         self.rounds.push(Round { steps: vec![step], repeats: None });
     }
 
-    /// Returns the assertion that the loops skip at most so many steps.
+    /// Returns the assertion that limits the number of steps which the loops skip.
     pub(super) fn limit_on_skips(&self, steps: usize) -> String {
         format!("(assert (<= {} {steps}))", apply("+", "0", &self.skipped))
     }

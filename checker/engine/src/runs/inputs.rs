@@ -28,7 +28,7 @@ const MAX_NARROW_CONSTANT: i128 = 100;
 /// The largest small number in a key that is drawn as any other value. A large key would hardly ever name a row.
 const KEY_SCALE: i128 = 3;
 
-/// Where a number comes from. A source that does not apply gives a small number.
+/// The source of a drawn number. One that does not apply gives a small number.
 #[derive(Clone, Copy)]
 enum NumberSource {
     Stored,
@@ -48,7 +48,7 @@ const NUMBER_SOURCES: [(NumberSource, u8); 6] = [
     (NumberSource::Small, 7),
 ];
 
-/// Where a key comes from. A source that does not apply gives one of the style's keys.
+/// The source of a drawn key. One that does not apply gives one of the style's keys.
 #[derive(Clone, Copy)]
 enum KeySource {
     AnyValue,
@@ -71,7 +71,7 @@ pub(crate) struct RandomInputs<'a> {
     context: ValueContext<'a>,
 }
 
-/// What the parts of a value need to know about the whole. The recursion of [`DrawValues`] has no parameter for it.
+/// The context that all parts of a drawn value share. The recursion of [`DrawValues`] has no parameter for it.
 struct ValueContext<'a> {
     /// The time of the command that is being drawn.
     now: i64,

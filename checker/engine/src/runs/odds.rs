@@ -12,7 +12,7 @@ pub(super) trait Odds {
     /// Returns true with a probability of `share` in 16.
     fn sixteenths(&mut self, share: u8) -> bool;
 
-    /// Returns one of the choices, each in proportion to the weight beside it.
+    /// Returns one of the choices, each in proportion to its weight.
     fn weighted<T: Copy>(&mut self, choices: &[(T, u8)]) -> T;
 }
 

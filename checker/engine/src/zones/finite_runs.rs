@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// first, but keeps the comparisons that lead to a doubt (see [`Precision::doubted`]).
 const REACHES: [i64; 4] = [2, 2, 8, 64];
 
-/// What remains open after real runs were sought for the observations of a search.
+/// The results of a search that no real run has confirmed.
 struct Unconfirmed {
     /// The observations without a real run, each with the reason.
     doubts: BTreeMap<Observation, String>,

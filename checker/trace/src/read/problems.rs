@@ -1,6 +1,6 @@
 //! The wording of those problems with a line for which a verdict has advice.
 //!
-//! The public result keeps a problem only as text. So the code that recognises a text is here, beside the code that
+//! The public result keeps a problem only as text. So the code that recognises a text is here, with the code that
 //! writes it.
 
 use std::fmt::Display;

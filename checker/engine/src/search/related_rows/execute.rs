@@ -76,7 +76,7 @@ pub(super) struct Transition {
     pub(super) answer: Option<(CommandId, OutcomeId)>,
 }
 
-/// What some queries add to the report in one world: their number of steps, and the rules that they exercise.
+/// The contribution of some queries to the report in one world: their number of steps, and the rules that they exercise.
 #[derive(Clone, Debug)]
 pub(super) struct QueryTally {
     pub(super) steps: u64,

@@ -22,7 +22,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The most worlds in which a real run is sought for the faults of one rule.
 const MAX_ATTEMPTS: usize = 16;
 
-/// Whether the steps could be repeated on the system under check.
+/// The result of repeating the steps on the system under check.
 pub(super) enum RepeatedSteps {
     /// It has loaded all rows that it was given.
     Tested,
