@@ -1,4 +1,8 @@
 //! Branches: the courses that a step, or the evaluation of a rule, can take in a shape.
+//!
+//! A *shape* is a world's rows with a variable for each value that depends on the clock, and a *zone* is a set of
+//! values (*points*) of these variables and of `now`. For example, a command with the guard `now <= expires` has two
+//! branches: one for the points at which the guard holds, and one for the others.
 
 use super::cases::{Guard, NoValue};
 use super::shape::ShapeId;
@@ -13,7 +17,7 @@ use selvedge_spec::ir::{Expr, OutcomeId, RuleKind};
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Arrival {
     pub(super) shape: ShapeId,
-    /// The value of each variable of that shape.
+    /// The value of each variable of that shape, expressed by the variables before the step.
     pub(super) values: Vec<Offset>,
     /// False if only a timer's delay starts again, or the commands in flight change.
     pub(super) changes_row: bool,
@@ -34,8 +38,17 @@ pub(super) struct BranchResult {
     pub(super) observations: Vec<Observation>,
     /// The values of conditions that separate branches but give no observation, such as the filter of a view.
     pub(super) conditions: Vec<bool>,
-    /// The expressions that zones cannot decide, in words. Each has its rule, or `None` if the step is unknown.
-    pub(super) declined: Vec<(Option<RuleId>, String)>,
+    /// The expressions that zones cannot decide, in words.
+    pub(super) declined: Vec<(DeclinedItem, String)>,
+}
+
+/// The item that stays undecided because zones cannot express one of its expressions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum DeclinedItem {
+    /// The result of a step is unknown. The search then lacks the runs after that step, and proves no rule.
+    Step,
+    /// Only this rule stays open.
+    Rule(RuleId),
 }
 
 /// The item that a branch evaluates.
@@ -54,7 +67,8 @@ pub(super) enum BranchOf {
 pub(super) struct Branch {
     /// A number that no other branch of the search has.
     pub(super) id: usize,
-    /// The number of the cached branch that this one repeats in another shape, or else its own.
+    /// The number of the cached branch of which this branch is a copy for another shape. It equals `id` if the branch
+    /// does not come from the cache.
     pub(super) source: usize,
     pub(super) of: BranchOf,
     /// The delivery of a command: at once, or in two steps.

@@ -14,6 +14,10 @@
 //! ```
 //!
 //! The computation must be deterministic: a case is identified only by the sequence of these results.
+//!
+//! A *point* gives a value to `now` and to each stored value that depends on the clock. A *zone* is a set of points,
+//! given by constraints of the form `x - y <= c`. A value that has no such form, such as `a + b`, gets a further
+//! variable: an [`Unknown`].
 
 use super::linear::LinearSum;
 use super::zone::{Constraint, NOW, Offset, UNLIMITED, ZERO, Zone, ZoneVariable};
@@ -21,10 +25,10 @@ use selvedge_spec::interpret::EvalError;
 use selvedge_spec::ir::Arithmetic;
 use std::borrow::Cow;
 
-/// The most cases of one computation.
+/// The maximum number of cases of one computation.
 const MAX_CASES: usize = 1 << 14;
 
-/// The most variables in one sum. The work to limit a sum grows with the factorial of this number.
+/// The maximum number of variables in one sum. The work to limit a sum grows with the factorial of this number.
 const MAX_TERMS: usize = 6;
 
 const DAY: i64 = 86_400_000;
@@ -214,6 +218,7 @@ impl TimeCase<'_> {
 
         if self.guard != Guard::default() {
             let all = Zone::all(self.size);
+            // No point takes this case, so either result will do.
             let Some(zone) = self.guard.part_of(&all) else { return false };
             if zone.implies(constraint) {
                 return true;
@@ -223,6 +228,7 @@ impl TimeCase<'_> {
             }
         }
 
+        // Each comparison that could go both ways has added one constraint, so their number is the index of this one.
         let holds = self.given.get(self.guard.constraints.len()).copied().unwrap_or(true);
         self.guard.constraints.push(if holds { constraint } else { constraint.negated() });
         holds

@@ -8,11 +8,15 @@
 //!
 //! For example, a command that sets `expires = now + 1d` keeps that instant within a day of the clock. One that sets
 //! `expires = expires + 1d` without a guard can move it without end: that command *drifts* to the last instant.
+//!
+//! A *shape* is a world's rows with a variable for each value that depends on the clock. A *branch* is one case of a
+//! step or a rule, such as `Pay` where `now <= expires`. The analysis is a fixed point over shapes, with an interval
+//! for each distance.
 
 use super::branch::BranchOf;
 use super::model::TimedModel;
 use super::shape::ShapeId;
-use super::zone::{Constraint, FIRST_SLOT, NOW, Offset, UNLIMITED, ZERO, Zone, add};
+use super::zone::{Constraint, NOW, Offset, UNLIMITED, ZERO, Zone, add};
 use selvedge_spec::internal::CLOCK_END;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{CLOCK_START, CommandId};
@@ -61,13 +65,15 @@ pub(super) type Drifts = BTreeSet<(CommandId, RangeEnd)>;
 /// Limits on the distances of a shape's variables to `now` and to the start of the clock, at every arrival.
 struct Distances {
     limits: Vec<Constraint>,
+    /// The number of calls of `include` that have loosened a limit.
     growths: usize,
 }
 
 impl Distances {
     fn of(zone: &Zone) -> Self {
         let pairs = (0..zone.size()).flat_map(|left| (0..zone.size()).map(move |right| (left, right)));
-        let pairs = pairs.filter(|(left, right)| left != right && *left.min(right) < FIRST_SLOT);
+        let is_reference = |variable: usize| matches!(variable, ZERO | NOW);
+        let pairs = pairs.filter(|(left, right)| left != right && (is_reference(*left) || is_reference(*right)));
         let limits = pairs.map(|(left, right)| Constraint { left, right, most: zone.most(left, right) });
         Self { limits: limits.collect(), growths: 0 }
     }

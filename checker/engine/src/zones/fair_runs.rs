@@ -1,8 +1,11 @@
 //! Presents a [`RunGraph`] to the search for fair cycles.
 //!
-//! Nodes and edges both become its worlds, so that each demand on a run is a [`Recurrence`]: if the run visits a request
-//! again and again, it also visits a response again and again. A real run in which time passes without end meets all
-//! of them, so a graph without such a cycle proves the rule.
+//! A node of the graph is a set of worlds that differ only in `now` and in their *slots*, the stored values that depend
+//! on the clock. An edge is a step, or one millisecond that passes.
+//!
+//! Nodes and edges both become worlds of that search, so that each demand on a run is a [`Recurrence`]: if the run
+//! visits a request again and again, it also visits a response again and again. A real run in which time passes without
+//! end meets all of them, so a graph without such a cycle proves the rule.
 //!
 //! For example, take a cycle whose nodes all have `now <= expires`. Each is a request of the demand for `expires`, and
 //! a step that changes `expires` is a response. Without such a step the cycle does not count: a run that stays on it
@@ -11,7 +14,7 @@
 //! The nodes are numbered first, and the edges after them. A demand that some fair real run fails would be unsound;
 //! a missing demand only adds cycles.
 
-use super::branch::{Branch, BranchOf};
+use super::branch::{Branch, BranchOf, DeclinedItem};
 use super::model::TimedModel;
 use super::run_graph::{RunGraph, RunNode};
 use super::shape::SlotId;
@@ -21,7 +24,7 @@ use crate::rules::row_liveness::covers;
 use crate::state_graph::{Action, Edge, PathStep, WorldId, world_id};
 use selvedge_spec::interpret::internal::is_in_transaction;
 use selvedge_spec::interpret::{Value, World};
-use selvedge_spec::ir::{EntityId, RunBody, StateId};
+use selvedge_spec::ir::{EntityId, Fairness, RunBody, StateId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -37,7 +40,8 @@ impl RunGraph {
         self.edge_of(world).map_or(world as usize, |edge| self.edges[edge].to)
     }
 
-    /// Creates a demand from its request and response in each node, and its responses among the edges.
+    /// Creates a demand from its request and response in each node, and its responses among the edges. `on_edge` gets
+    /// the node at which an edge starts, and its step, or `None` if time passes.
     fn demand(
         &self,
         in_node: impl Fn(&RunNode) -> Recurrence,
@@ -69,6 +73,7 @@ impl RunGraph {
             demands.push(self.duty_demand(model, &duty));
         }
 
+        // Every run meets a demand without a request.
         demands.retain(|demand| demand.iter().any(|it| it.is_request));
         demands
     }
@@ -136,9 +141,14 @@ fn is_limited(node: &RunNode, variable: usize) -> bool {
 struct Duty<'a> {
     /// The indices of the commands in the bound.
     commands: Vec<usize>,
-    /// The assumption; `None` for a timer.
-    assumption: Option<&'a selvedge_spec::ir::Fairness>,
-    is_strong: bool,
+    source: DutySource<'a>,
+}
+
+#[derive(Clone, Copy)]
+enum DutySource<'a> {
+    /// Every run is weakly fair to a timer.
+    Timer,
+    Assumption(&'a Fairness),
 }
 
 impl Duty<'_> {
@@ -151,8 +161,10 @@ impl Duty<'_> {
         }
 
         let (id, _) = model.input.task.commands[index];
-        let Some(assumption) = self.assumption else { return model.input.task.system.command(id).fires(outcome) };
-        step.changes_row() && covers(assumption, id, outcome)
+        match self.source {
+            DutySource::Timer => model.input.task.system.command(id).fires(outcome),
+            DutySource::Assumption(assumption) => step.changes_row() && covers(assumption, id, outcome),
+        }
     }
 
     /// Says whether a node requests the duty, and whether it excuses a run from it.
@@ -160,7 +172,8 @@ impl Duty<'_> {
         let is_enabled = self.is_enabled(model, node);
         // An open transaction only lets other commands wait. It does not excuse them.
         let is_excused = !is_enabled && !is_in_transaction(&model.input.task.system, &node.sample_rows);
-        Recurrence { is_request: is_enabled, is_response: is_excused && !self.is_strong }
+        let is_strong = matches!(self.source, DutySource::Assumption(assumption) if assumption.strong);
+        Recurrence { is_request: is_enabled, is_response: is_excused && !is_strong }
     }
 
     /// Returns true if some command does the duty at every point of a node, whatever a skewed clock shows. Demanding
@@ -180,18 +193,19 @@ impl Duty<'_> {
 
         node.possible.iter().any(|branch| {
             let belongs_to_duty = matches!(branch.of, BranchOf::Command(index) if self.commands.contains(&index));
-            belongs_to_duty && branch.result.declined.iter().any(|(rule, _)| rule.is_none())
+            belongs_to_duty && branch.result.declined.iter().any(|(item, _)| *item == DeclinedItem::Step)
         })
     }
 }
 
-/// Lists a duty for each timer of the model, and for each assumption of a rule one for each row or one for all.
+/// Lists the duties of the timers and of a rule's fairness assumptions. An assumption has a duty for each row, or a
+/// single duty if the step of any row satisfies it.
 fn duties<'a>(model: &TimedModel<'_>, rule: &'a RunBody) -> Vec<Duty<'a>> {
     let task = model.input.task;
     let mut duties = Vec::new();
     for &index in model.input.commands {
         if model.input.command(index).due.is_some() {
-            duties.push(Duty { commands: vec![index], assumption: None, is_strong: false });
+            duties.push(Duty { commands: vec![index], source: DutySource::Timer });
         }
     }
 
@@ -206,7 +220,7 @@ fn duties<'a>(model: &TimedModel<'_>, rule: &'a RunBody) -> Vec<Duty<'a>> {
             }
         }
         for commands in rows.into_values() {
-            duties.push(Duty { commands, assumption: Some(assumption), is_strong: assumption.strong });
+            duties.push(Duty { commands, source: DutySource::Assumption(assumption) });
         }
     }
     duties
@@ -232,6 +246,7 @@ impl WorldGraph for RunGraph {
             Some(_) => return None,
             None => self.nodes.len() + self.nodes[from as usize].edges.get(index)?,
         };
+        // The action is a dummy: routes are built from the edges of the `RunGraph` itself.
         Some(Edge { to: world_id(to), act: Action::wait(0), answer: None })
     }
 

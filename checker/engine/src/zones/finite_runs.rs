@@ -3,8 +3,14 @@
 //! An observation without a real run is a *doubt*. While a verdict depends on one, the search is repeated more
 //! precisely. Each complete search has every real run, so the last complete one gives the result. A repetition that a
 //! limit cuts off proves nothing, and does not replace the search before it.
+//!
+//! An *observation* is something on which a verdict depends, such as a violated rule or a reached state. *Widening*
+//! forgets the distances between instants beyond a multiple of the largest constant, its *reach*. For example, zones
+//! that have forgotten which of two old deadlines is earlier may show a violation that no real instants allow. A
+//! greater reach can remove that doubt.
 
-use super::drift::{Drifts, drifts};
+use super::branch::DeclinedItem;
+use super::drift::drifts;
 use super::model::TimedModel;
 use super::probe::Prober;
 use super::search::{Precision, ZoneSearch};
@@ -23,7 +29,8 @@ const REACHES: [i64; 4] = [2, 2, 8, 64];
 struct Unconfirmed {
     /// The observations without a real run, each with the reason.
     doubts: BTreeMap<Observation, String>,
-    /// True if the nearest site of some path has no real run. A more precise search may then find a shorter path.
+    /// True if the shortest route to some violation or example has no real run. A more precise search may then find a
+    /// shorter path.
     may_be_shorter: bool,
 }
 
@@ -42,14 +49,12 @@ impl ZoneCheck<'_> {
 
         for (level, reach) in REACHES.into_iter().enumerate() {
             let is_first = level == 0;
-            let search = loop {
-                let search = ZoneSearch::run(model, &mut prober, &Precision { reach, doubted: &doubted, budget })?;
-                // The first search has every real run, so the later ones can add no drift.
-                let may_drift = is_first && search.shifts && search.stop.is_none();
-                let found = if may_drift { drifts(model, &search.is_taken) } else { Drifts::new() };
-                if !model.add_drifts(&found) {
-                    break search;
-                }
+            let precision = Precision { reach, doubted: &doubted, budget };
+            // The first search has every real run, so the later ones can add no drift.
+            let search = if is_first {
+                search_until_drifts_are_known(model, &mut prober, &precision)?
+            } else {
+                ZoneSearch::run(model, &mut prober, &precision)?
             };
 
             let Unconfirmed { doubts, may_be_shorter } = self.confirm(model, &search);
@@ -93,15 +98,16 @@ impl ZoneCheck<'_> {
         let mut doubts = BTreeMap::new();
         let mut may_be_shorter = false;
         for (observation, sightings) in &search.sightings {
+            // A confirmed observation is tried again only if the report shows its path, which may get shorter.
             if !observation.has_path() && self.confirmed.observations.contains(observation) {
                 continue;
             }
 
-            let real = sightings.sites.iter().position(|site| {
+            let first_real_site = sightings.sites.iter().position(|site| {
                 let route = search.route(model, site);
                 self.confirmed.confirm(model, &route, *observation)
             });
-            may_be_shorter |= observation.has_path() && real != Some(0);
+            may_be_shorter |= observation.has_path() && first_real_site != Some(0);
 
             if let Some(site) = sightings.sites.first() {
                 let claim =
@@ -110,6 +116,7 @@ impl ZoneCheck<'_> {
             }
         }
 
+        // The run for one observation may also show an earlier one, so doubts are removed only now.
         doubts.retain(|observation, _| !self.confirmed.observations.contains(observation));
         Unconfirmed { doubts, may_be_shorter }
     }
@@ -136,11 +143,32 @@ impl ZoneCheck<'_> {
             self.exercised[TimerRule::TimePasses.id(&self.task.system).0] += search.limited;
         }
 
-        for (rule, text) in search.declined {
-            match rule {
-                Some(rule) => self.summary.open.entry(rule).or_insert(text),
-                None => self.summary.declined.get_or_insert(text),
+        for (item, text) in search.declined {
+            match item {
+                DeclinedItem::Rule(rule) => self.summary.open.entry(rule).or_insert(text),
+                DeclinedItem::Step => self.summary.declined.get_or_insert(text),
             };
+        }
+    }
+}
+
+/// Repeats a search until the model has a case for each *drift*: a command that may move an instant beyond the range of
+/// `Timestamp`.
+fn search_until_drifts_are_known(
+    model: &mut TimedModel<'_>,
+    prober: &mut Prober<'_>,
+    precision: &Precision<'_>,
+) -> Result<ZoneSearch, String> {
+    loop {
+        let search = ZoneSearch::run(model, prober, precision)?;
+        let may_drift = search.shifts && search.stop.is_none();
+        if !may_drift {
+            return Ok(search);
+        }
+
+        let found = drifts(model, &search.is_taken);
+        if !model.add_drifts(&found) {
+            return Ok(search);
         }
     }
 }

@@ -47,6 +47,7 @@ impl<'a> ModelInput<'a> {
         for &index in commands {
             let (id, input) = &task.commands[index];
             let command = task.system.command(*id);
+            // A `delay` limits the first delivery of a message. A repeated delivery need not happen at all.
             if let Some(key) = &input.0[command.key_input]
                 && !is_repeat(command, input)
                 && let Some(limit) = time.limits[id.0]
@@ -97,6 +98,7 @@ impl<'a> ModelInput<'a> {
         let entity = system.entity(command.entity);
         let mut listed = system.bounds.get(self.task.bound).into_iter().flat_map(|bound| &bound.keys[command.entity.0]);
 
+        // If the bound lists the key for the entity, only the values of the timer's own input can lack it.
         let entry = if listed.any(|listed| Value::from(listed) == *key) {
             format!("{}.{}", command.name, command.inputs[command.key_input].name)
         } else {

@@ -2,10 +2,15 @@
 //!
 //! Every real run follows a path of a complete [`RunGraph`], so a rule holds if no fair cycle there violates it. A
 //! finding in the graph counts only with a real run. Without one it is a *doubt*, and a finer graph is tried.
+//!
+//! The search for cycles numbers both the nodes and the edges of the graph as its *worlds*. It finds a violation as a
+//! *lasso*: a stem, and a cycle that repeats forever. A *route* is a path of the graph whose instants are yet to be
+//! chosen.
 
+use super::branch::DeclinedItem;
 use super::model::TimedModel;
 use super::periodic::endless_run;
-use super::replay::RealRun;
+use super::replay::{RealRun, ReplayGoal};
 use super::run_graph::{GraphPrecision, RunGraph};
 use super::schedule::Route;
 use super::{ZoneCheck, refinement_budget};
@@ -23,8 +28,11 @@ const PRECISIONS: [GraphPrecision; 3] = [
     GraphPrecision { reach: 8, rounds: false },
 ];
 
-/// The most nodes to which a real run is sought, to show that a rule is not vacuous.
+/// The maximum number of nodes to which a real run is sought, to show that a rule is not vacuous.
 const MAX_STARTS: usize = 8;
+
+/// A finding for which no real run was found, and the reason that the report gives.
+type RunDoubt = (Observation, String);
 
 impl ZoneCheck<'_> {
     /// Checks these declared rules on a model.
@@ -41,36 +49,38 @@ impl ZoneCheck<'_> {
                 break;
             }
 
+            let is_first = level == 0;
             let graph = RunGraph::build(model, &open, precision, budget);
             let mut stop = graph.stop;
             let mut new_doubts = Vec::new();
             for (index, body) in &open {
                 let rule = RuleId::declared(*index);
-                if let Some(text) = graph.declined.get(&Some(rule)) {
+                if let Some(text) = graph.declined.get(&DeclinedItem::Rule(rule)) {
                     self.summary.open.insert(rule, text.clone());
                     continue;
                 }
                 match find_runs(self.task, &graph, body, &graph.demands(model, body)) {
                     Ok(found) => {
-                        if level == 0 {
+                        if is_first {
                             self.exercised[rule.0] += nodes(&graph, &found.starts).count() as u64;
                         }
-                        new_doubts.extend(self.confirm_runs(model, &graph, rule, body, &found));
+                        new_doubts.extend(self.confirm_runs(model, &graph, rule, body, &found).err());
                     }
                     Err(RunSearchError::Stopped(limit)) => stop = Some(limit),
                     Err(RunSearchError::InvalidLasso(message)) => return Err(message),
                 }
-                if let Some(text) = graph.declined.get(&None) {
+                // The graph lacks the runs after an unknown step. It can still show a violation, but proves nothing.
+                if let Some(text) = graph.declined.get(&DeclinedItem::Step) {
                     self.summary.open.insert(rule, text.clone());
                 }
             }
 
             // Only the first graph has to be complete. If a limit ends a finer one, the earlier doubts stay.
-            if level == 0 {
+            if is_first {
                 self.stop = self.stop.or(stop);
                 budget = refinement_budget(graph.nodes.len());
             }
-            if level == 0 || stop.is_none() {
+            if is_first || stop.is_none() {
                 doubts = new_doubts;
             }
 
@@ -82,7 +92,7 @@ impl ZoneCheck<'_> {
         Ok(())
     }
 
-    /// Seeks real runs for the findings about one rule. Returns the finding for which there is none, with the reason.
+    /// Seeks a real run for the most serious finding about one rule.
     fn confirm_runs(
         &mut self,
         model: &TimedModel<'_>,
@@ -90,63 +100,97 @@ impl ZoneCheck<'_> {
         rule: RuleId,
         body: &RunBody,
         found: &RunFindings,
-    ) -> Option<(Observation, String)> {
+    ) -> Result<(), RunDoubt> {
         if let Some((world, error)) = &found.error {
-            let route = graph.route_to(graph.node_of(*world));
-            let Some(run) = real_run(model, &route) else {
-                return Some((Observation::Fails(rule), route.doubt(model.input, "a world in which it has no value")));
-            };
-            let meaningless = Some(run.path(run.length()));
-            let detail = format!("the rule cannot be evaluated here: {error}");
-            self.confirmed.offer(rule, Ruling { meaningless, first: run.first_rows(), detail, ..Ruling::default() });
-            self.confirmed.observations.insert(Observation::Fails(rule));
-            return None;
+            return self.confirm_error(model, &graph.route_to(graph.node_of(*world)), rule, error);
         }
 
-        if let Some(LassoWorlds { stem, cycle }) = &found.lasso {
-            let route = graph.route(graph.node_of(stem[0]), &edges(graph, stem));
-            let legs = graph.legs(&edges(graph, cycle));
-
-            // A run can be called fair only if it is known which commands are enabled on its cycle.
-            let is_known = nodes(graph, cycle).all(|node| graph.knows_enabled(model, body, node));
-            let must_change = body.fair.iter().any(|assumption| assumption.strong);
-            let ruling = if is_known { endless_run(model, &route, &legs, must_change) } else { None };
-            let Some(ruling) = ruling else {
-                let whole = Route { first: route.first, legs: [route.legs, legs].concat() };
-                let cause = "the checker only finds cycles whose rounds are equally long";
-                let reason = whole.doubt_or(model.input, "an endless run that violates it", cause);
-                return Some((Observation::Decides(rule), reason));
-            };
-
-            self.confirmed.offer(rule, ruling);
-            self.confirmed.observations.extend([Observation::Decides(rule), Observation::Exercises(rule)]);
-            return None;
+        if let Some(lasso) = &found.lasso {
+            return self.confirm_lasso(model, graph, rule, body, lasso);
         }
+        self.confirm_exercised(model, graph, rule, &found.starts)
+    }
 
-        let routes: Vec<Route> =
-            nodes(graph, &found.starts).take(MAX_STARTS).map(|node| graph.route_to(node)).collect();
+    /// Seeks a real run along a route to a world in which a rule cannot be evaluated.
+    fn confirm_error(
+        &mut self,
+        model: &TimedModel<'_>,
+        route: &Route,
+        rule: RuleId,
+        error: &str,
+    ) -> Result<(), RunDoubt> {
+        let Some(run) = real_run(model, route) else {
+            return Err((Observation::Fails(rule), route.doubt(model.input, "a world in which it has no value")));
+        };
+        let meaningless = Some(run.path(run.length()));
+        let detail = format!("the rule cannot be evaluated here: {error}");
+        self.confirmed.offer(rule, Ruling { meaningless, first: run.first_rows(), detail, ..Ruling::default() });
+        self.confirmed.observations.insert(Observation::Fails(rule));
+        Ok(())
+    }
+
+    /// Seeks a real, fair and endless run along a lasso that violates a rule.
+    fn confirm_lasso(
+        &mut self,
+        model: &TimedModel<'_>,
+        graph: &RunGraph,
+        rule: RuleId,
+        body: &RunBody,
+        LassoWorlds { stem, cycle }: &LassoWorlds,
+    ) -> Result<(), RunDoubt> {
+        let route = graph.route(graph.node_of(stem[0]), &edges(graph, stem));
+        let legs = graph.legs(&edges(graph, cycle));
+
+        // A run can be called fair only if it is known which commands are enabled on its cycle.
+        let is_known = nodes(graph, cycle).all(|node| graph.knows_enabled(model, body, node));
+        let must_change = body.fair.iter().any(|assumption| assumption.strong);
+        let ruling = if is_known { endless_run(model, &route, &legs, must_change) } else { None };
+        let Some(ruling) = ruling else {
+            let whole = Route { first: route.first, legs: [route.legs, legs].concat() };
+            let cause = "the checker only finds cycles whose rounds are equally long";
+            let reason = whole.doubt_or(model.input, "an endless run that violates it", cause);
+            return Err((Observation::Decides(rule), reason));
+        };
+
+        self.confirmed.offer(rule, ruling);
+        self.confirmed.observations.extend([Observation::Decides(rule), Observation::Exercises(rule)]);
+        Ok(())
+    }
+
+    /// Seeks a real run to one of the worlds in which an obligation of a rule starts. Without such worlds the rule is
+    /// vacuous, and there is nothing to confirm.
+    fn confirm_exercised(
+        &mut self,
+        model: &TimedModel<'_>,
+        graph: &RunGraph,
+        rule: RuleId,
+        starts: &[WorldId],
+    ) -> Result<(), RunDoubt> {
+        let routes: Vec<Route> = nodes(graph, starts).take(MAX_STARTS).map(|node| graph.route_to(node)).collect();
         if routes.iter().any(|route| real_run(model, route).is_some()) {
             self.confirmed.observations.insert(Observation::Exercises(rule));
-            return None;
+            return Ok(());
         }
-        routes.first().map(|route| (Observation::Exercises(rule), route.doubt(model.input, "a run that exercises it")))
+
+        let Some(route) = routes.first() else { return Ok(()) };
+        Err((Observation::Exercises(rule), route.doubt(model.input, "a run that exercises it")))
     }
 }
 
-/// Iterates over those of some worlds that are nodes.
+/// Iterates over the nodes among these worlds.
 fn nodes(graph: &RunGraph, worlds: &[WorldId]) -> impl Iterator<Item = usize> {
     worlds.iter().filter(|world| graph.edge_of(**world).is_none()).map(|world| *world as usize)
 }
 
-/// Lists those of some worlds that are edges.
+/// Lists the edges among these worlds.
 fn edges(graph: &RunGraph, worlds: &[WorldId]) -> Vec<usize> {
     worlds.iter().filter_map(|world| graph.edge_of(*world)).collect()
 }
 
-fn is_doubted(doubts: &[(Observation, String)], rule: RuleId) -> bool {
+fn is_doubted(doubts: &[RunDoubt], rule: RuleId) -> bool {
     doubts.iter().any(|(observation, _)| observation.rule() == Some(rule))
 }
 
 fn real_run(model: &TimedModel<'_>, route: &Route) -> Option<RealRun> {
-    (0..route.attempts()).find_map(|attempt| RealRun::along(model, route, attempt, false))
+    (0..route.attempts()).find_map(|attempt| RealRun::along(model, route, attempt, ReplayGoal::WholeRoute))
 }

@@ -24,17 +24,19 @@
 //! | `search`, `widening`, `standstill` | find everything that a finite run may show |
 //! | `drift` | find the commands that may reach an end of the range of `Timestamp` |
 //! | `probe` | execute each branch at concrete instants, for the built-in rules |
-//! | `schedule`, `replay` | choose real instants for a finding, and execute them |
+//! | `schedule`, `chooser`, `replay` | choose real instants for a finding, and execute them |
 //! | `finite_runs` | repeat the search until its findings are confirmed |
 //! | `run_graph`, `fair_runs`, `periodic`, `liveness` | the same for endless runs |
 //! | `symmetry` | visit few of the shapes that differ only by swapped keys |
 //! | `without_clocks` | decide as much as possible of a large system without zones |
 //! | `summary` | turn real runs and remaining doubts into a result |
+//! | `turning_points` | list the instants at which given rows start to behave differently |
 //!
 //! `docs/internals/soundness.md` lists the assumptions.
 
 mod branch;
 mod cases;
+mod chooser;
 mod drift;
 mod fair_runs;
 mod finite_runs;
@@ -55,12 +57,13 @@ mod step_cache;
 mod summary;
 mod symbolic;
 mod symmetry;
+mod turning_points;
 mod widening;
 mod without_clocks;
 mod zone;
 
 use crate::search::{Observation, is_decided_by_single_rows};
-pub(crate) use model::turning_points;
+pub(crate) use turning_points::turning_points;
 
 use crate::explored::{Explored, ZoneSummary};
 use crate::limits::Stop;
@@ -78,10 +81,10 @@ use selvedge_spec::ir::{CommandId, EntityId, RuleBody, RunBody};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// The branches that are computed in whole shapes, and executed there, before steps come from the cache.
+/// The number of branches that are computed in whole shapes, and executed there, before steps come from the cache.
 const UNCACHED_BRANCHES: usize = 2_000;
 
-/// Returns the most nodes of a more precise search, given those of the first.
+/// Returns the maximum number of nodes of a more precise search, given the number of nodes of the first search.
 fn refinement_budget(nodes: usize) -> usize {
     nodes.saturating_mul(10).max(20_000)
 }
@@ -89,6 +92,7 @@ fn refinement_budget(nodes: usize) -> usize {
 /// A check in progress.
 struct ZoneCheck<'a> {
     task: &'a Task,
+    /// The results of real runs. They stay valid when a search starts again.
     confirmed: Confirmed,
     /// The observations of zones that no real run had shown, each with the reason.
     doubts: BTreeMap<Observation, String>,
@@ -113,8 +117,17 @@ pub(crate) enum Shortcuts {
     /// Independent rows one at a time, symmetry if it is asked for, and, if zones are many, the cache of steps and a
     /// search without clocks.
     Usual,
-    /// The last two, however small the system is.
+    /// The cache of steps and the search without clocks, however small the system is. Rows are not separated.
     ClocksLast,
+}
+
+/// The state in which a search with a limit on its work returns.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ZoneProgress {
+    /// More work would not help: the search is complete, or a limit of the task or a violation has ended it.
+    Ended,
+    /// The search has used up its work, and may be repeated with more.
+    OutOfWork,
 }
 
 /// Explores a system with time.
@@ -221,15 +234,15 @@ impl<'a> ZoneCheck<'a> {
         self.shortcuts = old.shortcuts;
     }
 
-    /// Searches the zones of all rows together, from the start. Returns false if that takes more than `most_work`.
-    /// See [`TimedModel::followed`] for the last argument.
+    /// Searches the zones of all rows together, from the start, within `most_work`. If `followed` is given, the search
+    /// follows only these commands, and so can find runs but proves nothing.
     fn search(
         &mut self,
         input: &ModelInput<'_>,
         first: &[World],
         most_work: usize,
         followed: Option<&BTreeSet<usize>>,
-    ) -> Result<bool, String> {
+    ) -> Result<ZoneProgress, String> {
         self.forget_zones();
         let mut model = TimedModel::new(input, first);
         model.most_work = most_work;
@@ -251,13 +264,13 @@ impl<'a> ZoneCheck<'a> {
 
         if model.is_exhausted && self.fails_fast(input.rules) {
             self.stop = Some(Stop::Violation);
-            return Ok(true);
+            return Ok(ZoneProgress::Ended);
         }
 
         // Fairness and obligations belong to single rows, so a cycle must not rename them.
         model.stop_sorting();
         self.check_runs(&mut model, &rules_about_runs(self.task))?;
-        Ok(!model.is_exhausted)
+        Ok(if model.is_exhausted { ZoneProgress::OutOfWork } else { ZoneProgress::Ended })
     }
 
     /// Searches the zones of each independent row alone, given its commands.
@@ -266,6 +279,7 @@ impl<'a> ZoneCheck<'a> {
         let about_runs = rules_about_runs(task);
         self.summary.separate_rows = rows.len();
 
+        // Each search gets a row from the search before it, to test that its commands leave other rows unchanged.
         let mut bystander = None;
         let mut all_drifts = Drifts::new();
         for commands in rows {
@@ -276,7 +290,8 @@ impl<'a> ZoneCheck<'a> {
             all_drifts.append(&mut model.drifts);
         }
 
-        // A run of one row is one of the system, in which no other row is created. But it is not fair if one has to be.
+        // A run of one row is a run of the system in which no other row is created. That run may be unfair if a rule
+        // assumes fairness for a command that creates rows, so its violation is sought again with all rows together.
         let mut unfair = Vec::new();
         for (index, body) in about_runs {
             if creates_rows(task, body) && self.withdraw(RuleId::declared(index)) {
@@ -295,6 +310,7 @@ impl<'a> ZoneCheck<'a> {
         let mut first = Vec::new();
         for (index, store) in task.first.iter().enumerate() {
             let Ok(observed) = task.subject.observe_at(store, task.system.clock_start) else {
+                // A run without steps records the fault of this world.
                 self.confirmed.add(input, &RealRun::execute(input, index, &[]));
                 self.summary.declined = Some("the rows of a first world cannot be read".to_owned());
                 return None;

@@ -1,5 +1,8 @@
 //! The timed automaton of a bound. Its locations are shapes, and it is built as far as a search asks for it.
 //!
+//! A *shape* is a world's rows with a *slot* for each value that depends on the clock. A *zone* limits the values of
+//! the slots, and a *branch* is one case of a step or a rule.
+//!
 //! The branches of a shape hold for any values of its slots, so they are computed once and serve all its zones. They
 //! depend on the drifts and on the sorter: a change to either must clear them. No number of a branch is used twice,
 //! because searches keep tables by these numbers.
@@ -8,30 +11,27 @@
 //! variable `x`: one with `now - x <= 0`, and one with `x - now <= -1`. Each has its outcome and, if it changes
 //! something, the next shape.
 
-use super::branch::{Arrival, Branch, BranchOf, BranchResult};
+use super::branch::{Arrival, Branch, BranchOf, BranchResult, DeclinedItem};
 use super::cases::{Guard, NoValue, TimeCase, all_cases};
 use super::drift::Drifts;
 use super::input::ModelInput;
-use super::shape::{Placeholder, Shape, ShapeId, Shapes, SlotId, TimeSlot, instant};
+use super::shape::{Placeholder, Shape, ShapeId, Shapes, SlotId, TimeSlot};
 use super::step::SymbolicStep;
 use super::step_cache::StepCache;
 use super::symbolic::{Surroundings, Symbolic};
 use super::symmetry;
 use super::zone::{Constraint, FIRST_SLOT, NOW, Offset, ZERO};
-use crate::rules::compiled::CompiledRules;
 use crate::rules::{Builtin, RuleId};
 use crate::search::{Observation, RowSorter};
 use crate::state_graph::{Action, Delivery};
 use crate::step::Lockstep;
 use crate::step::clock::first_due_since;
 use crate::support::fast_map::Map;
-use crate::task::Task;
 use selvedge_spec::interpret::{Scope, World};
 use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, OutcomeId, StateId};
 use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
 use std::rc::Rc;
-use std::sync::Arc;
 
 /// The number of a *place*: a set of variables that widening treats alike. The start of the clock has the place 0.
 pub(super) type TimePlace = usize;
@@ -39,7 +39,9 @@ pub(super) type TimePlace = usize;
 /// The properties that the slots of a place share.
 #[derive(PartialEq, Eq, Hash)]
 enum PlaceKey {
+    /// The values at one position in all rows of an entity that are in one state.
     Stored(EntityId, StateId, Vec<usize>),
+    /// The instants from which one timer is due, in all rows.
     DueSince(CommandId),
 }
 
@@ -56,7 +58,8 @@ pub(super) struct TimedLocation {
     pub(super) limits: Vec<Constraint>,
 }
 
-/// The automaton.
+/// The automaton. `ZoneCheck::search` sets the options `sorter`, `followed`, `most_work` and `uncached` before it asks
+/// for a branch; by default the model uses no shortcut and has no limit.
 pub(super) struct TimedModel<'a> {
     pub(super) input: &'a ModelInput<'a>,
     pub(super) shapes: Shapes,
@@ -68,9 +71,9 @@ pub(super) struct TimedModel<'a> {
     pub(super) sorter: Option<RowSorter>,
     /// If it is given, a search follows only the commands with these indices. It can then find runs, but proves nothing.
     pub(super) followed: Option<&'a BTreeSet<usize>>,
-    /// The most work of a search: the branches of the model, and a few units for each zone.
+    /// The limit on the work of a search, which counts the branches of the model, and a few units for each zone.
     pub(super) most_work: usize,
-    /// True if that has ended a search.
+    /// True if a search has exceeded `most_work`. `SearchControl::stop` sets it, and nothing resets it.
     pub(super) is_exhausted: bool,
     /// The number of branches after which steps come from the cache.
     pub(super) uncached: usize,
@@ -79,6 +82,7 @@ pub(super) struct TimedModel<'a> {
     locations: Map<ShapeId, Rc<TimedLocation>>,
     branches: Map<ShapeId, Rc<[Rc<Branch>]>>,
     places: Map<PlaceKey, TimePlace>,
+    /// The number of branches created so far, and so the next [`Branch::id`].
     pub(super) branch_count: usize,
 }
 
@@ -154,6 +158,7 @@ impl<'a> TimedModel<'a> {
                 places.push(*self.places.entry(key).or_insert(next));
             }
 
+            // The `until` of a bound ends a run, unless some commands are still sent after it.
             let lets_time_pass = self.input.rules.sent_after_end.is_some() || !has_ended(self.input, &shape);
             // The shapes of the first worlds were numbered first.
             Rc::new(TimedLocation { shape, is_first: id < self.first.len(), lets_time_pass, places, limits })
@@ -185,7 +190,8 @@ impl<'a> TimedModel<'a> {
             let cases = all_cases(shape.size(), |case| {
                 let mut result = BranchResult::default();
                 if let Err(reason) = result.add_rule(&mut Symbolic::new(system, shape, case), *rule, &at) {
-                    result.declined.push((Some(RuleId::declared(rule.index)), input.cannot_decide(item, reason)));
+                    let text = input.cannot_decide(item, reason);
+                    result.declined.push((DeclinedItem::Rule(RuleId::declared(rule.index)), text));
                 }
                 result
             });
@@ -297,8 +303,11 @@ impl<'a> TimedModel<'a> {
         cases: Result<Vec<(Guard, BranchResult)>, NoValue>,
     ) -> Vec<Rc<Branch>> {
         let cases = cases.unwrap_or_else(|error| {
-            let rule = if let BranchOf::Rule(index) = of { Some(RuleId::declared(index)) } else { None };
-            let declined = vec![(rule, self.input.cannot_decide(of, error.reason()))];
+            let item = match of {
+                BranchOf::Rule(index) => DeclinedItem::Rule(RuleId::declared(index)),
+                BranchOf::Command(_) | BranchOf::Rows => DeclinedItem::Step,
+            };
+            let declined = vec![(item, self.input.cannot_decide(of, error.reason()))];
             vec![(Guard::default(), BranchResult { declined, ..BranchResult::default() })]
         });
 
@@ -358,25 +367,10 @@ fn rows_and_views(input: &ModelInput<'_>, shape: &Shape, symbolic: &mut Symbolic
                 Err(error) => {
                     let filter = Printer::new(system).on(view.entity).expr(filter);
                     let text = format!("zones cannot decide `{filter}`: {}", error.reason());
-                    result.declined.push((Some(Builtin::ReadYourWrites.into()), text));
+                    result.declined.push((DeclinedItem::Rule(Builtin::ReadYourWrites.into()), text));
                 }
             }
         }
     }
     result
-}
-
-/// Lists the instants at which a step, a rule or a view starts to behave differently for these rows, in ascending order.
-pub(crate) fn turning_points(task: &Task, rows: &World) -> Vec<i64> {
-    let rules = Arc::new(CompiledRules::compile(&task.system, task.bound));
-    let commands: Vec<usize> = (0..task.commands.len()).collect();
-    let input = ModelInput::new(task, &rules, &commands);
-    let mut model = TimedModel::new(&input, std::slice::from_ref(rows));
-
-    let branches = model.branches(model.first[0].shape);
-    let constraints = branches.iter().flat_map(|branch| &branch.guard.constraints);
-    // `0 - clock <= most` holds from the instant `-most` on.
-    let lower_bounds = constraints.filter(|constraint| constraint.left == ZERO);
-    let points: BTreeSet<i64> = lower_bounds.map(|bound| instant(-bound.most)).collect();
-    points.into_iter().collect()
 }

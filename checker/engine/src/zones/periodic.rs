@@ -9,13 +9,17 @@
 //! may succeed, but that period is refused.
 //!
 //! Rounds of calendar months differ in length. They are followed one by one, up to the last clock of a verdict.
+//!
+//! The *stem* is the part of the run before the cycle. A [`Schedule`] has a variable for the end of each pause, and a
+//! *point* gives each variable an instant. If no point is found, the rule stays open.
 
 use super::branch::Branch;
+use super::chooser::earliest_point;
 use super::drift::LAST_CLOCK;
 use super::linear::LinearSum;
 use super::model::TimedModel;
 use super::replay::RealRun;
-use super::schedule::{Leg, Route, Schedule, earliest_point};
+use super::schedule::{Jump, Leg, Route, Schedule, ScheduledSteps};
 use super::zone::NOW;
 use crate::rules::Ruling;
 use crate::state_graph::{Delivery, PathStep};
@@ -24,7 +28,7 @@ use std::ops::Range;
 /// The number of equal rounds that are scheduled and executed.
 const ROUNDS: usize = 3;
 
-/// The most rounds before them, in which the run may settle.
+/// The maximum number of rounds before the equal rounds, in which the run may settle.
 const MAX_SETTLING_ROUNDS: usize = 2;
 
 /// The least time between the ends of two rounds of calendar months: a week.
@@ -34,8 +38,9 @@ const SHORTEST_CALENDAR_ROUND: i128 = 7 * 86_400_000;
 struct ScheduledRound {
     /// The value of each variable of the shape before the round.
     start: Vec<LinearSum>,
-    /// The same after the round.
+    /// The value of each variable of the shape after the round.
     end: Vec<LinearSum>,
+    /// The indices of the variables that the round has added to the schedule. The next two fields index its lists.
     variables: Range<usize>,
     conditions: Range<usize>,
     jumps: Range<usize>,
@@ -65,8 +70,9 @@ impl ScheduledRound {
     }
 }
 
-/// Returns the ruling of a real run that takes a stem and then a cycle forever. `must_change` demands that each step of
-/// the cycle which zones count as a change really is one.
+/// Returns the ruling of a real run that takes a stem and then a cycle forever. With `must_change`, which strong
+/// fairness asks for, each step of the cycle that changes a row according to zones must also do so at the real
+/// instants.
 pub(super) fn endless_run(model: &TimedModel<'_>, stem: &Route, cycle: &[Leg], must_change: bool) -> Option<Ruling> {
     let mut stem = stem.clone();
     for _ in 0..=MAX_SETTLING_ROUNDS {
@@ -92,18 +98,19 @@ fn settled_run(model: &TimedModel<'_>, stem: &Route, cycle: &[Leg], must_change:
     let repeating =
         periods(&schedule, &rounds).into_iter().find_map(|period| repeating_point(&schedule, &rounds, period));
     let is_uneven = repeating.is_none();
-    let has_months = schedule.jumps[rounds[0].jumps.clone()].contains(&None);
+    let has_fixed_operands = schedule.jumps[rounds[0].jumps.clone()].contains(&Jump::FixedOperands);
     let point = match repeating {
         Some(point) => point,
-        None if has_months && !must_change => lasting_point(model, stem.first, &schedule, &rounds[1], cycle)?,
+        // `lasting_point` executes no later round, so it cannot tell whether their steps change a row.
+        None if has_fixed_operands && !must_change => lasting_point(model, stem.first, &schedule, &rounds[1], cycle)?,
         None => return None,
     };
 
-    // `ends` has the number of steps after the stem, and then after each round.
-    let (actions, ends) = schedule.actions(&point)?;
-    let stem_end = ends[0];
-    let first_round_end = ends[1];
-    let last_round_start = ends[ROUNDS - 1];
+    // The first section of the schedule is the stem, and each round is another.
+    let ScheduledSteps { actions, section_ends } = schedule.steps_at(&point)?;
+    let stem_end = section_ends[0];
+    let first_round_end = section_ends[1];
+    let last_round_start = section_ends[ROUNDS - 1];
 
     let run = RealRun::execute(model.input, stem.first, &actions);
     let branches = legs.filter_map(Leg::branch);
@@ -139,7 +146,8 @@ fn has_idle_change<'b>(path: &[PathStep], branches: impl Iterator<Item = &'b Bra
     })
 }
 
-/// Returns the earliest point of a schedule, if further rounds lead from the start of one beyond [`LAST_CLOCK`].
+/// Returns the earliest point of a schedule, if further rounds lead from the start of the round `from` beyond
+/// [`LAST_CLOCK`].
 fn lasting_point(
     model: &TimedModel<'_>,
     first: usize,
@@ -214,9 +222,9 @@ fn repeating_point(schedule: &Schedule<'_>, rounds: &[ScheduledRound], period: i
         return None;
     }
 
-    // Both rounds must compute the same sums. A jump of `None` stands for a value that is no sum.
+    // Both rounds must compute the same sums. A value with fixed operands says nothing about later rounds.
     let jumps = &schedule.jumps[previous.jumps.clone()];
-    if jumps.contains(&None) || *jumps != schedule.jumps[last.jumps.clone()] {
+    if jumps.contains(&Jump::FixedOperands) || *jumps != schedule.jumps[last.jumps.clone()] {
         return None;
     }
 

@@ -3,16 +3,21 @@
 //! That tests the built-in rules, which compare the two. It also tests the branch itself: the interpreter must give its
 //! outcome and its rows. A branch with comparisons is executed at its earliest and its latest point, where code that
 //! confuses `<` with `<=` differs.
+//!
+//! A *shape* is a world's rows with a variable for each value that depends on the clock, and a *zone* is a set of
+//! values (*points*) of these variables and of `now`. A *branch* is one case of a step or a rule, such as `Pay` where
+//! `now <= expires`. Its *part* of a zone has the points that satisfy its guard. A point need not be reachable, so a
+//! fault counts only after a real run has shown it.
 
 use super::branch::{Branch, BranchOf};
 use super::cases::Unknown;
+use super::chooser::{Chooser, Preference};
 use super::input::ModelInput;
 use super::model::{TimedLocation, TimedModel};
-use super::schedule::{Chooser, Preference};
 use super::shape::{Shapes, TimeSlot, instant};
 use super::zone::{Constraint, FIRST_SLOT, NOW, ZERO, Zone, ZoneVariable};
 use crate::rules::{Builtin, RuleId, TimerRule};
-use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, StateGraph, SystemState};
+use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, StateGraph, SystemState, WorldId};
 use crate::step::{Lockstep, Successor};
 use selvedge_spec::interpret::{Row, World};
 use selvedge_spec::ir::{Entity, EntityId, ExemptPart, Known, System, Type, TypeKind};
@@ -21,8 +26,11 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 /// The size of a value, about 550 years, from which branches are not compared with the interpreter. Near the ends of
-/// their range, it clamps instants.
+/// the range of `Timestamp`, the interpreter clamps instants.
 const EXTREME_VALUE: i64 = 1 << 44;
+
+/// The world in which an execution starts, in the graph of that execution.
+const ORIGIN: WorldId = 0;
 
 /// A built-in rule that was violated, and the branch that was executed.
 pub(super) struct ProbeFault<'b> {
@@ -34,21 +42,24 @@ pub(super) struct ProbeFault<'b> {
 pub(super) struct Prober<'a> {
     input: &'a ModelInput<'a>,
     lockstep: Lockstep,
-    /// For each branch, true if it was executed without a fault.
+    /// For each branch, true if it was executed without a fault. `probe` sets the entry before the execution, and
+    /// `repeat_later` clears it after a fault or if the zone had no legal point.
     is_clean: Vec<bool>,
     /// True if each branch is executed in each zone. Whether events rebuild a row can depend on which instants happen
     /// to be equal.
     repeats: bool,
-    /// True if the system under check is the interpreter, which reads no more than a footprint.
+    /// True if the system under check is the interpreter, which reads only the rows that the declaration names. All
+    /// copies of a cached branch then behave alike.
     is_interpreted: bool,
     chooser: Chooser,
     /// For each rule, the number of executions that exercised it.
     pub(super) exercised: Vec<u64>,
-    /// True if the system under check refused to load the rows of a point.
+    /// True if the system under check refused to load the rows of a point. Those branches are untested, so the caller
+    /// must not claim a proof.
     pub(super) was_refused: bool,
     /// A row that no command of the model addresses. It is added to each point, and no step may change it.
     bystander: Option<(EntityId, Row)>,
-    /// A row of the model, which can be the bystander of another.
+    /// The first row that `execute` has met. It can be the bystander of another model.
     pub(super) example: Option<(EntityId, Row)>,
 }
 
@@ -69,7 +80,8 @@ impl<'a> Prober<'a> {
         }
     }
 
-    /// Creates a prober that also executes each branch between its edges, where stored instants differ.
+    /// Creates a prober that also executes each branch between its earliest and its latest point, where stored instants
+    /// differ.
     pub(super) fn thorough(input: &'a ModelInput<'a>) -> Self {
         Self { repeats: true, ..Self::new(input, None) }
     }
@@ -95,19 +107,11 @@ impl<'a> Prober<'a> {
         let mut whole_zone: Option<&Zone> = None;
 
         for (branch, part) in parts {
-            let is_needless = match branch.of {
-                BranchOf::Rule(_) => true,
-                BranchOf::Command(_) => branch.way == Delivery::Issued,
-                // Each row was checked after the step that wrote it, and the interpreter's views are the expected ones.
-                BranchOf::Rows => self.is_interpreted && branch.id > model.uncached && !at.is_first,
-            };
-            if is_needless {
+            if !self.needs_execution(model, at, branch) {
                 continue;
             }
 
-            let number = self.number_of(branch);
-            self.is_clean.resize(self.is_clean.len().max(number + 1), false);
-            let was_clean = std::mem::replace(&mut self.is_clean[number], true);
+            let was_clean = self.mark_clean(branch);
             if was_clean && !self.repeats {
                 continue;
             }
@@ -130,6 +134,25 @@ impl<'a> Prober<'a> {
             faults.extend(self.execute(model, at, &unguarded, zone, Preference::Between)?);
         }
         Ok(faults)
+    }
+
+    /// Returns true if executing a branch can test something.
+    fn needs_execution(&self, model: &TimedModel<'_>, at: &TimedLocation, branch: &Branch) -> bool {
+        match branch.of {
+            // Neither a declared rule nor putting a command in flight runs the code under check.
+            BranchOf::Rule(_) => false,
+            BranchOf::Command(_) => branch.way != Delivery::Issued,
+            // A large model skips the rows and views of the interpreter, whose views are the expected ones. Apart from
+            // the first rows, each row was checked after the step that wrote it.
+            BranchOf::Rows => !self.is_interpreted || branch.id <= model.uncached || at.is_first,
+        }
+    }
+
+    /// Marks a branch as clean, and returns true if it was clean before.
+    fn mark_clean(&mut self, branch: &Branch) -> bool {
+        let number = self.number_of(branch);
+        self.is_clean.resize(self.is_clean.len().max(number + 1), false);
+        std::mem::replace(&mut self.is_clean[number], true)
     }
 
     /// Returns a number that branches share if it is enough to execute one of them.
@@ -187,6 +210,7 @@ impl<'a> Prober<'a> {
         }
         for (branch, after) in branches.iter().zip(results) {
             let Some(after) = after else { continue };
+            // An approximated guard also has points at which the step takes another branch.
             let is_exact = branch.guard.is_exact() && branch.result.declined.is_empty();
             if is_exact && !self.predicts(model, branch, &point, &graph, &after) {
                 return Err(format!("zones and the interpreter disagree about {}", self.input.quote(branch.of)));
@@ -234,7 +258,7 @@ impl<'a> Prober<'a> {
                 let values: Vec<i64> = arrival.values.iter().map(|value| point[value.variable] + value.by).collect();
                 Some(Arc::new(self.with_bystander(model.shapes.get(arrival.shape).rows_at(&values))))
             }
-            None => graph.rows(0),
+            None => graph.rows(ORIGIN),
         };
         graph.rows(after.number) == expected
     }
@@ -243,8 +267,9 @@ impl<'a> Prober<'a> {
     fn step(&self, world: &SystemState, at: &TimedLocation, branch: &Branch, point: &[i64]) -> Option<Successor> {
         let BranchOf::Command(index) = branch.of else { return None };
         let reading = branch.guard.unknowns.iter().position(|unknown| matches!(unknown, Unknown::Reading(_)));
+        // A point has the variables of the shape first, and then those of the guard's unknowns.
         let way = Delivery::with_skew(reading.map_or(0, |reading| point[at.shape.size() + reading] - point[NOW]));
-        self.lockstep.step_from(0, world, Action::send(CommandIndex::new(index), way))
+        self.lockstep.step_from(ORIGIN, world, Action::send(CommandIndex::new(index), way))
     }
 
     fn with_bystander(&self, mut rows: World) -> World {

@@ -2,12 +2,17 @@
 //!
 //! [`Confirmed::add`] reads its observations from the executed run, never from the way that suggested it. So a wrong
 //! zone or schedule cannot make it report something that did not happen.
+//!
+//! A *way* ([`Route`]) lists steps and waits without their instants, such as "place a hold, wait, pay where `now >
+//! expires`". A *schedule* chooses the instants. An *observation* is something on which a verdict depends, such as a
+//! violated rule or a reached state.
 
 use super::branch::{Branch, BranchOf};
+use super::chooser::Chooser;
 use super::input::ModelInput;
 use super::model::TimedModel;
-use super::schedule::{Chooser, Leg, Route, Schedule};
-use crate::rules::{Builtin, RuleId, Ruling, TimerRule};
+use super::schedule::{Leg, Route, Schedule};
+use crate::rules::{RuleId, RuleRef, Ruling, TimerRule};
 use crate::search::Observation;
 use crate::state_graph::{Action, ActionExt, Delivery, PathStep, StateGraph, SystemState, Witness, WorldId};
 use crate::step::Lockstep;
@@ -19,6 +24,16 @@ use std::sync::Arc;
 
 /// The number of schedules that are tried for a way whose conditions zones do not solve exactly.
 const ATTEMPTS: u64 = 40;
+
+/// The purpose for which a way is executed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum ReplayGoal {
+    /// All steps must be executed. They get the earliest instants that the schedule allows.
+    WholeRoute,
+    /// A fault of the code is sought. It may show at some instants only, so each attempt takes others. It may also end
+    /// the run early.
+    FaultOfCode,
+}
 
 /// Steps that the system under check and the interpreter have executed, within the assumptions of the bound.
 pub(super) struct RealRun {
@@ -57,22 +72,23 @@ impl RealRun {
         Self { graph, worlds, actions, outcomes }
     }
 
-    /// Executes a way with the schedule of one attempt; `None` if it has none.
-    ///
-    /// `varies` serves the search for a fault of the code: each attempt then takes other instants, and a run that ends
-    /// early is returned too. Otherwise the instants are the earliest, and the run must be complete.
-    pub(super) fn along(model: &TimedModel<'_>, route: &Route, attempt: u64, varies: bool) -> Option<Self> {
+    /// Executes a way with the schedule of one attempt; `None` if that attempt finds no instants, or if the run ends
+    /// too early for the goal.
+    pub(super) fn along(model: &TimedModel<'_>, route: &Route, attempt: u64, goal: ReplayGoal) -> Option<Self> {
         let mut schedule = Schedule::new(model, route.first, &route.legs, attempt)?;
         schedule.follow(&route.legs)?;
-        let mut chooser = Chooser::new(if varies { attempt } else { 0 });
-        let (actions, _) = schedule.actions(&schedule.zone.point(|low, high| chooser.choose(low, high)))?;
+        let seeks_fault = goal == ReplayGoal::FaultOfCode;
+        let mut chooser = Chooser::new(if seeks_fault { attempt } else { 0 });
+        let point = schedule.zone.point(|low, high| chooser.choose(low, high));
+        let actions = schedule.steps_at(&point)?.actions;
 
         let run = Self::execute(model.input, route.first, &actions);
         let is_complete = run.length() == actions.len();
-        (varies || is_complete).then_some(run)
+        (seeks_fault || is_complete).then_some(run)
     }
 
-    /// Returns the steps of a cycle in which timers without delay fire, among such timers at the end of the run.
+    /// Returns the steps of a cycle that stops time, because only timers without delay fire in it. Only the part of the
+    /// run after the last step of another kind is examined.
     fn standstill(&self, input: &ModelInput<'_>) -> Option<Range<usize>> {
         let prompt_steps = self.actions.iter().rev().take_while(|action| is_prompt_timer(input, **action)).count();
         let first_prompt = self.length() - prompt_steps;
@@ -148,7 +164,8 @@ impl Route {
         self.doubt_or(input, claim, "they forget distances far beyond the declared durations")
     }
 
-    /// The same, with the cause to give if no step of the way has one.
+    /// Says why a way leaves a claim open. The cause is a step that clamps or approximates a value, or else
+    /// `otherwise`.
     pub(super) fn doubt_or(&self, input: &ModelInput<'_>, claim: &str, otherwise: &str) -> String {
         let clamped = self.branches().find(|branch| branch.result.is_clamped).map(|branch| branch.of);
         let cause = match (clamped, self.approximated()) {
@@ -184,10 +201,10 @@ impl Confirmed {
 
     /// Executes a way, and returns true if it shows an observation.
     pub(super) fn confirm(&mut self, model: &TimedModel<'_>, route: &Route, observation: Observation) -> bool {
-        // A fault of the code may show at some instants of a branch only.
-        let varies = observation.rule().is_some_and(|rule| rule.0 < Builtin::ALL.len());
-        let attempts = if varies { ATTEMPTS } else { route.attempts() };
-        let mut runs = (0..attempts).filter_map(|attempt| RealRun::along(model, route, attempt, varies));
+        let is_builtin = observation.rule().is_some_and(|rule| matches!(rule.rule(), RuleRef::Builtin(_)));
+        let goal = if is_builtin { ReplayGoal::FaultOfCode } else { ReplayGoal::WholeRoute };
+        let attempts = if is_builtin { ATTEMPTS } else { route.attempts() };
+        let mut runs = (0..attempts).filter_map(|attempt| RealRun::along(model, route, attempt, goal));
         runs.any(|run| self.add(model.input, &run).contains(&observation))
     }
 

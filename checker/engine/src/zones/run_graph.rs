@@ -1,5 +1,8 @@
 //! The graph of zones on which liveness is checked.
 //!
+//! A *shape* is a world's rows with a variable for each value that depends on the clock, and a *zone* is a set of
+//! values (*points*) of these variables and of `now`. A node is a shape with a zone.
+//!
 //! Each zone lies on one side of every *cut*: a comparison that decides a step or a condition of a rule. So these have
 //! one value in a node, and time passing across a cut is an edge of its own. No zone is dropped for a larger one,
 //! because that would close cycles which no run takes. Every real run follows a path of the graph.
@@ -11,10 +14,11 @@
 //! [now < x] --1 ms passes--> [now >= x] --the timer fires--> ...
 //! ```
 
-use super::branch::{Branch, BranchOf};
+use super::branch::{Branch, BranchOf, DeclinedItem};
 use super::cases::{NoValue, all_cases};
+use super::chooser::earliest_point;
 use super::model::TimedModel;
-use super::schedule::{Leg, Route, earliest_point};
+use super::schedule::{Leg, Route};
 use super::search::SearchControl;
 use super::shape::{Shape, ShapeId, instant};
 use super::symbolic::{Surroundings, Symbolic};
@@ -50,6 +54,13 @@ pub(super) struct RunNode {
     pub(super) possible: Vec<Rc<Branch>>,
 }
 
+/// The edge by which the search first came to a node, and the node at which that edge starts.
+#[derive(Clone, Copy)]
+struct ParentEdge {
+    from: usize,
+    edge: usize,
+}
+
 pub(super) struct RunEdge {
     pub(super) from: usize,
     pub(super) to: usize,
@@ -60,9 +71,9 @@ pub(super) struct RunEdge {
 /// The precision of a graph.
 #[derive(Clone, Copy)]
 pub(super) struct GraphPrecision {
-    /// See [`Widening::new`].
+    /// Zones forget distances beyond this multiple of the largest constant.
     pub(super) reach: i64,
-    /// See [`Widening::round`].
+    /// True if the limits of zones are rounded up by [`Widening::round`], which gives fewer nodes.
     pub(super) rounds: bool,
 }
 
@@ -71,8 +82,8 @@ pub(super) struct RunGraph {
     pub(super) nodes: Vec<RunNode>,
     pub(super) edges: Vec<RunEdge>,
     ids: Map<(ShapeId, Zone), usize>,
-    /// The expressions that zones cannot decide, in words. Each has its rule, or `None` if a step is unknown.
-    pub(super) declined: BTreeMap<Option<RuleId>, String>,
+    /// The expressions that zones cannot decide, in words.
+    pub(super) declined: BTreeMap<DeclinedItem, String>,
     pub(super) stop: Option<Stop>,
 }
 
@@ -106,6 +117,7 @@ impl RunGraph {
             graph: Self::default(),
         };
 
+        // Widening learns its constants on the way. When they change, earlier zones may have forgotten too much.
         'restart: loop {
             task.watch.begin(Stage::Runs, None);
             builder.cuts.clear();
@@ -185,7 +197,8 @@ impl GraphBuilder<'_, '_> {
         for branch in self.model.branches(shape).iter().filter(|branch| matches!(branch.of, BranchOf::Command(_))) {
             let Some(part) = branch.guard.part_of(&zone) else { continue };
             self.graph.nodes[node].possible.push(Rc::clone(branch));
-            self.graph.declined.extend(branch.result.declined.iter().filter(|(rule, _)| rule.is_none()).cloned());
+            let declined_steps = branch.result.declined.iter().filter(|(item, _)| *item == DeclinedItem::Step);
+            self.graph.declined.extend(declined_steps.cloned());
             if !self.model.follows(branch) {
                 continue;
             }
@@ -194,19 +207,21 @@ impl GraphBuilder<'_, '_> {
                 let to = self.model.location(arrival.shape);
                 self.widening.learn_branch(&location, branch, Some(&to));
                 for (sides, after) in self.split(arrival.shape, part.image(&arrival.values)) {
-                    let to = self.node(arrival.shape, sides, after, Some(node));
-                    self.edge(node, to, Some(branch));
+                    self.edge_to_zone(node, Some(branch), arrival.shape, sides, after);
                 }
             } else if self.fires(branch) {
+                // The step changes nothing, but fairness asks whether the timer has fired.
                 self.edge(node, node, Some(branch));
             }
         }
 
         for (sides, later) in self.split(shape, zone.ticked()) {
             // The node has every later point on its own sides.
-            let is_inside = sides == self.graph.nodes[node].sides;
-            let to = if is_inside { node } else { self.node(shape, sides, later, Some(node)) };
-            self.edge(node, to, None);
+            if sides == self.graph.nodes[node].sides {
+                self.edge(node, node, None);
+            } else {
+                self.edge_to_zone(node, None, shape, sides, later);
+            }
         }
         self.model.input.task.watch.expanded(1);
     }
@@ -224,8 +239,22 @@ impl GraphBuilder<'_, '_> {
         self.graph.edges.push(RunEdge { from, to, branch: branch.cloned() });
     }
 
-    /// Returns the node of a zone on these sides. A new one is reached from `parent` by the next edge.
-    fn node(&mut self, shape: ShapeId, sides: Vec<Constraint>, zone: Zone, parent: Option<usize>) -> usize {
+    /// Adds an edge to the node of a zone on these sides, and that node if it is new.
+    fn edge_to_zone(
+        &mut self,
+        from: usize,
+        branch: Option<&Rc<Branch>>,
+        shape: ShapeId,
+        sides: Vec<Constraint>,
+        zone: Zone,
+    ) {
+        let parent = ParentEdge { from, edge: self.graph.edges.len() };
+        let to = self.node(shape, sides, zone, Some(parent));
+        self.edge(from, to, branch);
+    }
+
+    /// Returns the node of a zone on these sides, and adds it if it is new. A first node has no `parent`.
+    fn node(&mut self, shape: ShapeId, sides: Vec<Constraint>, zone: Zone, parent: Option<ParentEdge>) -> usize {
         let location = self.model.location(shape);
         sides.iter().for_each(|side| self.widening.learn_constraint(&location, *side));
 
@@ -236,7 +265,7 @@ impl GraphBuilder<'_, '_> {
         let graph = &mut self.graph;
         *graph.ids.entry((shape, zone)).or_insert_with_key(|(_, zone)| {
             let point = earliest_point(zone);
-            let depth = parent.map_or(0, |parent| graph.nodes[parent].depth + 1);
+            let depth = parent.map_or(0, |parent| graph.nodes[parent.from].depth + 1);
             self.model.input.task.watch.found(1, depth);
             graph.nodes.push(RunNode {
                 shape,
@@ -245,7 +274,7 @@ impl GraphBuilder<'_, '_> {
                 sample_rows: Arc::new(location.shape.rows_at(&point)),
                 sample_now: instant(point[NOW]),
                 first: None,
-                parent: parent.map(|_| graph.edges.len()),
+                parent: parent.map(|parent| parent.edge),
                 depth,
                 edges: Vec::new(),
                 possible: Vec::new(),
@@ -296,6 +325,7 @@ impl GraphBuilder<'_, '_> {
                 let part = branch.guard.part_of(&all).map(|part| part.without_unknowns(shape.size()));
                 cuts.extend(part.iter().flat_map(Zone::constraints));
             } else if branch.result.arrival.is_some() || self.fires(branch) {
+                // Only these branches become edges, so the guards of the others need no cut.
                 cuts.extend(&branch.guard.constraints);
             }
         }
@@ -307,7 +337,7 @@ impl GraphBuilder<'_, '_> {
                 for condition in rule.conditions() {
                     if let Err(error) = add_cuts(system, shape, condition, at, &mut cuts) {
                         let text = input.cannot_decide(BranchOf::Rule(*index), error.reason());
-                        self.graph.declined.insert(Some(RuleId::declared(*index)), text);
+                        self.graph.declined.insert(DeclinedItem::Rule(RuleId::declared(*index)), text);
                     }
                 }
             }

@@ -21,23 +21,20 @@
 
 use super::branch::{Branch, BranchOf};
 use super::cases::Unknown;
+use super::chooser::Chooser;
 use super::linear::LinearSum;
 use super::model::TimedModel;
 use super::symbolic::months;
 use super::zone::{Constraint, NOW, Offset, ZERO, Zone, ZoneVariable, finite};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery};
-use crate::support::random::Rng;
 use selvedge_spec::ir::{CLOCK_START, System};
 use std::rc::Rc;
 
-/// The most variables of a schedule. Its zone takes 8 bytes for each pair.
+/// The maximum number of variables of a schedule. Its zone takes 8 bytes for each pair.
 const MAX_VARIABLES: usize = 2_000;
 
-/// The most variables of a sum whose range is computed. The work grows with the factorial of this number.
+/// The maximum number of variables of a sum whose range is computed. The work grows with the factorial of this number.
 const MAX_RANGE_TERMS: usize = 6;
-
-/// The distance from which the end of an interval is too far to be chosen: about 35 years.
-const FAR: u64 = 1 << 40;
 
 /// A part of a way.
 #[derive(Clone)]
@@ -68,73 +65,35 @@ pub(super) struct Route {
     pub(super) legs: Vec<Leg>,
 }
 
-/// A part of an interval.
-#[derive(Clone, Copy)]
-pub(super) enum Preference {
-    Earliest,
-    Latest,
-    Between,
-}
-
-/// A strategy to choose values. The first takes the earliest, the second the latest, and the others vary.
-#[derive(Clone)]
-pub(super) struct Chooser {
-    attempt: u64,
-    random: Rng,
-}
-
-impl Chooser {
-    pub(super) fn new(attempt: u64) -> Self {
-        Self { attempt, random: Rng::with_seed(attempt) }
-    }
-
-    /// Returns a value of an interval, by the strategy of this attempt.
-    pub(super) fn choose(&mut self, low: Option<i64>, high: Option<i64>) -> i64 {
-        let index = if self.attempt < 3 { self.attempt } else { self.random.u64(..3) };
-        let preference = match index {
-            0 => Preference::Earliest,
-            1 => Preference::Latest,
-            _ => Preference::Between,
-        };
-        self.prefer(preference, low, high)
-    }
-
-    /// Returns a value of an interval. An end that is missing or very far is replaced by one nearby.
-    pub(super) fn prefer(&mut self, preference: Preference, low: Option<i64>, high: Option<i64>) -> i64 {
-        const DAY: i64 = 86_400_000;
-        let anchor = 0.clamp(low.unwrap_or(i64::MIN), high.unwrap_or(i64::MAX));
-        let near = |end: Option<i64>| end.filter(|end| end.abs_diff(anchor) < FAR);
-        match (preference, near(low), near(high)) {
-            (Preference::Earliest, Some(end), _) | (Preference::Latest, _, Some(end)) => end,
-            (Preference::Earliest, None, _) => anchor,
-            // The clock starts on 1 January, so this reaches a day that the next month lacks.
-            (Preference::Latest, _, None) => anchor + 30 * DAY,
-            (Preference::Between, Some(low), Some(high)) if high - low > 1 => self.random.i64(low + 1..high),
-            (Preference::Between, Some(low), Some(high)) => self.random.i64(low..=high),
-            (Preference::Between, None, Some(high)) => anchor.min(high - 1) - self.distance(),
-            (Preference::Between, _, None) => anchor + 1 + self.distance(),
-        }
-    }
-
-    /// Returns a duration of up to two years. Each order of magnitude is equally likely.
-    fn distance(&mut self) -> i64 {
-        let bits = self.random.u32(8..37);
-        self.random.i64(0..1 << bits)
-    }
-}
-
-/// Returns the point of a zone that the first attempt chooses.
-pub(super) fn earliest_point(zone: &Zone) -> Vec<i64> {
-    let mut chooser = Chooser::new(0);
-    zone.point(|low, high| chooser.choose(low, high))
-}
-
 /// An instant of a schedule.
 #[derive(Clone)]
 struct Appointment {
     now: LinearSum,
-    /// The command that is executed then, with the reading of its clock. `None` ends a call of [`Schedule::follow`].
-    command: Option<(Action, LinearSum)>,
+    event: ScheduledEvent,
+}
+
+#[derive(Clone)]
+enum ScheduledEvent {
+    /// A command is executed while the clock of its sender shows `reading`.
+    Command { action: Action, reading: LinearSum },
+    /// The legs of one call of [`Schedule::follow`] end.
+    EndOfSection,
+}
+
+/// A choice by which a schedule has turned a value that zones only approximate into an exact sum.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Jump {
+    /// A `next` adds this number of periods.
+    Periods(i128),
+    /// The operands of `months` or of a nonlinear operation were fixed, so the result is valid for these only.
+    FixedOperands,
+}
+
+/// The steps of a schedule at real instants.
+pub(super) struct ScheduledSteps {
+    pub(super) actions: Vec<Action>,
+    /// The number of actions up to the end of each call of [`Schedule::follow`].
+    pub(super) section_ends: Vec<usize>,
 }
 
 /// The instants of a way, as far as it was followed.
@@ -152,8 +111,8 @@ pub(super) struct Schedule<'a> {
     commands: Option<Vec<usize>>,
     /// Every condition so far, as a sum that must not be positive.
     pub(super) conditions: Vec<LinearSum>,
-    /// For each `next` so far the number of its periods, and `None` for each `months` and each nonlinear value.
-    pub(super) jumps: Vec<Option<i128>>,
+    /// Every jump so far. `periodic` compares them and the conditions between the rounds of a cycle.
+    pub(super) jumps: Vec<Jump>,
 }
 
 impl<'a> Schedule<'a> {
@@ -169,6 +128,7 @@ impl<'a> Schedule<'a> {
             Leg::Take(branch) => branch.guard.unknowns.iter().filter(|unknown| unknown.is_exact()).count(),
             Leg::Tick | Leg::Require(_) => 0,
         });
+        // The variable `ZERO` comes first.
         let size = 1 + variables.sum::<usize>();
         if size > MAX_VARIABLES {
             return None;
@@ -201,7 +161,7 @@ impl<'a> Schedule<'a> {
                 Leg::Take(branch) => self.take(branch)?,
             }
         }
-        self.appointments.push(Appointment { now: self.values[NOW].clone(), command: None });
+        self.appointments.push(Appointment { now: self.values[NOW].clone(), event: ScheduledEvent::EndOfSection });
         Some(())
     }
 
@@ -244,12 +204,12 @@ impl<'a> Schedule<'a> {
                     reading.clone()
                 }
                 Unknown::Months { from, count } => {
-                    self.jumps.push(None);
+                    self.jumps.push(Jump::FixedOperands);
                     months(self.system, self.fix(self.value(*from))?, *count)?.into()
                 }
                 Unknown::Next { from, period, clock } => self.next(self.value(*from), *period, *clock)?,
                 Unknown::Nonlinear(operator, left, right) => {
-                    self.jumps.push(None);
+                    self.jumps.push(Jump::FixedOperands);
                     let [left, right] = [left, right].map(|sum| self.translated(sum));
                     operator.apply(self.fix(left)?, self.fix(right)?)?.into()
                 }
@@ -261,7 +221,7 @@ impl<'a> Schedule<'a> {
 
         if let BranchOf::Command(index) = branch.of {
             let action = Action::send(CommandIndex::new(self.real_command(index)), branch.way);
-            self.appointments.push(Appointment { now, command: Some((action, reading)) });
+            self.appointments.push(Appointment { now, event: ScheduledEvent::Command { action, reading } });
         }
         if let Some(former) = branch.result.arrival.as_ref().and_then(|arrival| arrival.former_commands.as_ref()) {
             self.commands = Some(former.iter().map(|index| self.real_command(*index)).collect());
@@ -280,7 +240,7 @@ impl<'a> Schedule<'a> {
         let (low, high) = self.range(&elapsed);
         let periods = i128::from(self.chooser.choose(low, high).checked_div_euclid(period)?) + 1;
         let length = periods * i128::from(period);
-        self.jumps.push(Some(periods));
+        self.jumps.push(Jump::Periods(periods));
 
         // `length - period <= elapsed < length`
         self.require(elapsed.clone().shifted(1 - length))?;
@@ -339,26 +299,26 @@ impl<'a> Schedule<'a> {
         Some(sum.substituted(|variable| if variable == oldest { value.into() } else { LinearSum::variable(variable) }))
     }
 
-    /// Returns the steps at a point of the zone, and their number at the end of each call of [`Schedule::follow`].
-    pub(super) fn actions(&self, point: &[i64]) -> Option<(Vec<Action>, Vec<usize>)> {
+    /// Returns the steps at a point of the zone; `None` if an instant exceeds 64 bits.
+    pub(super) fn steps_at(&self, point: &[i64]) -> Option<ScheduledSteps> {
         let value = |sum: &LinearSum| i64::try_from(sum.at(point)).ok();
         let mut actions = Vec::new();
-        let mut ends = Vec::new();
+        let mut section_ends = Vec::new();
         let mut last = self.system.clock_start - CLOCK_START;
-        for Appointment { now, command } in &self.appointments {
+        for Appointment { now, event } in &self.appointments {
             let now = value(now)?;
             if now > last {
                 actions.push(Action::wait(now - last));
                 last = now;
             }
-            match command {
-                Some((action, reading)) if action.way == Delivery::AtOnce => {
+            match event {
+                ScheduledEvent::Command { action, reading } if action.way == Delivery::AtOnce => {
                     actions.push(Action::send(action.command_index(), Delivery::with_skew(value(reading)? - now)));
                 }
-                Some((action, _)) => actions.push(*action),
-                None => ends.push(actions.len()),
+                ScheduledEvent::Command { action, .. } => actions.push(*action),
+                ScheduledEvent::EndOfSection => section_ends.push(actions.len()),
             }
         }
-        Some((actions, ends))
+        Some(ScheduledSteps { actions, section_ends })
     }
 }

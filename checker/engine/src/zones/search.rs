@@ -1,5 +1,9 @@
 //! Breadth-first search over zones, for everything that a finite run can show.
 //!
+//! A *shape* is a world's rows with a variable for each value that depends on the clock, and a *zone* is a set of
+//! values (*points*) of these variables and of `now`. A *branch* is one case of a step or a rule, such as `Pay` where
+//! `now <= expires`.
+//!
 //! A node is a shape with a zone in which time has passed as far as the assumptions allow. A node whose zone is
 //! included in a known one adds no run, and is dropped.
 //!
@@ -9,7 +13,7 @@
 //! [`Widening`] learns its constants from the branches that the search takes. When they change, earlier zones may have
 //! forgotten too much, so the search starts again.
 
-use super::branch::{Arrival, Branch, BranchOf, BranchResult};
+use super::branch::{Arrival, Branch, BranchOf, BranchResult, DeclinedItem};
 use super::model::TimedModel;
 use super::probe::{ProbeFault, Prober};
 use super::schedule::{Leg, Route};
@@ -20,13 +24,13 @@ use super::zone::Zone;
 use crate::limits::Stop;
 use crate::memory::MemoryGrowth;
 use crate::progress::Stage;
-use crate::rules::{RuleId, TimerRule};
+use crate::rules::TimerRule;
 use crate::search::Observation;
 use crate::task::Task;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// The most sites that are kept for one observation.
+/// The maximum number of sites that are kept for one observation.
 const MAX_SITES: usize = 8;
 
 /// A node takes about as long as computing this number of branches.
@@ -61,16 +65,17 @@ pub(super) struct Site {
 /// The occurrences of one observation.
 #[derive(Default)]
 pub(super) struct Sightings {
-    /// The nearest ones.
+    /// The nearest occurrences.
     pub(super) sites: Vec<Site>,
-    /// The number of nodes that have one.
+    /// The number of nodes in which the observation occurs.
     pub(super) nodes: u64,
+    /// The node that was counted last, so that several branches of one node count once.
     last_node: Option<usize>,
 }
 
 /// The limits of one search, and its decisions to start again.
 pub(super) struct SearchControl {
-    /// The most nodes, besides the limits of the task.
+    /// The maximum number of nodes, besides the limits of the task.
     budget: usize,
     memory: MemoryGrowth,
     restarts: usize,
@@ -85,7 +90,8 @@ impl SearchControl {
         Self { budget, memory: MemoryGrowth::default(), restarts: 0, discarded: 0, is_stale: false }
     }
 
-    /// Returns the limit, if any, that forbids to expand a node of this shape.
+    /// Returns the limit, if any, that forbids to expand a node of this shape. Sets [`TimedModel::is_exhausted`] if the
+    /// model's work is used up.
     pub(super) fn stop(
         &mut self,
         model: &mut TimedModel<'_>,
@@ -127,17 +133,18 @@ impl SearchControl {
 
 /// The precision of a search.
 pub(super) struct Precision<'a> {
-    /// See [`Widening::new`].
+    /// Zones forget distances beyond this multiple of the largest constant.
     pub(super) reach: i64,
     /// The observations for which an earlier search found no real run.
     pub(super) doubted: &'a BTreeSet<Observation>,
-    /// The most nodes.
+    /// The maximum number of nodes.
     pub(super) budget: usize,
 }
 
 impl Precision<'_> {
     /// Returns true if widening must not forget the comparisons of a branch with this result. It may forget those of
-    /// most branches that change nothing. Otherwise each `keep` for an early command would tell all ages apart.
+    /// most branches that change nothing. Otherwise a command that does nothing before a deadline would make the search
+    /// tell apart all distances to that deadline.
     fn keeps_comparisons_of(&self, result: &BranchResult) -> bool {
         result.arrival.is_some()
             || !result.declined.is_empty()
@@ -153,8 +160,8 @@ pub(super) struct ZoneSearch {
     largest: Vec<Vec<usize>>,
     standstills: Standstills,
     pub(super) sightings: BTreeMap<Observation, Sightings>,
-    /// See [`BranchResult::declined`].
-    pub(super) declined: BTreeMap<Option<RuleId>, String>,
+    /// The items that zones cannot decide, each with the first reason.
+    pub(super) declined: BTreeMap<DeclinedItem, String>,
     /// The number of nodes in which an assumed delay limits time.
     pub(super) limited: u64,
     /// For each branch, true if it was possible in some node.
@@ -249,15 +256,7 @@ impl ZoneSearch {
             }
 
             self.steps += u64::from(is_step);
-            self.is_taken.resize(self.is_taken.len().max(branch.id + 1), false);
-            self.is_taken[branch.id] = true;
-            self.shifts |= !result.shifted.is_empty();
-            for observation in &result.observations {
-                self.sight(*observation, node, std::slice::from_ref(branch));
-            }
-            for (rule, text) in &result.declined {
-                self.declined.entry(*rule).or_insert_with(|| text.clone());
-            }
+            self.record_branch(node, branch);
 
             if let Some(arrival) = &result.arrival
                 && model.follows(branch)
@@ -278,6 +277,20 @@ impl ZoneSearch {
             self.sight(Observation::Decides(TimerRule::TimePasses.id(&model.input.task.system)), node, &cycle);
         }
         Ok(())
+    }
+
+    /// Records that a branch is possible in a node, with its observations and its undecided items.
+    fn record_branch(&mut self, node: usize, branch: &Rc<Branch>) {
+        let result = &branch.result;
+        self.is_taken.resize(self.is_taken.len().max(branch.id + 1), false);
+        self.is_taken[branch.id] = true;
+        self.shifts |= !result.shifted.is_empty();
+        for observation in &result.observations {
+            self.sight(*observation, node, std::slice::from_ref(branch));
+        }
+        for (item, text) in &result.declined {
+            self.declined.entry(*item).or_insert_with(|| text.clone());
+        }
     }
 
     /// Records that the branches `last` lead from a node to an observation.
@@ -305,6 +318,7 @@ impl ZoneSearch {
         let location = model.location(shape);
         self.largest.resize(self.largest.len().max(shape + 1), Vec::new());
         let largest = &mut self.largest[shape];
+        // All nodes of a shape have the same limits, so learning them for the first node is enough.
         if largest.is_empty() {
             location.limits.iter().for_each(|limit| widening.learn_constraint(&location, *limit));
         }

@@ -37,7 +37,7 @@ pub(super) enum TimeSlot {
 /// A value that stands for an instant or a number.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Placeholder {
-    /// The slot, or the index of a computed value.
+    /// The [`SlotId`]. With `is_computed`, it is an index among the values that the current step has computed.
     pub(super) index: usize,
     /// True for a value that the current step has computed. Shapes have none.
     pub(super) is_computed: bool,
@@ -94,6 +94,13 @@ type Replace<'f> = dyn FnMut(Placeholder, &[usize]) -> Value + 'f;
 /// Returns a row in which each placeholder is replaced.
 pub(super) fn replaced(row: &Row, replace: &mut Replace<'_>) -> Row {
     Row { key: row.key.clone(), state: row.state, fields: replaced_fields(&row.fields, &mut Vec::new(), replace) }
+}
+
+fn for_each_placeholder(row: &Row, mut visit: impl FnMut(Placeholder)) {
+    replaced(row, &mut |placeholder, _| {
+        visit(placeholder);
+        placeholder.value()
+    });
 }
 
 /// Replaces the placeholders in the fields of the row or record at `position`.
@@ -154,9 +161,8 @@ impl Shape {
     pub(super) fn is_instant(&self, variable: ZoneVariable) -> bool {
         let mut is_instant = false;
         for (_, row) in self.rows.all_rows() {
-            replaced(row, &mut |placeholder, _| {
+            for_each_placeholder(row, |placeholder| {
                 is_instant |= placeholder.is_instant && self.variable(placeholder.index) == Some(variable);
-                placeholder.value()
             });
         }
         is_instant
@@ -230,6 +236,7 @@ impl Shapes {
         &self.parts
     }
 
+    /// Counts the distinct contents of each row, for the report on a search that was too large.
     pub(super) fn contents(&self) -> Vec<(EntityId, usize)> {
         crate::state_graph::count_contents(&self.all, |interned| Some(&interned.shape.rows))
     }
@@ -288,12 +295,7 @@ impl Shapes {
 
         let mut slots = Vec::new();
         match &part {
-            ShapePart::Row(_, row) => {
-                replaced(row, &mut |placeholder, _| {
-                    slots.push(placeholder.index);
-                    placeholder.value()
-                });
-            }
+            ShapePart::Row(_, row) => for_each_placeholder(row, |placeholder| slots.push(placeholder.index)),
             ShapePart::DueSince(timer) => slots.push(self.number_slot(TimeSlot::DueSince(*timer))),
             ShapePart::Flights(_) => {}
         }

@@ -19,7 +19,7 @@ const MAX_STEPS: usize = 100;
 /// A depth-first search over the steps of timers without delay, in which no time passes.
 #[derive(Default)]
 pub(super) struct Standstills {
-    /// The worlds that the search has left. It reports each cycle once.
+    /// The worlds that the search has finished with, also in earlier calls, so that each cycle is reported once.
     done: Set<(ShapeId, Zone)>,
     /// The worlds on the way to the current one, each with the step from it.
     way: Vec<((ShapeId, Zone), Rc<Branch>)>,
@@ -27,6 +27,7 @@ pub(super) struct Standstills {
 
 impl Standstills {
     /// Returns steps from a zone that may go on forever. They take a cycle twice: its first round may overwrite values.
+    /// The steps are only a suspicion, until a real run along them repeats a world.
     pub(super) fn find(&mut self, model: &mut TimedModel<'_>, shape: ShapeId, zone: &Zone) -> Option<Vec<Rc<Branch>>> {
         let timers = &model.input.timers;
         if !model.input.has_prompt_timer() {
@@ -36,7 +37,7 @@ impl Standstills {
         let here = (shape, zone.clone().within(&model.location(shape).limits)?);
         let cycle_start = self.way.iter().position(|(world, _)| *world == here);
         if cycle_start.is_some() || self.way.len() == MAX_STEPS {
-            let cycle = &self.way[cycle_start.unwrap_or(self.way.len())..];
+            let cycle = cycle_start.map(|start| &self.way[start..]).unwrap_or_default();
             let steps = self.way.iter().chain(cycle);
             return Some(steps.map(|(_, branch)| Rc::clone(branch)).collect());
         }

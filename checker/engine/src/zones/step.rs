@@ -3,10 +3,14 @@
 //! This repeats the interpreter's step with placeholders, and must agree with it; `probe` compares the two at concrete
 //! instants. Guards and assigned values read the rows before the step, and the clock of the sender, which may be
 //! skewed. Rules and assumed delays read the true time.
+//!
+//! A *shape* is a world's rows with a *placeholder* for each value that depends on the clock. For example, `Pay` with
+//! the guard `now <= expires` is executed twice on a shape: in the *case* that the comparison holds, and in the case
+//! that it fails. The *basis* of a command is its row at the time when the command was sent.
 
 mod arrival;
 
-use super::branch::{BranchOf, BranchResult};
+use super::branch::{BranchOf, BranchResult, DeclinedItem};
 use super::cases::NoValue;
 use super::input::ModelInput;
 use super::linear::LinearSum;
@@ -30,6 +34,7 @@ pub(super) struct SymbolicStep<'a, 'b, 'c> {
     /// The index of the command in the bound.
     pub(super) index: usize,
     pub(super) way: Delivery,
+    /// Starts empty. The methods add to it, and `run` returns it.
     pub(super) result: BranchResult,
 }
 
@@ -41,11 +46,12 @@ impl SymbolicStep<'_, '_, '_> {
         match self.execute() {
             Ok(()) => {}
             Err(NoValue::Meaningless) => {
+                // The interpreter fails too, so the command has no outcome here.
                 self.result.observations = vec![Observation::Decides(Builtin::OneOutcome.into())];
             }
             Err(NoValue::Undecidable(reason)) => {
                 let text = self.input.cannot_decide(BranchOf::Command(self.index), reason);
-                self.result.declined.push((None, text));
+                self.result.declined.push((DeclinedItem::Step, text));
             }
         }
         self.result
@@ -78,17 +84,19 @@ impl SymbolicStep<'_, '_, '_> {
 
         // Rules and assumptions read the true time.
         self.symbolic.skew = 0;
+        // The outcome for a missing message stands for no real step, so no rule applies to it.
         if !command.lacks_message(answer) {
             self.step_rules(answer, &touched, after);
         }
         let has_fired = command.fires(answer);
-        if has_fired {
-            self.timer_rule(command, key, after)?;
+        if has_fired && self.is_due_no_later(command, key, after)? {
+            self.result.observations.push(Observation::Decides(TimerRule::TimersAdvance.id(system)));
         }
 
         if let Some(reason) = self.unsent_timer(after, &touched)? {
-            self.result.declined.push((None, reason));
+            self.result.declined.push((DeclinedItem::Step, reason));
         } else if changed.is_some() || has_fired || self.way != Delivery::AtOnce {
+            // Even if no row changes, a timer starts its delay again, and a late command is no longer in flight.
             self.result.arrival = self.arrive(after, &touched, has_fired)?;
         }
         Ok(())
@@ -114,9 +122,7 @@ impl SymbolicStep<'_, '_, '_> {
         if let Some(addressed) = command.outcome(outcome).changes(command.entity).next() {
             self.change_row(addressed, key, &at, &mut after)?;
         }
-        self.timer_rule(command, key, &after)?;
-        // No other rule was evaluated, so only a violation of that one can have a path.
-        Ok(self.result.observations.iter().any(|observation| observation.has_path()))
+        self.is_due_no_later(command, key, &after)
     }
 
     /// Returns the first outcome whose guard holds.
@@ -130,7 +136,8 @@ impl SymbolicStep<'_, '_, '_> {
         Err(NoValue::Meaningless)
     }
 
-    /// Returns the rows after an outcome, with computed placeholders; `None` if it has no effect.
+    /// Returns the rows after an outcome, with computed placeholders; `None` if it has no effect. `touched` has the
+    /// addressed row on entry, and gets the target of each `also`.
     fn change_rows(
         &mut self,
         outcome: &Outcome,
@@ -166,6 +173,7 @@ impl SymbolicStep<'_, '_, '_> {
             for (key, at) in targets {
                 self.change_row(also.change(), &key, &at, &mut after)?;
                 let target = (also.entity(), key);
+                // An outcome may not change a row twice.
                 if touched.contains(&target) {
                     return Err(NoValue::Meaningless);
                 }
@@ -214,7 +222,9 @@ impl SymbolicStep<'_, '_, '_> {
         Ok(())
     }
 
-    /// Evaluates the declared rules over steps on the rows to which the evaluator applies them.
+    /// Evaluates the declared rules over steps on each touched row. A rule that names a command or reads the basis
+    /// applies only to the addressed row. Only a rule over `every step` applies to a row that is absent before or after
+    /// the step.
     fn step_rules(&mut self, answer: OutcomeId, touched: &TouchedRows, after: &World) {
         let system = &*self.input.task.system;
         let (id, input) = &self.input.task.commands[self.index];
@@ -250,7 +260,7 @@ impl SymbolicStep<'_, '_, '_> {
                     && let Err(reason) = self.result.add_rule(&mut self.symbolic, *rule, &at)
                 {
                     let text = self.input.cannot_decide(BranchOf::Rule(rule.index), reason);
-                    self.result.declined.push((Some(RuleId::declared(rule.index)), text));
+                    self.result.declined.push((DeclinedItem::Rule(RuleId::declared(rule.index)), text));
                 }
             }
         }
@@ -270,6 +280,7 @@ impl SymbolicStep<'_, '_, '_> {
     fn unsent_timer(&mut self, after: &World, touched: &TouchedRows) -> Result<Option<String>, NoValue> {
         let input = self.input;
         let at = Surroundings { scope: Scope::world(&input.task.system, after), rows: after };
+        // If the run ends with this step, no timer can be missed.
         if let Some(end) = &input.rules.end_of_runs
             && input.rules.sent_after_end.is_none()
             && self.symbolic.holds(end, &at)?
@@ -287,24 +298,22 @@ impl SymbolicStep<'_, '_, '_> {
         Ok(None)
     }
 
-    /// Evaluates the built-in rule that a timer's step ends or postpones its `due`.
-    fn timer_rule(&mut self, command: &Command, key: &Value, after: &World) -> Result<(), NoValue> {
-        if let Some(new) = self.due(command, key, after)?
-            && let Some(old) = self.due(command, key, &self.from.rows)?
-            && self.symbolic.case.is_at_most(&new, &old)?
-        {
-            self.result.observations.push(Observation::Decides(TimerRule::TimersAdvance.id(&self.input.task.system)));
-        }
-        Ok(())
+    /// Returns true if the step neither ends nor postpones the `due` of a timer, which violates a built-in rule.
+    fn is_due_no_later(&mut self, command: &Command, key: &Value, after: &World) -> Result<bool, NoValue> {
+        let Some(new) = self.due(command, key, after)? else { return Ok(false) };
+        let Some(old) = self.due(command, key, &self.from.rows)? else { return Ok(false) };
+        self.symbolic.case.is_at_most(&new, &old)
     }
 
     /// Returns the instant from which a delayed timer is due after the step, as [`crate::step::clock`] defines it.
+    /// `None` means that the timer is not set. With `restarts`, a delay that was running is forgotten.
     fn due_since(&mut self, timer: usize, after: &World, restarts: bool) -> Result<Option<LinearSum>, NoValue> {
         let timer_row = &self.input.timers[timer];
         let command = self.input.task.system.command(timer_row.command);
         let slot = self.shapes.number_slot(TimeSlot::DueSince(timer));
         let old = if restarts { None } else { self.from.variable(slot).map(LinearSum::variable) };
 
+        // A message has no deadline: its delay runs from the moment at which it can be delivered.
         if command.inbox.is_some() {
             let (id, input) = &self.input.task.commands[timer_row.index];
             if !is_owed(&self.input.task.system, after, *id, input) {

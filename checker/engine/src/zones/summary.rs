@@ -2,6 +2,10 @@
 //!
 //! Paths and coverage come from real runs alone. A *doubt*, an observation of zones that no real run has shown, must
 //! leave open each verdict that depends on it.
+//!
+//! An *observation* is something on which a verdict depends, such as a violated rule or a reached state. For example,
+//! zones reach the state `Expired`, but no real instants are found for that path. The coverage is then reported as
+//! undecided.
 
 use super::ZoneCheck;
 use crate::explored::{Explored, Method};
@@ -81,12 +85,40 @@ impl ZoneCheck<'_> {
 
     /// Returns the result. A rule stays open if zones showed something about it that no real run did.
     pub(super) fn finish(mut self) -> Explored {
+        self.leave_doubts_open();
+        self.close_violated_rules();
+        self.count_exercising_zones();
+
+        if self.stop.is_none() && !self.summary.reasons().is_empty() {
+            self.stop = Some(Stop::Undecided);
+        }
+
+        let ReachedItems { cells, moves, states } = self.reached();
+        Explored {
+            worlds: self.zones,
+            steps: self.steps.into(),
+            depth: self.depth,
+            cells,
+            moves,
+            states,
+            event_faults: self.confirmed.event_faults,
+            rulings: self.confirmed.rulings,
+            stop: self.stop,
+            method: Method::Zones(Box::new(self.summary)),
+            contents: self.contents,
+            symmetry_obstacles: Vec::from_iter(self.symmetry_obstacle),
+            sliced: None,
+        }
+    }
+
+    /// Moves each doubt that no real run has removed to the part of the summary that it leaves open.
+    fn leave_doubts_open(&mut self) {
         let system = &self.task.system;
         let is_covered = self.is_covered();
-        let ReachedItems { cells, moves, states } = self.reached();
+        let doubts = std::mem::take(&mut self.doubts);
         let real = &self.confirmed.observations;
 
-        for (observation, reason) in self.doubts.into_iter().filter(|(observation, _)| !real.contains(observation)) {
+        for (observation, reason) in doubts.into_iter().filter(|(observation, _)| !real.contains(observation)) {
             match observation.rule() {
                 // Unless zones exclude that a message is lost, they prove nothing.
                 None if observation.is_beyond_bound(system) => {
@@ -95,16 +127,19 @@ impl ZoneCheck<'_> {
                 Some(rule) => {
                     self.summary.open.entry(rule).or_insert(reason);
                 }
+                // Real runs have reached all that the coverage asks for, so a further item changes no verdict.
                 None if is_covered => {}
                 None => {
                     self.summary.open_coverage.get_or_insert(reason);
                 }
             }
         }
+    }
 
-        let mut rulings = self.confirmed.rulings;
-        // A real violation settles a rule, whatever doubts remain.
-        for (rule, ruling) in (0..).map(RuleId).zip(&rulings) {
+    /// Lets a real violation settle its rule, whatever doubts remain.
+    fn close_violated_rules(&mut self) {
+        let system = &self.task.system;
+        for (rule, ruling) in (0..).map(RuleId).zip(&self.confirmed.rulings) {
             let is_search =
                 written_rule(system, rule).is_some_and(|rule| crate::rules::Kind::from(rule.kind).is_search());
             let is_violated = ruling.meaningless.is_some() || (ruling.decided.is_some() && !is_search);
@@ -112,8 +147,15 @@ impl ZoneCheck<'_> {
                 self.summary.open.remove(&rule);
             }
         }
+    }
 
-        for (rule, ruling) in (0..).map(RuleId).zip(&mut rulings) {
+    /// Sets the number of zones that exercise each rule. Executions are counted too, so the sum is capped at the number
+    /// of zones.
+    fn count_exercising_zones(&mut self) {
+        let system = &self.task.system;
+        let real = &self.confirmed.observations;
+
+        for (rule, ruling) in (0..).map(RuleId).zip(&mut self.confirmed.rulings) {
             ruling.exercised = if real.contains(&Observation::Exercises(rule)) {
                 self.exercised[rule.0].min(self.zones).max(1)
             } else if written_rule(system, rule).is_some() {
@@ -124,26 +166,6 @@ impl ZoneCheck<'_> {
                 let has_instance = ruling.decided.is_some() || self.summary.open.contains_key(&rule);
                 self.exercised[rule.0].min(self.zones).max(u64::from(has_instance))
             };
-        }
-
-        if self.stop.is_none() && !self.summary.reasons().is_empty() {
-            self.stop = Some(Stop::Undecided);
-        }
-
-        Explored {
-            worlds: self.zones,
-            steps: self.steps.into(),
-            depth: self.depth,
-            cells,
-            moves,
-            states,
-            event_faults: self.confirmed.event_faults,
-            rulings,
-            stop: self.stop,
-            method: Method::Zones(Box::new(self.summary)),
-            contents: self.contents,
-            symmetry_obstacles: Vec::from_iter(self.symmetry_obstacle),
-            sliced: None,
         }
     }
 }

@@ -1,5 +1,6 @@
 //! Evaluates expressions on a shape, in one case of their comparisons.
 //!
+//! A *shape* is a world's rows with a *placeholder*, which names a variable, for each value that depends on the clock.
 //! For example, if `placed` is the variable `x`, then `placed + 10s` evaluates to the sum `x + 10000`. The condition
 //! `now <= placed + 10s` has the value that the current case gives to the constraint `NOW - x <= 10000`.
 //!
@@ -29,7 +30,8 @@ use selvedge_spec::ir::{
 
 const KEY_DEPENDS_ON_CLOCK: NoValue = NoValue::Undecidable("the key of a row depends on the clock");
 
-/// An evaluation in progress.
+/// An evaluation in progress. A step sets `skew`, `is_late` and `ends` before the expressions to which they apply.
+/// [`Symbolic::stored`] fills `is_clamped` and `shifted`, which the step reads after it has changed its rows.
 pub(super) struct Symbolic<'a, 'c> {
     system: &'a System,
     shape: &'a Shape,
@@ -46,7 +48,7 @@ pub(super) struct Symbolic<'a, 'c> {
     pub(super) shifted: Vec<Offset>,
     /// The values of the computed placeholders.
     computed: Vec<LinearSum>,
-    /// The number of times that the clock or a placeholder was read.
+    /// The number of times that the clock or a placeholder was read. `check_key` compares it before and after a key.
     reads: usize,
 }
 
@@ -119,9 +121,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
                 }
                 self.are_distinct(&values)
             }
-            Expr::Elements(elements) if !elements.is_number() => {
-                Ok(self.over_elements(elements, at)?.as_constant() == Some(1))
-            }
+            Expr::Elements(elements) if !elements.is_number() => self.holds_for_elements(elements, at),
             Expr::Elements(_)
             | Expr::Count(_)
             | Expr::Sum(..)
@@ -153,7 +153,8 @@ impl<'a, 'c> Symbolic<'a, 'c> {
                 }
                 Ok(within_64_bits(sum))
             }
-            Expr::Elements(elements) => self.over_elements(elements, at),
+            Expr::Elements(elements) if elements.is_number() => self.sum_of_elements(elements, at),
+            Expr::Elements(elements) => Ok(i64::from(self.holds_for_elements(elements, at)?).into()),
             operand => {
                 let value = self.operand(operand, at)?;
                 self.as_number(&value)
@@ -225,7 +226,8 @@ impl<'a, 'c> Symbolic<'a, 'c> {
             return Ok(false);
         }
 
-        // No run that counts has a stored instant outside the range, or a later clock. Any value will do there.
+        // A verdict covers no run in which a stored instant is already outside the range, or the clock is beyond
+        // `LAST_CLOCK`. Any value will do there, so the instant is not clamped.
         if self.shape.is_instant(source) && self.is_beyond(&LinearSum::variable(source), end)? {
             return Ok(false);
         }
@@ -321,18 +323,25 @@ impl<'a, 'c> Symbolic<'a, 'c> {
         self.as_number(&value)
     }
 
-    /// Evaluates a query over a list. A condition gives 1 if it holds, and else 0.
-    fn over_elements(&mut self, elements: &Elements, at: &Surroundings<'_>) -> Result<LinearSum, NoValue> {
+    /// Evaluates a condition on all elements of a list, on some element, or on the first.
+    fn holds_for_elements(&mut self, elements: &Elements, at: &Surroundings<'_>) -> Result<bool, NoValue> {
         let items = self.present(&elements.list, at)?.elements().ok_or(NoValue::Meaningless)?;
-        let mut sum = LinearSum::from(i64::from(elements.query == ListQuery::All));
+        let count = if elements.query == ListQuery::First { 1 } else { items.len() };
+        let results = items.iter().take(count).map(|item| {
+            let at = Surroundings { scope: at.scope.clone().with_element(item), rows: at.rows };
+            self.holds(&elements.condition, &at)
+        });
+        if elements.query == ListQuery::All { all_hold(results) } else { any_holds(results) }
+    }
+
+    /// Counts or adds up the elements of a list that satisfy a condition.
+    fn sum_of_elements(&mut self, elements: &Elements, at: &Surroundings<'_>) -> Result<LinearSum, NoValue> {
+        let items = self.present(&elements.list, at)?.elements().ok_or(NoValue::Meaningless)?;
+        let mut sum = LinearSum::default();
         for item in items.iter() {
             let at = Surroundings { scope: at.scope.clone().with_element(item), rows: at.rows };
-            match (&elements.query, self.holds(&elements.condition, &at)?) {
-                (ListQuery::All, holds @ false) | (ListQuery::Some, holds @ true) | (ListQuery::First, holds) => {
-                    return Ok(i64::from(holds).into());
-                }
-                (ListQuery::Count | ListQuery::Sum(_), true) => sum = sum.plus(&self.summand(elements.summand(), &at)?),
-                (ListQuery::All, true) | (ListQuery::Some | ListQuery::Count | ListQuery::Sum(_), false) => {}
+            if self.holds(&elements.condition, &at)? {
+                sum = sum.plus(&self.summand(elements.summand(), &at)?);
             }
         }
         Ok(within_64_bits(sum))

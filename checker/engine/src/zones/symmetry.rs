@@ -2,6 +2,10 @@
 //!
 //! The variables of the zone are renamed with their rows. A way through such shapes is a real one after its commands
 //! have been renamed back, which `schedule` does.
+//!
+//! A *shape* is a world's rows with a *slot*, which has a variable, for each value that depends on the clock. For
+//! example, placing only `Hold[1]` and placing only `Hold[2]` lead to one sorted shape. If that has `Hold[1]`, then
+//! after placing `Hold[2]` its command `Pay(1)` stands for the real `Pay(2)`.
 
 use super::branch::Arrival;
 use super::input::ModelInput;
@@ -43,6 +47,7 @@ pub(super) fn sort(sorter: &RowSorter, input: &ModelInput<'_>, shapes: &mut Shap
         rows.put(entity, row);
     }
 
+    // A timer takes over the running delay of the timer that was renamed to it.
     for (number, timer) in input.timers.iter().enumerate() {
         let former = input.timers.iter().position(|other| other.index == former_commands[timer.index]);
         if let Some(former) = former

@@ -10,6 +10,10 @@
 //!
 //! The constants are learned from the branches that a search takes, and the search starts again when they grow. No
 //! verdict depends on their being right: [`Zone::loosened`] only adds points, and every finding is replayed.
+//!
+//! A *place* is a set of variables that share their constants, such as the field `placed` of all holds in one state.
+//! The *horizon* is a multiple of the largest constant, and the *grain* a common divisor of the constants: 20s and 10s
+//! in the example, with a reach of 2. `learn_*` only collects constants; they take effect in [`Widening::update`].
 
 use super::branch::Branch;
 use super::cases::Unknown;
@@ -62,6 +66,7 @@ impl WideningConstants {
     /// Returns the limit that replaces one of a zone. `left - right` is the age of `right` minus that of `left`.
     #[inline]
     fn widened_limit(&self, zone: &Zone, at: &TimedLocation, Constraint { left, right, most }: Constraint) -> i64 {
+        // The extrapolation by ages would lose the difference of two values that may be compared with each other.
         let keeps_both =
             left != NOW && right != NOW && self.ages_of(at, left).is_related && self.ages_of(at, right).is_related;
         if most > 2 * self.horizon {
@@ -190,6 +195,7 @@ impl Widening {
 
         let Some((arrival, to)) = branch.result.arrival.as_ref().zip(to) else { return };
         for (value, target) in arrival.values.iter().zip(&to.places).skip(FIRST_SLOT) {
+            // This is an end of the range of `Timestamp`. As in `learn_constraint`, it must not set the horizon.
             if value.variable == ZERO && value.by.abs() > MAX_SHIFT {
                 continue;
             }
@@ -256,6 +262,7 @@ impl Widening {
             }
         }
 
+        // No constant says which ages of a related value matter, so all are kept up to the horizon.
         for related in ages.iter_mut().filter(|ages| ages.is_related) {
             *related = ReadAges { lower: Some(horizon), upper: Some(horizon), is_related: true };
         }

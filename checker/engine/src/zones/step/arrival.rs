@@ -1,5 +1,8 @@
 //! Builds the shape after a step, and expresses each of its variables by those before the step.
 //!
+//! A *shape* is a world's rows with a *placeholder* for each value that depends on the clock. The position of such a
+//! value is a *slot*, and has a variable. A timer with a `delay` has a slot too, for the instant from which it is due.
+//!
 //! Equal worlds must get the same shape. So each placeholder gets the slot of its position, wherever its value came
 //! from, and both the slots and the commands in flight are sorted.
 //!
@@ -19,8 +22,12 @@ use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::EntityId;
 use std::sync::Arc;
 
+/// The slots that a step writes, each with its value as a sum of the variables before the step.
+type WrittenSlots = Vec<(SlotId, LinearSum)>;
+
 impl SymbolicStep<'_, '_, '_> {
-    /// Puts the command in flight.
+    /// Puts the command in flight. `basis` is the row that its sender sees. Zones do not keep the instants of a basis,
+    /// so `Symbolic::find` declines a rule that reads them.
     pub(super) fn issue(&mut self, basis: Option<&Row>) {
         let Shape { rows, slots, flights } = self.from;
         let basis = basis.map(|row| Arc::new(Placeholder::forget_all(row)));
@@ -48,7 +55,7 @@ impl SymbolicStep<'_, '_, '_> {
         flights
     }
 
-    /// Gives each placeholder of the touched rows its slot. Returns `None` if nothing has changed.
+    /// Returns the shape after the step with the values of its variables; `None` if nothing has changed.
     pub(super) fn arrive(
         &mut self,
         after: &World,
@@ -56,45 +63,11 @@ impl SymbolicStep<'_, '_, '_> {
         has_fired: bool,
     ) -> Result<Option<Arrival>, NoValue> {
         let from = self.from;
-        let timers = &self.input.timers;
-        let system = &*self.input.task.system;
-        let commands = &self.input.task.commands;
-
-        let mut rows = after.clone();
-        let mut written: Vec<(SlotId, LinearSum)> = Vec::new();
-        for (entity, key) in touched {
-            let Some(row) = after.row(*entity, key) else { continue };
-            let row = replaced(row, &mut |placeholder, position| {
-                let index = self.shapes.number_stored(*entity, key, position);
-                written.push((index, self.symbolic.value_of(placeholder)));
-                Placeholder { index, is_computed: false, ..placeholder }.value()
-            });
-            rows.put(*entity, row);
-        }
-
+        let (rows, mut written) = self.assign_slots(after, touched);
         let changes_row = rows != from.rows || !written.iter().all(|(slot, value)| self.is_old_value(*slot, value));
 
-        for (index, timer) in timers.iter().enumerate() {
-            if !self.affects_timer(touched, timer) {
-                continue;
-            }
-            let restarts = has_fired && restarts_delay(system, after, &commands[self.index], &commands[timer.index]);
-            if let Some(since) = self.due_since(index, after, restarts)? {
-                written.push((self.shapes.number_slot(TimeSlot::DueSince(index)), since));
-            }
-        }
-
-        let mut slots: Vec<(SlotId, Offset)> = Vec::with_capacity(from.slots.len() + written.len());
-        for (slot, value) in written {
-            slots.push((slot, self.symbolic.case.offset(&value)?));
-        }
-        // The slots that the step did not write keep their values.
-        for (variable, slot) in (FIRST_SLOT..).zip(&from.slots) {
-            if !self.writes_slot(touched, *slot) {
-                slots.push((*slot, variable.into()));
-            }
-        }
-        slots.sort_unstable_by_key(|(slot, _)| *slot);
+        self.write_timers(after, touched, has_fired, &mut written)?;
+        let slots = self.slots_after(touched, written)?;
 
         let stored = slots.iter().map(|(_, value)| *value);
         let values: Vec<Offset> = [ZERO.into(), NOW.into()].into_iter().chain(stored).collect();
@@ -107,6 +80,64 @@ impl SymbolicStep<'_, '_, '_> {
             return Ok(None);
         }
         Ok(Some(Arrival { shape, values, changes_row, former_commands: None }))
+    }
+
+    /// Gives each placeholder of the touched rows the slot of its position. Returns all rows, and the values of these
+    /// slots.
+    fn assign_slots(&mut self, after: &World, touched: &TouchedRows) -> (World, WrittenSlots) {
+        let mut rows = after.clone();
+        let mut written = Vec::new();
+        for (entity, key) in touched {
+            let Some(row) = after.row(*entity, key) else { continue };
+            let row = replaced(row, &mut |placeholder, position| {
+                let index = self.shapes.number_stored(*entity, key, position);
+                written.push((index, self.symbolic.value_of(placeholder)));
+                Placeholder { index, is_computed: false, ..placeholder }.value()
+            });
+            rows.put(*entity, row);
+        }
+        (rows, written)
+    }
+
+    /// Adds the slot of each timer that the step affects and that is set afterwards.
+    fn write_timers(
+        &mut self,
+        after: &World,
+        touched: &TouchedRows,
+        has_fired: bool,
+        written: &mut WrittenSlots,
+    ) -> Result<(), NoValue> {
+        let timers = &self.input.timers;
+        let system = &*self.input.task.system;
+        let commands = &self.input.task.commands;
+
+        for (index, timer) in timers.iter().enumerate() {
+            if !self.affects_timer(touched, timer) {
+                continue;
+            }
+            let restarts = has_fired && restarts_delay(system, after, &commands[self.index], &commands[timer.index]);
+            if let Some(since) = self.due_since(index, after, restarts)? {
+                written.push((self.shapes.number_slot(TimeSlot::DueSince(index)), since));
+            }
+        }
+        Ok(())
+    }
+
+    /// Lists all slots after the step in ascending order, each with its value.
+    fn slots_after(&mut self, touched: &TouchedRows, written: WrittenSlots) -> Result<Vec<(SlotId, Offset)>, NoValue> {
+        let from = self.from;
+        let mut slots: Vec<(SlotId, Offset)> = Vec::with_capacity(from.slots.len() + written.len());
+        for (slot, value) in written {
+            slots.push((slot, self.symbolic.case.offset(&value)?));
+        }
+        // The slots that the step did not write keep their values.
+        for (variable, slot) in (FIRST_SLOT..).zip(&from.slots) {
+            if !self.writes_slot(touched, *slot) {
+                slots.push((*slot, variable.into()));
+            }
+        }
+        slots.sort_unstable_by_key(|(slot, _)| *slot);
+        Ok(slots)
     }
 
     /// Returns true if a sum is just the variable that a slot had before the step.

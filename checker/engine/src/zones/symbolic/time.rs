@@ -1,4 +1,7 @@
 //! Evaluates `now`, `months` and `next`. A result that is no sum of known variables becomes an [`Unknown`].
+//!
+//! For example, `months(placed, 1)` becomes a new variable, of which zones know only that it lies 28 to 31 days after
+//! `placed`. That can only add runs.
 
 use super::{Surroundings, Symbolic};
 use crate::zones::cases::{NoValue, Unknown};
@@ -7,7 +10,7 @@ use crate::zones::zone::NOW;
 use selvedge_spec::interpret::{Scope, World};
 use selvedge_spec::ir::{CLOCK_START, Expr, Literal, System, Time};
 
-/// The most months that zones add to an instant: 10,000 years.
+/// The maximum number of months that zones add to an instant: 10,000 years.
 const MAX_MONTHS: i128 = 120_000;
 
 impl Symbolic<'_, '_> {
@@ -39,7 +42,8 @@ impl Symbolic<'_, '_> {
         }
     }
 
-    /// Evaluates `next(from, period)`. The result is exact unless a whole period was missed.
+    /// Evaluates `next(from, period)`: the first of `from`, `from + period`, ... that is after the clock. The result is
+    /// exact unless a whole period was missed.
     fn next(&mut self, from: &LinearSum, period: &LinearSum) -> Result<LinearSum, NoValue> {
         if period.as_constant().is_none() {
             return Err(NoValue::Undecidable("its period depends on the clock"));

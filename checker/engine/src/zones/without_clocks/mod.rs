@@ -2,7 +2,8 @@
 //!
 //! The [system without clocks](WithoutClocks) has every real run, and fits the search for related rows. So what it does
 //! not show is impossible. What it shows is only *possible*, and counts once a real run has shown it too. A rule is
-//! *settled* when that has happened for everything possible about it.
+//! *settled* when that has happened for everything possible about it. The result of the search without clocks is an
+//! *outline*.
 //!
 //! For example, without clocks a hold may expire at any moment. If no seat is sold twice even then, that rule is
 //! proved. If one is, but only on a path where a hold of an hour expires before an older one of a minute, there may be
@@ -20,8 +21,8 @@ mod paths;
 mod steps;
 mod task;
 
-use super::ZoneCheck;
 use super::input::ModelInput;
+use super::{ZoneCheck, ZoneProgress};
 use crate::explored::Explored;
 use crate::limits::Stop;
 use outline::UntimedOutline;
@@ -78,8 +79,7 @@ fn take_turns(
     let bytes = input.task.limits.max_bytes();
     let mut outline = None;
     for share in [bytes / FIRST_SHARE, bytes] {
-        let zones_have_ended = check.search(input, first, work, None)?;
-        if zones_have_ended {
+        if check.search(input, first, work, None)? == ZoneProgress::Ended {
             return Ok(Winner::Zones);
         }
         work = work.max(1) * GROWTH;
@@ -116,9 +116,9 @@ fn confirm_outline(
     outline: UntimedOutline,
     mut work: usize,
 ) -> Result<Winner, String> {
-    let mut zones_have_ended = false;
-    while !zones_have_ended && !outline.settles_all(check) {
-        zones_have_ended = check.search(input, first, work, None)?;
+    let mut progress = ZoneProgress::OutOfWork;
+    while progress == ZoneProgress::OutOfWork && !outline.settles_all(check) {
+        progress = check.search(input, first, work, None)?;
         work = work.saturating_mul(GROWTH);
     }
 

@@ -3,6 +3,11 @@
 //! An *outline* is the result: a set of possible observations that includes those of all real runs. A rule is proved
 //! by the absence of its violation from that set. So a rule that the search leaves out must be entered as possibly
 //! decided, which hands it to zones unless a real run decides it.
+//!
+//! An *observation* is something on which a verdict depends, such as a violated rule or a reached state. For example,
+//! of the rules `never sold_twice` and `never paid_late`, only the second reads the clock. The search checks the first
+//! and leaves out the second, so `Decides(paid_late)` is possible. A rule is *settled* once zones could change neither
+//! its verdict nor its path.
 
 use super::paths::PathFinder;
 use super::steps::{RepeatedSteps, repeat_with_clocks};
@@ -31,6 +36,24 @@ pub(super) struct UntimedOutline {
     pub(super) exercised: Vec<u64>,
 }
 
+/// The indices of the declared rules that apply to the bound, apart from those about coverage.
+struct DividedRules {
+    /// The rules that the search without clocks checks.
+    searched: BTreeSet<usize>,
+    /// The rules that only zones or a real run can decide.
+    left_out: BTreeSet<usize>,
+}
+
+impl DividedRules {
+    fn new(input: &ModelInput<'_>, untimed: &WithoutClocks) -> Self {
+        let system = &*input.task.system;
+        let applicable = (0..system.rules.len())
+            .filter(|index| input.rules.kinds[*index].is_some() && !is_coverage(system, RuleId::declared(*index)));
+        let (left_out, searched) = applicable.partition(|index| needs_zones(system, untimed, *index));
+        Self { searched, left_out }
+    }
+}
+
 impl UntimedOutline {
     /// Searches with this memory, and adds the real runs to a check. Returns `None` if zones have to do everything.
     ///
@@ -43,47 +66,44 @@ impl UntimedOutline {
         untimed: &WithoutClocks,
         bytes: u64,
     ) -> Result<Option<Self>, String> {
-        let system = &*input.task.system;
-        let applicable = (0..system.rules.len())
-            .filter(|index| input.rules.kinds[*index].is_some() && !is_coverage(system, RuleId::declared(*index)));
-        let (mut left_out, mut rules): (BTreeSet<_>, _) =
-            applicable.partition(|index| needs_zones(system, untimed, *index));
+        let DividedRules { mut searched, mut left_out } = DividedRules::new(input, untimed);
         let mut shortest = BTreeMap::new();
 
         // Each round ends at a violation, and the next leaves that rule out. So a design that rests on its durations
         // goes to zones before the added runs have cost much.
         loop {
             let is_open = |index: &usize| !check.has_shown(Observation::Decides(RuleId::declared(*index)));
-            let leaves_work = left_out.iter().any(is_open);
-            if leaves_work && rules.is_empty() {
+            let needs_zones_anyway = left_out.iter().any(is_open);
+            if needs_zones_anyway && searched.is_empty() {
                 return Ok(None);
             }
 
-            let task = UntimedTask::new(input.task, first, untimed, &rules, bytes)?;
+            let task = UntimedTask::new(input.task, first, untimed, &searched, bytes)?;
             let Some((mut search, explored, examples)) = ExampleSearch::run(&task.task)? else { return Ok(None) };
-            let has_fault = Builtin::ALL.iter().any(|rule| finding(&explored, (*rule).into()).is_some());
-            let lacks_timer = search.keys().any(|(entity, key)| !input.unsent_timers(*entity, key).is_empty());
-            if has_fault || lacks_timer || explored.stop == Some(Stop::Worlds) {
+            if must_leave_all_to_zones(input, &search, &explored) {
                 return Ok(None);
             }
 
             let mut paths = PathFinder::new(check, input, first, &task);
-            let violated = confirm_findings(&mut paths, &explored, &rules, &mut shortest)?;
-            rules.retain(|index| !violated.contains(index));
+            let violated = confirm_findings(&mut paths, &explored, &searched, &mut shortest)?;
+            searched.retain(|index| !violated.contains(index));
             left_out.extend(&violated);
 
             match explored.stop {
+                // A real violation ends the check, so an incomplete outline is enough.
                 Some(_) if paths.check.fails_fast(input.rules) => {}
                 Some(Stop::Violation) if !violated.is_empty() => continue,
+                // No rule was left out, so another round would stop at the same violation.
                 Some(Stop::Violation) => return Ok(None),
-                Some(Stop::Depth) if leaves_work => return Ok(None),
+                // Zones do not go on after a stopped outline, so the rules left out would not be checked to this depth.
+                Some(Stop::Depth) if needs_zones_anyway => return Ok(None),
                 _ => {}
             }
 
             let decided = left_out.iter().map(|index| RuleId::declared(*index)).chain(shortest.keys().copied());
             let possible = decided.map(Observation::Decides).collect();
             let mut outline = Self { explored, possible, shortest, exercised: vec![0; input.rules.count] };
-            outline.count_exercised(input, &rules, &mut paths)?;
+            outline.count_exercised(input, &searched, &mut paths)?;
             outline.confirm_examples(&mut paths, &mut search, &examples)?;
 
             return match repeat_with_clocks(&mut outline, &mut paths, &mut search, &examples, untimed)? {
@@ -93,7 +113,8 @@ impl UntimedOutline {
         }
     }
 
-    /// Takes over the counts of the built-in rules and of these declared ones, and confirms those of liveness rules.
+    /// Copies the numbers of worlds that exercise the built-in rules and these declared rules. For each exercised
+    /// liveness rule, seeks a real run that exercises it.
     fn count_exercised(
         &mut self,
         input: &ModelInput<'_>,
@@ -153,6 +174,7 @@ impl UntimedOutline {
     /// Returns the rules whose verdict and path no further search can change.
     fn settled(&self, check: &ZoneCheck<'_>) -> BTreeSet<RuleId> {
         let system = &check.task.system;
+        // While it is open whether a message exceeds the bound, no verdict is final.
         if self.possible.iter().any(|it| it.is_beyond_bound(system) && !check.has_shown(*it)) {
             return BTreeSet::new();
         }
@@ -173,11 +195,13 @@ impl UntimedOutline {
 
         // Only the violation of a declared safety rule needs a shortest path.
         let RuleRef::Declared(index) = rule.rule() else { return true };
+        // The rules about timers have no declaration.
         let Some(declared) = check.task.system.rules.get(index) else { return true };
         if Kind::from(declared.kind).is_search() || ruling.again.is_some() {
             return true;
         }
 
+        // Both searches are breadth first, so each gives a length below which it would have found a path.
         let least = self.shortest.get(&rule).copied().unwrap_or(0).max(check.depth as usize);
         command_count(path) <= least
     }
@@ -228,6 +252,14 @@ impl UntimedOutline {
         check.summary.method_without_clocks = Some(method);
         Explored { steps, depth, contents, symmetry_obstacles, ..check.finish() }
     }
+}
+
+/// Returns true if a search has met a violated built-in rule, a row whose timer the bound does not send, or the limit
+/// of worlds. Each may come from a run that is not real. Giving up is always sound, because zones then check all rules.
+fn must_leave_all_to_zones(input: &ModelInput<'_>, search: &ExampleSearch<'_>, explored: &Explored) -> bool {
+    let has_fault = Builtin::ALL.iter().any(|rule| finding(explored, (*rule).into()).is_some());
+    let lacks_timer = search.keys().any(|(entity, key)| !input.unsent_timers(*entity, key).is_empty());
+    has_fault || lacks_timer || explored.stop == Some(Stop::Worlds)
 }
 
 /// Returns true if the declared rule with this index depends on time, or has nested premises.

@@ -1,29 +1,33 @@
 //! Finds real instants for the paths of a search without clocks. Only their execution counts, so nothing here has to be
 //! complete.
+//!
+//! For example, the path `Place, Expire` becomes the *way* "wait, `Place`, wait, `Expire` where `now >= expires`",
+//! which also fixes the *branch* of each step: the results of its comparisons. If no way has real instants, zones
+//! search *near* the path, with only its commands and the timers. Each real run is added to the check.
 
 use super::task::{UntimedPath, UntimedTask};
 use crate::rules::{RuleId, RuleRef, Ruling};
 use crate::search::{ExampleSearch, ExampleWorld, Observation};
-use crate::zones::ZoneCheck;
 use crate::zones::branch::Branch;
 use crate::zones::input::ModelInput;
 use crate::zones::model::TimedModel;
 use crate::zones::probe::Prober;
-use crate::zones::replay::RealRun;
+use crate::zones::replay::{RealRun, ReplayGoal};
 use crate::zones::schedule::{Leg, Route};
 use crate::zones::shape::ShapeId;
 use crate::zones::zone::Zone;
+use crate::zones::{ZoneCheck, ZoneProgress};
 use selvedge_spec::interpret::World;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// The most ways along one path that are followed at once. They differ in the results of comparisons.
+/// The maximum number of ways along one path that are followed at once. They differ in the results of comparisons.
 const MAX_WAYS: usize = 8;
 
-/// The work of the searches near one path.
+/// The limits on the work of the first and the second search near one path.
 const WORK_NEAR_PATH: [usize; 2] = [20_000, 300_000];
 
-/// The most paths near which a search may fail.
+/// The number of failed searches near paths after which no more are tried.
 const MAX_FAILURES: usize = 4;
 
 /// A way along a path, with the instants that are possible at its end.
@@ -64,6 +68,7 @@ pub(super) struct PathFinder<'a, 'c> {
     pub(super) task: &'a UntimedTask,
     pub(super) model: TimedModel<'a>,
     first: &'a [World],
+    /// The number of calls of `search_near` that have found no real run.
     failures: usize,
 }
 
@@ -80,7 +85,9 @@ impl<'a, 'c> PathFinder<'a, 'c> {
     /// Seeks a real run for the path or the lasso of a ruling.
     pub(super) fn confirm_finding(&mut self, observation: Observation, ruling: &Ruling) -> Result<(), String> {
         let Some(path) = self.path_of(ruling) else { return Ok(()) };
-        if ruling.again.is_none() {
+        // A way is finite, so only `search_near` can confirm an endless run.
+        let is_lasso = ruling.again.is_some();
+        if !is_lasso {
             for way in self.ways(&path) {
                 if self.check.confirmed.confirm(&self.model, &way.route, observation) {
                     break;
@@ -97,8 +104,8 @@ impl<'a, 'c> PathFinder<'a, 'c> {
         // The same outcomes lead to the same rows, apart from the values that the rule does not read.
         let outcomes: Vec<_> = path.steps.iter().filter_map(|(_, outcome)| *outcome).collect();
         let is_real = self.ways(&path).iter().any(|Way { route, .. }| {
-            let mut runs =
-                (0..route.attempts()).filter_map(|attempt| RealRun::along(&self.model, route, attempt, false));
+            let mut runs = (0..route.attempts())
+                .filter_map(|attempt| RealRun::along(&self.model, route, attempt, ReplayGoal::WholeRoute));
             runs.any(|run| run.outcomes == outcomes)
         });
         if is_real {
@@ -151,7 +158,7 @@ impl<'a, 'c> PathFinder<'a, 'c> {
         std::mem::swap(&mut near.confirmed, &mut self.check.confirmed);
         for work in WORK_NEAR_PATH {
             let is_over = near.has_shown(observation) || self.failures >= MAX_FAILURES;
-            if is_over || near.search(input, self.first, work, Some(&commands))? {
+            if is_over || near.search(input, self.first, work, Some(&commands))? == ZoneProgress::Ended {
                 break;
             }
         }

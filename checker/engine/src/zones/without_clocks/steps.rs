@@ -1,9 +1,13 @@
 //! Repeats the steps that a search without clocks has executed, with any value in place of each stand-in.
 //!
 //! That tests the code under check on both sides of each comparison, and decides whether timers advance. The values
-//! include all real ones, so a fault is only possible until a real run shows it.
+//! include all real ones, so a fault is merely suspected until a real run shows it.
 //!
 //! A *stand-in* is the constant that the system without clocks stores in place of a value that depends on time.
+//!
+//! For example, the search has executed `Pay` on a hold whose `expires` is a stand-in. Here `expires` becomes a
+//! variable (a *slot*), and `Pay` is executed before and after that instant. A fault is added to the *outline*, the set
+//! of all that real runs may show, so its rule cannot count as proved.
 
 use super::outline::UntimedOutline;
 use super::paths::PathFinder;
@@ -19,7 +23,7 @@ use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{CLOCK_START, Command, Expr, FieldId, OutcomeId, Slot, Step};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most worlds in which a real run is sought for the faults of one rule.
+/// The maximum number of worlds in which a real run is sought for the faults of one rule.
 const MAX_ATTEMPTS: usize = 16;
 
 /// The result of repeating the steps on the system under check.
@@ -70,7 +74,7 @@ pub(super) fn repeat_with_clocks(
             break;
         }
 
-        // Worlds share no shapes, so a model of its own frees the memory of each.
+        // No world can reuse the shapes of another. So each gets its own model, whose memory is freed at once.
         let rows = search.rows(world);
         let mut model = TimedModel::new(input, &[]);
         let shape = with_any_values(&mut model.shapes, untimed, &rows);
@@ -158,6 +162,7 @@ fn with_any_values(shapes: &mut Shapes, untimed: &WithoutClocks, rows: &World) -
     shapes.number_shape(shape)
 }
 
+/// Replaces each number and each instant by a placeholder. The caller gives the placeholders their slots.
 fn with_placeholders(value: &Value) -> Value {
     let placeholder = |is_instant| Placeholder { index: 0, is_computed: false, is_instant }.value();
     match value {

@@ -53,7 +53,8 @@ impl UntimedTask {
             }
         }
 
-        // Stand-ins are all equal and the added runs lead anywhere, so these two rules would hold too easily.
+        // Without clocks, a constant stands in for each stored instant, and there are more runs. So
+        // `events_rebuild_rows` and the rule for `resettable` would hold too easily, and are not decided here.
         let rule = Builtin::EventsRebuildRows.name();
         system.exemptions.push(Exemption { rule, part: ExemptPart::System, reason: String::new() });
         system.entities.iter_mut().for_each(|entity| entity.is_resettable = false);
@@ -63,15 +64,17 @@ impl UntimedTask {
         for (index, (id, input)) in real.commands.iter().enumerate() {
             if untimed.choices[id.0].is_empty() {
                 commands.push((*id, input.clone()));
+                real_commands.push(index);
             }
             for choice in &untimed.choices[id.0] {
                 commands.push((*id, Input([&input.0[..], &[Some(Value::from(choice))]].concat())));
+                real_commands.push(index);
             }
-            real_commands.resize(commands.len(), index);
         }
 
-        // The interpreter of a copy counts as code under check. So the search also executes the steps by which it would
-        // test what such code reads, and `steps` repeats them on the real code.
+        // `interprets` recognises a system by its address, so the interpreter of a clone counts as code under check.
+        // The search then also executes the steps that test what such code reads, and the module `steps` repeats them
+        // on the real code.
         let system = Arc::new(system);
         let is_interpreted = real.subject.interprets(&real.system);
         let executed = if is_interpreted { Arc::clone(&system) } else { Arc::new((*system).clone()) };
@@ -81,7 +84,8 @@ impl UntimedTask {
         let limits = Limits { bytes: Some(bytes), fail_fast: true, ..real.limits };
         let mut task = Task { system, commands, first: subject.start_all(first)?, subject, limits, ..real.clone() };
 
-        // An expression over time may be all that tells two keys apart. `steps` must then get the steps of both.
+        // An expression over time may be all that tells two keys apart. The steps of both keys must then be repeated
+        // with clocks, so neither may be left out as symmetric.
         if !have_same_symmetries(real, &task) {
             task.symmetry = false;
             task.no_symmetry = true;
