@@ -48,14 +48,18 @@ impl<E: Engine> Engine for InGroups<E> {
         let worlds = Some(if task.system.uses_time() { JOINT_WORLDS_WITH_TIME } else { JOINT_WORLDS });
         let joint = self.0.explore(&Task { limits: Limits { worlds, ..task.limits }, ..task.clone() })?;
         if joint.stop != Some(Stop::Worlds) {
-            // A limit of worlds switches symmetry reduction off.
+            // The joint search has ended without its limit of worlds, so groups are not needed. But that limit has
+            // switched symmetry reduction off, so a complete search is repeated if the user asked for the reduction.
             return if task.symmetry && joint.stop.is_none() { self.0.explore(task) } else { Ok(joint) };
         }
 
         let mut parts: Vec<Explored> = Vec::new();
         for group in &groups {
-            if parts.iter().all(|part| matches!(part.stop, None | Some(Stop::Undecided))) {
-                parts.push(self.explore_group(task, group)?);
+            let part = self.explore_group(task, group)?;
+            let has_reached_limit = !matches!(part.stop, None | Some(Stop::Undecided));
+            parts.push(part);
+            if has_reached_limit {
+                break;
             }
         }
         Ok(combine(task, &groups, &parts, joint))
@@ -90,7 +94,7 @@ fn can_separate(task: &Task) -> bool {
     let is_useful = system.relates_rows() || !task.starts_without_rows() || system.uses_time();
     let is_unlimited = matches!(task.limits, Limits { depth: None, worlds: None, fail_fast: false, .. });
 
-    // While its group is not searched, such a row would miss its timer, or could not come back.
+    // While its group is not searched, a first row would miss its timer, or could not come back if it is `resettable`.
     let mut first_rows = system.bounds[task.bound].start.iter().flat_map(|start| &start.rows);
     let needs_steps = first_rows.any(|row| {
         system.entity(row.entity).is_resettable
@@ -147,7 +151,8 @@ fn entities_of(system: &System, rule: &Rule) -> BTreeSet<EntityId> {
     read.0
 }
 
-/// Adds the results of the groups to those of the joint search. After a limit, the last groups have none.
+/// Adds the results of the groups to those of the joint search. `parts` has the results in the order of `groups`, and
+/// is shorter if a limit has left the last groups unsearched.
 fn combine(task: &Task, groups: &[Group], parts: &[Explored], mut joint: Explored) -> Explored {
     let mut states = parts.iter().flat_map(|part| &part.states);
     let has_lost_message = states.any(|(entity, state)| is_overflow(&task.system, *entity, *state));
@@ -257,15 +262,17 @@ fn distance(ruling: &Ruling) -> [usize; 2] {
     [&ruling.meaningless, &ruling.decided].map(|path| path.as_ref().map_or(usize::MAX, Vec::len))
 }
 
-/// The sizes of the system. Those of the groups are added if the worlds are no product: zones share the clock, and a
-/// lost message stops all groups.
+/// Computes the numbers of worlds and steps and the depth of the system from those of its groups.
 struct Sizes<'a> {
     parts: &'a [Explored],
+    /// True if the worlds of the system are all combinations. Otherwise the counts of the groups are only added: with
+    /// time they share the clock, and a lost message stops all groups.
     is_product: bool,
 }
 
 impl Sizes<'_> {
-    /// Counts the worlds in which some group has a property, given their number for each group.
+    /// Counts the worlds in which some group has a property, where `count` gives the number of such worlds in the group
+    /// with an index.
     fn with_any(&self, count: &dyn Fn(usize) -> u64) -> u64 {
         // Among the combinations of the groups so far: those in which some group has the property, and the rest.
         let mut with = 0u64;

@@ -1,5 +1,8 @@
 //! Rules that relate several rows. They are evaluated on the combinations of the rows' state spaces, all other rules on
 //! each row alone.
+//!
+//! A *combination* is one world of each row. For example, `never some d in Door: d in Broken` is decided by one door,
+//! but "no two doors are open" needs each combination. A *witness* decides a rule: it violates it, or is its example.
 
 use crate::rules::compiled::CompiledRules;
 use crate::rules::{Evaluation, RuleId, RuleRef, evaluate};
@@ -91,15 +94,24 @@ impl<'a> CrossRowRule<'a> {
 /// that must hold has to seek one row as well. A rule that seeks an example is its own premise.
 pub(crate) fn is_decided_by_single_rows(kind: RuleKind, body: &Expr, premise: &Expr) -> bool {
     let is_search = matches!(kind, RuleKind::Reach | RuleKind::Hazard);
-    is_row_by_row(body, kind == RuleKind::Always) && (is_search || is_row_by_row(premise, false))
+    let is_row_by_row = if kind == RuleKind::Always { is_about_each_row(body) } else { seeks_one_row(body) };
+    is_row_by_row && (is_search || seeks_one_row(premise))
 }
 
-/// Returns true if a condition is a conjunction of `all` quantifiers, or a disjunction of `some` quantifiers, each of
-/// which reads one row.
-fn is_row_by_row(body: &Expr, over_all: bool) -> bool {
-    match (body, over_all) {
-        (Expr::Quantified { all, body, .. }, _) => *all == over_all && !body.relates_rows(),
-        (Expr::All(parts), true) | (Expr::Any(parts), false) => parts.iter().all(|part| is_row_by_row(part, over_all)),
+/// Returns true for a conjunction of `all` quantifiers, each of which reads one row.
+fn is_about_each_row(condition: &Expr) -> bool {
+    match condition {
+        Expr::Quantified { all: true, body, .. } => !body.relates_rows(),
+        Expr::All(parts) => parts.iter().all(is_about_each_row),
+        _ => false,
+    }
+}
+
+/// Returns true for a disjunction of `some` quantifiers, each of which reads one row.
+fn seeks_one_row(condition: &Expr) -> bool {
+    match condition {
+        Expr::Quantified { all: false, body, .. } => !body.relates_rows(),
+        Expr::Any(parts) => parts.iter().all(seeks_one_row),
         _ => false,
     }
 }

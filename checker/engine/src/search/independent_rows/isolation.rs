@@ -1,6 +1,9 @@
 //! Checks that a row behaves the same while a row of another identity exists, and that its commands leave that row
 //! unchanged.
 //!
+//! For example, `Open(1)` must give the same reply whether or not `Door[2]` exists. A world of that other row is a
+//! *companion*.
+//!
 //! If the system under check can restore a world from its rows, each result is compared directly with the one of the
 //! row alone. Only if something differs, or the comparison is impossible, the row's state space is explored again while
 //! the other row exists. That search evaluates all rules, so it finds the violated rule and the path to it.
@@ -19,7 +22,8 @@ use selvedge_spec::interpret::wire::Reply;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// A search of a row's state space that was repeated while another row existed.
+/// A search of a row's state space that was repeated while another row existed. It need not have found a violation: the
+/// direct comparison may just have been impossible.
 pub(super) struct IsolationFailure {
     pub(super) graph: StateGraph,
     /// The path to the world from which the search started: it creates the other row.
@@ -43,7 +47,8 @@ pub(super) fn check_isolation(
     let mut failures = Vec::new();
     for companion in companions(other_row, MAX_STEPS / steps) {
         let store = &other_row.worlds[companion as usize].store;
-        if check.as_ref().and_then(|check| check.passes(store)).is_none() {
+        let is_isolated = check.as_ref().is_some_and(|check| check.passes(store));
+        if !is_isolated {
             failures.push(explore_with(task, row, other_row, companion)?);
         }
     }
@@ -93,33 +98,35 @@ impl<'a> IsolationCheck<'a> {
         Some(Self { task, commands: &row.commands, worlds: worlds.collect::<Option<_>>()? })
     }
 
-    /// Repeats all steps while the rows of `companion` exist. Returns `None` if a result differs or cannot be compared,
+    /// Repeats all steps while the rows of `companion` exist. Returns false if a result differs or cannot be compared,
     /// or if the search has to end.
-    fn passes(&self, companion: &OpaqueWorld) -> Option<()> {
+    fn passes(&self, companion: &OpaqueWorld) -> bool {
         let subject = &self.task.subject;
-        let others = subject.observe(companion).ok()?;
-        if subject.restore(&others.rows)? != *companion {
-            return None;
+        let Ok(others) = subject.observe(companion) else { return false };
+        if subject.restore(&others.rows).as_ref() != Some(companion) {
+            return false;
         }
 
         let with_others = |expected: &ExpectedWorld| World::merge(&self.task.system, [&*expected.rows, &others.rows]);
-        let stores: Vec<OpaqueWorld> =
-            self.worlds.iter().map(|expected| subject.restore(&with_others(expected))).collect::<Option<_>>()?;
+        let stores: Option<Vec<OpaqueWorld>> =
+            self.worlds.iter().map(|expected| subject.restore(&with_others(expected))).collect();
+        let Some(stores) = stores else { return false };
+
         for (expected, store) in self.worlds.iter().zip(&stores) {
-            let observed = subject.observe(store).ok()?;
+            let Ok(observed) = subject.observe(store) else { return false };
             let is_equal = observed.rows == with_others(expected)
                 && observed.views == merged_views(&expected.views, &others.views);
             if !is_equal || self.task.is_to_end() {
-                return None;
+                return false;
             }
             for (command, (expected_reply, to)) in self.commands.iter().zip(&expected.results) {
-                let (after, reply) = subject.step(store, *command).ok()?;
+                let Ok((after, reply)) = subject.step(store, *command) else { return false };
                 if reply != *expected_reply || after != stores[*to] {
-                    return None;
+                    return false;
                 }
             }
         }
-        Some(())
+        true
     }
 }
 

@@ -1,7 +1,8 @@
 //! The engine `exact`: explores each row alone, then enumerates the product of these state spaces.
 //!
 //! For example, three doors with 7 worlds each give 7³ = 343 combinations, but only 3 × 7 worlds are explored. A rule
-//! about one door is decided there. Only a rule that relates doors is evaluated in each combination.
+//! about one door is decided there. Only a rule that relates doors is evaluated in each combination. A world of one row
+//! is a *local world*, and an *orbit* is a set of combinations that differ only by swapped keys.
 //!
 //! This works if commands read and write only the row that they address. Otherwise the engine uses the search for
 //! [related rows](crate::search::related_rows), or breadth-first search if the system does not fit that one either.
@@ -39,7 +40,7 @@ const MAX_ENUMERATED: u128 = 1 << 29;
 impl Exact {
     /// Searches a system without time, whose runs have no end.
     pub(crate) fn search(task: &Task) -> Result<Explored, String> {
-        // Only the walk asks each world which commands can be sent in it.
+        // The inputs of a command with `reads` depend on the world. Only breadth-first search asks each world for them.
         if task.system.commands.iter().any(|command| !command.reads.is_empty()) {
             return BreadthFirst::search(task);
         }
@@ -50,7 +51,7 @@ impl Exact {
         let rules = CompiledRules::compile(&task.system, task.bound);
         let rows = explore_rows(task)?;
         if let Some(length) = shortest_violation(&rules, &rows) {
-            // The rows have stopped at different depths. Paths are the shortest only if all stop at the same.
+            // The rows have stopped at different depths. Paths are the shortest only if all stop at the same depth.
             let limits = Limits { depth: Some(length), fail_fast: false, ..task.limits };
             let mut explored = Self::search(&Task { limits, ..task.clone() })?;
             explored.stop = explored.stop.map(|stop| if stop == Stop::Depth { Stop::Violation } else { stop });
@@ -139,6 +140,7 @@ impl ProductSearch<'_> {
         let fits = !self.exceeds_64_bits() && self.product.bytes() <= u128::from(self.task.limits.max_bytes());
         let is_needed = !self.cross_row_rules.is_empty() || self.has_size_limit();
         if fits && (is_needed || self.product.size() <= MAX_ENUMERATED) {
+            // If views lag, all rows were explored together, and the product has a single factor.
             let method = if self.task.subject.lags() { Method::OneByOne } else { Method::Exhaustion(self.sizes()) };
             let result = self.product.sweep_until(
                 self.task.threads,
@@ -150,6 +152,7 @@ impl ProductSearch<'_> {
             );
             return (result, method);
         }
+        // Counting is a complete check unless something needs each combination: the rows have decided all other rules.
         let stop = is_needed.then_some(Stop::Memory);
         let result = SweepResult { levels: expected_levels.to_vec(), expanded: sum(expected_levels), stop };
         (result, Method::Decomposition(self.sizes()))
@@ -207,6 +210,7 @@ impl ProductSearch<'_> {
         if self.cross_row_rules.is_empty() {
             return;
         }
+        // The search of the row has already recorded rows that cannot be read as a fault.
         let Some(world) = self.combined_rows(local_worlds) else { return };
         for rule in self.cross_row_rules {
             rule.evaluate(&self.task.system, rank, count, &world);

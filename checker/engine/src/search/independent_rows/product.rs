@@ -134,7 +134,7 @@ impl Product {
         self.sweep_until(threads, limits, &|| false, visit)
     }
 
-    /// Does the same as [`Product::sweep`], but expands no further level once a rule is violated.
+    /// Enumerates the combinations like [`Product::sweep`], but expands no further level once a rule is violated.
     pub(super) fn sweep_until(
         &self,
         threads: usize,

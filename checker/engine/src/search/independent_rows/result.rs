@@ -1,4 +1,8 @@
 //! Derives the result for the whole system from the rows' state spaces.
+//!
+//! Each row was explored alone. Its worlds are *local worlds*, and a world of the system is a *combination* of one
+//! local world of each row. For example, if 2 of the 7 local worlds of each of two doors exercise a rule, then 7² - 5²
+//! = 24 combinations do. A [`Ruling`] is the result for one rule.
 
 use crate::explored::{Explored, Method};
 use crate::limits::Stop;
@@ -102,12 +106,12 @@ impl ProductSearch<'_> {
     /// If a limit was reached or a count saturates, the result is a lower bound, and it is 0 only if all numbers are.
     fn count_with_any(&self, counts: impl Iterator<Item = u64>, worlds: u64) -> u64 {
         let mut without = 1u64;
-        let mut most = 0;
+        let mut largest_count = 0;
         for (row, count) in self.rows.iter().zip(counts) {
             without = without.saturating_mul(row.len() as u64 - count);
-            most = most.max(count);
+            largest_count = largest_count.max(count);
         }
-        worlds.saturating_sub(without).max(most).min(worlds)
+        worlds.saturating_sub(without).max(largest_count).min(worlds)
     }
 
     /// Returns the result of the rule about resettable entities: the nearest violation of all rows.
@@ -166,15 +170,16 @@ fn merge(ruling: &mut Ruling, graph: &StateGraph, rule: RuleId, prefix: &[PathSt
 
     let decided = path(record.decided);
     let meaningless = path(record.meaningless);
-    let replaces_detail = if ruling.meaningless.is_none() && meaningless.is_none() {
-        is_shorter(decided.as_deref(), ruling.decided.as_deref())
-    } else {
-        is_shorter(meaningless.as_deref(), ruling.meaningless.as_deref())
-    };
-    if is_shorter(decided.as_deref(), ruling.decided.as_deref()) {
+    let has_nearer_decision = is_shorter(decided.as_deref(), ruling.decided.as_deref());
+    let has_nearer_error = is_shorter(meaningless.as_deref(), ruling.meaningless.as_deref());
+    // The detail describes the failed evaluation if there is one, and otherwise the decision.
+    let has_error = ruling.meaningless.is_some() || meaningless.is_some();
+    let replaces_detail = if has_error { has_nearer_error } else { has_nearer_decision };
+
+    if has_nearer_decision {
         ruling.decided = decided;
     }
-    if is_shorter(meaningless.as_deref(), ruling.meaningless.as_deref()) {
+    if has_nearer_error {
         ruling.meaningless = meaningless;
     }
     if replaces_detail {

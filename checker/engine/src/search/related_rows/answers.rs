@@ -1,5 +1,9 @@
 //! The queries of a search, and one answer for each value of a query's key.
 //!
+//! A *query* is a command, a rule or a view's filter, and its *key* is the data on which its answer depends. A *probe*
+//! is further data that faulty code might read. An *identity* is an entity with a key, such as `Seat[1]`. Its *content*
+//! in a world is its row, if there is one, and the commands in flight to it.
+//!
 //! A query's *term* is a tuple of its [key](super::keys) and its probes. The caller evaluates the term in a world, and
 //! asks for the answer to that *value*. Only a new value of the key creates an answer.
 //!
@@ -9,8 +13,9 @@
 //! - for each new value of one of the command's [probes](super::probes), and
 //! - for each pair of an outcome and a content of any identity (pairwise testing).
 //!
-//! A difference ends the search with [`Unfit::System`]. After any error the cache is inconsistent and must be dropped.
-//! Queries, answers and transitions are only appended, because the leaves of the diagrams keep their indices.
+//! A difference ends the search with [`Unfit::System`], and the engine starts again without a cache. After any error
+//! the cache is inconsistent and must be dropped. Queries, answers and transitions are only appended, because the
+//! leaves of the diagrams keep their indices.
 //!
 //! For example, a query has one probe, and worlds come in this order:
 //!
@@ -21,7 +26,7 @@
 //! k1    p1      nothing is executed, unless the world has a content that is new for this outcome
 //! ```
 
-use crate::search::related_rows::execute::{Executor, LocalAction, QueryTally, Transition};
+use crate::search::related_rows::execute::{CommandSummary, Executor, LocalAction, QueryTally, Transition};
 use crate::search::related_rows::ground::Grounder;
 use crate::search::related_rows::identities::{ContentSet, Identity, IdentitySet, Packed, Unfit, Unpacked};
 use crate::search::related_rows::terms::{GroundTerm, Terms, narrow};
@@ -211,7 +216,7 @@ impl<'a> CachedAnswers<'a> {
         let store = self.executor.store(world)?;
         self.executor.check_world(store)?;
         if let Some(examples) = &mut self.executor.examples {
-            examples.execute(world, None);
+            examples.note_views(world);
         }
         Ok(())
     }
@@ -219,7 +224,7 @@ impl<'a> CachedAnswers<'a> {
     fn execute_command(&mut self, command: usize, id: WorldId, world: &Unpacked) -> Result<CachedAnswer, Unfit> {
         self.executed += 1;
         let start = self.executor.transitions.len();
-        let (tally, touched) = self.executor.command(command, id, world)?;
+        let CommandSummary { tally, touched } = self.executor.command(command, id, world)?;
         let transitions = narrow(start)..narrow(self.executor.transitions.len());
 
         let expected = if self.checks_code { Some(Box::new(self.expected_step(command, start, world)?)) } else { None };
@@ -270,7 +275,7 @@ impl<'a> CachedAnswers<'a> {
 
         self.executed += 1;
         if let Some(examples) = &mut executor.examples {
-            examples.execute(world, Some(expected.command));
+            examples.note_command(world, expected.command);
         }
         self.tested[expected.tested_index].add(&executor.identities.content_set(world));
 

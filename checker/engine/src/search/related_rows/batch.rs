@@ -1,5 +1,8 @@
 //! Visits a *batch*: consecutive worlds of one level.
 //!
+//! Steps come from a cache of *answers*. A *chunk* is the part of a batch that one thread expands, and a *shard* is a
+//! part of the hash table of visited worlds. The *target* of a step is the world after it.
+//!
 //! | phase | threads | job |
 //! |---|---|---|
 //! | 1 | each takes chunks of worlds | look the steps up, and seek their targets among the visited worlds |
@@ -74,7 +77,7 @@ impl RelatedRows<'_> {
             self.fill(*id)?;
         }
 
-        // New contents may need another word, and then the targets found so far have the wrong width.
+        // New rows may need another word in each packed world, and then the targets found so far have the wrong width.
         let width = self.cache.identities().width();
         if width > self.worlds.width() {
             self.worlds.widen(width);
@@ -90,6 +93,7 @@ impl RelatedRows<'_> {
         let pending = chunks.iter().map(|chunk| chunk.pending.len()).sum();
         share(self.threads_for(pending), chunks.iter_mut().filter(|chunk| !chunk.pending.is_empty()), |chunks| {
             let mut expander = Expander::new(&self.cache, &self.worlds, self.stop.is_none(), self.keeps_edges);
+            // Skipping is optional, and its table is not worth allocating for a few worlds.
             if pending >= CHUNK {
                 expander.skip_repeated_targets();
             }

@@ -1,5 +1,10 @@
 //! Finds the answers to all queries in a world.
 //!
+//! A *query* is a command, a rule or a view's filter. An *identity* is an entity with a key, such as `Seat[1]`. Its
+//! *content* in a world is its row, if there is one, and the commands in flight to it. A *transition* is a cached step,
+//! and a *tally* counts steps and exercised rules. Generated code must also be *tested*: it is executed again until it
+//! has given each outcome beside each content.
+//!
 //! Commands that address the same row read much the same rows, so they form a group with one decision diagram. A group
 //! whose diagram grows too large is split.
 //!
@@ -40,7 +45,7 @@ struct QueryGroup {
 struct GroupAnswer {
     answers: Box<[AnswerIndex]>,
     tally: QueryTally,
-    /// The identities that each of the commands may change; `None` if none has an answer.
+    /// The identities that all of the commands may change; `None` if none has an answer.
     touched: Option<IdentitySet>,
     transitions: Box<[LeafTransition]>,
     /// Contents with which the code under check has given each of the outcomes.
@@ -48,11 +53,12 @@ struct GroupAnswer {
 }
 
 /// A transition as a leaf lists it.
-struct LeafTransition {
+#[derive(Clone, Copy)]
+pub(super) struct LeafTransition {
     /// The first word of the flipped bits. With this copy, a step in a world of one word reads nothing else.
-    first_word: u64,
+    pub(super) first_word: u64,
     /// The index in [`Executor::transitions`].
-    number: u32,
+    pub(super) number: u32,
 }
 
 impl QueryGroup {
@@ -148,6 +154,7 @@ impl<'a> AnswerCache<'a> {
             let queries: Vec<_> = group.iter().map(|query| cache.answers.add_query(*query)).collect();
             let has_steps = matches!(group[0], Query::Command(_));
             cache.groups.push(QueryGroup::new(&mut cache.answers.terms, &queries, has_steps));
+            // If the terms alone exceed the memory limit, the engine searches without a cache.
             if cache.answers.bytes() as u64 > task.limits.max_bytes() {
                 return Err(Unfit::System);
             }
@@ -160,14 +167,14 @@ impl<'a> AnswerCache<'a> {
         &self.answers.executor.identities
     }
 
-    /// Returns the tally of a world; `None` if an answer is missing. Passes the fields of each [`LeafTransition`] to
+    /// Returns the tally of a world; `None` if an answer is missing. Passes each [`LeafTransition`] to
     /// `found`. Without `takes_steps`, it only evaluates the rules over worlds.
     #[inline]
     pub(super) fn look_up(
         &self,
         world: &Unpacked,
         takes_steps: bool,
-        mut found: impl FnMut(u64, u32),
+        mut found: impl FnMut(LeafTransition),
     ) -> Option<QueryTally> {
         let identities = self.identities();
         let contents = self.contents_to_test(world);
@@ -178,7 +185,7 @@ impl<'a> AnswerCache<'a> {
             let answer = group.find(world, &contents)?;
             tally.add(&answer.tally);
             for transition in &answer.transitions {
-                found(transition.first_word, transition.number);
+                found(*transition);
             }
             if has_rows && !has_untouched_row {
                 has_untouched_row =
@@ -219,7 +226,9 @@ impl<'a> AnswerCache<'a> {
         let packed = world.packed();
         let transitions = &self.answers.executor.transitions;
         let mut successors = Vec::new();
-        let add = |_, number: u32| successors.push((packed.xor(&transitions[number as usize].flipped), number));
+        let add = |LeafTransition { number, .. }| {
+            successors.push((packed.xor(&transitions[number as usize].flipped), number));
+        };
         self.look_up(world, true, add).ok_or(Unfit::System)?;
         Ok(successors)
     }

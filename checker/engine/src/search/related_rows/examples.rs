@@ -1,4 +1,9 @@
 //! A search that remembers where it has executed steps, so that they can be repeated with clocks.
+//!
+//! A large system with time is first searched without its clocks (`zones::without_clocks`). That search executes a
+//! command in few worlds, and takes all its other steps from a cache. It keeps these worlds, and some *examples* for
+//! each observation: if it reaches the state `Paid`, a run with real instants is then sought along the path to such a
+//! world.
 
 use super::identities::{Packed, Unpacked};
 use super::symmetry::SymmetryMode;
@@ -13,7 +18,7 @@ use selvedge_spec::ir::EntityId;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The most worlds that are kept for one observation.
+/// The maximum number of worlds that are kept for one observation.
 const MAX_EXAMPLES: usize = 8;
 
 /// A world of the search.
@@ -23,16 +28,21 @@ pub(crate) struct ExampleWorld(Packed);
 /// The worlds in which a search has done more than look up its cache.
 #[derive(Default)]
 pub(crate) struct Examples {
-    /// The indices of the commands that were executed in each.
+    /// The indices of the commands that were executed in each world. The list is empty if only the views were read.
     pub(crate) executed: BTreeMap<ExampleWorld, Vec<usize>>,
     /// The first worlds that cover an item or exercise a declared rule, themselves or by a step.
     pub(crate) observed: BTreeMap<Observation, Vec<ExampleWorld>>,
 }
 
 impl Examples {
-    /// Notes that a command was executed in a world, or else that the views were read.
-    pub(super) fn execute(&mut self, world: &Unpacked, command: Option<usize>) {
-        self.executed.entry(ExampleWorld(world.packed())).or_default().extend(command);
+    /// Notes that a command was executed in a world.
+    pub(super) fn note_command(&mut self, world: &Unpacked, command: usize) {
+        self.executed.entry(ExampleWorld(world.packed())).or_default().push(command);
+    }
+
+    /// Notes that the views of a world were read.
+    pub(super) fn note_views(&mut self, world: &Unpacked) {
+        self.executed.entry(ExampleWorld(world.packed())).or_default();
     }
 
     pub(super) fn observe(&mut self, world: &Unpacked, observation: Observation) {
@@ -76,7 +86,7 @@ impl<'a> ExampleSearch<'a> {
     /// Iterates over the keys that have a row in some world.
     pub(crate) fn keys(&self) -> impl Iterator<Item = &(EntityId, Value)> {
         let identities = self.0.cache.identities();
-        // Every identity has the empty content.
+        // The count includes the absence of the row, which every key has.
         let used = identities.all().filter(|identity| identities.contents_of(*identity) > 1);
         used.map(|identity| identities.key(identity))
     }

@@ -2,6 +2,11 @@
 //!
 //! Each execution builds a small state graph of its own, which has one world of the search and its successors. Its
 //! steps become [`Transition`]s, and its witnesses become [`RuleFinding`]s with the search's numbers of worlds.
+//!
+//! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
+//! the commands in flight to it. A *packed* world has the numbers of these contents as bits, so a transition is cached
+//! as the bits that it flips. Wherever the code under check breaks an assumption of the cache, the result is
+//! [`Unfit::System`], and the engine starts again without a cache.
 
 use crate::limits::Limits;
 use crate::rules::compiled::CompiledRules;
@@ -37,6 +42,8 @@ impl LocalAction {
         match action.way {
             Delivery::Late(index) => Self::Late(command, index - first_copy(command, in_flight)),
             Delivery::Issued => Self::Issued(command),
+            // Only the first of these occurs: this search has no time and no lagging views, and starts in a given
+            // world.
             Delivery::AtOnce | Delivery::Start | Delivery::Projected | Delivery::Wait(_) | Delivery::Skewed(_) => {
                 Self::AtOnce(command)
             }
@@ -96,6 +103,14 @@ impl QueryTally {
     }
 }
 
+/// The result of a command in one world, apart from its transitions and findings.
+pub(super) struct CommandSummary {
+    pub(super) tally: QueryTally,
+    /// The identities that the command may change; `None` if no outcome answers. Any other row exercises
+    /// `others_untouched`.
+    pub(super) touched: Option<IdentitySet>,
+}
+
 /// A rule and a kind of finding. The search keeps the nearest finding for each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct FindingKey {
@@ -105,12 +120,13 @@ pub(super) struct FindingKey {
 }
 
 /// A witness that decides a rule, or at which the rule cannot be evaluated. Nearer witnesses sort first.
+///
+/// The witness is `world` itself, or else the step `action` from it, or else the world `after` that step: the last of
+/// these fields that is present.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct RuleFinding {
     pub(super) world: WorldId,
-    /// The step from that world; `None` if the world is the witness.
     pub(super) action: Option<LocalAction>,
-    /// The world after the step, if that is the witness.
     pub(super) after: Option<Packed>,
     pub(super) detail: String,
 }
@@ -127,7 +143,7 @@ pub(super) struct Executor<'a> {
     pub(super) coverage: StateGraph,
     /// The steps of all answers that change the world.
     pub(super) transitions: Vec<Transition>,
-    /// `None` unless the caller needs them.
+    /// The worlds in which something was executed. `RelatedRows::search` switches this on for an `ExampleSearch`.
     pub(super) examples: Option<Examples>,
     /// The last world that was restored, with its store.
     restored: Option<(Packed, OpaqueWorld)>,
@@ -219,14 +235,8 @@ impl<'a> Executor<'a> {
         tally
     }
 
-    /// Executes a command in each way in which it can be delivered, and appends its transitions. Also returns the
-    /// identities that it may change, if it has an answer. Any other row exercises `others_untouched`.
-    pub(super) fn command(
-        &mut self,
-        command: usize,
-        id: WorldId,
-        world: &Unpacked,
-    ) -> Result<(QueryTally, Option<IdentitySet>), Unfit> {
+    /// Executes a command in each way in which it can be delivered, and appends its transitions.
+    pub(super) fn command(&mut self, command: usize, id: WorldId, world: &Unpacked) -> Result<CommandSummary, Unfit> {
         let state = SystemState { store: self.store(world)?, flights: self.identities.in_flight(world), clock: None };
         self.lockstep.start_at(&state);
         let actions = self.lockstep.actions(&state, &[command]).into_iter();
@@ -259,19 +269,20 @@ impl<'a> Executor<'a> {
         self.record_findings(id, &graph, &state.flights, &reached);
 
         if let Some(examples) = &mut self.examples {
-            examples.execute(world, Some(command));
+            examples.note_command(world, command);
             examples.observe_steps(world, &graph);
         }
 
         let mut exercised = graph.exercised_in(ORIGIN).clone();
-        // The other rows of a world decide whether it exercises these rules.
+        // The other rows of a world decide whether it exercises these rules, so `AnswerCache::look_up` adds them for
+        // each world.
         exercised.remove(Builtin::FactsHold);
         exercised.remove(Builtin::OthersUntouched);
         self.coverage.cells.extend(graph.cells);
         self.coverage.moves.extend(graph.moves);
         self.coverage.states.extend(graph.states);
         self.coverage.event_faults.extend(graph.event_faults);
-        Ok((QueryTally { steps: graph.steps, exercised }, touched))
+        Ok(CommandSummary { tally: QueryTally { steps: graph.steps, exercised }, touched })
     }
 
     /// Returns true if a command may change the content of an identity, given the result of [`Executor::touched`].

@@ -7,8 +7,11 @@
 //! For example, the world `0b0101` has two cached transitions, which flip `0b0001` and `0b0010`. If the target `0b0100`
 //! was visited before, its step is dropped unless a rule needs the edges. If `0b0111` was not, its step goes into the
 //! chunk as [`FoundStep::NEW`], and [`new_worlds`](super::new_worlds) gives that target a number.
+//!
+//! A *shard* is a part of the hash table of visited worlds. A chunk sorts its steps by shard, so that each thread of
+//! the next phase reads only its own.
 
-use crate::search::related_rows::cache::AnswerCache;
+use crate::search::related_rows::cache::{AnswerCache, LeafTransition};
 use crate::search::related_rows::execute::QueryTally;
 use crate::search::related_rows::identities::Unpacked;
 use crate::search::related_rows::symmetry::Reducer;
@@ -73,7 +76,7 @@ impl TallySums {
 pub(super) struct FoundStep {
     pub(super) from: WorldId,
     pub(super) transition: u32,
-    /// The number of the target, or [`FoundStep::NEW`].
+    /// The number of the target, or [`FoundStep::NEW`]. `seek_targets` sets this field and `start`.
     pub(super) to: WorldId,
     /// The start of a new target in [`Chunk::targets`].
     start: u32,
@@ -99,8 +102,8 @@ pub(super) struct Chunk {
     /// The worlds that are still to be expanded.
     pub(super) pending: Vec<WorldId>,
     pub(super) counts: TallySums,
-    /// The first steps to new worlds and some others, in the order in which `--engine walk` takes them. It has all steps
-    /// if a rule needs the edges.
+    /// The steps to new worlds, in the order in which `--engine walk` takes them. A later step to the same world may be
+    /// missing. If a rule needs the edges, the list has all steps, also those to visited worlds.
     pub(super) steps: Vec<FoundStep>,
     targets: Vec<u64>,
     /// The steps to new worlds, sorted by shard and then by index.
@@ -164,6 +167,7 @@ pub(super) struct Expander<'s> {
     /// False after a limit, when only the rules over worlds are evaluated.
     takes_steps: bool,
     keeps_edges: bool,
+    /// With symmetry reduction, this replaces each target by the representative of its class. The caller sets it.
     pub(super) reducer: Option<Reducer<'s>>,
     world: Unpacked,
     /// The steps whose targets are yet to be sought, and these targets.
@@ -245,11 +249,11 @@ impl<'s> Expander<'s> {
         cache.identities().unpack_into(words, world);
         let transitions = &cache.answers.executor.transitions;
         let first_step = steps.len();
-        let first_word = targets.len();
+        let first_target = targets.len();
 
-        let tally = cache.look_up(world, self.takes_steps, |flipped, transition| {
+        let tally = cache.look_up(world, self.takes_steps, |LeafTransition { first_word, number: transition }| {
             steps.push(FoundStep { from, transition, to: FoundStep::NEW, start: 0 });
-            targets.push(words[0] ^ flipped);
+            targets.push(words[0] ^ first_word);
             if words.len() > 1 {
                 let flipped = &transitions[transition as usize].flipped;
                 targets.extend((1..words.len()).map(|index| words[index] ^ flipped.word(index)));
@@ -259,7 +263,7 @@ impl<'s> Expander<'s> {
         let weight = match &mut self.reducer {
             Some(reducer) => {
                 let steps = steps[first_step..].iter().map(|step| &transitions[step.transition as usize]);
-                reducer.reduce(words, world, steps, &mut targets[first_word..])?
+                reducer.reduce(words, world, steps, &mut targets[first_target..])?
             }
             None => 1,
         };

@@ -1,4 +1,7 @@
 //! The finished search as a graph: shortest paths, and the edges that liveness checking follows.
+//!
+//! Worlds are stored as bits, and are *unpacked* to read their rows. The search keeps the parent of each world, but the
+//! edges only if a rule needs them; [`WorldGraph::edge`] and [`WorldGraph::path_to`] are of use only then.
 
 use crate::liveness::WorldGraph;
 use crate::search::related_rows::RelatedRows;
@@ -46,6 +49,7 @@ impl RelatedRows<'_> {
         PathStep { before: self.rows_of(from), act: self.action_in(from, action), after: to.map(|to| self.rows_of(to)) }
     }
 
+    /// Returns the steps from a world. There are none if it was not expanded, or if the search keeps no edges.
     fn edges_from(&self, id: WorldId) -> &[PackedEdge] {
         let Some(end) = self.edge_ends.get(id as usize) else { return &[] };
         let start = if id == 0 { 0 } else { self.edge_ends[id as usize - 1] };
@@ -110,6 +114,8 @@ impl WorldGraph for RelatedRows<'_> {
         })
     }
 
+    /// Gives two worlds the same number if the conditions of the rule have the same values in both. The number is that
+    /// of a leaf in the decision diagram of these conditions.
     fn classes(&self, rule: &RunBody, key: Option<&Value>) -> Option<Vec<u32>> {
         let identities = self.cache.identities();
         let mut terms = Terms::new();

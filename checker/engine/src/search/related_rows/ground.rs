@@ -1,6 +1,9 @@
 //! Grounding: translates expressions of the declaration to terms. Inputs become constants, and a quantifier becomes a
 //! chain with one operand for each identity.
 //!
+//! An *identity* is an entity with a key, whether its row exists or not. Terms serve as cache keys: worlds in which a
+//! term has the same value share an answer.
+//!
 //! For example, with the seats 1 and 2, `some s in Seat: s in Free` becomes:
 //!
 //! ```text
@@ -31,7 +34,8 @@ pub(super) struct RowWrite {
     pub(super) sent: Vec<GroundTerm>,
 }
 
-/// The scope in which expressions are grounded.
+/// The scope in which expressions are grounded. Each query gets a new one, in which the function that builds its key
+/// (see `keys`) sets `input`, `row` and `writes`.
 pub(super) struct Grounder<'a> {
     pub(super) system: &'a System,
     pub(super) identities: &'a Identities,
@@ -59,6 +63,8 @@ impl<'a> Grounder<'a> {
             Expr::Path(path) => return self.present(path),
             Expr::Convert(_, inner) => return self.expr(inner),
             Expr::Elements(elements) => return self.over_elements(elements),
+            // This is true only for the basis of a command in flight. `step_rules` then takes the whole world as the
+            // key.
             Expr::Gone => return GroundTerm::FALSE,
             Expr::Time(_) => unreachable!("this search gets no declaration with time"),
             Expr::Is(path, true) => (GroundOp::IsSome, vec![self.path(path)]),
@@ -200,7 +206,8 @@ impl<'a> Grounder<'a> {
         if is_required { value } else { self.terms.apply(GroundOp::Present, &[value]) }
     }
 
-    /// Grounds a path whose value may be absent. Only the field of a record depends on the step before it.
+    /// Grounds a path whose value may be absent. Only `Step::Field` reads the value so far, and it is never the first
+    /// step. So the fold never uses its initial `ERROR`.
     fn path(&mut self, path: &Path) -> GroundTerm {
         path.steps.iter().fold(GroundTerm::ERROR, |value, step| match (&path.root, step) {
             (_, Step::Input(index)) => {
@@ -237,6 +244,7 @@ impl<'a> Grounder<'a> {
     fn read_at(&mut self, root: &Root, operator: impl Fn(Identity) -> GroundOp, missing: GroundTerm) -> GroundTerm {
         match (root, self.row) {
             (Root::Bound(depth), _) => self.read(operator(self.bound[*depth])),
+            // These roots name the row before the step, so they ignore `writes`.
             (Root::Row | Root::Before | Root::Basis, Some(row)) => self.terms.apply(operator(row), &[]),
             (Root::After, Some(row)) => self.read(operator(row)),
             (Root::Other(lookup), _) => {

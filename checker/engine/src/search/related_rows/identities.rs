@@ -1,5 +1,8 @@
 //! The identities of a bound, the contents found for each, and worlds packed into bits.
 //!
+//! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
+//! the commands in flight to it.
+//!
 //! Contents are numbered in the order of their discovery, and a packed world holds one such number for each identity.
 //! An identity whose numbers need another bit gets the lowest unused one. So its bits are not adjacent, and all worlds
 //! that were packed before keep their meaning.
@@ -38,7 +41,8 @@ const MAX_IDENTITIES: usize = 512;
 pub(super) enum Unfit {
     /// A step created rows whose identities the search does not know. It can start again with them.
     NewIdentities(Vec<RowKey>),
-    /// The system breaks an assumption of the search, or has too many identities.
+    /// The system breaks an assumption of the search, or has too many identities. The engine then searches without a
+    /// cache.
     System,
     /// The search has to start again with another use of symmetry reduction.
     Symmetry(SymmetryMode),
@@ -60,7 +64,8 @@ struct Contents {
     numbers: Map<Content, u32>,
 }
 
-/// A set of contents of any identities. If a bound has more than 256 contents, several share a bit.
+/// A set of contents of any identities. If a bound has more than 256 contents, several share a bit. Some repeated tests
+/// of the code under check are then skipped, but no cached answer depends on these sets.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct ContentSet([u64; 4]);
 

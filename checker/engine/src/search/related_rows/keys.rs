@@ -1,6 +1,9 @@
 //! Cache keys. The key of a command or a rule is a term, and the interpreter gives the same result in all worlds in
 //! which that term has the same value.
 //!
+//! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
+//! the commands in flight to it. A *term* is an expression over contents.
+//!
 //! For example, take a command that changes only its booking, and whose first of two outcomes has the guard `count(s in
 //! Seat: s in Free) > 0`. Its key is this term, so worlds share an answer whichever seats are free:
 //!
@@ -51,10 +54,12 @@ impl<'a> Grounder<'a> {
     }
 
     /// Returns the key of a command of the bound: the addressed row, the outcome that answers, and that outcome's key.
+    /// The grounder stays in the scope of this command, which `command_probes` needs.
     pub(super) fn command_key(&mut self, task: &'a Task, rules: &CompiledRules, index: usize) -> GroundTerm {
         let (id, input) = &task.commands[index];
         self.input = Some(input);
         self.row = self.identities.addressed(self.system, &task.commands[index]);
+        // A command without a key fails alike in all worlds.
         let Some(row) = self.row else { return GroundTerm::ERROR };
 
         // The first outcome whose guard holds answers, so the chain of branches is built from the last.
@@ -62,9 +67,8 @@ impl<'a> Grounder<'a> {
         for (index, outcome) in self.system.command(*id).outcomes.iter().enumerate().rev() {
             let guard = outcome.guard.as_ref().map_or(GroundTerm::TRUE, |guard| self.expr(guard));
             let mut parts = vec![self.terms.number(narrow(index))];
-            self.writes = self.effects(*id, OutcomeId(index), row, &mut parts);
-            self.step_rules(task, rules, *id, OutcomeId(index), &mut parts);
-            self.writes.clear();
+            let writes = self.effects(*id, OutcomeId(index), row, &mut parts);
+            self.step_rules(task, rules, *id, OutcomeId(index), writes, &mut parts);
             let key = self.tuple(&parts);
             answer = self.branch(guard, key, answer);
         }
@@ -144,15 +148,19 @@ impl<'a> Grounder<'a> {
         RowWrite { identity, when, values, sent: Vec::new() }
     }
 
-    /// Adds to a key the values of the rules over steps that read other rows. The key decides all others already.
+    /// Adds to a key the values of the rules over steps that read other rows, in the world after `writes`. The first
+    /// write is that of the addressed row. A rule that reads only its own row needs nothing, because the key has each
+    /// changed row.
     fn step_rules(
         &mut self,
         task: &Task,
         rules: &CompiledRules,
         command: CommandId,
         outcome: OutcomeId,
+        writes: Vec<RowWrite>,
         key: &mut Vec<GroundTerm>,
     ) {
+        self.writes = writes;
         let addressed = self.row;
         for (rule, premise) in self.system.rules.iter().zip(&rules.premises) {
             let RuleBody::Step(body) = &rule.body else { continue };
@@ -179,5 +187,6 @@ impl<'a> Grounder<'a> {
             }
         }
         self.row = addressed;
+        self.writes.clear();
     }
 }

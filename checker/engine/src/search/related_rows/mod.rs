@@ -88,6 +88,7 @@ pub(super) fn explore(task: &Task) -> Option<Result<Explored, String>> {
 
 /// Repeats a search until it knows all identities. Returns `None` if the system does not fit this search.
 fn with_all_identities<T>(task: &Task, mut search: impl FnMut(&BTreeSet<RowKey>) -> Result<T, Unfit>) -> Option<T> {
+    // A packed world has no pending updates of views, and the cache cannot tell which inputs a `reads` allows.
     if task.subject.lags() || task.system.commands.iter().any(|command| !command.reads.is_empty()) {
         return None;
     }
@@ -120,6 +121,7 @@ struct RelatedRows<'a> {
     buffers: BatchBuffers,
     /// With symmetry reduction, `worlds` has only representatives.
     reduction: Option<Reduction<'a>>,
+    /// The limit that `visit_next_batch` has met. Once it is set, batches take no steps, and only evaluate rules.
     stop: Option<Stop>,
 }
 
@@ -132,7 +134,8 @@ impl<'a> RelatedRows<'a> {
             let known = executor.identities.content_count();
             let rows = task.subject.observe(&world.store).map_err(|_| Unfit::System)?.rows;
             worlds.insert_first(executor.pack(&rows, &world)?.words());
-            // The step that produces a content checks its facts and its views. No step has produced these.
+            // The step that produces a content checks its facts and its views. No step has produced those of a first
+            // world.
             if executor.identities.content_count() > known {
                 executor.check_world(world.store)?;
             }
@@ -163,6 +166,7 @@ impl<'a> RelatedRows<'a> {
     fn run(mut self, mode: &mut SymmetryMode) -> Result<Self, Unfit> {
         while self.visit_next_batch()? {
             if self.stop.is_none() && !self.must_fail_fast() {
+                // If the search has become large enough for symmetry reduction, this error starts it again.
                 mode.decide(self.task, self.worlds.len())?;
             }
         }
@@ -212,13 +216,17 @@ impl<'a> RelatedRows<'a> {
         let mut size = (self.level.start as usize / 8 + 4).min(MAX_BATCH_STEPS / task.commands.len().max(64));
         if let (Some(limit), None) = (task.limits.worlds, self.stop) {
             // The limit applies before each world, so only the last world of a batch may reach it.
-            let identities = self.cache.identities();
-            let in_flight = identities.all().map(|row| task.late[identities.entity(row).0]);
-            // Each command can be executed or issued, and each one in flight can be executed.
-            let most_steps = in_flight.fold(2 * task.commands.len() + 1, usize::saturating_add);
-            size = size.min((limit - self.worlds.len() as usize) / most_steps);
+            size = size.min((limit - self.worlds.len() as usize) / self.max_successors());
         }
         size.clamp(1, self.level.len())
+    }
+
+    /// Returns a positive upper bound on the number of steps from one world. Each command can be executed or issued,
+    /// and each command in flight can be executed.
+    fn max_successors(&self) -> usize {
+        let identities = self.cache.identities();
+        let in_flight = identities.all().map(|row| self.task.late[identities.entity(row).0]);
+        in_flight.fold(2 * self.task.commands.len() + 1, usize::saturating_add)
     }
 
     /// Returns true if a rule is violated and the task asks to stop then.

@@ -27,7 +27,7 @@ pub struct SearchResult {
     pub unread: usize,
 }
 
-/// What a search looks for.
+/// The goal of a search.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Goal<'a> {
     /// A world that satisfies this condition.
@@ -51,6 +51,7 @@ pub(crate) fn nearest(task: &Task, goal: Goal<'_>) -> Option<SearchResult> {
         if let Some(finding) = finding {
             let steps = search.path_to_finding(&finding).ok_or(Unfit::System)?;
             let first = search.steps_to(finding.world).first().map_or(finding.world, |(from, _)| *from);
+            // If the bound has several first worlds, a path begins by choosing one.
             let choice = if task.first.len() > 1 { Some(Action::start_in(first)) } else { None };
             result.path = Some(choice.into_iter().chain(steps.iter().map(|step| step.act)).collect());
         }
@@ -80,7 +81,8 @@ impl RelatedRows<'_> {
         let mut terms = Terms::new();
         let key = Grounder::new(system, self.cache.identities(), &mut terms).conditions_key([condition]);
         let mut diagram = DecisionDiagram::new(&terms, key);
-        // The interpreter's result for each leaf of the diagram.
+        // Worlds with the same leaf of the diagram agree on the condition, so the interpreter evaluates it once for
+        // each leaf. Leaves are numbered in the order of their discovery.
         let mut results = Vec::new();
         let mut world = self.unpacked(0);
         let mut next = 0;

@@ -1,6 +1,9 @@
 //! Probes: terms that distinguish more worlds than a cache key. The search executes the code under check again for each
 //! new value of a probe.
 //!
+//! A *term* is an expression over the rows of a world. The *key* of a command is the term that decides its result
+//! according to the declaration.
+//!
 //! The probe of a guard holds the values of all its operands. Any condition over the same operands is a function of
 //! these values. So if the code has another operator, constant, set of states or quantifier, and that matters in some
 //! world, it also matters in the first world with the same probe value.
@@ -17,7 +20,7 @@ use selvedge_spec::ir::{Command, Comparison, EntityId, Expr, Outcome, Path, Root
 
 impl Grounder<'_> {
     /// Returns the probes of a command with this key: for each guard that is evaluated, for the effects of the outcome
-    /// that answers, and for the order of the guards.
+    /// that answers, and for the order of the guards. `command_key` must have set the scope of this grounder.
     pub(super) fn command_probes(&mut self, command: &Command, key: GroundTerm) -> Vec<GroundTerm> {
         // The macro generates separate code for each state.
         let state = self.column(&Root::Row, Slot::State);
@@ -48,6 +51,8 @@ impl Grounder<'_> {
             let fails = self.terms.apply(GroundOp::Not, &[holds]);
             is_reached = self.terms.apply(GroundOp::All, &[is_reached, fails]);
         }
+        // This probe also has the guards after the first that holds, so it exposes code that tests them in another
+        // order.
         probes.push(self.tuple(&guards));
         probes
     }

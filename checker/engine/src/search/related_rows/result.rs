@@ -1,4 +1,7 @@
 //! Derives the result for the whole system from the visited worlds and the findings of the queries.
+//!
+//! A *finding* is the nearest world or step that decides a rule, or at which the rule cannot be evaluated. It becomes a
+//! [`Ruling`] with a path, which is rebuilt from the parent of each world.
 
 use crate::explored::{Explored, Method};
 use crate::limits::Stop;
@@ -14,6 +17,7 @@ use std::sync::Arc;
 impl RelatedRows<'_> {
     /// Checks the liveness rules, and returns the result of the search.
     pub(super) fn result(&mut self, mode: SymmetryMode) -> Result<Explored, String> {
+        // The search for cycles needs further memory. The result is incomplete anyway, so it proves no liveness rule.
         let mut liveness = if self.stop == Some(Stop::Memory) {
             LivenessResult::default()
         } else {
@@ -57,6 +61,7 @@ impl RelatedRows<'_> {
         })
     }
 
+    /// Takes the findings about a rule out of the search, and returns them with their paths.
     fn ruling(&mut self, rule: RuleId) -> Result<Ruling, String> {
         let exercising = self.counts.exercised.iter().filter(|(rules, _)| rules.contains(rule));
         let exercised = saturated(exercising.map(|(_, worlds)| *worlds).fold(0, u128::saturating_add));
@@ -66,6 +71,8 @@ impl RelatedRows<'_> {
         for (is_error, path) in [(false, &mut ruling.decided), (true, &mut ruling.meaningless)] {
             let key = FindingKey { rule, is_error };
             let Some(finding) = self.cache.answers.executor.findings.remove(&key) else { continue };
+            // With symmetry reduction, parents are no real path. `find_real_paths` has stored one when the search
+            // ended.
             let real = self.reduction.as_mut().and_then(|reduction| reduction.paths.remove(&key));
             let steps =
                 real.or_else(|| self.path_to_finding(&finding)).ok_or("no cached step leads to a visited world")?;
@@ -77,6 +84,7 @@ impl RelatedRows<'_> {
         Ok(ruling)
     }
 
+    /// Returns a shortest path to the world of a finding, followed by its step if the step itself is the witness.
     pub(super) fn path_to_finding(&mut self, finding: &RuleFinding) -> Option<Vec<PathStep>> {
         let (last, action) = match &finding.after {
             Some(after) => (self.worlds.find(after.words())?, None),

@@ -5,7 +5,8 @@
 //! For example, `a && true && a` becomes `a`, and `Sum(1, a, 2)` becomes `Sum(a, 3)`. But `a && false` becomes `false`
 //! only if `a` cannot fail, because the interpreter evaluates `a` first.
 //!
-//! A term is *known* if it reads no identity any more, and *open* otherwise.
+//! Terms are evaluated one row at a time, and what remains after each row is a *residual*. A term is *known* if it
+//! reads no row any more, and *open* otherwise.
 
 use crate::search::related_rows::terms::{Combiner, Constant, GroundOp, GroundTerm, Terms};
 use crate::support::fast_map::Map;
@@ -108,7 +109,7 @@ impl Terms {
     /// Unrolls [`GroundOp::Each`] for a constant list.
     fn each(&mut self, combiner: Combiner, depth: u32, list: GroundTerm, body: GroundTerm) -> GroundTerm {
         let Some(items) = self.as_value(list).and_then(|list| list.elements()) else { return GroundTerm::ERROR };
-        let (operator, most) = match combiner {
+        let (operator, count) = match combiner {
             Combiner::All => (GroundOp::All, items.len()),
             Combiner::Any => (GroundOp::Any, items.len()),
             Combiner::Sum => (GroundOp::Sum, items.len()),
@@ -116,7 +117,7 @@ impl Terms {
             Combiner::First => (GroundOp::Any, 1),
         };
         let mut results = Vec::new();
-        for item in items.iter().take(most) {
+        for item in items.iter().take(count) {
             let element = self.intern(GroundOp::Element(depth), &[]);
             let value = self.value(Some(item.clone()));
             results.push(self.replace(body, depth, &mut Map::from_iter([(element, value)])));
@@ -130,7 +131,8 @@ impl Terms {
             return *result;
         }
         let operator = self.operator(term);
-        // A written value can bind the same depth again. It reads no element from outside.
+        // A rule may read a value that the step has computed with an `Each` of the same depth. That inner `Each`
+        // shadows the element, and reads none from outside.
         if self.is_known(term) || matches!(operator, GroundOp::Each(_, inner) if inner == depth) {
             return term;
         }
@@ -144,8 +146,7 @@ impl Terms {
     /// Builds a sum with one constant, which comes last.
     fn sum(&mut self, operands: &[GroundTerm]) -> GroundTerm {
         let known = operands.iter().filter_map(|term| self.as_number(*term)).fold(0, i128::saturating_add);
-        let mut open: Vec<GroundTerm> =
-            operands.iter().copied().filter(|term| self.first_read(*term).is_some()).collect();
+        let mut open: Vec<GroundTerm> = operands.iter().copied().filter(|term| !self.is_known(*term)).collect();
         if open.is_empty() {
             return self.number(known.clamp(i64::MIN.into(), i64::MAX.into()));
         }
@@ -156,8 +157,7 @@ impl Terms {
     /// Splits the operands that are not absent into those that still read an identity, and the sorted others.
     fn open_and_known(&self, operands: &[GroundTerm]) -> (Vec<GroundTerm>, Vec<GroundTerm>) {
         let present = operands.iter().filter(|term| **term != GroundTerm::ABSENT);
-        let (open, mut known): (Vec<GroundTerm>, Vec<GroundTerm>) =
-            present.partition(|term| self.first_read(**term).is_some());
+        let (open, mut known): (Vec<GroundTerm>, Vec<GroundTerm>) = present.partition(|term| !self.is_known(**term));
         known.sort_unstable();
         (open, known)
     }

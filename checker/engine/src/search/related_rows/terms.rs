@@ -1,5 +1,8 @@
 //! Ground terms: expressions over the contents of identities, without inputs and quantifiers.
 //!
+//! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
+//! the commands in flight to it.
+//!
 //! Terms are hash-consed, so equal terms have equal numbers. A term is evaluated one identity at a time: substituting
 //! a content gives the *residual* term, which reads only the other identities.
 //!
@@ -74,9 +77,9 @@ pub(super) enum GroundOp {
     Field(usize),
     /// The results of all operands, whether they fail or not.
     Tuple,
-    /// The same without order and without absent operands.
+    /// The results of the operands that are not absent, without their order. It does not fail.
     Multiset,
-    /// The same without duplicates.
+    /// A [`GroundOp::Multiset`] without duplicates.
     Set,
     /// The element that the enclosing [`GroundOp::Each`] of this depth binds.
     Element(u32),

@@ -1,10 +1,14 @@
 //! Tests that the code under check is as symmetric as its declaration.
 //!
+//! Worlds that differ only by a *renaming*, a permutation of interchangeable keys or values, form a *class*. The search
+//! visits one *representative* of each class. An *atom* is a value that can be swapped with the others of its *block*,
+//! such as the key of one of three equal seats.
+//!
 //! A fault may concern one key, and no representative need have that key in the right role. So if a representative
-//! makes the cache execute something, the cache is also filled for renamed worlds: for all rotations of the blocks, in
-//! which each atom takes each role, and for the neighbours of each world that made it execute something again. The
-//! renamings that lead to neighbours generate all others. So, within a budget, the code is executed for the same cache
-//! keys as without the reduction.
+//! makes the cache of steps execute something, the cache is also filled for renamed worlds. First come all rotations of
+//! the blocks, in which each atom takes each role. Then come the neighbours of each world in which something was
+//! executed. Every renaming is a sequence of steps to neighbours. So, within a budget, the code is executed for the
+//! same cache keys as without the reduction.
 //!
 //! For example, code mishandles the refund of seat 3 alone, and the representative with one sold seat has sold seat 1.
 //! The two rotations of that world sell seat 2 and seat 3, so the faulty refund is executed. A *neighbour* of a world
@@ -17,10 +21,12 @@ use crate::search::related_rows::cache::AnswerCache;
 use crate::search::related_rows::identities::Unfit;
 use crate::state_graph::WorldId;
 
-/// The number of a renamed world in findings. It sorts last, so a finding of a representative replaces it.
+/// The number by which findings name a renamed world, which is not among the visited ones. It sorts last, so a finding
+/// of a representative replaces it.
 pub(super) const RENAMED: WorldId = WorldId::MAX;
 
-/// The budget of neighbours, to which each class adds one. Cache keys can be nearly as many as worlds.
+/// The maximum number of neighbours that are tested, plus one for each class so far. Without a limit, the test could
+/// cost as much as the reduction saves: there can be nearly as many cache keys as worlds.
 const MAX_NEIGHBOURS: usize = 50_000;
 
 impl Reduction<'_> {

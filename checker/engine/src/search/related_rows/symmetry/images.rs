@@ -1,5 +1,9 @@
 //! Renames worlds, given as the number of each identity's content.
 //!
+//! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
+//! the commands in flight to it. An *atom* is an interchangeable value, and a renaming gives each atom a *label*: the
+//! atom that replaces it.
+//!
 //! Renaming a content builds values, which is slow. So its images are cached, and threads only read them.
 //!
 //! The *image* of a content is the content that a renaming makes of it, which may belong to another identity. It
@@ -69,12 +73,12 @@ impl<'a> ContentImages<'a> {
         atoms.iter().any(|atom| representative.follows_twin(*atom) && !atoms.contains(&(atom - 1)))
     }
 
-    /// Calls [`Labeller::first_image`].
+    /// Returns a cheap guess at the representative of a world's class. The guess is always in that class.
     pub(super) fn first_image(&self, world: &[u32]) -> Result<Vec<u32>, LabellingGap> {
         Labeller::new(&self.renamings.blocks, self.signatures(world)?, |labels| self.image(world, labels)).first_image()
     }
 
-    /// Calls [`Labeller::canonical_image`].
+    /// Returns the representative of a world's class.
     pub(super) fn canonical_image(&self, world: &[u32]) -> Result<CanonicalImage, LabellingGap> {
         let image = |labels: &Labels| self.image(world, labels);
         Labeller::new(&self.renamings.blocks, self.signatures(world)?, image).canonical_image()
@@ -109,6 +113,7 @@ impl<'a> ContentImages<'a> {
     pub(super) fn learn(&mut self, identities: &mut Identities, world: &[u32], labels: &Labels) -> Result<(), Unfit> {
         self.contents.resize_with(world.len(), Vec::new);
         for (identity, number) in identities.all().zip(world).filter(|(_, number)| **number != EMPTY) {
+            // The list is indexed by the number of a content, so all earlier contents need their signatures too.
             for unknown in (0..=*number).skip(self.contents[usize::from(identity)].len()) {
                 let signature = self.signature(identities.key(identity), identities.content(identity, unknown));
                 self.contents[usize::from(identity)].push(RenamedContent { signature, images: Map::default() });
@@ -125,7 +130,8 @@ impl<'a> ContentImages<'a> {
         Ok(())
     }
 
-    /// Describes a content for refinement. No hash may depend on the name of an atom.
+    /// Describes a content by hashes, by which the [`Labeller`] tells atoms apart. No hash may depend on the name of an
+    /// atom.
     fn signature(&self, row_key: &RowKey, content: &Content) -> ContentSignature {
         let (entity, key) = row_key;
         let renamings = &self.renamings;
@@ -145,6 +151,7 @@ impl<'a> ContentImages<'a> {
                 Some(Value::Variant(id.0)),
                 Some(Value::Bool(*is_gone)),
             ];
+            // The last two parts have no atoms, and so need no shape.
             let shape = ValueShape::Record([renamings.inputs[id.0].clone(), row.clone()].into());
             signature.add(&shape, &Value::Record(parts.into()));
         }

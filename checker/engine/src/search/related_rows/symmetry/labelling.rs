@@ -1,6 +1,10 @@
 //! Canonical labelling by individualisation and refinement, as for graphs (`McKay` and Piperno, "Practical graph
 //! isomorphism, II").
 //!
+//! It chooses one *representative* from a *class* of worlds that differ only by swapped values. An *atom* is a value
+//! that can be swapped with the others of its *block*, such as the key of one of three equal seats. A *content* is a
+//! row with the commands in flight to it.
+//!
 //! The atoms are arranged in *cells*, at first one for each block. *Refinement* splits cells by a hash of the contents in
 //! which each atom occurs. Where that leaves a choice, the search *individualises* each atom of a cell in turn: it gives
 //! it a cell of its own, and refines again. At a leaf of this tree, the position of each atom is its *label*, and
@@ -32,10 +36,10 @@ use std::ops::{Index, IndexMut, Range};
 /// The number of an interchangeable value, and also a position among all of them.
 pub(super) type Atom = u8;
 
-/// The most atoms. The size of a cell fits into an [`Atom`].
+/// The maximum number of atoms. The size of a cell fits into an [`Atom`].
 pub(super) const MAX_ATOMS: usize = Atom::MAX as usize;
 
-/// The most rounds of refinement for one world. Sixty equal pairs of rows need a third of them.
+/// The maximum number of rounds of refinement for one world. Sixty equal pairs of rows need a third of them.
 const MAX_ROUNDS: u32 = 10_000;
 
 /// Stands for no cell. It is greater than every cell, so `min` ignores it.
@@ -81,19 +85,33 @@ impl Labels {
         self.0[atoms].rotate_left(steps);
         self
     }
+}
 
-    /// Returns the leader of an atom, if the labels are a union-find structure.
+/// A union-find structure of atoms. Two atoms with the same leader are mapped to each other by some automorphism.
+struct AtomOrbits {
+    parents: Labels,
+}
+
+impl AtomOrbits {
+    fn new() -> Self {
+        Self { parents: Labels::same() }
+    }
+
     fn leader(&self, mut atom: Atom) -> Atom {
-        while self[atom] != atom {
-            atom = self[atom];
+        while self.parents[atom] != atom {
+            atom = self.parents[atom];
         }
         atom
+    }
+
+    fn are_united(&self, left: Atom, right: Atom) -> bool {
+        self.leader(left) == self.leader(right)
     }
 
     fn unite(&mut self, left: Atom, right: Atom) {
         let left = self.leader(left);
         let right = self.leader(right);
-        self[left.max(right)] = left.min(right);
+        self.parents[left.max(right)] = left.min(right);
     }
 }
 
@@ -102,7 +120,7 @@ fn to_atom(index: usize) -> Atom {
     Atom::try_from(index).expect("there are at most 255 atoms")
 }
 
-/// What refinement knows about a content. A renaming changes only the atoms.
+/// The description of a content that refinement reads. A renaming changes only the atoms.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ContentSignature {
     /// A hash of all but the atoms.
@@ -127,9 +145,9 @@ pub(super) struct CanonicalImage {
     labels: Labels,
     /// The number of automorphisms is the product of these numbers.
     factors: Vec<Atom>,
-    /// A union-find structure. An automorphism maps any two atoms with one leader to each other.
-    orbits: Labels,
-    /// The cells of the leaf, by their first labels. Every permutation within them is an automorphism of the image.
+    orbits: AtomOrbits,
+    /// The size of each cell of the leaf at its first label, and 0 at its other labels. Every permutation within a cell
+    /// is an automorphism of the image.
     cell_sizes: Labels,
 }
 
@@ -204,7 +222,8 @@ impl<'a, F: Fn(&Labels) -> Option<Vec<u32>>> Labeller<'a, F> {
         (self.image_for)(labels).ok_or_else(|| LabellingGap::Image(Box::new(*labels)))
     }
 
-    /// Refines the cells until none splits. Returns the first open cell of a content that has two atoms in open cells.
+    /// Refines the cells until none splits. Returns the cell in which an atom has to be individualised next: the first
+    /// open cell that occurs in a content with two atoms in open cells. `None` means that the node is a leaf.
     fn refine(&mut self, cells: &mut AtomCells) -> Option<Atom> {
         loop {
             self.rounds += 1;
@@ -269,7 +288,7 @@ impl<'a, F: Fn(&Labels) -> Option<Vec<u32>>> Labeller<'a, F> {
             image: self.image(&labels)?,
             labels,
             factors: vec![],
-            orbits: Labels::same(),
+            orbits: AtomOrbits::new(),
             cell_sizes: cells.sizes,
         };
         let mut rotated = cells;
@@ -297,7 +316,7 @@ impl<'a, F: Fn(&Labels) -> Option<Vec<u32>>> Labeller<'a, F> {
         let mut chosen = atoms[0];
 
         for (index, atom) in atoms.iter().enumerate().skip(1) {
-            if atoms[..index].iter().any(|earlier| least.orbits.leader(*earlier) == least.orbits.leader(*atom)) {
+            if atoms[..index].iter().any(|earlier| least.orbits.are_united(*earlier, *atom)) {
                 continue;
             }
             // Each leaf below this node keeps the cells in place, and gives the individualised atom the same label. So
@@ -315,11 +334,11 @@ impl<'a, F: Fn(&Labels) -> Option<Vec<u32>>> Labeller<'a, F> {
             } else if candidate.image == least.image {
                 least.add_automorphism(&candidate.labels, cells.len);
             }
-            (0..cells.len).for_each(|atom| least.orbits.unite(atom, candidate.orbits[atom]));
+            (0..cells.len).for_each(|atom| least.orbits.unite(atom, candidate.orbits.parents[atom]));
         }
 
         // The automorphisms of the child are those of this node that keep the chosen atom (orbit and stabiliser).
-        let orbit = atoms.iter().filter(|atom| least.orbits.leader(**atom) == least.orbits.leader(chosen));
+        let orbit = atoms.iter().filter(|atom| least.orbits.are_united(**atom, chosen));
         least.factors.push(to_atom(orbit.count()));
         Ok(least)
     }

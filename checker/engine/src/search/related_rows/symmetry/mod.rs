@@ -8,8 +8,10 @@
 //! For example, three seats that are each free or sold give eight worlds in four classes: those with 0, 1, 2 and 3 sold
 //! seats. The search visits four worlds, and counts them 1, 3, 3 and 1 times.
 //!
-//! An *image* of a world is the result of a renaming. Threads only read cached images; one thread *learns* those that
-//! they lack. So `learn_successor` must ask for every image that [`Reducer::reduce`] will need.
+//! An *image* of a world is the result of a renaming. Its *first image* is a cheap guess at its representative, the
+//! *canonical image*. A *block* is a set of values that can be swapped with each other. Threads only read cached
+//! images; one thread *learns* those that they lack. So `learn_successor` must ask for every image that
+//! [`Reducer::reduce`] will need.
 //!
 //! | module | job |
 //! |---|---|
@@ -49,7 +51,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The symmetry reduction of one search. Worlds are given as the number of each identity's content.
 pub(super) struct Reduction<'a> {
     images: ContentImages<'a>,
-    /// The number of times that a block was split.
+    /// The number of times that a block was halved, because finding representatives took too long.
     splits: usize,
     /// The number of renamed worlds in which the code under check was tested.
     tested: usize,
@@ -82,7 +84,8 @@ impl Reducer<'_> {
         let canonical = self.images.canonical_image(world.contents()).ok()?;
         for (step, words) in steps.zip(successors.chunks_exact_mut(self.worlds.width())) {
             if self.images.is_redundant(&canonical, step) {
-                // The search drops a step to a visited world.
+                // Another step leads into the same class. This one is redirected to its own world, which is visited, so
+                // the search drops it.
                 words.copy_from_slice(packed);
                 continue;
             }

@@ -1,7 +1,10 @@
 //! Decides whether a search uses symmetry reduction.
 //!
-//! By default a search starts without it, and starts again once it is large. So small checks keep the paths of the
-//! plain search.
+//! Worlds that differ only by a *renaming*, a permutation of interchangeable keys or values, form a *class*. The search
+//! visits one *representative* of each class.
+//!
+//! By default a search starts without the reduction, and starts again once it is large. So small checks keep the paths
+//! of the plain search.
 
 use super::renamings::Renamings;
 use crate::search::related_rows::identities::Unfit;
@@ -9,8 +12,8 @@ use crate::state_graph::WorldId;
 use crate::task::Task;
 use selvedge_spec::ir::RuleBody;
 
-/// The fewest renamings for which a search uses the reduction by itself. A class costs as much time as about ten
-/// worlds, and most classes have fewer worlds than there are renamings.
+/// The minimum number of renamings for which a search uses the reduction by itself. A class costs as much time as about
+/// ten worlds, and most classes have fewer worlds than there are renamings.
 const MIN_RENAMINGS: u64 = 100;
 
 /// The use of symmetry reduction in one attempt to search.
@@ -18,7 +21,7 @@ const MIN_RENAMINGS: u64 = 100;
 pub(in crate::search::related_rows) enum SymmetryMode {
     /// The search has not been large enough to ask.
     Undecided,
-    /// The reduction is used, after the largest block was split this many times.
+    /// The reduction is used, after the largest set of interchangeable values was halved this many times to save work.
     On(usize),
     /// It is not used, for these reasons.
     Off(Vec<String>),
@@ -28,35 +31,35 @@ impl SymmetryMode {
     /// Decides once a search has found enough worlds. The error asks to start again with the reduction.
     pub(in crate::search::related_rows) fn decide(&mut self, task: &Task, found: WorldId) -> Result<(), Unfit> {
         if matches!(self, Self::Undecided) && task.wants_symmetry(found.into()) {
-            let reasons = reasons_against(task);
-            if reasons.is_empty() {
-                return Err(Unfit::Symmetry(Self::On(0)));
+            match check_reduction(task) {
+                Ok(()) => return Err(Unfit::Symmetry(Self::On(0))),
+                Err(reasons) => *self = Self::Off(reasons),
             }
-            *self = Self::Off(reasons);
         }
         Ok(())
     }
 }
 
-/// Lists the reasons not to use the reduction.
-fn reasons_against(task: &Task) -> Vec<String> {
+/// Checks that the reduction is sound and worthwhile for a task. The error lists the reasons against it.
+fn check_reduction(task: &Task) -> Result<(), Vec<String>> {
     if let Some(reason) = need_for_all_worlds(task) {
-        return vec![reason];
+        return Err(vec![reason]);
     }
     let (count, mut obstacles) = match Renamings::new(task) {
         Ok(renamings) => (renamings.count(), renamings.obstacles),
-        Err(reason) => return vec![reason],
+        Err(reason) => return Err(vec![reason]),
     };
     if count == 1 {
         if obstacles.is_empty() {
             obstacles.push("the bound has no keys to swap".to_owned());
         }
-    } else if count < MIN_RENAMINGS && !task.symmetry {
-        obstacles.push(format!("`--symmetry` would visit at most {count} times fewer worlds, and each takes longer"));
-    } else {
-        obstacles.clear();
+        return Err(obstacles);
     }
-    obstacles
+    if count < MIN_RENAMINGS && !task.symmetry {
+        obstacles.push(format!("`--symmetry` would visit at most {count} times fewer worlds, and each takes longer"));
+        return Err(obstacles);
+    }
+    Ok(())
 }
 
 /// Names the part of a task that is about the real worlds, and not about their classes.

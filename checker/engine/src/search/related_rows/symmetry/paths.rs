@@ -1,5 +1,8 @@
 //! Turns a path through classes into a real one.
 //!
+//! Worlds that differ only by a *renaming*, a permutation of interchangeable keys or values, form a *class*. The search
+//! visits one *representative* of each class. A *finding* is a world or a step that decides a rule.
+//!
 //! A step from a representative leads to some world of the next class, which need not be its representative. But each
 //! world of a class has a step into the next. So the real path begins in the first representative, and takes the first
 //! such step each time.
@@ -98,6 +101,7 @@ fn repeat_finding(
     Ok(repeated.ok_or_else(not_real)?.action)
 }
 
+/// Returns the error that starts the search again without the reduction.
 fn not_real() -> Unfit {
     Unfit::Symmetry(SymmetryMode::Off(vec!["a path through the classes is no real one".to_owned()]))
 }

@@ -1,5 +1,7 @@
 //! The renamings under which a bounded system is symmetric.
 //!
+//! A *sort* is a set of keys, fields and inputs between which the declaration copies or compares values.
+//!
 //! Two values of a sort are *interchangeable* if no expression tells them apart, and swapping them maps the commands of
 //! the bound and its first worlds to themselves. That is an equivalence, because the swap of `a` and `c` is a product of
 //! those of `a` and `b` and of `b` and `c`. Its classes with several values are the *blocks*, and their values the
@@ -15,7 +17,7 @@ use crate::support::fast_map::{Map, Set};
 use crate::task::Task;
 use selvedge_spec::internal::sort_by_key;
 use selvedge_spec::interpret::{Row, Value, World};
-use selvedge_spec::ir::{EntityId, System};
+use selvedge_spec::ir::{CommandId, EntityId, System};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
@@ -30,23 +32,29 @@ pub(super) struct Renamings {
     values: Vec<Value>,
     /// The atoms of each block. They are consecutive.
     pub(super) blocks: Vec<Range<usize>>,
-    /// What tells keys apart, in words, for each entity whose keys are not all interchangeable.
+    /// The item that tells keys apart, in words, for each entity whose keys are not all interchangeable.
     pub(super) obstacles: Vec<String>,
 }
 
 /// A command of a bound, or one of its first worlds.
 #[derive(PartialEq, Eq, Hash)]
 struct BoundItem {
-    /// The index in [`BoundItems::shapes`].
-    shape: usize,
+    kind: BoundItemKind,
     value: Value,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+enum BoundItemKind {
+    Command(CommandId),
+    FirstWorld,
 }
 
 /// All items of a bound. A renaming must map this set to itself.
 struct BoundItems<'a> {
     system: &'a System,
-    /// The shape of each command, and then that of a world.
-    shapes: Vec<ValueShape>,
+    /// The shape of the inputs of each command.
+    inputs: Vec<ValueShape>,
+    world: ValueShape,
     items: &'a [BoundItem],
     all: Set<&'a BoundItem>,
 }
@@ -67,8 +75,7 @@ impl Renamings {
         let inputs: Vec<_> = uses.inputs.iter().map(|shape| uses.sorts.resolved(shape)).collect();
         let world = ValueShape::Record(rows.iter().map(|row| ValueShape::Set(Arc::new(row.clone()))).collect());
         let items = items_of(task).ok_or("a first world cannot be read")?;
-        let shapes = inputs.iter().cloned().chain([world]).collect();
-        let bound = BoundItems { system, shapes, items: &items, all: items.iter().collect() };
+        let bound = BoundItems { system, inputs: inputs.clone(), world, items: &items, all: items.iter().collect() };
         if bound.all.len() < items.len() {
             return Err("the bound has a command twice".to_owned());
         }
@@ -172,11 +179,11 @@ fn items_of(task: &Task) -> Option<Vec<BoundItem>> {
     let system = &task.system;
     let mut items = Vec::new();
     for (id, input) in task.commands.iter() {
-        items.push(BoundItem { shape: id.0, value: Value::Record(input.0.as_slice().into()) });
+        items.push(BoundItem { kind: BoundItemKind::Command(*id), value: Value::Record(input.0.as_slice().into()) });
     }
     for store in task.first.iter() {
         let world = task.subject.observe_at(store, system.clock_start).ok()?.rows;
-        items.push(BoundItem { shape: system.commands.len(), value: world_to_record(system, &world) });
+        items.push(BoundItem { kind: BoundItemKind::FirstWorld, value: world_to_record(system, &world) });
     }
     Some(items)
 }
@@ -188,10 +195,17 @@ fn world_to_record(system: &System, world: &World) -> Value {
 }
 
 impl BoundItems<'_> {
+    fn shape_of(&self, item: &BoundItem) -> &ValueShape {
+        match item.kind {
+            BoundItemKind::Command(id) => &self.inputs[id.0],
+            BoundItemKind::FirstWorld => &self.world,
+        }
+    }
+
     fn occurrences(&self) -> BTreeMap<PlaceNumber, Occurrences> {
         let mut sorts: BTreeMap<PlaceNumber, Occurrences> = BTreeMap::new();
         for (index, item) in self.items.iter().enumerate() {
-            self.shapes[item.shape].visit(&item.value, 0, &mut |sort, value, _| {
+            self.shape_of(item).visit(&item.value, 0, &mut |sort, value, _| {
                 let items = sorts.entry(sort).or_default().entry(value.clone()).or_default();
                 if items.last() != Some(&index) {
                     items.push(index);
@@ -210,6 +224,7 @@ impl BoundItems<'_> {
     ) -> (Vec<Vec<&'v Value>>, Option<String>) {
         let mut blocks: Vec<Vec<&Value>> = Vec::new();
         let mut obstacle = None;
+        // A value that joins no block is never renamed, which is always sound.
         'values: for value in values.keys().take(MAX_ATOMS) {
             if let Some(expression) = limits.expression_about(value) {
                 obstacle.get_or_insert_with(|| expression.to_owned());
@@ -237,18 +252,18 @@ impl BoundItems<'_> {
     fn changed_by_swap(&self, sort: PlaceNumber, values: &Occurrences, left: &Value, right: &Value) -> Option<String> {
         let mut items = values[left].iter().chain(&values[right]).map(|index| &self.items[*index]);
         let changed = items.find(|item| !self.all.contains(&self.swapped(item, sort, left, right)))?;
-        Some(match self.system.commands.get(changed.shape) {
-            Some(command) => format!("the bound of `{}`", command.name),
-            None if self.system.commands.iter().any(|command| command.inbox.is_some()) => {
+        Some(match changed.kind {
+            BoundItemKind::Command(id) => format!("the bound of `{}`", self.system.command(id).name),
+            BoundItemKind::FirstWorld if self.system.commands.iter().any(|command| command.inbox.is_some()) => {
                 "the slot that each message has, or `start` in the bound,".to_owned()
             }
-            None => "`start` in the bound".to_owned(),
+            BoundItemKind::FirstWorld => "`start` in the bound".to_owned(),
         })
     }
 
     /// Returns an item in which two values of a sort are exchanged.
     fn swapped(&self, item: &BoundItem, sort: PlaceNumber, left: &Value, right: &Value) -> BoundItem {
-        let value = self.shapes[item.shape].renamed(&item.value, &|place, value| {
+        let value = self.shape_of(item).renamed(&item.value, &|place, value| {
             if place != sort {
                 None
             } else if value == left {
@@ -259,6 +274,6 @@ impl BoundItems<'_> {
                 None
             }
         });
-        BoundItem { shape: item.shape, value }
+        BoundItem { kind: item.kind, value }
     }
 }

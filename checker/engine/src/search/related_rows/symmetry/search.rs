@@ -1,4 +1,12 @@
 //! The parts of the search that only symmetry reduction has.
+//!
+//! Worlds that differ only by a *renaming*, a permutation of interchangeable keys or values, form a *class*. The search
+//! visits one *representative* of each class. Threads only read cached renamings of rows, so one thread has to *learn*
+//! them first.
+//!
+//! [`Unfit::Symmetry`] is no failure, but asks to start again in another mode: with the reduction once the search is
+//! large, with fewer renamings if representatives are too expensive, or without the reduction if the code is not
+//! symmetric.
 
 use super::images::ContentImages;
 use super::{Reduction, SymmetryMode};
@@ -19,6 +27,7 @@ impl<'a> RelatedRows<'a> {
         keeps_examples: bool,
     ) -> Result<Self, Unfit> {
         loop {
+            // The options may ask for the reduction before any world is found.
             let attempt = mode.decide(task, 0).and_then(|()| {
                 let mut search = Self::start(task, keys, mode)?;
                 search.cache.answers.executor.examples = keeps_examples.then(Examples::default);

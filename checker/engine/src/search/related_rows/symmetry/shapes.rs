@@ -1,7 +1,8 @@
 //! The places at which values occur, with records and lists taken apart, and the sorts that they form.
 //!
 //! A *sort* is a set of places between which the declaration copies or compares values. A renaming treats all places of
-//! a sort alike. The places of a check without a bound do not serve here, because they have no elements of lists.
+//! a sort alike. It permutes the values of the sort that the declaration does not tell apart. (The checks without a
+//! bound have places of their own, which lack the elements of lists.)
 //!
 //! For example, `Book` stores its input `seat` in `Booking.seat`, and looks up `Seat[seat]`. The input, the field and
 //! the key of `Seat` are three places of one sort. The key of `Booking` is of another, even if it has the same type.
@@ -15,7 +16,8 @@ use std::sync::Arc;
 /// The number of a place. A sort has the number of its first place.
 pub(super) type PlaceNumber = usize;
 
-/// The most places. Nested records can double their number with each level; further ones are [`ValueShape::Fixed`].
+/// The maximum number of places. Nested records can double their number with each level; further ones are
+/// [`ValueShape::Fixed`].
 const MAX_PLACES: usize = 100_000;
 
 /// The places within a value.
@@ -113,7 +115,7 @@ pub(super) fn record_to_row(record: &Value) -> Row {
     }
 }
 
-/// What is known about a place.
+/// The type of a place, and the uses that restrict its renaming.
 struct PlaceData {
     /// An earlier place of the same sort, or this one if it is the first.
     earlier: PlaceNumber,

@@ -1,5 +1,9 @@
 //! Finds out what a declaration does with the values of each sort.
 //!
+//! A *place* is a key, a field or an input, and a *sort* is a set of places between which values are copied or
+//! compared. Symmetry reduction *renames* the values of a sort, unless a use *fixes* them. Fixing too much only costs
+//! time; a missed use is unsound.
+//!
 //! These uses are harmless, because a renaming changes their operands and their result alike:
 //!
 //! - a copy to a field, a payload, a record, a list or a set,
@@ -196,6 +200,7 @@ impl<'a> ValueUses<'a> {
             RuleBody::Step(StepBody { entity, command, condition, outcome: _ }) => {
                 self.condition(condition, &self.scope(name.as_str(), Some(*entity), *command));
             }
+            // Liveness rules are checked without the reduction, and rules about coverage read no value.
             RuleBody::Run(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {}
         }
     }
@@ -319,7 +324,8 @@ impl<'a> ValueUses<'a> {
         }
     }
 
-    /// Returns the places of a path's value. The result is fixed only if the places that the path reads are.
+    /// Returns the places of a path's value. The result is [`ValueShape::Fixed`] only if no renaming changes the value
+    /// that the path reads.
     fn path(&mut self, path: &'a Path, scope: &UseScope<'a>) -> ValueShape {
         let mut shape = self.row(&path.root, scope);
         for step in &path.steps {

@@ -1,5 +1,8 @@
 //! An ordered partition of the atoms into cells: a node of the search tree.
 //!
+//! An *atom* is a value that can be swapped with the others of its *block*, such as the key of one of three equal
+//! seats. A *cell* has the atoms that the labelling has not told apart yet.
+//!
 //! Cells are only split, and an atom moves only within its cell. So every atom stays in its block.
 //!
 //! For example, the partition `{2} {0 1}` has the cells 0 and 1. It is stored as `atoms = [2, 0, 1]`, `cells = [1, 1,

@@ -10,11 +10,16 @@ pub(super) struct UseScope<'a> {
     /// The name of the command, the view or the rule.
     pub(super) item: &'a str,
     pub(super) printer: Printer<'a>,
-    /// The enclosing expression over elements, with its number of bound rows. The printer cannot name its parts alone.
+    /// The enclosing expression over elements, with its number of bound rows. It is quoted in place of its parts,
+    /// because the printer cannot name an element outside of it.
     pub(super) enclosing: Option<(&'a Expr, usize)>,
+    /// The entity of the row that `self`, `before`, `after` and `basis` name.
     pub(super) entity: Option<EntityId>,
+    /// The command whose inputs are in scope.
     pub(super) command: Option<CommandId>,
+    /// The entities of the rows that quantifiers bind, outermost first.
     pub(super) bound: Vec<EntityId>,
+    /// The bound elements of lists, outermost first.
     pub(super) elements: Vec<ValueShape>,
 }
 
