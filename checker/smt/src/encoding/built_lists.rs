@@ -1,9 +1,15 @@
-//! The law of literal lists and of edits: the answer to a question about such a list follows from its parts.
+//! Relates the sums, counts and tests over a list to the edits that built the list.
 //!
-//! A list has a number of the solver's choice, and a question that reads only its elements is a function of that number.
+//! Each list is identified by an integer of the solver's choice, its *number*. A *question* that reads only the
+//! elements, such as their sum, is an uninterpreted function of that number: `query0`. A *law* is an axiom about such a
+//! function. For `b = append(a, x)`, it says `query0(b) = query0(a) + x`, apart from overflow.
+//!
+//! Each law must be true of all real lists. A missing law leaves the solver more choices, and can only lose a proof.
+//! Lists and questions turn up in any order, so each new one gets the laws for all known ones of the other kind.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
+use super::element_exprs::{part_of, with_element};
 use super::formula::{Moment, TermScope};
 use super::lists::{FIRST, ListTerm};
 use super::records::key_sort;
@@ -11,10 +17,11 @@ use super::script::{KEY, RowFunction, SmtScript, is_among};
 use super::{INT, and, apply, between, clamped, integer, or};
 use selvedge_spec::internal::places::{PlaceId, ValueSort, number, sort_of};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Comparison, Elements, EntityId, Expr, ListEdit, ListQuery, Path, Root, Step, Type, ValueExpr};
+use selvedge_spec::ir::{Comparison, Elements, EntityId, Expr, ListEdit, ListQuery, Root, Step, Type, ValueExpr};
 use std::collections::BTreeMap;
 
-/// The most occurrences of one value in a list that a script with finitely many rows adds up. More would need a product.
+/// The maximum number of occurrences of one value in a list that a script with finitely many rows adds up. More would
+/// need a product.
 const MAX_SUMMED_OCCURRENCES: usize = 2;
 
 /// A question about lists that reads only their elements.
@@ -31,12 +38,15 @@ pub(crate) struct ListFunction {
 pub(crate) struct BuiltList {
     place: PlaceId,
     number: String,
+    /// The number of the list before the edits.
     base: String,
     /// The length of the list before the edits, if the script encodes it.
     base_length: Option<String>,
     /// Each element with the change of the length by its edit: 1, 0 or -1.
     edits: Vec<(ValueExpr, String)>,
+    /// True if all edits are `append`.
     only_appends: bool,
+    /// True if all edits are `remove`.
     only_removes: bool,
     /// The list after the edits, if they do more than append.
     result: Option<ListTerm>,
@@ -49,7 +59,8 @@ pub(crate) struct BuiltList {
 }
 
 impl SmtScript<'_> {
-    /// Returns the number of the list that some edits make.
+    /// Returns the number of the list that some edits make. If no law can describe the edits, the solver chooses any
+    /// list.
     pub(crate) fn built_list(
         &mut self,
         place: PlaceId,
@@ -57,7 +68,7 @@ impl SmtScript<'_> {
         edits: &[(ListEdit, ValueExpr)],
         scope: &TermScope,
     ) -> String {
-        if self.depth > 0 {
+        if self.has_bound_variable() {
             return self.any_for_each_row(place);
         }
         let only_appends = edits.iter().all(|(edit, _)| *edit == ListEdit::Append);
@@ -73,7 +84,7 @@ impl SmtScript<'_> {
         let result = if only_appends { None } else { Some(self.assigned_list(place, &edited, scope)) };
         let base = match base {
             ValueExpr::Literal(literal) => self.literal(&literal.into()),
-            ValueExpr::Path(path) => self.path(path, 0, scope).1,
+            ValueExpr::Path(path) => self.value_at(path, scope),
             ValueExpr::List(..) | ValueExpr::Record(..) | ValueExpr::Number(_) | ValueExpr::Absent => {
                 return self.any_for_each_row(place);
             }
@@ -229,9 +240,11 @@ impl SmtScript<'_> {
         and(&[if_empty, self.law_of_sum(function, list, answer)])
     }
 
-    /// States that a sum is negative, or less than one of its terms, only if a term is negative; that it exceeds a limit times
-    /// the length only if a term exceeds that limit; and that a single term is the sum. Among finitely many rows, which only
-    /// suggest something, it states the value of the sum.
+    /// States the laws of a sum of elements. A script with finitely many rows gets the value of the sum instead.
+    ///
+    /// - The sum is negative, or less than one of its terms, only if a term is negative.
+    /// - It exceeds a limit times the length only if a term exceeds that limit.
+    /// - The sum of a single term is that term.
     fn law_of_sum(&self, function: usize, list: &ListTerm, sum: &str) -> String {
         let ListFunction { element, query, condition } = &self.list_queries[function];
         if !matches!(query, ListQuery::Sum(summand) if summand.steps == [Step::Element]) {
@@ -297,7 +310,7 @@ impl SmtScript<'_> {
         let sum = ListFunction { element, query: ListQuery::Sum(each.clone()), condition: Expr::All(Vec::new()) };
         let function = self.list_queries.iter().position(|known| *known == sum)?;
         let total = clamped(&format!("(* {limit} {})", self.list_at(&elements.list, 0, scope).length), INT);
-        Some(format!("({} (query{function} {}) {total})", order.symbol(), self.path(&elements.list, 0, scope).1))
+        Some(format!("({} (query{function} {}) {total})", order.symbol(), self.value_at(&elements.list, scope)))
     }
 
     fn assert_answer(&mut self, function: usize, list: &BuiltList) {
@@ -361,33 +374,5 @@ impl SmtScript<'_> {
                 Some(and(&parts))
             }
         }
-    }
-}
-
-/// Replaces the element in a condition that reads nothing else; `None` if that has no expression.
-fn with_element(condition: &Expr, element: &ValueExpr) -> Option<Expr> {
-    if let Expr::Path(path) = condition {
-        return part_of(element, &path.steps[1..]);
-    }
-
-    let mut is_complete = !matches!(condition, Expr::Is(..));
-    let result = condition.map_children(|child, _| {
-        let replaced = with_element(child, element);
-        is_complete &= replaced.is_some();
-        replaced.unwrap_or_else(|| child.clone())
-    });
-    is_complete.then_some(result)
-}
-
-/// Returns a value, or a field within it.
-pub(super) fn part_of(value: &ValueExpr, steps: &[Step]) -> Option<Expr> {
-    match (value, steps) {
-        (ValueExpr::Record(_, fields), [Step::Field(index), rest @ ..]) => part_of(&fields[*index], rest),
-        (ValueExpr::Path(path), _) => {
-            Some(Expr::Path(Path { root: path.root.clone(), steps: [&path.steps, steps].concat() }))
-        }
-        (ValueExpr::Literal(literal), []) => Some(Expr::Literal(literal.clone())),
-        (ValueExpr::Number(number), []) if !number.is_condition() => Some((**number).clone()),
-        _ => None,
     }
 }

@@ -2,6 +2,10 @@
 //!
 //! Every real world that satisfies a condition satisfies its formula, for some values of the new constants. So `unsat`
 //! is a proof. The converse fails only for counts and sums over any number of rows.
+//!
+//! A function that "states" something returns a formula as SMT-LIB text, and one that "asserts" it adds it to the
+//! script. A *place* is a key, a field or an input, with records taken apart into their fields. A key is *named* if the
+//! script has a term for it. In a *finite* script, only named keys have rows.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
@@ -90,7 +94,7 @@ impl SmtScript<'_> {
                 let has_sum = body.contains(Aggregate::is_number);
                 let quantifier = match Quantifier::of_universal(*all == value) {
                     // A sum is a constant of the script, so it cannot depend on a variable.
-                    Quantifier::All if has_sum && self.depth == 0 => Quantifier::AllNamed,
+                    Quantifier::All if has_sum && !self.has_bound_variable() => Quantifier::AllNamed,
                     quantifier => quantifier,
                 };
                 self.quantify(*entity, quantifier, scope.moment, &|script, key| {
@@ -148,6 +152,7 @@ impl SmtScript<'_> {
         }
     }
 
+    /// Marks the script as unsupported, so that it proves nothing, and returns a placeholder for the term.
     pub(crate) fn refuse(&mut self, construct: &'static str) -> String {
         self.unsupported = Some(construct);
         String::new()
@@ -186,7 +191,7 @@ impl SmtScript<'_> {
             return if all { and(&parts) } else { or(&parts) };
         }
         // Outside all variables, the witness depends on nothing, so a new constant can name it (Skolemisation).
-        if !all && self.depth == 0 {
+        if !all && !self.has_bound_variable() {
             let key = self.new_key(entity);
             self.name_key(entity, &key);
             return instance(self, &key);
@@ -259,10 +264,17 @@ impl SmtScript<'_> {
         if self.record_at(path, scope).is_some() {
             return self.refuse("records as operands");
         }
-        self.path(path, 0, scope).1
+        self.value_at(path, scope)
     }
 
-    /// Returns the presence and the value at the place that is `offset` places after the end of a path.
+    /// Returns the term for the value at the end of a path. It is arbitrary if the value is absent.
+    pub(crate) fn value_at(&mut self, path: &Path, scope: &TermScope) -> String {
+        let (_, value) = self.path(path, 0, scope);
+        value
+    }
+
+    /// Returns the presence and the value at the end of a path. If that is a record, a positive `offset` selects one of
+    /// the places within it.
     pub fn path(&mut self, path: &Path, offset: usize, scope: &TermScope) -> (String, String) {
         if let Root::Element(depth) = path.root {
             let element = &scope.elements[depth];
@@ -275,6 +287,7 @@ impl SmtScript<'_> {
                 self.in_built_key(self.places.key(*entity), key, place, scope)
             }
             (Root::Key(_, key), _) => (and(&[]), self.operand(key, scope)),
+            // The state of a row has no place.
             (root, None) => (and(&[]), self.at_root(root, RowFunction::State, scope)),
             (Root::Input, Some(place)) => self.input(place),
             (root, Some(place)) => {

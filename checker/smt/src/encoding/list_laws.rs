@@ -1,5 +1,9 @@
 //! The laws of the lengths and the occurrences of all real lists. The solver cannot derive them, because it does not know that
 //! a length is the sum of the occurrences.
+//!
+//! A list is encoded by its length and by the number of *occurrences* of each value. A *law* is an axiom about these,
+//! and a false law would give false proofs. A *place* is a key, a field or an input, with records taken apart into
+//! their fields. In a *finite* script, only a few named keys have rows and a few named values are elements.
 
 use super::formula::Moment;
 use super::lists::ListTerm;
@@ -9,7 +13,7 @@ use super::{and, apply, between};
 use selvedge_spec::internal::places::{PlaceId, ValueSort, sort_of};
 use selvedge_spec::ir::{EntityId, Type};
 
-/// The most variants of an enum whose counts in a list are added up.
+/// The maximum number of variants of an enum whose counts in a list are added up.
 const MAX_VARIANTS: i128 = 16;
 
 impl SmtScript<'_> {
@@ -69,6 +73,7 @@ impl SmtScript<'_> {
         if self.is_finite {
             let counts: Vec<_> = self.elements.iter().map(|element| list.count(element)).collect();
             let mut parts: Vec<_> = self.elements.iter().map(|element| law(element)).collect();
+            // With a crowd, a list can have further elements that show only in its length.
             let order = if self.crowd.is_some() { ">=" } else { "=" };
             parts.push(format!("({order} {} {})", list.length, apply("+", "0", &counts)));
             return and(&parts);

@@ -9,9 +9,13 @@
 //! [`ListTerm::count`] binds. In a script with finitely many rows, only the named elements occur, and a quantifier over
 //! elements becomes a conjunction or a disjunction. Any other script must assert only what is true of every real list, or
 //! a proof would miss some steps.
+//!
+//! A *place* is a key, a field or an input, with records taken apart into their fields. The value at the place of a
+//! list is its *number*, an integer that identifies the list.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
+use super::element_exprs::{reads_inside_elements, sought_value};
 use super::formula::{Moment, TermScope};
 use super::records::key_sort;
 use super::script::{KEY, RowFunction, SmtScript, is_among};
@@ -20,9 +24,7 @@ use selvedge_spec::internal::Lengths;
 use selvedge_spec::internal::places::PlaceId;
 use selvedge_spec::internal::places::{ValueSort, sort_of};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{
-    Comparison, Elements, EntityId, Expr, IntRange, ListEdit, ListQuery, Path, Root, Step, ValueExpr,
-};
+use selvedge_spec::ir::{Elements, EntityId, Expr, IntRange, ListEdit, ListQuery, Path, Root, ValueExpr};
 
 /// The variable for the value in the number of its occurrences.
 pub const ELEMENT: &str = "element";
@@ -34,7 +36,7 @@ pub(super) const FIRST: &str = "first_element";
 const FIELDS: &str = "the fields of elements of a list";
 const ORDER: &str = "the order of a list";
 
-/// The most elements of an input in a script with finitely many rows.
+/// The maximum number of elements of an input in a script with finitely many rows.
 const MAX_INPUT_LENGTH: usize = 12;
 
 /// A list or a set.
@@ -155,17 +157,17 @@ impl SmtScript<'_> {
                 // Think of all records as numbered: the solver can choose the number of this one.
                 _ if sort == ValueSort::Record => self.any_for_each_row(place),
                 ValueExpr::Literal(literal) => self.literal(&literal.into()),
-                ValueExpr::Path(path) => self.path(path, 0, scope).1,
+                ValueExpr::Path(path) => self.value_at(path, scope),
                 ValueExpr::Number(number) => self.operand(number, scope),
                 ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::Absent => self.any_for_each_row(place),
             };
             let is_solvers_choice = sort == ValueSort::Record || matches!(element, ValueExpr::List(..));
-            if self.is_finite && self.depth == 0 && !is_solvers_choice {
+            if self.is_finite && !self.has_bound_variable() && !is_solvers_choice {
                 self.assert_if_taken(&is_among(&value, &self.elements));
             }
             list = list.edited(*edit, &value);
             // The laws of the stored lists do not say that a list has another element if one value does not fill it.
-            if *edit == ListEdit::Remove && !self.is_finite && self.depth == 0 && sort == ValueSort::Int {
+            if *edit == ListEdit::Remove && !self.is_finite && !self.has_bound_variable() && sort == ValueSort::Int {
                 let witness = self.constant();
                 self.assert_if_taken(&format!("(or (= {} 0) {})", list.length, list.contains(&witness)));
             }
@@ -192,11 +194,11 @@ impl SmtScript<'_> {
         // Think of all lists as numbered: the real answer is a function of that number, and the solver can choose any.
         self.approximated = Some(construct);
         let index = self.list_function(elements, scope);
-        let answer = format!("(query{index} {})", self.path(&elements.list, 0, scope).1);
+        let answer = format!("(query{index} {})", self.value_at(&elements.list, scope));
 
         // The lists before the step have their laws already. This one may be an input, or the result of the step.
         let is_list = self.places.of_path(&elements.list, &scope.roots).is_some_and(|place| self.is_list(place));
-        if is_list && self.depth == 0 && !self.is_finite {
+        if is_list && !self.has_bound_variable() && !self.is_finite {
             let list = self.list_at(&elements.list, 0, scope);
             let law = self.law_of_answer(index, &list, &answer);
             self.assert(&law);
@@ -206,7 +208,7 @@ impl SmtScript<'_> {
 
     /// Notes that a part gets a constant of the solver's choice. That cannot stand for a part that depends on a variable.
     fn approximate(&mut self, construct: &'static str, scope: &TermScope) {
-        if self.depth > 0 {
+        if self.has_bound_variable() {
             self.unsupported = Some(construct);
         }
         self.approximated = Some(construct);
@@ -235,7 +237,7 @@ impl SmtScript<'_> {
         and(&parts)
     }
 
-    /// States the same by the values that occur in the list.
+    /// States that `all`, `some` or `first` has a value, in terms of the values that occur in the list.
     fn over_occurrences(&mut self, elements: &Elements, value: bool, scope: &TermScope) -> String {
         let list = self.list_at(&elements.list, 0, scope);
         if let Some(sought) = sought_value(elements, scope)
@@ -259,7 +261,7 @@ impl SmtScript<'_> {
         if self.is_finite {
             let parts: Vec<_> = self.elements.clone().iter().map(|element| instance(self, element)).collect();
             if is_universal { and(&parts) } else { or(&parts) }
-        } else if !is_universal && self.depth == 0 {
+        } else if !is_universal && !self.has_bound_variable() {
             let witness = self.constant();
             instance(self, &witness)
         } else {
@@ -274,7 +276,7 @@ impl SmtScript<'_> {
         self.condition(&elements.condition, value, &inner)
     }
 
-    /// States the same, and that the list has this element.
+    /// States that the list has an element, and that the condition on elements has a value for that element.
     fn is_witness(
         &mut self,
         elements: &Elements,
@@ -292,7 +294,7 @@ impl SmtScript<'_> {
     /// the solver can choose any function whose result is in the list.
     fn of_first_element(&mut self, elements: &Elements, list: &ListTerm, value: bool, scope: &TermScope) -> String {
         self.approximated = Some(ORDER);
-        let (_, number) = self.path(&elements.list, 0, scope);
+        let number = self.value_at(&elements.list, scope);
         let first = self.first_element(&number);
         let of_element = self.is_witness(elements, list, &first, value, scope);
         // `first` is also false for an empty list.
@@ -337,14 +339,6 @@ impl SmtScript<'_> {
     }
 }
 
-/// Returns true if the list is an element itself, or the condition reads a field of an element.
-fn reads_inside_elements(elements: &Elements) -> bool {
-    let mut reads = matches!(elements.list.root, Root::Element(_));
-    Expr::from(elements.clone())
-        .visit_paths(&mut |path| reads |= matches!(path.root, Root::Element(_)) && path.steps != [Step::Element]);
-    reads
-}
-
 /// Returns true if the answer to a question about a list depends on nothing but its elements.
 fn reads_only_elements(elements: &Elements) -> bool {
     let is_element = |path: &Path| matches!(path.root, Root::Element(_));
@@ -371,21 +365,4 @@ fn reads_only_elements(elements: &Elements) -> bool {
     });
     let adds_more = matches!(&elements.query, ListQuery::Sum(summand) if !is_element(summand));
     !reads_more && !adds_more
-}
-
-/// Returns `v` if the condition is that the element equals `v`.
-fn sought_value<'e>(elements: &'e Elements, scope: &TermScope) -> Option<&'e Expr> {
-    let Expr::Compare(Comparison::Eq, left, right) = &elements.condition else { return None };
-    let root = Root::Element(scope.elements.len());
-    let is_element = |side: &Expr| matches!(side, Expr::Path(path) if path.root == root && path.steps.len() == 1);
-    let value = if is_element(left) {
-        right
-    } else if is_element(right) {
-        left
-    } else {
-        return None;
-    };
-    let mut is_fixed = !value.reads_elements();
-    value.visit_paths(&mut |path| is_fixed &= path.root != root);
-    is_fixed.then_some(value)
 }

@@ -3,6 +3,8 @@
 //! Take `pulse when self.left > 0 => set { left = self.left - 1, angle = (self.angle + 3) % 360 }`. A path takes it once, then
 //! *skips* `n` rounds by `left - n` and `(angle + 3 * n) % 360`, and takes it once more. Most guards hold in all rounds if they
 //! do in the first and the last. The others only give a path that fails when it is executed.
+//!
+//! The *stride* is the amount that each round adds: 3 for `angle`.
 
 use super::formula::computed;
 use super::paths::{PossibleAnswer, SymbolicStep};
@@ -62,7 +64,7 @@ fn computes_from(part: &Expr, own: &Expr) -> bool {
     matches!(part, Expr::Arithmetic(..) | Expr::Not(_)) && !selects && part.contains(|inner| inner == own)
 }
 
-/// Returns the nearest value to its constant that a condition such as `value < 100` allows.
+/// Returns the extreme value that a comparison with a constant allows: 99 for `value < 100`.
 fn limit_of(value: &Expr, condition: &Expr) -> Option<i128> {
     let Expr::Compare(order, limited, limit) = condition else { return None };
     let (true, Expr::Literal(limit)) = (without_conversions(limited) == without_conversions(value), &**limit) else {
@@ -95,7 +97,7 @@ impl<'a> SmtScript<'a> {
         let rounds = self.constant();
         self.assert(&format!("(>= {rounds} 0)"));
         for step in round {
-            let answer = &step.answers[0];
+            let answer = step.only_answer();
             match self.strides(answer.command, answer.outcome) {
                 Some(strides) => self.add_strides(step, &strides, &rounds),
                 None => self.assert(&format!("(=> {} (= {rounds} 0))", answer.is_taken)),
@@ -105,7 +107,7 @@ impl<'a> SmtScript<'a> {
     }
 
     fn add_strides(&mut self, step: &SymbolicStep, strides: &[&Assignment], rounds: &str) {
-        let answer = &step.answers[0];
+        let answer = step.only_answer();
         let entity = self.places.system.command(answer.command).entity;
         let key = &answer.scope.key;
 
@@ -144,7 +146,8 @@ impl<'a> SmtScript<'a> {
         computed(*operation, &inner, &operand)
     }
 
-    /// Multiplies a stride by a number of rounds. To keep that linear, one that is no constant has to be 0, 1 or a limit of the guard.
+    /// Multiplies a stride by a number of rounds. To keep the product linear, a stride that is not constant is
+    /// restricted to 0, 1 and the limits that the guard gives it.
     fn total_stride(&mut self, stride: &Expr, rounds: &str, answer: &PossibleAnswer) -> String {
         let term = self.operand(stride, &answer.scope);
         if matches!(stride, Expr::Literal(_)) {
@@ -170,7 +173,7 @@ impl<'a> SmtScript<'a> {
         let mut equations = Vec::new();
         let mut skipped = Vec::new();
         for (earlier, later) in first.iter().zip(last) {
-            let [answer, repeat] = [earlier, later].map(|step| &step.answers[0]);
+            let [answer, repeat] = [earlier, later].map(SymbolicStep::only_answer);
             equations.push(format!("(= {} {})", answer.is_taken, repeat.is_taken));
             skipped.push(format!("(ite {} {rounds} 0)", answer.is_taken));
             for place in self.places.commands[answer.command.0].iter() {

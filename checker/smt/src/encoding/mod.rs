@@ -2,10 +2,14 @@
 //!
 //! A world is a set of functions from keys to integers, one for each place. The encoding shares no code with the
 //! interpreter, so a solver that confirms a certificate confirms the search independently.
+//!
+//! A *place* is a key, a field or an input, with records taken apart into their fields. A function that "states"
+//! something returns a formula as SMT-LIB text, and one that "asserts" it adds it to the script.
 
 pub mod basis;
 mod built_lists;
 pub mod clock;
+mod element_exprs;
 pub mod formula;
 mod list_laws;
 pub mod lists;

@@ -1,4 +1,11 @@
 //! Encodes paths of a few steps in a world with few rows.
+//!
+//! A path is encoded in order: `small` declares the keys that can have rows, `start_in` fixes the first world, each
+//! `optional_step` adds a step, and `last_step` ends the path. The engine executes each path that the solver finds, so
+//! a restriction or an approximation here cannot cause a false verdict.
+//!
+//! A *place* is a key, a field or an input, with records taken apart into their fields. A world is a set of functions
+//! from keys, a few for each place.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
@@ -23,6 +30,13 @@ pub struct SymbolicStep {
     pub answers: Vec<PossibleAnswer>,
     /// The time of the next step, until which the world after this one lasts.
     pub until: String,
+}
+
+impl SymbolicStep {
+    /// Returns the single outcome of a step from [`SmtScript::optional_step`].
+    pub(super) fn only_answer(&self) -> &PossibleAnswer {
+        &self.answers[0]
+    }
 }
 
 #[derive(Clone)]
@@ -126,6 +140,7 @@ impl<'a> SmtScript<'a> {
         start
     }
 
+    /// States that the world before the step is exactly this one.
     pub fn is(&mut self, world: &World) -> String {
         let places = self.places;
         let mut parts = Vec::new();

@@ -6,13 +6,14 @@
 //!
 //! A script with finitely many rows does without this, since its elements are read back by their numbers alone.
 
-use super::built_lists::part_of;
+use super::element_exprs::part_of;
 use super::formula::TermScope;
 use super::script::SmtScript;
 use selvedge_spec::internal::places::{PlaceId, ValueSort, sort_of};
 use selvedge_spec::ir::{Elements, Expr, Field, Path, Root, Step, Type, TypeKind, ValueExpr};
 
-/// `with_field` takes the index of a type or the number of some first fields, and the next field.
+/// The two functions. The record of the type with the index 3 and the fields `a` and `b` is
+/// `(with_field (with_field 3 a) b)`.
 pub(super) const RECORD_FUNCTIONS: &str =
     "(declare-fun field_of (Int Int) Int)\n(declare-fun with_field (Int Int) Int)\n";
 
@@ -77,7 +78,7 @@ impl<'a> SmtScript<'a> {
     /// Returns the number of a record that an edit names.
     pub(super) fn record_number(&mut self, place: PlaceId, value: &ValueExpr, scope: &TermScope) -> Option<String> {
         let record = self.flat_record(place)?;
-        if self.depth > 0 {
+        if self.has_bound_variable() {
             return None;
         }
 

@@ -4,6 +4,9 @@
 //! each optional field. An absent value counts as the least of its type, so two records are equal exactly if their
 //! components are, and each component has its type. A key that is a record is a tuple of its components, of an algebraic
 //! data type. Any other key is an integer.
+//!
+//! A *place* is a key, a field or an input, with records taken apart into their fields. A *built key* is a record that
+//! a condition writes out in order to look up a row.
 
 use super::formula::TermScope;
 use super::script::{RowFunction, SmtScript};
@@ -107,7 +110,7 @@ impl SmtScript<'_> {
             }
             Expr::Path(path) if wanted != whole => self.path(path, wanted.offset_from(whole), scope),
             // The static analysis has proved that the path leads to a value.
-            Expr::Path(path) => (and(&[]), self.path(path, 0, scope).1),
+            Expr::Path(path) => (and(&[]), self.value_at(path, scope)),
             value => (and(&[]), self.operand(value, scope)),
         }
     }
@@ -164,8 +167,7 @@ impl SmtScript<'_> {
     fn components_at(&mut self, path: &Path, scope: &TermScope) -> Vec<String> {
         let places = self.places;
         let Some(whole) = self.record_at(path, scope) else {
-            let value = self.path(path, 0, scope).1;
-            return vec![value];
+            return vec![self.value_at(path, scope)];
         };
 
         let mut components = Vec::new();

@@ -26,7 +26,7 @@ impl SmtScript<'_> {
         self.quantify(entity, Quantifier::All, moment, &|script, key| script.types_of_row(entity, key, moment))
     }
 
-    /// States the same of one row.
+    /// States that one row has its types.
     pub fn types_of_row(&mut self, entity: EntityId, key: &str, moment: Moment) -> String {
         let row = RowTerm { entity, key, moment };
         let states = self.places.system.entity(entity).states.len() as i128;

@@ -1,4 +1,11 @@
 //! A script under construction, and its encoding of a world.
+//!
+//! A *place* is a key, a field or an input, with records taken apart into their fields. A world is a set of functions
+//! from keys: `(|Order exists| k)`, `(|Order state| k)`, and some for each place. A key is *named* if the script has a
+//! term for it, such as the key in the input of the command.
+//!
+//! A function that "states" something returns a formula as SMT-LIB text, and one that "asserts" it adds it to the
+//! script.
 
 use super::basis::ISSUED;
 use super::built_lists::{BuiltList, ListFunction};
@@ -45,6 +52,8 @@ pub(crate) const KEY: &str = "key";
 #[expect(clippy::struct_excessive_bools, reason = "they are independent facts about the encoding")]
 pub struct SmtScript<'a> {
     pub places: &'a ValuePlaces<'a>,
+    /// The commands so far. A caller that sends them in parts takes this text, and the script goes on with an empty
+    /// one.
     pub text: String,
     /// True if only the `named` keys can have rows. Every formula is then exact and without quantifiers.
     pub is_finite: bool,
@@ -52,10 +61,10 @@ pub struct SmtScript<'a> {
     pub named: Vec<Vec<String>>,
     /// The strings that occur. Each is encoded as its index, so no text of a user enters the script.
     pub strings: Vec<Value>,
-    /// For each entity, true if a condition or an effect reads its rows.
+    /// For each entity, true if a condition or an effect reads its rows. `read` sets it.
     pub is_read: Vec<bool>,
     pub(crate) sums: Vec<EncodedSum>,
-    /// The entity of the sum that is being encoded, if the step does not change the row of its variable.
+    /// Set only during `term_of_unnamed_key`: the entity whose summed row `read` takes from before the step.
     pub(crate) unchanged_rest: Option<EntityId>,
     /// A term that is added to each count and sum over finitely many rows.
     pub(crate) crowd: Option<String>,
@@ -65,7 +74,8 @@ pub struct SmtScript<'a> {
     pub(crate) reads_first_elements: bool,
     /// The number of variables in scope.
     pub depth: usize,
-    /// True if a formula may depend on the changes of the step.
+    /// Set when a formula is encoded that may depend on the changes of the step. A caller clears it before the formula
+    /// of interest.
     pub reads_changes: bool,
     /// A construct that the script cannot express. The script is then meaningless.
     pub unsupported: Option<&'static str>,
@@ -91,9 +101,12 @@ pub struct SmtScript<'a> {
     pub(crate) versions: BTreeMap<(EntityId, RowFunction), usize>,
     /// The fields whose assignments a path leaves out, since nothing that it asks for depends on them.
     pub ignored: BTreeSet<(EntityId, FieldId)>,
-    /// The condition under which the outcome answers that is being encoded, if the script has several.
+    /// The condition under which the outcome that is being encoded answers. `step_with` and `step_on_row` set it for
+    /// each of their outcomes. At all other times it is `true`.
     pub taken: String,
+    /// The changes of the current step. `add_changes` appends to them, and `advance` clears them.
     pub(crate) changes: Vec<EncodedChange>,
+    /// The number of names that `new_name` has made.
     constants: usize,
 }
 
@@ -116,7 +129,7 @@ impl<'a> SmtScript<'a> {
         Self { months: Months::Longest, ..Self::new(places, Some(rows)) }
     }
 
-    /// Does the same, but counts, sums and lengths include any number of unseen rows and elements. Its models are no real worlds.
+    /// Declares a world with few rows, whose counts, sums and lengths include any number of unseen rows and elements. Its models are no real worlds.
     pub fn with_crowd(places: &'a ValuePlaces<'a>, rows: &[usize]) -> Self {
         let mut script = Self::without_laws(places, Some(rows));
         let crowd = script.constant();
@@ -131,6 +144,7 @@ impl<'a> SmtScript<'a> {
 
     fn with_list_laws(mut self) -> Self {
         self.assert_list_laws();
+        // The laws read every list, but only conditions and effects count as readers.
         self.is_read.fill(false);
         self
     }
@@ -230,6 +244,12 @@ impl<'a> SmtScript<'a> {
 
     pub fn assert(&mut self, formula: &str) {
         self.text += &format!("(assert {formula})\n");
+    }
+
+    /// Returns true inside a quantifier, a sum or an `also each`. A term can then depend on a variable, so it can neither
+    /// be replaced by a constant nor occur in an assertion of its own.
+    pub(crate) fn has_bound_variable(&self) -> bool {
+        self.depth > 0
     }
 
     pub(crate) fn new_name(&mut self) -> String {
@@ -333,7 +353,7 @@ impl<'a> SmtScript<'a> {
         self.input_at(place, self.time)
     }
 
-    /// Does the same for the step of a path that has `time` steps before it.
+    /// Returns the presence and the value of an input in the step of a path that has `time` steps before it.
     pub(crate) fn input_at(&self, place: PlaceId, time: usize) -> (String, String) {
         let name = self.input_name(place, time);
         let has = if self.places.all[place].optional { format!("|{name} is some|") } else { and(&[]) };
@@ -342,7 +362,7 @@ impl<'a> SmtScript<'a> {
 
     /// Remembers a key, so that quantifiers and sums treat its row on its own.
     pub(crate) fn name_key(&mut self, entity: EntityId, key: &str) {
-        if !self.is_finite && self.depth == 0 && !self.named[entity.0].iter().any(|known| known == key) {
+        if !self.is_finite && !self.has_bound_variable() && !self.named[entity.0].iter().any(|known| known == key) {
             self.named[entity.0].push(key.to_owned());
         }
     }

@@ -1,4 +1,9 @@
 //! Encodes a step: the inputs of a command, the guards and changes of an outcome, and the world after them.
+//!
+//! A *place* is a key, a field or an input, with records taken apart into their fields. A world is a set of functions
+//! from keys, a few for each place. For `set { paid = true }` on the row `k`, the function after the step is
+//! `paid_after(key) = if key == k { 1 } else { paid(key) }`. Proofs rely on this encoding, so it must admit every real
+//! step.
 
 use super::formula::{Moment, Quantifier, TermScope};
 use super::lists::ELEMENT;
@@ -17,9 +22,11 @@ use selvedge_spec::ir::{
 pub(crate) struct EncodedChange {
     pub answer: (CommandId, OutcomeId),
     pub entity: EntityId,
+    /// The formula over [`KEY`] that is true for the changed rows.
     pub selects: String,
     /// The named key of the only row that it can change; `None` if it can change several.
     pub only_key: Option<String>,
+    /// The new value of each function for these rows. A later entry overrides an earlier one.
     pub writes: Vec<(RowFunction, String)>,
 }
 
@@ -98,8 +105,8 @@ impl SmtScript<'_> {
         Some(key)
     }
 
-    /// States that a row which the step changes gives a condition on that row a value; `None` if the step can change any
-    /// number of its entity.
+    /// States that a condition has a value for some row that the step changes. Returns `None` if the step can change
+    /// any number of rows of the entity.
     pub fn in_changed_row(&mut self, entity: EntityId, condition: &Expr, value: bool) -> Option<String> {
         let changes = self.changes.iter().filter(|change| change.entity == entity && !change.writes.is_empty());
         let keys: Vec<String> = changes.map(|change| change.only_key.clone()).collect::<Option<_>>()?;
@@ -114,6 +121,7 @@ impl SmtScript<'_> {
     }
 
     pub(crate) fn define_world_after(&mut self) {
+        // Each definition mentions the old function, which must not count as a read by a condition or an effect.
         let is_read = self.is_read.clone();
         for (entity, function) in self.written_functions() {
             let after = self.term_after(entity, function);
@@ -122,7 +130,7 @@ impl SmtScript<'_> {
         self.is_read = is_read;
     }
 
-    /// Asserts a formula for the case that the outcome answers which is being encoded.
+    /// Asserts a formula under the condition that the current outcome answers.
     pub(crate) fn assert_if_taken(&mut self, formula: &str) {
         let is_only = self.taken == and(&[]);
         self.assert(&if is_only { formula.to_owned() } else { format!("(=> {} {formula})", self.taken) });
@@ -283,10 +291,12 @@ impl SmtScript<'_> {
         {
             return None;
         }
+
+        let is_about_addressed_row = body.command.is_some() || body.reads_basis();
         // The change of the addressed row comes first.
         let changes = self.changes.iter().filter(|change| change.answer == (scope.roots.command, outcome));
         let changes = changes
-            .take(if body.command.is_some() || body.reads_basis() { 1 } else { usize::MAX })
+            .take(if is_about_addressed_row { 1 } else { usize::MAX })
             .filter(|change| change.entity == body.entity);
         let selects: Vec<String> = changes.map(|change| change.selects.clone()).collect();
         if selects.is_empty() {

@@ -6,6 +6,9 @@
 //!
 //! If a step confirms the booking `k`, the count of confirmed bookings is `rest + 0` before it and `rest + 1` after it. The solver
 //! knows of `rest` only that it is not negative, and that is enough to see the count grow by one.
+//!
+//! A key is *named* if the script has a term for it, like `k`. For the sum with the index 0, the script has `sum0`,
+//! `rest0`, and the functions `term0` and `other0`, which give the summand of any key and of a key that is not named.
 
 use super::formula::TermScope;
 use super::records::key_sort;
@@ -20,7 +23,8 @@ pub(crate) const SUMMED: &str = "k0";
 /// The smallest limit on rows that a proof may assume. A real table could exceed a lower one unnoticed.
 const MIN_ROW_LIMIT: u128 = 1_000_000;
 
-/// The most rests of one entity that get the law of parts. Its instances grow with the cube of their number.
+/// The maximum number of rests of one entity that get the law of parts. Its instances grow with the cube of their
+/// number.
 const MAX_PARTS: usize = 6;
 
 /// For some entities, the most rows with which no sum leaves 64 bits.
@@ -34,7 +38,7 @@ pub(crate) struct EncodedSum {
     other_term: String,
     /// The index of the first sum with this rest.
     rest: usize,
-    /// The most rows with which the sum fits into 64 bits; `None` for a count, and if these are too few.
+    /// The maximum number of rows with which the sum fits into 64 bits; `None` for a count, and if these are too few.
     row_limit: Option<u128>,
 }
 
@@ -50,7 +54,7 @@ impl SmtScript<'_> {
             let mut terms: Vec<_> = keys.iter().map(|key| self.term(path, rows, scope, key)).collect();
             terms.extend(self.crowd.clone());
             apply("+", "0", &terms)
-        } else if self.depth > 0 {
+        } else if self.has_bound_variable() {
             self.refuse("a count or a sum inside another, inside `unique`, `also each` or `also ... when`")
         } else {
             format!("sum{}", self.declare_sum(path, rows, scope, row_limit))
