@@ -2,9 +2,12 @@
 //!
 //! A proof that they agree comes first. Without one, only a run on the interpreter counts as a difference: the world
 //! that a solver suggests may be unreachable.
+//!
+//! The prover gets two conditions: `accepts`, that the new command accepts what the old one rejected, which is
+//! compatible, and `breaks`, that the results differ in any other way.
 
 use super::logic::{FALSE, TRUE, all, any, differ};
-use super::notes::Notes;
+use super::notes::{Grounds, Notes};
 use super::observe::ComparedItem;
 use super::outcomes::Differences;
 use super::proof::{ProofMeans, ProofResult, ScopedCondition};
@@ -59,14 +62,9 @@ pub(super) fn view_rows<'a>(
         Ok(condition) => comparison.prover.answer(&ScopedCondition::about_row(versions.old, before.entity, condition)),
         Err(gap) => ProofResult::Unknown(gap.cause()),
     };
-    settle(
-        comparison,
-        ComparedItem::View(before, after),
-        None,
-        &breaks,
-        &ProofResult::Never(ProofMeans::NormalForm),
-        notes,
-    );
+    // A view rejects nothing, so each difference is breaking.
+    let accepts = ProofResult::Never(ProofMeans::NormalForm);
+    settle(comparison, ComparedItem::View(before, after), None, &breaks, &accepts, notes);
 }
 
 /// States that a row is in only one of two views. Both must take their common columns from the same fields.
@@ -112,9 +110,9 @@ fn settle<'a>(
     notes: &mut Notes,
 ) {
     if let ProofResult::Never(method) = breaks {
-        notes.scope = method.scope();
+        notes.grounds = Grounds::Proof(*method);
         if let ProofResult::Never(other) = accepts {
-            notes.scope = method.max(other).scope();
+            notes.grounds = Grounds::Proof(*method.max(other));
             return;
         }
     }
@@ -123,11 +121,13 @@ fn settle<'a>(
         ProofResult::Never(_) | ProofResult::Unknown(_) => None,
     });
     let may_break = !matches!(breaks, ProofResult::Never(_));
-    let searched = DifferenceSearch::new(comparison, subject, may_break).run(goal, &hints.collect::<Vec<_>>(), notes);
+    let end_of_search =
+        DifferenceSearch::new(comparison, subject, may_break).run(goal, &hints.collect::<Vec<_>>(), notes);
     let unproved = match breaks {
         ProofResult::Never(_) => return,
         ProofResult::Possible(_) => "Z3 does not exclude a difference, perhaps only in worlds that no run reaches",
         ProofResult::Unknown(cause) => cause,
     };
-    notes.gap = Some(if unproved == searched { searched } else { format!("{searched}; {unproved}") });
+    // A breaking example, if the search has noted one, takes precedence over this cause.
+    notes.undecided(if unproved == end_of_search { end_of_search } else { format!("{end_of_search}; {unproved}") });
 }

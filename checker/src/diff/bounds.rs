@@ -27,7 +27,8 @@ pub(super) fn first_rows(versions: Versions<'_>, notes: &mut Notes) {
     }
 }
 
-/// The worlds of one `start`: for each row, the JSON of its forms. Entities that only one declaration has are left out.
+/// The worlds of one `start`: for each row, the JSON of its forms. Entities that only one declaration has are left out,
+/// because `wire` reports them.
 struct FirstWorlds(Vec<BTreeSet<String>>);
 
 impl FirstWorlds {

@@ -147,10 +147,8 @@ impl<'a> DiffClaim<'a> {
 
     pub(super) fn examine(&self, comparison: &mut VersionComparison<'a>) -> Notes {
         let versions = comparison.versions;
-        let mut notes = Notes { concern: self.concern(), changes: Vec::new(), gap: None, scope: Grounds::Missing };
-        if self.is_read_off() {
-            notes.scope = Grounds::Declarations;
-        }
+        let grounds = if self.is_read_off() { Grounds::Declarations } else { Grounds::Missing };
+        let mut notes = Notes::new(self.concern(), grounds);
 
         match self {
             Self::Context => {

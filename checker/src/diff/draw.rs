@@ -2,6 +2,9 @@
 //!
 //! Each walk has its own habits (swarm testing): few keys or many, fresh values or always the same. A limit of ten
 //! bookings for each customer shows only in a walk with many keys and one customer.
+//!
+//! The *leader* is the version that executes the walk. All chances are heuristics: they decide which examples are
+//! found, and no proof rests on them.
 
 use super::Versions;
 use crate::inputs::CandidateValues;
@@ -41,16 +44,17 @@ pub(super) struct Habits<'a> {
     /// The commands that the walk uses.
     commands: Vec<CommandId>,
     /// The chance in 64 that a command is sent again after it has changed a row.
-    insists: u8,
+    resend_in_64: u8,
     pub(super) constants: &'a CandidateValues,
     /// Values of fields with which Z3 satisfies the condition for a difference.
     hints: &'a [(String, Value)],
     /// The number of different keys.
     keys: u32,
     /// The chance in 16 that a field has the value that it had last.
-    repeats: u8,
+    reuse_in_16: u8,
     /// The last value of each field, by its name.
     last: BTreeMap<&'a str, Option<Value>>,
+    /// Scratch space for [`DrawValues`]: the element types of the lists that are being drawn.
     open_lists: Vec<&'a Type>,
 }
 
@@ -63,20 +67,31 @@ impl<'a> Habits<'a> {
         length: u32,
     ) -> Self {
         let keys = [1, 1, 2, 2, 3, 4, length / 4, length * 4][random.usize(..8)].max(1);
-        let repeats = [0, 0, 8, 14, 16][random.usize(..5)];
+        let reuse_in_16 = [0, 0, 8, 14, 16][random.usize(..5)];
         let last = hints.iter().map(|(name, value)| (name.as_str(), Some(value.clone()))).collect();
-        let insists = [0, 0, 48, 63][random.usize(..4)];
+        let resend_in_64 = [0, 0, 48, 63][random.usize(..4)];
         let share = [16, 16, 8, 4][random.usize(..4)];
 
         // Each command takes part with a chance of `share` in 16, and one more in any case.
         let ids = (0..leader.commands.len()).map(CommandId);
         let mut commands: Vec<_> = ids.clone().filter(|_| random.u8(..16) < share).collect();
         commands.extend(random.choice(ids));
-        Self { random, length, commands, insists, constants, hints, keys, repeats, last, open_lists: Vec::new() }
+        Self {
+            random,
+            length,
+            commands,
+            resend_in_64,
+            constants,
+            hints,
+            keys,
+            reuse_in_16,
+            last,
+            open_lists: Vec::new(),
+        }
     }
 
-    fn chance(&mut self, in_sixteen: u8) -> bool {
-        self.random.u8(..16) < in_sixteen
+    fn chance_in_16(&mut self, chance: u8) -> bool {
+        self.random.u8(..16) < chance
     }
 
     /// Draws the next command of the walk; `None` if there are no commands. `last` is the command before it, if that
@@ -89,7 +104,7 @@ impl<'a> Habits<'a> {
         world: &World,
     ) -> Option<(CommandId, Input)> {
         if let Some(last) = last
-            && self.random.u8(..64) < self.insists
+            && self.random.u8(..64) < self.resend_in_64
         {
             return Some(last.clone());
         }
@@ -103,7 +118,7 @@ impl<'a> Habits<'a> {
         let mut input = Input(Vec::with_capacity(command.inputs.len()));
         for (index, field) in command.inputs.iter().enumerate() {
             let of_bound = match bound.map(|bound| &bound.inputs[id.0][index]) {
-                Some(values) if !values.is_empty() && self.chance(15) => self.random.choice(values),
+                Some(values) if !values.is_empty() && self.chance_in_16(15) => self.random.choice(values),
                 _ => None,
             };
             input.0.push(match of_bound {
@@ -116,13 +131,14 @@ impl<'a> Habits<'a> {
         input
     }
 
-    /// Draws an input that leaves the habits unchanged, and keeps to them only loosely.
+    /// Draws an input for a command that is only tried, and is no step of the walk. It draws its own chance of reusing
+    /// values, and its values are not remembered.
     pub(super) fn probe(&mut self, system: &'a System, bound: Option<&Bound>, id: CommandId, world: &World) -> Input {
-        let habits = (self.repeats, self.last.clone());
-        self.repeats = [0, 8, 14][self.random.usize(..3)];
-        let bound = if bound.is_some() && self.chance(8) { bound } else { None };
+        let habits = (self.reuse_in_16, self.last.clone());
+        self.reuse_in_16 = [0, 8, 14][self.random.usize(..3)];
+        let bound = if bound.is_some() && self.chance_in_16(8) { bound } else { None };
         let input = self.input(system, bound, id, world);
-        (self.repeats, self.last) = habits;
+        (self.reuse_in_16, self.last) = habits;
         input
     }
 
@@ -157,13 +173,14 @@ impl<'a> Habits<'a> {
 impl<'a> DrawValues<'a> for Habits<'a> {
     fn field(&mut self, system: &'a System, field: &'a Field, world: &World) -> Option<Value> {
         let name = field.name.as_str();
-        if self.chance(self.repeats)
+        if self.chance_in_16(self.reuse_in_16)
             && let Some(last) = self.last.get(name)
             && last.as_ref().map_or(field.optional, |value| is_scalar_of(system, &field.ty, value))
         {
             return last.clone();
         }
-        let value = if !field.optional || self.chance(11) { Some(self.value(system, &field.ty, world)) } else { None };
+        let value =
+            if !field.optional || self.chance_in_16(11) { Some(self.value(system, &field.ty, world)) } else { None };
         self.last.insert(name, value.clone());
         value
     }
@@ -171,14 +188,14 @@ impl<'a> DrawValues<'a> for Habits<'a> {
     fn key(&mut self, system: &'a System, entity: EntityId, world: &World) -> Value {
         let ty = system.identity(entity);
         match self.random.choice(world.rows(entity)) {
-            Some(row) if self.chance(4) => row.key.clone(),
-            _ if self.chance(13) => self.one_of_first(system, ty, self.keys),
+            Some(row) if self.chance_in_16(4) => row.key.clone(),
+            _ if self.chance_in_16(13) => self.one_of_first(system, ty, self.keys),
             _ => self.value(system, ty, world),
         }
     }
 
     fn length(&mut self) -> usize {
-        if self.chance(15) { self.random.usize(..4) } else { self.random.usize(..40) }
+        if self.chance_in_16(15) { self.random.usize(..4) } else { self.random.usize(..40) }
     }
 
     fn open_lists(&mut self) -> &mut Vec<&'a Type> {

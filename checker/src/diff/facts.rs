@@ -1,4 +1,6 @@
 //! Compares the facts of each state. The description of a service promises them, and decoders refuse a row without them.
+//!
+//! A *fact* is what the static analysis knows about a field in a state, such as "in `Paid`, `payer` is present".
 
 use super::notes::Notes;
 use super::{Paired, Versions, paired};

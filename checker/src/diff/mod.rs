@@ -5,9 +5,10 @@
 //!
 //! | modules | job |
 //! |---|---|
-//! | `claims` | list the claims, and record what is found for each |
-//! | `wire`, `samples` | decide whether each side decodes all that the other encodes |
+//! | `claims`, `notes` | list the claims, and record what is found for each |
+//! | `wire`, `samples`, `meaning` | decide whether each side decodes all that the other encodes |
 //! | `promises`, `timers`, `rules`, `bounds` | compare actors, lifecycles, views, timers, deliveries, rules and first rows |
+//! | `requests` | compare supplied values, and the queries of views |
 //! | `bindings`, `facts` | compare what is derived: owners of rows, sources of inputs, routes, and the facts of states |
 //! | `behaviour` | compare commands and the rows of views: by a proof, or else by an example |
 //! | `logic`, `translate`, `type_likeness`, `outcomes` | write both declarations in one normal form, and state when they differ |
@@ -27,6 +28,7 @@ mod draw;
 mod facts;
 mod likeness;
 mod logic;
+mod meaning;
 mod notes;
 mod observe;
 mod outcomes;
@@ -47,10 +49,10 @@ pub(crate) use bindings::owner_in;
 pub(crate) use bounds::covers_bound;
 pub(crate) use likeness::{CommandLikeness, command_likenesses};
 pub(crate) use logic::{FALSE, in_state};
+pub(crate) use meaning::meaning_mismatch;
 pub(crate) use observe::convert_input;
 pub(crate) use paths::KnownPaths;
 pub use render::{json, text};
-pub(crate) use wire::exchanged_meaning;
 
 use proof::ConditionProver;
 use selvedge_engine::check::Options;
@@ -123,7 +125,8 @@ pub fn compare_with(old: &System, new: &System, options: &Options) -> Compared {
     compare_observed([&without_text(old.clone()), &without_text(new.clone())], options, &|_| ())
 }
 
-/// Does the same with the paths of the proof files, and calls a function with the subject of each claim that it begins.
+/// Works like [`compare_with`], and also uses the paths of the proof files. `observer` gets the subject of each claim
+/// before it is examined.
 pub(crate) fn compare_observed(
     declarations: [&Declaration; 2],
     options: &Options,

@@ -6,15 +6,24 @@ use selvedge_engine::checklist::Finding;
 
 /// The results of examining one claim.
 pub(super) struct Notes {
-    pub(super) concern: Concern,
+    concern: Concern,
     pub(super) changes: Vec<Change>,
     /// The reason why a breaking change cannot be excluded.
-    pub(super) gap: Option<String>,
+    gap: Option<String>,
     /// The grounds for the claim, if it has no gap and no breaking change.
-    pub(super) scope: Grounds,
+    pub(super) grounds: Grounds,
 }
 
 impl Notes {
+    pub(super) fn new(concern: Concern, grounds: Grounds) -> Self {
+        Self { concern, changes: Vec::new(), gap: None, grounds }
+    }
+
+    /// Notes that a breaking change cannot be excluded. Of several causes, the last is reported.
+    pub(super) fn undecided(&mut self, cause: String) {
+        self.gap = Some(cause);
+    }
+
     pub(super) fn breaks(&mut self, what: String, witness: Option<String>) {
         self.add(true, what, witness);
     }
@@ -35,12 +44,12 @@ impl Notes {
         match (self.changes.iter().find(|change| change.breaking), &self.gap) {
             (Some(change), _) => Finding::Refuted { example: change.what.clone() },
             (None, Some(cause)) => Finding::NotExamined { cause: cause.clone() },
-            (None, None) => self.scope.finding(),
+            (None, None) => self.grounds.finding(),
         }
     }
 }
 
-/// The grounds for a claim. A search that finds no example is none.
+/// The grounds on which a claim is established. A search that finds no example establishes nothing.
 #[derive(Clone, Copy)]
 pub(super) enum Grounds {
     Missing,

@@ -28,6 +28,7 @@ impl ActorChange {
             return None;
         }
 
+        // Without `by` the list is empty, and any actor has access.
         let excludes = !after.is_empty() && (before.is_empty() || !keeps_all);
         Some(Self { before: actors_text(&before), after: actors_text(&after), excludes })
     }
@@ -66,8 +67,7 @@ pub(super) fn outside_rule(Versions { old, new }: Versions<'_>, before: &Rule, n
             }
         }
         Some(_) => {
-            notes.gap =
-                Some("it has changed, and rules about outside items are compared only by their text".to_owned());
+            notes.undecided("it has changed, and rules about outside items are compared only by their text".to_owned());
         }
     }
 }
@@ -207,23 +207,34 @@ pub(super) fn exemptions(Versions { old, new }: Versions<'_>, notes: &mut Notes)
     for rule in ALLOWABLE_RULES {
         // No client relies on an outcome being reached within a bound.
         let is_promise = rule != "every_outcome_reached";
-        let covered = outcomes(old, rule, false);
-        let exempt = outcomes(old, rule, true);
-        for (command, outcome) in covered.intersection(&outcomes(new, rule, true)) {
+        let before = RuleCoverage::new(old, rule);
+        let after = RuleCoverage::new(new, rule);
+        for (command, outcome) in before.covered.intersection(&after.exempt) {
             notes.add(is_promise, format!("the rule `{rule}` no longer applies to `{command}.{outcome}`"), None);
         }
-        for (command, outcome) in exempt.intersection(&outcomes(new, rule, false)) {
+        for (command, outcome) in before.exempt.intersection(&after.covered) {
             notes.fits(format!("the rule `{rule}` now applies to `{command}.{outcome}`"), None);
         }
     }
 }
 
-/// The outcomes that are exempt from a built-in rule, or those that are not, each with its command.
-fn outcomes<'a>(system: &'a System, rule: &str, exempt: bool) -> BTreeSet<(&'a str, &'a str)> {
-    let mut found = BTreeSet::new();
-    for (index, command) in system.commands.iter().enumerate() {
-        let ids = command.outcome_ids().filter(|id| system.is_exempt(rule, CommandId(index), *id) == exempt);
-        found.extend(ids.map(|id| (command.name.as_str(), command.outcome(id).wire.as_str())));
+/// The outcomes to which a built-in rule applies, and the exempt ones, as pairs of names: `(command, outcome)`.
+#[derive(Default)]
+struct RuleCoverage<'a> {
+    covered: BTreeSet<(&'a str, &'a str)>,
+    exempt: BTreeSet<(&'a str, &'a str)>,
+}
+
+impl<'a> RuleCoverage<'a> {
+    fn new(system: &'a System, rule: &str) -> Self {
+        let mut coverage = Self::default();
+        for (index, command) in system.commands.iter().enumerate() {
+            for id in command.outcome_ids() {
+                let is_exempt = system.is_exempt(rule, CommandId(index), id);
+                let outcomes = if is_exempt { &mut coverage.exempt } else { &mut coverage.covered };
+                outcomes.insert((command.name.as_str(), command.outcome(id).wire.as_str()));
+            }
+        }
+        coverage
     }
-    found
 }

@@ -8,7 +8,6 @@
 //! gets only the cases that are left.
 
 use super::logic::{FALSE, in_state};
-use super::notes::Grounds;
 use super::observe::entity_named;
 use super::{DiffDeadline, Versions};
 use selvedge_engine::unbounded::{ConditionSolver, Satisfiability};
@@ -56,12 +55,6 @@ pub(super) enum ProofMeans {
     NormalForm,
     Guards,
     Solver,
-}
-
-impl ProofMeans {
-    pub(super) fn scope(self) -> Grounds {
-        Grounds::Proof(self)
-    }
 }
 
 pub(super) enum ProofResult {
@@ -167,7 +160,7 @@ fn restated_facts(versions: Versions<'_>, old: &[Field], new: &[Field], facts: &
     old.iter().map(|field| restated_fact(versions, field, new, facts)).collect()
 }
 
-/// The same for one old field. What cannot be restated becomes unknown, which only adds worlds.
+/// Restates the fact of one old field. What cannot be restated becomes unknown, which only adds worlds.
 fn restated_fact(versions: Versions<'_>, field: &Field, new: &[Field], facts: &[Fact]) -> Fact {
     let declared = if field.optional { Presence::Either } else { Presence::Present };
     let Some(index) = new.iter().position(|other| other.wire == field.wire) else {

@@ -1,4 +1,6 @@
 //! Compares what a request leaves to the server, and the parameters, the order and the actor of a view.
+//!
+//! A *supplied* value, such as the tenant, is filled in by the server and not sent by the client.
 
 use super::notes::Notes;
 use super::promises::ActorChange;
@@ -26,7 +28,7 @@ pub(super) fn supplied(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
         paired(&old.commands, &new.commands, |it| it.name.as_str()).into_iter().filter_map(Paired::both)
     {
         if !runs_unasked(after) && !old.supplied.is_empty() {
-            filled(
+            compare_supplied_parts(
                 Versions { old, new },
                 [&before.declared_inputs(), &after.declared_inputs()],
                 &format!("`{}`", before.name),
@@ -37,7 +39,12 @@ pub(super) fn supplied(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
 }
 
 /// Compares the places that the server fills in the inputs that both versions have.
-fn filled(Versions { old, new }: Versions<'_>, [before, after]: [&[Field]; 2], owner: &str, notes: &mut Notes) {
+fn compare_supplied_parts(
+    Versions { old, new }: Versions<'_>,
+    [before, after]: [&[Field]; 2],
+    owner: &str,
+    notes: &mut Notes,
+) {
     for (before, after) in paired(before, after, |it| it.wire.as_str()).into_iter().filter_map(Paired::both) {
         if supplied_places(old, before) != supplied_places(new, after) {
             notes.breaks(format!("the server supplies other parts of `{}` of {owner}", before.wire), None);
@@ -68,10 +75,10 @@ pub(super) fn query(versions @ Versions { old, new }: Versions<'_>, before: &Vie
     if old_form.order() != new_form.order() {
         notes.breaks(format!("{view} has another order: `{}`", Printer::new(new).view_order(after).join(", ")), None);
     }
-    if old_form.related() != new_form.related() {
-        notes.gap = Some(format!("{view} has another filter after its index; compare the two conditions"));
+    if old_form.filter_after_index() != new_form.filter_after_index() {
+        notes.undecided(format!("{view} has another filter after its index; compare the two conditions"));
     }
-    filled(versions, [&first.parameters, &second.parameters], &view, notes);
+    compare_supplied_parts(versions, [&first.parameters, &second.parameters], &view, notes);
     for parameter in paired(&first.parameters, &second.parameters, |it| it.wire.as_str()) {
         let name = &parameter.item().wire;
         match parameter {
@@ -113,7 +120,7 @@ impl WireForm<'_> {
     }
 
     /// The filter after the index as text, with the wire names of all that it reads.
-    fn related(&self) -> Option<(String, Vec<&str>)> {
+    fn filter_after_index(&self) -> Option<(String, Vec<&str>)> {
         let condition = self.query.related.as_ref()?;
         let printer = Printer::new(self.system).on(self.view.entity).with_inputs(&self.query.parameters);
         Some((printer.expr(condition), self.wire_names(condition, &PathRoots::new(Some(self.view.entity), None))))
@@ -155,7 +162,8 @@ impl WireForm<'_> {
         each.collect()
     }
 
-    /// For each column and each part of a parameter, the results of their comparison with which a row is selected.
+    /// The rows that a parameter selects, in a form that can be compared. For example, `total >= least` maps the pair
+    /// of paths `[total, least]` to `[Equal, Greater]`.
     fn selectors(&self, parameter: &Field) -> BTreeMap<[Vec<&str>; 2], Vec<Ordering>> {
         let index = self.query.parameters.iter().take_while(|it| it.wire != parameter.wire).count();
 

@@ -2,7 +2,7 @@
 
 use super::bounds::BoundExtent;
 use super::logic::{differ, not};
-use super::notes::Notes;
+use super::notes::{Grounds, Notes};
 use super::proof::{ProofResult, ScopedCondition};
 use super::translate::{Gap, Translator};
 use super::{Paired, VersionComparison, Versions};
@@ -61,6 +61,7 @@ fn conditions(comparison: &mut VersionComparison<'_>, before: &Rule, after: &Rul
         if first == second {
             return;
         }
+        // The prover handles only conditions about one world. Any other change of the normal form counts as breaking.
         if let ([was], [is]) = (&first.conditions[..], &second.conditions[..])
             && first.frame == second.frame
             && matches!(before.body, RuleBody::World(_))
@@ -70,11 +71,11 @@ fn conditions(comparison: &mut VersionComparison<'_>, before: &Rule, after: &Rul
             let question = ScopedCondition::about_row(old, EntityId(0), differ(was.clone(), is.clone()));
             match comparison.prover.answer(&question) {
                 ProofResult::Never(method) => {
-                    notes.scope = method.scope();
+                    notes.grounds = Grounds::Proof(method);
                     return;
                 }
                 ProofResult::Unknown(cause) if comparison.deadline.stop().is_some() => {
-                    notes.gap = Some(cause);
+                    notes.undecided(cause);
                     return;
                 }
                 ProofResult::Unknown(cause) => doubt = format!(" (not shown to be equivalent: {cause})"),
@@ -94,7 +95,7 @@ fn conditions(comparison: &mut VersionComparison<'_>, before: &Rule, after: &Rul
 /// The normal form of a rule, without its bounds and its fairness assumptions.
 #[derive(PartialEq)]
 struct NormalRule {
-    /// Everything but the conditions, in words.
+    /// Everything but the conditions, as a text that is only compared.
     frame: String,
     conditions: Vec<Expr>,
 }

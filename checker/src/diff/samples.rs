@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 /// - A decoder accepts the lengths of one of `limits`, or all. So the lengths next to these decide.
 /// - Only the decoder of any JSON accepts a fraction.
 /// - Records and lists are decoded part by part, so it is enough to vary one part at a time.
-/// - A record that contains itself is varied only at the top. [`exchanged_meaning`](super::exchanged_meaning) makes sure
+/// - A record that contains itself is varied only at the top. [`meaning_mismatch`](super::meaning_mismatch) makes sure
 ///   that the decoder of the inner one is that of the outer one.
 ///
 /// The samples of a Rust type do not stand for all its values. So no comparison with another type passes.

@@ -14,7 +14,8 @@ pub(super) fn runs_unasked(command: &Command) -> bool {
     command.due.is_some() || command.from.is_some()
 }
 
-/// Compares when a command runs that runs unasked in some version. `promises` compares its `from`.
+/// Compares the timing and the order of a command that a timer or a message sends in either version. `promises`
+/// compares its `from`.
 pub(super) fn unasked(
     versions @ Versions { old, new }: Versions<'_>,
     command: &Paired<'_, Command>,

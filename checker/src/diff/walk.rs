@@ -57,9 +57,9 @@ pub(super) struct DifferenceSearch<'a> {
     subject: ComparedItem<'a>,
     /// False if it is proved that only compatible changes can be found.
     may_break: bool,
-    /// The number of worlds that the search may still visit.
+    /// The number of worlds that the search may still visit. The first example cuts it to [`FURTHER_WORLDS`].
     worlds_left: usize,
-    /// True once the verdict has its example.
+    /// True once `try_subject` has found a breaking difference, or any difference if none can be breaking.
     has_example: bool,
 }
 
@@ -128,19 +128,7 @@ impl<'a> DifferenceSearch<'a> {
 
             let last = if has_changed { run.path.last() } else { None };
             let next = habits.command(leader, bound, last, if is_old { &worlds.old } else { &worlds.new });
-            let input = match (self.subject, &next) {
-                (ComparedItem::Command(id, _), Some((drawn, input))) if is_old && id == *drawn => Some(input.clone()),
-                (ComparedItem::Command(id, _), _) => {
-                    let old_bound = if is_old { bound } else { None };
-                    Some(habits.probe(self.versions.old, old_bound, id, &worlds.old))
-                }
-                // Reading a view takes time for each row, so in a large world it is read less often.
-                (ComparedItem::View(..), _) => {
-                    let is_read = habits.random.usize(..=worlds.old.all_rows().count()) < 8;
-                    if is_read { Some(Input(Vec::new())) } else { None }
-                }
-            };
-            if let Some(input) = input {
+            if let Some(input) = self.draw_subject_input(leader, bound, next.as_ref(), &worlds, habits) {
                 self.try_subject(&run, &worlds, &input, notes);
             }
 
@@ -159,6 +147,35 @@ impl<'a> DifferenceSearch<'a> {
         Some(())
     }
 
+    /// Draws the input with which to try the subject before the leader's `next` command; `None` to skip this world.
+    /// A view gets an empty input.
+    fn draw_subject_input<'h>(
+        &self,
+        leader: &System,
+        bound: Option<&Bound>,
+        next: Option<&(CommandId, Input)>,
+        worlds: &Worlds,
+        habits: &mut Habits<'h>,
+    ) -> Option<Input>
+    where
+        'a: 'h,
+    {
+        let is_old = self.is_old(leader);
+        match (self.subject, next) {
+            (ComparedItem::Command(id, _), Some((drawn, input))) if is_old && id == *drawn => Some(input.clone()),
+            (ComparedItem::Command(id, _), _) => {
+                let old_bound = if is_old { bound } else { None };
+                Some(habits.probe(self.versions.old, old_bound, id, &worlds.old))
+            }
+            // Reading a view takes time for each row, so in a large world it is read less often.
+            (ComparedItem::View(..), _) => {
+                let is_read = habits.random.usize(..=worlds.old.all_rows().count()) < 8;
+                if is_read { Some(Input(Vec::new())) } else { None }
+            }
+        }
+    }
+
+    /// Follows the paths that checks find, until one gives an example. `goal` is the condition for a breaking change.
     fn try_known_paths(&mut self, goal: Option<&Expr>, notes: &mut Notes) {
         let Versions { old, new } = self.versions;
         let [of_old, of_new] = self.paths;

@@ -7,14 +7,14 @@
 //! refuses the second. That breaks clients if an input has the type. If only an event has it, the new system is the
 //! writer, and old clients decode both 1 and 50.
 
+use super::meaning::meaning_mismatch;
 use super::notes::{Grounds, Notes};
 use super::samples::samples;
 use super::{Paired, Versions, paired};
 use selvedge_spec::internal::values::doubts;
-use selvedge_spec::internal::{Entering, Legality, RustType, key_sources};
+use selvedge_spec::internal::{Legality, key_sources};
 use selvedge_spec::interpret::wire;
-use selvedge_spec::ir::{Command, Entity, Field, Payload, System, Type, TypeKind};
-use selvedge_spec::print::Printer;
+use selvedge_spec::ir::{Command, Entity, Field, Payload, System};
 use serde_json::{Value as Json, json};
 
 pub(super) fn context(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
@@ -50,6 +50,7 @@ pub(super) fn messages(Versions { old, new }: Versions<'_>, command: &Paired<'_,
         Paired::Added(_) => return notes.fits(format!("the command `{name}` is new"), None),
         Paired::Both(_, after) => after,
     };
+    notes.grounds = Grounds::Decoders;
     note_unreadable(notes, &format!("the input of `{name}`"), (old, inputs), (new, &after.inputs));
     note_wider_reader(notes, &format!("the input of `{name}` accepts more"), (old, inputs), (new, &after.inputs));
     if !(key_parts.is_empty() && after.key_parts.is_empty()) {
@@ -89,6 +90,7 @@ pub(super) fn payload(Versions { old, new }: Versions<'_>, noun: &str, item: &Pa
             } else if *is_unordered && !after.is_unordered {
                 notes.breaks(format!("{subject} is no longer unordered, so it can hold other messages back"), None);
             }
+            notes.grounds = Grounds::Decoders;
             note_unreadable(notes, &subject, (new, &after.fields), (old, fields));
             note_wider_reader(notes, &format!("{subject} has fewer"), (new, &after.fields), (old, fields));
         }
@@ -108,6 +110,7 @@ pub(super) fn rows(Versions { old, new }: Versions<'_>, entity: &Paired<'_, Enti
     let columns = |entity: &Entity| [std::slice::from_ref(&entity.key), &entity.fields].concat();
     let old_columns = columns(before);
     let new_columns = columns(after);
+    notes.grounds = Grounds::Decoders;
     note_unreadable(notes, &format!("a stored row of `{name}`"), (old, &old_columns), (new, &new_columns));
     note_unreadable(
         notes,
@@ -126,47 +129,61 @@ pub(super) fn rows(Versions { old, new }: Versions<'_>, entity: &Paired<'_, Enti
     }
 }
 
-/// Decodes the samples of a writer's fields with a reader's fields.
+/// Notes all that a reader's fields cannot decode of a writer's fields. Either version can be the writer.
 fn note_unreadable(
     notes: &mut Notes,
     subject: &str,
     (writer, written): (&System, &[Field]),
     (reader, read): (&System, &[Field]),
 ) {
-    notes.scope = Grounds::Decoders;
-    for field in paired(written, read, |field| field.wire.as_str()) {
-        // `bindings` compares what follows from the declared name.
-        let Field { wire, ty, optional, name: _, column: _, docs: _ } = field.item();
-        let witness = |json: &Json| Some(json!({ wire: json }).to_string());
-        let read = match field {
-            Paired::Both(_, read) => read,
-            Paired::Removed(_) => {
-                let value =
-                    samples(writer, &[], ty, *optional).first().map(|value| wire::encode_value(writer, ty, value));
-                let what = format!("{subject} contains `{wire}`, which its reader does not know");
-                notes.breaks(what, witness(&value.unwrap_or_default()));
-                continue;
-            }
-            Paired::Added(_) if *optional => {
-                notes.fits(format!("{subject} may omit `{wire}`"), None);
-                continue;
-            }
-            Paired::Added(_) => {
-                notes.breaks(format!("{subject} lacks `{wire}`, which its reader requires"), Some("{}".to_owned()));
-                continue;
-            }
-        };
-        if *optional && !read.optional {
-            notes.breaks(format!("{subject} may lack `{wire}`, which its reader requires"), Some("{}".to_owned()));
-        } else if read.optional && !optional {
+    for field in written {
+        match read.iter().find(|it| it.wire == field.wire) {
+            Some(counterpart) => note_unreadable_values(notes, subject, (writer, field), (reader, counterpart)),
+            None => note_unknown_field(notes, subject, writer, field),
+        }
+    }
+
+    let never_written = read.iter().filter(|field| written.iter().all(|it| it.wire != field.wire));
+    for field in never_written {
+        let wire = &field.wire;
+        if field.optional {
             notes.fits(format!("{subject} may omit `{wire}`"), None);
+        } else {
+            notes.breaks(format!("{subject} lacks `{wire}`, which its reader requires"), Some("{}".to_owned()));
         }
-        for (json, error) in refused((writer, field.item()), (reader, read)) {
-            notes.breaks(format!("{subject} has an incompatible `{wire}`: {error}"), witness(&json));
-        }
-        if let Some((written_as, read_as)) = exchanged_meaning((writer, ty), (reader, &read.ty)) {
-            notes.gap = Some(format!("`{wire}` is written as {written_as} and read as {read_as}; compare these types"));
-        }
+    }
+}
+
+/// Notes a field that only the writer has.
+fn note_unknown_field(notes: &mut Notes, subject: &str, writer: &System, field: &Field) {
+    let wire = &field.wire;
+    let samples = samples(writer, &[], &field.ty, field.optional);
+    let json = samples.first().map(|value| wire::encode_value(writer, &field.ty, value)).unwrap_or_default();
+    let what = format!("{subject} contains `{wire}`, which its reader does not know");
+    notes.breaks(what, Some(json!({ wire: json }).to_string()));
+}
+
+/// Compares a field that the writer and the reader both have.
+fn note_unreadable_values(
+    notes: &mut Notes,
+    subject: &str,
+    (writer, written): (&System, &Field),
+    (reader, read): (&System, &Field),
+) {
+    // `bindings` compares what follows from the declared name.
+    let Field { wire, ty, optional, name: _, column: _, docs: _ } = written;
+    if *optional && !read.optional {
+        notes.breaks(format!("{subject} may lack `{wire}`, which its reader requires"), Some("{}".to_owned()));
+    } else if read.optional && !optional {
+        notes.fits(format!("{subject} may omit `{wire}`"), None);
+    }
+
+    for (json, error) in refused((writer, written), (reader, read)) {
+        let witness = json!({ wire: json }).to_string();
+        notes.breaks(format!("{subject} has an incompatible `{wire}`: {error}"), Some(witness));
+    }
+    if let Some((written_as, read_as)) = meaning_mismatch((writer, ty), (reader, &read.ty)) {
+        notes.undecided(format!("`{wire}` is written as {written_as} and read as {read_as}; compare these types"));
     }
 }
 
@@ -198,7 +215,7 @@ fn refused((writer, written): (&System, &Field), (reader, read): (&System, &Fiel
         }
     }
 
-    // One text shows a limit, however many lengths were tried.
+    // Texts of several lengths can fail on the same limit. One of them is enough as an example.
     refused.dedup_by(|(_, later), (_, first)| !limits.is_empty() && later == first);
     refused
 }
@@ -213,82 +230,4 @@ fn decoding_error(reader: &System, field: &Field, json: &Json) -> Option<String>
             Some(format!("a value of `{}` is expected", illegal.path))
         }
     }
-}
-
-/// Finds a place at which two types can have equal values with different meanings: references to different entities,
-/// different external or Rust types, a number and a duration, or a record that contains itself in only one of them.
-/// Returns both types in words.
-pub(crate) fn exchanged_meaning(written: (&System, &Type), read: (&System, &Type)) -> Option<(String, String)> {
-    exchanged_meaning_within(&[], written, read)
-}
-
-/// `records` are the pairs of records around the two types.
-fn exchanged_meaning_within(
-    records: &[[&Type; 2]],
-    (writer, written): (&System, &Type),
-    (reader, read): (&System, &Type),
-) -> Option<(String, String)> {
-    if let (Type::Ref(written), Type::Ref(read)) = (written, read) {
-        let names = [&writer.entity(*written).name.text, &reader.entity(*read).name.text];
-        if names[0] != names[1] {
-            return Some(names.map(|name| format!("`ref {name}`")).into());
-        }
-    }
-
-    if let (Type::List(written) | Type::Set(written), Type::List(read) | Type::Set(read)) =
-        (writer.underlying_type(written), reader.underlying_type(read))
-    {
-        return exchanged_meaning_within(records, (writer, written), (reader, read));
-    }
-
-    // Only a Rust type knows its values, so no sample can show that another type has the same.
-    let types = [RustType::of(writer, written), RustType::of(reader, read)];
-    if !is_read_by(types[0].as_ref(), types[1].as_ref()) || !is_read_by(types[1].as_ref(), types[0].as_ref()) {
-        if let [Some(written), Some(read)] = &types
-            && written.path == read.path
-        {
-            return Some([written, read].map(with_spelling).into());
-        }
-        return Some(types.map(|it| it.map_or("a declared type".to_owned(), |it| format!("`{}`", it.path))).into());
-    }
-
-    let units = [writer.is_duration(written), reader.is_duration(read)];
-    if units[0] != units[1] && [writer.underlying_type(written), reader.underlying_type(read)] == [&Type::Int; 2] {
-        return Some(units.map(|is_duration| if is_duration { "milliseconds" } else { "a number" }.to_owned()).into());
-    }
-
-    match (writer.underlying_kind(written)?, reader.underlying_kind(read)?) {
-        (TypeKind::External(written), TypeKind::External(read)) if written != read => {
-            Some((format!("`{written}`"), format!("`{read}`")))
-        }
-        (TypeKind::Record(written_fields), TypeKind::Record(read_fields)) => {
-            let pair = [writer.underlying_type(written), reader.underlying_type(read)];
-            if records.contains(&pair) {
-                return None;
-            }
-            // The samples do not vary an inner record that repeats an outer one.
-            if records.iter().any(|outer| outer[0] == pair[0]) {
-                let names = [Printer::new(writer).ty(written), Printer::new(reader).ty(read)];
-                return Some(names.map(|name| format!("`{name}`")).into());
-            }
-
-            let records = [records, &[pair]].concat();
-            let mut fields =
-                paired(written_fields, read_fields, |field| field.wire.as_str()).into_iter().filter_map(Paired::both);
-            fields.find_map(|(written, read)| {
-                exchanged_meaning_within(&records, (writer, &written.ty), (reader, &read.ty))
-            })
-        }
-        _ => None,
-    }
-}
-
-/// Names a Rust type with the spellings that the generated code accepts.
-fn with_spelling(rust: &RustType<'_>) -> String {
-    format!("`{}` in {} spelling", rust.path, if rust.is_comparable() { "one" } else { "any" })
-}
-
-/// Returns true if the reader has no Rust type, or one that accepts every value of the writer.
-fn is_read_by(writer: Option<&RustType<'_>>, reader: Option<&RustType<'_>>) -> bool {
-    reader.is_none_or(|reader| reader.legality(Entering::AnyOf(writer)) == Legality::Legal)
 }

@@ -1,5 +1,10 @@
 //! The parts of a phased system that stand for a backfill and its triggers.
 //!
+//! A *backfill* converts the stored rows while the old code runs. The [phased system](super::phases) models the
+//! migration: only old code runs in its phase `Old`, and both versions run in `Both`. A *split* moves the rows of a
+//! state that satisfy a condition to another state. A default is filled once, unless its field is *recomputed* after
+//! each write.
+//!
 //! | in the database | in the system |
 //! |---|---|
 //! | batches and triggers convert rows while only old code runs | in the phase `Old`, any row can be converted at any time |

@@ -1,4 +1,5 @@
-//! The bound of a phased system.
+//! The bound of a *phased system*, which executes old commands, converts the rows, and executes new commands. Its ids
+//! are those of the [`Union`] of both versions, and one extra row holds the phase.
 //!
 //! A declared bound is joined with its old counterpart, so that each version meets the rows of the other:
 //!
@@ -16,17 +17,16 @@ use super::phases::{OLD, Purpose};
 use super::renumber::Renumber;
 use super::samples::{SampleValues, literal};
 use super::senders::has_sender;
-use super::time::VersionBounds;
-use super::union::Union;
+use super::union::{CodeVersion, Union};
 use selvedge_spec::interpret::{Value, admits};
 use selvedge_spec::ir::{
     Bound, CommandId, EntityId, Field, FirstRow, Literal, Name, RuleBody, SpanId, Start, System, Type,
 };
 
-/// The most values of one input in a small bound.
+/// The maximum number of values of one input in a small bound.
 const MAX_VALUES: usize = 4;
 
-/// The most inputs of one command in a small bound, apart from its keys.
+/// The maximum number of combinations of the sampled inputs of one command.
 const MAX_INPUTS: usize = 24;
 
 /// The origin of a bound.
@@ -57,12 +57,12 @@ impl BoundChoice {
     /// Finds a command that the bound of its version leaves out.
     pub(super) fn left_out_command<'u>(self, union: &'u Union<'_>) -> Option<&'u Name> {
         let Self::Declared(_) = self else { return None };
-        let VersionBounds { old, new } = union.assuming_bounds(self);
-        let is_left_out = |command: &usize| match command.checked_sub(union.new.commands.len()) {
-            Some(index) => old.is_some_and(|bound| bound.leaves_out(union.old, CommandId(index))),
-            None => new.is_some_and(|bound| bound.leaves_out(union.new, CommandId(*command))),
+        let bounds = union.assuming_bounds(self);
+        let is_left_out = |command: &usize| {
+            let (version, id) = union.locate(*command);
+            bounds.of(version).is_some_and(|bound| bound.leaves_out(union.version(version), id))
         };
-        (0..union.system.commands.len()).find(is_left_out).map(|command| &union.declared(command).1.name)
+        (0..union.system.commands.len()).find(is_left_out).map(|command| &union.declared_command(command).name)
     }
 }
 
@@ -70,7 +70,7 @@ pub(super) struct BoundBuilder<'a> {
     pub(super) union: &'a Union<'a>,
     pub(super) choice: BoundChoice,
     pub(super) purpose: Purpose,
-    /// Only inputs in the cone get several samples.
+    /// The columns and inputs on which the rules depend. Only these inputs get several samples.
     pub(super) cone: &'a Cone<'a>,
     /// Numbers that the samples begin with.
     pub(super) numbers: &'a [i64],
@@ -106,6 +106,7 @@ impl<'a> BoundBuilder<'a> {
             inputs.push(domains);
         }
 
+        // Only a rule that reads the row on which a command was based needs commands in flight.
         let mut late = vec![0; keys.len()];
         for rule in &phased.rules {
             if let RuleBody::Step(step) = &rule.body
@@ -206,7 +207,8 @@ impl<'a> BoundBuilder<'a> {
         keys
     }
 
-    /// The values of each input of a command of the union. One with a sender gets none, so no search sends it.
+    /// The values of each input of a command of the union. A command with `from` or `reads` gets none, so no search
+    /// sends it. [`senders`](super::senders) says why that is sound.
     fn inputs(&self, index: usize, keys: &[Vec<Literal>], samples: &SampleValues) -> Vec<Domain> {
         let command = &self.union.system.commands[index];
         let (version, declared) = self.union.declared(index);
@@ -224,9 +226,12 @@ impl<'a> BoundBuilder<'a> {
             let given = self.declared_values(index, position, field);
             let absent = given.map_or(field.optional, |values| values.contains(&None)).then_some(None);
             domains.push(match (given, entity) {
-                (Some(values), None) => self.joined_values(index, field, values, self.union.is_old(index)),
+                (Some(values), None) => {
+                    let borrowed = if self.union.is_old(index) { self.borrowed_values(field) } else { None };
+                    self.joined_values(index, field, values, borrowed)
+                }
                 (Some(values), Some(_)) if self.restricts_keys(index, position) => {
-                    self.joined_values(index, field, values, false)
+                    self.joined_values(index, field, values, None)
                 }
                 (_, Some(entity)) => {
                     let admitted = keys[entity.0].iter().filter(|key| fits(version, &field.ty, key));
@@ -234,12 +239,7 @@ impl<'a> BoundBuilder<'a> {
                 }
                 (None, None) => {
                     sampled.push(position);
-                    let count = if self.cone.inputs.contains(&(index, position)) { MAX_VALUES } else { 1 };
-                    let values = samples.of(version, &field.ty, count);
-                    let values =
-                        values.iter().map(|it| Some(self.in_union(index, &field.ty, &literal(version, &field.ty, it))));
-                    let all: Domain = absent.into_iter().chain(values).collect();
-                    if count == 1 { all[..1].to_vec() } else { all }
+                    self.sampled_values(index, position, samples)
                 }
             });
         }
@@ -247,15 +247,31 @@ impl<'a> BoundBuilder<'a> {
         domains
     }
 
-    /// The declared values of an input with the ids of the union. If it `borrows`, those of the new bound follow.
-    fn joined_values(&self, command: usize, field: &Field, declared: &Domain, borrows: bool) -> Domain {
+    /// The values of an input that no bound declares. One value is enough if no rule depends on the input.
+    fn sampled_values(&self, command: usize, position: usize, samples: &SampleValues) -> Domain {
+        let (version, declared) = self.union.declared(command);
+        let Field { ty, optional, .. } = &declared.inputs[position];
+        let is_relevant = self.cone.inputs.contains(&(command, position));
+
+        let mut domain = if *optional { vec![None] } else { Vec::new() };
+        for value in samples.of(version, ty, if is_relevant { MAX_VALUES } else { 1 }) {
+            domain.push(Some(self.in_union(command, ty, &literal(version, ty, &value))));
+        }
+        if !is_relevant {
+            domain.truncate(1);
+        }
+        domain
+    }
+
+    /// The declared values of an input with the ids of the union. The `borrowed` values follow them.
+    fn joined_values(&self, command: usize, field: &Field, declared: &Domain, borrowed: Option<&Domain>) -> Domain {
         // Without an old bound the values are borrowed ones, which have the ids of the union already.
         let mut values = if self.union.is_old(command) && self.old_bound().is_none() {
             declared.clone()
         } else {
             declared.iter().map(|value| Some(self.in_union(command, &field.ty, value.as_ref()?))).collect()
         };
-        if borrows && let Some(borrowed) = self.borrowed_values(field) {
+        if let Some(borrowed) = borrowed {
             values.extend_from_slice(borrowed);
         }
 
@@ -271,10 +287,12 @@ impl<'a> BoundBuilder<'a> {
 
     /// The values that a declared bound gives an input, in the terms of its version.
     fn declared_values(&self, command: usize, position: usize, field: &Field) -> Option<&'a Domain> {
-        let new = self.union.new;
-        let bound = self.new_bound()?;
-        let Some(old) = command.checked_sub(new.commands.len()) else { return Some(&bound.inputs[command][position]) };
-        self.old_bound().map(|bound| &bound.inputs[old][position]).or_else(|| self.borrowed_values(field))
+        let new_bound = self.new_bound()?;
+        match (self.union.locate(command), self.old_bound()) {
+            ((CodeVersion::New, id), _) => Some(&new_bound.inputs[id.0][position]),
+            ((CodeVersion::Old, id), Some(old_bound)) => Some(&old_bound.inputs[id.0][position]),
+            ((CodeVersion::Old, _), None) => self.borrowed_values(field),
+        }
     }
 
     /// The values that the new bound gives an input with the name of this old one, if they fit it.
@@ -288,13 +306,11 @@ impl<'a> BoundBuilder<'a> {
 
     /// Returns true if the own bound of a command gives an input only some of the keys of an entity.
     fn restricts_keys(&self, command: usize, position: usize) -> bool {
-        let (bound, index) = match command.checked_sub(self.union.new.commands.len()) {
-            Some(old) => (self.old_bound(), old),
-            None => (self.new_bound(), command),
-        };
-        let declared = self.union.declared(command).1;
+        let (version, id) = self.union.locate(command);
+        let bound = if version == CodeVersion::Old { self.old_bound() } else { self.new_bound() };
+        let declared = self.union.declared_command(command);
         let entity = if let Type::Ref(entity) = declared.inputs[position].ty { entity } else { declared.entity };
-        bound.is_some_and(|it| !it.inputs[index][position].iter().flatten().eq(&it.keys[entity.0]))
+        bound.is_some_and(|it| !it.inputs[id.0][position].iter().flatten().eq(&it.keys[entity.0]))
     }
 }
 

@@ -32,6 +32,8 @@ pub(super) fn commands(union: &Union<'_>, system: &mut System, template: &Comman
 
         // A row is created in the initial state, so one that is entered in another takes a second step.
         for state in first_states(union.new, id).into_iter().filter(|state| *state != entity.initial) {
+            // Any move will do as a template. The entity of the phase, which follows those of the union, always has
+            // one.
             let move_of_phase = system.entities[union.system.entities.len()].moves[0].clone();
             let moves = &mut system.entities[id.0].moves;
             moves.push(Move { from: [entity.initial].into(), to: state, ..move_of_phase });

@@ -1,4 +1,9 @@
 //! One claim that needs both versions as one system, and what a report says about it.
+//!
+//! A *claim* is mostly a rule of the new version. It is *open* until it has a finding. Two systems can judge it:
+//!
+//! - The [phased system](super::phases) has old commands, the *step* that converts the rows, and new commands.
+//! - The [mixed system](super::mixed) has both versions at once, with their messages and outside systems.
 
 use super::SETTLED;
 use super::bounds::BoundChoice;
@@ -18,7 +23,7 @@ use selvedge_spec::ir::{Rule, RuleBody, RuleKind};
 pub(super) const RESETTABLE: &str = "rows_come_back";
 const LEGAL_ROWS: &str = "legal rows";
 
-/// What a claim states.
+/// The statement of a claim.
 #[derive(Clone, Copy)]
 pub(super) enum ClaimSubject<'a> {
     Rule(&'a Rule),
@@ -37,22 +42,22 @@ pub(super) struct RuleClaim<'a> {
     pub(super) bound: Option<usize>,
     /// The final result.
     pub(super) finding: Option<Conclusion>,
-    /// The widest search that was complete and found nothing.
-    pub(super) searched: Option<ClaimEvidence>,
-    /// True if the last search visited all worlds of its bound.
-    pub(super) is_search_complete: bool,
+    /// The widest search that was complete and found no violation. [`record_search`] sets it.
+    pub(super) passed_search: Option<ClaimEvidence>,
     /// True if an induction has proved the claim, even if only as a lemma.
     pub(super) is_inductive: bool,
-    /// The reason why induction did not prove the claim.
-    pub(super) doubt: Option<String>,
+    /// The reason why induction did not prove the claim, or why its inherited verdict was withdrawn. Only the report
+    /// reads the three failures.
+    pub(super) proof_failure: Option<String>,
     /// True for a rule about outside items, which no phased system has.
     pub(super) is_outside: bool,
-    /// A command with `from` or `reads` on which the claim depends.
+    /// The name of a command with `from` or `reads` on which the claim depends. `classify` sets it before any method
+    /// runs.
     pub(super) sender: Option<String>,
     /// The reason why the mixed system does not establish the claim.
-    pub(super) message_doubt: Option<String>,
+    pub(super) mixed_failure: Option<String>,
     /// The reason why the last search does not count.
-    pub(super) obstacle: Option<String>,
+    pub(super) search_failure: Option<String>,
 }
 
 impl RuleClaim<'_> {
@@ -73,7 +78,7 @@ impl RuleClaim<'_> {
     }
 
     pub(super) fn searched_bound(&self) -> Option<BoundChoice> {
-        self.searched.as_ref()?.bound()
+        self.passed_search.as_ref()?.bound()
     }
 
     /// Returns true if the claim is established only within a bound.
@@ -87,18 +92,23 @@ impl RuleClaim<'_> {
     }
 
     /// Returns true for a rule with `within`.
-    pub(super) fn is_restricted(&self) -> bool {
+    pub(super) fn has_within(&self) -> bool {
         matches!(self.subject, ClaimSubject::Rule(rule) if !rule.within.is_empty())
     }
 
     /// Returns true for a claim of safety that is not restricted to some bounds.
     pub(super) fn claims_safety(&self) -> bool {
-        self.purpose() == Purpose::Safety && !self.is_restricted()
+        self.purpose() == Purpose::Safety && !self.has_within()
     }
 
     /// The reason why a complete search is not enough. A bound that the user has named counts as it is.
-    pub(super) fn gap_in(&self, engine: &MigrationEngine<'_>, union: &Union<'_>, bound: BoundChoice) -> Option<String> {
-        if self.is_restricted() || engine.options.bound.is_some() {
+    pub(super) fn gap_in_bound(
+        &self,
+        engine: &MigrationEngine<'_>,
+        union: &Union<'_>,
+        bound: BoundChoice,
+    ) -> Option<String> {
+        if self.has_within() || engine.options.bound.is_some() {
             return None;
         }
         let name = bound.left_out_command(union)?;
@@ -110,22 +120,25 @@ impl RuleClaim<'_> {
         self.finding.is_none() && self.claims_safety() && !self.is_outside
     }
 
+    /// Returns true if the claim reads outside items, or depends on a command with `from` or `reads`.
     pub(super) fn needs_messages(&self) -> bool {
         self.is_outside || self.sender.is_some()
     }
 
-    /// Returns true if a bounded search is to seek a counterexample. It sends no command that has a sender, so a claim that
-    /// depends on one is left to the runs, unless it needs a bound or late commands.
+    /// Returns true if a bounded search is to seek a counterexample.
+    ///
+    /// Such a search sends no command with `from` or `reads`. A claim that depends on such a command is better served
+    /// by the guided search, which delivers messages, unless the claim needs a bound or commands in flight.
     pub(super) fn can_be_searched(&self, union: &Union<'_>) -> bool {
         let reads_basis =
             matches!(self.subject, ClaimSubject::Rule(Rule { body: RuleBody::Step(step), .. }) if step.reads_basis());
         let has_real_paths = self.purpose() == Purpose::Safety && !limits_delays(union);
-        let is_useful = self.sender.is_none() || has_real_paths && (self.is_restricted() || reads_basis);
+        let is_useful = self.sender.is_none() || has_real_paths && (self.has_within() || reads_basis);
         self.finding.is_none() && !self.is_outside && is_useful
     }
 
     /// The words with which a counterexample begins.
-    pub(super) fn failure(&self) -> &'static str {
+    pub(super) fn violation_words(&self) -> &'static str {
         if matches!(self.subject, ClaimSubject::LegalRows) { "the step fails on an illegal row" } else { "violated" }
     }
 
@@ -161,39 +174,53 @@ pub(super) fn record_search(
     bound: BoundChoice,
 ) -> Result<(), String> {
     let within = bound.describe(engine.union.new);
-    let found = claim.violation(report).or_else(|| report.rules.iter().find(|rule| rule.name == claim.name()));
-    // A row that cannot return before the step cannot return after it, unless the step fails or changes its state.
-    let keeps_all_states =
-        engine.union.conversions.iter().all(|it| it.is_proved_legal && engine.union.keeps_states(it));
-    match (found.map(|rule| (rule.verdict, rule)), &report.incomplete) {
-        (Some((Verdict::Violated, rule)), _)
-            if matches!(claim.subject, ClaimSubject::Resettable) && !keeps_all_states && !has_started(rule) =>
-        {
-            return Err("an old row cannot return to its initial state, unless the step converts it".to_owned());
+    if let Some(violation) = claim.violation(report) {
+        if let Some(reason) = doubt_about_violation(claim, violation, engine.union, bound) {
+            return Err(reason);
         }
-        (Some((Verdict::Violated, _)), _)
-            if claim.is_restricted()
-                && matches!(bound, BoundChoice::Declared(it) if engine.union.new.end_of_runs(it).is_some()) =>
-        {
-            return Err(format!("it fails within {within}, but the runs of a migration go on beyond `until`"));
-        }
-        (Some((Verdict::Violated, rule)), _) => {
-            claim.finding = Some(refuted(&format!("{} within {within}", claim.failure()), engine, rule));
-        }
-        _ if claim.sender.is_some() => {}
-        (_, Some(reason)) => return Err(format!("the search within {within} is incomplete: {reason}")),
-        _ if let Some(evidence) = ClaimEvidence::of_search(report, claim.name(), bound, engine.union.new) => {
-            if let Some(reason) = claim.gap_in(engine, engine.union, bound) {
-                return Err(reason);
-            }
-            // A declared bound counts for more than any small one.
-            if !matches!(claim.searched_bound(), Some(BoundChoice::Declared(_))) {
-                claim.searched = Some(evidence);
-            }
-        }
-        _ => return Err(format!("its premise never holds within {within}")),
+        claim.finding = Some(refuted(&format!("{} within {within}", claim.violation_words()), engine, violation));
+        return Ok(());
+    }
+
+    // The search never sent the command on which this claim depends, so it is no evidence. The claim stays open.
+    if claim.sender.is_some() {
+        return Ok(());
+    }
+    if let Some(reason) = &report.incomplete {
+        return Err(format!("the search within {within} is incomplete: {reason}"));
+    }
+    let Some(evidence) = ClaimEvidence::of_search(report, claim.name(), bound, engine.union.new) else {
+        return Err(format!("its premise never holds within {within}"));
+    };
+    if let Some(reason) = claim.gap_in_bound(engine, engine.union, bound) {
+        return Err(reason);
+    }
+
+    // A declared bound counts for more than any small one.
+    if !matches!(claim.searched_bound(), Some(BoundChoice::Declared(_))) {
+        claim.passed_search = Some(evidence);
     }
     Ok(())
+}
+
+/// The reason why a violation in a phased system does not refute a claim, if there is one.
+fn doubt_about_violation(
+    claim: &RuleClaim<'_>,
+    violation: &RuleReport,
+    union: &Union<'_>,
+    bound: BoundChoice,
+) -> Option<String> {
+    // A row that cannot return before the step cannot return after it, unless the step fails or changes its state.
+    let keeps_all_states = union.conversions.iter().all(|it| it.is_proved_legal && union.keeps_states(it));
+    if matches!(claim.subject, ClaimSubject::Resettable) && !keeps_all_states && !has_started(violation) {
+        return Some("an old row cannot return to its initial state, unless the step converts it".to_owned());
+    }
+
+    if claim.has_within() && matches!(bound, BoundChoice::Declared(it) if union.new.end_of_runs(it).is_some()) {
+        let within = bound.describe(union.new);
+        return Some(format!("it fails within {within}, but the runs of a migration go on beyond `until`"));
+    }
+    None
 }
 
 /// The conclusion from a counterexample of a phased system. Its text begins with `words`.

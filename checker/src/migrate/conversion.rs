@@ -7,6 +7,9 @@
 //! each row in Open with total > 50       set fee = 0
 //! each row in Open with !(total > 50)    set fee = 5
 //! ```
+//!
+//! A *split* sends the rows of an old state that satisfy a condition to another new state. A *backfill* converts rows
+//! while the old code runs.
 
 use super::legal::{all_rows, field_path};
 use super::renumber::Renumber;
@@ -19,7 +22,7 @@ use selvedge_spec::ir::{
 };
 use selvedge_sql_schema::{DefaultValue, FieldDefault, RowConversion};
 
-/// The most cases into which the step may divide the rows of one state.
+/// The maximum number of cases into which the step may divide the rows of one state.
 const MAX_CASES: usize = 256;
 
 /// Rows that the step changes alike.
@@ -45,37 +48,58 @@ pub(super) struct Conversion<'a> {
     system: &'a mut System,
     /// The converted row: that of an `also each`, or the addressed one.
     row: Root,
-    /// True if the rows have been converted before, and new code may have written them.
-    pub(super) is_repeated: bool,
-    /// The equations of the fields that stand for counts and sums, if those are to be replaced.
-    pub(super) equations: Option<Vec<Expr>>,
+    pass: ConversionPass,
+    sums: SumEncoding,
+    /// The equations that `name_sums` has collected.
+    equations: Vec<Expr>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum ConversionPass {
+    /// The step itself, which converts all entities.
+    First,
+    /// A batch or a trigger of a backfill. The rows may have been converted before, and new code may have written them.
+    Repeated,
+}
+
+/// The way in which the step reads a count or a sum.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum SumEncoding {
+    Inline,
+    /// Induction cannot express a sum inside `also each`. So the step reads an extra field, which nothing else reads or
+    /// writes, and assumes that it equals the sum. Every world has a variant with such fields, so no step is lost.
+    ExtraField,
+}
+
+/// The conversion of all rows.
+pub(super) struct ConversionStep {
+    /// Changes whose conditions exclude each other.
+    pub(super) changes: Vec<RelatedChange>,
+    /// The condition that each extra field equals its sum.
+    pub(super) equations: Expr,
 }
 
 impl<'a> Conversion<'a> {
-    /// Induction cannot express a sum inside `also each`. With `names_sums`, the step reads an extra field instead,
-    /// which nothing else reads or writes. Every world has a variant in which these fields satisfy their equations, so
-    /// assuming the equations loses no step.
-    pub(super) fn new(union: &'a Union<'a>, system: &'a mut System, names_sums: bool) -> Self {
-        Self { union, system, row: Root::Bound(0), is_repeated: false, equations: names_sums.then(Vec::new) }
+    pub(super) fn new(union: &'a Union<'a>, system: &'a mut System, pass: ConversionPass, sums: SumEncoding) -> Self {
+        Self { union, system, row: Root::Bound(0), pass, sums, equations: Vec::new() }
     }
 
     /// The conversion of the row that a command addresses.
     pub(super) fn of_addressed_row(union: &'a Union<'a>, system: &'a mut System) -> Self {
-        Self { union, system, row: Root::Row, is_repeated: true, equations: None }
+        Self { row: Root::Row, ..Self::new(union, system, ConversionPass::Repeated, SumEncoding::Inline) }
     }
 
-    /// Returns changes whose conditions exclude each other.
-    pub(super) fn changes(&mut self) -> Result<Vec<RelatedChange>, String> {
+    pub(super) fn into_step(mut self) -> Result<ConversionStep, String> {
         let mut changes = Vec::new();
         for conversion in self.union.conversions {
-            if conversion.is_backfilled || !self.is_repeated {
+            if conversion.is_backfilled || self.pass == ConversionPass::First {
                 changes.extend(self.changes_of(conversion)?);
             }
         }
-        Ok(changes)
+        Ok(ConversionStep { changes, equations: Expr::All(self.equations) })
     }
 
-    /// The same for one entity.
+    /// Returns the changes of one entity, whose conditions exclude each other.
     pub(super) fn changes_of(&mut self, conversion: &RowConversion) -> Result<Vec<RelatedChange>, String> {
         let mut changes = Vec::new();
         let states = &self.union.entities[conversion.old.0].states;
@@ -93,7 +117,8 @@ impl<'a> Conversion<'a> {
         Ok(changes)
     }
 
-    /// A state for the rows of a removed one, in which they are illegal.
+    /// The target for rows whose state is removed: a state that only the old version has, so that the rows are illegal.
+    /// Such states follow the new ones in the union.
     fn illegal_state(&self, conversion: &RowConversion, from: StateId) -> StateId {
         let first_old = self.union.new.entity(conversion.new).states.len();
         if from.0 >= first_old { from } else { StateId(first_old) }
@@ -146,7 +171,8 @@ impl<'a> Conversion<'a> {
         // A backfill can have filled a new field earlier.
         let is_filled_once = conversion.is_backfilled
             && !conversion.recomputed.contains(&field)
-            && (self.is_repeated || conversion.defaults.iter().any(|it| it.field == field));
+            && (self.pass == ConversionPass::Repeated || conversion.defaults.iter().any(|it| it.field == field));
+        // A field that may have a value already keeps it. The defaults apply only where it is absent.
         if source.is_some() || is_filled_once {
             if defaults.is_empty() || source.is_some_and(|source| !source.optional) {
                 return vec![ConversionCase { conditions: Vec::new(), sets: Vec::new() }];
@@ -180,7 +206,7 @@ impl<'a> Conversion<'a> {
             return Renumber::addressing(self.union, conversion.old).expr(expr);
         }
         let mut renumbered = Renumber::new(self.union).bind(conversion.old).expr(expr);
-        if self.equations.is_some() {
+        if self.sums == SumEncoding::ExtraField {
             self.name_sums(conversion.new, &mut renumbered);
         }
         renumbered
@@ -202,7 +228,7 @@ impl<'a> Conversion<'a> {
                     Expr::Convert(None, Expr::Path(field_path(&self.row, FieldId(extended.fields.len() - 1))).into());
                 let sum = std::mem::replace(expr, named.clone());
                 let equation = all_rows(entity, compare(Comparison::Eq, named, sum));
-                self.equations.iter_mut().for_each(|all| all.push(equation.clone()));
+                self.equations.push(equation);
             }
             Expr::Compare(_, left, right) | Expr::Implies(left, right) | Expr::Arithmetic(_, left, right) => {
                 self.name_sums(entity, left);

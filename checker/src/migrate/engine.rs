@@ -1,4 +1,7 @@
 //! Runs the searches and the induction of the engine on phased systems, within one time limit.
+//!
+//! A *phased system* executes old commands, then the *step* that converts the stored rows, and then new commands. A
+//! *goal* is a rule to be proved. A *lemma* is a guess that the same induction proves before it relies on it.
 
 use super::bounds::{BoundBuilder, BoundChoice, empty_bound};
 use super::counterexample;
@@ -7,7 +10,7 @@ use super::lemmas::InferredInvariants;
 use super::phases::Phases;
 use super::premises::needs_test;
 use super::senders::with_any_inputs;
-use super::union::Union;
+use super::union::{CodeVersion, Union};
 use crate::diff::KnownPaths;
 use selvedge_engine::check::{CheckPlan, Options, PlanProgress, check_interpreted};
 use selvedge_engine::declaration::{CommandError, Declaration};
@@ -22,7 +25,7 @@ use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::time::Instant;
 
-/// The number of lemmas that cost less than a further induction without them.
+/// The number of extra lemmas up to which a first attempt without them is not worth its time.
 const FEW_LEMMAS: usize = 4;
 
 /// A function that gets the name of each method that begins, and the rules for which it runs.
@@ -30,14 +33,16 @@ pub(crate) type MethodObserver<'a> = &'a dyn Fn(&str, &[&str]);
 
 /// The model checker, set up for one migration.
 pub(super) struct MigrationEngine<'a> {
+    /// The services of both versions as one system.
     pub(super) union: &'a Union<'a>,
-    /// The union of both versions with their outside items, if there is one.
-    pub(super) whole: Option<&'a Union<'a>>,
+    /// Both versions as one system, including their outside items; `None` if those cannot be merged.
+    pub(super) with_outside: Option<&'a Union<'a>>,
     old: &'a Declaration,
     new: &'a Declaration,
     /// The known paths of the old version, and those of the new one.
     pub(super) paths: [KnownPaths; 2],
-    /// The proof file that the check of the new version would write.
+    /// The proof file that the check of the new version would write. `check_new_version` sets it, and later inductions
+    /// take their first guesses from it.
     checked_proofs: OnceCell<String>,
     pub(super) options: &'a Options,
     observer: MethodObserver<'a>,
@@ -48,7 +53,7 @@ pub(super) struct MigrationEngine<'a> {
 #[derive(Clone, Copy)]
 pub(super) struct SearchExtent<'a> {
     pub(super) bound: BoundChoice,
-    /// The most worlds, if the user's own limits are not enough.
+    /// The maximum number of worlds. The user's limits apply too.
     pub(super) worlds: Option<usize>,
     /// Numbers for a small bound to try first.
     pub(super) numbers: &'a [i64],
@@ -84,14 +89,14 @@ impl<'a> MigrationEngine<'a> {
     pub(super) fn new(
         [old, new]: [&'a Declaration; 2],
         union: &'a Union<'a>,
-        whole: Option<&'a Union<'a>>,
+        with_outside: Option<&'a Union<'a>>,
         observer: MethodObserver<'a>,
     ) -> Self {
         let paths = [old, new].map(KnownPaths::new);
         let options = &union.options.check;
         Self {
             union,
-            whole,
+            with_outside,
             old,
             new,
             paths,
@@ -176,10 +181,10 @@ impl<'a> MigrationEngine<'a> {
         goals: &[Rule],
         is_listed: &dyn Fn(&Rule) -> bool,
     ) -> Result<Proofs, String> {
-        let mut inferred = InferredInvariants::default();
-        let lemmas = phases.lemmas(is_listed, &inferred);
+        let lemmas = phases.lemmas(is_listed, &InferredInvariants::default());
 
-        // Each lemma needs a proof of its own, and most are about rules that the migration does not touch.
+        // Each lemma needs a proof of its own, and most are about rules that the migration does not touch. So the first
+        // attempt has only the old rules with the names of the goals.
         let old_namesakes = phases.old_namesakes(goals);
         if lemmas.len() > old_namesakes.len() + FEW_LEMMAS {
             let proofs = self.induction(phases, goals, old_namesakes, Inference::None)?;
@@ -187,13 +192,23 @@ impl<'a> MigrationEngine<'a> {
                 return Ok(proofs);
             }
         }
-        let mut proofs = self.induction(phases, goals, lemmas, Inference::None)?;
+        let proofs = self.induction(phases, goals, lemmas, Inference::None)?;
+        Ok(self.retry_with_invariants(phases, goals, is_listed, proofs))
+    }
 
+    /// Retries the goals that `proofs` leaves open, with each [`LemmaSource`] in turn. Returns the best attempt.
+    fn retry_with_invariants(
+        &self,
+        phases: &Phases<'_>,
+        goals: &[Rule],
+        is_listed: &dyn Fn(&Rule) -> bool,
+        mut proofs: Proofs,
+    ) -> Proofs {
         // The runs across a migration include those of a new database, so a rule without a proof there has none here.
         let mut wanted = unproved(goals, &proofs);
-        let in_new_database = self.prove_version(self.union.new, &wanted);
+        let in_new_database = self.prove_version(CodeVersion::New, &wanted);
         wanted.retain(|name| !in_new_database.unproved.contains(name));
-        inferred.new = in_new_database.invariants;
+        let mut inferred = InferredInvariants { old: Vec::new(), new: in_new_database.invariants };
 
         for source in [LemmaSource::NewInvariants, LemmaSource::OldInvariants, LemmaSource::Guesses] {
             let open = unproved(goals, &proofs);
@@ -204,7 +219,7 @@ impl<'a> MigrationEngine<'a> {
             let inference = match source {
                 LemmaSource::NewInvariants => Inference::None,
                 LemmaSource::OldInvariants => {
-                    inferred.old = self.prove_version(self.union.old, &wanted).invariants;
+                    inferred.old = self.prove_version(CodeVersion::Old, &wanted).invariants;
                     if inferred.old.is_empty() {
                         continue;
                     }
@@ -219,7 +234,7 @@ impl<'a> MigrationEngine<'a> {
                 proofs = next;
             }
         }
-        Ok(proofs)
+        proofs
     }
 
     /// Runs one induction over the goals and the lemmas together. The result has an entry only for each goal.
@@ -262,17 +277,20 @@ impl<'a> MigrationEngine<'a> {
     }
 
     /// One version by itself, for an induction.
-    fn alone(&self, version: &System) -> Declaration {
-        let mut system = with_any_inputs(version);
+    fn alone(&self, version: CodeVersion) -> Declaration {
+        let mut system = with_any_inputs(self.union.version(version));
         system.rules.retain(|rule| matches!(rule.kind, RuleKind::Always | RuleKind::Never) && rule.within.is_empty());
         if system.bounds.is_empty() {
             system.bounds.push(empty_bound(&system));
         }
-        if std::ptr::eq(version, self.union.old) { with_system(self.old, system) } else { self.declaration(system) }
+        match version {
+            CodeVersion::Old => with_system(self.old, system),
+            CodeVersion::New => self.declaration(system),
+        }
     }
 
     /// Proves some rules of one version as `selvedge check` does.
-    fn prove_version(&self, version: &System, names: &BTreeSet<String>) -> VersionProofs {
+    fn prove_version(&self, version: CodeVersion, names: &BTreeSet<String>) -> VersionProofs {
         let declaration = self.alone(version);
         let rules = &declaration.system.rules;
         let is_goal = |rule: &Rule| names.contains(rule.name.as_str());
@@ -289,7 +307,7 @@ impl<'a> MigrationEngine<'a> {
 
     /// All wanted invariants of the old version that can be inferred, or the reason why Z3 did not answer.
     pub(super) fn old_invariants(&self, is_wanted: &dyn Fn(&Expr) -> bool) -> Result<Vec<Expr>, String> {
-        all_invariants(&self.alone(self.union.old), &self.options(None), is_wanted)
+        all_invariants(&self.alone(CodeVersion::Old), &self.options(None), is_wanted)
     }
 
     /// Checks some rules of the new version as `selvedge check` does, for a new database.
@@ -299,7 +317,7 @@ impl<'a> MigrationEngine<'a> {
         }
 
         let mut system = self.union.new.as_declared().clone();
-        // As an option, the bound would switch the other methods off.
+        // The option `bound` would switch the other methods of the check off. So the chosen bound becomes the only one.
         if let Some(name) = &self.options.bound {
             let (chosen, _) = self.new.bound(Some(name)).map_err(|error| reason(&error))?;
             system.bounds = vec![system.bounds.swap_remove(chosen)];
@@ -316,7 +334,8 @@ impl<'a> MigrationEngine<'a> {
         if declaration.system.rules.iter().any(|rule| rules.contains(&rule.name.text)) {
             plan = plan.keeping_proofs(&keeper);
         } else {
-            // The check would prove all rules and invariants again, as lemmas.
+            // Only built-in rules are asked for. The check would still prove the declared rules and their invariants,
+            // as lemmas, so these are removed.
             declaration = with_kept_paths_only(with_rules(&declaration, &|rule| rule.end_of_runs().is_some()));
         }
         plan.check_interpreted(&declaration, &self.options(None)).map_err(|error| reason(&error))

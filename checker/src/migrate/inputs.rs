@@ -1,4 +1,7 @@
 //! Describes the inputs of a command: their values, and where they come from. Equal texts have equal meanings.
+//!
+//! No user sees these texts. They are compared between the old and the new version, whose ids differ, to find the
+//! commands that a migration leaves unchanged. `index` is that of a command in the [`Union`] of both versions.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
@@ -12,7 +15,7 @@ impl Union<'_> {
     pub(super) fn sending(&self, index: usize) -> (String, Vec<String>) {
         let (version, command) = self.declared(index);
         let inputs = command.inputs.iter().enumerate().map(|(position, input)| {
-            format!("{} {}: {} {}", input.name, input.wire, values(version, input, 0), self.origin(index, position))
+            format!("{} {}: {} {}", input.name, input.wire, values(version, input), self.origin(index, position))
         });
         (self.timing(index), inputs.collect())
     }
@@ -40,9 +43,13 @@ impl Union<'_> {
 }
 
 /// Describes the values of a field, whatever its types are called.
-pub(super) fn values(system: &System, field: &Field, depth: usize) -> String {
-    /// Only a record that contains itself goes deeper.
-    const DEEPEST: usize = 8;
+pub(super) fn values(system: &System, field: &Field) -> String {
+    values_at_depth(system, field, 0)
+}
+
+fn values_at_depth(system: &System, field: &Field, depth: usize) -> String {
+    /// The maximum nesting of records that is described. It ends the recursion for a record that contains itself.
+    const MAX_DEPTH: usize = 8;
     let mut ty = &field.ty;
     let mut text = format!("{} ", field.optional);
     while let list @ (Type::List(item) | Type::Set(item)) = system.underlying_type(ty) {
@@ -51,8 +58,8 @@ pub(super) fn values(system: &System, field: &Field, depth: usize) -> String {
     }
     let members: BTreeSet<String> = match system.underlying_kind(ty) {
         Some(TypeKind::Enum(variants)) => variants.iter().map(|(name, _)| name.text.clone()).collect(),
-        Some(TypeKind::Record(fields)) if depth < DEEPEST => {
-            fields.iter().map(|it| format!("{}: {}", it.wire, values(system, it, depth + 1))).collect()
+        Some(TypeKind::Record(fields)) if depth < MAX_DEPTH => {
+            fields.iter().map(|it| format!("{}: {}", it.wire, values_at_depth(system, it, depth + 1))).collect()
         }
         Some(_) => BTreeSet::new(),
         None if let Some(length) = system.text_length(ty) => [format!("text {length:?}")].into(),

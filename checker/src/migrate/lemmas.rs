@@ -8,6 +8,9 @@
 //! ```
 //!
 //! The induction proves each lemma before it relies on it, so a false one only costs time.
+//!
+//! A *phased system* executes old commands, then the *step* that converts the stored rows, and then new commands.
+//! During a backfill, the phase `Written` lies between an old command and the triggers that convert its rows.
 
 use super::backfill;
 use super::legal::{all_rows, field_path, invariant};

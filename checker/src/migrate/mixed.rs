@@ -1,11 +1,11 @@
 //! The *mixed system*: the new version with its messages and outside systems, and the old commands that differ.
 //!
-//! It has no phases: a command of either version can come at any time. If the step converts no row, each run across the
-//! migration is one of its runs, with every message that waits during the step. It also has runs that are not real, so
-//! it can establish a rule, but cannot refute one.
+//! A command of either version can come at any time. The *step*, which converts the stored rows, is not modelled. If
+//! the step changes no row, each run across the migration is a run of this system, with every message that waits during
+//! the step. The system also has runs that are not real, so it can establish a rule, but cannot refute one.
 //!
-//! The step may also fill new fields, if a proof reads none of them in its rules and invariants. Filling then changes the
-//! truth of none, and the induction has allowed each legal value there.
+//! The step may also fill new fields, if no rule or invariant of a proof reads them. Filling then makes none of these
+//! conditions false, and the induction has allowed each legal value in those fields.
 //!
 //! A real run ends with new commands only, so it is fair to the commands, timers and messages of this system. Old timers
 //! are ordinary commands here, and no `delay` is assumed.
@@ -41,7 +41,7 @@ pub(super) struct MixedSystem<'a> {
 }
 
 impl<'a> MixedSystem<'a> {
-    /// Fails with the reason if a run across the migration may be none of this system.
+    /// Fails with the reason if this system may lack some run across the migration.
     pub(super) fn new(union: &'a Union<'a>) -> Result<Self, String> {
         let new = union.new;
         if let Some(conversion) = union.conversions.iter().find(|it| !keeps_rows(union, it)) {
@@ -134,13 +134,13 @@ impl<'a> MixedSystem<'a> {
         Ok(system)
     }
 
-    /// The system for a search within a bound of the new version. A search delivers a message to all its commands, so
-    /// both versions need the same.
+    /// The system for a search within a bound of the new version. A search delivers a message to all its receivers, so
+    /// the versions must not differ in a receiver.
     pub(super) fn for_search(&self, rules: Vec<Rule>, bound: usize, cone: &Cone<'_>) -> Result<System, String> {
         if let Some(conversion) = self.union.conversions.iter().find(|it| !it.defaults.is_empty()) {
             return Err(format!("the rows of `{}` are converted", self.system.entity(conversion.new).name));
         }
-        let mut changed = self.changed.iter().map(|index| self.union.declared(*index).1);
+        let mut changed = self.changed.iter().map(|index| self.union.declared_command(*index));
         if let Some(command) = changed.find(|command| has_sender(command)) {
             return Err(format!("the versions differ in `{}`, which has `from` or `reads`", command.name));
         }

@@ -58,7 +58,7 @@ mod union;
 mod untouched;
 mod with_messages;
 
-use crate::diff::{exchanged_meaning, owner_in};
+use crate::diff::{meaning_mismatch, owner_in};
 use engine::MethodObserver;
 use evidence::{ClaimEvidence, Conclusion};
 use premises::RowPremises;
@@ -138,7 +138,7 @@ pub fn judge_migration(
     judge_observed(old, new, options, &|_, _| ())
 }
 
-/// Does the same, and reports its progress.
+/// Works like [`judge_migration`], and reports its progress.
 pub(crate) fn judge_observed(
     old: &Declaration,
     new: &Declaration,
@@ -216,7 +216,11 @@ pub(crate) fn judge_observed(
         checklist.record(entry, Finding::LeftOut { cause: "`--skip-event` names them".to_owned() });
     }
 
-    let is_bounded = checklist.verdict() != Verdict::Violated && claims.examine(old, &steps, &mut checklist, observer);
+    let is_bounded = if checklist.verdict() == Verdict::Violated {
+        false
+    } else {
+        claims.examine(old, &steps, &mut checklist, observer)
+    };
     let is_new_version_faulty = claims.is_new_version_faulty();
     let RowPremises { tested, assumed, row_limits, obstacles, without_inference } = claims.premises;
     if !obstacles.is_empty() {
@@ -224,6 +228,7 @@ pub(crate) fn judge_observed(
         let entry = checklist.add(PREMISES);
         checklist.record(entry, undecided(options, cause));
     }
+    // The premises of the proofs are known only now, so the steps are written again with their tests.
     if !tested.is_empty() {
         let request = MigrationRequest { premises: &tested, ..request };
         steps = plan_migration(&old.system, &new.system, request, options.dialect)?;
@@ -292,7 +297,7 @@ fn changed_meaning(old: &Declaration, new: &Declaration, steps: &Migration) -> O
                 ));
             }
 
-            let (stored, read) = exchanged_meaning((&old.system, &source.ty), (&new.system, &field.ty))?;
+            let (stored, read) = meaning_mismatch((&old.system, &source.ty), (&new.system, &field.ty))?;
             Some(format!(
                 "`{}.{}` was stored as {stored} and is read as {read}; add a new field",
                 after.name, field.name

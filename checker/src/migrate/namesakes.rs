@@ -23,7 +23,7 @@ pub(super) fn namesake(union: &Union<'_>, rule: &Rule) -> Result<Option<Namesake
     }
     let Some(new) = step.command.map(|id| union.new.command(id)) else { return Ok(None) };
     let Some(index) = union.old.commands.iter().position(|old| old.name.text == new.name.text) else { return Ok(None) };
-    let command = CommandId(union.new.commands.len() + index);
+    let command = CommandId(union.old_command_index(index));
     let old = union.system.command(command);
     let is_judged = |id: &OutcomeId| step.outcome.is_none_or(|named| new.outcome(named).wire == old.outcome(*id).wire);
     let outcomes: Vec<_> = old.outcome_ids().filter(is_judged).collect();

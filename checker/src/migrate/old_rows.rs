@@ -1,6 +1,10 @@
 //! Rewrites a condition of a phased system as one of the old version, for the time before the first step.
 //!
-//! Then the phase is `Old`, the new entities have no rows, and the new fields are absent. What reads them is constant.
+//! A [phased system](super::phases) has the entities and fields of both versions, and an extra row with the key 1,
+//! whose state is the *phase* of the migration.
+//!
+//! Before the step the phase is `Old`, new entities have no rows, and new fields are absent. Tests of these are
+//! constant.
 //!
 //! With a new field `fee`:
 //!
@@ -28,12 +32,21 @@ const FALSE: Expr = Expr::Any(Vec::new());
 #[derive(Clone)]
 pub(super) struct OldRows<'a> {
     union: &'a Union<'a>,
-    /// The old entity of each bound row. `None` is the row of the phase, which the result does not bind.
-    bound: Vec<Option<EntityId>>,
+    /// The rows that quantifiers bind, the outermost first.
+    bound: Vec<OldBinding>,
+    /// The old type of each element that a condition over a list binds, the outermost first.
     elements: Vec<&'a Type>,
 }
 
-/// What a row of the phased system is before the step.
+#[derive(Clone, Copy, PartialEq)]
+enum OldBinding {
+    /// A row of this old entity.
+    Stored(EntityId),
+    /// The row of the phase. The result has no quantifier for it.
+    Phase,
+}
+
+/// A row of the phased system, as it is before the step.
 enum OldRow {
     Stored(Root, EntityId),
     /// The row of the phase, if this condition holds, and else none.
@@ -42,7 +55,7 @@ enum OldRow {
     Missing,
 }
 
-/// What a path reads before the step: a value with its old path and type, or nothing.
+/// The target of a path before the step: a value with its old path and type, or nothing.
 enum OldPlace<'a> {
     Stored(Path, &'a Type),
     Absent,
@@ -129,9 +142,9 @@ impl<'a> OldRows<'a> {
         }
     }
 
-    fn bind(&self, entity: Option<EntityId>) -> Self {
+    fn bind(&self, binding: OldBinding) -> Self {
         let mut inner = self.clone();
-        inner.bound.push(entity);
+        inner.bound.push(binding);
         inner
     }
 
@@ -205,11 +218,11 @@ impl<'a> OldRows<'a> {
 
     fn quantified(&self, all: bool, entity: EntityId, body: &Expr) -> Option<Expr> {
         if self.is_phase(entity) {
-            return self.bind(None).expr(body);
+            return self.bind(OldBinding::Phase).expr(body);
         }
         let Some(entity) = self.old_entity(entity) else { return Some(constant(all)) };
 
-        let body = self.bind(Some(entity)).expr(body)?;
+        let body = self.bind(OldBinding::Stored(entity)).expr(body)?;
         Some(if body == constant(all) { body } else { Expr::Quantified { all, entity, body: body.into() } })
     }
 
@@ -217,14 +230,16 @@ impl<'a> OldRows<'a> {
     fn aggregate(&self, expr: &Expr, rows: &Rows) -> Option<Expr> {
         let of_no_rows = if matches!(expr, Expr::Unique(..)) { TRUE } else { number(0) };
         if self.is_phase(rows.entity) {
-            return match (expr, self.bind(None).expr(&rows.condition)?) {
+            return match (expr, self.bind(OldBinding::Phase).expr(&rows.condition)?) {
                 (Expr::Count(_), condition) if condition == TRUE => Some(number(1)),
-                (_, condition) => (condition == FALSE || of_no_rows == TRUE).then_some(of_no_rows),
+                // A single row is always unique.
+                (Expr::Unique(..), _) => Some(TRUE),
+                (_, condition) => (condition == FALSE).then_some(of_no_rows),
             };
         }
         let Some(entity) = self.old_entity(rows.entity) else { return Some(of_no_rows) };
 
-        let inner = self.bind(Some(entity));
+        let inner = self.bind(OldBinding::Stored(entity));
         let rows = Rows { entity, condition: inner.expr(&rows.condition)?.into() };
         Some(match expr {
             _ if *rows.condition == FALSE => of_no_rows,
@@ -270,8 +285,9 @@ impl<'a> OldRows<'a> {
     fn row(&self, root: &Root) -> Option<OldRow> {
         let lookup = match root {
             Root::Bound(depth) => {
-                let old_root = Root::Bound(self.bound[..*depth].iter().flatten().count());
-                return Some(self.bound[*depth].map_or(OldRow::Phase(TRUE), |entity| OldRow::Stored(old_root, entity)));
+                let OldBinding::Stored(entity) = self.bound[*depth] else { return Some(OldRow::Phase(TRUE)) };
+                let old_depth = self.bound[..*depth].iter().filter(|outer| **outer != OldBinding::Phase).count();
+                return Some(OldRow::Stored(Root::Bound(old_depth), entity));
             }
             Root::Other(lookup) => lookup,
             Root::Input | Root::Row | Root::Before | Root::After | Root::Basis | Root::Key(..) | Root::Element(_) => {

@@ -7,6 +7,9 @@
 //!   test is as good as a new one. Old commands keep the invariants true, so the test needs no lock.
 //! - A search assumes all that is true of the reachable worlds. The step tests as much of that as can be named: the old
 //!   rules and the inferred invariants about the columns on which the rule depends.
+//!
+//! For example, if a proof relies on the old rule `balance >= 0`, the first SQL step fails on a negative balance. The
+//! invariants come with the ids of the *union* of both versions, and [`OldRows`] restates them for the old version.
 
 use super::engine::MigrationEngine;
 use super::influence::Cone;
@@ -82,7 +85,8 @@ impl RowPremises {
             Err(reason) => self.without_inference = Some(reason),
         }
 
-        // The verdict of a search says that it is about reachable rows, so it stands without a test too.
+        // A condition that no step can test is dropped. The verdict of a search speaks only of reachable rows, so it
+        // stands without the test.
         conditions.into_iter().for_each(|condition| _ = self.add(union, condition));
     }
 

@@ -6,7 +6,7 @@ use selvedge_engine::verdict::Verdict;
 
 /// The claims that are printed only if they are not established. One that is refuted ends the work.
 const STAGES: [&str; 7] = [DATA, ROWS, OVERLAP, TENANTS, MESSAGES, WRITES, PREMISES];
-/// The most tests of the first step that are printed.
+/// The maximum number of tests of the first step that are printed.
 const MAX_TESTS: usize = 8;
 
 impl JudgedMigration {

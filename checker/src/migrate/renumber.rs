@@ -261,7 +261,7 @@ impl<'a> Renumber<'a> {
     }
 
     pub(super) fn rule(&self, body: &RuleBody) -> RuleBody {
-        let shifted = |id: CommandId| CommandId(self.union.new.commands.len() + id.0);
+        let shifted = |id: CommandId| CommandId(self.union.old_command_index(id.0));
         let mut renumbered = body.clone();
         match &mut renumbered {
             RuleBody::World(condition) => *condition = self.expr(condition),

@@ -1,6 +1,7 @@
 //! Commands that no client sends as it likes: those with `from` or `reads`, and those of outside systems.
 //!
-//! A phased system has no messages. What it leaves open goes to the [mixed system](super::mixed).
+//! Such a command *has a sender*. The [phased system](super::phases), which models the migration, has no messages, and
+//! treats the command as below. The rules that stay open go to the [mixed system](super::mixed), which has messages.
 //!
 //! | method | such a command | sound because |
 //! |---|---|---|
@@ -30,7 +31,7 @@ pub(super) fn with_any_inputs(service: &System) -> System {
 
 /// The name of a command with a sender on which something depends.
 pub(super) fn sender_in(union: &Union<'_>, cone: &Cone<'_>) -> Option<String> {
-    let mut commands = cone.inputs.iter().map(|(command, _)| union.declared(*command).1);
+    let mut commands = cone.inputs.iter().map(|(command, _)| union.declared_command(*command));
     commands.find(|command| has_sender(command)).map(|command| command.name.to_string())
 }
 

@@ -1,18 +1,19 @@
-//! Makes runs across a migration from the paths of one version, by putting the step between any two of their commands.
+//! Makes runs across a migration from the paths of one version, by putting the *step*, which converts the stored rows,
+//! between any two of their commands.
 //!
 //! A check has found `Reserve`, `PickUp`, `ChargeLateFee`. One of the results is `old Reserve`, `old PickUp`, the step,
 //! `new ChargeLateFee`. The engine skips the commands that are not possible, so a result that makes no sense does no harm.
 
 use super::influence::changed_commands;
 use super::phases::RunSystem;
-use super::union::Union;
+use super::union::{CodeVersion, Union};
 use crate::diff::convert_input;
 use selvedge_engine::unbounded::internal::{TimedCommand, TimedRun};
 use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::{CommandId, System};
 use std::collections::BTreeSet;
 
-/// The most places of the step in one path, apart from its beginning.
+/// The maximum number of places of the step in one path, apart from its beginning.
 const MAX_PLACES: usize = 16;
 
 /// The number of commands that the step takes: one converts the rows, and one commits.
@@ -20,7 +21,7 @@ const ADVANCES: usize = 2;
 
 /// Returns the runs for the paths of the old version and of the new one.
 pub(super) fn spliced_runs(union: &Union<'_>, phased: &RunSystem, paths: [&[TimedRun]; 2]) -> Vec<TimedRun> {
-    let changed = changed_commands(union).into_iter().map(|index| union.declared(index).1.name.as_str());
+    let changed = changed_commands(union).into_iter().map(|index| union.declared_command(index).name.as_str());
     let changed = &changed.collect();
 
     let mut runs = Vec::new();
@@ -55,7 +56,7 @@ struct Splicer<'a> {
 
 impl Splicer<'_> {
     fn runs(&self, path: &TimedRun) -> Vec<TimedRun> {
-        let [old, new] = [true, false].map(|is_old| self.commands(path, is_old));
+        let [old, new] = [CodeVersion::Old, CodeVersion::New].map(|executor| self.commands(path, executor));
         let step = vec![Some(self.advance()); ADVANCES];
 
         let mut orders = vec![[&step[..], &new].concat()];
@@ -71,8 +72,8 @@ impl Splicer<'_> {
         commands.map(|commands| TimedRun { first: path.first, commands }).collect()
     }
 
-    /// Lists the numbers of commands after which the step comes. Unless it converts rows, it is the same whether it
-    /// precedes or follows an unchanged command.
+    /// Lists the positions of the step, each as the number of commands before it. A step that converts no row commutes
+    /// with an unchanged command, so it is placed only after changed commands.
     fn places(&self, path: &TimedRun) -> Vec<usize> {
         let converts = self.union.conversions.iter().any(|it| !it.defaults.is_empty() || !self.union.keeps_states(it));
         let mut places: Vec<_> = (1..=path.commands.len()).rev().collect();
@@ -86,17 +87,21 @@ impl Splicer<'_> {
         self.changed.contains(self.version.command(command.id).name.as_str())
     }
 
-    /// Returns each command of a path as the old or the new code executes it, if that has it.
-    fn commands(&self, path: &TimedRun, is_old: bool) -> Vec<Option<TimedCommand>> {
-        path.commands.iter().map(|command| self.command(command, is_old)).collect()
+    /// Translates each command of a path for the old or the new code. An entry is `None` if that code cannot execute
+    /// it.
+    fn commands(&self, path: &TimedRun, executor: CodeVersion) -> Vec<Option<TimedCommand>> {
+        path.commands.iter().map(|command| self.command(command, executor)).collect()
     }
 
-    fn command(&self, command: &TimedCommand, is_old: bool) -> Option<TimedCommand> {
-        let Union { old, new, .. } = self.union;
-        let (code, offset) = if is_old { (*old, new.commands.len()) } else { (*new, 0) };
+    fn command(&self, command: &TimedCommand, executor: CodeVersion) -> Option<TimedCommand> {
+        let code = self.union.version(executor);
         let name = &self.version.command(command.id).name.text;
         let namesake = CommandId(code.commands.iter().position(|it| it.name.text == *name)?);
-        let id = self.phased.places[offset + namesake.0]?;
+        let in_union = match executor {
+            CodeVersion::Old => self.union.old_command_index(namesake.0),
+            CodeVersion::New => namesake.0,
+        };
+        let id = self.phased.places[in_union]?;
 
         let input = convert_input((self.version, command.id), &command.input, (code, namesake))?;
         let input = convert_input((code, namesake), &input, (&self.phased.system, id))?;

@@ -3,10 +3,14 @@
 //! The timers of a version start and stop with its code, which a `due` cannot say. So a phased system has no timers:
 //! they are ordinary commands, whose outcome `not_due` keeps them from being early. That allows every `delay`, so what
 //! holds there holds in the real system. A path counts only if no timer in it is too late ([`punctual`]).
+//!
+//! A *phased system* executes old commands, then the *step* that converts the stored rows, and then new commands. The
+//! *union* is one system with the items of both versions. A *skew* is the error that a bound allows the clock of an
+//! actor.
 
 use super::bounds::{BoundChoice, bound_or_first};
 use super::legal::all_rows;
-use super::union::Union;
+use super::union::{CodeVersion, Union};
 use crate::diff::{FALSE, in_state};
 use selvedge_engine::rules::TimerRule;
 use selvedge_spec::internal::{compare, compute, implies};
@@ -22,8 +26,18 @@ pub(super) struct VersionBounds<'a> {
     pub(super) new: Option<&'a Bound>,
 }
 
+impl<'a> VersionBounds<'a> {
+    pub(super) fn of(&self, version: CodeVersion) -> Option<&'a Bound> {
+        match version {
+            CodeVersion::Old => self.old,
+            CodeVersion::New => self.new,
+        }
+    }
+}
+
 /// A timer that a bound gives a `delay`.
 pub(super) struct UnionTimerDelay<'a> {
+    version: CodeVersion,
     /// The index of its command in the union.
     command: usize,
     due: &'a Due,
@@ -57,35 +71,31 @@ impl<'a> Union<'a> {
 
     /// The timers that have a `delay`.
     pub(super) fn delays(&self, choice: BoundChoice) -> Vec<UnionTimerDelay<'_>> {
-        let VersionBounds { old, new } = self.assuming_bounds(choice);
+        let bounds = self.assuming_bounds(choice);
         let delayed = self.timers.iter().filter_map(|(command, due)| {
-            let bound = if self.is_old(*command) { old } else { new }?;
-            Some(UnionTimerDelay { command: *command, due, delay: bound.delay[self.declared_index(*command)]? })
+            let (version, id) = self.locate(*command);
+            Some(UnionTimerDelay { version, command: *command, due, delay: bounds.of(version)?.delay[id.0]? })
         });
         delayed.collect()
     }
 
-    /// The index that a command of the union has in its own version.
-    fn declared_index(&self, command: usize) -> usize {
-        command.checked_sub(self.new.commands.len()).unwrap_or(command)
-    }
-
     /// Returns true if some bound of its version gives a command a `delay`.
     pub(super) fn has_delay(&self, index: usize) -> bool {
-        let in_version = self.declared_index(index);
-        self.declared(index).0.bounds.iter().any(|bound| bound.delay[in_version].is_some())
+        let (_, id) = self.locate(index);
+        self.declaring_system(index).bounds.iter().any(|bound| bound.delay[id.0].is_some())
     }
 
-    /// Describes what the bounds of its version assume about a command that reads the clock or delivers messages.
+    /// Describes the delays and skews that the bounds of its version assume for a command. The text is only compared
+    /// between the versions: equal texts mean equal assumptions.
     pub(super) fn timing(&self, index: usize) -> String {
         let (version, command) = self.declared(index);
-        let in_version = self.declared_index(index);
+        let (_, id) = self.locate(index);
         let is_timed = command.reads_clock() || command.from.is_some();
         let mut assumed = Vec::new();
         if is_timed {
             for bound in &version.bounds {
                 let skew = command.actor.map_or(0, |actor| bound.skew[actor.0]);
-                assumed.push((bound.name.as_str(), (bound.delay[in_version], skew)));
+                assumed.push((bound.name.as_str(), (bound.delay[id.0], skew)));
             }
         }
         assumed.sort_unstable();
@@ -101,10 +111,10 @@ impl<'a> Union<'a> {
 }
 
 /// The condition that no timer of one version is later than its `delay`, whichever clock judges that.
-pub(super) fn punctual(union: &Union<'_>, choice: BoundChoice, is_old: bool) -> Expr {
+pub(super) fn punctual(union: &Union<'_>, choice: BoundChoice, version: CodeVersion) -> Expr {
     let skew = union.skews(choice).into_iter().max().unwrap_or(0);
-    let timers = union.delays(choice).into_iter().filter(|timer| union.is_old(timer.command) == is_old);
-    let conditions = timers.map(|UnionTimerDelay { command, due, delay }| {
+    let timers = union.delays(choice).into_iter().filter(|timer| timer.version == version);
+    let conditions = timers.map(|UnionTimerDelay { command, due, delay, .. }| {
         let margin = Expr::Literal(Literal::Int(delay - skew));
         let latest = compute(Arithmetic::Add, of_row(&due.instant, &Root::Bound(0)), margin);
         let is_in_time = compare(Comparison::Le, Expr::Time(Time::Now), latest);
@@ -124,7 +134,7 @@ pub(super) fn without_calendar(union: &Union<'_>, system: &mut System) {
 
         let may_fire =
             vec![Expr::Exists(Root::Row, true), due.condition.clone(), Expr::Any(vec![has_begun, goes_back])];
-        system.commands[*index].outcomes[0].guard = Some(Expr::Not(Expr::All(may_fire).into()));
+        system.commands[*index].outcomes[Due::NOT_DUE.0].guard = Some(Expr::Not(Expr::All(may_fire).into()));
     }
 }
 

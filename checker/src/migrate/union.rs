@@ -17,9 +17,17 @@ use super::MigrateOptions;
 use super::renumber::Renumber;
 use selvedge_spec::internal::{Lengths, TypeOrigin, range};
 use selvedge_spec::ir::{
-    Command, Due, Entity, EntityId, Field, FieldId, IntRange, Name, StateId, System, Type, TypeDef, TypeId, TypeKind,
+    Command, CommandId, Due, Entity, EntityId, Field, FieldId, IntRange, Name, StateId, System, Type, TypeDef, TypeId,
+    TypeKind,
 };
 use selvedge_sql_schema::{DefaultValue, RowConversion};
+
+/// One of the two versions of a migration.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum CodeVersion {
+    Old,
+    New,
+}
 
 pub(super) struct Union<'a> {
     pub(super) old: &'a System,
@@ -200,7 +208,8 @@ impl<'a> Union<'a> {
 
         let mut states = Vec::new();
         for (state, target) in old.states.iter().zip(&conversion.states) {
-            // Of the states that become one, that with its name takes its place, or else the first.
+            // If several old states become one new state, only one of them shares its id: the state with the same name,
+            // or else the first.
             let place = target.filter(|target| {
                 let name = &entity.state(*target).name;
                 let has_rival = name.text != state.name.text && becomes(old, conversion, name, *target);
@@ -246,6 +255,7 @@ impl<'a> Union<'a> {
         }
 
         for (old, place) in self.old.entities.iter().zip(&self.entities) {
+            // Only the columns that the new version lacks still have old type ids. In a removed entity, all do.
             let new_fields = self.new.entities.get(place.id.0).map(|new| new.fields.len());
             let entity = &mut system.entities[place.id.0];
             if new_fields.is_none() {
@@ -316,12 +326,38 @@ impl<'a> Union<'a> {
         command >= self.new.commands.len()
     }
 
-    /// The declaration of a command of the union, and its version.
-    pub(super) fn declared(&self, command: usize) -> (&'a System, &'a Command) {
-        match command.checked_sub(self.new.commands.len()) {
-            Some(index) => (self.old, &self.old.commands[index]),
-            None => (self.new, &self.new.commands[command]),
+    pub(super) fn version(&self, version: CodeVersion) -> &'a System {
+        match version {
+            CodeVersion::Old => self.old,
+            CodeVersion::New => self.new,
         }
+    }
+
+    /// The version of a command of the union, and its id there.
+    pub(super) fn locate(&self, command: usize) -> (CodeVersion, CommandId) {
+        match command.checked_sub(self.new.commands.len()) {
+            Some(index) => (CodeVersion::Old, CommandId(index)),
+            None => (CodeVersion::New, CommandId(command)),
+        }
+    }
+
+    /// The index in the union of the command that has an index in the old version.
+    pub(super) fn old_command_index(&self, index: usize) -> usize {
+        self.new.commands.len() + index
+    }
+
+    /// The version of a command of the union, and its declaration there.
+    pub(super) fn declared(&self, command: usize) -> (&'a System, &'a Command) {
+        (self.declaring_system(command), self.declared_command(command))
+    }
+
+    pub(super) fn declaring_system(&self, command: usize) -> &'a System {
+        if self.is_old(command) { self.old } else { self.new }
+    }
+
+    pub(super) fn declared_command(&self, command: usize) -> &'a Command {
+        let (version, id) = self.locate(command);
+        self.version(version).command(id)
     }
 }
 
@@ -344,7 +380,7 @@ fn is_same_newtype(old: &TypeDef, new: &TypeDef) -> bool {
         && TypeOrigin::of(old) == TypeOrigin::of(new)
 }
 
-/// No declared name contains a space, so this one collides with none.
+/// The name of an old item in the union. No declared name contains a space, so it cannot collide.
 pub(super) fn as_old(name: &Name) -> Name {
     Name { text: format!("old {name}"), at: name.at }
 }

@@ -6,6 +6,9 @@
 //!
 //! Commands do the same if they have the same text within the cone, or if `diff` proves it. A client's command that only
 //! rejects more takes runs away, so it keeps each rule about worlds.
+//!
+//! The *cone* of a rule is the columns that it reads, with all that commands read to write them. The *step* converts
+//! the stored rows.
 
 use super::influence::Cone;
 use super::renumber::Renumber;
@@ -41,7 +44,13 @@ pub(super) fn is_unaffected(union: &Union<'_>, rule: &Rule, tolerated: Tolerated
 
     let is_old_rule =
         union.old.rules.iter().any(|old| says_the_same(union, old, rule) && covers_bounds(union, old, rule));
-    is_old_rule && cone.close() && !(cone.ignores_deadlines && cone.is_timed)
+    if !is_old_rule {
+        return false;
+    }
+
+    let is_cone_unchanged = cone.close();
+    let misses_deadlines = cone.ignores_deadlines && cone.is_timed;
+    is_cone_unchanged && !misses_deadlines
 }
 
 /// Returns true if an old and a new rule have the same kind, conditions and fairness, whatever their names are.
@@ -81,7 +90,7 @@ fn add_inputs_of_namesake(cone: &mut Cone<'_>, union: &Union<'_>, rule: &Rule) {
         let is_read =
             |input: &Field| cone.inputs.iter().any(|(_, index)| new.inputs[*index].name.text == input.name.text);
         let inputs = union.old.commands[index].inputs.iter().enumerate().filter(|(_, input)| is_read(input));
-        let inputs: Vec<_> = inputs.map(|(input, _)| (union.new.commands.len() + index, input)).collect();
+        let inputs: Vec<_> = inputs.map(|(input, _)| (union.old_command_index(index), input)).collect();
         cone.inputs.extend(inputs);
     }
 }
@@ -94,7 +103,7 @@ fn add_stand_ins<'a>(cone: &mut Cone<'a>, union: &Union<'a>, likenesses: &[Comma
         // A rejected timer or message waits, and rules over steps and runs see rejections.
         let may_reject = new.due.is_none() && new.from.is_none() && matches!(rule.body, RuleBody::World(_));
         let least = if may_reject { CommandLikeness::Stricter } else { CommandLikeness::Equal };
-        if *likeness >= least && union.sending(index) == union.sending(union.new.commands.len() + old) {
+        if *likeness >= least && union.sending(index) == union.sending(union.old_command_index(old)) {
             cone.stand_ins.insert(new.name.as_str());
         }
     }

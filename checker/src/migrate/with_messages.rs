@@ -1,4 +1,7 @@
 //! Judges the rules that need messages or outside systems, in the [mixed system](super::mixed).
+//!
+//! That system runs the commands of both versions at once. Not all its runs are real, so a violation there only leaves
+//! a claim *open*, which means without a finding.
 
 use super::bounds::BoundChoice;
 use super::claim::{ClaimSubject, RuleClaim};
@@ -28,9 +31,9 @@ struct SearchGoal<'c, 'a> {
 pub(super) struct MessageJudge<'j> {
     pub(super) engine: &'j MigrationEngine<'j>,
     /// The union of both versions with their outside items.
-    pub(super) whole: &'j Union<'j>,
+    pub(super) with_outside: &'j Union<'j>,
     pub(super) premises: &'j mut RowPremises,
-    /// True once an induction has proved that built-in rule for the new timers.
+    /// A result of `prove`: true once it has proved the built-in rule `timers_advance` for the new timers.
     pub(super) timers_advance: bool,
 }
 
@@ -50,6 +53,7 @@ impl MessageJudge<'_> {
     /// Establishes some open claims within their bounds, and gives the others a reason.
     pub(super) fn search_bounds(&mut self, claims: &mut [RuleClaim<'_>]) {
         let mut bounded: Vec<_> = claims.iter_mut().filter_map(search_goal).collect();
+        // A bound establishes a safety rule only if the user asks for that, by `within` or `--bound`.
         bounded.retain(|goal| !goal.claim.claims_safety() || self.engine.options.bound.is_some());
 
         let mut by_bound: BTreeMap<_, Vec<_>> = BTreeMap::new();
@@ -63,7 +67,7 @@ impl MessageJudge<'_> {
 
     /// Tries all safety rules. Those that are no goals serve as lemmas.
     fn induction(&mut self, claims: &mut [RuleClaim<'_>], inference: Inference) -> Result<(), String> {
-        let mixed = MixedSystem::new(self.whole)?;
+        let mixed = MixedSystem::new(self.with_outside)?;
         let rules: Vec<_> =
             claims.iter().filter_map(safety_rule).filter_map(|rule| mixed.goals(rule)).flatten().collect();
         let is_wanted = |rule: &Rule| claims.iter().any(|claim| is_goal(claim) && claim.name() == rule.name.text);
@@ -71,37 +75,40 @@ impl MessageJudge<'_> {
             return Err("it reads a field that the step fills, or an input that the old command lacks".to_owned());
         }
 
-        // To find the fewest invariants takes twice as long as the proof. It is worth that if it can remove a premise that
-        // the user has left out, one that makes the step undecided, or all that are untested.
-        let needs_fewest = !self.whole.options.skipped_rules.is_empty()
-            || !claims.iter().any(|claim| is_goal(claim) && claim.is_outside);
+        // Each invariant of a proof becomes a premise about the stored data. The prover tries to do without the costly
+        // ones, which takes twice as long as the proof. That is worth it if it can remove a rule that the user skips,
+        // all the premises about outside rows, or an invariant that no SQL can test.
+        let skips_rules = !self.with_outside.options.skipped_rules.is_empty();
+        let has_outside_goal = claims.iter().any(|claim| is_goal(claim) && claim.is_outside);
+        let needs_fewest = skips_rules || !has_outside_goal;
         let task = ProofTask {
             inference,
             is_goal: &is_wanted,
-            is_costly: &|invariant| needs_fewest || is_obstacle(self.whole, invariant),
-            is_forbidden: &|invariant| mixed.reads_filled_field(&Cone::of_condition(self.whole, invariant)),
+            is_costly: &|invariant| needs_fewest || is_obstacle(self.with_outside, invariant),
+            is_forbidden: &|invariant| mixed.reads_filled_field(&Cone::of_condition(self.with_outside, invariant)),
         };
         let proofs = self.engine.prove_with_messages(mixed.for_induction(rules.clone())?, task)?;
 
         for claim in claims {
-            // A rule is proved only with all its copies.
+            // A rule can have copies for old commands, and needs a proof of each. `false` sorts first, so a failure
+            // wins.
             let results = rules.iter().zip(&proofs.rules).filter(|(rule, _)| rule.name.text == claim.name());
             if let Some((_, weakest)) = results.min_by_key(|(_, result)| **result == Induction::Proved) {
                 record(claim, weakest, &proofs);
             }
         }
         self.timers_advance |= proofs.timers_advance;
-        self.premises.add_proof(self.whole, &proofs);
+        self.premises.add_proof(self.with_outside, &proofs);
         proofs.beyond_service.iter().for_each(|invariant| self.premises.assume(format!("`{invariant}`")));
         Ok(())
     }
 
     fn search(&mut self, bound: Option<usize>, open: &mut [SearchGoal<'_, '_>]) -> Result<(), String> {
-        let mixed = MixedSystem::new(self.whole)?;
+        let mixed = MixedSystem::new(self.with_outside)?;
         let bound = bound.ok_or("the new version has no bound; `selvedge check` prints one")?;
         let choice = BoundChoice::Declared(bound);
-        let within = choice.describe(self.whole.new);
-        let mut cone = Cone::new(self.whole);
+        let within = choice.describe(self.with_outside.new);
+        let mut cone = Cone::new(self.with_outside);
         open.iter().for_each(|goal| cone.add_rule(&goal.rule));
         cone.close();
 
@@ -110,13 +117,15 @@ impl MessageJudge<'_> {
         let report = self.engine.check(&self.engine.declaration(system), None)?;
         for SearchGoal { claim, .. } in open.iter_mut() {
             let verdict = report.rules.iter().find(|rule| rule.name == claim.name()).map(|rule| rule.verdict);
-            claim.message_doubt = Some(match (verdict, &report.incomplete) {
-                (Some(Verdict::Holds), None) if let Some(reason) = claim.gap_in(self.engine, self.whole, choice) => {
+            claim.mixed_failure = Some(match (verdict, &report.incomplete) {
+                (Some(Verdict::Holds), None)
+                    if let Some(reason) = claim.gap_in_bound(self.engine, self.with_outside, choice) =>
+                {
                     reason
                 }
                 (Some(Verdict::Holds), None) => {
-                    claim.finding =
-                        ClaimEvidence::of_search(&report, claim.name(), choice, self.whole.new).map(established);
+                    claim.finding = ClaimEvidence::of_search(&report, claim.name(), choice, self.with_outside.new)
+                        .map(established_with_messages);
                     continue;
                 }
                 (Some(Verdict::Violated), _) => {
@@ -138,7 +147,7 @@ impl MessageJudge<'_> {
 /// Returns the rule of a claim that an induction may prove, as a goal or a lemma.
 fn safety_rule<'a>(claim: &RuleClaim<'a>) -> Option<&'a Rule> {
     let ClaimSubject::Rule(rule) = claim.subject else { return None };
-    let is_suitable = matches!(rule.kind, RuleKind::Always | RuleKind::Never) && !claim.is_restricted();
+    let is_suitable = matches!(rule.kind, RuleKind::Always | RuleKind::Never) && !claim.has_within();
     (is_suitable && matches!(claim.finding, None | Some(Conclusion::Established(_)))).then_some(rule)
 }
 
@@ -153,12 +162,12 @@ fn record(claim: &mut RuleClaim<'_>, result: &Induction, proofs: &Proofs) {
         return;
     }
 
-    let conclusion = if proofs.beyond_service.is_empty() { Conclusion::Established } else { established };
+    let conclusion = if proofs.beyond_service.is_empty() { Conclusion::Established } else { established_with_messages };
     claim.finding = ClaimEvidence::of_induction(result).map(conclusion);
     if let Induction::Failed { reason, .. } = result
         && !reason.is_empty()
     {
-        claim.message_doubt = Some(format!("with the commands of both versions at once, {reason}"));
+        claim.mixed_failure = Some(format!("with the commands of both versions at once, {reason}"));
     }
 }
 
@@ -166,8 +175,8 @@ fn record(claim: &mut RuleClaim<'_>, result: &Induction, proofs: &Proofs) {
 fn search_goal<'c, 'a>(claim: &'c mut RuleClaim<'a>) -> Option<SearchGoal<'c, 'a>> {
     let ClaimSubject::Rule(rule) = claim.subject else { return None };
 
-    // The system does not know when the step comes, so the rule must hold from every point of a run on. One over steps
-    // would not see the old commands.
+    // The system does not know when the rows are converted, so the rule must hold from every point of a run on. A rule
+    // over steps would not see the old commands.
     let is_suitable = match &rule.body {
         RuleBody::World(_) => true,
         RuleBody::Run(run) => run.premise.is_some() && run.nested.is_empty(),
@@ -184,10 +193,10 @@ fn rules_of(open: &[SearchGoal<'_, '_>]) -> Vec<Rule> {
     open.iter().map(|goal| goal.rule.clone()).collect()
 }
 
-fn established(evidence: ClaimEvidence) -> Conclusion {
+fn established_with_messages(evidence: ClaimEvidence) -> Conclusion {
     Conclusion::Established(evidence.with_messages())
 }
 
 fn give_up(claim: &mut RuleClaim<'_>, reason: &str) {
-    claim.message_doubt = Some(format!("its messages are not followed across this migration: {reason}"));
+    claim.mixed_failure = Some(format!("its messages are not followed across this migration: {reason}"));
 }

@@ -22,8 +22,8 @@ use super::observe::entity_named;
 use super::translate::{Gap, Translator, Types};
 use super::type_likeness::Likeness;
 use selvedge_spec::ir::{
-    Assignment, Change, Command, Effect, Emission, EntityId, Expr, Field, FieldId, ListEdit, Outcome, Path, Payload,
-    RelatedChange, StateId, System, Target, TypeKind, ValueExpr,
+    Assignment, Change, Command, Effect, Emission, EntityId, Expr, Field, FieldId, ListEdit, Lookup, Outcome, Path,
+    Payload, RelatedChange, StateId, System, Target, TypeKind, ValueExpr,
 };
 use std::collections::BTreeMap;
 
@@ -107,6 +107,20 @@ struct NormalResult<'a> {
     others: Vec<(Target, RowResult<'a>)>,
 }
 
+/// The sort key of a change of other rows.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum ChangeOrder {
+    /// A change with events. The sort is stable, so these keep their order.
+    AsDeclared,
+    ByTarget(EntityId, TargetOrder),
+}
+
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum TargetOrder {
+    Each(Expr),
+    One(Lookup),
+}
+
 /// The change of one row, and its events.
 struct RowResult<'a> {
     entity: EntityId,
@@ -136,8 +150,11 @@ enum WrittenValue {
     Absent,
     /// A constant or a computed number.
     Value(Expr),
-    /// A path, and true if its value can be absent.
-    Read(Path, bool),
+    /// The value at a path.
+    Read {
+        path: Path,
+        optional: bool,
+    },
     Record(Vec<Self>),
     List(Box<Self>, Vec<(ListEdit, Self)>),
 }
@@ -154,9 +171,9 @@ impl<'a> Translator<'a> {
         let mut others = also.iter().map(|also| self.related(also)).collect::<Result<Vec<_>, _>>()?;
         // All values are read before the step, so the order of changes shows only in the order of their events.
         others.sort_by_cached_key(|(target, row)| match target {
-            _ if !row.events.is_empty() => None,
-            Target::One(lookup) => Some((row.entity, Some(lookup.clone()), None)),
-            Target::Each { condition, .. } => Some((row.entity, None, Some(condition.clone()))),
+            _ if !row.events.is_empty() => ChangeOrder::AsDeclared,
+            Target::One(lookup) => ChangeOrder::ByTarget(row.entity, TargetOrder::One(lookup.clone())),
+            Target::Each { condition, .. } => ChangeOrder::ByTarget(row.entity, TargetOrder::Each(condition.clone())),
         });
         Ok(NormalResult { addressed, error, others })
     }
@@ -247,7 +264,7 @@ impl<'a> Translator<'a> {
             ValueExpr::Number(condition) if condition.is_condition() => WrittenValue::Value(self.condition(condition)?),
             ValueExpr::Number(number) => WrittenValue::Value(self.operand(number)?),
             ValueExpr::Path(path) => match self.value_for(path, types.old) {
-                Ok(place) => WrittenValue::Read(place.path, place.optional),
+                Ok(place) => WrittenValue::Read { path: place.path, optional: place.optional },
                 Err(Gap::NotSent) => WrittenValue::Absent,
                 Err(gap) => return Err(gap),
             },

@@ -2,6 +2,8 @@
 //!
 //! A field that an outcome does not write keeps its stored value. So if only one of the two sets `count = 0`, they differ
 //! wherever `self.count != 0`.
+//!
+//! Where two results cannot be compared, the condition is `TRUE`. That can only prevent a proof that they are equal.
 
 use super::{Existence, NormalPayload, NormalResult, RowResult, WrittenValue};
 use crate::diff::logic::{FALSE, TRUE, all, any, compare, constant, differ, not, some_row};
@@ -18,7 +20,8 @@ impl NormalResult<'_> {
             parts.push(match (first, second) {
                 _ if before.entity != after.entity => TRUE,
                 (Target::One(first), Target::One(second)) => {
-                    let keys = [first, second].map(|lookup| WrittenValue::Read(lookup.key.clone(), false));
+                    let keys =
+                        [first, second].map(|lookup| WrittenValue::Read { path: lookup.key.clone(), optional: false });
                     let row = Root::Other(Box::new(first.clone()));
                     any([keys[0].differs(&keys[1], old.identity(before.entity), old), before.differs(after, &row, old)])
                 }
@@ -46,10 +49,10 @@ impl RowResult<'_> {
         let fields = self.fields.keys().chain(other.fields.keys()).map(|id| {
             let field = old.entity(self.entity).field(*id);
             let unwritten = match self.existence {
-                Existence::Unchanged => WrittenValue::Read(
-                    Path { root: row.clone(), steps: vec![Step::Slot(Slot::Field(*id))] },
-                    field.optional,
-                ),
+                Existence::Unchanged => WrittenValue::Read {
+                    path: Path { root: row.clone(), steps: vec![Step::Slot(Slot::Field(*id))] },
+                    optional: field.optional,
+                },
                 Existence::Created | Existence::Deleted => WrittenValue::Absent,
             };
             let [one, other] = [self, other].map(|result| result.fields.get(id).unwrap_or(&unwritten));
@@ -98,7 +101,7 @@ impl WrittenValue {
 
     fn is_present(&self) -> Expr {
         match self {
-            Self::Read(path, true) => Expr::Is(path.clone(), true),
+            Self::Read { path, optional: true } => Expr::Is(path.clone(), true),
             other => constant(*other != Self::Absent),
         }
     }
@@ -106,7 +109,7 @@ impl WrittenValue {
     fn scalar(&self) -> Option<Expr> {
         match self {
             Self::Value(value) => Some(value.clone()),
-            Self::Read(path, _) => Some(Expr::Path(path.clone())),
+            Self::Read { path, .. } => Some(Expr::Path(path.clone())),
             Self::Absent | Self::Record(_) | Self::List(..) => None,
         }
     }
@@ -114,7 +117,7 @@ impl WrittenValue {
     fn of_key_field(field: Option<&Expr>) -> Self {
         match field {
             None => Self::Absent,
-            Some(Expr::Path(path)) => Self::Read(path.clone(), false),
+            Some(Expr::Path(path)) => Self::Read { path: path.clone(), optional: false },
             Some(Expr::Record(_, fields)) => {
                 Self::Record(fields.iter().map(|field| Self::of_key_field(field.as_ref())).collect())
             }
@@ -130,11 +133,11 @@ impl WrittenValue {
     fn part(&self, index: usize, field: &Field) -> Self {
         match self {
             Self::Record(parts) => parts[index].clone(),
-            Self::Read(path, _) if let Some(parts) = path.built_key() => Self::of_key_field(parts[index].as_ref()),
-            Self::Read(Path { root, steps }, _) => Self::Read(
-                Path { root: root.clone(), steps: [steps, &[Step::Field(index)][..]].concat() },
-                field.optional,
-            ),
+            Self::Read { path, .. } if let Some(parts) = path.built_key() => Self::of_key_field(parts[index].as_ref()),
+            Self::Read { path: Path { root, steps }, .. } => Self::Read {
+                path: Path { root: root.clone(), steps: [steps, &[Step::Field(index)][..]].concat() },
+                optional: field.optional,
+            },
             Self::Absent | Self::Value(_) | Self::List(..) => self.clone(),
         }
     }

@@ -1,4 +1,7 @@
 //! The commands in which two versions differ.
+//!
+//! The *slice* of a command is a text that describes what it does to a set of columns, the *cone*. Here the cone has
+//! all columns, so equal slices mean equal effects.
 
 use super::{Cone, Union};
 use selvedge_spec::ir::RuleBody;

@@ -40,15 +40,18 @@ pub(super) struct Cone<'a> {
     pub(super) inputs: BTreeSet<(usize, usize)>,
     /// The entities of which every step counts, even one that changes no column of the cone.
     watched: BTreeSet<EntityId>,
-    /// The inputs of the command that is being described, in the order in which it reads them.
+    /// The inputs of the command that is being described, in the order of reading. `slice` clears the list,
+    /// `read_input` extends it, and `input_name` reads it.
     order: Vec<usize>,
-    /// True if a command with `from` changes the cone. Messages hold each other back, so all of them count then.
+    /// True once `slice` has met a command with `from` that changes the cone. Messages hold each other back, so all of
+    /// them count then.
     has_messages: bool,
-    /// The old commands that have every step of their new namesake.
+    /// An option of `close`: the names of the commands that are not compared, because the old command is proved to have
+    /// every step of the new one.
     pub(super) stand_ins: BTreeSet<&'a str>,
-    /// Leaves out the instants at which timers are due.
+    /// An option of `close`: slices leave out the instants at which timers are due.
     pub(super) ignores_deadlines: bool,
-    /// True if something in the cone reads the clock, or has a `delay`.
+    /// True if something in the cone reads the clock, or has a `delay`. It is complete only after `close`.
     pub(super) is_timed: bool,
 }
 
@@ -208,18 +211,23 @@ impl<'a> Cone<'a> {
             self.slice_outcome(command, outcome, &scope, &mut parts);
         }
 
+        let inputs = self.describe_inputs(index, command);
+        Some(format!("{parts:?} {inputs:?} {}", self.union.timing(index)))
+    }
+
+    /// Describes the values and the origin of each input that the slice of a command has read.
+    fn describe_inputs(&mut self, index: usize, command: &Command) -> BTreeSet<String> {
         // A sender that has read a value which the bound lacks sends nothing, so each such input counts.
         command.reads.iter().for_each(|(input, _)| self.read_input(index, *input));
         self.columns.extend(command.reads.iter().map(|(_, field)| (command.entity, Slot::Field(*field))));
         let (version, declared) = self.union.declared(index);
         let inputs = declared.inputs.iter().enumerate().filter(|(input, _)| self.inputs.contains(&(index, *input)));
-        let inputs: BTreeSet<_> = inputs
+        inputs
             .map(|(input, field)| {
                 let name = self.input_name(index, input);
-                format!("{name}: {} {}", values(version, field, 0), self.union.origin(index, input))
+                format!("{name}: {} {}", values(version, field), self.union.origin(index, input))
             })
-            .collect();
-        Some(format!("{parts:?} {inputs:?} {}", self.union.timing(index)))
+            .collect()
     }
 
     /// Adds the texts of an outcome to the parts of a slice: its guard, and the changes that concern the cone.
@@ -253,12 +261,13 @@ impl<'a> Cone<'a> {
 
     /// Returns true if the cone depends on an event that a command emits.
     fn is_message(&self, command: usize, emission: &Emission) -> bool {
-        self.has_messages && self.union.sends_command(&self.union.declared(command).0.events[emission.event.0].name)
+        self.has_messages
+            && self.union.sends_command(&self.union.declaring_system(command).events[emission.event.0].name)
     }
 
     /// Describes an event with the fields that some command takes from it.
     fn describe_emission(&mut self, emission: &Emission, scope: &PathRoots) -> String {
-        let version = self.union.declared(scope.command.0).0;
+        let version = self.union.declaring_system(scope.command.0);
         let event = &version.events[emission.event.0];
 
         // A message that waits during the step meets the commands of the other version.

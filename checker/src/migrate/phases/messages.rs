@@ -4,6 +4,9 @@
 //! theirs as they like. The outbox is stricter: it hands a message to one version, and keeps it until that accepts. So the
 //! two receivers become one command, which has the old outcomes before the step and the new ones after it, and rejects in between.
 //! That leaves out the runs in which an old worker takes such a message after the step.
+//!
+//! The *step* converts the stored rows. A *receiver* is a command with `from`. A *gate* is an extra first outcome,
+//! which answers while the code of its version does not run.
 
 use super::{OLD, Phases, guarded};
 use crate::migrate::analysis::forget_analysis;
@@ -19,7 +22,8 @@ use selvedge_spec::ir::{
 /// A phased system for runs.
 pub(in crate::migrate) struct RunSystem {
     pub(in crate::migrate) system: System,
-    /// The command that stands for each one of the union, and then that which advances the phase.
+    /// The id in `system` of each command of the union, or `None` if it was removed. The next entry is the command that
+    /// advances the phase.
     pub(in crate::migrate) places: Vec<Option<CommandId>>,
 }
 
@@ -36,7 +40,7 @@ impl Phases<'_> {
         let Some((shared, receivers)) = with_messages(union) else {
             let commands = 0..union.system.commands.len();
             let removed: Vec<_> =
-                commands.filter(|it| has_sender(union.declared(*it).1) || may_block_step(union, *it)).collect();
+                commands.filter(|it| has_sender(union.declared_command(*it)) || may_block_step(union, *it)).collect();
             return Ok(self.without_commands(self.system(rules)?, &removed));
         };
 
@@ -61,7 +65,8 @@ impl Phases<'_> {
         let mut command = system.commands[receivers.new].clone();
         command.name = declared[receivers.new].name.clone();
 
-        // The last gate answers whenever the new code does not run, and would swallow the message.
+        // The last gate would swallow the message whenever the new code does not run. So it gets the same extra
+        // condition as the new outcomes, and never answers.
         let new_outcomes = command.outcomes.split_off(self.gate_count(system, CommandId(receivers.new)) - 1);
         let name = Name { text: "not executed, because the new code does not run yet".to_owned(), at: command.name.at };
         let idle = Outcome { wire: name.text.clone(), name, guard: None, ..new_outcomes[0].clone() };
@@ -119,7 +124,7 @@ fn may_block_step(union: &Union<'_>, index: usize) -> bool {
         return false;
     }
 
-    let mut emissions = union.declared(index).1.outcomes.iter().flat_map(Outcome::emissions);
+    let mut emissions = union.declared_command(index).outcomes.iter().flat_map(Outcome::emissions);
     with_new_events(union, index).is_err() || emissions.any(|emission| loses_receiver(union, emission.event))
 }
 

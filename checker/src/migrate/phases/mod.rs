@@ -29,17 +29,18 @@ use super::analysis::forget_analysis;
 use super::backfill;
 use super::bounds::BoundChoice;
 use super::by_hand;
-use super::conversion::{Conversion, constant};
+use super::conversion::{Conversion, ConversionPass, ConversionStep, SumEncoding, constant};
 use super::legal::{all_rows, legal_world};
 use super::renumber::Renumber;
 use super::time::{punctual, without_calendar};
-use super::union::{Union, as_old};
+use super::union::{CodeVersion, Union, as_old};
 use selvedge_spec::ir::{
     Assignment, Command, CommandId, Effect, Entity, EntityId, Expr, Literal, Lookup, Move, MoveId, Name, Outcome,
     OutcomeId, Path, RelatedChange, Root, Rule, RuleBody, Slot, SpanId, State, StateId, Step, System, Target,
 };
 use selvedge_spec::{declare_model, source};
 
+/// The entity of the phase and its command. [`Phases::advance`] replaces the guards of the three moves.
 const TEMPLATE: &str = "context phases {
     entity Phase {
         key id: Int;
@@ -88,7 +89,7 @@ pub(super) struct Phases<'a> {
     pub(super) purpose: Purpose,
     /// The condition that all rows satisfy the constraints of the old schema.
     old_legal: Expr,
-    /// The same for the new schema.
+    /// The condition that all rows satisfy the constraints of the new schema.
     new_legal: Expr,
     /// The condition that no timer is too late, if only such runs count.
     punctual: Option<Expr>,
@@ -104,8 +105,8 @@ impl<'a> Phases<'a> {
     pub(super) fn punctual(union: &'a Union<'a>, choice: BoundChoice) -> Self {
         let phases = Self::new(union, Purpose::Safety);
         let old_runs = Expr::All(vec![phases.is_in([OLD, BOTH]), phases.old_legal.clone()]);
-        let versions = [(old_runs, true), (phases.has_started(), false)];
-        let each = versions.map(|(runs, is_old)| Expr::Implies(runs.into(), punctual(union, choice, is_old).into()));
+        let versions = [(old_runs, CodeVersion::Old), (phases.has_started(), CodeVersion::New)];
+        let each = versions.map(|(runs, version)| Expr::Implies(runs.into(), punctual(union, choice, version).into()));
         Self { punctual: Some(Expr::All(each.into())), ..phases }
     }
 
@@ -120,7 +121,8 @@ impl<'a> Phases<'a> {
         Expr::In(Root::Other(self.phase_row().into()), phases.into())
     }
 
-    /// Adds conditions that every stored world satisfies, if the purpose needs them.
+    /// Strengthens a condition. An induction adds `known`, which every stored world satisfies. A punctual search adds
+    /// that no timer is late.
     fn assuming(&self, condition: Expr, known: &[&Expr]) -> Expr {
         let mut parts = vec![condition];
         if self.purpose == Purpose::Induction {
@@ -171,14 +173,15 @@ impl<'a> Phases<'a> {
         let mut row_commands = backfill::row_commands(self.union, &mut system, &advance)?;
 
         let closed = advance.outcomes.last().expect("the template has outcomes");
-        let watches_steps = rules.iter().any(|it| matches!(&it.body, RuleBody::Step(step) if step.command.is_none()));
+        let judges_all_commands =
+            rules.iter().any(|it| matches!(&it.body, RuleBody::Step(step) if step.command.is_none()));
         let has_step_rules = rules.iter().any(|it| matches!(it.body, RuleBody::Step(_)));
         if self.purpose == Purpose::Induction && !has_step_rules {
             without_calendar(self.union, &mut system);
         }
         for (index, command) in system.commands.iter_mut().enumerate() {
             if self.union.is_old(index) {
-                self.gate_old(command, closed, watches_steps);
+                self.gate_old(command, closed, judges_all_commands);
             } else {
                 self.gate_new(command, closed, has_step_rules);
             }
@@ -186,8 +189,8 @@ impl<'a> Phases<'a> {
         for command in &mut row_commands {
             let is_refused = Expr::Not(self.assuming(self.is_in([OLD]), &[&self.old_legal]).into());
             command.outcomes.insert(0, guarded(closed, is_refused.clone()));
-            if watches_steps {
-                command.outcomes.insert(0, self.ending(closed, is_refused));
+            if judges_all_commands {
+                command.outcomes.insert(0, self.ending_gate(closed, is_refused));
             }
         }
         if self.purpose == Purpose::Induction {
@@ -223,9 +226,9 @@ impl<'a> Phases<'a> {
 
     /// Completes the template's command, which advances the phase. Its outcome `converted` is the step.
     fn advance(&self, mut command: Command, system: &mut System) -> Result<Command, String> {
-        let mut conversion = Conversion::new(self.union, system, self.purpose == Purpose::Induction);
-        let changes = conversion.changes()?;
-        let equations = Expr::All(conversion.equations.unwrap_or_default());
+        let sums = if self.purpose == Purpose::Induction { SumEncoding::ExtraField } else { SumEncoding::Inline };
+        let ConversionStep { changes, equations } =
+            Conversion::new(self.union, system, ConversionPass::First, sums).into_step()?;
 
         let added = (0..self.union.new.entities.len()).map(EntityId);
         let added = added.filter(|id| !self.union.has_old_rows(*id));
@@ -236,6 +239,7 @@ impl<'a> Phases<'a> {
         let [created, _, converted, overlapping, switched, _] = &mut command.outcomes[..] else {
             unreachable!("the template has six outcomes")
         };
+        // The first worlds have the row of the phase. Once a gate has deleted it, the run must stay ended.
         created.effect = Effect::Keep;
         converted.guard = Some(self.assuming(in_phase(OLD), &[&self.old_legal, &are_empty, &equations]));
         converted.also = changes;
@@ -250,10 +254,8 @@ impl<'a> Phases<'a> {
         switched.guard = Some(switches);
 
         if self.union.has_backfill() {
-            let mut conversion = Conversion::new(self.union, system, self.purpose == Purpose::Induction);
-            conversion.is_repeated = true;
-            let also = conversion.changes()?;
-            let equations = Expr::All(conversion.equations.unwrap_or_default());
+            let ConversionStep { changes: also, equations } =
+                Conversion::new(self.union, system, ConversionPass::Repeated, sums).into_step()?;
             let guard = Some(self.assuming(in_phase(WRITTEN), &[&self.old_legal, &equations]));
             let wire = "converted again".to_owned();
             let again = Outcome { guard, effect: Effect::Move(CONVERT_AGAIN), also, wire, ..converted.clone() };
@@ -269,8 +271,8 @@ impl<'a> Phases<'a> {
     /// Lets an old command execute only while the old code runs. Online, it also gets what the database adds to its writes:
     /// the defaults of new columns, and the triggers of a backfill.
     ///
-    /// `watches_steps` says that some rule judges the steps of every command.
-    fn gate_old(&self, command: &mut Command, closed: &Outcome, watches_steps: bool) {
+    /// `judges_all_commands` says that some rule judges the steps of every command.
+    fn gate_old(&self, command: &mut Command, closed: &Outcome, judges_all_commands: bool) {
         command.name = as_old(&command.name);
         let mut runs = vec![self.assuming(self.is_in([OLD]), &[&self.old_legal])];
         if !self.union.offline {
@@ -299,8 +301,8 @@ impl<'a> Phases<'a> {
         }
         let is_refused = Expr::Not(Expr::Any(runs).into());
         command.outcomes.insert(0, guarded(closed, is_refused.clone()));
-        if watches_steps && (!self.stays_legal_for_old_code() || self.union.has_backfill()) {
-            command.outcomes.insert(0, self.ending(closed, is_refused));
+        if judges_all_commands && (!self.stays_legal_for_old_code() || self.union.has_backfill()) {
+            command.outcomes.insert(0, self.ending_gate(closed, is_refused));
         }
     }
 
@@ -311,7 +313,7 @@ impl<'a> Phases<'a> {
         if self.union.has_backfill() {
             // The second gate exists even if it never answers, because `after_gates` counts it.
             let is_refused = if has_step_rules { self.is_in([WRITTEN]) } else { Expr::Any(Vec::new()) };
-            command.outcomes.insert(0, self.ending(closed, is_refused));
+            command.outcomes.insert(0, self.ending_gate(closed, is_refused));
         }
     }
 
@@ -320,9 +322,12 @@ impl<'a> Phases<'a> {
         phased.command(command).outcomes.len() - self.union.system.command(command).outcomes.len()
     }
 
-    /// A gate that ends the run by deleting the row of the phase, without which no rule applies and no command executes.
-    /// A refused command is no step, but a rule over steps would take an ordinary gate for one that changes nothing.
-    fn ending(&self, closed: &Outcome, is_refused: Expr) -> Outcome {
+    /// A gate that ends the run by deleting the row of the phase, without which no rule applies and no command
+    /// executes.
+    ///
+    /// A command whose code does not run takes no real step. With an ordinary gate, a rule over steps would still judge
+    /// it, as a step that changes nothing.
+    fn ending_gate(&self, closed: &Outcome, is_refused: Expr) -> Outcome {
         let is_judged =
             if self.union.has_backfill() { self.is_in([BOTH, NEW, WRITTEN]) } else { self.is_in([BOTH, NEW]) };
         let mut ends = guarded(closed, Expr::All(vec![is_judged, is_refused]));

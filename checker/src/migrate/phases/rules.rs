@@ -1,4 +1,10 @@
 //! The rules of a phased system.
+//!
+//! A *phased system* executes old commands, then the *step* that converts the stored rows, and then new commands. Each
+//! command has *gates*: extra first outcomes, which answer while its code does not run and shift the ids of the
+//! declared outcomes.
+//!
+//! The new rules apply only from the step on: `always P` becomes `always (the step has happened implies P)`.
 
 use super::{BOTH, CONVERTED, Phases, SWITCHED, WRITTEN};
 use crate::migrate::backfill;
@@ -26,6 +32,7 @@ impl Phases<'_> {
     }
 
     fn step_rule(&self, step: &StepBody, kind: RuleKind) -> StepBody {
+        // With a backfill, an old command that writes ends in the phase `Written`.
         let is_judged = if self.union.has_backfill() {
             Expr::Any(vec![self.is_running(), self.is_in([WRITTEN])])
         } else {
@@ -59,8 +66,9 @@ impl Phases<'_> {
         }
 
         // The migration does not stop halfway.
-        let command = CommandId(self.union.system.commands.len());
-        let advances = Fairness { strong: false, command, outcome: None, alternatives: Vec::new(), any_row: false };
+        let advance = CommandId(self.union.system.commands.len());
+        let advances =
+            Fairness { strong: false, command: advance, outcome: None, alternatives: Vec::new(), any_row: false };
         let stops = Fairness { strong: true, outcome: Some(SWITCHED), ..advances.clone() };
         // A timer that stays due fires.
         let timers = self.union.timers.iter().filter(|(index, _)| !self.union.is_old(*index));

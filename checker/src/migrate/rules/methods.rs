@@ -1,29 +1,10 @@
 //! Applies the methods to the claims, the cheapest first.
 //!
-//! A claim is *open* while it has no `finding`, and a method works on open claims. Only two also take a finding back:
-//! `check_new_version` and `search_guided`. For example, a rule that the migration cannot affect *inherits* its verdict
-//! from the old version, so no induction has it as a goal. If the new version breaks it in an empty database,
-//! `check_new_version` still refutes it.
+//! A *claim* is mostly a rule of the new version. It is *open* while it has no `finding`, and a method works on open
+//! claims. A rule that the migration cannot affect *inherits* its verdict from the old version.
 //!
-//! Correct verdicts need this much of the order:
-//!
-//! 1. `classify` comes first. It sets `sender`, without which a search that delivers no message would establish a rule
-//!    that depends on one. It also closes the rules that the methods would judge on the wrong steps.
-//! 2. `search_briefly` precedes `keep_unaffected`. It skips closed claims, and so would not find a short path on which
-//!    the old version breaks an inherited rule.
-//! 3. `keep_unaffected` precedes `check_new_version` and `search_guided`, which test what it has inherited. If the check
-//!    is incomplete, it opens those claims again.
-//! 4. `check_new_version` is skipped only if the migration is refused already.
-//!
-//! The rest of the order decides the time, how much is proved, and which path or reason is printed:
-//!
-//! | result | from | used by |
-//! |---|---|---|
-//! | numbers that may break a rule | `prove` | `search_small_bounds` |
-//! | `searched` | the searches in bounds | `search_guided`, which skips what they establish |
-//! | `obstacle` | each search in a bound | the report, which has the last, so declared bounds follow small ones |
-//! | `is_inductive`, `timers_advance` | the inductions | `check_new_version` and `judge_timers`, which skip what is proved |
-//! | invariants | `check_new_version` | the later inductions |
+//! The *phased system* executes old commands, converts the rows, and executes new commands. Its searches and proofs
+//! follow no messages. The *mixed system* has both versions at once, with their messages and outside systems.
 
 use super::{RuleClaims, cone_of};
 use crate::diff::command_likenesses;
@@ -41,75 +22,84 @@ use selvedge_engine::unbounded::Induction;
 use selvedge_engine::unbounded::internal::Inference;
 use selvedge_spec::ir::Rule;
 use std::cell::LazyCell;
+use std::ops::RangeInclusive;
 
 /// The words by which the engine's reason for a failed induction names a construct that it cannot encode.
 /// [`Induction::Failed`] has that fact only as text.
 const UNSUPPORTED_CONSTRUCT: &str = "does not cover";
 
-impl RuleClaims<'_> {
-    /// Applies all methods. The header of this module says which of them may change places.
-    pub(super) fn decide(&mut self, engine: &MigrationEngine<'_>) {
-        self.classify(engine);
-        self.try_quick_methods(engine);
-        self.try_without_messages(engine);
-        self.check_new_version_and_use_its_invariants(engine);
-        self.try_slow_methods(engine);
-        self.judge_timers(engine);
-    }
+/// The numbers that make no hint. This is a heuristic: the usual samples begin with 1 and 2 anyway.
+const ORDINARY_NUMBERS: RangeInclusive<i64> = 0..=2;
 
-    fn try_quick_methods(&mut self, engine: &MigrationEngine<'_>) {
+/// The maximum number of hints. An input gets only a few values, so more hints would displace the usual samples.
+const MAX_HINTS: usize = 2;
+
+impl RuleClaims<'_> {
+    /// Applies all methods. Where a comment says "must", correct verdicts depend on the order. Elsewhere the order
+    /// decides only the time, how much is proved, and which path or reason is printed.
+    pub(super) fn decide(&mut self, engine: &MigrationEngine<'_>) {
+        // This must come first, or a search that delivers no message would establish a rule that depends on messages.
+        self.classify(engine);
+
+        // The search must precede `keep_unaffected`, to find short paths on which the old version breaks a rule.
         self.search_briefly(engine);
-        if let Some(whole) = engine.whole {
-            self.keep_unaffected(whole);
+        if let Some(with_outside) = engine.with_outside {
+            self.keep_unaffected(with_outside);
         }
         self.replay_known_paths(engine);
-    }
 
-    fn try_without_messages(&mut self, engine: &MigrationEngine<'_>) {
-        let numbers = self.prove(engine, |claim| !claim.needs_messages());
-        self.search_small_bounds(engine, &numbers);
+        // The report gives the failure of the last search, so the declared bounds follow the small ones.
+        let hints = self.prove_in_phases(engine, |claim| !claim.needs_messages());
+        self.search_small_bounds(engine, &hints);
         self.search_declared_bounds(engine);
-    }
 
-    fn check_new_version_and_use_its_invariants(&mut self, engine: &MigrationEngine<'_>) {
-        // The proof file usually has all the invariants. If not, the check of the new version infers them.
-        if !engine.known_proofs().is_empty() {
-            self.judge_with_messages(engine, |judge, claims| judge.prove(claims, Inference::Narrow));
-        }
-        // With messages, the check of a faulty version is long, and a refusal should not wait for further reasons.
-        if !self.is_refused() || !self.all.iter().any(RuleClaim::needs_messages) {
-            self.check_new_version(engine);
-        }
-        self.judge_with_messages(engine, |judge, claims| judge.prove(claims, Inference::Narrow));
-    }
-
-    fn try_slow_methods(&mut self, engine: &MigrationEngine<'_>) {
-        // The guided search breaks a false rule far sooner than the solver gives up on it, so it comes first.
+        // These two must follow `keep_unaffected`: they test the inherited verdicts, and can take them back.
+        self.check_new_version_and_use_its_invariants(engine);
         self.search_guided(engine);
+
+        // The guided search breaks a false rule far sooner than the solver gives up on it, so these proofs come last.
         if !self.is_refused() {
-            self.prove(engine, |claim| claim.sender.is_some());
+            // The other claims that need messages read outside items, which the phased system lacks.
+            self.prove_in_phases(engine, |claim| claim.sender.is_some());
         }
-        self.judge_with_messages(engine, |judge, claims| {
+        self.judge_in_mixed_system(engine, |judge, claims| {
             judge.prove(claims, Inference::Wide);
             judge.search_bounds(claims);
         });
+        self.judge_timers(engine);
     }
 
-    fn judge_with_messages(
+    fn check_new_version_and_use_its_invariants(&mut self, engine: &MigrationEngine<'_>) {
+        // The proof file usually has all the invariants, and the check skips what is proved with them.
+        if !engine.known_proofs().is_empty() {
+            self.judge_in_mixed_system(engine, |judge, claims| judge.prove(claims, Inference::Narrow));
+        }
+        // The check must run unless the migration is refused already. With messages, the check of a faulty version is
+        // long, and a refusal should not wait for further reasons.
+        if !self.is_refused() || !self.all.iter().any(RuleClaim::needs_messages) {
+            self.check_new_version(engine);
+        }
+        // The check has added the invariants that it inferred to `known_proofs`.
+        self.judge_in_mixed_system(engine, |judge, claims| judge.prove(claims, Inference::Narrow));
+    }
+
+    /// Does nothing if the migration is refused already, or if the outside items of the versions cannot be merged.
+    fn judge_in_mixed_system(
         &mut self,
         engine: &MigrationEngine<'_>,
         work: fn(&mut MessageJudge<'_>, &mut [RuleClaim<'_>]),
     ) {
-        if let Some(whole) = engine.whole
+        if let Some(with_outside) = engine.with_outside
             && !self.is_refused()
         {
-            let mut judge = MessageJudge { engine, whole, premises: &mut self.premises, timers_advance: false };
+            let mut judge = MessageJudge { engine, with_outside, premises: &mut self.premises, timers_advance: false };
             work(&mut judge, &mut self.all);
             self.timers_advance |= judge.timers_advance;
         }
     }
 
-    /// Finds the claims that depend on messages, and settles those that need no method or suit none.
+    /// Sets the `sender` of each claim. Closes the claims that need no method, and the rules that the methods would
+    /// judge on the wrong steps.
     fn classify(&mut self, engine: &MigrationEngine<'_>) {
         for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none() && !claim.is_outside) {
             claim.sender = sender_in(engine.union, &cone_of(engine.union, &[claim]));
@@ -129,7 +119,7 @@ impl RuleClaims<'_> {
 
     /// Establishes the claims that the migration cannot affect.
     fn keep_unaffected(&mut self, union: &Union<'_>) {
-        // These proofs relate columns and states by their names.
+        // `command_likenesses` matches columns and states by their names, so a rename makes its proofs useless.
         let keeps_names = union.keeps_wire_names();
         let likenesses = LazyCell::new(|| command_likenesses(union.old, union.new, &self.options.check));
 
@@ -149,9 +139,12 @@ impl RuleClaims<'_> {
         }
     }
 
-    /// Tries induction without messages for some claims. Returns a few numbers from the counterexamples to induction,
-    /// which the searches in small bounds try as inputs.
-    fn prove(&mut self, engine: &MigrationEngine<'_>, is_due: fn(&RuleClaim<'_>) -> bool) -> Vec<i64> {
+    /// Tries induction over the phased system for some claims. A command with `from` or `reads` can come with any
+    /// inputs there, which only adds runs. So a proof also counts for a claim that depends on such a command.
+    ///
+    /// Returns *hints*: numbers from the counterexamples to induction, for the searches in small bounds to try as
+    /// inputs.
+    fn prove_in_phases(&mut self, engine: &MigrationEngine<'_>, is_due: fn(&RuleClaim<'_>) -> bool) -> Vec<i64> {
         let open: Vec<_> = self.all.iter_mut().filter(|claim| claim.wants_proof() && is_due(claim)).collect();
         if open.is_empty() {
             return Vec::new();
@@ -174,15 +167,15 @@ impl RuleClaims<'_> {
                     claim.finding = ClaimEvidence::of_induction(proved).map(Conclusion::Established);
                 }
                 Ok(Induction::Failed { numbers, reason }) => {
-                    claim.doubt = Some(advice_after_induction(reason));
-                    hints.extend(numbers.iter().filter(|number| !(0..=2).contains(*number)));
+                    claim.proof_failure = Some(advice_after_induction(reason));
+                    hints.extend(numbers.iter().filter(|number| !ORDINARY_NUMBERS.contains(*number)));
                 }
-                Err(reason) => claim.doubt = Some(reason.clone()),
+                Err(reason) => claim.proof_failure = Some(reason.clone()),
             }
         }
-        // An input gets only a few values, so more hints would displace the usual samples.
+        // Only two hints stay, so removing adjacent repeats is enough to make them differ.
         hints.dedup();
-        hints.truncate(2);
+        hints.truncate(MAX_HINTS);
         hints
     }
 }

@@ -1,6 +1,7 @@
 //! Finds the verdict on each rule of the new version.
 //!
-//! A path refutes a rule, also one that the new version takes in a new database. Without one, the first of these that applies establishes it:
+//! A counterexample refutes a rule, also if the new version takes that path in a new database. Otherwise the first of
+//! these that applies establishes the rule:
 //!
 //! 1. The migration cannot affect it.
 //! 2. Induction proves it.
@@ -8,7 +9,8 @@
 //!    by `--bound` or by `within`.
 //! 4. The same two methods succeed with messages and outside systems.
 //!
-//! A constraint establishes nothing: a command that would break it fails, and its message then holds back its row.
+//! An SQL constraint establishes no rule. A command that would break the constraint fails, and a message that sends
+//! that command then blocks the later messages of its row.
 //!
 //! This module lists the claims and records their findings. `methods` has the order of the work, and the reasons for it.
 
@@ -41,15 +43,16 @@ pub(super) struct RuleClaims<'a> {
     /// The service of the new version.
     new: &'a Declaration,
     options: &'a MigrateOptions,
+    /// The index of the bound that `--bound` selects, or that applies without it; `None` if no bound is declared.
     default_bound: Option<usize>,
     all: Vec<RuleClaim<'a>>,
     /// The findings about built-in rules, each with its subject. These have an entry only if they are not established.
-    further: Vec<(String, Conclusion)>,
-    /// True if an induction has proved that built-in rule.
+    built_in_findings: Vec<(String, Conclusion)>,
+    /// True once an induction with messages has proved the built-in rule `timers_advance`.
     timers_advance: bool,
     /// The problems that [`ClaimSubject::LegalRows`] takes over.
     undecided_rows: String,
-    /// What the findings assume of the stored rows.
+    /// The assumptions of the findings about the stored rows. `examine` collects them.
     pub(super) premises: RowPremises,
 }
 
@@ -64,9 +67,16 @@ impl<'a> RuleClaims<'a> {
         let chosen = options.check.bound.as_deref();
         let has_bound = chosen.is_some() || !system.bounds.is_empty();
         let default_bound = if has_bound { Some(new.bound(chosen)?.0) } else { None };
-        let (all, further, undecided_rows, premises) = Default::default();
-        let mut claims =
-            Self { new, options, default_bound, all, further, timers_advance: false, undecided_rows, premises };
+        let mut claims = Self {
+            new,
+            options,
+            default_bound,
+            all: Vec::new(),
+            built_in_findings: Vec::new(),
+            timers_advance: false,
+            undecided_rows: String::new(),
+            premises: RowPremises::default(),
+        };
         for rule in &system.as_declared().rules {
             claims.add(checklist.add(format!("rule `{}`", rule.name)), ClaimSubject::Rule(rule));
         }
@@ -74,22 +84,23 @@ impl<'a> RuleClaims<'a> {
             claims.add(checklist.add(format!("rule `{RESETTABLE}`")), ClaimSubject::Resettable);
         }
 
+        // A skipped name that belongs to no claim must be that of a built-in rule.
         for name in options.skipped_rules.iter().filter(|name| claims.all.iter().all(|claim| claim.name() != *name)) {
             if rules_of(system.as_declared()).iter().all(|rule| rule.name != *name) {
                 return Err(CommandError::usage(format!("--skip-rule {name}: the new declaration has no such rule")));
             }
-            claims.further.push((format!("rule `{name}`"), skipped()));
+            claims.built_in_findings.push((format!("rule `{name}`"), skipped()));
         }
         Ok(claims)
     }
 
-    /// Takes over the entry of the rows, with the problems that are left.
+    /// Adds the claim that the converted rows are legal, with the problems that the proofs about single rows left open.
     pub(super) fn add_legal_rows(&mut self, entry: EntryId, problems: String) {
         self.undecided_rows = problems;
         self.add(entry, ClaimSubject::LegalRows);
     }
 
-    /// Takes over the entry of the triggers.
+    /// Adds the claim that the triggers of a backfill change nothing that new code writes.
     pub(super) fn add_settled(&mut self, entry: EntryId) {
         self.add(entry, ClaimSubject::Settled);
     }
@@ -101,14 +112,13 @@ impl<'a> RuleClaims<'a> {
             subject,
             bound,
             finding: None,
-            searched: None,
-            is_search_complete: false,
+            passed_search: None,
             is_inductive: false,
-            doubt: None,
+            proof_failure: None,
             is_outside: false,
             sender: None,
-            message_doubt: None,
-            obstacle: None,
+            mixed_failure: None,
+            search_failure: None,
         };
 
         if let ClaimSubject::Rule(rule) = subject {
@@ -139,21 +149,28 @@ impl<'a> RuleClaims<'a> {
         // A message can leave the service, and its answer come back.
         let declared = [old.system.as_declared(), self.new.system.as_declared()];
         let conversions = [&steps.conversions[..], &outside_conversions(declared)].concat();
-        let whole = Union::new(declared, &conversions, self.options).ok();
+        let with_outside = Union::new(declared, &conversions, self.options).ok();
 
         match Union::new([&old.system, &self.new.system], &steps.conversions, self.options) {
             Ok(union) => {
-                let engine = MigrationEngine::new([old, self.new], &union, whole.as_ref(), observer);
+                let engine = MigrationEngine::new([old, self.new], &union, with_outside.as_ref(), observer);
                 self.decide(&engine);
                 self.add_premises_of_searches(&engine);
             }
             Err(reason) => {
-                self.all.iter_mut().for_each(|claim| claim.obstacle = Some(reason.clone()));
+                // No system can hold the rows of both versions, so the claims stay open unless the new version alone
+                // refutes them. That check needs no conversions.
+                self.all.iter_mut().for_each(|claim| claim.search_failure = Some(reason.clone()));
                 let apart = Union::new([&old.system, &self.new.system], &[], self.options).expect("no rows are merged");
                 self.check_new_version(&MigrationEngine::new([old, self.new], &apart, None, observer));
             }
         }
 
+        self.record_findings(checklist)
+    }
+
+    /// Returns true if some claim is established only within a bound.
+    fn record_findings(&self, checklist: &mut Checklist) -> bool {
         let mut is_bounded = false;
         for claim in &self.all {
             let within = self.sufficient_search(claim);
@@ -162,7 +179,7 @@ impl<'a> RuleClaims<'a> {
             let finding = if self.accepts_refutation(claim) { None } else { finding };
             checklist.record(claim.entry, finding.unwrap_or_else(|| self.without_verdict(claim)).into());
         }
-        for (subject, finding) in &self.further {
+        for (subject, finding) in &self.built_in_findings {
             let entry = checklist.add(subject.clone());
             checklist.record(entry, finding.clone().into());
         }
@@ -178,7 +195,7 @@ impl<'a> RuleClaims<'a> {
     /// The findings so far, without the refutations that the user expects.
     fn binding_findings(&self) -> impl Iterator<Item = &Conclusion> {
         let binding = self.all.iter().filter(|claim| !self.accepts_refutation(claim));
-        binding.flat_map(|claim| &claim.finding).chain(self.further.iter().map(|(_, finding)| finding))
+        binding.flat_map(|claim| &claim.finding).chain(self.built_in_findings.iter().map(|(_, finding)| finding))
     }
 
     fn is_refused(&self) -> bool {
@@ -213,7 +230,7 @@ impl<'a> RuleClaims<'a> {
             // Where a proof is possible, only the user can settle for a bound.
             (_, BoundChoice::Declared(_)) => !claim.wants_proof() || self.options.check.bound.is_some(),
         };
-        if suffices { claim.searched.clone() } else { None }
+        if suffices { claim.passed_search.clone() } else { None }
     }
 
     /// The conclusion for a claim that no method has decided, with the reason of each.
@@ -237,16 +254,16 @@ impl<'a> RuleClaims<'a> {
 /// Says how far each method got with an open claim.
 fn open_reasons(claim: &RuleClaim<'_>) -> Vec<String> {
     let mut reasons = Vec::new();
-    reasons.extend(claim.searched.as_ref().map(|evidence| format!("it {}", evidence.scope())));
-    reasons.extend(claim.doubt.clone());
+    reasons.extend(claim.passed_search.as_ref().map(|evidence| format!("it {}", evidence.scope())));
+    reasons.extend(claim.proof_failure.clone());
 
-    // Small bounds grow until a search is incomplete, so the obstacle of the last is no news once one was complete.
-    let holds_in_small_bound = claim.bound.is_none() && claim.searched.is_some();
-    if let Some(obstacle) = &claim.obstacle
+    // Small bounds grow until a search is incomplete. That failure is expected if a smaller search has passed.
+    let holds_in_small_bound = claim.bound.is_none() && claim.passed_search.is_some();
+    if let Some(failure) = &claim.search_failure
         && !holds_in_small_bound
-        && !reasons.contains(obstacle)
+        && !reasons.contains(failure)
     {
-        reasons.push(obstacle.clone());
+        reasons.push(failure.clone());
     }
 
     reasons.extend(reason_about_messages(claim));
@@ -255,7 +272,7 @@ fn open_reasons(claim: &RuleClaim<'_>) -> Vec<String> {
 
 /// Says why the methods with messages have not established a claim, if it needs them.
 fn reason_about_messages(claim: &RuleClaim<'_>) -> Option<String> {
-    if let Some(doubt) = &claim.message_doubt {
+    if let Some(doubt) = &claim.mixed_failure {
         Some(doubt.clone())
     } else if let Some(name) = &claim.sender {
         Some(format!("it depends on `{name}`, whose messages and reads were not followed for this rule"))

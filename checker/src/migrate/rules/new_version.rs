@@ -1,7 +1,7 @@
 //! Checks the new version alone, so that no migration passes to a version that `selvedge check` refutes.
 //!
-//! That the migration leaves a rule untouched saves its proof, but never this check. Only an induction saves it, since the
-//! runs across a migration include those of a new database.
+//! A rule that the migration cannot affect *inherits* its verdict from the old version, but is still checked here. A
+//! rule that induction has proved needs no check, since the runs across a migration include those of a new database.
 
 use super::RuleClaims;
 use crate::migrate::claim::{ClaimSubject, RuleClaim, refuted_alone};
@@ -35,18 +35,19 @@ impl RuleClaims<'_> {
             if let Some(rule) = report.iter().find_map(|report| claim.violation(report)) {
                 claim.finding = Some(refuted_alone(engine, rule));
             } else if claim.is_inherited() && gap.is_some() {
+                // Nothing has proved the rule for the old version, so an inherited verdict needs a finished check.
                 claim.finding = None;
-                claim.doubt.clone_from(&gap);
+                claim.proof_failure.clone_from(&gap);
             }
         }
 
         for rule in report.iter().flat_map(|report| &report.rules) {
             if rule.verdict == Verdict::Violated && built_in.contains(&rule.name) {
-                self.further.push((format!("rule `{}`", rule.name), refuted_alone(engine, rule)));
+                self.built_in_findings.push((format!("rule `{}`", rule.name), refuted_alone(engine, rule)));
             }
         }
         if let Some(cause) = gap {
-            self.further.push(("the built-in rules".to_owned(), self.undecided(cause)));
+            self.built_in_findings.push(("the built-in rules".to_owned(), self.undecided(cause)));
         }
     }
 
@@ -70,7 +71,8 @@ impl RuleClaims<'_> {
     }
 }
 
-/// Returns true if an induction and a check may start in different worlds: the first rows of the old version, and of the new.
+/// Returns true if a bound of either version starts with rows. The induction starts from the old first rows and the
+/// check from the new ones, so a proof then does not replace the check.
 fn has_first_rows(engine: &MigrationEngine<'_>) -> bool {
     let mut bounds = [engine.union.old, engine.union.new].into_iter().flat_map(|it| &it.as_declared().bounds);
     bounds.any(|bound| bound.start.iter().any(|start| !start.rows.is_empty()))

@@ -1,4 +1,7 @@
 //! Seeks counterexamples in runs across the migration, with messages, any values and any number of rows.
+//!
+//! The runs begin as the paths that checks of the two versions have found, with the conversion of the rows [spliced
+//! in](crate::migrate::spliced). They can only refute a claim, so skipping them establishes nothing.
 
 use super::RuleClaims;
 use crate::migrate::bounds::BoundChoice;
@@ -25,7 +28,8 @@ impl RuleClaims<'_> {
     /// Lets the guided search vary those paths, for the claims that are still undecided.
     pub(super) fn search_guided(&mut self, engine: &MigrationEngine<'_>) {
         let due = self.safety_claims(|claim| {
-            claim.finding.is_none() && self.sufficient_search(claim).is_none() || may_be_mended(claim, engine)
+            claim.finding.is_none() && self.sufficient_search(claim).is_none()
+                || is_inherited_despite_changes(claim, engine)
         });
         self.run(engine, &due, RunEffort::Longest);
     }
@@ -45,40 +49,43 @@ impl RuleClaims<'_> {
         for index in due {
             let claim = &mut self.all[*index];
             if let Some(rule) = claim.violation(&report) {
-                claim.finding = Some(refuted(&format!("{} in this run", claim.failure()), engine, rule));
+                claim.finding = Some(refuted(&format!("{} in this run", claim.violation_words()), engine, rule));
             }
         }
     }
 }
 
-/// Returns true for a rule that holds as in the old version although its commands have changed. The old ones may have broken
-/// it, and a check of the new version would not show that.
-fn may_be_mended(claim: &RuleClaim<'_>, engine: &MigrationEngine<'_>) -> bool {
-    let (ClaimSubject::Rule(rule), Some(whole)) = (claim.subject, engine.whole) else { return false };
-    claim.is_inherited() && !claim.is_inductive && is_touched(whole, rule)
+/// Returns true for an unproved rule that takes its verdict from the old version although its commands have changed.
+/// The old commands may have broken the rule, and a check of the new version would not show that.
+fn is_inherited_despite_changes(claim: &RuleClaim<'_>, engine: &MigrationEngine<'_>) -> bool {
+    let (ClaimSubject::Rule(rule), Some(with_outside)) = (claim.subject, engine.with_outside) else { return false };
+    claim.is_inherited() && !claim.is_inductive && is_touched(with_outside, rule)
 }
 
+/// Returns true if the migration changes something on which a rule depends.
 pub(super) fn is_touched(union: &Union<'_>, rule: &Rule) -> bool {
     let mut cone = Cone::new(union);
     cone.add_rule(rule);
     !cone.close()
 }
 
-/// Executes runs until one of some phased rules breaks; `None` if there can be none.
+/// Executes runs until one of `rules` breaks. Returns `None` if a limit is reached, if the runs might not be real, or
+/// if they cannot be set up.
 pub(super) fn report_of_runs(
     engine: &MigrationEngine<'_>,
     rules: &dyn Fn(&Phases<'_>) -> Vec<Rule>,
     effort: RunEffort,
 ) -> Option<Report> {
-    let whole = engine.whole.filter(|whole| has_real_runs(whole) && engine.stop().is_none())?;
-    let phases = Phases::punctual(whole, BoundChoice::Small(1));
+    let with_outside =
+        engine.with_outside.filter(|with_outside| has_real_runs(with_outside) && engine.stop().is_none())?;
+    let phases = Phases::punctual(with_outside, BoundChoice::Small(1));
     let rules = rules(&phases);
     let method = if effort == RunEffort::First { "paths of both versions" } else { "guided search" };
     engine.announce(method, rules.iter().map(|rule| rule.name.as_str()));
 
     let mut phased = phases.for_runs(rules).ok()?;
     let paths = engine.paths.each_ref().map(|paths| paths.to_outcomes(&engine.options(None)));
-    let seeds = spliced_runs(whole, &phased, paths);
+    let seeds = spliced_runs(with_outside, &phased, paths);
 
     // A report of runs knows a rule by its name, which the copies for old commands share.
     let mut names = BTreeMap::new();

@@ -1,4 +1,7 @@
 //! The searches of both versions within bounds, which refute claims or establish them for those bounds.
+//!
+//! A *claim* is a statement to be decided, mostly a rule. A *declared* bound comes from the new version. A *small*
+//! bound is made up: a few rows of each entity, and sample values for the inputs.
 
 use super::{RuleClaims, cone_of};
 use crate::migrate::bounds::BoundChoice;
@@ -6,16 +9,17 @@ use crate::migrate::claim::{ClaimSubject, RuleClaim, record_search};
 use crate::migrate::engine::{MigrationEngine, SearchExtent};
 use crate::migrate::influence::Cone;
 use crate::migrate::phases::{Phases, Purpose};
+use selvedge_engine::checklist::EntryId;
 use selvedge_engine::report::Report;
 
 const NEEDS_DELAY: &str = "it breaks if a timer is late, and no `delay` is assumed across a migration";
 
-/// The worlds of the first search, which only looks for short paths.
+/// The maximum number of worlds in the first search, which only looks for short paths.
 const FIRST_WORLDS: usize = 2_000;
-/// The worlds of a search in a small bound.
+/// The maximum number of worlds in a search in a small bound.
 const SMALL_WORLDS: usize = 50_000;
-/// The most rows of each entity in a small bound.
-const MOST_ROWS: usize = 4;
+/// The maximum number of rows of each entity in a small bound.
+const MAX_ROWS: usize = 4;
 
 impl RuleClaims<'_> {
     /// Seeks short counterexamples, before any proof is tried.
@@ -31,10 +35,18 @@ impl RuleClaims<'_> {
     pub(super) fn search_small_bounds(&mut self, engine: &MigrationEngine<'_>, numbers: &[i64]) {
         let small = |rows| SearchExtent { bound: BoundChoice::Small(rows), worlds: Some(SMALL_WORLDS), numbers };
         // Each further row multiplies the orders of the instants.
-        for rows in 2..=if engine.union.uses_time() { 2 } else { MOST_ROWS } {
-            self.search(engine, small(rows), &|it| suits_small_bound(it) && (rows == 2 || it.is_search_complete));
+        let max_rows = if engine.union.uses_time() { 2 } else { MAX_ROWS };
+
+        // The bound of a claim grows as long as its searches are complete.
+        let mut completed = self.search(engine, small(2), &suits_small_bound);
+        for rows in 3..=max_rows {
+            completed = self.search(engine, small(rows), &|claim| completed.contains(&claim.entry));
         }
-        self.search(engine, small(1), &|it| suits_small_bound(it) && it.searched.is_none() && !it.is_search_complete);
+
+        // One row is the fallback for a claim that has outgrown the limit without passing any search.
+        self.search(engine, small(1), &|claim| {
+            suits_small_bound(claim) && claim.passed_search.is_none() && !completed.contains(&claim.entry)
+        });
     }
 
     /// Searches the bound of each claim to its end, and then the further ones.
@@ -51,8 +63,8 @@ impl RuleClaims<'_> {
 
     /// Seeks counterexamples in the other bounds that apply to a rule. As in a check, these need not be finished.
     fn search_further_bounds(&mut self, engine: &MigrationEngine<'_>) {
-        let obstacles: Vec<_> = self.all.iter().map(|claim| claim.obstacle.clone()).collect();
-        let searched: Vec<_> = self.all.iter().map(|claim| claim.searched.clone()).collect();
+        let failures: Vec<_> = self.all.iter().map(|claim| claim.search_failure.clone()).collect();
+        let passed: Vec<_> = self.all.iter().map(|claim| claim.passed_search.clone()).collect();
         for index in 0..self.new.system.bounds.len() {
             let is_due = |claim: &RuleClaim<'_>| is_further_bound(claim, index);
             let bound = BoundChoice::Declared(index);
@@ -60,30 +72,33 @@ impl RuleClaims<'_> {
         }
 
         // Only a counterexample counts here, so each claim gets back what the search of its own bound has shown.
-        for ((claim, obstacle), searched) in self.all.iter_mut().zip(obstacles).zip(searched) {
-            (claim.obstacle, claim.searched) = (obstacle, searched);
+        for ((claim, failure), passed) in self.all.iter_mut().zip(failures).zip(passed) {
+            (claim.search_failure, claim.passed_search) = (failure, passed);
         }
     }
 
-    /// Searches for paths that refute some open claims.
+    /// Searches for paths that refute the open claims that `is_due` selects. Returns the claims whose search visited
+    /// all worlds of the bound.
     fn search(
         &mut self,
         engine: &MigrationEngine<'_>,
         search: SearchExtent<'_>,
         is_due: &dyn Fn(&RuleClaim<'_>) -> bool,
-    ) {
+    ) -> Vec<EntryId> {
+        let mut completed = Vec::new();
         for purpose in [Purpose::Safety, Purpose::Runs] {
             let open = self.all.iter_mut().filter(|claim| claim.can_be_searched(engine.union));
             let due: Vec<_> = open.filter(|claim| claim.purpose() == purpose && is_due(claim)).collect();
             if !due.is_empty() {
-                search_and_record(engine, search, purpose, due);
+                completed.extend(search_and_record(engine, search, purpose, due));
             }
         }
+        completed
     }
 }
 
-/// Returns true if a claim may be judged with sampled values. The declared ones are often the only values with which a
-/// run makes progress, so where there are any, samples judge only safety.
+/// Returns true if a claim may be judged with sample values. A run often makes progress only with the declared values.
+/// So if there is a declared bound, samples judge only safety.
 fn suits_small_bound(claim: &RuleClaim<'_>) -> bool {
     claim.wants_proof() || claim.bound.is_none()
 }
@@ -93,13 +108,14 @@ fn is_further_bound(claim: &RuleClaim<'_>, index: usize) -> bool {
     claim.bound != Some(index) && matches!(claim.subject, ClaimSubject::Rule(rule) if rule.is_decided_within(index))
 }
 
-/// Searches one bound for claims with the same purpose, and records the result in each.
+/// Searches one bound for claims with the same purpose, and records the result in each. Returns these claims if the
+/// search was complete, and otherwise none.
 fn search_and_record(
     engine: &MigrationEngine<'_>,
     search: SearchExtent<'_>,
     purpose: Purpose,
     due: Vec<&mut RuleClaim<'_>>,
-) {
+) -> Vec<EntryId> {
     engine.announce(&search.bound.describe(engine.union.new), due.iter().map(|claim| claim.name()));
     let claims: Vec<_> = due.iter().map(|claim| &**claim).collect();
     let cone = cone_of(engine.union, &claims);
@@ -115,15 +131,19 @@ fn search_and_record(
         None
     };
 
+    let is_complete = report.as_ref().is_ok_and(|report| report.incomplete.is_none());
+    let completed = if is_complete { claims.iter().map(|claim| claim.entry).collect() } else { Vec::new() };
     for claim in due {
-        claim.is_search_complete = report.as_ref().is_ok_and(|report| report.incomplete.is_none());
         let deciding = if may_be_late(claim) {
+            // An unconfirmed violation leaves the claim open. `NEEDS_DELAY` only guesses the cause: the second search
+            // may also have failed, been stopped, or not been made.
             punctual.as_ref().filter(|report| claim.violation(report).is_some()).ok_or_else(|| NEEDS_DELAY.to_owned())
         } else {
             report.as_ref().map_err(String::clone)
         };
-        claim.obstacle = deciding.and_then(|report| record_search(claim, report, engine, search.bound)).err();
+        claim.search_failure = deciding.and_then(|report| record_search(claim, report, engine, search.bound)).err();
     }
+    completed
 }
 
 fn search_unless_stopped(

@@ -32,9 +32,10 @@ impl RuleClaims<'_> {
             return;
         }
 
-        // Releases have accepted such a migration, so the doubt shows in the headline and leaves the exit code.
+        // Earlier releases accept a migration without this proof. `LeftOut` shows the doubt in the headline, and does
+        // not change the exit code.
         let finding = stuck_timer(engine, &touched).unwrap_or(Conclusion::LeftOut { cause: UNPROVED.to_owned() });
-        self.further.push((format!("rule `{name}`"), finding));
+        self.built_in_findings.push((format!("rule `{name}`"), finding));
     }
 
     fn prove_timers(&mut self, engine: &MigrationEngine<'_>, rules: &[Rule]) -> bool {

@@ -13,13 +13,15 @@
 //!
 //! A condition that reads a new stored field has no translation, and gives a [`Gap`].
 
+mod places;
+
 use super::Versions;
 use super::logic::{FALSE, all, any, compare, compute, constant, has_value, not, some_row};
 use super::type_likeness::{Likeness, are_alike};
 use selvedge_spec::internal::PathRoots;
 use selvedge_spec::ir::{
-    Command, Comparison, Elements, EntityId, Expr, Field, FieldId, ListQuery, Literal, Lookup, Path, Root, Rows, Slot,
-    StateId, Step, System, Type, TypeKind,
+    Command, Comparison, Elements, EntityId, Expr, ListQuery, Literal, Lookup, Path, Root, Rows, StateId, System, Type,
+    TypeKind,
 };
 
 /// The reason why something has no translation.
@@ -210,28 +212,6 @@ impl<'a> Translator<'a> {
         })
     }
 
-    /// Returns the reason why a path has no translation, if the old declaration lacks this field of it.
-    fn gap_at(&self, first: Step, field: &Field) -> Gap {
-        match (self.command, first) {
-            (Some((_, command)), Step::Input(input)) if field.optional => {
-                if self.is_filled_in(command, input, field) {
-                    Gap::Unknown(format!("a value that the service fills in for `{}`", field.wire))
-                } else {
-                    Gap::NotSent
-                }
-            }
-            _ => Gap::Unknown(format!("the field `{}`", field.wire)),
-        }
-    }
-
-    /// Returns true if no client chooses a field, which is an input or a part of it. It then has a value for old clients too.
-    fn is_filled_in(&self, command: &Command, input: usize, field: &Field) -> bool {
-        command.from.is_some()
-            || command.reads.iter().any(|(read, _)| *read == input)
-            || self.source.supplier(&command.inputs[input]).is_some()
-            || self.source.is_tenant(&field.ty)
-    }
-
     pub(super) fn item_types(&self, list: Types<'a>) -> Result<Types<'a>, Gap> {
         match (self.versions.old.underlying_type(list.old), self.source.underlying_type(list.source)) {
             (Type::List(old), Type::List(source)) | (Type::Set(old), Type::Set(source)) => Ok(Types { old, source }),
@@ -308,55 +288,6 @@ impl<'a> Translator<'a> {
     fn value_at(&self, path: &Path) -> Result<TranslatedPath<'a>, Gap> {
         let place = self.place(path)?;
         self.require(place.types, Likeness::Meaning)?;
-        Ok(place)
-    }
-
-    /// Translates a path step by step: each field of the source becomes the old one with the same name on the wire.
-    fn place(&self, Path { root, steps }: &Path) -> Result<TranslatedPath<'a>, Gap> {
-        let old = self.versions.old;
-        let (root, entity) = self.root(root)?;
-        let types = match root {
-            Root::Element(depth) => self.elements[depth],
-            // A placeholder, which the first step replaces.
-            _ => Types { old: &Type::Json, source: &Type::Json },
-        };
-        let mut place = TranslatedPath { path: Path { root, steps: Vec::new() }, types, optional: false };
-        for step in steps {
-            let records = (old.underlying_kind(place.types.old), self.source.underlying_kind(place.types.source));
-            let (old_fields, field, step_with_index): (&[Field], &Field, fn(usize) -> Step) =
-                match (*step, self.command, records) {
-                    (Step::Element, ..) => {
-                        place.path.steps.push(Step::Element);
-                        continue;
-                    }
-                    (Step::Input(index), Some((old, source)), _) => (&old.inputs, &source.inputs[index], Step::Input),
-                    (Step::Slot(Slot::Key), ..) => {
-                        let key = std::slice::from_ref(&old.entity(self.entity(entity)?).key);
-                        (key, &self.source.entity(entity).key, |_| Step::Slot(Slot::Key))
-                    }
-                    (Step::Slot(Slot::Field(id)), ..) => {
-                        let old_fields = &old.entity(self.entity(entity)?).fields;
-                        (old_fields, self.source.entity(entity).field(id), |index| {
-                            Step::Slot(Slot::Field(FieldId(index)))
-                        })
-                    }
-                    (Step::Field(index), _, (Some(TypeKind::Record(old)), Some(TypeKind::Record(source)))) => {
-                        (old, &source[index], Step::Field)
-                    }
-                    _ => return Err(self.other_type(place.types.source)),
-                };
-            let Some(index) = old_fields.iter().position(|old| old.wire == field.wire) else {
-                return Err(self.gap_at(steps[0], field));
-            };
-            place.path.steps.push(step_with_index(index));
-            place.types = Types { old: &old_fields[index].ty, source: &field.ty };
-            place.optional = old_fields[index].optional;
-        }
-        // The key of the addressed row is the input that addresses it.
-        if let (Root::Row, Step::Slot(Slot::Key), Some((command, _))) = (&place.path.root, steps[0], self.command) {
-            place.path.root = Root::Input;
-            place.path.steps[0] = Step::Input(command.key_input);
-        }
         Ok(place)
     }
 
