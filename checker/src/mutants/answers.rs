@@ -1,6 +1,6 @@
 //! Faults in the reply of an outcome: its event, its error, and whether it is a rejection.
 
-use super::sources::{Destination, filled, wrong};
+use super::sources::{Destination, filled_payload, wrong_values};
 use super::subject::InterpreterFault;
 use super::{Mutant, OutcomeRef, outcomes_of};
 use selvedge_spec::ir::{Effect, Emission, ErrorId, EventId, System, ValueExpr};
@@ -38,7 +38,7 @@ fn event_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, emission: &Emiss
     mutants.push(Mutant::planted("event-repeated", &name, InterpreterFault::EventRepeated(outcome_ref.id)));
     let fields = &system.events[emission.event.0].fields;
     for (index, (source, field)) in emission.payload.iter().zip(fields).enumerate() {
-        for (words, source) in wrong(system, outcome_ref, source, &Destination::from(field)) {
+        for (words, source) in wrong_values(system, outcome_ref, source, &Destination::from(field)) {
             let place = format!("{name}/{}{words}", field.name);
             mutants.push(outcome_ref.mutant("event-source", &place, move |outcome| {
                 if let Some(emission) = &mut outcome.emits {
@@ -59,7 +59,7 @@ fn added(system: &System, outcome_ref: &OutcomeRef<'_>) -> Option<Mutant> {
 fn emitting(system: &System, outcome_ref: &OutcomeRef<'_>, operator: &'static str) -> Vec<(EventId, Mutant)> {
     let events = system.events.iter().enumerate();
     let mutants = events.filter_map(|(index, event)| {
-        let emission = Emission { event: EventId(index), payload: filled(system, outcome_ref, event)? };
+        let emission = Emission { event: EventId(index), payload: filled_payload(system, outcome_ref, event)? };
         let place = format!("{}/{}", outcome_ref.name(), event.name);
         let change = move |outcome: &mut selvedge_spec::ir::Outcome| outcome.emits = Some(emission.clone());
         Some((EventId(index), outcome_ref.mutant(operator, &place, change)))
@@ -72,7 +72,7 @@ fn error_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, error: ErrorId, 
     let mut mutants = vec![outcome_ref.mutant("error-to-success", &name, |outcome| outcome.effect = Effect::Keep)];
     mutants.extend(rejecting(system, outcome_ref, Some(error)));
     for (index, (source, field)) in payload.iter().zip(&system.errors[error.0].fields).enumerate() {
-        for (words, source) in wrong(system, outcome_ref, source, &Destination::from(field)) {
+        for (words, source) in wrong_values(system, outcome_ref, source, &Destination::from(field)) {
             let place = format!("{name}/{}{words}", field.name);
             mutants.push(outcome_ref.mutant("error-source", &place, move |outcome| {
                 if let Effect::Reject { payload, .. } = &mut outcome.effect {
@@ -89,7 +89,7 @@ fn rejecting(system: &System, outcome_ref: &OutcomeRef<'_>, declared: Option<Err
     let operator = if declared.is_some() { "error-exchanged" } else { "success-to-error" };
     let errors = system.errors.iter().enumerate().filter(|(index, _)| declared != Some(ErrorId(*index)));
     let mutants = errors.filter_map(|(index, error)| {
-        let effect = Effect::Reject { error: ErrorId(index), payload: filled(system, outcome_ref, error)? };
+        let effect = Effect::Reject { error: ErrorId(index), payload: filled_payload(system, outcome_ref, error)? };
         let place = format!("{}/{}", outcome_ref.name(), error.name);
         Some(outcome_ref.mutant(operator, &place, move |outcome| {
             outcome.effect = effect.clone();

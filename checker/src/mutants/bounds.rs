@@ -127,14 +127,15 @@ impl Bounds {
         Ok(())
     }
 
-    /// Finds the worlds of the unchanged system in each bound: as many as `most_steps` cover, or [`MIN_WORLDS`].
-    pub(super) fn explore(&mut self, most_steps: usize, threads: usize, watch: &Arc<Watch>) {
+    /// Sets `reachable` in each bound to the worlds of the unchanged system: as many as `max_steps` cover, or
+    /// [`MIN_WORLDS`] if that is more. Without them, each mutant gets a search of its own.
+    pub(super) fn explore(&mut self, max_steps: usize, threads: usize, watch: &Arc<Watch>) {
         // Only a whole check knows that a path has lost a message, and which commands can be sent in a world.
         if self.given.system.command_with_sender().is_some() {
             return;
         }
         for within in std::iter::once(&mut self.given).chain(&mut self.sharpened).chain(&mut self.widened) {
-            let worlds = MIN_WORLDS.max(most_steps / within.commands.len().max(1));
+            let worlds = MIN_WORLDS.max(max_steps / within.commands.len().max(1));
             let limits = Limits { worlds: Some(worlds), ..Limits::default() };
             within.reachable =
                 ReachableRows::explore((&within.system, within.index), &within.commands, limits, threads, watch);
@@ -201,7 +202,8 @@ fn another(system: &System, key: &Literal) -> Option<Literal> {
 /// The bound with more values for the inputs; `None` if there are none to add.
 fn sharpened(system: &System, bound: &Bound) -> Option<Bound> {
     let mut sharp = derived(bound, "sharpened");
-    // These mutants affect a single row. But a message needs its key in the bound.
+    // Faults across rows use the widened bound, so one key is enough here. With messages all keys stay, because a
+    // message needs its key in the bound.
     if system.commands.iter().all(|command| command.from.is_none()) {
         sharp.keys.iter_mut().for_each(|keys| keys.truncate(1));
     }

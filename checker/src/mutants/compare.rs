@@ -3,9 +3,9 @@
 //! If rows, views and replies are equal after every sequence of commands, no rule can distinguish the two systems,
 //! because rules read nothing else.
 //!
-//! Most faults have no state of their own. Up to its first difference, such a mutant has the worlds of the system, which
-//! are explored once for all mutants if rows are related. Otherwise a search executes every command on pairs of worlds,
-//! one of each system.
+//! Most faults have no state of their own, so up to its first difference such a mutant has the worlds of the system. If
+//! these worlds have been explored in advance, the mutant is compared in them. In every other case a search executes
+//! each command on pairs of worlds, one of the *sound* (unchanged) system and one of the mutant.
 //!
 //! Both go breadth first. If a mutant drops the event of `Ship`, and the shortest path to that is `Place`, `Pay`, `Ship`,
 //! the result is `Differs(3, ..)`.
@@ -28,7 +28,7 @@ pub(super) enum ComparisonResult {
     /// The first difference shows after this many steps.
     Differs(u32, DifferingPlaces),
     /// Equal so far, but there are too many pairs to compare, or more messages than the bound holds, or an interruption came.
-    TooMany,
+    Unfinished,
 }
 
 /// All places in [`SurveyBound::reachable`] at which the first difference shows. Empty after a search over pairs.
@@ -38,6 +38,12 @@ pub(super) struct DifferingPlaces {
     pub(super) worlds: Vec<WorldId>,
     /// The steps with other replies or changes.
     pub(super) steps: Vec<StepAt>,
+}
+
+impl DifferingPlaces {
+    fn is_empty(&self) -> bool {
+        self.worlds.is_empty() && self.steps.is_empty()
+    }
 }
 
 /// Compares a mutant with the system, with at most this many steps.
@@ -85,7 +91,7 @@ fn compare_in_worlds(
             found.worlds.extend(worlds().filter(|id| !systems.are_observed_equal(&pair_at(*id))));
         }
         // Steps that differ were found in the level before and lead to this one, so `depth` fits them too.
-        if found != DifferingPlaces::default() {
+        if !found.is_empty() {
             break;
         }
 
@@ -97,7 +103,10 @@ fn compare_in_worlds(
             }
         }
 
-        let Some(left) = max_steps.checked_sub(level.len() * suspected.len()) else { return ComparisonResult::TooMany };
+        let Some(left) = max_steps.checked_sub(level.len() * suspected.len()) else {
+            return ComparisonResult::Unfinished;
+        };
+        // A rule may break at only some of the steps that differ, so all those of this level are collected.
         for id in worlds().take_while(|_| !commands.is_empty()) {
             let pair = pair_at(id);
             let differing = commands.iter().filter(|command| systems.step_differs(&pair, **command));
@@ -108,13 +117,13 @@ fn compare_in_worlds(
     }
 
     if watch.is_interrupted() {
-        ComparisonResult::TooMany
-    } else if found != DifferingPlaces::default() {
+        ComparisonResult::Unfinished
+    } else if !found.is_empty() {
         ComparisonResult::Differs(depth, found)
     } else if reachable.is_complete() {
         ComparisonResult::Equal(reachable.levels().iter().map(ExactSizeIterator::len).sum())
     } else {
-        ComparisonResult::TooMany
+        ComparisonResult::Unfinished
     }
 }
 
@@ -132,12 +141,12 @@ fn compare_pairs(within: &SurveyBound, mutant: &MutatedSystem, max_steps: usize,
     while !level.is_empty() {
         depth += 1;
         if seen.len().saturating_mul(within.commands.len()) > max_steps {
-            return ComparisonResult::TooMany;
+            return ComparisonResult::Unfinished;
         }
         let mut next = Vec::new();
         for pair in &level {
             if watch.is_interrupted() {
-                return ComparisonResult::TooMany;
+                return ComparisonResult::Unfinished;
             }
             for (command, (id, input)) in within.commands.iter().enumerate() {
                 if !can_be_sent(within.system.command(*id), &pair.sound.rows, input) {
@@ -157,7 +166,7 @@ fn compare_pairs(within: &SurveyBound, mutant: &MutatedSystem, max_steps: usize,
     }
 
     if seen.iter().any(|pair| within.has_lost_message(&pair.sound.rows)) {
-        return ComparisonResult::TooMany;
+        return ComparisonResult::Unfinished;
     }
     ComparisonResult::Equal(seen.len())
 }

@@ -1,6 +1,6 @@
 //! Faults in the fields that an outcome writes: not set, not cleared, or set from a wrong value.
 
-use super::sources::{Destination, wrong};
+use super::sources::{Destination, wrong_values};
 use super::{Mutant, OutcomeRef, outcomes_of};
 use selvedge_spec::ir::System;
 
@@ -18,7 +18,7 @@ fn write_mutants(system: &System, outcome_ref: &OutcomeRef<'_>) -> Vec<Mutant> {
         mutants.push(outcome_ref.mutant("set-dropped", &place, move |outcome| {
             outcome.sets.remove(index);
         }));
-        for (words, source) in wrong(system, outcome_ref, &set.value, &Destination::from(field)) {
+        for (words, source) in wrong_values(system, outcome_ref, &set.value, &Destination::from(field)) {
             let place = format!("{place}{words}");
             mutants.push(
                 outcome_ref.mutant("set-source", &place, move |outcome| outcome.sets[index].value = source.clone()),

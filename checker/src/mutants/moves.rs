@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 pub(super) fn mutants(system: &System) -> Vec<Mutant> {
     let mut mutants = Vec::new();
     for (index, entity) in system.entities.iter().enumerate() {
+        // A `create` that names its state ignores the initial state. `effect_mutants` changes those.
         let creates = |change: Change<'_>| change.entity.0 == index && matches!(change.effect, Effect::Create);
         if !system.creates_rows(EntityId(index)) || system.changes().any(creates) {
             mutants.extend(initial(index, entity));

@@ -1,4 +1,7 @@
 //! Faults in the order of outcomes and in the assignment of guards to them.
+//!
+//! The first outcome whose guard holds answers. Replies name an outcome by its index, so a mutant never reorders the
+//! list: it changes the guards to the same effect.
 
 use super::{Mutant, OutcomeRef, outcomes_of};
 use selvedge_spec::internal::not;
@@ -15,7 +18,7 @@ pub(super) fn mutants(system: &System) -> Vec<Mutant> {
                 let outcomes = &mut system.commands[command.0].outcomes;
                 let guard = outcomes[first.0].guard.take();
                 outcomes[first.0].guard = std::mem::replace(&mut outcomes[second].guard, guard);
-                // An outcome without a guard hides all outcomes after it, so it gets one that makes it the last.
+                // If the second outcome was `otherwise`, the first now has no guard, and would hide all later outcomes.
                 evaluate_last(outcomes, first.0);
             }));
         }
@@ -24,21 +27,22 @@ pub(super) fn mutants(system: &System) -> Vec<Mutant> {
     mutants
 }
 
-/// Gives an outcome without a guard one that holds if no later outcome answers.
+/// If the outcome at `index` has no guard, gives it the guard that no later outcome answers.
 fn evaluate_last(outcomes: &mut [Outcome], index: usize) {
     if outcomes[index].guard.is_none() {
         let later = outcomes[index + 1..].iter().filter_map(|outcome| outcome.guard.clone());
-        // The exchanged outcome is evaluated first, because the other guards may rely on it.
+        // The last outcome has the guard that stood before the others, and they may rely on its being false. So the
+        // order is reversed.
         let later: Vec<Expr> = later.map(not).rev().collect();
         outcomes[index].guard = Some(Expr::All(later));
     }
 }
 
-/// The next outcome is evaluated before this one. Both keep their indices, which name them in replies; so this one
-/// answers only if the guard of the next one does not hold.
+/// The mutant in which the next outcome takes precedence: the guard `a` before `b` becomes `!b && a`.
 fn evaluated_after_the_next(outcome_ref: &OutcomeRef<'_>) -> Option<Mutant> {
     let guard = outcome_ref.outcome.guard.clone()?;
-    let next = outcome_ref.command.outcomes.get(outcome_ref.id.1.0 + 1)?;
+    let (_, id) = outcome_ref.id;
+    let next = outcome_ref.command.outcomes.get(id.0 + 1)?;
     let place = format!("{}.{}/{}", outcome_ref.command.name, next.name, outcome_ref.outcome.name);
     let next = next.guard.clone().unwrap_or(Expr::Literal(Literal::Bool(true)));
     let both = Expr::All(vec![not(next), guard]);

@@ -66,7 +66,8 @@ impl DesignCheck {
         let rules = rules.map(|rule| rule.name.text.clone()).filter(|name| !survey.without.contains(name)).collect();
         let mut check = Self { plan, rules };
 
-        // A rule that fails beyond the chosen bound would find every fault.
+        // The unchanged declaration may break a rule beyond the bound of the survey. Such a rule would seem to find
+        // every fault, so it is dropped.
         while let broken @ [_, ..] = &check.plan.refuted(declaration, &check.rules)?[..] {
             check.rules.retain(|rule| !broken.contains(rule));
         }

@@ -46,7 +46,7 @@ pub fn run(
     run_watched(declaration, bound, without, threads, SurveyWatch { watch: &Arc::default(), progress: &|_, _| {} })
 }
 
-/// Does the same as [`run`], but reports its progress and can be interrupted.
+/// Works like [`run`], but reports its progress and can be interrupted.
 ///
 /// # Errors
 /// As [`run`].

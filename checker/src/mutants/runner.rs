@@ -1,4 +1,11 @@
 //! Finds the rule that kills a mutant, or shows that the mutant is equivalent to the system.
+//!
+//! A *mutant* is the system with a seeded fault, and a rule that it violates *kills* it. The method depends on the
+//! system:
+//!
+//! - With a bound, the mutant is compared with the system, and the rules are checked where they differ.
+//! - With a bound and time, only the rules are checked.
+//! - Without a bound, the mutant executes random runs.
 
 use super::bounds::{Bounds, SurveyBound};
 use super::compare::{ComparisonResult, DifferingPlaces, compare};
@@ -19,7 +26,7 @@ use std::sync::Arc;
 /// The name of the bound in a result that comes from random runs.
 pub(super) const NO_BOUND: &str = "none";
 
-/// The greatest number of steps to compare a mutant with the system.
+/// The maximum number of steps in the comparison of a mutant with the system.
 pub(super) const MAX_STEPS: usize = 20_000_000;
 
 /// Returns true if the unchanged declaration violates no rule. Otherwise that rule would kill every mutant.
@@ -52,6 +59,7 @@ fn options(within: &SurveyBound, engine: EngineChoice, depth: Option<u32>, watch
 /// Checks mutants on one thread.
 pub(super) struct MutantRunner<'a> {
     pub(super) declaration: &'a Declaration,
+    /// The names of the ignored rules. Their violation shows that a mutant differs, but does not kill it.
     pub(super) without: &'a BTreeSet<String>,
     pub(super) watch: &'a Arc<Watch>,
 }
@@ -62,12 +70,12 @@ impl MutantRunner<'_> {
             return self.check_with_zones(bounds, mutant);
         }
         let mut proofs = Vec::new();
-        let mut given_up = String::new();
+        let mut last_unfinished = String::new();
         for within in bounds.for_mutant(mutant.crosses_rows()) {
             let bound = within.name.clone();
             match compare(within, &MutatedSystem::new(within, mutant), MAX_STEPS, self.watch) {
                 ComparisonResult::Equal(worlds) => proofs.push(Proof { bound, worlds }),
-                ComparisonResult::TooMany => given_up = bound,
+                ComparisonResult::Unfinished => last_unfinished = bound,
                 ComparisonResult::Differs(depth, differences) => {
                     return match self.killed_at(within, mutant, depth, &differences) {
                         Some(killed) => Ok(killed),
@@ -76,8 +84,9 @@ impl MutantRunner<'_> {
                 }
             }
         }
+        // One finished comparison is enough, because `Equivalent` lists the bounds for which it holds.
         Ok(if proofs.is_empty() {
-            MutantResult::Undecided { bound: given_up }
+            MutantResult::Undecided { bound: last_unfinished }
         } else if bounds.given.leaves_out_commands() && !self.has_equal_commands(mutant) {
             // The fault may lie in a command that was never sent.
             MutantResult::Undecided { bound: bounds.given.name.clone() }
@@ -96,7 +105,7 @@ impl MutantRunner<'_> {
             let declaration = within.declaration(self.declaration);
             let options = options(within, engine, None, self.watch);
             let report = check_subject(&declaration, &options, |_, _| Ok(MutatedSystem::new(within, mutant)))?;
-            if let Some(result) = self.noticed(&report, &bound) {
+            if let Some(result) = self.killed_or_survived(&report, &bound) {
                 return Ok(result);
             }
         }
@@ -133,7 +142,7 @@ impl MutantRunner<'_> {
         let options = Options { watch: Arc::clone(self.watch), ..Options::default() };
         let make = subject.for_runs();
         let report = seek_violation(self.declaration, &options, &make, &|rule| !self.without.contains(rule), effort)?;
-        Ok(self.noticed(&report, NO_BOUND).unwrap_or(MutantResult::Unnoticed { bound: NO_BOUND.to_owned() }))
+        Ok(self.killed_or_survived(&report, NO_BOUND).unwrap_or(MutantResult::Unnoticed { bound: NO_BOUND.to_owned() }))
     }
 
     /// Gives many further runs to the mutants of commands that no rule has killed.
@@ -156,7 +165,7 @@ impl MutantRunner<'_> {
         }
 
         let mut is_caught = |index: usize, report: &Report| {
-            let Some(result) = self.noticed(report, NO_BOUND) else { return false };
+            let Some(result) = self.killed_or_survived(report, NO_BOUND) else { return false };
             *open[index].1 = result;
             matches!(open[index].1, MutantResult::Killed { .. })
         };
@@ -180,9 +189,9 @@ impl MutantRunner<'_> {
         }
     }
 
-    /// Returns the result if any rule is violated, also an ignored one.
-    fn noticed(&self, report: &Report, bound: &str) -> Option<MutantResult> {
-        self.violated(report, bound).or_else(|| {
+    /// Returns `Killed` if a rule is violated, `Survived` if only ignored rules have a counterexample, and else `None`.
+    fn killed_or_survived(&self, report: &Report, bound: &str) -> Option<MutantResult> {
+        self.killed_in(report, bound).or_else(|| {
             let violated = report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated);
             let length = violated.filter_map(|rule| rule.path.as_ref().map(Vec::len)).min()?;
             Some(MutantResult::Survived { bound: bound.to_owned(), shows_after: length.try_into().unwrap_or(u32::MAX) })
@@ -210,25 +219,29 @@ impl MutantRunner<'_> {
     /// Checks a mutant that differs: first up to the depth of the first difference, and then completely.
     fn check_rules(&self, within: &SurveyBound, mutant: &Mutant, depth: u32) -> Result<MutantResult, CommandError> {
         let bound = within.name.clone();
-        let mut is_complete = false;
         let declaration = within.declaration(self.declaration);
-        for (engine, depth) in [(EngineChoice::Walk, Some(depth)), (EngineChoice::Exact, None)] {
+        let check = |engine, depth| {
             let options = options(within, engine, depth, self.watch);
-            let report = check_subject(&declaration, &options, |_, _| Ok(MutatedSystem::new(within, mutant)))?;
-            if let Some(killed) = self.violated(&report, &within.name) {
-                return Ok(killed);
-            }
-            is_complete = report.incomplete.is_none();
+            check_subject(&declaration, &options, |_, _| Ok(MutatedSystem::new(within, mutant)))
+        };
+
+        if let Some(killed) = self.killed_in(&check(EngineChoice::Walk, Some(depth))?, &bound) {
+            return Ok(killed);
         }
-        Ok(if is_complete {
+
+        let report = check(EngineChoice::Exact, None)?;
+        Ok(if let Some(killed) = self.killed_in(&report, &bound) {
+            killed
+        } else if report.incomplete.is_none() {
             MutantResult::Survived { bound, shows_after: depth }
         } else {
             MutantResult::Undecided { bound }
         })
     }
 
-    /// The rules that the shortest counterexample violates. Rules without a path count last.
-    fn violated(&self, report: &Report, bound: &str) -> Option<MutantResult> {
+    /// Returns `Killed` with the rules that have the shortest counterexample. Violated rules without a path count only
+    /// if no rule has one.
+    fn killed_in(&self, report: &Report, bound: &str) -> Option<MutantResult> {
         let rules = report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated);
         let rules: Vec<&RuleReport> = rules.filter(|rule| !self.without.contains(&rule.name)).collect();
         let length = |rule: &RuleReport| rule.path.as_ref().map(Vec::len);

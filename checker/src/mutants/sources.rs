@@ -1,4 +1,7 @@
-//! Wrong values for a field or an input of a payload.
+//! Wrong values for a field of a row, an event or an error.
+//!
+//! If an outcome sets `total = input.amount`, its mutants take another input or stored field of that type, a constant,
+//! or `none`. Each value comes with the words that end the name of its mutant, such as `=input.fee`.
 
 use super::{OutcomeRef, rewrite};
 use selvedge_spec::internal::made_up;
@@ -21,7 +24,7 @@ impl<'a> From<&'a Field> for Destination<'a> {
 
 /// Every value expression of the same shape that differs from `source` in one part, each with a description:
 /// `=input.generation`, `.exit_code=none`.
-pub(super) fn wrong(
+pub(super) fn wrong_values(
     system: &System,
     outcome_ref: &OutcomeRef<'_>,
     source: &ValueExpr,
@@ -32,7 +35,7 @@ pub(super) fn wrong(
     {
         let mut all = Vec::new();
         for (index, (part, field)) in parts.iter().zip(fields).enumerate() {
-            for (words, wrong) in wrong(system, outcome_ref, part, &Destination::from(field)) {
+            for (words, wrong) in wrong_values(system, outcome_ref, part, &Destination::from(field)) {
                 let mut parts = parts.clone();
                 parts[index] = wrong;
                 all.push((format!(".{}{words}", field.name), ValueExpr::Record(*id, parts)));
@@ -44,7 +47,7 @@ pub(super) fn wrong(
     if let (ValueExpr::List(list, edits), Type::List(ty) | Type::Set(ty)) = (source, target.ty) {
         let mut all = Vec::new();
         for (index, (edit, element)) in edits.iter().enumerate() {
-            let others = wrong(system, outcome_ref, element, &Destination { ty, optional: false });
+            let others = wrong_values(system, outcome_ref, element, &Destination { ty, optional: false });
             let others = others.into_iter().map(|(words, other)| (words, Some((*edit, other))));
             for (words, replacement) in others.chain([("-dropped".to_owned(), None)]) {
                 let edits = [&edits[..index], replacement.as_slice(), &edits[index + 1..]].concat();
@@ -133,7 +136,11 @@ fn constant_text(system: &System, literal: &Literal) -> String {
 }
 
 /// The payload, filled by the names of its fields as a declaration fills it; `None` if a required value is missing.
-pub(super) fn filled(system: &System, outcome_ref: &OutcomeRef<'_>, payload: &Payload) -> Option<Vec<ValueExpr>> {
+pub(super) fn filled_payload(
+    system: &System,
+    outcome_ref: &OutcomeRef<'_>,
+    payload: &Payload,
+) -> Option<Vec<ValueExpr>> {
     let entity = system.entity(outcome_ref.command.entity);
     payload
         .fields

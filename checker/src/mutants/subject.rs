@@ -72,6 +72,14 @@ enum FaultMemory {
     Event(RepeatedEvent),
 }
 
+/// The result of the part of a step that lies outside the service.
+enum EnvironmentStep {
+    /// The service has no part in the step.
+    Finished(Reply),
+    /// The mutated service has yet to execute the command.
+    ServiceFollows,
+}
+
 /// A mutant that executes the commands of a bound.
 #[derive(Debug)]
 pub(crate) struct MutatedSystem {
@@ -201,26 +209,33 @@ impl MutatedSystem {
         Ok((step, reply))
     }
 
-    /// Executes the part of a step that is not the service's: it stores and removes messages as declared. Returns the
-    /// reply if the service has no part in the step.
-    fn step_around(&self, rows: &mut World, id: CommandId, input: &Input, now: i64) -> Result<Option<Reply>, Fault> {
+    /// Executes the part of a step that has no fault: the commands of outside systems, and the hidden rows that hold
+    /// messages.
+    fn step_environment(
+        &self,
+        rows: &mut World,
+        id: CommandId,
+        input: &Input,
+        now: i64,
+    ) -> Result<EnvironmentStep, Fault> {
         let command = self.whole.command(id);
         let is_outside = self.whole.is_outside(command.entity);
-        if self.whole.declared.is_none() && !is_outside {
-            return Ok(None);
+        let has_hidden_rows = self.whole.declared.is_some();
+        if !has_hidden_rows && !is_outside {
+            return Ok(EnvironmentStep::ServiceFollows);
         }
 
         let step = interpret::step_at(&self.whole, rows, id, input, now);
         let mut step = step.map_err(|error| Fault::NoAnswer(error.to_string()))?;
         if is_outside || command.lacks_message(step.outcome) {
             interpret::apply(rows, &step);
-            return Ok(Some(Reply::from_step(id, &step)));
+            return Ok(EnvironmentStep::Finished(Reply::from_step(id, &step)));
         }
 
         step.change = RowChange::Unchanged;
         step.others.retain(|other| self.whole.is_hidden(other.entity));
         interpret::apply(rows, &step);
-        Ok(None)
+        Ok(EnvironmentStep::ServiceFollows)
     }
 
     /// Applies the fault to the rows after a step.
@@ -323,7 +338,7 @@ impl Subject for MutatedSystem {
     fn step_at(&self, world: &MutantWorld, command: usize, now: i64) -> Result<(MutantWorld, Reply), Fault> {
         let (command, input) = &self.commands[command];
         let mut rows = world.rows.clone();
-        if let Some(reply) = self.step_around(&mut rows, *command, input, now)? {
+        if let EnvironmentStep::Finished(reply) = self.step_environment(&mut rows, *command, input, now)? {
             return Ok((MutantWorld { rows, memory: world.memory.clone() }, reply));
         }
 

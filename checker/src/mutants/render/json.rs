@@ -65,7 +65,7 @@ pub fn json(survey: &Survey) -> String {
     json_with(survey, None)
 }
 
-/// The same, with what the declared rules find by themselves.
+/// The results as JSON, with what the declared rules find by themselves.
 pub(crate) fn json_with(survey: &Survey, declared_rules: Option<&OwnRules>) -> String {
     let document = SurveyDocument {
         schema_version: SCHEMA_VERSION,

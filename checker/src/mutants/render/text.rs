@@ -7,7 +7,7 @@ use selvedge_engine::support::numbers::plural;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-/// The most faults that are listed as missed by the declared rules, unless all are asked for.
+/// The maximum number of faults that are listed as missed by the declared rules, unless all are asked for.
 const MAX_MISSED: usize = 20;
 
 /// The results as text; `verbose` includes the killed mutants.
@@ -16,7 +16,7 @@ pub fn text(survey: &Survey, verbose: bool) -> String {
     text_with(survey, None, verbose)
 }
 
-/// The same, with what the declared rules find by themselves.
+/// The results as text, with what the declared rules find by themselves.
 pub(crate) fn text_with(survey: &Survey, declared_rules: Option<&OwnRules>, verbose: bool) -> String {
     let mut text = format!("{} ({})\n", survey.system, survey.path);
     let scope = if survey.bounds.is_empty() { within(NO_BOUND) } else { format!("within {}", quoted(&survey.bounds)) };
