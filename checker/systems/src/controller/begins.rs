@@ -1,10 +1,13 @@
-//! Evaluates the claims about the beginning of a plan's step.
+//! Evaluates the claims about the beginning of a step of a controller's plan ([`Moment::Begins`]).
+//!
+//! For example, the plan is "stop the container `a`, then start a new one", and the stop fails. These claims are
+//! evaluated when the start begins, while `a` still exists.
 
 use super::Controller;
 use super::explore::Explorer;
 use super::judge::RuleResult;
-use super::rules::{Moment, Seen, What};
-use super::world::{LoopStep, Position, World};
+use super::rules::{Moment, RuleDefinition, Seen};
+use super::world::{ABSENT, LoopStep, Position, World};
 
 impl<C: Controller> Explorer<'_, C> {
     /// Evaluates these claims where a step starts a new row although an earlier step of the same plan failed to end its
@@ -12,30 +15,35 @@ impl<C: Controller> Explorer<'_, C> {
     ///
     /// # Errors
     /// If the generated code deviates from the declaration.
-    pub(super) fn judge_step(&mut self, number: u32, world: &World, position: Position) -> Result<(), String> {
-        let is_begin = position.command == 0 && self.plans.step(position).row.is_none();
-        let earlier = &self.plans.plan(position.plan).steps[..usize::from(position.step)];
-        let is_there = |row: Option<usize>| row.is_some_and(|row| world.rows[row] != 0);
-        if !is_begin || !earlier.iter().any(|step| step.ends && is_there(step.row)) {
+    pub(super) fn judge_step(&mut self, world_id: u32, world: &World, position: Position) -> Result<(), String> {
+        if !self.begins_after_failed_end(world, position) {
             return Ok(());
         }
+
         // A command that the environment refuses does not begin the step.
-        let begins = self.issue(&world.rows, self.plans.command(position))?.1;
+        let (_, is_accepted) = self.issue(&world.rows, self.plans.command(position))?;
         let listed = self.rows.store(&self.rows.listed(&world.rows))?;
-        let on = world.on.map(|on| self.rows.store(&on)).transpose()?;
+        let planned_on = world.planned_on.map(|planned_on| self.rows.store(&planned_on)).transpose()?;
         let mut exercised = 0;
         for index in 0..self.rules.len() {
-            let What::Claim(place) = self.rules[index].what else { continue };
+            let RuleDefinition::Claim(place) = self.rules[index].definition else { continue };
             let claim = &self.config.claims[place];
             if matches!(claim.moment, Moment::Begins | Moment::BeginsAsListed) {
                 let seen = self.seen(world.wanted, &listed, position.plan, Some(position));
-                let seen = Seen { planned_on: on.as_ref(), ..seen };
-                let condition = (claim.weigh)(&seen).map(|is_so| is_so && begins);
+                let seen = Seen { planned_on: planned_on.as_ref(), ..seen };
+                let condition = (claim.weigh)(&seen).map(|holds| holds && is_accepted);
                 let result = RuleResult::of(condition, || vec![LoopStep::Issues]);
-                exercised |= self.note(index, number, result);
+                exercised |= self.record_result(index, world_id, result);
             }
         }
-        self.count(exercised);
+        self.count_exercised(exercised);
         Ok(())
+    }
+
+    fn begins_after_failed_end(&self, world: &World, position: Position) -> bool {
+        let begins_new_row = position.command == 0 && self.plans.step(position).row.is_none();
+        let earlier = &self.plans.plan(position.plan).steps[..usize::from(position.step)];
+        let exists = |row: Option<usize>| row.is_some_and(|row| world.rows[row] != ABSENT);
+        begins_new_row && earlier.iter().any(|step| step.ends && exists(step.row))
     }
 }

@@ -1,10 +1,14 @@
 //! Convergence of a world after faults stop, on one schedule: the other actors finish what they have begun, then the
 //! controller does a round, and so on, until nothing changes. On this schedule the check counts rounds and compares
 //! final states. Module `schedule` checks all schedules.
+//!
+//! In a *round*, the controller lists the rows, makes a plan and issues its commands. *Pending work* is what other
+//! actors have begun, such as a container that is starting. An *act* is a [`LoopStep`]; lists of acts become the paths
+//! of the report.
 
 use super::Controller;
 use super::explore::Explorer;
-use super::world::{Codes, IdleState, LoopStep, MOST_ROWS, Position, World};
+use super::world::{Codes, EMPTY_MEMORY, IdleState, LoopStep, MAX_ROWS, Position, World};
 use selvedge_engine::support::fast_map::Map;
 
 /// The result of running a world until nothing changes.
@@ -25,14 +29,22 @@ pub(super) struct Convergence {
     /// The number of rounds until then.
     pub(super) rounds: u16,
     /// The listed rows at the end, without their identities, sorted.
-    pub(super) kinds: [u16; MOST_ROWS],
+    pub(super) kinds: [u16; MAX_ROWS],
+}
+
+/// The interruptions of a round that [`Explorer::another_end`] considers.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Interruptions {
+    All,
+    /// Only those that leave a world which `Permits::same_end_from` selects.
+    Claimed,
 }
 
 /// Cached results.
 #[derive(Default)]
 pub(super) struct Convergences {
     converged: Map<IdleState, Convergence>,
-    /// The rules that were exercised in a world, one bit for each.
+    /// The rules that were exercised in a world, one bit for each. Only `judge_idle` writes and reads this cache.
     pub(super) judged: Map<IdleState, u64>,
     /// For listed rows and a desired state: whether the goal holds.
     goals: Map<(Codes, u8), bool>,
@@ -45,7 +57,7 @@ impl<C: Controller> Explorer<'_, C> {
     /// If the generated code deviates from the declaration.
     pub(super) fn settle(&mut self, idle: IdleState) -> Result<Convergence, String> {
         let mut open: Vec<IdleState> = Vec::new();
-        let mut idle = self.carried_on(idle)?;
+        let mut idle = self.after_pending_work(idle)?;
         let mut converged = loop {
             if let Some(converged) = self.convergences.converged.get(&idle) {
                 break *converged;
@@ -70,7 +82,7 @@ impl<C: Controller> Explorer<'_, C> {
             }
 
             open.push(idle);
-            idle = self.carried_on(round)?;
+            idle = self.after_pending_work(round)?;
         };
 
         // Each world on the way has the same end, one round later than the next.
@@ -93,8 +105,8 @@ impl<C: Controller> Explorer<'_, C> {
     }
 
     /// The world after the other actors have finished what they had begun.
-    pub(super) fn carried_on(&mut self, idle: IdleState) -> Result<IdleState, String> {
-        let acts = self.acts_of_carrying_on(&idle.rows)?;
+    pub(super) fn after_pending_work(&mut self, idle: IdleState) -> Result<IdleState, String> {
+        let acts = self.pending_work(&idle.rows)?;
         let mut rows = idle.rows;
         for command in acts {
             rows = self.rows.step(&rows, command)?.0;
@@ -102,10 +114,10 @@ impl<C: Controller> Explorer<'_, C> {
         Ok(IdleState { rows, ..idle })
     }
 
-    /// The commands by which they finish it, in order.
-    pub(super) fn acts_of_carrying_on(&mut self, rows: &Codes) -> Result<Vec<u16>, String> {
+    /// The commands by which the other actors finish their work, in order.
+    pub(super) fn pending_work(&mut self, rows: &Codes) -> Result<Vec<u16>, String> {
         /// A loop with more commands than this does not terminate.
-        const MOST: usize = 1_000;
+        const MAX_COMMANDS: usize = 1_000;
         let (mut rows, mut done) = (*rows, Vec::new());
         let progress: Vec<u16> =
             self.others.iter().filter(|other| other.carries_on).map(|other| other.command).collect();
@@ -121,7 +133,7 @@ impl<C: Controller> Explorer<'_, C> {
             if done.len() == before {
                 return Ok(done);
             }
-            if done.len() > MOST {
+            if done.len() > MAX_COMMANDS {
                 return Err("the other actors never finish their work".to_owned());
             }
         }
@@ -156,12 +168,12 @@ impl<C: Controller> Explorer<'_, C> {
     }
 
     /// The acts of this schedule, until nothing changes or a world repeats.
-    pub(super) fn acts_of_rest(&mut self, idle: IdleState) -> Result<Vec<LoopStep>, String> {
+    pub(super) fn acts_until_settled(&mut self, idle: IdleState) -> Result<Vec<LoopStep>, String> {
         let (mut idle, mut acts, mut seen) = (idle, Vec::new(), Vec::new());
         loop {
-            let progress = self.acts_of_carrying_on(&idle.rows)?;
+            let progress = self.pending_work(&idle.rows)?;
             acts.extend(progress.into_iter().map(LoopStep::Happens));
-            idle = self.carried_on(idle)?;
+            idle = self.after_pending_work(idle)?;
             let round = self.round(idle)?;
             if round == idle || seen.contains(&idle) {
                 return Ok(acts);
@@ -172,13 +184,12 @@ impl<C: Controller> Explorer<'_, C> {
         }
     }
 
-    /// Finds an interruption after which the repeated round ends differently from `undisturbed`. Unless `any` is set,
-    /// only interruptions count after which the rule about equal ends applies.
+    /// Finds a crash or failed commands after which the repeated round ends differently from `undisturbed`.
     pub(super) fn another_end(
         &mut self,
         idle: IdleState,
         undisturbed: &Convergence,
-        any: bool,
+        considered: Interruptions,
     ) -> Result<Option<Vec<LoopStep>>, String> {
         let listed = self.rows.listed(&idle.rows);
         let decided = self.plans.decide(self.config, &mut self.rows, listed, idle.wanted, idle.memory)?;
@@ -187,13 +198,13 @@ impl<C: Controller> Explorer<'_, C> {
             vec![(idle.rows, self.plans.first(decided.plan), vec![LoopStep::List])];
         while let Some((rows, position, acts)) = open.pop() {
             let Some(at) = position else {
-                if self.ends_apart(IdleState { rows, ..after }, undisturbed, any)? {
+                if self.ends_differently(IdleState { rows, ..after }, undisturbed, considered)? {
                     return Ok(Some(acts));
                 }
                 continue;
             };
             let with = |act| acts.iter().copied().chain([act]).collect::<Vec<LoopStep>>();
-            if self.ends_apart(IdleState { rows, memory: 0, ..idle }, undisturbed, any)? {
+            if self.ends_differently(IdleState { rows, memory: EMPTY_MEMORY, ..idle }, undisturbed, considered)? {
                 return Ok(Some(with(LoopStep::Crash)));
             }
             let (issued, accepted) = self.issue(&rows, self.plans.command(at))?;
@@ -203,10 +214,15 @@ impl<C: Controller> Explorer<'_, C> {
         Ok(None)
     }
 
-    fn ends_apart(&mut self, idle: IdleState, undisturbed: &Convergence, any: bool) -> Result<bool, String> {
+    fn ends_differently(
+        &mut self,
+        idle: IdleState,
+        undisturbed: &Convergence,
+        considered: Interruptions,
+    ) -> Result<bool, String> {
         let converged = self.settle(idle)?;
         let is_apart = converged.end != undisturbed.end || converged.kinds != undisturbed.kinds;
-        Ok(is_apart && (any || self.is_claimed(&idle)?))
+        Ok(is_apart && (considered == Interruptions::All || self.is_claimed(&idle)?))
     }
 
     /// Returns whether a round that is interrupted in this world has to end like an undisturbed one.

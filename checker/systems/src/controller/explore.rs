@@ -1,5 +1,9 @@
 //! Breadth-first search over every interleaving of the controller's commands with those of other actors and with
 //! faults.
+//!
+//! In a *round*, the controller lists the rows, makes a plan for the desired (`wanted`) state, and issues its commands.
+//! An *act* is one edge of the search, a [`LoopStep`]. A *part* is a group of desired states that is explored by itself.
+//! Commands, plans and memories are interned, so a world holds only numbers.
 
 use super::convergence::Convergences;
 use super::plans::Plans;
@@ -7,7 +11,7 @@ use super::resources::Resources;
 use super::rows::Rows;
 use super::rules::{Moment, Rule, rules};
 use super::schedule::ScheduleResults;
-use super::world::{Codes, LoopStep, MOST_ROWS, World};
+use super::world::{ABSENT, Codes, EMPTY_MEMORY, LoopStep, MAX_ROWS, World};
 use super::{CommandOf, Controller, Loop};
 use crate::check::Options;
 use selvedge_engine::limits::Stop;
@@ -18,17 +22,17 @@ use std::time::Instant;
 
 /// A command of another actor.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Other {
+pub(super) struct OtherActorCommand {
     pub(super) command: u16,
-    /// It finishes something that was begun; otherwise it is a fault.
+    /// True if the command finishes work that was begun. Any other command is a fault.
     pub(super) carries_on: bool,
 }
 
 /// A world and the step by which it was first reached.
 pub(super) struct Entry {
     pub(super) world: World,
-    parent: u32,
-    act: Option<LoopStep>,
+    /// The index of the previous entry, and the act from there; `None` for an initial world.
+    reached_by: Option<(u32, LoopStep)>,
     depth: u32,
 }
 
@@ -46,18 +50,21 @@ pub(super) struct Explorer<'a, C: Controller> {
     pub(super) system: Arc<System>,
     pub(super) rows: Rows<C::Store>,
     pub(super) plans: Plans<C>,
-    pub(super) others: Vec<Other>,
+    pub(super) others: Vec<OtherActorCommand>,
     pub(super) resources: Resources,
     pub(super) convergences: Convergences,
-    pub(super) fates: ScheduleResults,
+    pub(super) schedule_results: ScheduleResults,
     pub(super) rules: Vec<Rule>,
+    /// One tally for each of `rules`, which `judge` updates.
     pub(super) tallies: Vec<Tally>,
+    /// The worlds in the order of their discovery. The list is also the queue of the search.
     pub(super) entries: Vec<Entry>,
     pub(super) steps: u64,
     /// Worlds keep the stale listing on which a plan was based, because a claim reads it.
     keeps_listing: bool,
-    /// The most rounds that any world needed to reach the goal.
+    /// The maximum number of rounds that a world needed to reach the goal. `judge` raises it.
     pub(super) most_rounds: u16,
+    /// The first limit that `explore` has reached.
     pub(super) stop: Option<Stop>,
     ids: Map<World, u32>,
 }
@@ -96,7 +103,7 @@ impl<'a, C: Controller> Explorer<'a, C> {
                 return Err(format!("{command:?} is the controller's, and happens only where it decides so"));
             }
             let carries_on = actor.is_some_and(|actor| config.carries_on.contains(&actor));
-            others.push(Other { command: number, carries_on });
+            others.push(OtherActorCommand { command: number, carries_on });
         }
 
         match config.wanted.len() {
@@ -118,7 +125,7 @@ impl<'a, C: Controller> Explorer<'a, C> {
             others,
             resources: Resources::default(),
             convergences: Convergences::default(),
-            fates: ScheduleResults::default(),
+            schedule_results: ScheduleResults::default(),
             rules,
             tallies,
             entries: Vec::new(),
@@ -138,7 +145,7 @@ impl<'a, C: Controller> Explorer<'a, C> {
         let limits = options.limits;
         let started = Instant::now();
         for first in self.first()? {
-            self.enter(first, 0, None);
+            self.enter(first, None);
         }
 
         let mut next = 0;
@@ -155,6 +162,7 @@ impl<'a, C: Controller> Explorer<'a, C> {
                 (limits.time.is_some_and(|most| started.elapsed() >= most), Stop::Time),
             ];
             if let Some((_, stop)) = reached.iter().find(|(reached, _)| *reached) {
+                // The worlds in the queue are still judged. With `stop` set, the report cannot say that the check holds.
                 self.stop = self.stop.or(Some(*stop));
                 continue;
             }
@@ -162,7 +170,7 @@ impl<'a, C: Controller> Explorer<'a, C> {
             for act in self.acts(&world) {
                 if let Some(after) = self.execute(&world, act)? {
                     self.steps += 1;
-                    self.enter(after, number, Some(act));
+                    self.enter(after, Some((number, act)));
                 }
             }
         }
@@ -172,22 +180,23 @@ impl<'a, C: Controller> Explorer<'a, C> {
 
     /// The initial world of each part.
     pub(super) fn first(&mut self) -> Result<Vec<World>, String> {
-        let mut rows: Codes = [0; MOST_ROWS];
+        let mut rows: Codes = [ABSENT; MAX_ROWS];
         for command in &self.config.first {
             let number = self.rows.name(command)?;
             rows = self.rows.step(&rows, number)?.0;
         }
         let parts = (0..=u8::MAX)
-            .step_by(self.wanted_of_each())
+            .step_by(self.wanted_per_part())
             .take(self.config.parts.as_ref().map_or(1, |parts| parts.count.into()));
         Ok(parts.map(|wanted| World { rows, wanted, ..World::default() }).collect())
     }
 
-    fn enter(&mut self, world: World, parent: u32, act: Option<LoopStep>) {
+    /// Adds a world to the queue, unless it is known.
+    fn enter(&mut self, world: World, reached_by: Option<(u32, LoopStep)>) {
         let next = u32::try_from(self.entries.len()).expect("fewer than 2^32 worlds");
         if *self.ids.entry(world).or_insert(next) == next {
-            let depth = if act.is_some() { self.entries[parent as usize].depth + 1 } else { 0 };
-            self.entries.push(Entry { world, parent, act, depth });
+            let depth = reached_by.map_or(0, |(parent, _)| self.entries[parent as usize].depth + 1);
+            self.entries.push(Entry { world, reached_by, depth });
         }
     }
 
@@ -203,27 +212,28 @@ impl<'a, C: Controller> Explorer<'a, C> {
         own.iter().copied().chain(wants).chain(happens).collect()
     }
 
-    /// Executes an act. Returns `None` if it is impossible in this world or changes nothing.
+    /// Executes an act. Returns `None` if it is impossible in this world or changes nothing. A possible listing always
+    /// returns a world, even an unchanged one.
     pub(super) fn execute(&mut self, world: &World, act: LoopStep) -> Result<Option<World>, String> {
         let after = match act {
             LoopStep::Happens(command) => {
                 let (rows, _) = self.rows.step(&world.rows, command)?;
                 let carries_on = self.others.iter().any(|other| other.command == command && other.carries_on);
                 let world = World { rows, ..*world };
-                if carries_on { Some(world) } else { self.faulted(world) }
+                if carries_on { Some(world) } else { self.with_one_more_fault(world) }
             }
             LoopStep::Wants(wanted) => Some(World { wanted, ..*world }),
             LoopStep::List => {
                 let listed = self.rows.listed(&world.rows);
-                return self.looks(world, listed).map(Some);
+                return self.begin_round(world, listed).map(Some);
             }
             LoopStep::ListStale => {
                 let listed = self.rows.listed(&world.rows);
-                match world.last.filter(|last| *last != listed) {
-                    Some(last) => {
-                        let after = self.looks(world, last)?;
-                        let on = after.position.filter(|_| self.keeps_listing).map(|_| last);
-                        return Ok(Some(World { on, ..after }));
+                match world.previous_listing.filter(|previous_listing| *previous_listing != listed) {
+                    Some(previous_listing) => {
+                        let after = self.begin_round(world, previous_listing)?;
+                        let planned_on = after.position.filter(|_| self.keeps_listing).map(|_| previous_listing);
+                        return Ok(Some(World { planned_on, ..after }));
                     }
                     None => None,
                 }
@@ -236,16 +246,18 @@ impl<'a, C: Controller> Explorer<'a, C> {
                 None => None,
             },
             LoopStep::Fails => {
-                world.position.and_then(|position| self.faulted(world.at(self.plans.next(position, false))))
+                world.position.and_then(|position| self.with_one_more_fault(world.at(self.plans.next(position, false))))
             }
-            LoopStep::Crash => Some(World { memory: 0, position: None, last: None, on: None, ..*world }),
+            LoopStep::Crash => {
+                Some(World { memory: EMPTY_MEMORY, position: None, previous_listing: None, planned_on: None, ..*world })
+            }
         };
 
         Ok(after.filter(|after| after != world))
     }
 
     /// Counts one more fault. Returns `None` if the bound allows no more.
-    fn faulted(&self, world: World) -> Option<World> {
+    fn with_one_more_fault(&self, world: World) -> Option<World> {
         match self.config.bound.faults {
             None => Some(world),
             Some(most) if world.faults < most => Some(World { faults: world.faults + 1, ..world }),
@@ -254,19 +266,19 @@ impl<'a, C: Controller> Explorer<'a, C> {
     }
 
     /// Begins a round with these listed rows.
-    fn looks(&mut self, world: &World, on: Codes) -> Result<World, String> {
-        let decided = self.plans.decide(self.config, &mut self.rows, on, world.wanted, world.memory)?;
-        let last = self.config.bound.stale.then(|| self.rows.listed(&world.rows));
-        Ok(World { memory: decided.memory, last, ..*world }.at(self.plans.first(decided.plan)))
+    fn begin_round(&mut self, world: &World, planned_on: Codes) -> Result<World, String> {
+        let decided = self.plans.decide(self.config, &mut self.rows, planned_on, world.wanted, world.memory)?;
+        let previous_listing = self.config.bound.stale.then(|| self.rows.listed(&world.rows));
+        Ok(World { memory: decided.memory, previous_listing, ..*world }.at(self.plans.first(decided.plan)))
     }
 
     /// The initial world from which this one was reached, and the acts between them.
     pub(super) fn path(&self, world: u32) -> (World, Vec<LoopStep>) {
         let mut acts = Vec::new();
         let mut entry = &self.entries[world as usize];
-        while let Some(act) = entry.act {
+        while let Some((parent, act)) = entry.reached_by {
             acts.push(act);
-            entry = &self.entries[entry.parent as usize];
+            entry = &self.entries[parent as usize];
         }
         acts.reverse();
         (entry.world, acts)

@@ -1,16 +1,22 @@
-//! Evaluates every rule in one world.
+//! Evaluates every rule of a controller's loop in one world.
+//!
+//! In a *round*, the controller lists the rows, makes a plan and issues its commands; between rounds it is *idle*.
+//! Every loop has the [`Common`] rules, and may add *claims* of its own. An *act* is a [`LoopStep`].
+//!
+//! A condition describes the bad case, as an `Option<bool>`: `Some(true)` breaks a rule or shows a hazard, and `None`
+//! means that the rule does not apply.
 
 use super::Controller;
-use super::convergence::{Convergence, End};
+use super::convergence::{Convergence, End, Interruptions};
 use super::explore::Explorer;
 use super::plans::Plan;
-use super::rules::{Common, Moment, Seen, SeenStep, What};
+use super::rules::{Common, Moment, RuleDefinition, Seen, SeenStep};
 use super::world::{IdleState, LoopStep, Position, World};
 
 /// The result of a rule in one world.
 pub(super) enum RuleResult {
     /// The rule does not apply to this world.
-    Nothing,
+    NotApplicable,
     /// The rule applies and is not decided here.
     Exercised,
     /// The rule is decided: an invariant is broken, or a hazard is found. The acts demonstrate it.
@@ -21,7 +27,7 @@ impl RuleResult {
     /// Converts the result of a claim's condition; the acts demonstrate it where the condition holds.
     pub(super) fn of(condition: Option<bool>, acts: impl FnOnce() -> Vec<LoopStep>) -> Self {
         match condition {
-            None => Self::Nothing,
+            None => Self::NotApplicable,
             Some(false) => Self::Exercised,
             Some(true) => Self::Decided(acts()),
         }
@@ -41,19 +47,19 @@ impl<C: Controller> Explorer<'_, C> {
     ///
     /// # Errors
     /// If the generated code deviates from the declaration.
-    pub(super) fn judge(&mut self, number: u32, world: &World) -> Result<(), String> {
+    pub(super) fn judge(&mut self, world_id: u32, world: &World) -> Result<(), String> {
         match world.position {
-            None => self.judge_idle(number, world.idle()),
-            Some(position) => self.judge_step(number, world, position),
+            None => self.judge_idle(world_id, world.idle()),
+            Some(position) => self.judge_step(world_id, world, position),
         }
     }
 
     /// Evaluates the rules in a world between two rounds. The number of remaining faults does not influence the result,
     /// so worlds that differ only in it share one.
-    fn judge_idle(&mut self, number: u32, idle: IdleState) -> Result<(), String> {
+    fn judge_idle(&mut self, world_id: u32, idle: IdleState) -> Result<(), String> {
         if let Some(exercised) = self.convergences.judged.get(&idle) {
             let exercised = *exercised;
-            self.count(exercised);
+            self.count_exercised(exercised);
             return Ok(());
         }
         let listed = self.rows.listed(&idle.rows);
@@ -63,31 +69,32 @@ impl<C: Controller> Explorer<'_, C> {
         let round = Round { idle, plan: decided.plan, listed, converged };
         let mut exercised = 0;
         for index in 0..self.rules.len() {
-            let result = match self.rules[index].what {
-                What::Common(common) => self.common(common, &round)?,
-                What::Claim(place) => self.claim(place, &round)?,
+            let result = match self.rules[index].definition {
+                RuleDefinition::Common(common) => self.common(common, &round)?,
+                RuleDefinition::Claim(claim_index) => self.claim(claim_index, &round)?,
             };
-            exercised |= self.note(index, number, result);
+            exercised |= self.record_result(index, world_id, result);
         }
         self.convergences.judged.insert(idle, exercised);
-        self.count(exercised);
+        self.count_exercised(exercised);
         Ok(())
     }
 
     /// Records the result of a rule. Returns the rule's bit if the rule was exercised.
-    pub(super) fn note(&mut self, index: usize, number: u32, result: RuleResult) -> u64 {
+    pub(super) fn record_result(&mut self, index: usize, world_id: u32, result: RuleResult) -> u64 {
         match result {
-            RuleResult::Nothing => return 0,
+            RuleResult::NotApplicable => return 0,
             RuleResult::Exercised => {}
             RuleResult::Decided(acts) => {
                 let tally = &mut self.tallies[index];
-                tally.decided.get_or_insert((number, acts));
+                tally.decided.get_or_insert((world_id, acts));
             }
         }
         1 << index
     }
 
-    pub(super) fn count(&mut self, exercised: u64) {
+    /// Counts one more world for each rule whose bit is set.
+    pub(super) fn count_exercised(&mut self, exercised: u64) {
         for (index, tally) in self.tallies.iter_mut().enumerate() {
             tally.exercised += exercised >> index & 1;
         }
@@ -96,59 +103,69 @@ impl<C: Controller> Explorer<'_, C> {
     fn common(&mut self, common: Common, round: &Round<C::Store>) -> Result<RuleResult, String> {
         let (idle, converged) = (round.idle, round.converged);
         let wanted = &self.config.wanted[usize::from(idle.wanted)].1;
+        // `speaks_of` limits only what the controller promises. The dangers are sought for every desired state.
         let is_danger = matches!(common, Common::Wedged | Common::Unbounded | Common::AnotherEnd);
         if !is_danger && !(self.config.permits.speaks_of)(wanted) {
-            return Ok(RuleResult::Nothing);
+            return Ok(RuleResult::NotApplicable);
         }
 
         Ok(match common {
             Common::EventuallyStable | Common::WithinRounds
                 if !(self.config.permits.reaches_from)(wanted, &round.listed) =>
             {
-                RuleResult::Nothing
+                RuleResult::NotApplicable
             }
-            Common::NothingSpared if (self.config.permits.reaches_from)(wanted, &round.listed) => RuleResult::Nothing,
+            // A world that is excused from reaching the goal must really have a schedule that misses it.
+            Common::NothingSpared if (self.config.permits.reaches_from)(wanted, &round.listed) => {
+                RuleResult::NotApplicable
+            }
             Common::NothingSpared => RuleResult::of(Some(self.diverges(idle)?.is_none()), Vec::new),
             Common::EventuallyStable => match self.diverges(idle)? {
                 None => RuleResult::Exercised,
                 Some(acts) => RuleResult::Decided(acts),
             },
-            Common::WithinRounds if converged.end != End::Goal => RuleResult::Nothing,
+            // `EventuallyStable` reports a missed goal.
+            Common::WithinRounds if converged.end != End::Goal => RuleResult::NotApplicable,
             Common::WithinRounds => {
                 self.most_rounds = self.most_rounds.max(converged.rounds);
-                self.unless(converged.rounds <= self.config.rounds, idle)?
+                if converged.rounds <= self.config.rounds {
+                    RuleResult::Exercised
+                } else {
+                    RuleResult::Decided(self.acts_until_settled(idle)?)
+                }
             }
             Common::Idempotent => self.idempotent(idle, round.plan)?,
             Common::InterruptedSameEnd if !(self.config.permits.same_end_from)(wanted, &round.listed) => {
-                RuleResult::Nothing
+                RuleResult::NotApplicable
             }
-            Common::InterruptedSameEnd | Common::AnotherEnd => match self.another_end(idle, &converged, is_danger)? {
-                None if self.plans.first(round.plan).is_none() => RuleResult::Nothing,
-                None => RuleResult::Exercised,
-                Some(acts) => RuleResult::Decided(acts),
-            },
+            Common::InterruptedSameEnd => self.compare_ends(round, Interruptions::Claimed)?,
+            Common::AnotherEnd => self.compare_ends(round, Interruptions::All)?,
             Common::OneActionPerRow => {
                 RuleResult::of(one_row_twice(self.plans.plan(round.plan)), || vec![LoopStep::List])
             }
             Common::EndsBeforeStarts => RuleResult::of(ends_late(self.plans.plan(round.plan)), || vec![LoopStep::List]),
             Common::UnlistedUntouched => RuleResult::of(self.touches_unlisted(round), || vec![LoopStep::List]),
             Common::Wedged => {
-                let is_still = self.carried_on(idle)? == idle && self.round(idle)? == idle;
+                let is_still = self.after_pending_work(idle)? == idle && self.round(idle)? == idle;
                 RuleResult::of(is_still.then_some(converged.end == End::Wedged), Vec::new)
             }
-            Common::Unbounded => self.unbounded(idle, round.plan)?,
+            Common::Unbounded => self.endless_repair(idle, round.plan)?,
         })
     }
 
-    /// Decides the rule, with the acts up to the final state, unless it holds.
-    fn unless(&mut self, holds: bool, idle: IdleState) -> Result<RuleResult, String> {
-        Ok(if holds { RuleResult::Exercised } else { RuleResult::Decided(self.acts_of_rest(idle)?) })
+    /// Seeks an interruption that changes the final state. An empty plan has nothing to interrupt.
+    fn compare_ends(&mut self, round: &Round<C::Store>, considered: Interruptions) -> Result<RuleResult, String> {
+        Ok(match self.another_end(round.idle, &round.converged, considered)? {
+            None if self.plans.first(round.plan).is_none() => RuleResult::NotApplicable,
+            None => RuleResult::Exercised,
+            Some(acts) => RuleResult::Decided(acts),
+        })
     }
 
     /// Checks that a round does not repeat a step of the round before it.
     fn idempotent(&mut self, idle: IdleState, plan: u32) -> Result<RuleResult, String> {
         if self.plans.first(plan).is_none() {
-            return Ok(RuleResult::Nothing);
+            return Ok(RuleResult::NotApplicable);
         }
         let after = self.round(idle)?;
         let listed = self.rows.listed(&after.rows);
@@ -172,11 +189,11 @@ impl<C: Controller> Explorer<'_, C> {
         Some(commands.map(|command| self.rows.command(*command).row).any(|row| rows[row] != listed[row]))
     }
 
-    /// Returns whether some fault, after its repair, leads back to the same world when it occurs again.
-    fn unbounded(&mut self, idle: IdleState, plan: u32) -> Result<RuleResult, String> {
+    /// Seeks a fault that leads back to this world after the round has repaired it, so that both can repeat forever.
+    fn endless_repair(&mut self, idle: IdleState, plan: u32) -> Result<RuleResult, String> {
         // A repair is a step for a row that stays.
         if !self.plans.plan(plan).steps.iter().any(|step| step.row.is_some() && !step.ends) {
-            return Ok(RuleResult::Nothing);
+            return Ok(RuleResult::NotApplicable);
         }
         let repaired = self.round(idle)?;
         let faults: Vec<u16> = self.others.iter().filter(|it| !it.carries_on).map(|it| it.command).collect();
@@ -191,10 +208,11 @@ impl<C: Controller> Explorer<'_, C> {
         Ok(RuleResult::Exercised)
     }
 
-    fn claim(&mut self, place: usize, round: &Round<C::Store>) -> Result<RuleResult, String> {
-        let claim = &self.config.claims[place];
+    fn claim(&mut self, claim_index: usize, round: &Round<C::Store>) -> Result<RuleResult, String> {
+        let claim = &self.config.claims[claim_index];
         match claim.moment {
-            Moment::Begins | Moment::BeginsAsListed => Ok(RuleResult::Nothing),
+            // `judge_step` evaluates these claims in the middle of a round.
+            Moment::Begins | Moment::BeginsAsListed => Ok(RuleResult::NotApplicable),
             Moment::Plans => {
                 let seen = self.seen(round.idle.wanted, &round.listed, round.plan, None);
                 Ok(RuleResult::of((claim.weigh)(&seen), || vec![LoopStep::List]))
@@ -209,6 +227,7 @@ impl<C: Controller> Explorer<'_, C> {
         }
     }
 
+    /// Builds the observation that the condition of a claim reads.
     pub(super) fn seen<'s>(
         &'s self,
         wanted: u8,

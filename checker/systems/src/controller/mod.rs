@@ -177,7 +177,7 @@ pub struct Bound {
     pub name: &'static str,
     /// A description for reports.
     pub says: &'static str,
-    /// The most faults on a path: changes by the environment and failing commands. `None` allows any number.
+    /// The maximum number of faults on a path: changes by the environment and failing commands. `None` allows any number.
     pub faults: Option<u8>,
     /// Allows a round to work on the listing of the previous round.
     pub stale: bool,
@@ -202,8 +202,7 @@ pub struct Loop<C: Controller> {
     pub parts: Option<Parts<C>>,
     /// Returns whether the listed rows satisfy the desired state.
     pub goal: fn(&C::Wanted, &C::Store) -> bool,
-    /// The most rounds that may pass before the goal holds after faults stop, if unfinished work ends between two
-    /// rounds.
+    /// The maximum number of rounds before the goal holds after faults stop, if unfinished work ends between two rounds.
     pub rounds: u16,
     /// The hazards that are permitted, and the worlds in which the rules still apply.
     pub permits: Permits<C>,

@@ -1,8 +1,12 @@
 //! Exploration part by part, and the check that parts are independent.
+//!
+//! For example, each workload of the container agent is a part. `Loop::wanted` lists the desired states part by part:
+//! with three parts and 15 states, the states 5 to 9 belong to the second part.
 
 use super::Controller;
 use super::explore::Explorer;
-use super::world::{Codes, LoopStep, World};
+use super::plans::DecisionInput;
+use super::world::{LoopStep, World};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::report::RuleReport;
 use selvedge_engine::rules::Kind;
@@ -58,13 +62,13 @@ pub struct Tried {
 
 impl<C: Controller> Explorer<'_, C> {
     /// The number of desired states of each part.
-    pub(super) fn wanted_of_each(&self) -> usize {
+    pub(super) fn wanted_per_part(&self) -> usize {
         self.config.wanted.len() / self.config.parts.as_ref().map_or(1, |parts| usize::from(parts.count))
     }
 
     /// The desired states of the part to which this one belongs.
     pub(super) fn part_of(&self, wanted: u8) -> Range<usize> {
-        let each = self.wanted_of_each();
+        let each = self.wanted_per_part();
         let first = usize::from(wanted) / each * each;
         first..first + each
     }
@@ -76,20 +80,14 @@ impl<C: Controller> Explorer<'_, C> {
     /// If the generated code deviates from the declaration.
     pub(super) fn together(&mut self, declaration: &Declaration) -> Result<Option<(RuleReport, String)>, String> {
         let Some(parts) = &self.config.parts else { return Ok(None) };
-        let all = self.plans.met();
+        let all = self.plans.inputs();
         let tried = (parts.try_together)(&self.config.controller, &Explored { explorer: self, all: &all });
 
         let (detail, path) = match tried.departs {
             None => (String::new(), None),
             Some((place, detail)) => {
-                let (rows, wanted, memory) = all[place];
-                let fits = |world: &World| {
-                    let idle = world.idle();
-                    world.position.is_none()
-                        && (self.rows.listed(&idle.rows), idle.wanted, idle.memory) == (rows, wanted, memory)
-                };
-                let found = self.entries.iter().position(|entry| fits(&entry.world));
-                let found = found.and_then(|found| u32::try_from(found).ok());
+                // The rule is violated even if no explored world has this input. Its path is empty then.
+                let found = self.idle_world_with(all[place]);
                 let path = found.map(|world| self.describe(declaration, world, &[LoopStep::List])).transpose()?;
                 (detail, Some(path.unwrap_or_default()))
             }
@@ -115,12 +113,22 @@ impl<C: Controller> Explorer<'_, C> {
         };
         Ok(Some((rule, tried.says)))
     }
+
+    /// Finds the first explored world between two rounds in which the controller gets this input.
+    fn idle_world_with(&self, input: DecisionInput) -> Option<u32> {
+        let has_input = |world: &World| {
+            let listed = self.rows.listed(&world.rows);
+            world.position.is_none() && input == DecisionInput { listed, wanted: world.wanted, memory: world.memory }
+        };
+        let index = self.entries.iter().position(|entry| has_input(&entry.world))?;
+        u32::try_from(index).ok()
+    }
 }
 
 /// The inputs that a search observed.
 struct Explored<'e, 'a, C: Controller> {
     explorer: &'e Explorer<'a, C>,
-    all: &'e [(Codes, u8, u32)],
+    all: &'e [DecisionInput],
 }
 
 impl<C: Controller> AllMet<C> for Explored<'_, '_, C> {
@@ -129,8 +137,8 @@ impl<C: Controller> AllMet<C> for Explored<'_, '_, C> {
     }
 
     fn get(&self, place: usize) -> Met<'_, C> {
-        let (rows, wanted, memory) = self.all[place];
-        let (wanted, each) = (usize::from(wanted), self.explorer.wanted_of_each());
+        let DecisionInput { listed: rows, wanted, memory } = self.all[place];
+        let (wanted, each) = (usize::from(wanted), self.explorer.wanted_per_part());
         Met {
             part: u8::try_from(wanted / each).unwrap_or(u8::MAX),
             number: u8::try_from(wanted % each).unwrap_or(u8::MAX),

@@ -1,7 +1,10 @@
 //! The controller's decisions. Each is computed once and cached.
+//!
+//! A decision is a plan and the controller's next memory. A plan is a list of steps, and a step a list of commands.
+//! Plans and memories are interned, so that a world holds only their numbers.
 
 use super::rows::Rows;
-use super::world::{Codes, Position, World};
+use super::world::{Codes, EMPTY_MEMORY, Position, World};
 use super::{Controller, Loop};
 use selvedge_engine::support::fast_map::Map;
 
@@ -19,6 +22,7 @@ pub(super) struct Planned {
     pub(super) says: String,
     /// The row that the step addresses.
     pub(super) row: Option<usize>,
+    /// True if the step ends that row.
     pub(super) ends: bool,
     pub(super) commands: Vec<u16>,
 }
@@ -30,13 +34,23 @@ pub(super) struct PlannedRound {
     pub(super) memory: u32,
 }
 
+/// Everything on which a decision depends.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) struct DecisionInput {
+    /// The rows that the controller sees.
+    pub(super) listed: Codes,
+    /// The index of the desired state.
+    pub(super) wanted: u8,
+    pub(super) memory: u32,
+}
+
 /// Every decision so far.
 pub(super) struct Plans<C: Controller> {
     pub(super) all: Vec<Plan>,
     numbers: Map<Plan, u32>,
     memories: Vec<C::Memory>,
     memory_numbers: Map<C::Memory, u32>,
-    decided: Map<(Codes, u8, u32), PlannedRound>,
+    decided: Map<DecisionInput, PlannedRound>,
 }
 
 impl<C: Controller> Plans<C> {
@@ -46,7 +60,7 @@ impl<C: Controller> Plans<C> {
             all: Vec::new(),
             numbers: Map::default(),
             memories: vec![memory.clone()],
-            memory_numbers: Map::from_iter([(memory, 0)]),
+            memory_numbers: Map::from_iter([(memory, EMPTY_MEMORY)]),
             decided: Map::default(),
         }
     }
@@ -63,7 +77,8 @@ impl<C: Controller> Plans<C> {
         wanted: u8,
         memory: u32,
     ) -> Result<PlannedRound, String> {
-        if let Some(decided) = self.decided.get(&(listed, wanted, memory)) {
+        let input = DecisionInput { listed, wanted, memory };
+        if let Some(decided) = self.decided.get(&input) {
             return Ok(*decided);
         }
 
@@ -80,21 +95,22 @@ impl<C: Controller> Plans<C> {
             };
             steps.push(Planned { says: step.says.clone(), row, ends: step.ends, commands });
         }
+        // A step without commands does nothing, and every `Position` has to name a command.
         steps.retain(|step| !step.commands.is_empty());
 
         let decided = PlannedRound {
-            plan: self.number(Plan { steps, breaks: decision.breaks }),
-            memory: self.remember(decision.memory),
+            plan: self.intern_plan(Plan { steps, breaks: decision.breaks }),
+            memory: self.intern_memory(decision.memory),
         };
-        self.decided.insert((listed, wanted, memory), decided);
+        self.decided.insert(input, decided);
         Ok(decided)
     }
 
-    /// The input of every decision: the listed rows, the desired state, the memory.
-    pub(super) fn met(&self) -> Vec<(Codes, u8, u32)> {
-        let mut met: Vec<_> = self.decided.keys().copied().collect();
-        met.sort_unstable();
-        met
+    /// The input of every decision so far, sorted.
+    pub(super) fn inputs(&self) -> Vec<DecisionInput> {
+        let mut inputs: Vec<_> = self.decided.keys().copied().collect();
+        inputs.sort_unstable();
+        inputs
     }
 
     /// The memory with this number.
@@ -102,7 +118,7 @@ impl<C: Controller> Plans<C> {
         &self.memories[number as usize]
     }
 
-    fn number(&mut self, plan: Plan) -> u32 {
+    fn intern_plan(&mut self, plan: Plan) -> u32 {
         if let Some(number) = self.numbers.get(&plan) {
             return *number;
         }
@@ -112,7 +128,7 @@ impl<C: Controller> Plans<C> {
         number
     }
 
-    fn remember(&mut self, memory: C::Memory) -> u32 {
+    fn intern_memory(&mut self, memory: C::Memory) -> u32 {
         if let Some(number) = self.memory_numbers.get(&memory) {
             return *number;
         }
@@ -158,6 +174,6 @@ impl<C: Controller> Plans<C> {
 impl World {
     /// The same world with the controller at this position of its plan.
     pub(super) fn at(self, position: Option<Position>) -> Self {
-        Self { position, on: self.on.filter(|_| position.is_some()), ..self }
+        Self { position, planned_on: self.planned_on.filter(|_| position.is_some()), ..self }
     }
 }

@@ -2,7 +2,7 @@
 //! reaches together with other parts.
 
 use super::explore::Explorer;
-use super::world::{MOST_ROWS, World};
+use super::world::{MAX_ROWS, World};
 use super::{Controller, Loop};
 use crate::check::Options;
 use selvedge::Store;
@@ -38,7 +38,7 @@ impl<C: Controller> Explorer<'_, C> {
         remembered: &dyn Fn(&C::Memory) -> String,
     ) -> Result<String, String> {
         let is_of = |row: usize| rows.contains(&self.rows.text(row));
-        let mut codes = [0; MOST_ROWS];
+        let mut codes = [0; MAX_ROWS];
         for row in (0..self.rows.count()).filter(|row| is_of(*row)) {
             codes[row] = world.rows[row];
         }

@@ -1,4 +1,4 @@
-//! Renders the acts of a path as steps of a report.
+//! Renders a path of a controller's loop as steps of a report. An *act* is a [`LoopStep`].
 
 use super::Controller;
 use super::explore::Explorer;
@@ -25,6 +25,7 @@ impl<C: Controller> Explorer<'_, C> {
     ) -> Result<Vec<StepReport>, String> {
         let (mut world_now, path) = self.path(world);
         let mut steps = Vec::new();
+        // A replay starts with the first desired state, so a path that starts with another has to select it.
         if world_now.wanted > 0 {
             steps.push(self.describe_act(declaration, &world_now, LoopStep::Wants(world_now.wanted), &world_now)?);
         }

@@ -27,7 +27,7 @@ impl<C: Controller> Loop<C> {
 
 impl<C: Controller> Explorer<'_, C> {
     /// # Errors
-    /// Why the path cannot continue.
+    /// The reason why the path cannot continue.
     fn replay_steps(
         &mut self,
         declaration: &Declaration,
@@ -62,17 +62,20 @@ impl<C: Controller> Explorer<'_, C> {
             ("Look", None) => Some(LoopStep::List),
             ("LookBack", None) => Some(LoopStep::ListStale),
             ("Die", _) => Some(LoopStep::Crash),
-            (_, Some(position)) if self.is(self.plans.command(position), step) => {
+            (_, Some(position)) if self.is_saved_as(self.plans.command(position), step) => {
                 Some(if step.outcome == FAILS { LoopStep::Fails } else { LoopStep::Issues })
             }
-            _ => {
-                self.others.iter().map(|other| other.command).find(|other| self.is(*other, step)).map(LoopStep::Happens)
-            }
+            _ => self
+                .others
+                .iter()
+                .map(|other| other.command)
+                .find(|other| self.is_saved_as(*other, step))
+                .map(LoopStep::Happens),
         }
     }
 
     /// Returns whether a saved step is this command.
-    fn is(&self, command: u16, step: &SavedStep) -> bool {
+    fn is_saved_as(&self, command: u16, step: &SavedStep) -> bool {
         let named = self.rows.command(command);
         wire::encode_command(&self.system, named.id, &named.input) == step.wire
     }

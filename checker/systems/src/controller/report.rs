@@ -1,7 +1,7 @@
 //! Builds the report of a loop's check.
 
 use super::explore::Explorer;
-use super::rules::{Common, What};
+use super::rules::{Common, RuleDefinition};
 use super::{Controller, Loop};
 use crate::check::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
@@ -96,8 +96,10 @@ impl<C: Controller> Explorer<'_, C> {
 
     /// Returns whether a rule compares the steps of a plan although no plan within this bound has two.
     fn is_not_applicable(&self, index: usize) -> bool {
-        let compares =
-            matches!(self.rules[index].what, What::Common(Common::OneActionPerRow | Common::EndsBeforeStarts));
+        let compares = matches!(
+            self.rules[index].definition,
+            RuleDefinition::Common(Common::OneActionPerRow | Common::EndsBeforeStarts)
+        );
         compares && self.plans.all.iter().all(|plan| plan.steps.len() < 2)
     }
 
@@ -110,6 +112,7 @@ impl<C: Controller> Explorer<'_, C> {
 
         let rule = &self.rules[index];
         let verdict = match (rule.kind, &path) {
+            // A permitted hazard claims that a path exists. For every other rule, a path is a counterexample.
             (Kind::Hazard, Some(_)) => Verdict::Holds,
             (Kind::Hazard, None) if self.stop.is_none() => Verdict::Violated,
             (_, Some(_)) => Verdict::Violated,
@@ -118,8 +121,8 @@ impl<C: Controller> Explorer<'_, C> {
             _ => Verdict::Holds,
         };
 
-        let detail = match rule.what {
-            What::Common(Common::WithinRounds) => format!("rounds needed: {}", self.most_rounds),
+        let detail = match rule.definition {
+            RuleDefinition::Common(Common::WithinRounds) => format!("rounds needed: {}", self.most_rounds),
             _ => String::new(),
         };
 

@@ -1,18 +1,22 @@
 //! Exclusive resources, and commands that may never come. The environment refuses a command that would make a second
 //! row hold an exclusive resource.
+//!
+//! For example, two running containers cannot hold the same port. Here `row` is the index of an identity, `code` the
+//! number of that row's content, and `command` the number of a command with its input.
 
 use super::Controller;
 use super::explore::Explorer;
 use super::world::Codes;
 use selvedge_engine::support::fast_map::Map;
 
-/// The resources that rows hold, one bit for each.
+/// The cached answers of [`Controller::holds`] and [`Controller::is_sure`].
 #[derive(Default)]
 pub(super) struct Resources {
+    /// The resources seen so far. The index of a name is its bit in `held`.
     names: Vec<String>,
-    /// By line and row number.
+    /// The resources that a row holds, by row and code.
     held: Map<(usize, u8), u64>,
-    /// By row number and command.
+    /// By the code of the addressed row, and command.
     sure: Map<(u8, u16), bool>,
 }
 

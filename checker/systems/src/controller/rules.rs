@@ -1,4 +1,7 @@
 //! Rules that every loop is checked against, hazards that a loop may permit, and claims about one loop.
+//!
+//! A *loop* is a controller with its environment. In each *round*, the controller lists the rows, makes a plan and
+//! issues its commands. Its *goal* is that the listed rows satisfy the desired state.
 
 use super::{CommandOf, Controller};
 use selvedge_core::internal::sort_by_key;
@@ -190,12 +193,12 @@ pub(super) struct Rule {
     pub(super) name: &'static str,
     pub(super) kind: Kind,
     pub(super) says: String,
-    pub(super) what: What,
+    pub(super) definition: RuleDefinition,
 }
 
 /// The definition of a rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum What {
+pub(super) enum RuleDefinition {
     Common(Common),
     /// The claim with this index.
     Claim(usize),
@@ -208,7 +211,8 @@ pub(super) fn rules<C: Controller>(permits: &Permits<C>, claims: &[Claim<C>], ro
             Common::Wedged => permits.wedged,
             Common::Unbounded => permits.unbounded,
             // `interrupted_same_end` checks the absence of this hazard.
-            Common::AnotherEnd => Some(permits.another_end?),
+            Common::AnotherEnd if permits.another_end.is_none() => return None,
+            Common::AnotherEnd => permits.another_end,
             // Without a permitted hazard, no world is excluded.
             Common::NothingSpared if permits.wedged.is_none() => return None,
             _ => None,
@@ -220,13 +224,13 @@ pub(super) fn rules<C: Controller>(permits: &Permits<C>, claims: &[Claim<C>], ro
             _ => Kind::Always,
         };
         let says = permitted.map_or_else(|| common.says(rounds), str::to_owned);
-        Some(Rule { name: common.name(), kind, says, what: What::Common(*common) })
+        Some(Rule { name: common.name(), kind, says, definition: RuleDefinition::Common(*common) })
     });
     let claims = claims.iter().enumerate().map(|(place, claim)| Rule {
         name: claim.name,
         kind: claim.kind,
         says: claim.says.to_owned(),
-        what: What::Claim(place),
+        definition: RuleDefinition::Claim(place),
     });
     let mut rules: Vec<Rule> = common.chain(claims).collect();
     sort_by_key(&mut rules, |rule| rule.kind == Kind::Hazard);

@@ -1,6 +1,9 @@
 //! Convergence of a world after faults stop, on every schedule: rounds of the controller and the unfinished work of
 //! other actors interleave in any order, also between two commands of a plan. Listings are always fresh here, because a
 //! stale one counts as a fault.
+//!
+//! The search is depth-first, and its edges are *acts* ([`LoopStep`]). A schedule *diverges* if it ends in a world that
+//! misses the controller's goal, or returns to a world on the stack.
 
 use super::Controller;
 use super::explore::Explorer;
@@ -10,12 +13,14 @@ use selvedge_engine::support::fast_map::Map;
 /// The result of all schedules from a world.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum ScheduleResult {
-    /// The search has not finished this world.
+    /// The world is on the search stack.
     Open,
     /// Every schedule ends at the goal.
     Goal,
-    /// Some schedule ends elsewhere or never. It continues with this act; `None` where it has ended.
-    Diverges(Option<LoopStep>),
+    /// No act changes this world, and it misses the goal.
+    Stuck,
+    /// A diverging schedule continues with this act.
+    Diverges(LoopStep),
 }
 
 /// Cached results.
@@ -25,7 +30,7 @@ pub(super) struct ScheduleResults(Map<World, ScheduleResult>);
 /// A world whose acts the search tries one by one.
 struct OpenWorld {
     world: World,
-    left: Vec<LoopStep>,
+    untried: Vec<LoopStep>,
     /// The last act that led to another world.
     taken: Option<LoopStep>,
 }
@@ -40,75 +45,81 @@ impl<C: Controller> Explorer<'_, C> {
         let first = World { rows: idle.rows, wanted: idle.wanted, memory: idle.memory, ..World::default() };
         self.try_schedules(first)?;
         let (mut acts, mut seen, mut world) = (Vec::new(), Vec::new(), first);
-        while let Some(ScheduleResult::Diverges(next)) = self.fates.0.get(&world).copied() {
-            match next.filter(|_| !seen.contains(&world)) {
-                None => return Ok(Some(acts)),
-                Some(act) => {
+        loop {
+            match self.schedule_results.0.get(&world).copied() {
+                Some(ScheduleResult::Diverges(act)) if !seen.contains(&world) => {
                     seen.push(world);
                     acts.push(act);
-                    world = self.resting(&world, act)?.unwrap_or(world);
+                    world = self.execute_undisturbed(&world, act)?.unwrap_or(world);
                 }
+                // The schedule has closed its cycle, or has ended.
+                Some(ScheduleResult::Diverges(_) | ScheduleResult::Stuck) => return Ok(Some(acts)),
+                Some(ScheduleResult::Goal | ScheduleResult::Open) | None => return Ok(None),
             }
         }
-        Ok(None)
     }
 
-    /// Computes the results of this world and of all worlds reachable from it.
+    /// Caches the result of this world, and of the worlds visited on the way. Stops at the first diverging schedule.
     fn try_schedules(&mut self, first: World) -> Result<(), String> {
-        let mut trying = Vec::new();
-        self.begin(first, &mut trying);
-        while let Some(top) = trying.last_mut() {
+        let mut stack = Vec::new();
+        self.begin(first, &mut stack);
+        while let Some(top) = stack.last_mut() {
             let world = top.world;
-            let Some(act) = top.left.pop() else {
+            let Some(act) = top.untried.pop() else {
                 if top.taken.is_none() && !self.is_goal(&world.idle())? {
-                    self.mark_diverging(&trying);
+                    self.mark_diverging(&stack);
                     return Ok(());
                 }
-                self.fates.0.insert(world, ScheduleResult::Goal);
-                trying.pop();
+                self.schedule_results.0.insert(world, ScheduleResult::Goal);
+                stack.pop();
                 continue;
             };
-            let Some(after) = self.resting(&world, act)? else { continue };
+            let Some(after) = self.execute_undisturbed(&world, act)? else { continue };
             top.taken = Some(act);
-            match self.fates.0.get(&after) {
+            match self.schedule_results.0.get(&after) {
                 Some(ScheduleResult::Goal) => {}
-                Some(ScheduleResult::Open | ScheduleResult::Diverges(_)) => {
-                    self.mark_diverging(&trying);
+                Some(ScheduleResult::Open | ScheduleResult::Stuck | ScheduleResult::Diverges(_)) => {
+                    self.mark_diverging(&stack);
                     return Ok(());
                 }
-                None => self.begin(after, &mut trying),
+                None => self.begin(after, &mut stack),
             }
         }
         Ok(())
     }
 
     /// Puts this world on the search stack, unless its result is known.
-    fn begin(&mut self, world: World, trying: &mut Vec<OpenWorld>) {
-        if self.fates.0.contains_key(&world) {
+    fn begin(&mut self, world: World, stack: &mut Vec<OpenWorld>) {
+        if self.schedule_results.0.contains_key(&world) {
             return;
         }
         let carried_on =
             self.others.iter().filter(|other| other.carries_on).map(|other| LoopStep::Happens(other.command));
         let own = if world.position.is_none() { LoopStep::List } else { LoopStep::Issues };
-        self.fates.0.insert(world, ScheduleResult::Open);
-        trying.push(OpenWorld { world, left: carried_on.chain([own]).collect(), taken: None });
+        self.schedule_results.0.insert(world, ScheduleResult::Open);
+        stack.push(OpenWorld { world, untried: carried_on.chain([own]).collect(), taken: None });
     }
 
     /// Marks every world on the search stack as diverging.
-    fn mark_diverging(&mut self, trying: &[OpenWorld]) {
-        for OpenWorld { world, taken, .. } in trying {
-            self.fates.0.insert(*world, ScheduleResult::Diverges(*taken));
+    fn mark_diverging(&mut self, stack: &[OpenWorld]) {
+        for OpenWorld { world, taken, .. } in stack {
+            self.schedule_results.0.insert(*world, taken.map_or(ScheduleResult::Stuck, ScheduleResult::Diverges));
         }
     }
 
     /// Executes an act without faults and stale listings; `None` if nothing changes.
-    fn resting(&mut self, world: &World, act: LoopStep) -> Result<Option<World>, String> {
+    fn execute_undisturbed(&mut self, world: &World, act: LoopStep) -> Result<Option<World>, String> {
         if let LoopStep::Happens(command) = act
             && !self.is_sure(&world.rows, command)
         {
             return Ok(None);
         }
-        let after = self.execute(world, act)?.map(|after| World { faults: 0, last: None, on: None, ..after });
+        let after = self.execute(world, act)?.map(|after| World {
+            faults: 0,
+            previous_listing: None,
+            planned_on: None,
+            ..after
+        });
         Ok(after.filter(|after| after != world))
     }
 }

@@ -1,10 +1,18 @@
-//! The state of a loop in compact form.
+//! The state of a controller's loop in compact form.
+//!
+//! In each *round*, the controller reads the rows (its *listing*), makes a plan, and issues the plan's commands.
 
-/// The most rows that a loop can have.
-pub(super) const MOST_ROWS: usize = 8;
+/// The maximum number of rows of a loop.
+pub(super) const MAX_ROWS: usize = 8;
 
-/// The number of each row's content; 0 is an absent row.
-pub(super) type Codes = [u8; MOST_ROWS];
+/// For each row, the number of its content.
+pub(super) type Codes = [u8; MAX_ROWS];
+
+/// The code of a row that does not exist.
+pub(super) const ABSENT: u8 = 0;
+
+/// The number of the controller's memory at the start and after a crash.
+pub(super) const EMPTY_MEMORY: u32 = 0;
 
 /// One world of a loop.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -19,9 +27,9 @@ pub(super) struct World {
     /// The controller's position in its plan; `None` between two rounds.
     pub(super) position: Option<Position>,
     /// The listing of the previous round, if the bound allows stale listings.
-    pub(super) last: Option<Codes>,
+    pub(super) previous_listing: Option<Codes>,
     /// The stale listing on which the current plan is based, if a claim reads it.
-    pub(super) on: Option<Codes>,
+    pub(super) planned_on: Option<Codes>,
 }
 
 /// The next command of a plan.

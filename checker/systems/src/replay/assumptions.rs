@@ -1,7 +1,7 @@
 //! Finds a step of a path that the declaration rules out by the order of its messages, or by a `delay`.
 //!
 //! A path names no bound, and does not say which of two equal messages it delivers. So a step is refused only if it is
-//! impossible in every bound and for each of them.
+//! impossible in every bound, whichever of the equal messages is meant.
 
 use selvedge_core::internal::deliveries;
 use selvedge_spec::interpret::wire::Reply;
@@ -14,7 +14,7 @@ type Request = (CommandId, Input);
 /// A command that an event has sent.
 struct SentCommand {
     request: Request,
-    /// The number of its event among those of the path.
+    /// Identifies the emission: the commands from one event share this number, and later events have greater ones.
     message: usize,
     /// The row in whose queue it waits, if it keeps an order.
     queue: Option<(EntityId, Value)>,
@@ -23,12 +23,20 @@ struct SentCommand {
     since: i64,
 }
 
-/// The messages and timers along a path.
+/// The timer of one row.
+#[derive(Clone, Copy)]
+struct RunningTimer {
+    deadline: i64,
+    /// The instant from which its delay counts.
+    since: i64,
+}
+
+/// The messages and timers along a path. For each step, call `wait`, then `refusal` and `execute` if it has a command.
 pub(super) struct Pending<'a> {
     system: &'a System,
     sent: Vec<SentCommand>,
-    /// For the timer of each row, its deadline and the instant from which its delay counts.
-    timers: BTreeMap<(CommandId, Value), (i64, i64)>,
+    /// By command and key. `wait` computes them from the rows, and `execute` removes a timer that fires.
+    timers: BTreeMap<(CommandId, Value), RunningTimer>,
 }
 
 impl<'a> Pending<'a> {
@@ -42,7 +50,9 @@ impl<'a> Pending<'a> {
 
         let mut refusal = format!("delivers an event `{event}` that no step before it has emitted");
         for own in self.sent.iter().filter(|sent| sent.request == *request) {
-            let earlier = self.queue_of(own).find(|other| other.message < own.message && !other.is_accepted)?;
+            // If nothing waits ahead of one of the equal messages, `?` accepts the delivery.
+            let earlier =
+                self.possible_blockers(own).find(|other| other.message < own.message && !other.is_accepted)?;
             let name = &self.system.command(earlier.request.0).name;
             refusal = format!("delivers `{event}` while an earlier message of its row waits for `{name}`");
         }
@@ -77,20 +87,22 @@ impl<'a> Pending<'a> {
         }
     }
 
-    /// Takes the rows before a step that lasts from `now` to `until`. Says why it cannot last so long, if it cannot.
+    /// Updates the timers from the rows before a step that lasts from `now` to `until`. Returns a refusal if a timer or
+    /// a message would exceed its `delay` by then.
     pub(super) fn wait(&mut self, rows: &World, now: i64, until: i64) -> Option<String> {
         let known = std::mem::take(&mut self.timers);
         for (index, command) in self.system.commands.iter().enumerate() {
             for row in rows.rows(command.entity) {
                 let Ok(Some(due)) = due_at(self.system, CommandId(index), row) else { continue };
                 let timer = (CommandId(index), row.key.clone());
-                let kept = known.get(&timer).filter(|(deadline, _)| *deadline == due);
-                self.timers.insert(timer, kept.copied().unwrap_or((due, due.max(now))));
+                let kept = known.get(&timer).filter(|running| running.deadline == due);
+                self.timers.insert(timer, kept.copied().unwrap_or(RunningTimer { deadline: due, since: due.max(now) }));
             }
         }
 
-        let timers = self.timers.iter().map(|((command, _), (_, since))| (*command, *since));
-        let messages = self.sent.iter().filter(|sent| self.is_next(sent)).map(|sent| (sent.request.0, sent.since));
+        let timers = self.timers.iter().map(|((command, _), timer)| (*command, timer.since));
+        let messages =
+            self.sent.iter().filter(|sent| self.is_certainly_ready(sent)).map(|sent| (sent.request.0, sent.since));
         let is_late = |(command, since): &(_, i64)| {
             self.delay(*command).is_some_and(|delay| until.saturating_sub(*since) > delay)
         };
@@ -99,21 +111,22 @@ impl<'a> Pending<'a> {
     }
 
     /// The other commands from the same event, and those before it in its queue.
-    fn queue_of<'s>(&'s self, own: &'s SentCommand) -> impl Iterator<Item = &'s SentCommand> {
+    fn possible_blockers<'s>(&'s self, own: &'s SentCommand) -> impl Iterator<Item = &'s SentCommand> {
         self.sent.iter().filter(move |other| {
             let is_before = other.message < own.message && own.queue.is_some() && other.queue == own.queue;
             is_before || other.message == own.message && other.request != own.request
         })
     }
 
-    /// Returns true if certainly nothing holds a command back. A path does not show when an outside system answers.
-    fn is_next(&self, own: &SentCommand) -> bool {
+    /// Returns true if a command is certainly ready for delivery, so that its `delay` counts. There is no certainty among
+    /// equal messages, or behind a command to an outside system, because a path does not show when that system answers.
+    fn is_certainly_ready(&self, own: &SentCommand) -> bool {
         let is_single = |sent: &SentCommand| self.sent.iter().filter(|it| it.request == sent.request).count() == 1;
         let is_out_of_the_way = |other: &SentCommand| {
             !self.system.is_outside(self.system.command(other.request.0).entity)
                 && (other.message == own.message || other.is_accepted && is_single(other))
         };
-        !own.is_accepted && is_single(own) && self.queue_of(own).all(is_out_of_the_way)
+        !own.is_accepted && is_single(own) && self.possible_blockers(own).all(is_out_of_the_way)
     }
 
     /// The greatest delay of a command with the skew of its actor, if every bound limits it.

@@ -1,4 +1,8 @@
 //! Replays a saved path with the current code, and compares the results with the saved ones.
+//!
+//! The replay decodes the commands, turns them into actions, executes those, and checks the order and the delays of
+//! messages. Each stage gets only the steps that the stage before has accepted. So a later stage that cuts the path
+//! short has found an earlier fault, and its reason replaces the previous one.
 
 mod assumptions;
 mod promote;
@@ -65,8 +69,9 @@ pub fn replay(
     let mut declaration = declaration.clone();
     declaration.system = Arc::new(declaration.system.as_declared().clone());
     let system = &declaration.system;
-    let (commands, mut ends) = readable(system, saved);
+    let (commands, mut ends) = decode_commands(system, saved);
     let count = commands.len();
+
     // The saved path determines the number of commands in flight, so no smaller limit applies.
     let late = vec![count; system.entities.len()].into();
     let session = first_world(system, saved).and_then(|first| {
@@ -79,16 +84,17 @@ pub fn replay(
         Ok(started) => started,
         Err(fault) => return Replayed { steps: Vec::new(), ends: Some(fault), rows: None, subject: "nothing" },
     };
+
     let path = actions(&*session, &input, &commands, saved);
     if path.len() < count {
         ends = Some(format!("the command of step {} is not in flight there", path.len() + 1));
     }
+
     let (first, previews) = session.along(&path);
-    if path.get(previews.len()).is_some_and(|act| matches!(act.way, Delivery::Wait(_) | Delivery::Skewed(_)))
-        && previews.last().is_none_or(|last| last.answered.is_ok())
-    {
+    if stopped_at_impossible_time(&path, &previews) {
         ends = Some(format!("the time of step {} is not possible in this declaration", previews.len() + 1));
     }
+
     let mut now = first.now;
     let mut before = first.rows.as_ref().ok();
     let mut steps = Vec::new();
@@ -112,19 +118,26 @@ pub fn replay(
         let path_step = PathStep { before: Arc::clone(rows), act: preview.act, after: preview.rows_after().cloned() };
         let reports = describe_path_from(&declaration, &input.commands, &[path_step], now);
         now = preview.act.time_after(now);
-        steps.extend(reports.into_iter().map(|current| step(system, current, preview, &saved.steps[index])));
+        steps.extend(reports.into_iter().map(|current| compare_step(system, current, preview, &saved.steps[index])));
         before = preview.rows_after();
     }
+
     ends = ends.or_else(|| broken_cycle(system, saved, &first, &previews));
     Replayed { steps, ends, rows: before.cloned(), subject: session.describe() }
+}
+
+/// Returns true if the session has refused a wait or a skew, rather than stopped after a failed step.
+fn stopped_at_impossible_time(path: &[Action], executed: &[StepPreview]) -> bool {
+    path.get(executed.len()).is_some_and(|act| matches!(act.way, Delivery::Wait(_) | Delivery::Skewed(_)))
+        && executed.last().is_none_or(|last| last.answered.is_ok())
 }
 
 /// The reason why the last steps of an infinite run are no cycle; `None` if they are one.
 fn broken_cycle(system: &System, saved: &SavedPath, first: &StateView, previews: &[StepPreview]) -> Option<String> {
     let start = saved.loop_from?;
     let worlds: Vec<&StateView> = std::iter::once(first).chain(previews.iter().map_while(StepPreview::after)).collect();
-    let is_cycle = worlds.get(start).zip(worlds.get(saved.steps.len()));
-    let is_cycle = is_cycle.is_some_and(|(begins, ends)| {
+    let both_ends = worlds.get(start).zip(worlds.get(saved.steps.len()));
+    let is_cycle = both_ends.is_some_and(|(begins, ends)| {
         let is_same = if begins.now == ends.now {
             begins.rows == ends.rows
         } else {
@@ -211,8 +224,8 @@ fn actions(
     path
 }
 
-/// The commands that the declaration can decode, up to the first invalid one, and the error of that.
-fn readable(system: &System, saved: &SavedPath) -> (Vec<SavedCommand>, Option<String>) {
+/// Decodes the commands up to the first invalid one. Also returns the error for that command.
+fn decode_commands(system: &System, saved: &SavedPath) -> (Vec<SavedCommand>, Option<String>) {
     let mut commands = Vec::new();
     for (index, step) in saved.steps.iter().enumerate() {
         match wire::decode_command(system, &step.wire) {
@@ -231,7 +244,7 @@ fn readable(system: &System, saved: &SavedPath) -> (Vec<SavedCommand>, Option<St
     (commands, None)
 }
 
-fn step(system: &System, mut current: StepReport, preview: &StepPreview, saved: &SavedStep) -> ReplayedStep {
+fn compare_step(system: &System, mut current: StepReport, preview: &StepPreview, saved: &SavedStep) -> ReplayedStep {
     let mut departures = Vec::new();
     match &preview.answered {
         Err(fault) => departures.push(fault.clone()),
@@ -248,13 +261,13 @@ fn step(system: &System, mut current: StepReport, preview: &StepPreview, saved: 
             }
         }
     }
-    departures.extend(other_rows(&current, saved));
+    departures.extend(difference_in_rows(&current, saved));
 
     // Only the saved text of a delivery says that it is a repeat.
     if saved.command.starts_with(&current.command) {
         current.command.clone_from(&saved.command);
     }
-    ReplayedStep { told: current, departures, breaks: breaks(system, preview) }
+    ReplayedStep { told: current, departures, breaks: violated_rules(system, preview) }
 }
 
 /// The difference between a step and the saved one; `None` if there is none. For paths of a controller's loop.
@@ -262,11 +275,11 @@ pub(crate) fn departure(current: &StepReport, saved: &SavedStep) -> Option<Strin
     if current.outcome != saved.outcome {
         return Some(format!("the saved outcome is `{}`, the current one is `{}`", saved.outcome, current.outcome));
     }
-    other_rows(current, saved)
+    difference_in_rows(current, saved)
 }
 
 /// The difference between the changes of rows.
-fn other_rows(current: &StepReport, saved: &SavedStep) -> Option<String> {
+fn difference_in_rows(current: &StepReport, saved: &SavedStep) -> Option<String> {
     if (&current.from, &current.to) != (&saved.from, &saved.to) {
         let (old, new) = (state_change(&saved.from, &saved.to), state_change(&current.from, &current.to));
         return Some(format!("the saved step is {old}, the current one {new}"));
@@ -290,11 +303,11 @@ fn state_change(from: &str, to: &str) -> String {
     }
 }
 
-fn breaks(system: &System, preview: &StepPreview) -> Vec<String> {
+fn violated_rules(system: &System, preview: &StepPreview) -> Vec<String> {
     let rules = rules_of(system);
-    let after = preview.after().map(|sight| &sight.lights);
+    let after = preview.after().map(|view| &view.lights);
     let lights = [Some(&preview.lights), after].into_iter().flatten().flat_map(|lights| rules.iter().zip(lights));
-    let broken = lights.filter_map(|(rule, light)| match light {
+    let broken = lights.filter_map(|(rule, status)| match status {
         RuleStatus::Broken(detail) if detail.is_empty() => Some(rule.name.clone()),
         RuleStatus::Broken(detail) => Some(format!("{}: {detail}", rule.name)),
         _ => None,

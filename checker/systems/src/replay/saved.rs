@@ -99,6 +99,7 @@ pub fn saved_from(declaration: &Declaration, bound: &str, start: &[FirstRowRepor
 #[derive(Deserialize)]
 struct FileVersion {
     schema_version: u32,
+    /// Only a report has this field; a file of the explorer has a single path.
     #[serde(default)]
     systems: Option<Json>,
 }
@@ -203,10 +204,11 @@ impl SavedPath {
 /// The paths of a report.
 #[derive(Default)]
 struct RulePaths {
-    with: Vec<SavedPath>,
+    found: Vec<SavedPath>,
     /// The name of the rule to which each path leads.
     names: Vec<String>,
-    without: Vec<String>,
+    /// The names of the rules that have no path.
+    pathless_rules: Vec<String>,
 }
 
 impl RulePaths {
@@ -217,16 +219,16 @@ impl RulePaths {
             let in_loop = policy.map(|policy| (policy, system.bound));
             for RulePath { name, path, start, loop_from } in system.rules.into_iter().chain(system.findings) {
                 let Some(steps) = path else {
-                    paths.without.push(name);
+                    paths.pathless_rules.push(name);
                     continue;
                 };
                 // A hazard is listed among the rules and among the findings, and in each bound. Its first path counts.
                 let is_of_system = |path: &SavedPath| path.declaration == system.declaration && path.in_loop == in_loop;
-                if !paths.names.iter().zip(&paths.with).any(|(known, path)| *known == name && is_of_system(path)) {
+                if !paths.names.iter().zip(&paths.found).any(|(known, path)| *known == name && is_of_system(path)) {
                     let what = if loop_from.is_some() { "the run that violates" } else { "the path to" };
                     let (declaration, leads_to) = (system.declaration.clone(), format!("{what} `{name}`"));
                     let in_loop = in_loop.clone();
-                    paths.with.push(SavedPath {
+                    paths.found.push(SavedPath {
                         declaration,
                         leads_to,
                         start,
@@ -247,7 +249,7 @@ impl RulePaths {
     }
 
     fn unknown(&self, rule: &str) -> String {
-        if self.without.iter().any(|name| name == rule) {
+        if self.pathless_rules.iter().any(|name| name == rule) {
             return format!("its rule `{rule}` has no path (rules with one: {})", self.known());
         }
         let near = nearest(rule, self.names.iter().map(String::as_str));
@@ -262,7 +264,7 @@ fn select_path(systems: Vec<SystemEntry>, rule: Option<&str>) -> Result<SavedPat
     let fits = |name: &String| rule.is_none_or(|rule| name == rule);
     let fitting: Vec<usize> = (0..paths.names.len()).filter(|index| fits(&paths.names[*index])).collect();
     match (&fitting[..], rule) {
-        ([one], _) => Ok(paths.with.swap_remove(*one)),
+        ([one], _) => Ok(paths.found.swap_remove(*one)),
         ([], None) => Err("none of its rules has a path".to_owned()),
         ([], Some(rule)) => Err(paths.unknown(rule)),
         (_, None) => Err(format!("which path? `--rule` is one of: {}", paths.known())),

@@ -1,5 +1,7 @@
 //! Adapts the container agent to the controller check. Listed rows become the model's containers, the model's own code
 //! carries out the plans, and a recorder turns its engine calls into commands.
+//!
+//! A *workload* has one *slot* for each desired replica. The *engine* is the container engine, such as Docker.
 
 use super::super::{Controller, Decision, Step};
 use selvedge_model::container::{
@@ -51,22 +53,23 @@ impl Controller for Agent {
         let actual = containers(listed);
         let (plan, memory) = (self.planner.plan)(wanted, &actual, memory);
         let checked = self.planner.policy.check_plan(wanted, &actual, &plan);
-        let mut engine = Recorder { free: self.free(&actual, &plan), commands: Vec::new() };
+        let mut engine = Recorder { free: self.free_ids(&actual, &plan), commands: Vec::new() };
         let steps = plan.steps.iter().map(|step| self.step(wanted, step, &mut engine)).collect();
         Decision { steps, memory, breaks: checked.err().map(|broken| broken.to_string()) }
     }
 
     /// A starting container becomes healthy. One that has become unhealthy need not recover.
     fn is_sure(&self, row: &Containers, command: &Command) -> bool {
-        let is_silent = |it: ContainersRow| it.state == container::ContainerState::Running && !it.healthy;
-        !matches!(command, Command::BecomeHealthy(_)) || !row.view().any(is_silent)
+        let is_unhealthy = |it: ContainersRow| it.state == container::ContainerState::Running && !it.healthy;
+        !matches!(command, Command::BecomeHealthy(_)) || !row.view().any(is_unhealthy)
     }
 
     /// A container holds its name while it exists, and a port of the host while it runs.
     fn holds(&self, row: &Containers) -> Vec<String> {
         let Some(container) = containers(row).pop() else { return Vec::new() };
-        let is_its = |spec: &&WorkloadSpec| spec.id == container.workload && container.version == Some(spec.version());
-        let Some(spec) = self.specs.iter().find(is_its) else { return Vec::new() };
+        let is_own_spec =
+            |spec: &&WorkloadSpec| spec.id == container.workload && container.version == Some(spec.version());
+        let Some(spec) = self.specs.iter().find(is_own_spec) else { return Vec::new() };
         let slot = format!("name {}/{}", container.workload, container.replica);
         let slot = match self.planner.policy {
             // This policy removes the old container of a slot before it creates another.
@@ -83,7 +86,7 @@ impl Controller for Agent {
 
 impl Agent {
     /// Ids for new containers: those that no container has, then those of containers that the plan ends.
-    fn free(&self, actual: &[Container], plan: &Plan) -> Vec<(&'static str, &'static str)> {
+    fn free_ids(&self, actual: &[Container], plan: &Plan) -> Vec<(&'static str, &'static str)> {
         let is_listed = |id: &str| actual.iter().any(|container| container.id.as_str() == id);
         let ends = |id: &str| {
             let ending = plan.steps.iter().filter(|step| step.action.ends());

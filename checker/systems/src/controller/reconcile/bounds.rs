@@ -18,9 +18,13 @@ struct Scope {
     ids: &'static [Ids],
     wanted: Vec<(String, DesiredState)>,
     parts: Option<Parts<Agent>>,
-    /// The fewest rounds that suffice to reach the goal from every world once faults stop: for `Published`, and for
-    /// `Steady`.
-    rounds: [u16; 2],
+    rounds: NeededRounds,
+}
+
+/// For each policy, the number of rounds that it needs to reach the goal from every world once faults stop.
+struct NeededRounds {
+    published: u16,
+    steady: u16,
 }
 
 /// The loop of an agent with this planner, checked against the rules of this policy.
@@ -36,11 +40,15 @@ pub fn reconcile_loop(planner: Planner, policy: Policy, bound: &str) -> Loop<Age
         controller: Agent { planner, ids, specs },
         agent: "agent",
         carries_on: &["engine"],
+        // A container of no workload, which the agent has to leave alone.
         first: vec![by_hand("x", None)],
         others: if bound.name == "outage" { outage(ids) } else { others(ids) },
         wanted,
         parts,
-        rounds: rounds[usize::from(policy == Policy::Steady)],
+        rounds: match policy {
+            Policy::Published => rounds.published,
+            Policy::Steady => rounds.steady,
+        },
         // Nobody pauses a container during an outage, and both policies need their exceptions only for that.
         permits: if bound.name == "outage" { Permits::NONE } else { policy.permits() },
         claims: claims::claims(policy, bound.name),
@@ -63,89 +71,91 @@ pub fn reconcile_alone(planner: Planner, policy: Policy, bound: &str, workload: 
 }
 
 fn scope(name: &str) -> Scope {
-    let bound = |name, says, faults, stale| Bound { name, says, faults: Some(faults), stale };
     match name {
         "small" => Scope {
-            bound: bound("small", "One workload, one replica, up to two containers, two faults: seconds.", 2, false),
+            bound: Bound {
+                name: "small",
+                says: "One workload, one replica, up to two containers, two faults: seconds.",
+                faults: Some(2),
+                stale: false,
+            },
             ids: &[("w", &["a", "b"])],
             wanted: hosts::small(),
             parts: None,
-            rounds: [5, 5],
+            rounds: NeededRounds { published: 5, steady: 5 },
         },
         "stale" => Scope {
-            bound: bound(
-                "stale",
-                "One workload, one replica, up to two containers, two faults, and listings of the round before.",
-                2,
-                true,
-            ),
+            bound: Bound {
+                name: "stale",
+                says: "One workload, one replica, up to two containers, two faults, and listings of the round before.",
+                faults: Some(2),
+                stale: true,
+            },
             ids: &[("w", &["a", "b"])],
             wanted: hosts::stale(),
             parts: None,
-            rounds: [5, 5],
+            rounds: NeededRounds { published: 5, steady: 5 },
         },
         "joint" => Scope {
-            bound: bound(
-                "joint",
-                "Two workloads at once, one of them with a volume, one replica and up to two containers each, one fault.",
-                1,
-                false,
-            ),
+            bound: Bound {
+                name: "joint",
+                says: "Two workloads at once, one of them with a volume, one replica and up to two containers each, one fault.",
+                faults: Some(1),
+                stale: false,
+            },
             ids: &[("w", &["a", "b"]), ("v", &["c", "d"])],
             wanted: hosts::joint(),
             parts: Some(Parts { count: 1, ..together::parts() }),
-            rounds: [2, 4],
+            rounds: NeededRounds { published: 2, steady: 4 },
         },
         "full" => Scope {
-            bound: bound(
-                "full",
-                "Three workloads, up to two replicas and three containers each, two faults in each.",
-                2,
-                false,
-            ),
+            bound: Bound {
+                name: "full",
+                says: "Three workloads, up to two replicas and three containers each, two faults in each.",
+                faults: Some(2),
+                stale: false,
+            },
+            // The workloads are explored one by one, each under the name `w`.
             ids: &[("w", &["a", "b", "c"])],
             wanted: hosts::by_workload(&hosts::full()),
             parts: Some(together::parts()),
-            rounds: [5, 5],
+            rounds: NeededRounds { published: 5, steady: 5 },
         },
         "exclusive" => Scope {
-            bound: bound(
-                "exclusive",
-                "One workload with a port of the host, a volume or a name, one replica, up to two containers, two faults.",
-                2,
-                false,
-            ),
+            bound: Bound {
+                name: "exclusive",
+                says: "One workload with a port of the host, a volume or a name, one replica, up to two containers, two faults.",
+                faults: Some(2),
+                stale: false,
+            },
             ids: &[("w", &["a", "b"])],
             wanted: hosts::exclusive(),
             parts: None,
-            rounds: [5, 5],
+            rounds: NeededRounds { published: 5, steady: 5 },
         },
         "replicas" => Scope {
-            bound: bound(
-                "replicas",
-                "One workload with a volume, two replicas or one, up to two containers, two faults.",
-                2,
-                false,
-            ),
+            bound: Bound {
+                name: "replicas",
+                says: "One workload with a volume, two replicas or one, up to two containers, two faults.",
+                faults: Some(2),
+                stale: false,
+            },
             ids: &[("w", &["a", "b"])],
             wanted: hosts::replicas(),
             parts: None,
-            rounds: [5, 5],
+            rounds: NeededRounds { published: 5, steady: 5 },
         },
         "outage" => Scope {
             bound: Bound {
+                name: "outage",
+                says: "One workload, one replica, whose container crashes for as long as something that it needs is away.",
                 faults: None,
-                ..bound(
-                    "outage",
-                    "One workload, one replica, whose container crashes for as long as something that it needs is away.",
-                    0,
-                    false,
-                )
+                stale: false,
             },
             ids: &[("w", &["a"])],
             wanted: hosts::outage(),
             parts: None,
-            rounds: [61, 61],
+            rounds: NeededRounds { published: 61, steady: 61 },
         },
         _ => panic!("no bound is called `{name}`"),
     }

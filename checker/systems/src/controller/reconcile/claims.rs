@@ -1,11 +1,14 @@
 //! Claims about the agent in addition to the rules for every loop: its goal, known defects of its description, and the
 //! availability of a workload.
+//!
+//! The agent keeps one container in each *slot*, which is one desired replica of a workload. A claim describes a bad
+//! case, which its function `weigh` recognises. The case must not occur (`Never`), or is known to occur (`Hazard`).
 
 use super::super::{Claim, Moment};
 use super::Policy;
 use super::agent::{Agent, containers};
 use super::conditions::{
-    breaks, ends_the_last, has_beyond_wanted, leaves_two_down, loses_the_healthy, plans_a_slot_twice,
+    LeftInSlot, breaks, ends_the_last, has_beyond_wanted, leaves_two_down, loses_the_healthy, plans_a_slot_twice,
     rolls_the_unchanged, runs, stacks_the_old, starts_beside_the_current, starts_beside_the_unended,
     touches_the_paused,
 };
@@ -13,8 +16,7 @@ use selvedge_engine::rules::Kind;
 use selvedge_model::container::Containers;
 use selvedge_model::reconcile::{self, Container, DesiredState};
 
-/// The claims about a policy that a bound can exercise. `Published` has these defects as hazards; `Steady` never shows
-/// them.
+/// The claims about a policy that a bound can exercise.
 pub(super) fn claims(policy: Policy, bound: &str) -> Vec<Claim<Agent>> {
     let mut claims = vec![of_plans(), beyond_wanted(policy), stacked(policy)];
     match bound {
@@ -29,7 +31,7 @@ pub(super) fn claims(policy: Policy, bound: &str) -> Vec<Claim<Agent>> {
     claims
 }
 
-fn permitted(policy: Policy) -> Kind {
+fn hazard_if_published(policy: Policy) -> Kind {
     if policy == Policy::Published { Kind::Hazard } else { Kind::Never }
 }
 
@@ -41,16 +43,16 @@ fn defects(policy: Policy) -> [Claim<Agent>; 5] {
             "stops_the_healthy_duplicate",
             "The only healthy container of a slot is stopped in favour of a sick one that is listed before it.",
             Kind::Never,
-            |seen| loses_the_healthy(seen, true, |_| true),
+            |seen| loses_the_healthy(seen, LeftInSlot::OnlyUnhealthy, |_| true),
         ),
         claim(
             "removes_the_only_healthy",
             "An update stops a slot's only healthy container first. Then it starts another.",
-            permitted(policy),
+            hazard_if_published(policy),
             match policy {
-                Policy::Published => |seen| loses_the_healthy(seen, false, |_| true),
+                Policy::Published => |seen| loses_the_healthy(seen, LeftInSlot::Nothing, |_| true),
                 // An exclusive resource requires that the old container ends first.
-                Policy::Steady => |seen| loses_the_healthy(seen, false, |spec| !spec.is_exclusive()),
+                Policy::Steady => |seen| loses_the_healthy(seen, LeftInSlot::Nothing, |spec| !spec.is_exclusive()),
             },
         ),
         claim(
@@ -71,7 +73,8 @@ fn defects(policy: Policy) -> [Claim<Agent>; 5] {
 
 /// The availability of a workload with several replicas.
 fn availability(policy: Policy) -> [Claim<Agent>; 2] {
-    let claim = |name, says, weigh| Claim { name, says, kind: permitted(policy), moment: Moment::Plans, weigh };
+    let claim =
+        |name, says, weigh| Claim { name, says, kind: hazard_if_published(policy), moment: Moment::Plans, weigh };
     [
         claim(
             "scales_in_the_last",

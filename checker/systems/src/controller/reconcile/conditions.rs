@@ -1,5 +1,8 @@
 //! Conditions of the agent's claims, evaluated on listed containers and plans. Each returns `None` where its claim does
 //! not apply.
+//!
+//! `Some(true)` is the bad case. A *spec* describes a desired workload, which has one *slot* for each replica.
+//! A container *serves* if it runs and is healthy. A `legacy` container has no label that names its slot.
 
 use super::super::Seen;
 use super::agent::{Agent, containers};
@@ -34,14 +37,15 @@ pub(super) fn runs(container: &Container) -> bool {
     matches!(container.state, ContainerState::Running | ContainerState::Starting)
 }
 
+/// Returns whether the plan breaks one of the model's own rules for plans.
 pub(super) fn breaks(seen: &Seen<'_, Agent>) -> Option<bool> {
     (!seen.steps.is_empty()).then_some(seen.breaks.is_some())
 }
 
 /// Returns whether a workload has more containers with this property than slots.
-pub(super) fn has_beyond_wanted(seen: &Seen<'_, Agent>, is_such: fn(&Container) -> bool) -> bool {
+pub(super) fn has_beyond_wanted(seen: &Seen<'_, Agent>, is_counted: fn(&Container) -> bool) -> bool {
     let all = containers(seen.listed);
-    let count = |id: &WorkloadId| all.iter().filter(|it| it.workload == *id && is_such(it)).count();
+    let count = |id: &WorkloadId| all.iter().filter(|it| it.workload == *id && is_counted(it)).count();
     let wanted = |id: &WorkloadId| {
         seen.wanted.workloads.iter().filter(|spec| spec.id == *id).map(WorkloadSpec::slots).sum::<usize>()
     };
@@ -54,23 +58,33 @@ fn ended(seen: &Seen<'_, Agent>) -> (Vec<Container>, Vec<Container>) {
     containers(seen.listed).into_iter().partition(is_ended)
 }
 
-/// Returns whether the plan ends the only healthy container of a desired slot. `leaves_another` selects whether an
-/// unhealthy one has to remain there, or none at all.
+/// The containers that stay in a slot after its healthy one has ended.
+#[derive(Clone, Copy)]
+pub(super) enum LeftInSlot {
+    Nothing,
+    /// At least one container, but none that serves.
+    OnlyUnhealthy,
+}
+
+/// Returns whether the plan ends the only healthy container of a desired slot, in a workload that `applies_to` selects.
 pub(super) fn loses_the_healthy(
     seen: &Seen<'_, Agent>,
-    leaves_another: bool,
-    is_meant: fn(&WorkloadSpec) -> bool,
+    left_in_slot: LeftInSlot,
+    applies_to: fn(&WorkloadSpec) -> bool,
 ) -> Option<bool> {
     let (ended, left) = ended(seen);
     let serving = ended.iter().filter(|it| it.serves());
     let in_slots = serving.filter_map(|it| Some((it, slot_of(seen.wanted, it)?)));
-    let mut in_slots = in_slots.filter(|(_, spec)| is_meant(spec)).peekable();
+    let mut in_slots = in_slots.filter(|(_, spec)| applies_to(spec)).peekable();
     in_slots.peek()?;
     Some(in_slots.any(|(it, spec)| {
         // A container without the slot label belongs to the first slot.
         let is_in_same_slot = |other: &&Container| other.workload == spec.id && other.replica == it.replica;
         let remaining: Vec<&Container> = left.iter().filter(is_in_same_slot).collect();
-        remaining.iter().all(|other| !other.serves()) && leaves_another != remaining.is_empty()
+        match left_in_slot {
+            LeftInSlot::Nothing => remaining.is_empty(),
+            LeftInSlot::OnlyUnhealthy => !remaining.is_empty() && remaining.iter().all(|other| !other.serves()),
+        }
     }))
 }
 
@@ -112,14 +126,14 @@ pub(super) fn leaves_two_down(seen: &Seen<'_, Agent>, least: usize) -> Option<bo
     };
     let mut several = seen.wanted.distinct().filter(|spec| spec.replicas > 1).peekable();
     several.peek()?;
-    let mut is_tried = false;
+    let mut takes_any_down = false;
     let broken = several.any(|spec| {
         let up: Vec<i32> = (0..spec.replicas).filter(|slot| serves(&left, spec, *slot)).collect();
         let taken_down = (0..spec.replicas).filter(|slot| !up.contains(slot) && serves(&ended, spec, *slot)).count();
-        is_tried |= taken_down > 0;
+        takes_any_down |= taken_down > 0;
         taken_down >= least && up.len() + 1 < spec.slots()
     });
-    is_tried.then_some(broken)
+    takes_any_down.then_some(broken)
 }
 
 pub(super) fn has_paused(listed: &Containers) -> bool {
@@ -134,21 +148,24 @@ pub(super) fn touches_the_paused(seen: &Seen<'_, Agent>) -> Option<bool> {
     Some(paused.any(|it| seen.steps.iter().any(|step| step.row == Some(it.id.as_str()))))
 }
 
+/// Returns whether two specs of one workload make the plan start the same slot twice.
 pub(super) fn plans_a_slot_twice(seen: &Seen<'_, Agent>) -> Option<bool> {
     let starts: Vec<&str> = seen.steps.iter().filter(|step| step.row.is_none()).map(|step| step.says).collect();
-    let is_said = !is_well_formed(seen.wanted) && !starts.is_empty();
-    is_said.then(|| starts.iter().enumerate().any(|(place, says)| starts[..place].contains(says)))
+    let applies = !is_well_formed(seen.wanted) && !starts.is_empty();
+    applies.then(|| starts.iter().enumerate().any(|(place, says)| starts[..place].contains(says)))
 }
 
 /// The container that still runs in the slot in which the plan starts another one, because the step that should have
 /// ended it failed. `None` if the slot has several containers.
 fn unended(seen: &Seen<'_, Agent>) -> Option<Container> {
-    let begins = seen.steps[seen.begins?.0].says;
-    let is_started = |it: &Container| {
+    // A step names its slot only in its text, such as `start w/0`, so texts are compared.
+    let (step_index, _) = seen.begins?;
+    let begins = seen.steps[step_index].says;
+    let is_in_started_slot = |it: &Container| {
         let start = reconcile::Step { action: Action::Start, container: None, ..reconcile::Step::stop(it) };
         !it.legacy && start.to_string() == begins
     };
-    let mut in_slot = containers(seen.listed).into_iter().filter(is_started);
+    let mut in_slot = containers(seen.listed).into_iter().filter(is_in_started_slot);
     let (only, None) = (in_slot.next()?, in_slot.next()) else { return None };
     let was_to_end = seen.steps.iter().any(|step| step.ends && step.row == Some(only.id.as_str()));
     (was_to_end && runs(&only)).then_some(only)

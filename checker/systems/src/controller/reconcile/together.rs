@@ -1,6 +1,10 @@
 //! Tests that workloads are independent, which allows the check to explore them one by one: the plan for several
 //! workloads has to consist of their separate plans, with all ends before all starts. The test runs on the planner
 //! under check.
+//!
+//! An *observation* ([`Met`]) is an input that the planner got in the search. Observations of different workloads
+//! (`part`) with the same desired state of the host (`number`) can be merged into one host. The test samples these
+//! combinations, so it is no proof.
 
 use super::super::{AllMet, Met, Parts, Tried};
 use super::agent::{Agent, Planner, containers};
@@ -26,51 +30,57 @@ struct Host {
     memory: Memory,
 }
 
-/// Combines every observation of a workload with observations of the other workloads in the same state of the host, in
-/// rotation. The first observation of each distinct plan is combined with every distinct plan of the others. An
-/// observation of a whole host is compared as it is.
+/// Merges each observation with one representative of every other workload, and compares the plans.
+///
+/// The representatives take turns. An observation that is itself a representative gets enough turns to meet all those
+/// of the other workloads. With only one part, an observation is a whole host already, and is compared as it is.
 fn try_together(agent: &Agent, met: &dyn AllMet<Agent>) -> Tried {
-    let firsts = firsts(&agent.planner, met);
+    let representatives = representatives(&agent.planner, met);
     let mut count = 0;
     for place in 0..met.count() {
         let mine = met.get(place);
-        let others = firsts.iter().filter(|((number, part), _)| *number == mine.number && *part != mine.part);
-        let others: Vec<&[First]> = others.map(|(_, firsts)| firsts.as_slice()).collect();
-        let is_first = firsts[&(mine.number, mine.part)].iter().any(|first| first.place == place);
-        let turns = if is_first { others.iter().map(|firsts| firsts.len()).max().unwrap_or(1) } else { 1 };
+        let others = representatives.iter().filter(|((number, part), _)| *number == mine.number && *part != mine.part);
+        let others: Vec<&[Representative]> = others.map(|(_, representatives)| representatives.as_slice()).collect();
+        let is_representative =
+            representatives[&(mine.number, mine.part)].iter().any(|representative| representative.place == place);
+        let turns = if is_representative {
+            others.iter().map(|representatives| representatives.len()).max().unwrap_or(1)
+        } else {
+            1
+        };
         let host = Host::of(&mine);
         for turn in place..place + turns {
-            let companions = others.iter().map(|firsts| &firsts[turn % firsts.len()].host);
+            let companions = others.iter().map(|representatives| &representatives[turn % representatives.len()].host);
             count += 1;
             if let Some(departs) = companions.fold(host.clone(), Host::merged).departs(&agent.planner) {
                 return Tried { count, says: String::new(), departs: Some((place, departs)) };
             }
         }
     }
-    let plans: usize = firsts.values().map(Vec::len).sum();
+    let plans: usize = representatives.values().map(Vec::len).sum();
     let says = format!("{count} plans for all workloads at once, of {} observations with {plans} plans", met.count());
     Tried { count, says, departs: None }
 }
 
 /// The first observation that led to a plan.
-struct First {
+struct Representative {
     place: usize,
     host: Host,
 }
 
 /// For each desired state and part, the first observation of each distinct plan.
-fn firsts(planner: &Planner, met: &dyn AllMet<Agent>) -> BTreeMap<(u8, u8), Vec<First>> {
+fn representatives(planner: &Planner, met: &dyn AllMet<Agent>) -> BTreeMap<(u8, u8), Vec<Representative>> {
     let mut made = BTreeMap::new();
     for place in 0..met.count() {
         let mine = met.get(place);
         let host = Host::of(&mine);
-        made.entry((mine.number, mine.part, host.plan(planner).0)).or_insert(First { place, host });
+        made.entry((mine.number, mine.part, host.plan(planner).0)).or_insert(Representative { place, host });
     }
-    let mut firsts: BTreeMap<(u8, u8), Vec<First>> = BTreeMap::new();
-    for ((number, part, _), first) in made {
-        firsts.entry((number, part)).or_default().push(first);
+    let mut representatives: BTreeMap<(u8, u8), Vec<Representative>> = BTreeMap::new();
+    for ((number, part, _), representative) in made {
+        representatives.entry((number, part)).or_default().push(representative);
     }
-    firsts
+    representatives
 }
 
 impl Host {
@@ -78,6 +88,7 @@ impl Host {
     fn of(met: &Met<'_, Agent>) -> Self {
         let host = Self { desired: met.wanted.clone(), actual: containers(&met.listed), memory: met.memory.clone() };
         let name = hosts::NAMES[usize::from(met.part)];
+        // The search has used the first name for every workload.
         if name == hosts::NAMES[0] {
             return host;
         }
@@ -126,7 +137,7 @@ impl Host {
         let (plan, next) = self.plan(planner);
         let policy = planner.policy;
 
-        let (mut left, mut memory, mut is_goal) = (plan.steps.len(), Memory::default(), true);
+        let (mut unmatched_steps, mut memory, mut is_goal) = (plan.steps.len(), Memory::default(), true);
         for spec in self.desired.distinct() {
             let alone = self.alone(&spec.id);
             let (expected, remembered) = alone.plan(planner);
@@ -140,12 +151,12 @@ impl Host {
                 ));
             }
 
-            left -= found.len();
+            unmatched_steps -= found.len();
             memory = memory.joined(remembered);
             is_goal &= policy.check_goal(&alone.desired, &alone.actual).is_ok();
         }
 
-        if left > 0 {
+        if unmatched_steps > 0 {
             return Some(format!("a step belongs to no desired workload: {}", listed(&plan.steps)));
         }
         if !plan.steps.is_sorted_by_key(|step| !step.action.ends()) {
