@@ -30,7 +30,7 @@ pub struct Declaration {
     /// The line and column of each source position to which the system refers. A [`SpanId`] is an index of this list.
     positions: Arc<[(usize, usize)]>,
     warnings: Arc<[Warning]>,
-    /// Empty unless this copy belongs to a report.
+    /// The parts that a check has left out. Empty unless this copy belongs to a report, whose type cannot gain a field.
     pub(crate) omissions: Omissions,
     /// The text of the proof file, or the reason why it cannot be read.
     proof_text: Result<Arc<str>, String>,
@@ -199,8 +199,8 @@ impl Declaration {
         let mut rest = self.text_from(at);
         let mut statement = String::new();
         let mut depth = 0_usize;
-        // A `due` has no semicolon, and neither has the name of a machine, at which its implicit outcomes stand. They end before the
-        // first block that has one.
+        // A `due` clause and the name of a machine (the position of its implicit outcomes) are headings, without a
+        // semicolon of their own. A heading ends before the first block that contains a semicolon.
         let is_heading = rest.starts_with("due ") || self.system.entities.iter().any(|entity| entity.name.at == at);
         let mut block_start = 0;
 
@@ -245,7 +245,8 @@ fn read_text(path: &str) -> Result<String, RefusedDeclaration> {
     text.map_err(|message| RefusedDeclaration::unreadable(path, CommandError::usage(message)))
 }
 
-/// The file with the only declaration of a Rust file, if it has one of its own. Its name is relative to the crate.
+/// Returns the path in `lifecycle!(file = "...")`, if that is the only declaration of a Rust file. The macro names the
+/// file relative to its crate.
 fn included_file(path: &str, text: &str) -> Option<String> {
     if !is_rust(path) {
         return None;

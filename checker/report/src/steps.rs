@@ -4,17 +4,23 @@ use selvedge_spec::interpret::World;
 use selvedge_spec::ir::{CommandId, OutcomeId, StateId};
 use std::sync::Arc;
 
-/// A possible step: a command and its delivery.
+/// A possible step. `way` is its kind, and determines the meaning of `command`:
+///
+/// | `way` | `command` |
+/// |---|---|
+/// | `AtOnce`, `Skewed`, `Issued`, `Late` | the index of a command with its input, among those of the bound |
+/// | `Projected` | the index of a view |
+/// | `Start` | the index of a first world |
+/// | `Wait` | unused, and 0 |
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Action {
-    /// The command's index in the bound; for [`Delivery::Projected`], the index of the view; for [`Delivery::Start`],
-    /// that of the first world.
+    /// The index of the command, the view or the first world.
     pub command: u32,
-    /// The delivery of the command.
+    /// The kind of the step.
     pub way: Delivery,
 }
 
-/// The delivery of a command: synchronous, or asynchronous in two steps.
+/// The kind of a step: one of four ways to issue or execute a command, or one of three steps without a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Delivery {
     /// Issues and executes the command in one step.

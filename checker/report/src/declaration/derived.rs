@@ -37,10 +37,10 @@ pub fn with_rules(declaration: &Declaration, is_kept: &dyn Fn(&Rule) -> bool) ->
     with_system(declaration, system.with_messages())
 }
 
-/// The same declaration with the bound in a text as its last, if the text is valid. That bound gets the delays and skews
-/// of `timing`.
+/// Appends a bound, given as source text, with the delays and skews of `timing`. Returns `None` if the text is invalid.
 #[must_use]
 pub fn with_bound(declaration: &Declaration, bound: &str, timing: Option<&Bound>) -> Option<Declaration> {
+    // A bound can only be analysed in its declaration. It is inserted after the opening brace, as the first bound.
     let mut rest = declaration.text_from(declaration.system.name.at);
     while !rest.starts_with('{') {
         rest = rest.get(token_length(rest).max(1)..)?;

@@ -23,7 +23,7 @@ pub(super) fn assumed_values(system: &System, bound: &Bound) -> Vec<String> {
     assumptions
 }
 
-/// Lists the keys, the inputs and the values of first rows. Those of hidden rows and commands are copies of these.
+/// Lists the keys, the inputs and the values of first rows. The hidden rows of messages only copy these constants.
 fn constants<'a>(system: &'a System, bound: &'a Bound) -> Vec<(&'a Type, &'a Literal)> {
     let declared = system.as_declared();
     let mut found = Vec::new();

@@ -82,12 +82,14 @@ impl Report {
         if gaps.is_empty() { None } else { Some(gaps.join(", ")) }
     }
 
-    /// Returns true for a rule that claims all worlds, and has held only in some. Most forms of liveness have no proofs, so a
-    /// declared bound is enough for them, unless the proof file says otherwise.
+    /// Returns true for a rule without `within` that was only searched, although a proof is expected.
+    ///
+    /// Most forms of liveness have no proofs. So a proof of liveness is expected only in a check without a bound, or if the
+    /// proof file lists one.
     pub(super) fn lacks_proof(&self, rule: &RuleReport) -> bool {
         let could_have_proof = match rule.kind {
             Kind::Always | Kind::Never => rule.verdict != Verdict::Violated,
-            Kind::Eventually => rule.verdict == Verdict::Holds && (self.has_no_bound() || self.had_proof(rule)),
+            Kind::Eventually => rule.verdict == Verdict::Holds && (self.has_no_bound() || self.has_kept_proof(rule)),
             _ => false,
         };
         could_have_proof
@@ -95,15 +97,17 @@ impl Report {
             && self.scope(&rule.name).is_some_and(|scope| matches!(scope.extent, Extent::Bound | Extent::Tried))
     }
 
-    /// Returns true if a rule fails the check without a proof. Of liveness, and in a check with a bound, only the proofs that
-    /// the proof file lists are demanded.
+    /// Returns true if a rule fails the check without a proof.
+    ///
+    /// A proof that the proof file lists is always required. A check without a bound also requires one for each safety
+    /// rule, unless the only obstacle is that a type has more values than the search.
     fn needs_proof(&self, rule: &RuleReport) -> bool {
         let is_excused =
             rule.kind == Kind::Eventually || self.declaration.omissions.with_too_few_values.contains(&rule.name);
-        (self.has_no_bound() && !is_excused) || self.had_proof(rule)
+        (self.has_no_bound() && !is_excused) || self.has_kept_proof(rule)
     }
 
-    fn had_proof(&self, rule: &RuleReport) -> bool {
+    fn has_kept_proof(&self, rule: &RuleReport) -> bool {
         self.declaration.omissions.with_kept_proofs.contains(&rule.name)
     }
 
@@ -120,7 +124,8 @@ impl Report {
         }
     }
 
-    /// Lists the outcomes that need no path, because they would break a rule. If one has a path, that violation says enough.
+    /// Lists the outcomes that need no path, because they would break a rule. The list is empty if any rule is violated,
+    /// since such an outcome may then have been reached.
     pub(super) fn forbidden_outcomes(&self) -> Vec<String> {
         if self.rules.iter().any(|rule| rule.verdict == Verdict::Violated) {
             return Vec::new();
@@ -149,6 +154,7 @@ fn exemptions(system: &System) -> Vec<ExemptClaim> {
     let mut all = Vec::new();
     for exemption in &system.exemptions {
         match ExemptionOrigin::of(system, exemption) {
+            // The translation of a machine adds this exemption for an outcome that the author has not written.
             ExemptionOrigin::Implicit => continue,
             ExemptionOrigin::Declared => {}
         }
@@ -164,6 +170,7 @@ fn exemptions(system: &System) -> Vec<ExemptClaim> {
         all.push(ExemptClaim { subject, cause: format!("allowed: {}", exemption.reason) });
     }
     for entity in &system.entities {
+        // A state without facts is unreachable, which a valid declaration has to allow explicitly.
         for state in entity.state_ids().filter(|state| entity.facts[state.0].is_none()) {
             let subject =
                 format!("{} for {}.{}", Builtin::EveryStateReached.name(), entity.name, entity.state(state).name);

@@ -1,4 +1,8 @@
 //! Counts the declared outcomes, moves, states and cells that a search reached.
+//!
+//! A *cell* is an outcome of a command in one *place*: a state of its row, or `None` without a row. An item that was
+//! reached always counts. An unreached one counts as missing only if [`Demands`] requires it, and it does not need the
+//! absence of a row that always exists. Moves and states are paired with the index of their entity.
 
 use crate::report::Coverage;
 use crate::report::demands::Demands;

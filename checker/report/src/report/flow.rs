@@ -53,7 +53,8 @@ pub(super) struct SentMessage {
 }
 
 impl StepFlow {
-    /// The flow of a command. `input` is the one of the checked system, and `declared` that of the declaration.
+    /// The flow of a command. `input` is as the checker executes it, with messages as hidden rows, and `declared` as the
+    /// user has declared it. `step` is `None` if the command is only issued.
     pub(super) fn of(
         system: &System,
         id: CommandId,
@@ -145,12 +146,13 @@ pub(super) struct Flight<'a> {
     pub(super) sent: usize,
     /// The indices of the steps that deliver it.
     pub(super) deliveries: Vec<usize>,
+    /// True once a delivery was neither a repeat nor rejected.
     pub(super) is_accepted: bool,
 }
 
 impl Flight<'_> {
-    /// The index of the last step before `end` that has changed the state of the origin or the target since the
-    /// emission, and that is no delivery of the same event.
+    /// Finds the last step between the emission and `end` that changes the state of the origin or the target.
+    /// Deliveries of the same event do not count.
     pub(super) fn overtaken_by(&self, path: &[StepReport], end: usize) -> Option<usize> {
         let SentMessage { event, origin, target, .. } = self.message;
         (self.sent + 1..end).rev().find(|index| {
@@ -178,6 +180,7 @@ pub(super) fn flights(path: &[StepReport]) -> Vec<Flight<'_>> {
     for (index, step) in path.iter().enumerate() {
         if let StepSender::Message { is_repeat, .. } = step.flow.sender {
             let waiting = flights.iter().position(|flight| flight.message.wire == step.wire && !flight.is_accepted);
+            // If no equal message waits, this step repeats one that was accepted.
             let latest = || flights.iter().rposition(|flight| flight.message.wire == step.wire);
 
             if let Some(position) = waiting.or_else(latest) {

@@ -33,6 +33,7 @@ pub fn markdown(verdict: Verdict, reports: &[Report]) -> String {
         details(&mut out, report);
     }
     if out.len() > LONGEST {
+        // Start again without the details. The worst reports come first, so that the cut spares them.
         out.truncate(head);
         let mut worst_first: Vec<&Report> = reports.iter().collect();
         worst_first.sort_by_key(|report| std::cmp::Reverse(report.verdict));

@@ -1,4 +1,7 @@
 //! Messages in reports: repeated deliveries, and what a check assumes about them.
+//!
+//! An *inbox* is the hidden rows (`slots`) in which the messages for a command wait. It is *routed* if the service's
+//! outbox executes the command itself, exactly once. A real outbox *sets aside* a message after its last failed attempt.
 
 use selvedge_spec::interpret::{self, Input, World, is_repeat};
 use selvedge_spec::ir::{Bound, Command, Inbox, System};
@@ -6,7 +9,7 @@ use selvedge_spec::print::duration;
 
 const NONE_SET_ASIDE: &str = "only a rejection keeps a message in the outbox for ever: none stays set aside";
 
-/// Describes a delivery that nobody owes, to follow the name of its event.
+/// Returns the words after the name of an event, if its delivery is a repeat or loses its answer.
 pub(super) fn repeat_text(command: &Command, before: &World, input: &Input) -> &'static str {
     if interpret::internal::misses_answer(command, before, input) {
         ", but its answer is lost"

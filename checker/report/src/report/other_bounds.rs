@@ -56,7 +56,8 @@ impl Report {
     }
 }
 
-/// Leaves `rows_come_back` to another bound if it fails in this one, which may have left out the way back.
+/// Makes a violation of `rows_come_back` vacuous, for a bound with `without` or `until`. Such a bound may have left out
+/// the very steps that lead a row back to an initial state, so another bound has to decide the rule.
 #[must_use]
 pub fn excuse_missing_way_back(mut report: Report) -> Report {
     let is_missing = |rule: &&mut RuleReport| is_about_way_back(rule) && rule.verdict == Verdict::Violated;
@@ -80,6 +81,21 @@ fn has_met_premise(rule: &RuleReport) -> bool {
         || (is_safety_rule && rule.verdict == Verdict::Incomplete && rule.worlds_exercised > 0)
 }
 
+/// Returns true if an open rule, other than a rule of coverage, holds because another check has exercised it.
+fn is_settled_by(rule: &RuleReport, elsewhere: &Report) -> bool {
+    // An unfinished search may hide a violation, so a premise does not settle such a rule.
+    if rule.verdict == Verdict::Incomplete {
+        return false;
+    }
+
+    // `excuse_missing_way_back` leaves a rule that is vacuous although exercised. Only a check with all steps settles it.
+    let is_excused = is_about_way_back(rule) && rule.worlds_exercised > 0;
+    if is_excused && elsewhere.leaves_out_steps() {
+        return false;
+    }
+    elsewhere.rules.iter().any(|namesake| namesake.name == rule.name && has_met_premise(namesake))
+}
+
 /// Counts what the check within another bound, or without one, has reached and exercised. Returns true if that adds something.
 pub fn add_coverage(report: &mut Report, elsewhere: &Report) -> bool {
     let system = &report.declaration.system;
@@ -101,19 +117,12 @@ pub fn add_coverage(report: &mut Report, elsewhere: &Report) -> bool {
     let mut has_added = false;
     for rule in report.rules.iter_mut().filter(|rule| matches!(rule.verdict, Verdict::Vacuous | Verdict::Incomplete)) {
         let share = shares.iter().find(|(builtin, _)| builtin.name() == rule.name);
-        let is_exercised =
-            elsewhere.rules.iter().any(|namesake| namesake.name == rule.name && has_met_premise(namesake));
         let (verdict, detail) = match share.map(|(_, share)| &share.missing[..]) {
             Some([]) => (Verdict::Holds, String::new()),
             Some(missing) => (rule.verdict, format!("never reached: {}", missing.join(", "))),
-            // An unfinished search may hide a violation, so a premise does not settle such a rule.
-            None if rule.verdict == Verdict::Incomplete => continue,
-            None if is_about_way_back(rule) && elsewhere.leaves_out_steps() && rule.worlds_exercised > 0 => continue,
-            None if is_exercised && elsewhere.has_no_bound() => {
-                (Verdict::Holds, "exercised only beyond the bounds".to_owned())
-            }
-            None if is_exercised => (Verdict::Holds, format!("exercised only within the bound {}", elsewhere.bound)),
-            None => continue,
+            None if !is_settled_by(rule, elsewhere) => continue,
+            None if elsewhere.has_no_bound() => (Verdict::Holds, "exercised only beyond the bounds".to_owned()),
+            None => (Verdict::Holds, format!("exercised only within the bound {}", elsewhere.bound)),
         };
         has_added |= detail != rule.detail;
         rule.verdict = verdict;

@@ -22,7 +22,7 @@ pub struct PermanentRows<'a> {
 }
 
 impl<'a> PermanentRows<'a> {
-    /// Finds those of a bound.
+    /// Finds the entities whose rows are permanent in a bound.
     #[must_use]
     pub fn new(system: &'a System, bound: &'a Bound) -> Self {
         let entities: Vec<_> =
@@ -58,7 +58,9 @@ impl<'a> PermanentRows<'a> {
         }
     }
 
-    /// Returns true if `exists` reads no other row and finds one for every input of the command.
+    /// Returns true if the lookup in `exists` finds a row for every input of the bound. One first world can show that only
+    /// if the key depends on the input alone, and the input does not come from a message. In doubt the result is false,
+    /// and the outcome stays required.
     fn is_found(&self, exists: &Expr, id: CommandId, command: &Command) -> bool {
         let Some(BoundStart { system, bound, world }) = &self.start else { return false };
         let mut reads_rows = false;

@@ -7,6 +7,7 @@ use crate::verdict::Verdict;
 
 /// The outcome of a step and the change of state: `running: Pending → Running by the move run`.
 pub(super) fn step_result(step: &StepReport) -> String {
+    // A step that addresses no row, such as a wait, has no states.
     if step.from.is_empty() {
         return step.outcome.clone();
     }
@@ -107,13 +108,14 @@ impl RuleReport {
 }
 
 impl Report {
-    /// The rules without the hazards that were found, which are no claims that hold.
+    /// All rules except the hazards that were found. Such a hazard has the verdict *holds*, but is no guarantee.
     pub(super) fn claims(&self) -> impl Iterator<Item = &RuleReport> {
         self.rules.iter().filter(|rule| !rule.is_found_hazard())
     }
 
     /// Marks a count of worlds or steps as a lower bound if it is one.
     pub(super) fn qualified(&self, count: String) -> String {
+        // A count of zero, such as `no world`, gets no "at least".
         if self.has_saturated_counts() && count.starts_with(|first: char| ('1'..='9').contains(&first)) {
             format!("at least {count}")
         } else {
@@ -121,15 +123,16 @@ impl Report {
         }
     }
 
-    /// `227 worlds`, or `154 arrangements` in a check that searches those.
+    /// `227 worlds`, or `154 arrangements`. Without a bound, time or senders, the search visits arrangements: classes of
+    /// worlds whose values are in the same order.
     pub(super) fn worlds_text(&self) -> String {
         let system = &self.declaration.system;
         let has_arrangements = self.has_no_bound() && !system.uses_time() && system.command_with_sender().is_none();
         self.qualified(plural(self.worlds, if has_arrangements { "arrangement" } else { "world" }))
     }
 
-    /// Says whether the worlds of a check that reached no limit are all there are. The built-in rules apply to every step,
-    /// so without a bound they are proved just if the searches have covered everything.
+    /// Returns `complete` or `sampled` for a check that reached no limit. Without a bound, `one_outcome` tells which: it
+    /// applies to every step, so it is proved only if the searches have covered all worlds.
     pub(super) fn finished_text(&self) -> &'static str {
         let is_proved = self.scope(Builtin::OneOutcome.name()).is_some_and(|scope| scope.extent == Extent::Unbounded);
         if self.has_no_bound() && !is_proved { "sampled" } else { "complete" }

@@ -4,10 +4,10 @@ use crate::numbers::plural;
 use crate::report::StepReport;
 use crate::report::phrases::short_step;
 
-/// The most steps of a stretch.
+/// The maximum number of steps of a repeated stretch.
 const MAX_PERIOD: usize = 12;
 
-/// The fewest steps that are worth hiding.
+/// The minimum number of steps that are worth hiding.
 const MIN_HIDDEN: usize = 12;
 
 /// A step with its number from 1, or the sentence that stands for several.

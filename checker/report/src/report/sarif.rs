@@ -135,7 +135,7 @@ fn help(rule: &RuleReport) -> String {
 fn result(report: &Report, rule: &RuleReport, index: usize) -> Option<Value> {
     let (level, message) = match (rule.verdict, rule.kind) {
         (Verdict::Holds, Kind::Hazard) => ("note", "The declaration permits this hazard.".to_owned()),
-        // One result represents all of these.
+        // `undecided` writes one result for all incomplete rules.
         (Verdict::Holds | Verdict::Incomplete, _) => return None,
         (Verdict::Violated, _) => ("error", reason(report, rule)),
         (Verdict::Vacuous, _) => ("warning", reason(report, rule)),

@@ -1,4 +1,7 @@
 //! The scope of each verdict in a check that goes beyond one bound.
+//!
+//! In `holds for every value and any number of rows [1]`, the words after the verdict are its *extent*. The footnote
+//! `[1]` has its *ground*: the method that gave the verdict, or the reason why none went further.
 
 use crate::numbers::{grouped, plural};
 use crate::report::{Report, RuleReport};
@@ -72,6 +75,7 @@ impl Report {
 
     /// Returns true if the sizes and the coverage are not those of a bound.
     pub(super) fn has_no_bound(&self) -> bool {
+        // A declared bound can be called `none` too, but its report counts the commands in `factors`.
         self.unbounded.is_some() && self.bound == "none" && self.factors.is_empty()
     }
 
@@ -87,7 +91,7 @@ impl Report {
         notes
     }
 
-    /// Returns the title of a rule's path. Only a search finds the shortest.
+    /// Returns the title of a rule's path. Only a search finds the shortest path; any other method names itself in `reason`.
     pub(super) fn path_title(&self, rule: &str) -> &'static str {
         let has_origin = self.scope(rule).is_some_and(|it| it.extent == Extent::Example && !it.reason.is_empty());
         if has_origin { "Path" } else { "Shortest path" }
@@ -102,10 +106,10 @@ impl Report {
 /// The title of the inferred invariants.
 pub(super) const INVARIANTS: &str = "Inferred invariants, proved with the rules that need them";
 
-/// The length up to which a ground repeats a clause of an earlier one. It refers to a longer one by its number.
+/// The maximum length of a clause that several footnotes spell out. A longer clause becomes `as in [1]`.
 const LONGEST_REPEATED: usize = 120;
 
-/// The grounds of the verdicts written so far, to which these refer by number.
+/// The footnotes of a report. `cite` and `cell` collect them, so call `lines` after all rules are written.
 #[derive(Default)]
 pub(super) struct NumberedGrounds(Vec<String>);
 

@@ -74,9 +74,11 @@ pub fn hazard_text(report: &Report, hazard: &FoundHazard, style: Style) -> Strin
     page.out
 }
 
+/// A text under construction.
 struct Page {
     style: Style,
     out: String,
+    /// The footnotes that the lines of rules have cited so far. The method `grounds` prints them after the rules.
     grounds: NumberedGrounds,
 }
 
@@ -167,7 +169,7 @@ impl Page {
     }
 
     /// Writes a line at this indentation. A long one is broken between words and continued two columns further in.
-    /// The further lines of a text follow it; an indented one is a row, and stays whole.
+    /// If the text has several lines, each is written in this way, except that an indented line is never broken.
     fn line(&mut self, indent: usize, text: &str) {
         if let Some((first, rest)) = text.split_once('\n') {
             self.line(indent, first);
@@ -204,7 +206,7 @@ impl Page {
 
     fn head(&mut self, report: &Report) {
         self.headline(report);
-        // The summary of the proofs names what they take from a bound.
+        // Without a bound, `bound_says` summarises the proofs, and names what they assume from the declared bounds.
         let is_needed = report.has_no_bound() && !report.declaration.system.bounds.is_empty();
         if !report.bound_says.is_empty() && (self.style.verbose || is_needed) {
             let says = self.inked(Ink::Faint, &report.bound_says.replace('\n', " "));

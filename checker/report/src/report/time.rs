@@ -83,19 +83,21 @@ impl Report {
         skewed.map(|(actor, skew)| format!("the clock of {} is off by at most {}", actor.name, duration(*skew)))
     }
 
-    /// Lists the assumptions that the verdicts need. A path needs none, and a proof only the first rows and the skews.
+    /// Lists the assumptions for a short report: only those on which a verdict depends. An executed path depends on none,
+    /// and a proof only on the first rows and the skews of clocks.
     pub(super) fn needed_assumptions(&self) -> Vec<String> {
         let system = &self.declaration.system;
         let Some(bound) = self.declared_bound() else { return Vec::new() };
         let bounded: Vec<_> = self.rules.iter().filter(|rule| self.depends_on_bound(rule)).collect();
 
+        let is_only_liveness =
+            bounded.iter().all(|rule| rule.kind == Kind::Eventually && rule.verdict == Verdict::Holds);
+
         let mut needed = Vec::new();
-        if self.unbounded.is_none()
-            || bounded.iter().any(|rule| rule.kind != Kind::Eventually || rule.verdict != Verdict::Holds)
-        {
+        if self.unbounded.is_none() || !is_only_liveness {
             needed = self.assumptions();
         } else {
-            // A liveness rule names its bound in its line, so only what the running system has to keep is left.
+            // The line of a liveness rule names its bound already. Add only the limits that a deployment has to meet.
             if !bounded.is_empty() {
                 needed.extend(self.timer_delays(bound).filter(|delay| delay.has_limit).map(|delay| delay.text));
                 needed.extend(super::messages::assumptions_of_liveness(system, bound));
@@ -116,7 +118,9 @@ impl Report {
             Verdict::Holds => {
                 rule.kind != Kind::Builtin && !rule.kind.is_search() && !self.has_extent(rule, Extent::Unbounded)
             }
+            // A finite counterexample stands by itself. A missing example or an endless run may be due to the bound.
             Verdict::Violated => rule.path.is_none() || rule.loop_from.is_some(),
+            // Next to a violation, a short report does not dwell on open rules.
             Verdict::Incomplete | Verdict::Vacuous => self.verdict != Verdict::Violated,
         }
     }

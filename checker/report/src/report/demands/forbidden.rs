@@ -37,6 +37,7 @@ impl<'a> KnownRow<'a> {
     fn breaks_rule(self, system: &System) -> bool {
         system.rules.iter().filter(|rule| rule.within.is_empty()).any(|rule| {
             let RuleBody::World(Expr::Quantified { all, entity, body }) = &rule.body else { return false };
+            // `always` over all rows is broken by a row with a false body, and `never` over some row by a true one.
             let claims_each_row = rule.kind == if *all { RuleKind::Always } else { RuleKind::Never };
             claims_each_row && *entity == self.entity && self.value_of(body) == Some(!all)
         })

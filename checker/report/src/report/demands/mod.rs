@@ -2,6 +2,9 @@
 //!
 //! With `never panics: self in Panicked`, no path has to reach `Panicked`, nor the transitions into it or out of it.
 //! Such items are *waived*. Waiving one cannot hide a fault in a rule: a path that reaches it is judged like any other.
+//!
+//! A *cell* is an outcome of a command in one *place*: a state of its row, or `None` without a row. A command has a
+//! *sender* if it comes `from` an event, or `reads` inputs from its row.
 
 mod forbidden;
 mod overflow;
@@ -98,8 +101,8 @@ impl<'a> Demands<'a> {
 
     /// Returns true if the outcomes of a command have to answer in each state in which the analysis expects them.
     ///
-    /// Where guards read other rows or a list, it expects too many. A command with a sender need not ever meet its row in
-    /// each state.
+    /// The analysis expects too many states if guards read other rows or a list. And a sender may never send its command
+    /// while the row is in some of the states.
     #[must_use]
     pub fn has_cells(command: &Command) -> bool {
         let mut guards = command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref());
@@ -115,7 +118,7 @@ impl<'a> Demands<'a> {
         !self.excused.contains(&(id, outcome)) && places.any(|place| command.answers.at(place).contains(&outcome))
     }
 
-    /// Returns true for a state that is not yet waived, although all outcomes that lead into it are.
+    /// Returns true for a state that is not yet waived, although no wanted outcome leads into it any more.
     fn is_cut_off(&self, id: EntityId, state: StateId) -> bool {
         let entity = self.system.entity(id);
         let enters = |change: &Change<'_>| change.entity == id && entered_state(entity, change.effect) == Some(state);

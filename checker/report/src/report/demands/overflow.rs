@@ -6,10 +6,12 @@ use super::forbidden::bare;
 use selvedge_spec::internal::places::{ValueSort, sort_of};
 use selvedge_spec::ir::{Command, Expr, Literal, OutcomeId, System, ValueExpr};
 
-/// The end of a type that is nearer to zero than this is a limit of the design, such as the number of seats.
+/// The minimum magnitude of a *far end*, a limit of a type that only prevents overflow. A smaller limit is part of the
+/// design, such as the number of seats, so a path has to reach it.
 const FAR: i128 = i8::MAX as i128;
 
-/// Returns true for an outcome that has no effect, and answers at the end of the type of a field which its command computes.
+/// Returns true if an outcome has no effect, and is chosen by a comparison with a far end of a field that its command
+/// computes.
 pub(super) fn guards_against_overflow(system: &System, command: &Command, id: OutcomeId) -> bool {
     let outcome = command.outcome(id);
     if outcome.changes_rows() || outcome.emits.is_some() {

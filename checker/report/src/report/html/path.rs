@@ -16,7 +16,7 @@ pub(super) struct PathEnd {
     /// The text under the last step.
     pub(super) text: String,
     /// The index of the step at which a cycle starts, if the path is an infinite run.
-    pub(super) again: Option<usize>,
+    pub(super) loop_from: Option<usize>,
 }
 
 /// The sequence diagram of a path, and the list of its steps.
@@ -25,7 +25,7 @@ pub(super) fn path_section(path: &[StepReport], title: &str, ending: &PathEnd) -
     out.push_str(&sequence::diagram(path, title, Some(ending)));
     out.push_str("<ol class=\"steps\">\n");
     for (index, reported) in path.iter().enumerate() {
-        if ending.again == Some(index) {
+        if ending.loop_from == Some(index) {
             let _ =
                 writeln!(out, "</ol>\n<p class=\"again\">{CYCLE}</p>\n<ol class=\"steps\" start=\"{}\">", index + 1);
         }

@@ -146,7 +146,7 @@ fn failure(out: &mut String, report: &Report, rule: &RuleReport, twin: Option<&R
             }
             Some(start) => (format!("A run that violates {}", rule.name), format!("repeats from step {}", start + 1)),
         };
-        out.push_str(&path_section(path, &title, &PathEnd { class: "broken", text, again: rule.loop_from }));
+        out.push_str(&path_section(path, &title, &PathEnd { class: "broken", text, loop_from: rule.loop_from }));
     }
 
     out.push_str("</article>\n");
@@ -168,7 +168,7 @@ pub(super) fn hazards(report: &Report) -> String {
             prose(&on_one_line(&finding.says)),
             short(&finding.path)
         );
-        let ending = PathEnd { class: "danger", text: format!("here: {}", finding.name), again: None };
+        let ending = PathEnd { class: "danger", text: format!("here: {}", finding.name), loop_from: None };
         out.push_str(&path_section(
             &finding.path,
             &format!("{} to {}", report.path_title(&finding.name), finding.name),

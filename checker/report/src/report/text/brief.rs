@@ -1,4 +1,7 @@
 //! The short report on a system that holds, in one bound or in several.
+//!
+//! Consecutive reports are grouped twice: by system, under one title, and then by check, where they differ only in their
+//! bound. A report that does not hold, or goes beyond its bound, is printed in full.
 
 use super::{Cause, Ink, Page, Style};
 use crate::checklist::Checklist;
@@ -30,18 +33,18 @@ pub fn captioned_overview(
 ) -> String {
     let title_of = |report: &Report| caption_of(report).map(|caption| caption.title);
     let mut page = Page::new(style);
-    let mut listed = Vec::new();
+    let mut in_summary = Vec::new();
     let mut blames = Vec::new();
 
     for system in reports.chunk_by(|report, next| is_same_system(report, next, title_of)) {
         let causes = caption_of(&system[0]).map(|caption| caption.causes).unwrap_or_default();
         page.begin_system(title_of(&system[0]));
         for bounds in system.chunk_by(differ_in_bound) {
-            // The sentence of a caption needs all bounds.
+            // The caption's sentence claims that the rules hold in all bounds. Checks without it go into the summary.
             let holds = caption_of(&bounds[0]).map(|caption| caption.holds);
             let holds = if bounds.iter().all(is_brief) { holds } else { None };
             if holds.is_none() {
-                listed.extend(bounds);
+                in_summary.extend(bounds);
             }
             page.check_in_bounds(bounds, holds, causes);
         }
@@ -50,7 +53,7 @@ pub fn captioned_overview(
 
     page.out.push('\n');
     if reports.len() > 1 {
-        page.out += &Page::new(style).summary(verdict, &listed);
+        page.out += &Page::new(style).summary(verdict, &in_summary);
     }
     if !blames.is_empty() {
         page.count_of_causes(&blames);

@@ -4,7 +4,7 @@ use super::{Ink, Page, Style};
 use crate::numbers::plural;
 use crate::report::Report;
 
-/// Who answers for a cause.
+/// The origin of a cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Blame {
     /// The document says so, at this place.
@@ -42,11 +42,11 @@ pub struct Cause {
     pub names: &'static [&'static str],
     /// False for a defect, which reading finds and no search does.
     pub has_paths: bool,
-    /// Who answers for it.
+    /// The origin of the cause.
     pub blame: Blame,
     /// A line for the overview.
     pub summary: &'static str,
-    /// What the document says, and what the declaration adds.
+    /// The words of the document, and the additions of the declaration.
     pub detail: &'static str,
 }
 

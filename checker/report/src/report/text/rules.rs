@@ -52,8 +52,8 @@ impl Page {
         }
     }
 
-    /// Returns true if a rule needs no explanation. A built-in rule that is open for no reason of its own shares that of
-    /// the whole check, and a violation matters more than missing coverage.
+    /// Returns true if a rule needs no explanation, because it holds or is only counted. An incomplete built-in rule is
+    /// only counted if it has no reason of its own, or if a short report has a violation to show instead.
     pub(super) fn is_routine(&self, report: &Report, rule: &RuleReport) -> bool {
         let is_brief = !self.style.verbose && report.verdict == Verdict::Violated;
         let is_open_built_in = rule.kind == Kind::Builtin && rule.verdict == Verdict::Incomplete;
@@ -122,14 +122,18 @@ impl Page {
             self.line(INDENT + 4, &format!("not evaluated at {}", skipped.join(", ")));
         }
         if rule.verdict != Verdict::Holds {
-            self.explain(report, rule, scope.is_none_or(|scope| scope.bound.is_some()));
+            let is_bounded = scope.is_none_or(|scope| scope.bound.is_some());
+            self.explain(report, rule, is_bounded);
         }
 
         // The obstacle to a proof is the next thing to work on, unless there is a violation to mend.
+        // A verbose report has the obstacle in a footnote.
         let is_open = report.lacks_proof(rule) || rule.verdict == Verdict::Incomplete && rule.detail.is_empty();
         if let Some(scope) = scope
             && is_open
-            && !(self.style.verbose || scope.reason.is_empty() || report.verdict == Verdict::Violated)
+            && !self.style.verbose
+            && !scope.reason.is_empty()
+            && report.verdict != Verdict::Violated
         {
             self.line(INDENT + 4, &scope.reason);
         }

@@ -1,4 +1,5 @@
-//! The descriptions of steps and of coverage. Those of a machine have the words of its author, and not those of its translation:
+//! Describes steps and coverage. A `machine` is checked as its translation to the long form, so this module rewrites
+//! the texts of its report into the words that its author has used:
 //!
 //! | in the long form | in a machine |
 //! |---|---|
@@ -9,13 +10,13 @@
 use crate::declaration::Declaration;
 use crate::report::phrases::{short_step, step_result};
 use crate::report::{RuleReport, StepReport};
-use crate::rules::Builtin;
+use crate::rules::{Builtin, TimerRule};
 use selvedge_spec::internal::{has_added_key, is_implicit_refusal, is_machine, transition_name};
-use selvedge_spec::ir::{Command, CommandId, Due, Outcome, System, TIMER_RULES};
+use selvedge_spec::ir::{Command, CommandId, Due, Outcome, System};
 
 pub(super) struct Wording<'a> {
     system: &'a System,
-    /// True if the key is not declared, and all steps of the path have the same.
+    /// True if the translation has added the key, and the whole path is about one row.
     hides_key: bool,
 }
 
@@ -37,6 +38,7 @@ impl<'a> Wording<'a> {
     pub(super) fn call(&self, step: &StepReport) -> String {
         let Some((id, mut inputs)) = self.transition(step) else { return step.command.clone() };
         if self.hides_key {
+            // The key is the first input.
             inputs = inputs.split_once(", ").map_or(")", |(_, others)| others);
         }
         format!("{}({inputs}", transition_name(self.system, self.system.command(id)))
@@ -93,12 +95,14 @@ pub(super) fn claim_and_detail(declaration: &Declaration, rule: &RuleReport) -> 
     }
 }
 
-/// Returns the detail of `timers_advance` for a machine. That of the long form names an outcome, and then its command.
+/// Rewrites the detail of `timers_advance` for a machine. The original has an outcome and then the timer's command, each
+/// in backticks, with a comma between them. The result names only the transition.
 fn stuck_timer(system: &System, rule: &RuleReport) -> Option<String> {
-    if !is_machine(system) || rule.name != TIMER_RULES[0] {
+    if !is_machine(system) || rule.name != TimerRule::TimersAdvance.name() {
         return None;
     }
-    let (name, rest) = rule.detail.split_once("`, `")?.1.split_once('`')?;
+    let (_, after_outcome) = rule.detail.split_once("`, `")?;
+    let (name, rest) = after_outcome.split_once('`')?;
     let command = system.commands.iter().find(|command| command.name.text == name)?;
     Some(format!("after the last step, `{}`{rest}", transition_name(system, command)))
 }

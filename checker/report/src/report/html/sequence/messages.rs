@@ -1,43 +1,46 @@
 //! The arrows of messages, from their emission to each delivery.
+//!
+//! A [`Flight`] is one message. Its arrow leaves the lane of the emitting row, runs down a vertical *channel* beside
+//! that lane, and turns to the target at the delivering step. Coordinates are SVG pixels, and drawing advances `self.y`.
 
 use super::lanes::Lane;
 use super::monospace::width_of;
-use super::{FEWEST_CHARS, GUTTER, LINE, MAX_CHARS, STATE_WIDTH, SequenceDrawing};
+use super::{GUTTER, LINE, MAX_CHARS, MIN_CHARS, STATE_WIDTH, SequenceDrawing};
 use crate::report::flow::Flight;
 use std::fmt::Write as _;
 
 impl SequenceDrawing<'_> {
-    /// The position of the texts of a step whose arrow begins at `arrow`. If there is room, they lie left of the
-    /// messages that pass the step, whose lines would run through them.
-    pub(super) fn start_of_labels(&self, index: usize, arrow: usize) -> usize {
-        let passing = self.flights.iter().filter(|flight| flight.is_under_way_at(index));
+    /// Returns the x of the labels of a step whose arrow begins at `arrow_x`. If there is room, the labels lie left of all
+    /// channels that pass the step, so that no line crosses them.
+    pub(super) fn start_of_labels(&self, step_index: usize, arrow_x: usize) -> usize {
+        let passing = self.flights.iter().filter(|flight| flight.is_under_way_at(step_index));
         let origins = passing.map(|flight| self.x(Lane::Row(&flight.message.origin)));
-        let Some(origin) = origins.filter(|origin| *origin >= arrow).min() else { return arrow + 6 };
+        let Some(origin) = origins.filter(|origin| *origin >= arrow_x).min() else { return arrow_x + 6 };
 
-        let call = self.with_plain_keys(&self.path[index].flow.call).chars().count();
-        let clear = origin.saturating_sub(self.lane_width / 2 + width_of(call.clamp(FEWEST_CHARS, MAX_CHARS)));
-        if clear > GUTTER { clear.min(arrow + 6) } else { arrow + 6 }
+        let call = self.with_plain_keys(&self.path[step_index].flow.call).chars().count();
+        let clear = origin.saturating_sub(self.lane_width / 2 + width_of(call.clamp(MIN_CHARS, MAX_CHARS)));
+        if clear > GUTTER { clear.min(arrow_x + 6) } else { arrow_x + 6 }
     }
 
     /// The arrow of a message that a step delivers, and its label.
-    pub(super) fn delivery(&mut self, flight_index: usize, index: usize, left: usize, to: usize) {
+    pub(super) fn delivery(&mut self, flight_index: usize, step_index: usize, label_x: usize, to: usize) {
         let flight = &self.flights[flight_index];
-        let is_first = flight.deliveries.first() == Some(&index);
-        let overtaking = if is_first { flight.overtaken_by(self.path, index) } else { None };
+        let is_first = flight.deliveries.first() == Some(&step_index);
+        let overtaking = if is_first { flight.overtaken_by(self.path, step_index) } else { None };
         let late = if overtaking.is_some() { " q-late" } else { "" };
 
         let again = if is_first { "" } else { ", again" };
         let after = overtaking.map_or_else(String::new, |step| format!(", overtaken by step {}", step + 1));
         let label = format!("{} of step {}{again}{after}", flight.message.event, flight.sent + 1);
-        self.lines(&format!("q-event{late}"), left, &label);
+        self.lines(&format!("q-event{late}"), label_x, &label);
 
         self.y -= 8;
         let channel = self.departure(flight_index, late, &format!("H{to}"));
         self.tip(&format!("q-tip q-event{late}"), channel, to);
     }
 
-    /// Draws a message from its emission down to the current position, and on with `rest`. Returns the position of
-    /// the vertical part, which lies beside the lane of its origin.
+    /// Draws a message from its emission down to `self.y`, and appends the SVG path commands `rest`. Returns the x of
+    /// its channel.
     fn departure(&mut self, flight_index: usize, class: &str, rest: &str) -> usize {
         let Flight { message, sent, .. } = &self.flights[flight_index];
         let from = self.x(Lane::Row(&message.origin));

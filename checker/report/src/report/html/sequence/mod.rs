@@ -3,6 +3,8 @@
 //!
 //! With up to four lanes the diagram fits a phone. Its text uses a monospaced font, so that widths are known without
 //! font metrics.
+//!
+//! Coordinates are SVG pixels. The diagram is drawn from top to bottom, and `style.css` has the classes `q-...`.
 
 mod lanes;
 mod messages;
@@ -29,7 +31,7 @@ const NARROWEST_LANE: usize = 72;
 /// The height of a line of text.
 const LINE: usize = 16;
 /// The least and the greatest number of characters in a line beside an arrow.
-const FEWEST_CHARS: usize = 32;
+const MIN_CHARS: usize = 32;
 const MAX_CHARS: usize = 52;
 /// The greatest number of lines of a key above its lane.
 const KEY_LINES: usize = 3;
@@ -42,9 +44,9 @@ struct SequenceDrawing<'a> {
     flights: &'a [Flight<'a>],
     lanes: Vec<Lane<'a>>,
     lane_width: usize,
-    /// The position of the emission of each step that is drawn.
+    /// For each step drawn so far, the y at which its messages leave. `step` appends to it.
     emitted_at: Vec<usize>,
-    /// The position of the next element.
+    /// The y of the next element. Each drawing method moves it down, except `tip` and `state`.
     y: usize,
     /// The layers, from back to front. The lanes lie between the first two.
     bands: String,
@@ -82,7 +84,7 @@ pub(super) fn diagram(path: &[StepReport], title: &str, ending: Option<&PathEnd>
     let top = drawing.headings();
     drawing.initial_states();
     for index in 0..path.len() {
-        if ending.is_some_and(|ending| ending.again == Some(index)) {
+        if ending.is_some_and(|ending| ending.loop_from == Some(index)) {
             drawing.cycle();
         }
         drawing.step(index);
@@ -107,22 +109,22 @@ impl SequenceDrawing<'_> {
 
     /// Writes the name above each lane. Returns the position at which the lanes begin.
     fn headings(&mut self) -> usize {
-        let most_chars = chars_in(self.lane_width - 4);
+        let max_chars = chars_in(self.lane_width - 4);
         let mut bottom = 0;
 
         for lane in &self.lanes {
             let x = self.x(*lane);
             let mut lines = Vec::new();
             match lane {
-                Lane::Actor(name) => lines.push(("q-head q-key", shortened(name, most_chars))),
+                Lane::Actor(name) => lines.push(("q-head q-key", shortened(name, max_chars))),
                 Lane::Timers => lines.push(("q-head q-key", "timers".to_owned())),
                 Lane::Outside => lines.push(("q-head q-key", "outside".to_owned())),
                 Lane::Row(row) => {
                     if row.is_outside {
                         lines.push(("q-head q-outside", "outside".to_owned()));
                     }
-                    lines.push(("q-head", shortened(&row.entity, most_chars)));
-                    let key = wrapped(&shortened(&row.key, most_chars * KEY_LINES), most_chars);
+                    lines.push(("q-head", shortened(&row.entity, max_chars)));
+                    let key = wrapped(&shortened(&row.key, max_chars * KEY_LINES), max_chars);
                     lines.extend(key.into_iter().map(|line| ("q-head q-key", line)));
                 }
             }
@@ -228,6 +230,7 @@ impl SequenceDrawing<'_> {
         self.y += 4;
     }
 
+    /// Draws the head of an arrow that ends at `to`.
     fn tip(&mut self, class: &str, from: usize, to: usize) {
         let back = if to > from { to - 9 } else { to + 9 };
         let y = self.y;
@@ -238,7 +241,7 @@ impl SequenceDrawing<'_> {
     /// further left if its `wanted` characters would get too little room.
     fn room(&self, left: usize, wanted: usize) -> (usize, usize) {
         let right = self.width() - 8;
-        let left = left.clamp(GUTTER + 4, right - width_of(wanted.clamp(1, FEWEST_CHARS)));
+        let left = left.clamp(GUTTER + 4, right - width_of(wanted.clamp(1, MIN_CHARS)));
         (left, chars_in(right - left).min(MAX_CHARS))
     }
 
@@ -258,10 +261,11 @@ impl SequenceDrawing<'_> {
         rows.iter().fold(content.to_owned(), |content, row| content.replace(&row.wire, &row.key))
     }
 
+    /// Writes a wrapped text, and leaves `y` at the baseline of the next line.
     fn lines(&mut self, class: &str, left: usize, content: &str) {
         let content = self.with_plain_keys(content);
-        let (x, most) = self.room(left, content.chars().count());
-        for line in wrapped(&content, most) {
+        let (x, max_chars) = self.room(left, content.chars().count());
+        for line in wrapped(&content, max_chars) {
             let _ = writeln!(self.labels, "<text class=\"{class}\" x=\"{x}\" y=\"{}\">{}</text>", self.y, text(&line));
             self.y += LINE;
         }
@@ -292,10 +296,12 @@ impl SequenceDrawing<'_> {
 
     /// A note with the fields that changed.
     fn changes(&mut self, step: &StepReport, left: usize) {
-        let (x, most) = self.room(left, FEWEST_CHARS);
+        let (x, max_chars) = self.room(left, MIN_CHARS);
         let changes = step.all_changes();
-        let lines: Vec<String> =
-            changes.iter().flat_map(|change| wrapped(&self.with_plain_keys(&field_change(change)), most)).collect();
+        let lines: Vec<String> = changes
+            .iter()
+            .flat_map(|change| wrapped(&self.with_plain_keys(&field_change(change)), max_chars))
+            .collect();
         let Some(longest) = lines.iter().map(|line| line.chars().count()).max() else { return };
 
         let y = self.y + 4;
@@ -348,10 +354,11 @@ impl SequenceDrawing<'_> {
         let width = self.width();
         let height = self.y + 4;
         // A narrow diagram is enlarged where there is room, and shrinks on a phone.
-        let (class, scale) = if self.lanes.len() <= FEW_LANES { ("diagram", 115) } else { ("diagram wide", 100) };
+        let is_wide = self.lanes.len() > FEW_LANES;
+        let (class, scale) = if is_wide { ("diagram wide", 100) } else { ("diagram", 115) };
         let title = text(title);
         let scrolls =
-            if scale == 100 { format!(" role=\"group\" tabindex=\"0\" aria-label=\"{title}\"") } else { String::new() };
+            if is_wide { format!(" role=\"group\" tabindex=\"0\" aria-label=\"{title}\"") } else { String::new() };
         let mut out = format!(
             "<div class=\"{class}\"{scrolls}><svg xmlns=\"http://www.w3.org/2000/svg\" class=\"sequence\" viewBox=\"0 0 {width} {height}\" \
              width=\"{}\" height=\"{}\" role=\"img\" aria-label=\"{title}; the list of steps says the same in words\">\n",

@@ -10,17 +10,21 @@ pub(super) fn chars_in(width: usize) -> usize {
     width * 10 / 74
 }
 
-pub(super) fn shortened(name: &str, most: usize) -> String {
-    if name.chars().count() <= most { name.to_owned() } else { name.chars().take(most - 1).chain(['…']).collect() }
+pub(super) fn shortened(name: &str, max_chars: usize) -> String {
+    if name.chars().count() <= max_chars {
+        name.to_owned()
+    } else {
+        name.chars().take(max_chars - 1).chain(['…']).collect()
+    }
 }
 
 /// Wraps a text between words, and inside a word that is longer than a line.
-pub(super) fn wrapped(content: &str, most: usize) -> Vec<String> {
+pub(super) fn wrapped(content: &str, max_chars: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    let mut used = most;
+    let mut used = max_chars;
     for word in content.split_whitespace() {
         let mut rest: Vec<char> = word.chars().collect();
-        let fits = lines.last().is_some() && used + 1 + rest.len() <= most;
+        let fits = lines.last().is_some() && used + 1 + rest.len() <= max_chars;
         if fits {
             used += 1 + rest.len();
             let line = lines.last_mut().expect("there is a line");
@@ -28,8 +32,8 @@ pub(super) fn wrapped(content: &str, most: usize) -> Vec<String> {
             line.extend(rest);
             continue;
         }
-        while rest.len() > most {
-            let tail = rest.split_off(most);
+        while rest.len() > max_chars {
+            let tail = rest.split_off(max_chars);
             lines.push(rest.into_iter().collect());
             rest = tail;
         }
