@@ -15,7 +15,7 @@ use selvedge_spec::spelling::nearest;
 use selvedge_systems::internal::{caption_of, hazards, main_bounds};
 use std::fmt::Write as _;
 
-/// The depth of the first search for a hazard. Most lie this near, and a whole bound can take seconds.
+/// The depth of the first search for a hazard. It finds most hazards, and a whole bound can take seconds.
 const SHORT_PATH: u32 = 6;
 
 /// The conditions under which a rule applies, and the way to switch it off.

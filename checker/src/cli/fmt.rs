@@ -22,13 +22,15 @@ pub(super) struct FmtArgs {
 /// Formats every file, and continues after a file that cannot be formatted.
 pub(super) fn fmt(args: &FmtArgs, output: &Output) -> Result<Exit, CommandError> {
     let mut exit = Exit::Holds;
-    let mut lines = String::new();
+    let mut stdout = String::new();
     for path in &args.files {
         match format_file(path, args.check, output) {
-            Ok(None) => {}
-            Ok(Some(line)) => {
-                lines.push_str(&line);
-                if args.check && exit == Exit::Holds {
+            Ok(FileFormatting::Unchanged) => {}
+            Ok(FileFormatting::Piped(text)) => stdout += &text,
+            Ok(FileFormatting::Rewritten) => stdout += &format!("{path}: formatted\n"),
+            Ok(FileFormatting::Differs { line }) => {
+                stdout += &format!("{path}:{line}: not formatted: run `selvedge fmt {path}`\n");
+                if exit == Exit::Holds {
                     exit = Exit::Violated;
                 }
             }
@@ -40,26 +42,37 @@ pub(super) fn fmt(args: &FmtArgs, output: &Output) -> Result<Exit, CommandError>
             }
         }
     }
-    output::print(&lines)?;
+    output::print(&stdout)?;
     Ok(exit)
 }
 
-/// Formats one file. Returns a message about the change that was made, or that would be made.
-fn format_file(path: &str, check: bool, output: &Output) -> Result<Option<String>, CommandError> {
+/// The result of formatting one file.
+enum FileFormatting {
+    Unchanged,
+    Rewritten,
+    /// The formatted text of stdin.
+    Piped(String),
+    /// With `--check`: the first line that formatting would change.
+    Differs {
+        line: usize,
+    },
+}
+
+fn format_file(path: &str, check: bool, output: &Output) -> Result<FileFormatting, CommandError> {
     let text = read(path)?;
     let formatted = format_text(path, &text, output)?;
     if path == "-" && !check {
-        return Ok(Some(formatted));
+        return Ok(FileFormatting::Piped(formatted));
     }
     if formatted == text {
-        return Ok(None);
+        return Ok(FileFormatting::Unchanged);
     }
     if check {
         let line = text.lines().zip(formatted.lines()).take_while(|(before, after)| before == after).count() + 1;
-        return Ok(Some(format!("{path}:{line}: not formatted: run `selvedge fmt {path}`\n")));
+        return Ok(FileFormatting::Differs { line });
     }
     output::write(Path::new(path), &formatted)?;
-    Ok(Some(format!("{path}: formatted\n")))
+    Ok(FileFormatting::Rewritten)
 }
 
 fn read(path: &str) -> Result<String, CommandError> {
@@ -78,9 +91,9 @@ fn format_text(path: &str, text: &str, output: &Output) -> Result<String, Comman
     // Formatting would hide a slip: it would move a trailing `///` to the next item, or make `1, 000` of `1,000`.
     let without_slips = source::declarations(text, is_rust).map_err(FormatError::Lex);
     let formatted = without_slips.and_then(|_| format::internal::format_file(text, is_rust));
-    formatted.map_err(|unset| {
+    formatted.map_err(|error| {
         let colour = output.stderr_colour;
-        let (message, exit) = match unset {
+        let (message, exit) = match error {
             FormatError::Lex(error) => (render_lex_error(&error, text, path, colour, WIDTH), Exit::Invalid),
             FormatError::Syntax(declared) => (render_diagnostics(path, text, &declared, colour), Exit::Invalid),
             FormatError::Changed => (

@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 use std::num::NonZero;
 use std::sync::Arc;
 
-/// The most worlds of each search in the check of the unchanged declaration. The survey searches its own bound to the end.
+/// The maximum number of worlds of each search in the preliminary check of the unchanged declaration.
 const MAX_WORLDS: usize = 50_000;
 
 #[derive(Debug, Args)]
@@ -63,6 +63,7 @@ pub(super) fn mutants(args: &MutantsArgs, targets: Targets<'_>) -> Result<Exit, 
         )?;
     }
 
+    // The survey executes each mutant, a copy of the system with one fault, and records the rule that finds it.
     let survey = if args.unbounded {
         mutants::run_unbounded(&declaration, &without, threads, observer)?
     } else {
@@ -89,7 +90,7 @@ fn require_no_violation(declaration: &Declaration, mut options: Options) -> Resu
     options.limits.fail_fast = true;
     options.limits.worlds = Some(MAX_WORLDS);
     let report = match CheckPlan::new().check_interpreted(declaration, &options) {
-        // Random runs do not mind a bound that is too large, and a survey within it says so itself.
+        // The bound may be too large. Random runs do not use it, and a survey within it reports the error itself.
         Err(error) if error.exit == Exit::Usage => return Ok(()),
         result => result?,
     };

@@ -152,8 +152,8 @@ pub(super) fn write(path: &Path, text: &str) -> Result<(), CommandError> {
 /// Writes a text to `partial`, and renames that to `file`.
 fn replace(file: &Path, partial: &Path, text: &str) -> io::Result<()> {
     let mut new = File::create(partial)?;
-    // Only root can give a file away. For others, the owner stays only if the file itself is written.
-    if fs::metadata(file).is_ok_and(|old| imitate(&new, &old).is_err()) && fs::write(file, text).is_ok() {
+    // Only root can change the owner of a file. If that fails, write in place, which keeps the owner but is not atomic.
+    if fs::metadata(file).is_ok_and(|old| copy_mode_and_owner(&new, &old).is_err()) && fs::write(file, text).is_ok() {
         return fs::remove_file(partial);
     }
     new.write_all(text.as_bytes())?;
@@ -161,7 +161,7 @@ fn replace(file: &Path, partial: &Path, text: &str) -> io::Result<()> {
 }
 
 /// Gives a new file the mode and the owner of an old one. It is still empty, so no secret is readable meanwhile.
-fn imitate(new: &File, old: &Metadata) -> io::Result<()> {
+fn copy_mode_and_owner(new: &File, old: &Metadata) -> io::Result<()> {
     new.set_permissions(old.permissions())?;
     #[cfg(unix)]
     {

@@ -24,7 +24,7 @@ const FRAME: Duration = Duration::from_millis(100);
 /// The time after which a terminal shows violations ahead of the report. A quick check shows them only once.
 const PATIENCE: Duration = Duration::from_secs(1);
 
-/// The most open rules that a line names.
+/// The maximum number of open rules that a line names.
 const MAX_NAMED: usize = 3;
 
 /// Reports the progress of a check until it is dropped.

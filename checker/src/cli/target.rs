@@ -51,7 +51,7 @@ impl Targets<'_> {
         }
     }
 
-    /// The named targets, or every compiled system.
+    /// The named targets, or else the default systems.
     pub(super) fn all(&self, names: &[String]) -> Vec<Result<CliTarget, RefusedDeclaration>> {
         if !names.is_empty() {
             return names.iter().map(|name| self.examine(name)).collect();

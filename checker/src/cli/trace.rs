@@ -120,27 +120,14 @@ fn milliseconds(text: &str) -> Result<i64, String> {
 /// Checks a log against a declaration.
 pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> Result<Exit, CommandError> {
     let target = targets.find(&args.target)?;
-    let cannot = |error: io::Error| CommandError::usage(format!("cannot read `{}`: {error}", args.log));
+    let unreadable = |error| unreadable_log(args, &error);
     if args.follow && target.is_loop() {
         return Err(CommandError::usage(
             "`--follow` does not apply to the trace of a controller: leave it out".to_owned(),
         ));
     }
     if target.is_loop() {
-        let render = match (args.format, &args.report[..]) {
-            (TraceFormat::Text, []) => reconcile::AgentTrace::text,
-            (TraceFormat::Json, []) => reconcile::AgentTrace::json,
-            _ => {
-                return Err(CommandError::usage(
-                    "the trace of a controller has only `--format text` and `--format json`",
-                ));
-            }
-        };
-        let (log, watch) = open_watched(args).map_err(cannot)?;
-        let traced = reconcile::trace(BufReader::new(WholeLines::new(log, &watch)), &[])?;
-        let traced = traced.interrupted(watch.is_interrupted());
-        output::print(&render(&traced, &args.log))?;
-        return Ok(if watch.is_interrupted() { Exit::Interrupted } else { traced.verdict().exit() });
+        return trace_controller(args);
     }
 
     let declaration = target.declaration.service();
@@ -173,10 +160,10 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> 
     let keeps_findings = formats.any(|format| matches!(format, TraceFormat::Json | TraceFormat::Csv));
     let options =
         TraceOptions { coalesced: args.coalesced, gaps: args.gaps, midway: args.midway, reordered: args.reordered };
-    let (log, watch) = open_watched(args).map_err(cannot)?;
+    let (log, watch) = open_watched(args).map_err(unreadable)?;
     let print = args.follow.then_some(output::complain as fn(&str));
     let request = TraceRequest { options, mapping: &mapping, keeps_findings };
-    let traced = trace_stream(system, log, request, &watch, print).map_err(cannot)?;
+    let traced = trace_stream(system, log, request, &watch, print).map_err(unreadable)?;
 
     let render = |format| match format {
         TraceFormat::Text => logs::text(&traced, system.name.as_str(), &args.log),
@@ -197,6 +184,25 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> 
     })
 }
 
+/// Checks the log of the container agent, which has rules and a report of its own.
+fn trace_controller(args: &TraceArgs) -> Result<Exit, CommandError> {
+    let render = match (args.format, &args.report[..]) {
+        (TraceFormat::Text, []) => reconcile::AgentTrace::text,
+        (TraceFormat::Json, []) => reconcile::AgentTrace::json,
+        _ => return Err(CommandError::usage("the trace of a controller has only `--format text` and `--format json`")),
+    };
+
+    let (log, watch) = open_watched(args).map_err(|error| unreadable_log(args, &error))?;
+    let traced = reconcile::trace(BufReader::new(WholeLines::new(log, &watch)), &[])?;
+    let traced = traced.interrupted(watch.is_interrupted());
+    output::print(&render(&traced, &args.log))?;
+    Ok(if watch.is_interrupted() { Exit::Interrupted } else { traced.verdict().exit() })
+}
+
+fn unreadable_log(args: &TraceArgs, error: &io::Error) -> CommandError {
+    CommandError::usage(format!("cannot read `{}`: {error}", args.log))
+}
+
 fn is_same_file(report: &Path, log: &str) -> bool {
     fs::canonicalize(report).is_ok_and(|report| fs::canonicalize(log).is_ok_and(|log| log == report))
 }
@@ -207,7 +213,7 @@ fn open(log: &str) -> io::Result<Box<dyn Read + Send>> {
 
 /// Opens the log. The watch is interrupted if a signal ends the reading before the end of the log.
 fn open_watched(args: &TraceArgs) -> io::Result<(Box<dyn Read>, Arc<Watch>)> {
-    // Opening a named pipe waits for its writer, and a signal has to end that.
+    // Opening a named pipe waits for its writer. Signals are caught only afterwards, so that they can end this wait.
     let log = open(&args.log)?;
     let interrupted = Arc::default();
     // A second Ctrl-C ends the process at once. A second SIGTERM does not, because `timeout` sends two.
@@ -216,9 +222,9 @@ fn open_watched(args: &TraceArgs) -> io::Result<(Box<dyn Read>, Arc<Watch>)> {
         register(signal, Arc::clone(&interrupted))?;
     }
     let watch = Watch::until(interrupted);
-    // A pipe waits for its writer anyway.
+    // Only a regular file needs a follower: reading a pipe waits for its writer anyway.
     if args.follow && args.log != "-" && fs::metadata(&args.log)?.is_file() {
-        // The signal is the regular end here: the follower first reads all that is written.
+        // A signal is the regular end of `--follow`, so the caller gets another watch, which is never interrupted.
         let follower = Follower { path: args.log.clone().into(), file: File::open(&args.log)?, watch };
         return Ok((Box::new(follower), Arc::default()));
     }

@@ -19,11 +19,12 @@ const PAUSE: i64 = 1_234;
 pub(super) struct TimedStep {
     pub(super) step: StepResult,
     pub(super) now: i64,
-    /// The comparison at whose turn the step happens, and the distance from it. Empty for the usual instant.
+    /// Tells steps at different instants apart: the number of the comparison that turns, and the milliseconds from its
+    /// turn (-1, 0 or 1). Empty for the usual instant.
     pub(super) class: Vec<i64>,
 }
 
-/// Executes a command at each instant that is worth a vector. `has_time` is that of the system, which is slow to ask.
+/// Executes a command at each instant that is worth a test vector. `has_time` caches the slow `System::reads_clock`.
 pub(super) fn steps(system: &System, has_time: bool, world: &World, id: CommandId, input: &Input) -> Vec<TimedStep> {
     let mut instants = vec![(system.clock_start, Vec::new())];
     if has_time {
@@ -31,8 +32,8 @@ pub(super) fn steps(system: &System, has_time: bool, world: &World, id: CommandI
         let usual = latest.map_or(system.clock_start, |latest| latest + PAUSE);
         instants[0].0 = usual;
 
-        for (comparison, turn) in Turns::of(system, world, system.command(id), input, usual) {
-            instants.extend((-1..=1).map(|side| (turn.saturating_add(side), vec![comparison, side])));
+        for ComparisonTurn { comparison, instant } in Turns::of(system, world, system.command(id), input, usual) {
+            instants.extend((-1..=1).map(|side| (instant.saturating_add(side), vec![comparison, side])));
         }
         instants.retain(|(now, _)| USABLE.contains(now));
     }
@@ -85,14 +86,21 @@ fn stored_instants(world: &World) -> BTreeSet<i64> {
     instants
 }
 
-/// The instants at which the two sides of a comparison meet.
+/// An instant at which the two sides of a comparison are equal.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct ComparisonTurn {
+    /// An index of `Turns::comparisons`.
+    comparison: i64,
+    instant: i64,
+}
+
+/// Collects the turns of all comparisons of a command.
 struct Turns<'a> {
     world: &'a World,
     usual: i64,
     /// The comparisons that read the clock, in the order in which they were met.
     comparisons: Vec<&'a Expr>,
-    /// Each instant, after the number of its comparison.
-    found: BTreeSet<(i64, i64)>,
+    found: BTreeSet<ComparisonTurn>,
 }
 
 impl<'a> Turns<'a> {
@@ -102,7 +110,7 @@ impl<'a> Turns<'a> {
         command: &'a Command,
         input: &'a Input,
         usual: i64,
-    ) -> BTreeSet<(i64, i64)> {
+    ) -> BTreeSet<ComparisonTurn> {
         let row = input.0[command.key_input].as_ref().and_then(|key| world.row(command.entity, key));
         let scope = Scope::guard(system, world, command, input, row);
         let mut turns = Self { world, usual, comparisons: Vec::new(), found: BTreeSet::new() };
@@ -154,7 +162,11 @@ impl<'a> Turns<'a> {
             self.comparisons.len() - 1
         });
 
-        self.found.extend(i64::try_from(number).ok().zip(meeting_instant(scope, left, right, self.usual)));
+        if let (Ok(comparison), Some(instant)) =
+            (i64::try_from(number), meeting_instant(scope, left, right, self.usual))
+        {
+            self.found.insert(ComparisonTurn { comparison, instant });
+        }
     }
 }
 

@@ -1,4 +1,11 @@
 //! Test vectors with several rows, found by exploring the bounds, or else by random runs.
+//!
+//! A *vector* is one step with its expected result. Steps count as alike if their guards are evaluated alike: for
+//! `count < limit`, the cases less, equal and greater each get vectors. The limits here can only cost vectors, and the
+//! caller reports each outcome that has none in some state.
+//!
+//! `whole` is the declaration with its outside systems, and `service` the part under test. The items of the service
+//! come first, so an index beyond them belongs to an outside system.
 
 use super::instants::{TimedStep, shape, steps};
 use super::vectors::VectorSet;
@@ -24,9 +31,9 @@ pub(super) fn find_vectors(system: &System, kept: &mut VectorSet) {
     // Instants multiply the worlds, but hardly the ways in which a guard is evaluated.
     let max_steps = if kept.has_time { MAX_STEPS / 20 } else { MAX_STEPS };
 
-    within(system, first, max_steps, kept);
-    whole.bounds[1..].iter().for_each(|bound| within(system, bound, max_steps / 4, kept));
-    within(system, &widened(whole, first), max_steps / 4, kept);
+    explore_bound(system, first, max_steps, kept);
+    whole.bounds[1..].iter().for_each(|bound| explore_bound(system, bound, max_steps / 4, kept));
+    explore_bound(system, &widened(whole, first), max_steps / 4, kept);
 }
 
 /// Takes the steps of the runs with which a check without a bound reaches the outcomes.
@@ -44,16 +51,16 @@ fn from_runs(service: &System, kept: &mut VectorSet) {
     }
 }
 
-/// Explores the worlds of a bound, in turn from the oldest and from the newest. So near worlds are complete, and some
-/// distant ones are reached even if there are too many.
+/// Explores the worlds of a bound, alternating between breadth-first and depth-first. So it covers the near worlds, and
+/// reaches some distant ones even if there are too many.
 ///
 /// Outside commands take part only for their events. An event that was emitted anywhere is delivered in all later
 /// worlds: a vector is a single step, and needs no run that leads to it.
-fn within(service: &System, bound: &Bound, max_steps: usize, kept: &mut VectorSet) {
+fn explore_bound(service: &System, bound: &Bound, max_steps: usize, kept: &mut VectorSet) {
     let whole = service.as_declared();
     let has_time = whole.reads_clock();
-    let is_sent = |(id, _): &(CommandId, Input)| whole.command(*id).from.is_none();
-    let mut commands: Vec<_> = interpret::commands(whole, bound).filter(is_sent).take(max_steps).collect();
+    let needs_no_event = |(id, _): &(CommandId, Input)| whole.command(*id).from.is_none();
+    let mut commands: Vec<_> = interpret::commands(whole, bound).filter(needs_no_event).take(max_steps).collect();
     let mut delivered = BTreeSet::new();
     let mut open = VecDeque::from(interpret::first_worlds(whole, bound));
     let mut visited: BTreeSet<World> = open.iter().map(|world| shape(whole, world)).collect();
@@ -159,11 +166,12 @@ impl GuardTrace<'_> {
         }
         for also in &answering.also {
             if let Target::Each { entity, condition } = &also.target {
-                let mut met = 0;
+                let mut matching_rows = 0;
                 for row in self.world.rows(*entity) {
-                    met += i64::from(self.scope.clone().with_bound_row(*entity, row).holds(condition)?);
+                    matching_rows += i64::from(self.scope.clone().with_bound_row(*entity, row).holds(condition)?);
                 }
-                self.recorded.push(met.min(2));
+                // The cases are no row, one row, and several.
+                self.recorded.push(matching_rows.min(2));
             }
         }
         Ok(())

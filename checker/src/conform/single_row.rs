@@ -1,5 +1,9 @@
 //! Test vectors with a single row. The search starts without a row, and with each first row of the bounds, and tries
 //! inputs at and next to every value that guards compare.
+//!
+//! A *class* is a list of numbers that only serves to tell cases apart. With the guard `self.count < 5`, rows with the
+//! counts 4, 5 and 6 have different classes, and those with 20 and 30 the same. The search is a heuristic: the caller
+//! reports each outcome that has no vector in some state.
 
 use super::instants::steps;
 use super::vectors::VectorSet;
@@ -9,7 +13,7 @@ use selvedge_spec::ir::{Command, CommandId, EntityId, FieldId, Slot, Step, Syste
 use std::collections::BTreeSet;
 
 /// The greatest number of classes of rows to continue from.
-const MOST_ROWS: usize = 5_000;
+const MAX_ROW_CLASSES: usize = 5_000;
 
 /// Searches for the steps of one row at a time.
 pub(super) struct SingleRowSearch<'a> {
@@ -61,7 +65,7 @@ impl SingleRowSearch<'_> {
                         let mut after = world.clone();
                         interpret::apply(&mut after, &timed.step);
                         let row_after = after.row(entity, &timed.step.key);
-                        if seen.len() < MOST_ROWS && seen.insert(row_class(&commands, &constants, row_after)) {
+                        if seen.len() < MAX_ROW_CLASSES && seen.insert(row_class(&commands, &constants, row_after)) {
                             open.push(row_after.cloned());
                         }
                         let class = input_class(&input, reads, &candidates);
@@ -88,7 +92,7 @@ fn reads(system: &System, entity: EntityId) -> Vec<(CommandId, GuardReads<'_>)> 
     commands.into_iter().map(|(id, reads)| (id, reads.with_writes_to(&fields))).collect()
 }
 
-/// What the guards of a command read, and the filters of the views of its entity.
+/// The reads of a command's guards, and of the filters of its entity's views.
 fn reads_with_views<'a>(system: &'a System, command: &'a Command) -> GuardReads<'a> {
     let views = system.views.iter().filter(|view| view.entity == command.entity);
     let filters = views.filter_map(|view| view.filter.as_ref());
@@ -99,21 +103,21 @@ fn reads_with_views<'a>(system: &'a System, command: &'a Command) -> GuardReads<
 fn row_class(commands: &[(CommandId, GuardReads)], constants: &CandidateValues, row: Option<&Row>) -> Vec<i64> {
     let Some(row) = row else { return Vec::new() };
     let state = constants.relative_position(&Value::Variant(row.state.0));
-    let there = row.fields.iter().map(|field| i64::from(field.is_some()));
+    let presence = row.fields.iter().map(|field| i64::from(field.is_some()));
     let read = commands.iter().flat_map(|(_, reads)| reads.row_paths()).flat_map(|path| match path.split_first() {
         Some((Step::Slot(Slot::Field(id)), rest)) => {
             constants.relative_position_of(value_at(row.fields[id.0].as_ref(), rest))
         }
         _ => Vec::new(),
     });
-    state.into_iter().chain(there).chain(read).collect()
+    state.into_iter().chain(presence).chain(read).collect()
 }
 
 /// The class of an input: how it compares with the candidate values.
 fn input_class(input: &Input, reads: &GuardReads, candidates: &CandidateValues) -> Vec<i64> {
     let input_class = reads.paths().flat_map(|path| candidates.relative_position_of(input_value(input, path)));
-    let there = input.0.iter().map(|value| i64::from(value.is_some()));
-    input_class.chain(there).collect()
+    let presence = input.0.iter().map(|value| i64::from(value.is_some()));
+    input_class.chain(presence).collect()
 }
 
 /// The value at a path into an input.

@@ -1,5 +1,5 @@
 //! Test vectors: for every cell and every boundary of a guard, a command with the rows before it and the expected
-//! result.
+//! result. A *cell* is an outcome of a command in one state of its row, or without a row.
 //!
 //! There are two vectors for each equivalence class of steps: one with the fewest fields and one with the most. The
 //! second detects an implementation that changes fields which the outcome must preserve.
@@ -140,7 +140,7 @@ pub fn vectors(system: &System) -> Vectors {
     }
     let missing = kept.missing(system, &oversized);
     let mut seen = BTreeSet::new();
-    let all = kept.found.into_values().flatten().map(|(_, vector)| vector);
+    let all = kept.found.into_values().flat_map(|extremes| [extremes.smallest.vector, extremes.largest.vector]);
     let once =
         all.filter(|vector| seen.insert((vector.command, vector.input.clone(), vector.now, vector.world.clone())));
     Vectors { all: once.enumerate().map(|(index, vector)| Vector { number: index + 1, ..vector }).collect(), missing }
@@ -154,8 +154,22 @@ pub(super) type Class = (CommandId, Option<StateId>, OutcomeId, Vec<i64>);
 pub(super) struct VectorSet {
     /// True if each vector needs an instant.
     pub(super) has_time: bool,
-    /// For each class the vector with the fewest fields, and the one with the most, each with its size.
-    found: BTreeMap<Class, [(usize, Vector); 2]>,
+    found: BTreeMap<Class, ExtremeVectors>,
+}
+
+/// The two vectors that are kept of a class. They may be equal.
+#[derive(Debug)]
+struct ExtremeVectors {
+    smallest: SizedVector,
+    largest: SizedVector,
+}
+
+#[derive(Clone, Debug)]
+struct SizedVector {
+    /// The number of rows and fields before the step.
+    size: usize,
+    /// Its `number` stays 0 until all vectors are found.
+    vector: Vector,
 }
 
 impl VectorSet {
@@ -171,15 +185,17 @@ impl VectorSet {
         let class = (command, place, step.outcome, [evaluation, class].concat());
         let now = self.has_time.then_some(now);
         let size = size(world);
-        let vector =
-            |step| (size, Vector { number: 0, command, input: input.clone(), now, world: world.clone(), step });
+        let vector = |step| SizedVector {
+            size,
+            vector: Vector { number: 0, command, input: input.clone(), now, world: world.clone(), step },
+        };
         match self.found.get_mut(&class) {
             None => {
                 let vector = vector(step);
-                self.found.insert(class, [vector.clone(), vector]);
+                self.found.insert(class, ExtremeVectors { smallest: vector.clone(), largest: vector });
             }
-            Some([few, _]) if size < few.0 => *few = vector(step),
-            Some([_, many]) if size > many.0 => *many = vector(step),
+            Some(kept) if size < kept.smallest.size => kept.smallest = vector(step),
+            Some(kept) if size > kept.largest.size => kept.largest = vector(step),
             Some(_) => {}
         }
     }

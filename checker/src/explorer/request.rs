@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 pub(super) const READ_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The greatest length of the head in bytes. Browsers send far less.
-const MOST_BYTES: usize = 8 << 10;
+const MAX_HEAD_BYTES: usize = 8 << 10;
 
 /// A valid request.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -67,9 +67,9 @@ fn head(stream: &mut TcpStream) -> Result<Vec<u8>, Refusal> {
         }
         if let Some(end) = head.windows(4).position(|four| four == b"\r\n\r\n") {
             head.truncate(end);
-            return if end > MOST_BYTES { Err(Refusal::TooLong) } else { Ok(head) };
+            return if end > MAX_HEAD_BYTES { Err(Refusal::TooLong) } else { Ok(head) };
         }
-        if head.len() > MOST_BYTES {
+        if head.len() > MAX_HEAD_BYTES {
             return Err(Refusal::TooLong);
         }
     }
@@ -110,9 +110,9 @@ fn addressed(headers: &[(String, &str)], port: u16) -> Result<(), Refusal> {
     }
     let is_ours = |origin: &str| origin.strip_prefix("http://").is_some_and(|host| is_here(host, port));
     // Links from other sites are allowed, but other sites may not embed these pages as images or scripts.
-    let is_loaded = named("sec-fetch-site").any(|site| site == "cross-site")
+    let is_embedded = named("sec-fetch-site").any(|site| site == "cross-site")
         && named("sec-fetch-mode").all(|mode| mode != "navigate");
-    if is_loaded || !named("origin").all(is_ours) { Err(Refusal::OtherOrigin) } else { Ok(()) }
+    if is_embedded || !named("origin").all(is_ours) { Err(Refusal::OtherOrigin) } else { Ok(()) }
 }
 
 fn is_here(host: &str, port: u16) -> bool {

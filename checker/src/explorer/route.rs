@@ -1,7 +1,7 @@
 //! Maps requests to pages.
 
 use super::html::Html;
-use super::page;
+use super::page::{self, SearchTarget};
 use super::request::{PageRequest, Refusal, field};
 use super::response::Response;
 use super::session::{LinkError, PathPosition, WebSession};
@@ -62,7 +62,9 @@ fn search(session: &WebSession, query: &str) -> Response {
             return Response::page("200 OK", page::reported(session, rule, &position));
         }
         return match index.and_then(|index| Some((&rules[index], session.exploration.nearest_example(index)?))) {
-            Some((rule, found)) => Response::page("200 OK", page::found(session, &from, ("", Some(rule)), &found)),
+            Some((rule, found)) => {
+                Response::page("200 OK", page::found(session, &from, SearchTarget::Hazard(rule), &found))
+            }
             None => Response::page("404 Not Found", page::no_path(session, "No hazard has this name.")),
         };
     }
@@ -70,7 +72,7 @@ fn search(session: &WebSession, query: &str) -> Response {
         return Response::page("200 OK", page::search_help(session, &from));
     };
     match session.search(&condition) {
-        Ok(found) => Response::page("200 OK", page::found(session, &from, (&condition, None), &found)),
+        Ok(found) => Response::page("200 OK", page::found(session, &from, SearchTarget::Condition(&condition), &found)),
         Err(problems) => {
             Response::page("400 Bad Request", page::wrong_condition(session, &from, &condition, &problems))
         }

@@ -1,4 +1,7 @@
 //! The session behind the pages: one declaration within one bound, and the mapping between links and paths.
+//!
+//! The server keeps no current world. A link such as `/w/FINGERPRINT/3.7` names a whole path, here the commands 3 and 7
+//! of the bound, and each request follows that path from the start.
 
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::interactive::{DynSession, SessionInput, StateView, StepPreview};
@@ -40,8 +43,11 @@ pub(super) enum LinkError {
 /// The end of a path, with the steps that led there and the possible next ones.
 pub(super) struct PathPosition {
     pub(super) path: Vec<Action>,
+    /// The world before the first step.
     pub(super) first: StateView,
+    /// The result of each step of `path`, up to the first that fails.
     pub(super) previews: Vec<StepPreview>,
+    /// The descriptions of these steps.
     pub(super) steps: Vec<StepReport>,
     /// The results of all possible next steps; empty if the path ended early.
     pub(super) offered: Vec<(StepReport, StepPreview)>,
@@ -154,7 +160,7 @@ impl WebSession {
         if steps.is_empty() {
             return Ok(Vec::new());
         }
-        let path = steps.split('.').enumerate().map(|(index, step)| self.act(index, step));
+        let path = steps.split('.').enumerate().map(|(index, step)| self.parse_step(index, step));
         let path = path.collect::<Result<Vec<Action>, LinkError>>()?;
         if path.len() > MAX_STEPS {
             return Err(LinkError::NoPath(format!("It has {} steps, more than the limit of {MAX_STEPS}.", path.len())));
@@ -165,7 +171,7 @@ impl WebSession {
     /// Parses a step: `7` executes command 7, `7i` issues it, `7l0` delivers it from the first position among the
     /// commands in flight, and `7s` starts in the first world with this number. `0w60000` waits a minute, and `7k-3`
     /// executes the command with a clock that is 3 ms behind.
-    fn act(&self, index: usize, step: &str) -> Result<Action, LinkError> {
+    fn parse_step(&self, index: usize, step: &str) -> Result<Action, LinkError> {
         let invalid = |why: String| Err(LinkError::NoPath(format!("Its step {} is {why}.", index + 1)));
         let (number, way) = match step.split_once(['i', 'l', 's', 'w', 'k']) {
             None => (step, Some(Delivery::AtOnce)),
@@ -181,6 +187,7 @@ impl WebSession {
         let act = Action { command, way };
         let is_start = way == Delivery::Start;
         let count = if is_start { self.input.first.len() } else { self.input.commands.len() };
+        // The parsing above is lenient, and takes `7w` for `7i`. Only the spelling that `step_name` writes is valid.
         if step_name(act) != step {
             invalid(format!("`{step}`, which is not the number of a command"))
         } else if command as usize >= count {
@@ -210,7 +217,7 @@ impl WebSession {
         let mut now = self.system().clock_start;
         for preview in &previews {
             let Some(rows) = before else { break };
-            steps.extend(self.report(rows, preview, now));
+            steps.extend(self.describe_step(rows, preview, now));
             now = preview.act.time_after(now);
             before = preview.rows_after();
         }
@@ -220,12 +227,12 @@ impl WebSession {
         {
             let offered = self.exploration.offered(&position.path).into_iter();
             position.offered =
-                offered.filter_map(|preview| Some((self.report(rows, &preview, now)?, preview))).collect();
+                offered.filter_map(|preview| Some((self.describe_step(rows, &preview, now)?, preview))).collect();
         }
         Ok(position)
     }
 
-    fn report(&self, before: &Arc<World>, preview: &StepPreview, now: i64) -> Option<StepReport> {
+    fn describe_step(&self, before: &Arc<World>, preview: &StepPreview, now: i64) -> Option<StepReport> {
         let path_step = PathStep { before: Arc::clone(before), act: preview.act, after: preview.rows_after().cloned() };
         describe_path_from(&self.declaration, &self.input.commands, &[path_step], now).pop()
     }
@@ -236,6 +243,7 @@ impl WebSession {
         condition: &str,
     ) -> Result<selvedge_engine::interactive::SearchResult, Vec<selvedge_spec::Diagnostic>> {
         let text = &self.declaration.text;
+        // A Rust file has the declaration in its `lifecycle!`; any other text is the declaration itself.
         let lexed = source::tokens(text).map(|tokens| vec![tokens]);
         let declarations = match source::lifecycles(text) {
             Ok(found) if !found.is_empty() => Ok(found),

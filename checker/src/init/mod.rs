@@ -73,7 +73,7 @@ impl Template {
     /// The template of this name.
     ///
     /// # Errors
-    /// In words: which there are.
+    /// If there is no such template; the message lists all.
     pub fn named(name: &str) -> Result<&'static Self, String> {
         TEMPLATES.iter().find(|template| template.name == name).ok_or_else(|| {
             let near = nearest(name, TEMPLATES.iter().map(|template| template.name));

@@ -72,9 +72,9 @@ impl CandidateValues {
     /// The same set, with the sum and the difference of every two numbers. A large set is left as it is.
     #[must_use]
     pub(crate) fn with_sums(&self) -> Self {
-        const MOST: usize = 50;
+        const MAX_NUMBERS: usize = 50;
         let mut wider = self.clone();
-        if self.numbers.len() <= MOST {
+        if self.numbers.len() <= MAX_NUMBERS {
             let pairs = self.numbers.iter().flat_map(|one| self.numbers.iter().map(move |other| (one, other)));
             let both = pairs.flat_map(|(one, other)| [one.checked_add(*other), one.checked_sub(*other)]);
             wider.numbers.extend(both.flatten());
@@ -84,6 +84,8 @@ impl CandidateValues {
 
     /// The position of a value relative to the candidates: equal to one, next to one, or in a gap between two. No
     /// comparison with a candidate distinguishes values at the same position.
+    ///
+    /// Callers use the result only as a key. With the candidates 5 and 100, the numbers 20 and 30 get the same key.
     pub(crate) fn relative_position(&self, value: &Value) -> Vec<i64> {
         match value {
             Value::Bool(value) => vec![i64::from(*value)],
@@ -119,6 +121,7 @@ impl CandidateValues {
             Type::String => self.texts.iter().map(|text| Value::Text(Arc::clone(text))).collect(),
             Type::List(item) | Type::Set(item) => {
                 let items = self.values(system, item);
+                // Each prefix of the candidates, and each further candidate alone.
                 let prefixes = (0..=items.len().min(LONGEST_LIST)).map(|length| &items[..length]);
                 prefixes.chain(items[1..].chunks(1)).map(|items| Value::List(items.into())).collect()
             }

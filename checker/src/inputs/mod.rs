@@ -2,6 +2,8 @@
 //!
 //! Most guards only compare. So for an input it is enough to try the constants that it is compared
 //! with, the values of the row, and neighbours of each; where numbers are computed, also their sums and differences.
+//!
+//! A *path* is a list of [`Step`]s that selects a part of the input or the row, such as `input.address.zip`.
 
 mod candidates;
 
@@ -13,13 +15,14 @@ use selvedge_spec::ir::{Command, Expr, FieldId, Outcome, Path, Root, Slot, Step,
 use std::collections::BTreeSet;
 
 /// The greatest number of inputs to try for one outcome.
-const MOST: usize = 100_000;
+const MAX_INPUTS: usize = 100_000;
 
 /// The parts of its input that a command's guards read, and the constants that they are compared with.
 #[derive(Clone, Debug)]
 pub(crate) struct GuardReads<'a> {
     system: &'a System,
     command: &'a Command,
+    /// The paths that guards read in the input.
     paths: Vec<Vec<Step>>,
     /// The paths that guards read in the row.
     row_paths: Vec<Vec<Step>>,
@@ -43,27 +46,26 @@ impl<'a> GuardReads<'a> {
             computes: false,
         };
         for guard in command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref()) {
-            reads.condition(guard);
+            reads.add_reads(guard);
         }
         for value in command.outcomes.iter().flat_map(Outcome::sources) {
-            reads.numbers(value);
+            reads.add_reads_of_value(value);
         }
         reads
     }
 
-    /// The same, but inputs that no guard reads get distinct values, and are also tried as absent.
+    /// Gives distinct values to the inputs that no guard reads. Optional ones are also tried as absent.
     pub(crate) fn with_samples(self) -> Self {
         Self { samples: true, ..self }
     }
 
-    /// The same, with a further condition on the row, such as the filter of a view.
+    /// Adds the reads of a further condition on the row, such as the filter of a view.
     pub(crate) fn with_condition(mut self, condition: &Expr) -> Self {
-        self.condition(condition);
+        self.add_reads(condition);
         self
     }
 
-    /// The same, but an input counts as read if it is written to one of these fields, because a condition reads the
-    /// field later.
+    /// Counts an input as read if it is written to one of these fields, which a condition reads later.
     pub(crate) fn with_writes_to(mut self, fields: &BTreeSet<FieldId>) -> Self {
         let sets = self.command.outcomes.iter().flat_map(|outcome| &outcome.sets);
         sets.filter(|set| fields.contains(&set.field)).for_each(|set| add_input_paths(&set.value, &mut self.paths));
@@ -89,51 +91,51 @@ impl<'a> GuardReads<'a> {
     }
 
     /// Adds the values that computed numbers read.
-    fn numbers(&mut self, value: &ValueExpr) {
+    fn add_reads_of_value(&mut self, value: &ValueExpr) {
         match value {
-            ValueExpr::Number(number) => self.condition(number),
-            ValueExpr::Record(_, fields) => fields.iter().for_each(|field| self.numbers(field)),
+            ValueExpr::Number(number) => self.add_reads(number),
+            ValueExpr::Record(_, fields) => fields.iter().for_each(|field| self.add_reads_of_value(field)),
             ValueExpr::List(_, edits) => edits.iter().for_each(|(_, element)| match element {
-                ValueExpr::Path(path) => self.path(path),
-                other => self.numbers(other),
+                ValueExpr::Path(path) => self.add_path(path),
+                other => self.add_reads_of_value(other),
             }),
             ValueExpr::Path(_) | ValueExpr::Literal(_) | ValueExpr::Absent => {}
         }
     }
 
-    fn condition(&mut self, condition: &Expr) {
+    fn add_reads(&mut self, condition: &Expr) {
         match condition {
             Expr::Literal(literal) => self.constants.add(&Value::from(literal)),
-            Expr::Path(path) | Expr::Is(path, _) => self.path(path),
+            Expr::Path(path) | Expr::Is(path, _) => self.add_path(path),
             Expr::Compare(_, left, right) | Expr::Implies(left, right) => {
-                self.condition(left);
-                self.condition(right);
+                self.add_reads(left);
+                self.add_reads(right);
             }
             Expr::Arithmetic(_, left, right) => {
                 self.computes = true;
-                self.condition(left);
-                self.condition(right);
+                self.add_reads(left);
+                self.add_reads(right);
             }
-            Expr::Convert(_, inner) | Expr::Not(inner) | Expr::Quantified { body: inner, .. } => self.condition(inner),
-            Expr::All(parts) | Expr::Any(parts) => parts.iter().for_each(|part| self.condition(part)),
+            Expr::Convert(_, inner) | Expr::Not(inner) | Expr::Quantified { body: inner, .. } => self.add_reads(inner),
+            Expr::All(parts) | Expr::Any(parts) => parts.iter().for_each(|part| self.add_reads(part)),
             Expr::Elements(elements) => {
-                elements.paths().for_each(|path| self.path(path));
-                self.condition(&elements.condition);
+                elements.paths().for_each(|path| self.add_path(path));
+                self.add_reads(&elements.condition);
             }
-            Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => self.condition(&rows.condition),
-            Expr::In(Root::Other(lookup), _) | Expr::Exists(Root::Other(lookup), _) => self.path(&lookup.key),
-            Expr::Record(_, fields) => fields.iter().flatten().for_each(|field| self.condition(field)),
-            Expr::Time(time) => time.operands().for_each(|operand| self.condition(operand)),
+            Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => self.add_reads(&rows.condition),
+            Expr::In(Root::Other(lookup), _) | Expr::Exists(Root::Other(lookup), _) => self.add_path(&lookup.key),
+            Expr::Record(_, fields) => fields.iter().flatten().for_each(|field| self.add_reads(field)),
+            Expr::Time(time) => time.operands().for_each(|operand| self.add_reads(operand)),
             Expr::In(..) | Expr::Exists(..) | Expr::Gone => {}
         }
     }
 
-    fn path(&mut self, path: &Path) {
+    fn add_path(&mut self, path: &Path) {
         match &path.root {
             Root::Input => self.paths.push(path.steps.clone()),
             Root::Row => self.row_paths.push(path.steps.clone()),
-            Root::Other(lookup) => self.path(&lookup.key),
-            Root::Key(_, key) => self.condition(key),
+            Root::Other(lookup) => self.add_path(&lookup.key),
+            Root::Key(_, key) => self.add_reads(key),
             _ => {}
         }
     }
@@ -152,22 +154,22 @@ impl<'a> GuardReads<'a> {
         Some(rows.into_iter().map(Input).collect())
     }
 
-    /// The values to try at a path of the input.
+    /// The values to try at a path of the input, where an inner `None` is an absent value. `None` if there are too many.
     fn values(
         &self,
         ty: &Type,
         optional: bool,
-        way: &[Step],
+        prefix: &[Step],
         candidates: &CandidateValues,
     ) -> Option<Vec<Option<Value>>> {
-        let is_read = self.paths.iter().any(|path| path.starts_with(way));
-        let values = match self.record(ty) {
-            _ if !is_read && self.samples => vec![sample(self.system, ty, way)],
+        let is_read = self.paths.iter().any(|path| path.starts_with(prefix));
+        let values = match self.record_fields(ty) {
+            _ if !is_read && self.samples => vec![sample(self.system, ty, prefix)],
             _ if !is_read && optional => Vec::new(),
             _ if !is_read => vec![values::simplest(self.system, ty)],
             Some(fields) => {
                 let inner = fields.iter().enumerate().map(|(index, field)| {
-                    self.values(&field.ty, field.optional, &[way, &[Step::Field(index)]].concat(), candidates)
+                    self.values(&field.ty, field.optional, &[prefix, &[Step::Field(index)]].concat(), candidates)
                 });
                 let records = product(inner.collect::<Option<Vec<_>>>()?)?;
                 records.into_iter().map(|fields| Value::Record(fields.into())).collect()
@@ -177,23 +179,23 @@ impl<'a> GuardReads<'a> {
         Some(values.into_iter().map(Some).chain(optional.then_some(None)).collect())
     }
 
-    fn record(&self, ty: &Type) -> Option<&'a [selvedge_spec::ir::Field]> {
+    fn record_fields(&self, ty: &Type) -> Option<&'a [selvedge_spec::ir::Field]> {
         match ty {
             Type::Named(id) => match &self.system.type_def(*id).kind {
                 TypeKind::Record(fields) => Some(fields),
-                TypeKind::Newtype(base, _) => self.record(base),
+                TypeKind::Newtype(base, _) => self.record_fields(base),
                 _ => None,
             },
-            Type::Ref(entity) => self.record(self.system.identity(*entity)),
+            Type::Ref(entity) => self.record_fields(self.system.identity(*entity)),
             _ => None,
         }
     }
 }
 
 /// A value of a type that differs from the samples at other paths.
-pub(crate) fn sample(system: &System, ty: &Type, way: &[Step]) -> Value {
+pub(crate) fn sample(system: &System, ty: &Type, prefix: &[Step]) -> Value {
     let mut number = 3;
-    for step in way {
+    for step in prefix {
         if let Step::Input(index) | Step::Field(index) = step {
             number = values::number_of_part(number, *index);
         }
@@ -220,7 +222,7 @@ fn add_input_paths(source: &ValueExpr, paths: &mut Vec<Vec<Step>>) {
 /// The cartesian product of the lists; `None` if it is too large.
 fn product(lists: Vec<Vec<Option<Value>>>) -> Option<Vec<Vec<Option<Value>>>> {
     let count = lists.iter().try_fold(1, |count: usize, list| count.checked_mul(list.len()))?;
-    if count > MOST {
+    if count > MAX_INPUTS {
         return None;
     }
     let mut rows = vec![Vec::with_capacity(lists.len())];

@@ -33,7 +33,7 @@ pub(super) struct TextEdit {
 
 /// The severity of a diagnostic that is an error.
 pub(super) const ERROR: u8 = 1;
-/// That of a warning.
+/// The severity of a warning.
 pub(super) const WARNING: u8 = 2;
 
 #[derive(Serialize)]

@@ -78,7 +78,7 @@ fn is_name(text: &str) -> bool {
         && text != "_"
 }
 
-/// The text after edits that are in its order.
+/// The text after these edits, which must be sorted by position.
 fn applied(document: &Document, edits: &[TextEdit]) -> String {
     let mut text = String::new();
     let mut copied = 0;

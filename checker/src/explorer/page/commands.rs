@@ -19,6 +19,7 @@ type GroupKey = (CommandId, Option<OutcomeId>);
 
 type Groups<'a> = BTreeMap<GroupKey, Vec<Offer<'a>>>;
 
+/// A possible next step: its description, and the result of trying it.
 struct Offer<'a> {
     report: &'a StepReport,
     preview: &'a StepPreview,
@@ -85,7 +86,7 @@ fn grouped<'a>(session: &WebSession, position: &'a PathPosition, wanted: impl Fn
     for (report, preview) in position.offered.iter().filter(|(_, preview)| wanted(preview.act.way)) {
         let id = session.input.commands[preview.act.command as usize].0;
         let reply = preview.answered.as_ref().ok().and_then(|(reply, _)| reply.as_ref());
-        // Such an input chooses no message, and no real command corresponds to it.
+        // The checker also tries to deliver messages that do not exist. No real command corresponds to such a step.
         if reply.is_some_and(|reply| session.system().command(id).lacks_message(reply.outcome)) {
             continue;
         }

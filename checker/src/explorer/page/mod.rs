@@ -8,7 +8,7 @@ mod plain;
 mod rows;
 mod rules;
 
-pub(super) use plain::{found, no_path, nowhere, reported, search_help, stale, wrong_condition};
+pub(super) use plain::{SearchTarget, found, no_path, nowhere, reported, search_help, stale, wrong_condition};
 
 use super::html::Html;
 use super::session::{PathPosition, WebSession};

@@ -27,7 +27,7 @@ pub(super) fn section(session: &WebSession, position: &PathPosition, title: &str
     html
 }
 
-/// One drawing for each entity. That of the last step is open, or else the first with a possible move.
+/// One drawing for each entity. One of them is unfolded: the entity of the last step, or else the first that can move.
 fn drawings(session: &WebSession, position: &PathPosition, world: &World) -> Html {
     let system = session.system();
     let mut html = Html::default();
@@ -60,6 +60,8 @@ fn marked_diagrams(session: &WebSession, position: &PathPosition, world: &World)
     });
     let mut all: Vec<_> = unlinked.collect();
     let now = position.here().map_or(system.clock_start, |here| here.now);
+
+    // The interpreter executes each offered command again, to learn the move of every row that it changes.
     for (report, preview) in position.offered.iter().filter(|(_, preview)| preview.act.way == Delivery::AtOnce) {
         let (command, input) = &session.input.commands[preview.act.command as usize];
         let Ok(step) = interpret::step_at(system, world, *command, input, now) else { continue };
@@ -88,6 +90,7 @@ fn marked_diagrams(session: &WebSession, position: &PathPosition, world: &World)
 
 /// Returns true if a change takes an edge. `state` is that of the row before, and `label` names its move.
 fn takes_edge(diagram: &Diagram, edge: &Edge, state: Option<usize>, change: &RowChange, label: Option<&str>) -> bool {
+    // The node of a state has the index of that state.
     match (diagram.nodes[edge.from].kind, diagram.nodes[edge.to].kind) {
         (NodeKind::Start, _) => matches!(change, RowChange::Created(_)),
         (from, _) if from != NodeKind::AnyState && state != Some(edge.from) => false,

@@ -19,17 +19,31 @@ pub(in super::super) fn search_help(session: &WebSession, from: &[Action]) -> Ht
     titled(session, "Search", from, "", &body)
 }
 
-/// The page of a search result: the world that was found, if there is one. `hazard` is given instead of a condition.
+/// The subject of a search.
+#[derive(Clone, Copy)]
+pub(in super::super) enum SearchTarget<'a> {
+    /// The text of the search field.
+    Condition(&'a str),
+    Hazard(&'a Rule),
+}
+
+/// The page of a search result: the world that was found, if there is one.
 pub(in super::super) fn found(
     session: &WebSession,
     from: &[Action],
-    (condition, hazard): (&str, Option<&Rule>),
+    target: SearchTarget<'_>,
     found: &SearchResult,
 ) -> Html {
     let mut body = Html::default();
-    match hazard {
-        Some(rule) => body.raw("<p>Hazard <code>").text(&rule.name.text).raw("</code>: ").prose(&rule.docs).raw("</p>"),
-        None => body.raw("<p><code>").text(condition).raw("</code></p>"),
+    let condition = match target {
+        SearchTarget::Hazard(rule) => {
+            body.raw("<p>Hazard <code>").text(&rule.name.text).raw("</code>: ").prose(&rule.docs).raw("</p>");
+            ""
+        }
+        SearchTarget::Condition(condition) => {
+            body.raw("<p><code>").text(condition).raw("</code></p>");
+            condition
+        }
     };
 
     let looked_at = plural(found.looked_at, "world");
@@ -170,8 +184,9 @@ mod tests {
             NamedSystem::named("loom_agent").unwrap().declaration(false).unwrap_or_else(|_| panic!("sound"));
         let session = WebSession::new(declaration, None, |input| Ok(start_interpreted_session(input)));
         let session = session.unwrap_or_else(|refused| panic!("{}", refused.message));
-        let page =
-            |it: &SearchResult| String::from_utf8(found(&session, &[], ("true", None), it).into_bytes()).unwrap();
+        let page = |it: &SearchResult| {
+            String::from_utf8(found(&session, &[], SearchTarget::Condition("true"), it).into_bytes()).unwrap()
+        };
 
         let complete = SearchResult { path: None, looked_at: 7, is_complete: true, meaningless: None, unread: 0 };
         let proof = page(&complete);

@@ -1,4 +1,7 @@
 //! The section with the status of each rule in this world and on the last step.
+//!
+//! The `lights` of a world or a step have one status for each rule. A rule about steps has the status `Elsewhere` in a
+//! world, and a rule about worlds has it on a step.
 
 use super::super::html::Html;
 use super::super::session::{PathPosition, WebSession};
@@ -12,17 +15,17 @@ pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
     section.raw("<section id=\"rules\"><h2>Rules in this world</h2>");
     let lights = statuses(session, position);
     let declared = |(rule, _): &&(&RuleInfo, LocalStatus)| rule.kind != Kind::Builtin;
-    let (silent, speaking): (Vec<_>, Vec<_>) =
-        lights.iter().filter(declared).partition(|(_, local)| local.light == RuleStatus::NotExercised);
-    section.add(&list(&speaking));
-    if !silent.is_empty() {
-        section.raw("<details><summary>").text(&plural(silent.len(), "rule"));
-        section.raw(" with nothing to say here</summary>").add(&list(&silent)).raw("</details>");
+    let (not_exercised, exercised): (Vec<_>, Vec<_>) =
+        lights.iter().filter(declared).partition(|(_, local)| local.status == RuleStatus::NotExercised);
+    section.add(&list(&exercised));
+    if !not_exercised.is_empty() {
+        section.raw("<details><summary>").text(&plural(not_exercised.len(), "rule"));
+        section.raw(" with nothing to say here</summary>").add(&list(&not_exercised)).raw("</details>");
     }
-    let builtin: Vec<&(&RuleInfo, LocalStatus)> = lights.iter().filter(|light| !declared(light)).collect();
-    let broken = builtin.iter().any(|(_, local)| matches!(local.light, RuleStatus::Broken(_)));
+    let builtin: Vec<&(&RuleInfo, LocalStatus)> = lights.iter().filter(|status| !declared(status)).collect();
+    let broken = builtin.iter().any(|(_, local)| matches!(local.status, RuleStatus::Broken(_)));
     section.raw(if broken { "<details open>" } else { "<details>" }).raw("<summary>Built-in rules: ");
-    section.text(&count_statuses(builtin.iter().map(|(_, local)| &local.light))).raw("</summary>");
+    section.text(&count_statuses(builtin.iter().map(|(_, local)| &local.status))).raw("</summary>");
     section.add(&list(&builtin)).raw("</details><p class=\"faint\">For rules about the whole state space, run ");
     section.raw("<code>selvedge check</code>.</p></section>");
     section
@@ -33,7 +36,7 @@ pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
 pub(super) fn alert(session: &WebSession, position: &PathPosition) -> Html {
     let mut lines = Vec::new();
     for (rule, local) in statuses(session, position) {
-        let RuleStatus::Broken(detail) = &local.light else { continue };
+        let RuleStatus::Broken(detail) = &local.status else { continue };
         let mut line = Html::default();
         line.raw("<p><strong class=\"bad\">✗ ").raw(if local.of_step { "The last step" } else { "This world" });
         line.raw(" violates <code>")
@@ -70,7 +73,7 @@ pub(super) fn alert(session: &WebSession, position: &PathPosition) -> Html {
 
 /// The status of a rule in this world, or on the last step.
 struct LocalStatus {
-    light: RuleStatus,
+    status: RuleStatus,
     of_step: bool,
 }
 
@@ -84,11 +87,11 @@ fn local_status(position: &PathPosition, index: usize) -> Option<LocalStatus> {
     if let Some(step) = position.previews.last()
         && step.lights[index] != RuleStatus::Elsewhere
     {
-        return Some(LocalStatus { light: step.lights[index].clone(), of_step: true });
+        return Some(LocalStatus { status: step.lights[index].clone(), of_step: true });
     }
     match &position.here().ok()?.lights[index] {
         RuleStatus::Elsewhere => None,
-        light => Some(LocalStatus { light: light.clone(), of_step: false }),
+        status => Some(LocalStatus { status: status.clone(), of_step: false }),
     }
 }
 
@@ -104,13 +107,13 @@ fn list(rules: &[&(&RuleInfo, LocalStatus)]) -> Html {
 
 fn line(rule: &RuleInfo, local: &LocalStatus) -> Html {
     let mut line = Html::default();
-    line.raw("<li><span>").add(&word(rule.kind, &local.light));
+    line.raw("<li><span>").add(&word(rule.kind, &local.status));
     line.raw(if local.of_step { "<small>on the last step</small>" } else { "" }).raw("</span><span>");
     if rule.kind != Kind::Builtin {
         line.text(rule.kind.word()).raw(" ");
     }
     line.raw("<code>").text(&rule.name).raw("</code>");
-    match &local.light {
+    match &local.status {
         RuleStatus::Broken(detail) if !detail.is_empty() => {
             line.raw("<small class=\"bad\">").prose(detail).raw("</small>");
         }
@@ -120,9 +123,9 @@ fn line(rule: &RuleInfo, local: &LocalStatus) -> Html {
     line
 }
 
-fn word(kind: Kind, light: &RuleStatus) -> Html {
+fn word(kind: Kind, status: &RuleStatus) -> Html {
     let mut word = Html::default();
-    match light {
+    match status {
         RuleStatus::Holds => word.raw("<span class=\"word good\">✓ holds</span>"),
         RuleStatus::Broken(_) => word.raw("<span class=\"word bad\">✗ violated</span>"),
         RuleStatus::Reached if kind == Kind::Hazard => word.raw("<span class=\"word warn\">⚠ hazard here</span>"),
@@ -133,13 +136,13 @@ fn word(kind: Kind, light: &RuleStatus) -> Html {
     word
 }
 
-/// `12 hold, none broken, 4 not exercised`
+/// `12 hold, none violated, 4 not exercised`
 fn count_statuses<'l>(lights: impl Iterator<Item = &'l RuleStatus>) -> String {
     let mut hold = 0;
     let mut broken = 0;
     let mut idle = 0;
-    for light in lights {
-        match light {
+    for status in lights {
+        match status {
             RuleStatus::Holds => hold += 1,
             RuleStatus::Broken(_) => broken += 1,
             RuleStatus::NotExercised => idle += 1,
@@ -159,15 +162,13 @@ pub(super) fn verdicts(
     step: &[RuleStatus],
     after: Option<&[RuleStatus]>,
 ) -> Html {
-    let lights = step.iter().chain(after.into_iter().flatten());
+    let lights = step.iter().enumerate().chain(after.into_iter().flatten().enumerate());
     let mut html = Html::default();
     let here = position.here().map_or(&[][..], |view| &view.lights);
 
-    for (index, light) in lights.enumerate() {
-        // Each of the two lists has a status for every rule.
-        let index = index % session.rules.len();
+    for (index, status) in lights {
         let rule = &session.rules[index];
-        match light {
+        match status {
             RuleStatus::Broken(detail) => {
                 html.raw("<span class=\"change bad\"><span class=\"word\">✗ violates</span> ").text(&rule.name);
                 if !detail.is_empty() {
@@ -195,9 +196,9 @@ pub(super) fn verdicts(
 mod tests {
     use super::*;
 
-    fn rendered(kind: Kind, light: RuleStatus) -> String {
+    fn rendered(kind: Kind, status: RuleStatus) -> String {
         let rule = RuleInfo { name: "r".to_owned(), kind, says: "It is so.".to_owned() };
-        String::from_utf8(line(&rule, &LocalStatus { light, of_step: false }).into_bytes()).unwrap()
+        String::from_utf8(line(&rule, &LocalStatus { status, of_step: false }).into_bytes()).unwrap()
     }
 
     #[test]
