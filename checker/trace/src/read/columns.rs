@@ -80,7 +80,7 @@ impl<'a> RowColumns<'a> {
         let numbered =
             numbered.map(|(index, (name, _))| (name.clone(), Member::Cell(index.to_string().into(), Quotes::None)));
         let mut members = Members(numbered.collect());
-        mapping.rename(system, &mut members, false);
+        mapping.rename_in_line(system, &mut members);
         table::rename(entity, &mut members, |name| mapping.column(name).is_some());
 
         let mut take_position = |name: &str| members.take(name)?.text().parse().ok();

@@ -22,19 +22,22 @@ pub(crate) struct Header<'r> {
     is_padded: bool,
     /// For each column, true if its cells are read.
     is_read: Vec<bool>,
-    /// True if an object in any column may be a reply.
+    /// True if the file has commands. A reply may then be in any column, so a line with an object is read in full.
     has_commands: bool,
 }
 
 /// The quotes of the cell at this position are wrong.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Misquoted {
+    /// The quote is not closed in this line.
     Open(usize),
+    /// The cell has text outside its quotes.
     Partly(usize),
 }
 
 impl<'r> Header<'r> {
-    /// Takes any line with several cells for a header. The log of one machine needs only one column.
+    /// Splits a line into the names of columns, without asking whether they fit the declaration.
+    /// A header needs several names, except in the log of one machine.
     pub(crate) fn split(reading: Reading<'r>, line: &str, separator: char) -> Option<Self> {
         let line = line.trim_end_matches(['\r', '\n']);
         let mut columns = Vec::new();
@@ -65,7 +68,7 @@ impl<'r> Header<'r> {
         for header in SEPARATORS.into_iter().filter_map(|separator| Self::split(reading, &line, separator)) {
             let names = header.columns.iter().map(|name| (name.into(), Member::Cell("".into(), Quotes::None)));
             let mut names = Members(names.collect());
-            mapping.rename(system, &mut names, false);
+            mapping.rename_in_line(system, &mut names);
 
             if header.describes_records(&names, is_first) {
                 let has_commands = names.get("command").is_some();
@@ -113,14 +116,14 @@ impl<'r> Header<'r> {
             || reading.system.entities.iter().any(|entity| reading.state(entity, text).is_some())
     }
 
-    /// The cells of a line that are read. Returns `None` for one that only shapes the table: an empty row, a rule, the number of
-    /// rows as `psql` prints it, or the header again.
+    /// The cells of a line that are read. Returns `None` for a line that only shapes the table: an empty row, a ruler
+    /// such as `---+---`, the number of rows as `psql` prints it, or the header again.
     pub(crate) fn members<'a>(&'a self, line: &'a str) -> Result<Option<Members<'a>>, String> {
         let line = line.trim_end_matches(['\r', '\n']);
-        let is_rule =
+        let is_ruler =
             line.chars().all(|character| character == self.separator || matches!(character, ' ' | '-' | '+' | '"'));
         let is_count = line.starts_with('(') && (line.ends_with(" rows)") || line == "(1 row)");
-        if is_rule || (is_count && !line.contains(self.separator)) {
+        if is_ruler || (is_count && !line.contains(self.separator)) {
             return Ok(None);
         }
 

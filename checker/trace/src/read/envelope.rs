@@ -79,10 +79,11 @@ pub(crate) struct LineReader<'a> {
     columns: OnceCell<Option<RowColumns<'a>>>,
     /// True if a line had the key `row` or `command`. Then a bare row is more likely a quotation than a record.
     has_keyed_records: bool,
+    /// True once a bare row was decoded. From then on, CSV lines try the short cut `columns`.
     pub(crate) has_bare_rows: bool,
     /// The key of lines that have none, until a line has its own.
     implied_key: Option<ImpliedKey<'a>>,
-    /// True if a line has been given that key.
+    /// True once a line has been given `implied_key`.
     pub(crate) is_keyless: bool,
 }
 
@@ -132,7 +133,7 @@ impl<'a> LineReader<'a> {
             return self.with_before(self.line(number, record, at), &marks);
         }
 
-        self.reading.mapping.rename(self.reading.system, &mut members, false);
+        self.reading.mapping.rename_in_line(self.reading.system, &mut members);
         let Some(shape) = self.shape_with_key(&mut members, Form::Csv, &marks)? else {
             let key = &self.reading.system.entity(self.reading.entity(None).unwrap_or(EntityId(0))).key.name;
             return Err(
@@ -150,6 +151,7 @@ impl<'a> LineReader<'a> {
         ChangeMarks { is_deletion, before }
     }
 
+    /// Adds the content of the column of `--before` to a line with a row.
     fn with_before(&mut self, mut line: LogLine, marks: &ChangeMarks) -> LineRecord {
         if let LogRecord::Row(seen) = &line.record
             && let Some(member) = &marks.before
@@ -182,7 +184,7 @@ impl<'a> LineReader<'a> {
         if form == Form::Logfmt && members.get("at").is_some_and(|at| at.text().chars().all(char::is_alphabetic)) {
             members.take("at");
         }
-        mapping.rename(system, &mut members, false);
+        mapping.rename_in_line(system, &mut members);
         let inherited: Vec<_> = outer.0.iter().filter(|(key, _)| members.get(key).is_none()).cloned().collect();
         members.0.extend(inherited);
 
@@ -197,8 +199,8 @@ impl<'a> LineReader<'a> {
             return Err("it has the key and a field of a row, but no `state`".to_owned().into());
         }
 
-        // A number under `deleted`, for one, is harmless once the user has said what that key is.
-        let ignores_deleted = mapping.column("deleted") == Some("");
+        // With `--column deleted=`, the key `deleted` is no trace of a record, so the line is judged without it.
+        let ignores_deleted = mapping.denies_column("deleted");
         if ignores_deleted && !shows_row(self.reading, text) && !is_suspect(system, &text.replace("deleted", "")) {
             return Ok(None);
         }
@@ -251,6 +253,7 @@ impl<'a> LineReader<'a> {
             return Some(RecordShape::Activity);
         }
 
+        // A fragment of a record counts too, so that the decoder reports it and the line is not skipped.
         let has_part = members.get("deleted").is_some()
             || members.has_object("reply")
             || ["command", "row"].iter().any(|key| members.get(key).is_some_and(Member::is_null))

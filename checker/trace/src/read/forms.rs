@@ -28,7 +28,8 @@ pub(crate) fn members_of<'t>(system: &System, text: &'t str) -> Option<Members<'
     split(Reading::new(system, &Mapping::default()), text, 0).ok().flatten().map(|(members, _)| members)
 }
 
-/// Splits a text that has a JSON object, or is in logfmt.
+/// Splits a text that has a JSON object, or is in logfmt. Returns `None` for other text, and fails for a damaged record.
+/// `wrappers` is the number of a logger's keys, such as `message`, within which the text was found.
 pub(crate) fn split<'t>(
     reading: Reading,
     text: &'t str,

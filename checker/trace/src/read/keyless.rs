@@ -1,4 +1,6 @@
 //! Gives a key to the lines of a log that is about one machine, and so has none.
+//!
+//! For example, the line `state=Open` is read as `id=0 state=Open`.
 
 use super::forms::Form;
 use super::members::{Member, Members, Quotes, parsed};
@@ -12,6 +14,7 @@ use selvedge_spec::ir::{Field, Type};
 pub(crate) struct ImpliedKey<'a> {
     reading: Reading<'a>,
     field: &'a Field,
+    /// The value that every line gets, as JSON.
     json: &'static str,
     /// True if the author has declared the key. Outside CSV, a line without it is then some other message.
     is_expected: bool,
@@ -22,7 +25,7 @@ impl<'a> ImpliedKey<'a> {
     pub(crate) fn of(reading: Reading<'a>) -> Option<Self> {
         let Reading { system, mapping, .. } = reading;
         let field = &system.entities.first()?.key;
-        let is_waived = mapping.column(field.name.as_str()) == Some("");
+        let is_waived = mapping.denies_column(field.name.as_str());
         if !is_machine(system) || (mapping.names_column_of(field) && !is_waived) {
             return None;
         }
@@ -67,6 +70,7 @@ impl<'a> ImpliedKey<'a> {
     fn with_key(&self, text: &str, is_command: bool) -> Option<String> {
         let mut json = parsed(self.reading.system, text).ok()?;
         let mut object = json.as_object_mut()?;
+        // A command has its inputs under its name.
         if is_command {
             object = object.values_mut().next()?.as_object_mut()?;
         }

@@ -1,4 +1,4 @@
-//! What the user says about a log: which column is what, what its values mean, and which lines count.
+//! The user's options for reading a log: which column is what, what its values mean, and which lines count.
 
 use super::members::{Member, Members};
 use super::selection::Condition;
@@ -52,7 +52,7 @@ pub struct Mapping {
     pub has_only_successes: bool,
     /// The milliseconds by which `at` may be later than the step.
     pub tolerance: Option<i64>,
-    /// The declared names whose column some line has had so far.
+    /// The declared names whose column some line has had so far. Renaming a line adds to them.
     pub found: RefCell<BTreeSet<String>>,
 }
 
@@ -108,7 +108,7 @@ impl Mapping {
         Ok(self)
     }
 
-    /// Returns true if a part in the wire format means what it says.
+    /// Returns true if no option changes the meaning of a row, a command or a reply in the wire format.
     pub(crate) fn keeps_wire_format(&self) -> bool {
         self.values.is_empty() && self.columns.iter().all(|pair| is_line_key(&pair.name))
     }
@@ -127,13 +127,19 @@ impl Mapping {
         self.columns.iter().find(|pair| is_same_name(&pair.name, name)).map(|pair| &*pair.text)
     }
 
+    /// Returns true if the user has said with `--column NAME=` that no column has this value.
+    pub(crate) fn denies_column(&self, name: &str) -> bool {
+        self.column(name) == Some("")
+    }
+
+    /// Returns true if a `--column` is given for a field, or for a part of it such as `address.city`.
     pub(crate) fn names_column_of(&self, field: &Field) -> bool {
         self.columns
             .iter()
             .any(|pair| pair.name.split('.').take(1).chain([&*pair.name]).any(|name| is_field(name, field)))
     }
 
-    /// The one among the declared names for which a text stands, according to the user.
+    /// The declared name for which a text stands according to `--value`.
     pub(crate) fn meaning<'n>(&self, text: &str, mut declared: impl Iterator<Item = &'n str>) -> Option<&'n str> {
         if self.values.is_empty() {
             return None;
@@ -168,8 +174,17 @@ impl Mapping {
         missing.map(describe).collect()
     }
 
-    /// Gives the columns of a line their declared names. Within a row, the keys of a line mean nothing.
-    pub(crate) fn rename<'a>(&'a self, system: &System, members: &mut Members<'a>, is_within_row: bool) {
+    /// Gives the columns of a line their declared names.
+    pub(crate) fn rename_in_line<'a>(&'a self, system: &System, members: &mut Members<'a>) {
+        self.rename(system, members, false);
+    }
+
+    /// Gives the members of a nested row their declared names. The options for [`LINE_KEYS`] do not apply there.
+    pub(crate) fn rename_in_row<'a>(&'a self, system: &System, members: &mut Members<'a>) {
+        self.rename(system, members, true);
+    }
+
+    fn rename<'a>(&'a self, system: &System, members: &mut Members<'a>, is_within_row: bool) {
         if self.columns.is_empty() {
             return;
         }

@@ -1,5 +1,7 @@
-//! A declaration computes instants in milliseconds, and many services in microseconds. So an instant that only such a
-//! computation can have written is rounded down, as `now` is. One that an input can have set stays exact.
+//! Rounds the computed instants of a log down to milliseconds.
+//!
+//! A declaration computes instants in milliseconds, and many services in microseconds. So a field that is only ever
+//! computed, for example from `now`, is rounded down as `now` is. A field that an input can set stays exact.
 
 use crate::line::LogRecord;
 use selvedge_spec::interpret::{Row, Value};

@@ -57,19 +57,26 @@ pub(crate) fn read(
 }
 
 fn split(mut log: &mut dyn BufRead, header_of: ReadHeader, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
-    let (mut start, mut visible) = beginning(log)?;
+    let mut start = beginning(log)?;
     // The first two visible characters tell an array from a line such as `[info] started`.
-    while matches!(visible[..], [b'[', b'{' | b']']) {
-        elements(visible[1..].chain(&mut log), each)?;
-        (start, visible) = beginning(log)?;
+    while matches!(start.visible[..], [b'[', b'{' | b']']) {
+        elements(start.visible[1..].chain(&mut log), each)?;
+        start = beginning(log)?;
         // The line end after an array is no line of its own.
-        start = start.trim_ascii_start().to_vec();
+        start.bytes = start.bytes.trim_ascii_start().to_vec();
     }
-    lines(start.chain(log), header_of, each)
+    lines(start.bytes.chain(log), header_of, each)
 }
 
-/// Reads up to the second visible character. Returns all that was read, and the visible characters.
-fn beginning(mut log: &mut dyn BufRead) -> io::Result<(Vec<u8>, Vec<u8>)> {
+/// The bytes that were read to recognise the format.
+struct Lookahead {
+    bytes: Vec<u8>,
+    /// The bytes among them that are not white space.
+    visible: Vec<u8>,
+}
+
+/// Reads up to the second visible character. Fails for an encoding or a compression that is not supported.
+fn beginning(mut log: &mut dyn BufRead) -> io::Result<Lookahead> {
     let mut start = Vec::new();
     let mut visible = Vec::new();
     while visible.len() < 2 && start.len() < LONGEST && (&mut log).take(1).read_to_end(&mut start)? == 1 {
@@ -84,7 +91,7 @@ fn beginning(mut log: &mut dyn BufRead) -> io::Result<(Vec<u8>, Vec<u8>)> {
             _ => visible.extend(start.last().filter(|byte| !byte.is_ascii_whitespace())),
         }
     }
-    Ok((start, visible))
+    Ok(Lookahead { bytes: start, visible })
 }
 
 fn lines(mut log: impl BufRead, header_of: ReadHeader, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
@@ -135,7 +142,7 @@ fn next_line(log: &mut impl BufRead, bytes: &mut Vec<u8>) -> io::Result<RecordEn
     }
 }
 
-/// Reads a line, and those that continue it in an indented object. Returns their number too.
+/// Reads a line, and those that continue it in an indented object. Also returns the number of further lines.
 fn next_record(log: &mut impl BufRead, bytes: &mut Vec<u8>) -> io::Result<(RecordEnd, usize)> {
     let mut further = 0;
     loop {

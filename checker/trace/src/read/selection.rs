@@ -46,36 +46,46 @@ impl Condition {
     }
 }
 
+/// Tells whether a condition has matched any line so far.
+#[derive(Clone)]
+enum ConditionUsage {
+    Matched,
+    /// The first values that its column had instead.
+    Unmatched(BTreeSet<String>),
+}
+
 pub(crate) struct LineSelection<'a> {
     conditions: &'a [Condition],
-    /// For each condition the first values of its column, until one matches.
-    unmatched: Vec<Option<BTreeSet<String>>>,
+    /// One entry for each condition.
+    usage: Vec<ConditionUsage>,
     /// The number of lines that were not selected.
     pub(crate) excluded: u64,
 }
 
 impl<'a> LineSelection<'a> {
     pub(crate) fn new(conditions: &'a [Condition]) -> Self {
-        Self { conditions, unmatched: vec![Some(BTreeSet::new()); conditions.len()], excluded: 0 }
+        Self { conditions, usage: vec![ConditionUsage::Unmatched(BTreeSet::new()); conditions.len()], excluded: 0 }
     }
 
     /// Returns true if a line has one of the wanted values in each column that has some, and no excluded one.
     /// Fails if only the spelling of a value would leave it out.
     pub(crate) fn selects(&mut self, members: &Members) -> Result<bool, String> {
         let mut is_selected = true;
-        let mut doubt = None;
-        for (condition, unmatched) in self.conditions.iter().zip(&mut self.unmatched) {
+        let mut misspelt = None;
+        for (condition, usage) in self.conditions.iter().zip(&mut self.usage) {
             let Some(member) = members.at_path(&condition.column) else {
                 is_selected &= condition.excludes;
                 continue;
             };
             let text = member.text();
             if condition.matches(&member) {
-                *unmatched = None;
+                *usage = ConditionUsage::Matched;
                 is_selected &= !condition.excludes;
                 continue;
             }
-            if let Some(values) = unmatched.as_mut().filter(|values| values.len() < MAX_VALUES) {
+            if let ConditionUsage::Unmatched(values) = usage
+                && values.len() < MAX_VALUES
+            {
                 values.insert(quoted_value(&text));
             }
 
@@ -86,12 +96,12 @@ impl<'a> LineSelection<'a> {
             }
             let is_word = text.contains(char::is_alphabetic);
             match wanted.find(|other| is_word && other.text.as_ref().is_some_and(|value| is_same_name(value, &text))) {
-                Some(near) => doubt = Some((near, text)),
+                Some(near) => misspelt = Some((near, text)),
                 None => is_selected = false,
             }
         }
 
-        if is_selected && let Some((near, text)) = doubt {
+        if is_selected && let Some((near, text)) = misspelt {
             let option = |excludes| Condition { text: Some(text.to_string()), excludes, ..near.clone() }.option();
             return Err(format!("{} has another spelling: add {} or {}", near.option(), option(false), option(true)));
         }
@@ -102,8 +112,8 @@ impl<'a> LineSelection<'a> {
     /// Describes each condition that no line has matched.
     pub(crate) fn idle_conditions(&self) -> Vec<String> {
         let mut lines = Vec::new();
-        for (condition, values) in self.conditions.iter().zip(&self.unmatched) {
-            let Some(values) = values else { continue };
+        for (condition, usage) in self.conditions.iter().zip(&self.usage) {
+            let ConditionUsage::Unmatched(values) = usage else { continue };
             let listed = values.iter().map(String::as_str).collect::<Vec<_>>().join(", ");
             let found = match values.len() {
                 0 => "there is no such column".to_owned(),

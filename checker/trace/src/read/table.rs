@@ -1,4 +1,7 @@
 //! The columns that the `table` item of an entity names. An export of that table has them instead of the declared names.
+//!
+//! A field whose type is a record may have a column for each of its *parts*: `address_city` as a table stores it, or
+//! `address.city` as a flat export or `--column` names it.
 
 use super::members::{Member, Members};
 use super::spelling::{is_field, is_same_name};
@@ -26,7 +29,7 @@ pub(crate) fn has(system: &System, field: &Field, members: &Members) -> bool {
         || part_columns(system, field, members).is_some()
 }
 
-/// Gives the columns of a row their declared names, except for those that `is_named` says the user has named.
+/// Gives the columns of a row their declared names, except where `is_named` says that `--column` is given.
 pub(crate) fn rename<'a>(entity: &'a Entity, members: &mut Members<'a>, is_named: impl Fn(&str) -> bool) {
     if entity.table.is_none() {
         return;
@@ -43,17 +46,17 @@ pub(crate) fn rename<'a>(entity: &'a Entity, members: &mut Members<'a>, is_named
         }
     }
 
-    // A history table can have an `id` of its own.
+    // These columns replace a column with the declared name, such as the own `id` of a history table.
     members.0.retain(|(key, _)| !found.iter().any(|(name, _)| is_same_name(key, name)));
     members.0.extend(found);
 }
 
-/// Removes the columns of a record that has one for each of its fields, and returns the record.
+/// Removes the columns with the parts of a record field, and returns the record. `None` if the line lacks a part.
 pub(crate) fn take_record(system: &System, field: &Field, members: &mut Members) -> Result<Option<Json>, String> {
     let Some(columns) = part_columns(system, field, members) else { return Ok(None) };
     let cells: Vec<_> = columns.iter().filter_map(|(part, name)| Some((*part, members.take(name)?))).collect();
     if columns.iter().all(|(_, name)| name.contains('.')) {
-        // A history table can have an `id` of its own.
+        // These columns replace a column with the declared name, such as the own `id` of a history table.
         members.0.retain(|(key, _)| !is_field(key, field));
     }
     if field.optional && cells.iter().all(|(_, cell)| cell.is_null()) {
@@ -67,7 +70,7 @@ pub(crate) fn take_record(system: &System, field: &Field, members: &mut Members)
     Ok(Some(record.into()))
 }
 
-/// The fields of such a record with their columns, if the line has them all.
+/// The parts of a record field with their columns, if the line has them all.
 fn part_columns<'s>(system: &'s System, field: &'s Field, members: &Members) -> Option<Vec<(&'s Field, String)>> {
     let TypeKind::Record(parts) = system.underlying_kind(&field.ty)? else { return None };
 

@@ -1,4 +1,7 @@
 //! Notes the columns that may be misread, so that a line which they could explain accuses nobody.
+//!
+//! For example, a CSV file has no column for the optional field `note`. A line that needs a `note` is then reported as
+//! not decided. A *bare row* has its fields as columns, and an *activity* has a command's name and inputs as columns.
 
 use super::LineReader;
 use crate::read::forms::Form;
@@ -15,7 +18,7 @@ pub(crate) struct Doubts {
     pub(crate) other_key: Option<String>,
     /// The optional fields for which a CSV file has no column.
     pub(crate) lacking: Vec<String>,
-    /// An optional input for which it has none, and which a guard of a command in it tests.
+    /// An optional input that has no column, although a guard of a logged command tests its presence.
     pub(crate) lacking_input: Option<String>,
 }
 

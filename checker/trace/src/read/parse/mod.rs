@@ -46,11 +46,11 @@ pub(crate) enum RecordShape {
 /// Decodes one line.
 pub(crate) struct Decoder<'a> {
     reading: Reading<'a>,
-    /// The values under [`LINE_KEYS`], in that order.
+    /// The values under [`LINE_KEYS`], in that order. `separate` fills them in, and each is taken once.
     parts: [Option<Member<'a>>; LINE_KEYS.len()],
     /// The other members.
     rest: Members<'a>,
-    /// The value of the column that `--before` names.
+    /// The value of the column that `--before` names. The caller sets it, since a deletion may have its key there.
     pub(crate) before: Option<Member<'a>>,
     pub(crate) passed_over: PassedOver,
     /// The row that the line is about, as soon as that is clear. It outlasts an error.
@@ -95,24 +95,24 @@ impl<'a> Decoder<'a> {
         at.map(Some).map_err(|problem| format!("`at`: {problem}"))
     }
 
-    /// Separates the keys that describe the line from the other members. A field or an input keeps its name.
+    /// Separates the keys that describe the line from the other members. A field called `at`, say, stays a field.
     fn separate(&mut self, members: Members<'a>, shape: RecordShape) -> Result<(), String> {
         let system = self.reading.system;
-        let fields = match shape {
-            RecordShape::Keyed => &[][..],
+        match shape {
+            RecordShape::Keyed => self.separate_from(members, |_| false),
             RecordShape::BareRow | RecordShape::Deletion => {
                 let named = self.reading.entity(members.get("entity").map(Member::text).as_deref());
                 let entity = system.entity(named.or_else(|problem| self.reading.entity(None).map_err(|_| problem))?);
-                return self.separate_from(members, |key| {
+                self.separate_from(members, |key| {
                     is_field(key, &entity.key) || entity.fields.iter().any(|field| is_field(key, field))
-                });
+                })
             }
-            RecordShape::Activity => members
-                .get("command")
-                .and_then(|name| self.reading.command(&name.text()))
-                .map_or(&[][..], |command| &command.inputs),
-        };
-        self.separate_from(members, |key| fields.iter().any(|field| is_field(key, field)))
+            RecordShape::Activity => {
+                let command = members.get("command").and_then(|name| self.reading.command(&name.text()));
+                let inputs = command.map_or(&[][..], |command| &command.inputs);
+                self.separate_from(members, |key| inputs.iter().any(|input| is_field(key, input)))
+            }
+        }
     }
 
     fn separate_from(&mut self, members: Members<'a>, is_declared: impl Fn(&str) -> bool) -> Result<(), String> {
@@ -148,7 +148,7 @@ impl<'a> Decoder<'a> {
         Some(member).filter(|member| !member.is_null())
     }
 
-    /// The same for a part that is an object. Any other value is a logger's own.
+    /// Takes a part that must be an object. Any other value belongs to the logger, and is noted as an unknown key.
     fn take_object(&mut self, key: &str) -> Option<std::borrow::Cow<'a, str>> {
         let object = self.take_part(key)?.object();
         if object.is_none() {
@@ -314,7 +314,8 @@ impl<'a> Decoder<'a> {
         json.end().is_ok().then_some(part)
     }
 
-    /// Makes an object of the members. Of one that is neither a field nor the state, it keeps only whether it is absent.
+    /// Makes an object of the members. An undeclared member becomes `true` or `null`, because `lenient` needs only
+    /// its name and its presence to report it.
     fn object(&self, mut members: Members, fields: &[&Field]) -> Result<Json, String> {
         let system = self.reading.system;
         let mut object = Map::new();

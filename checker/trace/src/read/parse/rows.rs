@@ -19,7 +19,7 @@ impl<'a> Decoder<'a> {
 
         let mut members: Members =
             serde_json::from_str(text).map_err(|error| format!("its row is not JSON: {error}"))?;
-        mapping.rename(system, &mut members, true);
+        mapping.rename_in_row(system, &mut members);
 
         // A key can stand outside the row, as in the metadata of Kubernetes.
         for (key, member) in &self.rest.0 {
@@ -63,12 +63,12 @@ impl<'a> Decoder<'a> {
         let id = self.entity()?;
         let entity = system.entity(id);
 
-        // The line comes last, because it can have an `id` of its own.
+        // The key is sought in the row, in the old row, and last in the line, whose `id` may only number the lines.
         let objects = [self.take("row"), self.before.clone()].map(|member| member?.object());
         let mut places = Vec::new();
         for text in objects.iter().flatten() {
             let Ok((mut members, _)) = Members::of_json(text) else { continue };
-            mapping.rename(system, &mut members, true);
+            mapping.rename_in_row(system, &mut members);
             places.push(members);
         }
         places.push(self.rest.clone());
@@ -101,7 +101,7 @@ impl<'a> Decoder<'a> {
 
         let (mut members, _) =
             Members::of_json(&object).map_err(|error| format!("`--before`: it is not JSON: {error}"))?;
-        reading.mapping.rename(reading.system, &mut members, true);
+        reading.mapping.rename_in_row(reading.system, &mut members);
         let state = table::state(entity, &members).filter(|state| !state.is_null());
         state.map(|state| earlier_state(reading, entity, &state.text())).transpose()
     }
