@@ -1,4 +1,6 @@
 //! The content of a line: a command with its reply, an observed row, or a deletion.
+//!
+//! A *tie* is a run of consecutive lines with one instant, which may have happened in any order.
 
 use selvedge_engine::rules::facts::contradiction;
 use selvedge_engine::support::fast_map::Map;
@@ -10,6 +12,13 @@ use std::rc::Rc;
 
 /// A row, by its entity and its key.
 pub(crate) type RowId = (EntityId, Value);
+
+/// The rows to which something applies.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum RowScope {
+    All,
+    Row(RowId),
+}
 
 /// The least time in milliseconds by which `at` may be later than the step, where lines are reordered.
 const LEAST_LAG: i64 = 60_000;
@@ -33,13 +42,14 @@ pub(crate) struct LogLine {
     pub(crate) lag: i64,
     /// The part of `lag` that is due to a date without a time. `at` is then the end of the day.
     pub(crate) span: i64,
-    /// True if its place among the lines with the same instant says nothing.
+    /// True if the line may be reordered among the lines with the same instant.
     pub(crate) may_tie: bool,
-    /// True if `window` applies only if the line comes first among those of its row in a tie.
+    /// Set at the end of a tie that has several lines of this row. They all get the `window` of the first, which then
+    /// applies only to the line that is taken first.
     pub(crate) shares_window: bool,
-    /// True if the line is read as a deletion, but its number may be a count.
+    /// True if the line is read as a deletion, but may only report a count, as `"deleted": 3` may.
     pub(crate) may_be_count: bool,
-    /// The instants of the steps that the line shows.
+    /// The instants of the steps that the line shows. `Timeline::place` sets this field and `waited_until`.
     pub(crate) window: Window,
     /// An instant until which the rows were certainly as the lines before this one have left them, if no step is hidden.
     pub(crate) waited_until: Option<i64>,
@@ -66,7 +76,8 @@ impl LogLine {
         self.record.row(system).map(|(entity, key)| (entity, key.clone()))
     }
 
-    /// Returns true if the next line continues the tie of this one. A row confirms the commands above it, and stays there.
+    /// Returns true if the next line continues the tie of this one. Rows and commands never tie, because a row
+    /// confirms the commands above it.
     pub(crate) fn ties_with(&self, next: &Self) -> bool {
         use LogRecord::{Command, Row};
         next.may_tie
@@ -103,7 +114,7 @@ pub(crate) fn positions_by_row<'l>(system: &System, lines: impl Iterator<Item = 
 /// The content of the column that `--before` names.
 #[derive(PartialEq)]
 pub(crate) enum ClaimedBefore {
-    /// That is so for a creation, but some sources also leave it empty for a change.
+    /// The column is empty for a creation, but some sources also leave it empty for a change.
     Empty,
     State(StateId),
     Row(Box<Row>),

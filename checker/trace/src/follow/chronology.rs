@@ -1,7 +1,7 @@
 //! Finds lines whose timestamp goes back. Rows that nothing relates each have their own order, so a log may be sorted
 //! by row.
 
-use crate::line::{LogLine, RowId};
+use crate::line::{LogLine, RowId, RowScope};
 use jiff::Timestamp;
 use selvedge_engine::support::fast_map::{Map, Set};
 use selvedge_spec::ir::System;
@@ -16,8 +16,8 @@ struct TiedInstant {
 
 struct RecentLine {
     number: u64,
-    /// `None` if all lines have one order.
-    row: Option<RowId>,
+    /// The rows within whose lines the time must not go back.
+    row: RowScope,
     instant: TiedInstant,
 }
 
@@ -29,12 +29,12 @@ pub(crate) struct Chronology<'a> {
     reordered: u64,
     /// The lines whose step may still come after that of the next line.
     recent: VecDeque<RecentLine>,
-    /// The latest instant of the other lines: for each row, or under `None` for all.
-    latest: Map<Option<RowId>, TiedInstant>,
+    /// The latest instant of the lines that are no longer recent: for each row, or for all rows if they are related.
+    latest: Map<RowScope, TiedInstant>,
     /// The number of the current tie.
     tie: u64,
     /// The rows of an export whose time goes back, or whose lines of one instant have other instants between them.
-    unsorted: Set<Option<RowId>>,
+    unsorted: Set<RowScope>,
     /// True if the time of such a row goes back.
     pub(crate) goes_back: bool,
 }
@@ -57,12 +57,14 @@ impl<'a> Chronology<'a> {
     pub(crate) fn add(&mut self, line: &LogLine) -> Option<String> {
         let at = line.at?;
         let row = if self.are_rows_related { None } else { line.record.row(self.system) };
-        let row = row.map(|(entity, key)| (entity, key.clone()));
+        let row = row.map_or(RowScope::All, |(entity, key)| RowScope::Row((entity, key.clone())));
 
         self.settle_before(line.number);
 
         let latest = self.latest.get(&row).copied();
-        if line.may_tie && latest.is_some_and(|latest| at < latest.at || (at == latest.at && latest.tie != self.tie)) {
+        let is_earlier = latest.is_some_and(|latest| at < latest.at);
+        let is_apart_from_its_tie = latest.is_some_and(|latest| at == latest.at && latest.tie != self.tie);
+        if line.may_tie && (is_earlier || is_apart_from_its_tie) {
             self.unsorted.insert(row.clone());
         }
         self.recent.push_back(RecentLine { number: line.number, row, instant: TiedInstant { at, tie: self.tie } });
@@ -76,7 +78,7 @@ impl<'a> Chronology<'a> {
         Some(format!("its timestamp {at} is earlier than {latest}, that of a previous {whose}: sort the log by `at`"))
     }
 
-    /// Moves the instants of the lines that the line of this number can no longer overtake into `latest`.
+    /// Moves the recent lines into `latest` that are more than `reordered` lines away from the line of this number.
     fn settle_before(&mut self, number: u64) {
         while let Some(settled) = self.recent.pop_front_if(|recent| number.abs_diff(recent.number) > self.reordered) {
             let latest = self.latest.entry(settled.row).or_insert(settled.instant);
@@ -90,12 +92,12 @@ impl<'a> Chronology<'a> {
 
     /// Returns true if sorting the log may change the findings for a row.
     pub(crate) fn is_unsorted(&self, row: &RowId) -> bool {
-        self.unsorted.contains(&None) || self.unsorted.contains(&Some(row.clone()))
+        self.unsorted.contains(&RowScope::All) || self.unsorted.contains(&RowScope::Row(row.clone()))
     }
 
     /// Forgets a row that no longer exists.
     pub(crate) fn forget(&mut self, row: RowId) {
-        let row = Some(row);
+        let row = RowScope::Row(row);
         self.recent.retain(|recent| recent.row != row);
         self.latest.remove(&row);
     }

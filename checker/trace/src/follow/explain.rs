@@ -24,7 +24,7 @@ use selvedge_spec::ir::{
 use std::cell::Cell;
 
 /// The greatest number of intermediate rows between two observations.
-const MOST_ROWS: usize = 20_000;
+const MAX_ROWS: usize = 20_000;
 
 /// A system with the causes of each entity's changes.
 pub(crate) struct Explainer<'a> {
@@ -39,7 +39,7 @@ pub(crate) struct Explainer<'a> {
     pub(crate) reads_clock: Vec<bool>,
     /// True if some step changes several rows.
     pub(crate) has_also: bool,
-    /// The instants of the steps that lead to the current line.
+    /// The instants of the steps that lead to the current line. The tracker sets them before it asks about a line.
     pub(crate) window: Cell<Window>,
 }
 
@@ -124,7 +124,7 @@ impl<'a> Explainer<'a> {
         best
     }
 
-    /// Decides whether one to `most_steps` steps lead from one of these rows to the observation, whatever the other rows are.
+    /// Decides whether one to `max_steps` steps lead from one of these rows to the observation, whatever the other rows are.
     /// `may_delete` permits paths that delete the row and create it again.
     ///
     /// The search is breadth-first: `frontier` has the new rows that `depth - 1` steps can leave.
@@ -132,7 +132,7 @@ impl<'a> Explainer<'a> {
         &self,
         from: &[Possibility],
         seen: &ObservedRow,
-        most_steps: u32,
+        max_steps: u32,
         may_delete: bool,
     ) -> Satisfiable {
         let mut solver = Solver::default();
@@ -141,7 +141,7 @@ impl<'a> Explainer<'a> {
         let mut visited = Set::default();
         let mut best = Satisfiable::No;
 
-        for depth in 1..=most_steps {
+        for depth in 1..=max_steps {
             // Try this step as the last one.
             for before in &frontier {
                 for cause in self.leading(before.row(), seen) {
@@ -154,7 +154,7 @@ impl<'a> Explainer<'a> {
                 }
             }
 
-            if depth == most_steps || frontier.is_empty() {
+            if depth == max_steps || frontier.is_empty() {
                 break;
             }
 
@@ -169,7 +169,7 @@ impl<'a> Explainer<'a> {
                         }
                     }
                 }
-                if visited.len() > MOST_ROWS || solver.is_exhausted() {
+                if visited.len() > MAX_ROWS || solver.is_exhausted() {
                     return Satisfiable::Undecided;
                 }
             }

@@ -17,7 +17,7 @@ use selvedge_spec::ir::{Change, CommandId, EntityId, Expr, OutcomeId, Rule, Rule
 use std::cell::Cell;
 use std::ops::Range;
 
-/// The number of rows that a rule may read in advance.
+/// The initial budget of a rule, in rows. A paused rule resumes when its budget is back at this level.
 const BUDGET: usize = 20_000_000;
 
 /// The number of rows that each step adds to a rule's budget.
@@ -40,6 +40,7 @@ impl<'a> RuleSubject<'a> {
     pub(crate) fn of(rule: &'a Rule) -> Option<Self> {
         match &rule.body {
             _ if matches!(rule.kind, RuleKind::Reach | RuleKind::Eventually) => None,
+            // One row alone can break `always all`, or satisfy the `some` of a forbidden condition.
             RuleBody::World(Expr::Quantified { all, entity, body })
                 if *all == (rule.kind == RuleKind::Always) && !Reads::of(body, &[*entity]).has_other_rows() =>
             {
@@ -97,7 +98,7 @@ impl<'a> Watched<'a> {
         })
     }
 
-    /// Returns true if all rows that break it are sought, and not only the first line.
+    /// Returns true if the report counts every row that breaks the rule, and not only the first line.
     pub(crate) fn is_counted(&self) -> bool {
         !self.relates && !self.is_hazard
     }
@@ -153,9 +154,9 @@ pub(crate) struct Judge<'a> {
     system: &'a System,
     pub(crate) rules: Vec<Watched<'a>>,
     pub(crate) standings: Standings<'a>,
-    /// The instants of the step of the current line.
+    /// The instants of the step of the current line. The tracker sets this field and `span` before each line.
     pub(crate) window: Cell<Window>,
-    /// The length of its day, if it has only a date.
+    /// The length of the line's day in milliseconds if it has only a date, and else 0.
     pub(crate) span: Cell<i64>,
 }
 
@@ -179,7 +180,8 @@ impl<'a> Judge<'a> {
         self.rules.iter().any(|rule| matches!(rule.subject, RuleSubject::Step(body) if body.entity == entity))
     }
 
-    /// Brings the indexes of the rules up to date after a step.
+    /// Brings the indexes of the rules up to date after a step, and refills their budgets.
+    /// Call it before `world`, `idle_world` and `step`, which otherwise read all rows.
     pub(crate) fn prepare(&self, knowledge: &mut Knowledge, line: u64) {
         for rule in self.relating() {
             if self.standings.is_broken(rule.id) {
@@ -195,7 +197,7 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// Lets each rule that ran out of its budget be evaluated once more.
+    /// Lets each rule that ran out of its budget be evaluated once more. The next `prepare` ends its pause.
     pub(crate) fn grant_last_budget(&self) {
         self.relating().for_each(|rule| rule.budget.set(LAST_BUDGET));
     }
@@ -210,7 +212,7 @@ impl<'a> Judge<'a> {
         rule.budget.set(meter.left().unwrap_or(0));
         if meter.left().is_none() {
             rule.is_paused.set(true);
-            self.standings.doubt(rule.id, line, Doubt::Cost);
+            self.standings.mark_doubted(rule.id, line, Doubt::Cost);
             return None;
         }
         Some(result)
@@ -307,6 +309,7 @@ impl<'a> Judge<'a> {
 
             let mut input = Vec::new();
             if let Some(wanted) = body.command {
+                // A rule about one command skips steps without a command. If the log hides it, `RuleGap` reports that.
                 let Some(command) = command else { continue };
                 let applies = command.id == wanted && body.outcome.is_none_or(|outcome| outcome == command.outcome);
                 if !applies {

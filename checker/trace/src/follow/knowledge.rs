@@ -99,8 +99,8 @@ impl<'a> Knowledge<'a> {
         }
     }
 
-    /// Leaves only one row in `world`, for a system in which no row depends on another. In a long history, searching the
-    /// ordered rows would take half of the time.
+    /// Moves this row into `world`, and *parks* the previous one in a hash map. Only for systems in which no row depends
+    /// on another. In a long history, searching the ordered rows of `world` would take half of the time.
     pub(crate) fn focus(&mut self, entity: EntityId, key: &Value) {
         let last = self.world.shared_rows().next().map(|(last_entity, row)| (last_entity, Arc::clone(row)));
         if let Some((last_entity, row)) = last {
@@ -116,7 +116,8 @@ impl<'a> Knowledge<'a> {
         }
     }
 
-    /// Copies all that another explanation knows of a row. That is no move, and no index may depend on the row.
+    /// Copies all that another explanation knows of a row. The copy does not count in `moves`.
+    /// No index may depend on the row.
     pub(crate) fn copy_row(&mut self, system: &System, from: &Self, entity: EntityId, key: &Value) {
         let moves = std::mem::take(&mut self.moves);
         match from.row(entity, key) {
@@ -234,6 +235,7 @@ impl<'a> Knowledge<'a> {
 
         self.world.remove(entity, key);
         of_entity.uids.remove(key);
+        // Only an open entity lists absent keys. Dropping them makes those rows unknown, which accuses no line.
         if of_entity.absent.len() == MAX_ABSENT {
             of_entity.absent.clear();
         }

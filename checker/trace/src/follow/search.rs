@@ -1,51 +1,48 @@
 //! Feeds the lines of a log to its possible explanations: to those of each row, or to those of all rows together.
 //!
-//! In a log that is in order, all rows share one [`Histories`], under the partition `None`. With `--reordered`, each
+//! In a log that is in order, all rows share one [`Histories`], under [`RowScope::All`]. With `--reordered`, each
 //! independent row has its own partition, so that the orders of different rows do not multiply.
 //!
-//! A tie of an independent row is searched apart for the same reason. For example, two lines with one instant give row 7
-//! the prices 1 and 2, so either may be its last. The row is then *lent*: it has histories of its own, and the shared one
-//! forgets it. Once a later line shows its price, they agree again, and the row is *taken back*.
+//! A *tie* is a run of lines with one instant. That of an independent row is searched apart for the same reason.
+//! For example, two lines with one instant give row 7 the prices 1 and 2, so either may be its last. The row is then
+//! *lent*: it has histories of its own, and the shared tracker forgets it. Once a later line shows its price, those
+//! histories agree again, and the row is *taken back*.
 
 use super::LogFinding;
 use super::knowledge::{Knowledge, Moves, add_moves};
 use super::order::Histories;
 use super::track::assumptions::Assumptions;
 use super::track::{SearchPurpose, TraceSetup, Tracker};
-use crate::line::{LogLine, LogRecord, RowId};
-use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::EntityId;
+use crate::line::{LogLine, LogRecord, RowId, RowScope};
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
-
-/// The row whose lines are ordered on their own; `None` if all lines are ordered together.
-type RowPartition = Option<(EntityId, Value)>;
 
 /// A line that may still turn out to be too early.
 struct WaitingLine {
     number: u64,
-    partition: RowPartition,
+    partition: RowScope,
 }
 
 pub(crate) struct Search<'a> {
     setup: &'a TraceSetup<'a>,
     /// The setup for a row without the others, if commands or rules relate rows.
-    alone: Option<&'a TraceSetup<'a>>,
+    row_setup: Option<&'a TraceSetup<'a>>,
     /// The independent rows that a tie has left with several explanations.
     lent: BTreeMap<RowId, Histories<'a>>,
-    histories: BTreeMap<RowPartition, Histories<'a>>,
+    histories: BTreeMap<RowScope, Histories<'a>>,
     waiting: VecDeque<WaitingLine>,
     /// The moves of the rows that no longer have histories.
     past_moves: Moves,
     past_assumptions: Assumptions,
+    /// The findings since the reader last emptied this list. The reader adds its own too.
     pub(crate) findings: Vec<LogFinding>,
 }
 
 impl<'a> Search<'a> {
-    pub(crate) fn new(setup: &'a TraceSetup<'a>, alone: Option<&'a TraceSetup<'a>>) -> Self {
+    pub(crate) fn new(setup: &'a TraceSetup<'a>, row_setup: Option<&'a TraceSetup<'a>>) -> Self {
         Self {
             setup,
-            alone,
+            row_setup,
             lent: BTreeMap::new(),
             histories: BTreeMap::new(),
             waiting: VecDeque::new(),
@@ -65,17 +62,19 @@ impl<'a> Search<'a> {
                     return self.keep(row, of_row);
                 }
                 Some(_) => {}
+                // An unreadable line may have changed any row, including the lent ones.
                 None => self.take_back_all(),
             }
         }
 
         let partition = match (setup.purpose, line.record.row(setup.system)) {
-            (SearchPurpose::EachRow, Some((entity, key))) => Some((entity, key.clone())),
+            (SearchPurpose::EachRow, Some((entity, key))) => RowScope::Row((entity, key.clone())),
             (SearchPurpose::EachRow, None) => {
+                // The unreadable line fits no partition. The flag turns later accusations into doubts.
                 setup.has_lost_line.set(true);
                 return;
             }
-            _ => None,
+            _ => RowScope::All,
         };
         let histories = self.histories.entry(partition.clone()).or_insert_with(|| Histories::new(setup));
         if setup.options.reordered == 0 {
@@ -90,34 +89,34 @@ impl<'a> Search<'a> {
     pub(crate) fn add_tie(&mut self, lines: &[Rc<LogLine>]) {
         lines.iter().for_each(|line| self.note_command(line));
         let lines: Vec<&LogLine> = lines.iter().map(Rc::as_ref).collect();
-        let shared = self.histories.entry(None).or_insert_with(|| Histories::new(self.setup));
+        let shared = self.histories.entry(RowScope::All).or_insert_with(|| Histories::new(self.setup));
 
         match lines[0].row_id(self.setup.system) {
-            Some(row) if self.alone.is_none() => {
+            Some(row) if self.row_setup.is_none() => {
                 let mut of_row = self.lent.remove(&row).unwrap_or_else(|| shared.of_row(&row));
                 of_row.add_tie(lines, None, &mut self.findings);
                 self.keep(row, of_row);
             }
-            _ => shared.add_tie(lines, self.alone, &mut self.findings),
+            _ => shared.add_tie(lines, self.row_setup, &mut self.findings),
         }
     }
 
     pub(crate) fn relates_rows(&self) -> bool {
-        self.alone.is_some()
+        self.row_setup.is_some()
     }
 
     fn note_command(&self, line: &LogLine) {
         if matches!(line.record, LogRecord::Command(_)) {
             self.setup.note_command(line.number);
-            if let Some(alone) = self.alone {
-                alone.note_command(line.number);
+            if let Some(row_setup) = self.row_setup {
+                row_setup.note_command(line.number);
             }
         }
     }
 
     /// Keeps the histories of a row apart for as long as they disagree.
     fn keep(&mut self, row: RowId, of_row: Histories<'a>) {
-        let Some(shared) = self.histories.get_mut(&None) else { return };
+        let Some(shared) = self.histories.get_mut(&RowScope::All) else { return };
         if of_row.certain().is_some() {
             shared.take_back(&row, of_row);
         } else {
@@ -127,7 +126,7 @@ impl<'a> Search<'a> {
     }
 
     fn take_back_all(&mut self) {
-        let Some(shared) = self.histories.get_mut(&None) else { return };
+        let Some(shared) = self.histories.get_mut(&RowScope::All) else { return };
         for (row, of_row) in std::mem::take(&mut self.lent) {
             shared.take_back(&row, of_row);
         }
@@ -139,7 +138,7 @@ impl<'a> Search<'a> {
             let Some(histories) = self.histories.get_mut(&partition) else { continue };
             histories.explain(number, &mut self.findings);
             // With `--midway`, a row without a history would be unknown again instead of absent.
-            if partition.is_some() && !self.setup.options.midway && histories.is_empty() {
+            if partition != RowScope::All && !self.setup.options.midway && histories.is_empty() {
                 add_moves(&mut self.past_moves, &histories.first().knowledge.moves);
                 self.past_assumptions.merge(histories.first().assumptions);
                 self.histories.remove(&partition);
@@ -172,7 +171,7 @@ impl<'a> Search<'a> {
         }
         let mut tracker = Tracker::new(self.setup);
         for (partition, histories) in &of_each_row.histories {
-            let Some((entity, key)) = partition else { continue };
+            let RowScope::Row((entity, key)) = partition else { continue };
             match histories.certain() {
                 Some(knowledge) if knowledge.knows_row(*entity, key) => {
                     tracker.knowledge.put(*entity, key, knowledge.world.row(*entity, key).cloned());
@@ -184,13 +183,13 @@ impl<'a> Search<'a> {
         self.setup.judge.grant_last_budget();
         tracker.finish();
         for (rule, _) in tracker.breaches.iter().filter(|(_, breach)| breach.doubt.is_none()) {
-            self.setup.judge.standings.broken(*rule, line);
+            self.setup.judge.standings.mark_broken(*rule, line);
         }
     }
 
     /// The rows, if the lines are in order and have one explanation.
     pub(crate) fn certain(&self) -> Option<&Knowledge<'a>> {
-        self.histories.get(&None)?.certain()
+        self.histories.get(&RowScope::All)?.certain()
     }
 
     /// The rows in the explanations that follow the log most closely, and their moves.

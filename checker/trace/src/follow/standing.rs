@@ -75,7 +75,7 @@ impl<'a> Standings<'a> {
         self.get(rule).broken.is_some()
     }
 
-    pub(crate) fn broken(&self, rule: usize, line: u64) {
+    pub(crate) fn mark_broken(&self, rule: usize, line: u64) {
         if !self.is_broken(rule) {
             self.all[rule].update(|standing| Standing { broken: Some(line), ..standing });
             let declared = &self.system.rules[rule];
@@ -88,7 +88,8 @@ impl<'a> Standings<'a> {
         }
     }
 
-    pub(crate) fn doubt(&self, rule: usize, line: u64, doubt: Doubt) {
+    /// Keeps the first doubt about a rule that is not broken. A hazard demands nothing of a run, so it gets no doubt.
+    pub(crate) fn mark_doubted(&self, rule: usize, line: u64, doubt: Doubt) {
         let declared = &self.system.rules[rule];
         let mut standing = self.get(rule);
         if standing.doubt.is_none() && standing.broken.is_none() && declared.kind != RuleKind::Hazard {
@@ -99,7 +100,7 @@ impl<'a> Standings<'a> {
         self.all[rule].set(standing);
     }
 
-    pub(crate) fn unknown(&self, rule: usize, line: u64) {
+    pub(crate) fn mark_unknown(&self, rule: usize, line: u64) {
         self.all[rule].update(|standing| Standing { unknown: standing.unknown.or(Some(line)), ..standing });
     }
 

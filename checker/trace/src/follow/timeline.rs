@@ -1,5 +1,5 @@
 //! The instants of a log: the window in which the step of each line read the clock, and the timers that are overdue.
-//! `messages` does the same for deliveries.
+//! For each line, the reader calls `place`, then `before` with the old rows, and then `after` with the new rows.
 //!
 //! All instants are milliseconds. The *limit* of a timer is the last instant at which the bounds allow it to fire.
 //! Clocks can be wrong, so a timer is overdue only if its limit is before the earliest true instant of a line.
@@ -77,8 +77,8 @@ pub(crate) struct Timeline<'a> {
     /// The greatest instant of a line.
     latest: Option<i64>,
     /// The greatest error of a timestamp: the skew of any actor, and the lag of a line.
-    skew: i64,
-    /// The longest day of a line that has only a date. It is a part of `skew`.
+    clock_error: i64,
+    /// The longest day of a line that has only a date. It is a part of `clock_error`.
     span: i64,
     /// The instant of the last line of each row that exists.
     seen: BTreeMap<(EntityId, Value), i64>,
@@ -102,7 +102,7 @@ impl<'a> Timeline<'a> {
             system,
             reads_clock: system.commands.iter().any(Command::reads_clock) || system.rules.iter().any(Rule::uses_time),
             latest: None,
-            skew: system.bounds.iter().flat_map(|bound| &bound.skew).copied().max().unwrap_or(0) + lag,
+            clock_error: system.bounds.iter().flat_map(|bound| &bound.skew).copied().max().unwrap_or(0) + lag,
             span: 0,
             seen: BTreeMap::new(),
             watched: commands.filter_map(|id| Some((id, Tolerance::of(system, id)?))).collect(),
@@ -125,7 +125,7 @@ impl<'a> Timeline<'a> {
         }
         let Some(now) = millis(line) else { return false };
         if line.span > self.span {
-            self.skew += line.span - self.span;
+            self.clock_error += line.span - self.span;
             self.span = line.span;
         }
 
@@ -135,8 +135,14 @@ impl<'a> Timeline<'a> {
         }
 
         self.latest = self.latest.max(Some(now));
-        line.window = match &line.record {
-            // It may have been executed at any later instant.
+        line.window = self.next_window(line, now);
+        true
+    }
+
+    /// Returns the window of a line with the instant `now`, and remembers that instant for the next line of its row.
+    fn next_window(&mut self, line: &LogLine, now: i64) -> Window {
+        match &line.record {
+            // A command of unknown effect may have been executed at any later instant.
             LogRecord::Command(exchange) if exchange.is_uncertain => {
                 Window { first: now - line.lag, ..Window::default() }
             }
@@ -152,19 +158,18 @@ impl<'a> Timeline<'a> {
                 Window { first, last: now }
             }
             _ => Window { first: now - line.lag, last: now },
-        };
-        true
+        }
     }
 
     /// Returns true if the steps of all lines so far came before this instant of the next line. With clocks that are
     /// wrong, a step may have been later than its line says.
     fn is_after_all_steps(&self, instant: i64) -> bool {
-        self.skew == 0 || self.latest.is_some_and(|latest| latest + self.skew <= instant)
+        self.clock_error == 0 || self.latest.is_some_and(|latest| latest + self.clock_error <= instant)
     }
 
     /// The instant of the latest line, if no clock can be wrong.
     pub(crate) fn last_true_instant(&self) -> Option<i64> {
-        if self.skew == 0 { self.latest } else { None }
+        if self.clock_error == 0 { self.latest } else { None }
     }
 
     /// All instants up to that of the latest line.

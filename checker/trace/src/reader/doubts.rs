@@ -2,6 +2,7 @@
 
 use super::LogReader;
 use crate::follow::why::Deviation;
+use crate::line::RowScope;
 use crate::read::spelling::for_shell;
 
 impl LogReader<'_> {
@@ -12,7 +13,7 @@ impl LogReader<'_> {
             return Some(format!("{}: {help}", deviation.why.found));
         }
 
-        if self.unplaced.contains(&None) || self.unplaced.contains(&Some(deviation.row.clone())) {
+        if self.unplaced.contains(&RowScope::All) || self.unplaced.contains(&RowScope::Row(deviation.row.clone())) {
             return Some("a line that `--sort` cannot place may come before it".to_owned());
         }
 

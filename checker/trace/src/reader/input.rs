@@ -1,4 +1,7 @@
 //! Hands the records of a log to the reader, the oldest first.
+//!
+//! To *settle* a line is to explain it and report its findings. With `--reordered N`, that waits for N further lines.
+//! A *tie* is a run of lines with one instant, which are checked together.
 
 use super::LogReader;
 use crate::follow::LogFinding;
@@ -50,6 +53,19 @@ impl LogReader<'_> {
             self.settle(last_number.saturating_sub(reordered), notify);
         });
 
+        self.end_input(read, kept, last_number, watch, notify)
+    }
+
+    /// Checks the lines that are still held back, or notes why the check stops early. `read` says how the input ended.
+    fn end_input(
+        &mut self,
+        read: io::Result<()>,
+        kept: Vec<KeptRecord>,
+        last_number: u64,
+        watch: &Watch,
+        notify: &mut dyn FnMut(&LogFinding),
+    ) -> io::Result<()> {
+        let reordered = self.setup.options.reordered;
         // The lines that wait may depend on lines that were not read.
         let mut settled = last_number.saturating_sub(reordered);
         if read.is_ok() {
@@ -79,7 +95,7 @@ impl LogReader<'_> {
         Ok(())
     }
 
-    /// Checks records from the last to the first. Returns the number of the one that it has come to.
+    /// Checks records from the last to the first. Returns the number of the record that was checked last.
     fn replay(&mut self, records: Vec<KeptRecord>, watch: &Watch, notify: &mut dyn FnMut(&LogFinding)) -> Option<u64> {
         let mut reached = None;
         for KeptRecord { number, bytes, end } in records.into_iter().rev().take_while(|_| !watch.is_interrupted()) {

@@ -21,7 +21,7 @@ use crate::follow::search::Search;
 use crate::follow::standing::Doubt;
 use crate::follow::timeline::Timeline;
 use crate::follow::track::{SearchPurpose, TraceSetup};
-use crate::line::{ClaimedBefore, LogLine, LogRecord, RowId};
+use crate::line::{ClaimedBefore, LogLine, LogRecord, RowId, RowScope};
 use crate::options::TraceOptions;
 use crate::read::csv::Header;
 use crate::read::envelope::{LineReader, LineRecord, Problem};
@@ -34,12 +34,12 @@ use std::borrow::Cow;
 use std::collections::{BTreeSet, VecDeque};
 use std::io::{self, BufRead, BufReader, Read};
 
-/// What the user asks of a check.
+/// The user's options for a check.
 #[derive(Clone, Copy)]
 pub struct TraceRequest<'a> {
-    /// What the log may lack.
+    /// The ways in which the log may be incomplete.
     pub options: TraceOptions,
-    /// How its lines are read.
+    /// The way in which its lines are read.
     pub mapping: &'a Mapping,
     /// True if a report lists every finding. Then memory grows with their number.
     pub keeps_findings: bool,
@@ -90,7 +90,7 @@ pub(crate) fn trace_live(
         if is_split { setup(&no_plans, SearchPurpose::EachRow) } else { setup(&plans, SearchPurpose::Everything) };
     let for_rules =
         if is_split && judge.relating().next().is_some() { Some(setup(&plans, SearchPurpose::ForRules)) } else { None };
-    let alone = TraceSetup::new(&explainer, &judge, &no_plans, 0..0, options, SearchPurpose::EachRow);
+    let row_setup = TraceSetup::new(&explainer, &judge, &no_plans, 0..0, options, SearchPurpose::EachRow);
     let reads_other_rows = explainer.relates_rows() || judge.relating().next().is_some();
 
     let timeline = Timeline::new(system, options.is_complete(), mapping.tolerance.unwrap_or(0));
@@ -98,7 +98,7 @@ pub(crate) fn trace_live(
     let reading = Reading::new(system, mapping);
     let mut reader = LogReader {
         setup: &main,
-        search: Search::new(&main, reads_other_rows.then_some(&alone)),
+        search: Search::new(&main, reads_other_rows.then_some(&row_setup)),
         for_rules: for_rules.as_ref().map(|setup| Search::new(setup, None)),
         mapping,
         lines: LineReader::new(reading),
@@ -117,8 +117,15 @@ pub(crate) fn trace_live(
     };
 
     reader.read_all(log, watch, notify)?;
-    reader.complete_coverage();
+    Ok(conclude(reader, claims, reading))
+}
 
+/// Makes the result after the last line: the totals, the advice, and then the checklist, which depends on both.
+fn conclude(mut reader: LogReader, claims: Claims, reading: Reading) -> Traced {
+    let Reading { system, mapping, .. } = reading;
+    let judge = reader.setup.judge;
+    let options = reader.setup.options;
+    reader.complete_coverage();
     let LogReader { mut traced, coverage, search, mut lines, header, sample, timeline, messages, tally, .. } = reader;
     let (rows, moves) = search.totals();
     traced.summary = tally.finish(&rows, &moves);
@@ -139,7 +146,7 @@ pub(crate) fn trace_live(
     let checklist = claims.conclude(&traced, &coverage, &judge.standings, &timeline, &messages);
     let skipped_world_rules = judge.rules.iter().any(|rule| judge.standings.get(rule.id).was_skipped);
     let has_overdue_message = !messages.overdue.is_empty();
-    Ok(Traced { has_overdue_message, skipped_world_rules, checklist, passed_over: lines.passed_over, ..traced })
+    Traced { has_overdue_message, skipped_world_rules, checklist, passed_over: lines.passed_over, ..traced }
 }
 
 /// The state of a check.
@@ -163,8 +170,8 @@ struct LogReader<'a> {
     tie: Vec<LogLine>,
     /// The lines that wait for `--sort`.
     unsorted: Vec<LogLine>,
-    /// The rows with a line that `--sort` cannot place. `None` stands for all.
-    unplaced: BTreeSet<Option<RowId>>,
+    /// The rows with a line that `--sort` cannot place.
+    unplaced: BTreeSet<RowScope>,
     traced: Traced,
 }
 
@@ -234,7 +241,8 @@ impl LogReader<'_> {
         }))
     }
 
-    /// Refuses a line that would delete a row which no command can delete, if its number may be a count.
+    /// Refuses a line such as `{"msg": "done", "deleted": 3}` if row 3 may exist and no command can delete it.
+    /// The number is then more likely a count than a key.
     fn refuse_count(&mut self, line: LogLine) -> Result<LogLine, Problem> {
         let system = self.setup.system;
         if !line.may_be_count {
@@ -242,6 +250,7 @@ impl LogReader<'_> {
         }
         let Some((entity, key)) = line.record.row(system) else { return Ok(line) };
 
+        // The held lines are checked first, so that the rows are up to date.
         self.end_tie();
         let is_deletable =
             system.changes().any(|change| change.entity == entity && matches!(change.effect, Effect::Delete));
@@ -267,7 +276,7 @@ impl LogReader<'_> {
                 u64::from(exchange.reply.as_ref().is_some_and(|reply| reply.error.is_some()));
             self.coverage.without_reply += u64::from(exchange.reply.is_none() && !exchange.is_uncertain);
         } else {
-            self.coverage.has_steps_without_command |= self.setup.most_steps(line.number) > 0;
+            self.coverage.has_steps_without_command |= self.setup.max_steps(line.number) > 0;
             if self.coverage.has_steps_without_command {
                 self.messages.lose_track(line.number);
             }
@@ -316,7 +325,7 @@ impl LogReader<'_> {
             // The other search judges the lines. But an order in which a line does not fit proves nothing about rules.
             for finding in search.findings.drain(..) {
                 let LogFinding::Unchecked(line, _) = finding else { continue };
-                judge.relating().for_each(|rule| judge.standings.doubt(rule.id, line, Doubt::TooManyOrders));
+                judge.relating().for_each(|rule| judge.standings.mark_doubted(rule.id, line, Doubt::TooManyOrders));
             }
         }
         for mut finding in std::mem::take(&mut self.search.findings).into_iter().chain(judge.standings.take_news()) {
@@ -339,6 +348,7 @@ impl LogReader<'_> {
         }
     }
 
+    /// Settles all lines, reports the options that no line has used, and evaluates the rules on the last rows.
     fn finish(&mut self, last: u64, notify: &mut dyn FnMut(&LogFinding)) {
         self.settle(last, notify);
         if self.traced.read > 0 {

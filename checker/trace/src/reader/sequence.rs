@@ -1,10 +1,13 @@
 //! Hands the lines to the searches in the order of their instants, and those of a tie together.
 //!
 //! A line that may be part of a tie is held until a line with another instant comes. With `--sort`, all lines are.
+//!
+//! A *tie* is a run of lines with one instant, which may have happened in any order. The *window* of a line is the
+//! range of instants at which its step may have read the clock.
 
 use super::LogReader;
 use crate::follow::LogFinding;
-use crate::line::{LogLine, LogRecord, Window, positions_by_row};
+use crate::line::{LogLine, LogRecord, RowScope, Window, positions_by_row};
 use selvedge_core::internal::sort_by_key;
 use selvedge_engine::progress::Watch;
 use std::rc::Rc;
@@ -19,7 +22,7 @@ impl LogReader<'_> {
         }
     }
 
-    /// Takes the lines that `--sort` has kept.
+    /// Takes the lines that `--sort` has kept. A line without a comparable time is reported, and counts as unreadable.
     pub(super) fn take_sorted(&mut self, watch: &Watch, notify: &mut dyn FnMut(&LogFinding)) {
         let mut lines = std::mem::take(&mut self.unsorted);
         let has_times = lines.iter().any(|line| line.at.is_some() && line.span == 0);
@@ -33,7 +36,9 @@ impl LogReader<'_> {
                 self.search.findings.push(LogFinding::Unchecked(line.number, problem.to_owned()));
                 line.record = LogRecord::Unreadable(row.clone());
             }
-            self.unplaced.insert(if self.search.relates_rows() { None } else { row });
+            let affected =
+                if self.search.relates_rows() { RowScope::All } else { row.map_or(RowScope::All, RowScope::Row) };
+            self.unplaced.insert(affected);
         }
 
         sort_by_key(&mut lines, |line| (line.at.is_none(), line.at));
@@ -44,6 +49,7 @@ impl LogReader<'_> {
     }
 
     fn take(&mut self, mut line: LogLine) {
+        // `--reordered` has its own search of orders.
         line.may_tie &= self.setup.options.reordered == 0;
         if self.tie.last().is_some_and(|last| !last.ties_with(&line)) {
             self.end_tie();
@@ -76,15 +82,7 @@ impl LogReader<'_> {
         let mut lines = std::mem::take(&mut self.tie);
         let rows = positions_by_row(self.setup.system, lines.iter());
         for positions in &rows {
-            // Any line of a row may be the first after its previous instant.
-            let window = lines[positions[0]].window;
-            let has_only_rows = positions.iter().all(|position| matches!(lines[*position].record, LogRecord::Row(_)));
-            if has_only_rows && positions.len() > 1 && window != Window::default() {
-                for position in positions {
-                    lines[*position].window = window;
-                    lines[*position].shares_window = true;
-                }
-            }
+            share_window(&mut lines, positions);
         }
 
         let lines: Vec<_> = lines.into_iter().map(Rc::new).collect();
@@ -115,5 +113,17 @@ impl LogReader<'_> {
         }
         self.search.findings.extend(overdue.into_iter().map(LogFinding::Overdue));
         self.search.findings.extend(self.messages.take_misdelivery().map(LogFinding::Misdelivered));
+    }
+}
+
+/// Gives the tied lines of one row the window of the first, because any of them may have been the first.
+fn share_window(lines: &mut [LogLine], positions: &[usize]) {
+    let window = lines[positions[0]].window;
+    let has_only_rows = positions.iter().all(|position| matches!(lines[*position].record, LogRecord::Row(_)));
+    if has_only_rows && positions.len() > 1 && window != Window::default() {
+        for position in positions {
+            lines[*position].window = window;
+            lines[*position].shares_window = true;
+        }
     }
 }

@@ -115,7 +115,8 @@ pub(crate) struct Index {
 }
 
 impl Index {
-    /// Marks rows as stale: those that have read a source from `first` on, as long as `is_changed` holds.
+    /// Marks the readers of a range of sources as stale. The range begins at `first`, and ends at the first source for
+    /// which `is_changed` is false.
     fn invalidate(&mut self, first: IndexSource, is_changed: impl Fn(&IndexSource) -> bool) {
         let first = (first, None);
         while let Some(reader @ (source, _)) = self.readers.range(&first..).next()
@@ -152,10 +153,11 @@ impl Index {
         let had_rows = group.count > 0;
         group.count += sign;
         group.sum += i128::from(*amount) * i128::from(sign);
-        match summary {
-            Summary::Keys if sign == ENTER => group.keys.insert(key.clone()),
-            _ => group.keys.remove(key),
-        };
+        if matches!(summary, Summary::Keys) && sign == ENTER {
+            group.keys.insert(key.clone());
+        } else {
+            group.keys.remove(key);
+        }
         let has_rows = group.count > 0;
         if !has_rows {
             self.groups.remove(group_key);

@@ -1,4 +1,8 @@
 //! Finds the rows and columns that a condition reads.
+//!
+//! An aggregate *binds* a row, whose *depth* is the number of aggregates around that aggregate. A *slot* is the key,
+//! the state or a field of a row. For example, within an aggregate over the shows `s`,
+//! `count(b in Booking: b.show == s.id)` reads the slot `show` at depth 1, and the key at depth 0.
 
 use crate::follow::symbolic::RowRef;
 use selvedge_spec::internal::Aggregate;

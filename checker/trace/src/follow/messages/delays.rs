@@ -1,7 +1,11 @@
-//! Watches the delays of owed messages.
+//! Watches the delays of *owed* messages: those whose row has no earlier message that still waits.
+//! A *delivery* is one command that a message sends, and its *limit* is the last instant that its `delay` allows.
 //!
 //! A watched delivery is in `by_limit` under the limit for its `owed_since`. So `unwatch` must come before
 //! its removal from `waiting`. To *excuse* a delivery is to stop watching it, and to note the reason for the report.
+//!
+//! A rejected attempt is rolled back, and may have no line. So a delivery that may have been rejected is excused: it
+//! may have been tried in time.
 
 use super::{Excuse, MessageDelivery, Messages, Origin, Queued, Waiting};
 use crate::follow::knowledge::Knowledge;
@@ -12,7 +16,7 @@ use selvedge_spec::ir::{Command, Outcome};
 use selvedge_spec::print::duration;
 use std::collections::VecDeque;
 
-/// The greatest number of owed messages of which each line asks whether they would be rejected.
+/// The greatest number of owed deliveries that are tested for a rejection after each line. Further ones are excused.
 const MAX_REJECTABLE: usize = 100;
 
 impl Messages<'_> {
@@ -32,6 +36,7 @@ impl Messages<'_> {
         found
     }
 
+    /// Gives up all delays at a line without an instant. The report names that line.
     pub(super) fn stop_watching(&mut self, line: u64) {
         self.timeless_at.get_or_insert(line);
         self.watched.clear();

@@ -40,9 +40,9 @@ struct Waiting {
 /// The queue of a message.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum Origin {
-    /// That of the row which has emitted it.
+    /// The queue of the row that has emitted the message.
     Row(EntityId, Value),
-    /// One for the messages of an `unordered` event that send these commands.
+    /// A separate queue for the messages of an `unordered` event that send these commands.
     Unordered(Vec<MessageDelivery>),
 }
 
@@ -83,11 +83,11 @@ pub(crate) struct Messages<'a> {
     waiting: BTreeMap<MessageDelivery, Waiting>,
     /// The owed deliveries that are watched, by the last instant at which each may come.
     by_limit: BTreeSet<(i64, MessageDelivery)>,
-    /// Those of them whose command has a rejection.
+    /// The deliveries of `by_limit` whose command has a rejection.
     rejectable: BTreeSet<MessageDelivery>,
     /// The waiting deliveries that no queue shows, each with its number of copies.
     unplaced: BTreeMap<MessageDelivery, u64>,
-    /// True if there has ever been one. Its order is not checked.
+    /// True if `unplaced` has ever had an entry. The order of such a delivery is not checked.
     had_unplaced: bool,
     excuses: BTreeMap<CommandId, Excuse>,
     /// The first line whose events are unknown. Nothing is tracked from there on.
@@ -168,6 +168,7 @@ impl<'a> Messages<'a> {
     }
 
     /// Takes the message that a line accepts, and those that it emits. `rows` are the rows after the line.
+    /// Returns the description of an overdue message, if the line shows one.
     pub(crate) fn after(&mut self, line: &LogLine, rows: Option<&Knowledge>) -> Option<String> {
         if !self.is_tracking {
             return None;

@@ -3,6 +3,9 @@
 //! A message is *hidden* if the log cannot show when it is accepted: it also goes to another system, or an equal
 //! delivery waits at the same time. Its deliveries are then *unplaced*: they are counted, and may come in any order.
 //! While delays are watched, [`Queued::Hidden`] keeps its place, so that the messages behind it are not owed.
+//!
+//! A *delivery* is one command that a message sends. The first message of a queue is *owed*: its `delay` runs. An
+//! *excuse* is the reason, given in the report, why a delay was not checked.
 
 use super::{Excuse, MessageDelivery, Messages, Origin, Queued, Waiting};
 use crate::follow::timeline::LineInstant;
@@ -63,39 +66,49 @@ impl Messages<'_> {
             }
         }
 
-        if is_hidden {
-            deliveries.iter().for_each(|delivery| self.add_unplaced(delivery.clone()));
-            // Only delays depend on the place of such a message.
-            if self.watched.is_empty() {
-                return;
-            }
-        }
-
         let is_unordered = self.system.as_declared().events[event.0].is_unordered;
-        if is_unordered && is_hidden {
-            for delivery in &deliveries {
-                self.excuses.entry(delivery.command).or_insert(Excuse::HeldBack);
-            }
+        if is_hidden {
+            self.queue_hidden(origin, &deliveries, is_unordered);
+        } else if is_unordered {
+            self.queue_shown(&Origin::Unordered(deliveries.clone()), deliveries, now);
+        } else {
+            self.queue_shown(origin, deliveries, now);
+        }
+    }
+
+    /// Counts the deliveries of a hidden message, and marks its place in the queue of its row.
+    fn queue_hidden(&mut self, origin: &Origin, deliveries: &[MessageDelivery], is_unordered: bool) {
+        deliveries.iter().for_each(|delivery| self.add_unplaced(delivery.clone()));
+        // Only delays depend on the place of such a message.
+        if self.watched.is_empty() {
             return;
         }
-        let origin = if is_unordered { &Origin::Unordered(deliveries.clone()) } else { origin };
 
-        let queue = self.queues.entry(origin.clone()).or_default();
-        if is_hidden && queue.back() != Some(&Queued::Hidden) {
-            queue.push_back(Queued::Hidden);
+        // An unordered message holds no other back.
+        if !is_unordered {
+            let queue = self.queues.entry(origin.clone()).or_default();
+            if queue.back() != Some(&Queued::Hidden) {
+                queue.push_back(Queued::Hidden);
+            }
         }
-        if queue.contains(&Queued::Hidden) {
-            for delivery in &deliveries {
+        for delivery in deliveries {
+            self.excuses.entry(delivery.command).or_insert(Excuse::HeldBack);
+        }
+    }
+
+    /// Appends a message to its queue, and starts its delays if it is the first there.
+    fn queue_shown(&mut self, origin: &Origin, deliveries: Vec<MessageDelivery>, now: LineInstant) {
+        let queue = self.queues.entry(origin.clone()).or_default();
+        let is_held_back = queue.contains(&Queued::Hidden);
+        for delivery in &deliveries {
+            if is_held_back {
                 self.excuses.entry(delivery.command).or_insert(Excuse::HeldBack);
             }
+            self.waiting.insert(delivery.clone(), Waiting { origin: origin.clone(), owed_since: None });
         }
-        if !is_hidden {
-            for delivery in &deliveries {
-                self.waiting.insert(delivery.clone(), Waiting { origin: origin.clone(), owed_since: None });
-            }
-            queue.push_back(Queued::Shown(deliveries));
-            self.owe_first(origin, now);
-        }
+
+        queue.push_back(Queued::Shown(deliveries));
+        self.owe_first(origin, now);
     }
 
     fn add_unplaced(&mut self, delivery: MessageDelivery) {
@@ -144,7 +157,7 @@ impl Messages<'_> {
                 queue.remove(position);
             }
         }
-        // The messages before it have been accepted too.
+        // A queue is delivered in order, so the hidden messages before this one have been accepted too.
         for earlier in (0..position).rev() {
             if queue[earlier] == Queued::Hidden {
                 queue.remove(earlier);

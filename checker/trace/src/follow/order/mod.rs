@@ -16,7 +16,7 @@ mod ties;
 use super::LogFinding;
 use super::knowledge::Knowledge;
 use super::standing::Doubt;
-use super::track::{FirstBreach, LineResult, SearchPurpose, TraceSetup, Tracker};
+use super::track::{Acceptance, FirstBreach, LineResult, SearchPurpose, TraceSetup, Tracker};
 use crate::line::LogLine;
 use selvedge_core::internal::sort_by_key;
 use selvedge_spec::ir::System;
@@ -25,7 +25,7 @@ use std::rc::Rc;
 /// The greatest number of histories that are followed at the same time.
 const MAX_HISTORIES: usize = 500;
 
-/// The number of histories from which only the oldest waiting line is tried.
+/// With this many histories or more, only the oldest waiting line is tried.
 const MAX_REORDERED: usize = MAX_HISTORIES / 2;
 
 /// The greatest number of histories that a search of orders hands on to the next line.
@@ -35,9 +35,9 @@ const MAX_KEPT: usize = MAX_HISTORIES / 4;
 const MAX_DOUBLED: usize = 16;
 
 /// The greatest number of related rows with which more than one order is tried.
-const MOST_ROWS: usize = 1_000;
+const MAX_ROWS: usize = 1_000;
 
-/// The same for rows that only rules relate. Their lines fit in any order, so there are more histories to copy.
+/// Replaces [`MAX_ROWS`] if only rules relate the rows. Their lines fit in any order, which gives more histories.
 const MAX_INDEPENDENT_ROWS: usize = 100;
 
 /// One way to explain the log so far.
@@ -54,7 +54,7 @@ pub(crate) struct Histories<'a> {
     all: Vec<History<'a>>,
     /// True if not all possibilities were followed.
     is_cut: bool,
-    /// True if an order of a tie that was not tried may have left other rows.
+    /// True if lines with equal instants had an order that was not tried, and that may have left other rows.
     has_untried_ties: bool,
 }
 
@@ -67,7 +67,7 @@ impl<'a> Histories<'a> {
         Self { setup, all: vec![History { tracker, waiting: Vec::new() }], is_cut: false, has_untried_ties: false }
     }
 
-    /// Returns true if no line waits and no row exists.
+    /// Returns true if the histories can be dropped: they have no waiting line, no row, and no doubt to report.
     pub(crate) fn is_empty(&self) -> bool {
         !self.is_cut
             && self.all.iter().all(History::is_empty)
@@ -118,7 +118,7 @@ impl<'a> Histories<'a> {
         // This is `None` if some history keeps all rules.
         let first_breaches: Option<Vec<_>> = self.all.iter().map(|history| history.tracker.first_breach).collect();
         for FirstBreach { rule, line } in first_breaches.into_iter().flatten() {
-            self.setup.judge.standings.doubt(rule, line, self.doubt().unwrap_or(Doubt::OneOfSeveral));
+            self.setup.judge.standings.mark_doubted(rule, line, self.doubt().unwrap_or(Doubt::OneOfSeveral));
         }
     }
 
@@ -179,7 +179,7 @@ impl<'a> Histories<'a> {
     pub(crate) fn explain(&mut self, number: u64, findings: &mut Vec<LogFinding>) {
         let rows = self.all[0].tracker.knowledge.size();
         let is_for_rules = self.setup.purpose == SearchPurpose::ForRules;
-        let is_too_costly = rows > MOST_ROWS || (is_for_rules && (rows > MAX_INDEPENDENT_ROWS || self.is_cut));
+        let is_too_costly = rows > MAX_ROWS || (is_for_rules && (rows > MAX_INDEPENDENT_ROWS || self.is_cut));
         if is_too_costly {
             // One history goes on, if possible one that keeps all rules.
             self.is_cut = true;
@@ -284,8 +284,7 @@ impl<'a> Histories<'a> {
             breach.doubt.get_or_insert(Doubt::OneOfSeveral);
         }
 
-        let is_gap = tracker.accept(line);
-        if is_gap {
+        if tracker.accept(line) == Acceptance::Gap {
             findings.push(LogFinding::Gap);
             return;
         }
@@ -295,14 +294,24 @@ impl<'a> Histories<'a> {
         });
     }
 
-    /// Reports the rules that every history breaks, and a line that is undecided if every history has one.
+    /// Reports the findings on which all histories agree.
     fn report_common(&mut self, findings: &mut Vec<LogFinding>) {
+        self.report_undecided(findings);
+        self.report_breaches(findings);
+    }
+
+    /// Reports the first line that the solver could not decide, if every history has such a line.
+    fn report_undecided(&mut self, findings: &mut Vec<LogFinding>) {
         // The minimum is `None` if any history has no such line.
         if let Some(line) = self.all.iter().map(|history| history.tracker.undecided).min().flatten() {
             let words = "not decided: no explanation was found, but there are too many inputs and steps to try all";
             findings.push(LogFinding::Unchecked(line, words.to_owned()));
             self.all.iter_mut().for_each(|history| history.tracker.undecided = None);
         }
+    }
+
+    /// Reports the rules that every history breaks, and removes those breaches from the histories.
+    fn report_breaches(&mut self, findings: &mut Vec<LogFinding>) {
         if self.all[0].tracker.breaches.is_empty() {
             return;
         }
@@ -319,8 +328,8 @@ impl<'a> Histories<'a> {
             let doubt = breaches.iter().find_map(|breach| breach.doubt).or(doubt_of_search);
             let line = breaches.iter().map(|breach| breach.line).max().unwrap_or_default();
             match doubt {
-                Some(doubt) => judge.standings.doubt(rule.id, line, doubt),
-                None => judge.standings.broken(rule.id, line),
+                Some(doubt) => judge.standings.mark_doubted(rule.id, line, doubt),
+                None => judge.standings.mark_broken(rule.id, line),
             }
 
             if doubt.is_none() && rule.is_counted() {

@@ -1,4 +1,4 @@
-//! Tries the orders of a tie, depth first. The order of the log comes first.
+//! Tries the orders of a *tie* (lines with one instant), depth first. The order of the log comes first.
 //!
 //! Orders that have taken the same lines and left the same rows are continued once, and equal lines keep their order.
 //!
@@ -31,11 +31,13 @@ pub(super) struct Permutations<'a> {
     pub(super) longest: Option<Permutation<'a>>,
     /// True if some orders were not tried.
     pub(super) is_cut: bool,
+    /// For each set of taken lines, the results from which the search has continued already.
     visited: BTreeMap<LineSet, Vec<Tracker<'a>>>,
     tries_left: usize,
 }
 
 impl<'a> Permutations<'a> {
+    /// Searches from each of the `starts`, and charges the tries to the budget that all searches of `setup` share.
     pub(super) fn search(setup: &TraceSetup, starts: impl Iterator<Item = Tracker<'a>>, lines: &[&LogLine]) -> Self {
         let granted = setup.tries_left.get().min(MAX_TRIES);
         let is_cut = lines.len() > MAX_LINES;

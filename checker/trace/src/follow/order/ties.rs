@@ -30,30 +30,30 @@ struct RowOrders {
     /// The rows whose steps may depend on the order.
     searched: BTreeSet<RowId>,
     /// True if different orders may leave different rows.
-    is_open: bool,
+    may_leave_other_rows: bool,
 }
 
 impl<'a> Histories<'a> {
-    /// Adds a tie. If rows are related, `alone` is the setup in which a row knows nothing of the others.
+    /// Adds a tie. If rows are related, `row_setup` is the setup in which a row knows nothing of the others.
     pub(crate) fn add_tie(
         &mut self,
         mut lines: Vec<&LogLine>,
-        alone: Option<&'a TraceSetup<'a>>,
+        row_setup: Option<&'a TraceSetup<'a>>,
         findings: &mut Vec<LogFinding>,
     ) {
-        for setup in alone.into_iter().chain([self.setup]) {
+        for setup in row_setup.into_iter().chain([self.setup]) {
             setup.tries_left.update(|tries| tries.saturating_add(TRIES_PER_LINE * lines.len()));
         }
         self.all.iter_mut().for_each(|history| history.tracker.tied_rows.clear());
 
         while !lines.is_empty() {
             if lines.len() > MAX_LINES || self.first().knowledge.size() > MAX_INDEPENDENT_ROWS {
-                return self.follow_likely_order(lines, alone, findings);
+                return self.follow_likely_order(lines, row_setup, findings);
             }
             let found =
                 Permutations::search(self.setup, self.all.iter().map(|history| history.tracker.clone()), &lines);
-            if found.is_cut && (found.complete.is_empty() || alone.is_some()) {
-                return self.follow_likely_order(lines, alone, findings);
+            if found.is_cut && (found.complete.is_empty() || row_setup.is_some()) {
+                return self.follow_likely_order(lines, row_setup, findings);
             }
 
             self.has_untried_ties |= found.is_cut;
@@ -61,6 +61,7 @@ impl<'a> Histories<'a> {
             if found.complete.is_empty()
                 && let Some(Permutation { tracker, positions }) = found.longest
             {
+                // No order fits all lines: take the longest that fits, report one line, and search the rest again.
                 self.all.push(History { tracker, waiting: Vec::new() });
                 lines = (0..lines.len())
                     .filter(|position| !positions.contains(position))
@@ -82,15 +83,40 @@ impl<'a> Histories<'a> {
     fn follow_likely_order(
         &mut self,
         mut lines: Vec<&LogLine>,
-        alone: Option<&'a TraceSetup<'a>>,
+        row_setup: Option<&'a TraceSetup<'a>>,
         findings: &mut Vec<LogFinding>,
     ) {
         let logged_order: Vec<_> = lines.iter().map(|line| line.number).collect();
         let has_only_rows = lines.iter().all(|line| matches!(line.record, LogRecord::Row(_)));
         // With `also`, a command changes rows that its line does not name.
-        let alone = if has_only_rows || self.setup.loses_only_its_row() { alone } else { None };
-        let mut orders = self.order_each_row(&mut lines, alone);
+        let row_setup = if has_only_rows || self.setup.loses_only_its_row() { row_setup } else { None };
+        let mut orders = self.order_each_row(&mut lines, row_setup);
 
+        self.take_fitting_lines(&mut lines, &logged_order);
+
+        for line in lines {
+            if self.try_line(line) {
+                continue;
+            }
+            let row = line.row_id(self.setup.system);
+            let is_refuted = row.as_ref().is_some_and(|row| {
+                if orders.searched.contains(row) {
+                    return orders.refuted.contains(row);
+                }
+                self.search_row(row, &[line], row_setup).is_some_and(|found| found.complete.is_empty())
+            });
+            // The line is taken after the others of its row, which may not be its place.
+            orders.may_leave_other_rows |= !is_refuted && row.is_some_and(|row| orders.searched.contains(&row));
+            self.accept(line, if is_refuted { self.doubt() } else { Some(Doubt::TooManyTies) }, findings);
+        }
+
+        self.doubt_breaches(&orders, has_only_rows);
+        self.report_common(findings);
+        self.has_untried_ties |= orders.may_leave_other_rows || self.is_within_step();
+    }
+
+    /// Applies and removes the lines that fit, in several passes. Notes a reordering if all fit, but not as logged.
+    fn take_fitting_lines(&mut self, lines: &mut Vec<&LogLine>, logged_order: &[u64]) {
         let mut taken_order = Vec::new();
         for _ in 0..MAX_PASSES {
             let taken_before = taken_order.len();
@@ -102,41 +128,22 @@ impl<'a> Histories<'a> {
         if lines.is_empty() && taken_order != logged_order {
             self.all.iter_mut().for_each(|history| history.tracker.assumptions.reordered.add(logged_order[0]));
         }
-
-        for line in lines {
-            if self.try_line(line) {
-                continue;
-            }
-            let row = line.row_id(self.setup.system);
-            let is_refuted = row.as_ref().is_some_and(|row| {
-                if orders.searched.contains(row) {
-                    return orders.refuted.contains(row);
-                }
-                self.search_row(row, &[line], alone).is_some_and(|found| found.complete.is_empty())
-            });
-            // The line is taken after the others of its row, which may not be its place.
-            orders.is_open |= !is_refuted && row.is_some_and(|row| orders.searched.contains(&row));
-            self.accept(line, if is_refuted { self.doubt() } else { Some(Doubt::TooManyTies) }, findings);
-        }
-
-        self.doubt_breaches(&orders, has_only_rows);
-        self.report_common(findings);
-        self.has_untried_ties |= orders.is_open || self.is_within_step();
     }
 
     /// Puts the lines of each row into an order that fits the row alone.
-    fn order_each_row(&self, lines: &mut [&LogLine], alone: Option<&'a TraceSetup<'a>>) -> RowOrders {
+    fn order_each_row(&self, lines: &mut [&LogLine], row_setup: Option<&'a TraceSetup<'a>>) -> RowOrders {
         let mut orders = RowOrders::default();
         for positions in positions_by_row(self.setup.system, lines.iter().copied()) {
             let row_lines: Vec<_> = positions.iter().map(|position| lines[*position]).collect();
             let Some(row) = row_lines[0].row_id(self.setup.system) else { continue };
+            // A single line that shows the whole row leaves that row in any order.
             if matches!(row_lines[..], [LogLine { record: LogRecord::Row(_), .. }]) {
                 continue;
             }
 
             orders.searched.insert(row.clone());
-            let Some(found) = self.search_row(&row, &row_lines, alone) else {
-                orders.is_open = true;
+            let Some(found) = self.search_row(&row, &row_lines, row_setup) else {
+                orders.may_leave_other_rows = true;
                 continue;
             };
             let Some(best) = found.complete.iter().min_by_key(|order| order.tracker.rank()) else {
@@ -145,7 +152,7 @@ impl<'a> Histories<'a> {
             };
 
             let (entity, key) = &row;
-            orders.is_open |= !best.tracker.knowledge.knows_row(*entity, key)
+            orders.may_leave_other_rows |= !best.tracker.knowledge.knows_row(*entity, key)
                 || found.complete.iter().any(|other| !other.tracker.has_same_rows(&best.tracker));
             for (position, index) in positions.iter().zip(&best.positions) {
                 lines[*position] = row_lines[*index];
@@ -159,17 +166,18 @@ impl<'a> Histories<'a> {
         &self,
         row: &RowId,
         lines: &[&LogLine],
-        alone: Option<&'a TraceSetup<'a>>,
+        row_setup: Option<&'a TraceSetup<'a>>,
     ) -> Option<Permutations<'a>> {
-        let alone = alone?;
-        let starts = self.all.iter().map(|history| history.tracker.of_row(alone, row));
-        Some(Permutations::search(alone, starts, lines)).filter(|found| !found.is_cut)
+        let row_setup = row_setup?;
+        let starts = self.all.iter().map(|history| history.tracker.of_row(row_setup, row));
+        Some(Permutations::search(row_setup, starts, lines)).filter(|found| !found.is_cut)
     }
 
     /// Puts in doubt the breaches that another order may avoid.
     fn doubt_breaches(&mut self, orders: &RowOrders, has_only_rows: bool) {
         for rule in &self.setup.judge.rules {
             for breach in self.all.iter_mut().filter_map(|history| history.tracker.breaches.get_mut(&rule.id)) {
+                // Another order gives a searched row other steps. But the contents that its lines show stay the same.
                 if !matches!(rule.subject, RuleSubject::Row(..)) {
                     breach.rows.retain(|row| !orders.searched.contains(row));
                 }
@@ -185,7 +193,7 @@ impl<'a> Histories<'a> {
         Self::starting_with(self.setup, self.first().of_row(self.setup, row))
     }
 
-    /// The explanation of independent rows. Nothing but a tie makes a second one, and that in the histories of its row.
+    /// The single tracker that independent rows share. Their ties branch only in the histories from `of_row`.
     pub(crate) fn only(&mut self) -> &mut Tracker<'a> {
         &mut self.all[0].tracker
     }

@@ -41,8 +41,16 @@ pub(crate) struct TermEvaluator<'a> {
     target: Option<(&'a Lookup, RowRef<'a>)>,
     /// Rows that the meter refuses are unknown.
     meter: Option<&'a Meter>,
-    /// The instants of the step, and its number on the way to a line. Without them `now` is unknown.
-    clock: Option<(Window, u32)>,
+    /// Without a clock, `now` is unknown.
+    clock: Option<StepClock>,
+}
+
+/// The value of `now` in one step.
+#[derive(Clone, Copy)]
+struct StepClock {
+    window: Window,
+    /// The number of the step on the path to a line. Each step has its own variable for `now`.
+    step: u32,
 }
 
 /// The row that a quantifier binds.
@@ -81,9 +89,9 @@ impl<'a> TermEvaluator<'a> {
         self.as_step(0, window)
     }
 
-    /// The same for one of several steps in a window.
+    /// Gives `now` a value in a window, independent of its value in the steps with other numbers.
     pub(crate) fn as_step(self, number: u32, window: Window) -> Self {
-        Self { clock: Some((window, number)), ..self }
+        Self { clock: Some(StepClock { window, step: number }), ..self }
     }
 
     pub(crate) fn with_after(self, after: RowRef<'a>) -> Self {
@@ -279,7 +287,7 @@ impl<'a> TermEvaluator<'a> {
     }
 
     fn now(&self) -> Term {
-        self.clock.map_or(Term::Unknown, |(window, step)| window.now(step))
+        self.clock.map_or(Term::Unknown, |StepClock { window, step }| window.now(step))
     }
 
     /// The value at a path in a known row, without copies of the records around it.

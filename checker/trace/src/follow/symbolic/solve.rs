@@ -47,7 +47,7 @@ pub(crate) enum Satisfiable {
 pub(crate) struct Solver {
     spent: usize,
     /// True if the log has shown all that the conditions read. An unknown part is then a failure of the evaluation, and
-    /// explains nothing.
+    /// explains nothing. It is false by default, and a caller may change it between two calls of `solve`.
     pub(crate) is_strict: bool,
 }
 

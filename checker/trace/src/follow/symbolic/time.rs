@@ -18,9 +18,13 @@ impl Window {
 /// The functions of [`Time`](selvedge_spec::ir::Time). The last operand of `Next` is `now`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum TimeOperator {
+    /// Converts an instant to its milliseconds since 1970.
     Millis,
+    /// Converts milliseconds to the nearest instant.
     Instant,
+    /// Adds a number of months to an anchor.
     Months,
+    /// The next time of a cycle with an anchor and a period.
     Next,
 }
 

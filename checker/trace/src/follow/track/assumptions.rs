@@ -21,6 +21,7 @@ impl LineCount {
     }
 }
 
+/// The assumptions of one explanation. Explanations are ranked by these fields, in this order.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Assumptions {
     /// The commands without a reply that the declaration rejects.
@@ -40,7 +41,7 @@ impl Assumptions {
 }
 
 impl Tracker<'_> {
-    /// The key by which the best explanation sorts first.
+    /// The key by which the best explanation sorts first: one that breaks no rule, and then one that assumes less.
     pub(crate) fn rank(&self) -> (bool, Assumptions) {
         (self.first_breach.is_some(), self.assumptions)
     }

@@ -23,7 +23,7 @@ impl Tracker<'_> {
     /// Returns the state that the earlier lines have left and that which a line claims, if the rows differ.
     pub(super) fn broken_chain(&self, seen: &ObservedRow, before: &ClaimedBefore) -> Option<BrokenChain> {
         // Steps without a line may have changed the row in between.
-        if self.setup.most_steps(self.line) > 1 {
+        if self.setup.max_steps(self.line) > 1 {
             return None;
         }
 
@@ -45,7 +45,8 @@ impl Tracker<'_> {
         if agrees { None } else { Some(BrokenChain { left: known.state(), claimed: Some(state) }) }
     }
 
-    /// Takes a row that no line has shown from the line of its first change.
+    /// Gives a row that no line has shown the content that its first line claims for it before the change.
+    /// Also notes whether the log shows old states and creations, which `broken_chain` needs for later lines.
     pub(super) fn begin_with(&mut self, seen: &ObservedRow, before: &ClaimedBefore) {
         let system = self.setup.system;
         let ObservedRow { entity, key, .. } = seen;
@@ -67,11 +68,12 @@ impl Tracker<'_> {
             anything(system, *entity, key).iter().filter(|it| it.row().state() == Some(state)).cloned().collect();
         self.knowledge.put_one_of(system, *entity, key, possible);
 
+        // The old fields are unknown, so the rules over this step cannot be evaluated.
         if !self.knowledge.knows_row(*entity, key) {
             let judge = self.setup.judge;
             for rule in &judge.rules {
                 if matches!(rule.subject, RuleSubject::Step(step) if step.entity == *entity) {
-                    judge.standings.unknown(rule.id, self.line);
+                    judge.standings.mark_unknown(rule.id, self.line);
                 }
             }
         }

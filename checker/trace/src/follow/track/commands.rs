@@ -14,7 +14,7 @@ mod also;
 
 use super::replies::replies;
 use super::rules::LineKind;
-use super::{LineResult, SearchPurpose, Tracker};
+use super::{Acceptance, LineResult, SearchPurpose, Tracker};
 use crate::follow::explain::own_change;
 use crate::follow::judge::{AnsweredCommand, Failures, JudgedStep, RuleFailure};
 use crate::follow::knowledge::anything;
@@ -58,44 +58,51 @@ struct OtherRow {
 impl<'a> Tracker<'a> {
     /// Checks a command and its reply, and applies it if it is explained.
     pub(super) fn exchange(&mut self, exchange: &Exchange, may_branch: bool) -> LineResult<'a> {
+        // A command begins a new step, so the rows that waited for the end of a step are stored.
         if !self.sighted.is_empty() {
             self.store_lines();
             self.judge_observed();
         }
+        // Time has passed since the last line, which alone can break a rule.
         self.judge_before(exchange);
 
-        let setup = self.setup;
-        let system = setup.system;
+        let system = self.setup.system;
         let branches = exchange.is_uncertain && may_branch && self.needs_branches();
         let without_effect = if branches { Some(Box::new(self.clone())) } else { None };
         let is_optional = exchange.is_uncertain && !branches;
-        let knows_now =
-            setup.explainer.window.get().exact().is_some() || !setup.explainer.reads_clock[exchange.command.0];
-        let is_known = self.knows_all_for(exchange) && knows_now && !is_optional;
 
+        // Breaches are recorded during the check, and depend on the transactions after this line.
         let transactions = self.transactions.clone();
         self.transactions.add(system, exchange);
-
-        // The interpreter has no indexes, so it comes second where they can answer.
-        let is_explained = if is_known && !setup.explainer.is_indexed[exchange.command.0] {
-            self.interpret(exchange)
-        } else {
-            let before = self.knowledge.possibilities(system, exchange.entity, exchange.key(system));
-            let (best, executions) = self.executions(exchange, exchange.reply.as_ref(), &before);
-            if is_known && !executions.iter().all(Execution::is_certain) {
-                self.interpret(exchange)
-            } else {
-                if !executions.is_empty() && executions.iter().all(|execution| execution.outcome.is_rejection()) {
-                    self.note_rejection(exchange);
-                }
-                self.apply_executions(exchange, best, &executions, &before, is_optional)
-            }
-        };
-        if !is_explained {
+        if !self.check_reply(exchange, is_optional) {
             self.transactions = transactions;
             return LineResult::Unexplained;
         }
         without_effect.map_or(LineResult::Explained, LineResult::Ambiguous)
+    }
+
+    /// Applies a command, by the interpreter or symbolically. Returns false if it cannot give the logged reply.
+    fn check_reply(&mut self, exchange: &Exchange, is_optional: bool) -> bool {
+        let setup = self.setup;
+        let system = setup.system;
+        let knows_now =
+            setup.explainer.window.get().exact().is_some() || !setup.explainer.reads_clock[exchange.command.0];
+        let can_interpret = self.knows_all_for(exchange) && knows_now && !is_optional;
+        // The interpreter has no indexes, so it comes second where they can answer.
+        if can_interpret && !setup.explainer.is_indexed[exchange.command.0] {
+            return self.interpret(exchange);
+        }
+
+        let before = self.knowledge.possibilities(system, exchange.entity, exchange.key(system));
+        let (best, executions) = self.executions(exchange, exchange.reply.as_ref(), &before);
+        if can_interpret && !executions.iter().all(Execution::is_certain) {
+            return self.interpret(exchange);
+        }
+
+        if !executions.is_empty() && executions.iter().all(|execution| execution.outcome.is_rejection()) {
+            self.note_rejection(exchange);
+        }
+        self.apply_executions(exchange, best, &executions, &before, is_optional)
     }
 
     /// Returns true if a command of unknown effect needs a tracker for each case. The possibilities of single rows
@@ -127,6 +134,7 @@ impl<'a> Tracker<'a> {
         true
     }
 
+    /// Counts a rejection as an assumption, if the line has no reply that shows it.
     fn note_rejection(&mut self, exchange: &Exchange) {
         if exchange.reply.is_none() && !exchange.is_uncertain {
             self.assumptions.rejected.add(self.line);
@@ -145,23 +153,23 @@ impl<'a> Tracker<'a> {
         self.knowledge.knows_row(exchange.entity, exchange.key(self.setup.system))
     }
 
-    pub(super) fn accept_exchange(&mut self, exchange: &Exchange) -> bool {
+    pub(super) fn accept_exchange(&mut self, exchange: &Exchange) -> Acceptance {
         self.transactions.add(self.setup.system, exchange);
         self.assume_exchange(exchange)
     }
 
-    /// Takes a command for executed on any row. Returns true if missing lines explain its reply.
-    fn assume_exchange(&mut self, exchange: &Exchange) -> bool {
+    /// Applies a command that does not fit its row, as if the row could have had any content.
+    fn assume_exchange(&mut self, exchange: &Exchange) -> Acceptance {
         let system = self.setup.system;
         let key = exchange.key(system);
         let before = anything(system, exchange.entity, key);
         if self.setup.options.gaps && self.execute(exchange, exchange.reply.as_ref(), &before, false) {
-            return true;
+            return Acceptance::Gap;
         }
         // Any outcome may have changed other rows.
         self.execute(exchange, None, &before, true);
         self.knowledge.forget(system, exchange.entity, key);
-        false
+        Acceptance::Forced
     }
 
     /// Applies a step of the interpreter, and evaluates the rules on it.

@@ -5,6 +5,9 @@
 //!
 //! `check_line` must not apply an unexplained line, because `why` describes it from the rows before it, and another
 //! order may try it again. Only `accept` applies it.
+//!
+//! A *tie* is a run of lines with one instant, which may have happened in any order. The *window* of a line is the
+//! range of instants at which its step may have read the clock.
 
 pub(crate) mod assumptions;
 mod before;
@@ -13,123 +16,31 @@ mod one_row;
 mod replies;
 mod rows;
 mod rules;
+mod setup;
 mod start;
 mod transactions;
 
-use super::explain::Explainer;
-use super::index::{IndexPlans, Meter};
-use super::judge::Judge;
+pub(crate) use setup::{SearchPurpose, TraceSetup};
+
+use super::index::Meter;
 use super::knowledge::Knowledge;
 use super::symbolic::Satisfiable;
 use super::why::{self, Deviation};
 use crate::line::{LogLine, LogRecord, ObservedRow, RowId, Window};
-use crate::options::TraceOptions;
 use assumptions::Assumptions;
 use rules::Breach;
-use selvedge_spec::internal::is_machine;
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{EntityId, System};
-use std::cell::Cell;
+use selvedge_spec::ir::EntityId;
 use std::collections::BTreeMap;
-use std::ops::Range;
 use transactions::Transactions;
 
-/// The number of times that lines of ties may be tried in advance.
-const FIRST_TRIES: usize = 50_000;
-
-/// The purpose of a search for explanations.
+/// The way in which an unexplained line was accepted.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum SearchPurpose {
-    /// All lines and all rules.
-    Everything,
-    /// The lines and the rules of each row alone. Independent rows are ordered one by one, which scales.
-    EachRow,
-    /// Only the rules over several rows, which a search of each row leaves out.
-    ForRules,
-}
-
-/// The parts of a search that all histories share.
-pub(crate) struct TraceSetup<'a> {
-    pub(crate) system: &'a System,
-    explainer: &'a Explainer<'a>,
-    pub(crate) judge: &'a Judge<'a>,
-    plans: &'a IndexPlans<'a>,
-    /// The indexes that guards use.
-    guard_indexes: Range<usize>,
-    pub(crate) options: TraceOptions,
-    pub(crate) purpose: SearchPurpose,
-    /// True if rows may have changed since their last line, or are tracked elsewhere.
-    ignores_others: bool,
-    /// True if the lines are in order, and nothing reads another row than that of the line.
-    reads_one_row: bool,
-    is_machine: bool,
-    /// The number of times that lines of ties may still be tried.
-    pub(crate) tries_left: Cell<usize>,
-    /// The number of the first line with a command.
-    first_command: Cell<Option<u64>>,
-    /// True if a search of each row has met a line that could not be read and may belong to any row.
-    pub(crate) has_lost_line: Cell<bool>,
-    /// True if a row was taken to be created, because its first change begins in an initial state.
-    pub(crate) lacks_creations: Cell<bool>,
-}
-
-impl<'a> TraceSetup<'a> {
-    pub(crate) fn new(
-        explainer: &'a Explainer<'a>,
-        judge: &'a Judge<'a>,
-        plans: &'a IndexPlans<'a>,
-        guard_indexes: Range<usize>,
-        options: TraceOptions,
-        purpose: SearchPurpose,
-    ) -> Self {
-        Self {
-            system: explainer.system,
-            explainer,
-            judge,
-            plans,
-            guard_indexes,
-            options,
-            purpose,
-            ignores_others: purpose == SearchPurpose::EachRow || options.hides_steps(),
-            reads_one_row: options.reordered == 0
-                && !explainer.relates_rows()
-                && judge.relating().next().is_none()
-                && !judge.reads_clock()
-                && explainer.system.commands.iter().all(|command| command.due.is_none() && command.from.is_none()),
-            is_machine: is_machine(explainer.system),
-            tries_left: FIRST_TRIES.into(),
-            first_command: Cell::new(None),
-            has_lost_line: false.into(),
-            lacks_creations: false.into(),
-        }
-    }
-
-    /// Notes that the line of this number has a command.
-    pub(crate) fn note_command(&self, line: u64) {
-        let first = self.first_command.get().unwrap_or(line);
-        self.first_command.set(Some(first.min(line)));
-    }
-
-    /// Returns true if an unreadable line with a readable key cannot have changed other rows.
-    pub(crate) fn loses_only_its_row(&self) -> bool {
-        !self.explainer.has_also
-    }
-
-    /// Returns true if rows change only at the lines of commands, from this line on.
-    fn shows_each_step(&self, line: u64) -> bool {
-        self.options.is_complete() && self.most_steps(line) == 0
-    }
-
-    /// The greatest number of steps that may lead to the row of this line.
-    pub(crate) fn most_steps(&self, line: u64) -> u32 {
-        let precedes_commands = match self.first_command.get() {
-            None => true,
-            // Lines that are taken in order may have falling numbers.
-            Some(first) => self.options.reordered > 0 && line < first,
-        };
-        // From the first command on, each step has its own line, and a row only confirms the result.
-        self.options.coalesced.unwrap_or(u32::from(precedes_commands))
-    }
+pub(crate) enum Acceptance {
+    /// `--gaps` is given, and missing lines explain the line.
+    Gap,
+    /// The line remains unexplained.
+    Forced,
 }
 
 /// The result of checking a line.
@@ -144,8 +55,8 @@ pub(crate) enum LineResult<'a> {
 /// An observation of a row whose content was not known.
 #[derive(Clone, PartialEq, Eq)]
 struct FirstSighting {
-    /// The position of its line, or 0 if the lines are not in order.
-    position: u64,
+    /// The number of lines checked up to this one. `None` with `--reordered`, where the lines are not in order.
+    position: Option<u64>,
     seen: ObservedRow,
 }
 
@@ -167,12 +78,12 @@ pub(crate) struct Tracker<'a> {
     /// First observations since the last step. They may belong to the next step, so they are unknown before it.
     sighted: BTreeMap<(EntityId, Value), FirstSighting>,
     transactions: Transactions,
-    /// An instant until which the rows were as they are before the current line.
+    /// An instant until which the rows were as they are before the current line. `check_line` sets it.
     waited_until: Option<i64>,
     pub(crate) assumptions: Assumptions,
     /// The window for the further lines of each row that has had a line in the current tie.
     pub(crate) tied_rows: BTreeMap<RowId, Window>,
-    /// The number of the current line.
+    /// The number of the current line. `check_line` and `accept` set it first.
     pub(crate) line: u64,
     /// The number of lines that were checked.
     position: u64,
@@ -217,6 +128,8 @@ impl<'a> Tracker<'a> {
         !self.shown.is_empty()
     }
 
+    /// Gives the window of a line to the explainer and the judge. All trackers share those, so each use of a line
+    /// begins with this call.
     fn set_clock(&self, line: &LogLine) {
         let setup = self.setup;
         let row = if line.shares_window { line.row_id(setup.system) } else { None };
@@ -247,6 +160,7 @@ impl<'a> Tracker<'a> {
                 self.lose_track(row.as_ref());
                 LineResult::Explained
             }
+            // The lines of one step are consecutive, so no command can come between them.
             LogRecord::Command(_) if self.is_within_step() => LineResult::Unexplained,
             LogRecord::Command(exchange) => self.exchange(exchange, may_branch),
         }
@@ -278,6 +192,7 @@ impl<'a> Tracker<'a> {
         {
             self.knowledge.forget(setup.system, *entity, key);
         } else {
+            // Every row becomes unknown, as with `--midway`. The counts of moves are only for the summary, and stay.
             let moves = std::mem::take(&mut self.knowledge.moves);
             self.knowledge = Knowledge::new(setup.system, setup.plans, true);
             self.knowledge.moves = moves;
@@ -290,7 +205,7 @@ impl<'a> Tracker<'a> {
     pub(crate) fn why(&self, line: &LogLine) -> Option<Deviation> {
         self.set_clock(line);
         let explainer = self.setup.explainer;
-        let most_steps = self.setup.most_steps(line.number);
+        let max_steps = self.setup.max_steps(line.number);
         if let LogRecord::Row(seen) = &line.record
             && let Some(before) = &line.before
             && let Some(chain) = self.broken_chain(seen, before)
@@ -301,15 +216,15 @@ impl<'a> Tracker<'a> {
         Some(match (self.shown.first(), &line.record) {
             (_, LogRecord::Unreadable(_)) => return None,
             (Some(first), _) => why::unfinished_step(explainer, &self.knowledge, first),
-            (_, LogRecord::Row(seen)) => why::no_step(explainer, &self.knowledge, seen, most_steps),
+            (_, LogRecord::Row(seen)) => why::no_step(explainer, &self.knowledge, seen, max_steps),
             (_, LogRecord::Command(exchange)) => {
                 why::other_reply(explainer, &self.knowledge, exchange, self.knows_all_for(exchange))
             }
         })
     }
 
-    /// Accepts an unexplained line, so that later lines are checked against it. Returns true if missing lines explain it.
-    pub(crate) fn accept(&mut self, line: &LogLine) -> bool {
+    /// Accepts an unexplained line, so that later lines are checked against it.
+    pub(crate) fn accept(&mut self, line: &LogLine) -> Acceptance {
         self.line = line.number;
         self.set_clock(line);
         self.store_lines();
@@ -318,7 +233,7 @@ impl<'a> Tracker<'a> {
             LogRecord::Command(exchange) => self.accept_exchange(exchange),
             LogRecord::Unreadable(row) => {
                 self.lose_track(row.as_ref());
-                false
+                Acceptance::Forced
             }
         }
     }
@@ -328,7 +243,7 @@ impl<'a> Tracker<'a> {
         if self.setup.ignores_others { None } else { Some(&self.knowledge) }
     }
 
-    /// Returns true unless the solver has refuted the line.
+    /// Returns true unless the solver has refuted the line. An undecided line is noted for the report.
     fn assume(&mut self, answer: Satisfiable) -> bool {
         // With `--gaps`, even a refuted line would be accepted, so an undecided one needs no report.
         if answer == Satisfiable::Undecided && !self.setup.options.gaps {

@@ -1,4 +1,7 @@
 //! Follows one row apart from the others, so that the orders of its lines can be tried on cheap copies.
+//!
+//! `of_row` makes a tracker for the row. While several such trackers disagree, the shared tracker *lends* the row,
+//! which means that it treats the row as unknown. `take_back` copies the result into the shared tracker.
 
 use super::{TraceSetup, Tracker};
 use crate::follow::knowledge::add_moves;

@@ -11,11 +11,12 @@
 //! several rows evaluated, so no rule sees a cancelled show with a held booking.
 
 use super::rules::LineKind;
-use super::{FirstSighting, LineResult, Tracker};
+use super::{Acceptance, FirstSighting, LineResult, Tracker};
 use crate::follow::judge::{Failures, JudgedStep};
 use crate::follow::symbolic::{Possibility, Satisfiable, Solver, Term};
 use crate::follow::whole_step;
 use crate::line::ObservedRow;
+use selvedge_spec::interpret::Row;
 
 /// The result of comparing the `uid` of a line with the last one of its row.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -28,17 +29,25 @@ enum Incarnation {
     Unknown,
 }
 
+/// The result of explaining the line of one row alone.
+struct RowExplanation {
+    answer: Satisfiable,
+    /// True if the change is a single step. Rules over steps are not evaluated on the two ends of a path.
+    is_step: bool,
+}
+
 impl<'a> Tracker<'a> {
     /// Checks an observation, and applies it if it is explained.
     pub(super) fn observe(&mut self, seen: &ObservedRow) -> LineResult<'a> {
         let setup = self.setup;
         let entity = seen.entity;
         let key = &seen.key;
-        let most_steps = setup.most_steps(self.line);
-        let is_grouped = setup.explainer.has_also && most_steps == 1 && !setup.ignores_others;
+        let max_steps = setup.max_steps(self.line);
+        let is_grouped = setup.explainer.has_also && max_steps == 1 && !setup.ignores_others;
         if is_grouped {
             let id = (entity, key.clone());
             let earlier = self.sighted.get(&id);
+            // The line repeats one that waits already.
             if earlier.is_some_and(|earlier| earlier.seen == *seen) || self.shown.contains(seen) {
                 return LineResult::Explained;
             }
@@ -55,21 +64,13 @@ impl<'a> Tracker<'a> {
             return self.continue_step(seen);
         }
 
-        // The cheap explanations come first: no step, or one step on a known row.
-        let mut answer = if is_unchanged {
-            Satisfiable::Yes
-        } else if is_known && most_steps > 0 {
-            setup.explainer.one_step(self.others(), before, seen)
+        let RowExplanation { answer, is_step } = if is_unchanged {
+            RowExplanation { answer: Satisfiable::Yes, is_step: false }
+        } else if is_known && max_steps > 0 {
+            self.explain_change(before, seen, max_steps, incarnation)
         } else {
-            Satisfiable::No
+            RowExplanation { answer: self.search_paths(seen, max_steps, incarnation), is_step: false }
         };
-        // For a row alone, only a path finds the `also` of a command on another row.
-        let must_be_one_step = is_known && most_steps == 1 && !setup.options.gaps && !setup.explainer.has_also;
-        // Rules over steps are not evaluated on the two ends of a path.
-        let is_step = !is_unchanged && (must_be_one_step || answer == Satisfiable::Yes);
-        if answer != Satisfiable::Yes && !must_be_one_step {
-            answer = self.search_paths(seen, most_steps, incarnation);
-        }
 
         // Only rules over steps need a copy of the old row.
         let before = if is_step && setup.judge.has_step_rules(entity) { before.cloned() } else { None };
@@ -79,23 +80,39 @@ impl<'a> Tracker<'a> {
 
         self.judge_row(seen);
         if is_grouped && !is_known {
-            let position = if setup.options.reordered == 0 { self.position } else { 0 };
+            let position = if setup.options.reordered == 0 { Some(self.position) } else { None };
             self.sighted.insert((entity, key.clone()), FirstSighting { position, seen: seen.clone() });
-        } else {
-            self.store(seen.clone());
-            let mut failures = self.judge_world();
-            if is_step {
-                let step = JudgedStep {
-                    entity,
-                    before: before.as_ref().into(),
-                    after: seen.row.as_ref().into(),
-                    command: None,
-                };
-                setup.judge.step(self.line, &self.knowledge, step, &mut failures);
-            }
-            self.record(failures, LineKind::Row);
+            return LineResult::Explained;
         }
+
+        self.store(seen.clone());
+        let mut failures = self.judge_world();
+        if is_step {
+            let step =
+                JudgedStep { entity, before: before.as_ref().into(), after: seen.row.as_ref().into(), command: None };
+            setup.judge.step(self.line, &self.knowledge, step, &mut failures);
+        }
+        self.record(failures, LineKind::Row);
         LineResult::Explained
+    }
+
+    /// Explains the change of a known row: by one command that addresses it, which is cheap, or else by a path.
+    fn explain_change(
+        &self,
+        before: Option<&Row>,
+        seen: &ObservedRow,
+        max_steps: u32,
+        incarnation: Incarnation,
+    ) -> RowExplanation {
+        let setup = self.setup;
+        let answer = setup.explainer.one_step(self.others(), before, seen);
+
+        // For a row alone, only a path finds the `also` of a command on another row.
+        let must_be_one_step = max_steps == 1 && !setup.options.gaps && !setup.explainer.has_also;
+        if must_be_one_step || answer == Satisfiable::Yes {
+            return RowExplanation { answer, is_step: true };
+        }
+        RowExplanation { answer: self.search_paths(seen, max_steps, incarnation), is_step: false }
     }
 
     /// Stores a sighting whose row has another line now, and all sightings before it. A step has one line for a row, so
@@ -117,8 +134,8 @@ impl<'a> Tracker<'a> {
         }
     }
 
-    /// Decides whether the row can have the observed content after at most `most_steps` steps.
-    fn search_paths(&self, seen: &ObservedRow, most_steps: u32, incarnation: Incarnation) -> Satisfiable {
+    /// Decides whether the row can have the observed content after at most `max_steps` steps.
+    fn search_paths(&self, seen: &ObservedRow, max_steps: u32, incarnation: Incarnation) -> Satisfiable {
         let system = self.setup.system;
         let explainer = self.setup.explainer;
         if seen.contradiction(system).is_some() {
@@ -126,7 +143,7 @@ impl<'a> Tracker<'a> {
         }
         if incarnation == Incarnation::New {
             // One step deleted the row, and the others made a new one.
-            return explainer.steps(&[Possibility::certain(None)], seen, most_steps.saturating_sub(1), false);
+            return explainer.steps(&[Possibility::certain(None)], seen, max_steps.saturating_sub(1), false);
         }
 
         let from = self.knowledge.possibilities(system, seen.entity, &seen.key);
@@ -134,7 +151,7 @@ impl<'a> Tracker<'a> {
         let may_delete = incarnation == Incarnation::Unknown;
         match Solver::default().solve(&is_unchanged) {
             Satisfiable::Yes => Satisfiable::Yes,
-            unchanged => unchanged.max(explainer.steps(&from, seen, most_steps, may_delete)),
+            unchanged => unchanged.max(explainer.steps(&from, seen, max_steps, may_delete)),
         }
     }
 
@@ -195,15 +212,16 @@ impl<'a> Tracker<'a> {
         self.record(failures, LineKind::Row);
     }
 
-    /// Stores an unexplained row. Returns true if missing lines explain it.
-    pub(super) fn accept_row(&mut self, seen: &ObservedRow) -> bool {
+    /// Stores an unexplained row.
+    pub(super) fn accept_row(&mut self, seen: &ObservedRow) -> Acceptance {
         self.store(seen.clone());
         let is_gap = self.setup.options.gaps && seen.contradiction(self.setup.system).is_none();
         // A rule about one row needs no explanation of the step.
         self.judge_row(seen);
         if is_gap {
             self.judge_observed();
+            return Acceptance::Gap;
         }
-        is_gap
+        Acceptance::Forced
     }
 }

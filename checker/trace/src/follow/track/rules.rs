@@ -99,15 +99,14 @@ impl<'a> Tracker<'a> {
         self.record(failures, LineKind::Command);
     }
 
-    /// Puts in doubt the rules that the rows within a transaction break, if the next line does not continue it.
+    /// Records the deferred breaches of an open transaction as doubtful, unless the next line continues a transaction.
     pub(super) fn leave_transaction(&mut self, next: &LogRecord) {
         let continues = matches!(next, LogRecord::Command(exchange) if self.transactions.lack(exchange.command));
-        if !self.transactions.is_within || continues {
+        if !self.transactions.is_within() || continues {
             return;
         }
 
-        self.transactions.is_within = false;
-        for (rule, line) in std::mem::take(&mut self.transactions.put_off) {
+        for (rule, line) in self.transactions.leave() {
             let breach = Breach { line, doubt: Some(Doubt::OpenTransaction), rows: BTreeSet::new() };
             self.breaches.entry(rule).or_insert(breach);
         }
@@ -135,6 +134,7 @@ impl<'a> Tracker<'a> {
         may_be_wrong.then_some(Doubt::MissingLines)
     }
 
+    /// Records a failure as an unknown value, as a deferred breach, or as a breach of this explanation.
     fn record_one(&mut self, failure: RuleFailure, doubt: Option<Doubt>) {
         let RuleFailure { rule, is_broken, row } = failure;
         let belongs_to_other_search = match self.setup.purpose {
@@ -146,11 +146,11 @@ impl<'a> Tracker<'a> {
             return;
         }
         if !is_broken {
-            self.setup.judge.standings.unknown(rule.id, self.line);
+            self.setup.judge.standings.mark_unknown(rule.id, self.line);
             return;
         }
-        if self.transactions.is_within && matches!(rule.subject, RuleSubject::World(_)) {
-            self.transactions.put_off.entry(rule.id).or_insert(self.line);
+        if self.transactions.is_within() && matches!(rule.subject, RuleSubject::World(_)) {
+            self.transactions.defer_breach(rule.id, self.line);
             return;
         }
 
@@ -171,7 +171,8 @@ impl<'a> Tracker<'a> {
 
     /// Evaluates the rules on the rows after the last line, including those that waited for the end of a step.
     pub(crate) fn finish(&mut self) {
-        self.transactions.is_within = false;
+        // The deferred breaches are not needed: `finish_step` evaluates the rules on the same rows again.
+        self.transactions.leave();
 
         // The last lines may be part of a step whose other lines are missing. A rule that reads those is in doubt.
         let latest = self.sighted.values().map(|sighting| sighting.position).max();
@@ -206,7 +207,7 @@ impl<'a> Tracker<'a> {
         others
     }
 
-    /// Takes over the breaches of an explanation with the same rows: only those of both are certain.
+    /// Merges with an explanation that has the same rows. Either may be true, so only their common breaches remain.
     pub(crate) fn merge_breaches(&mut self, other: &Self) {
         self.breaches.retain(|rule, breach| {
             let Some(other) = other.breaches.get(rule) else { return false };

@@ -1,4 +1,5 @@
-//! Starts a machine at its first command. Its author has not declared `New`, so a log need not have that.
+//! Starts a machine at its first command. The short form `machine` adds the command `New` implicitly, so the logged
+//! program may have no such command. The row is then assumed to be as `New` would have left it.
 
 use super::Tracker;
 use super::commands::is_not_due;

@@ -1,18 +1,27 @@
-//! The transactions of the outbox in a log of commands. The service's commands from one event run together, and nobody
-//! sees the rows between them. A log does not mark where a transaction ends, but it is open until each has its line.
+//! Infers the transactions of the outbox from a log of commands.
+//!
+//! The commands that one event sends to the service are *siblings*. They run in one transaction, so nobody sees the
+//! rows between them. A log does not mark transactions: one is *open* until every sibling has had its line.
+//!
+//! For example, an event sends `Debit` and `Credit`. After the line of `Debit`, a rule about the total is false, and
+//! that breach is *deferred*. If the next line is `Credit`, the breach is dropped. If an unrelated line comes first,
+//! the caller gets the breach back and puts the rule in doubt.
 
 use crate::line::Exchange;
 use selvedge_spec::ir::{CommandId, System};
 use std::collections::BTreeMap;
 
+/// The number of the line that breaks each rule, by the rule's position in the declaration.
+type DeferredBreaches = BTreeMap<usize, u64>;
+
 #[derive(Clone, Default)]
 pub(super) struct Transactions {
     /// For each command, the number of open transactions that lack its line.
     lacking: BTreeMap<CommandId, u64>,
-    /// True if the last line is one of a transaction that is still open.
-    pub(super) is_within: bool,
-    /// The rules over several rows that the rows after that line break, each with the line.
-    pub(super) put_off: BTreeMap<usize, u64>,
+    /// True from a line that leaves its transaction open until the next call of `add` or `leave`.
+    is_within: bool,
+    /// The breaches that were deferred during that time.
+    deferred: DeferredBreaches,
 }
 
 impl Transactions {
@@ -20,15 +29,33 @@ impl Transactions {
         !self.lacking.is_empty()
     }
 
+    /// Returns true if the last line has left its transaction open.
+    pub(super) fn is_within(&self) -> bool {
+        self.is_within
+    }
+
+    /// Returns true if an open transaction needs a line of this command.
     pub(super) fn lack(&self, command: CommandId) -> bool {
         self.lacking.contains_key(&command)
     }
 
-    /// Records the line of a command.
+    /// Holds back the breach of a rule over several rows, because a sibling may still repair it.
+    pub(super) fn defer_breach(&mut self, rule: usize, line: u64) {
+        self.deferred.entry(rule).or_insert(line);
+    }
+
+    /// Stops deferring, and returns the deferred breaches. The transaction stays open: its other lines may follow.
+    pub(super) fn leave(&mut self) -> DeferredBreaches {
+        self.is_within = false;
+        std::mem::take(&mut self.deferred)
+    }
+
+    /// Records the line of a command. Drops the deferred breaches, since the rules are evaluated again after the line.
     pub(super) fn add(&mut self, system: &System, exchange: &Exchange) {
         self.is_within = false;
-        self.put_off.clear();
+        self.deferred.clear();
         let Some(event) = system.command(exchange.command).from.as_ref().and_then(|from| from.event) else { return };
+        // A rejected attempt is rolled back, so its message still waits. Only the accepted attempt counts.
         if exchange.reply.as_ref().is_some_and(|reply| reply.error.is_some()) {
             return;
         }

@@ -13,8 +13,8 @@ use std::fmt::Write as _;
 /// The milliseconds that usually suffice for a service to log a step after it has read its clock.
 const USUAL_LAG: i64 = 1_000;
 
-/// The reason for an observed row to which no step leads. `most_steps` is the greatest number of steps that were allowed.
-pub(crate) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &ObservedRow, most_steps: u32) -> Deviation {
+/// The reason for an observed row to which no step leads. `max_steps` is the greatest number of steps that were allowed.
+pub(crate) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &ObservedRow, max_steps: u32) -> Deviation {
     let system = explainer.system;
     let entity = seen.entity;
     let key = &seen.key;
@@ -30,10 +30,10 @@ pub(crate) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &Obser
     let was = possible_states(system, knowledge, entity, key);
     let is_new = seen.uid.as_ref().zip(knowledge.uid(entity, key)).is_some_and(|(new, old)| new != old);
     let uid = if is_new { ", with another `uid`" } else { "" };
-    let steps = match most_steps {
+    let steps = match max_steps {
         0 => "no command of the log leads there".to_owned(),
         1 => "no step leads there".to_owned(),
-        most_steps => format!("no {most_steps} steps or fewer lead there"),
+        max_steps => format!("no {max_steps} steps or fewer lead there"),
     };
     let found = format!("it was {was} and is now {is}{uid}: {steps}");
     let mut deviation = Deviation::new(system, entity, key, format!("{was} -> {is}{uid}"), found);
@@ -51,21 +51,35 @@ pub(crate) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &Obser
     }
 
     // Where no step is possible, the row has to be as it was.
-    let has_no_step = most_steps == 0 || !has_cause;
+    let has_no_step = max_steps == 0 || !has_cause;
     if has_no_step
         && let Some(old) = knowledge.world.row(entity, key)
         && let Some(new) = &seen.row
         && old.state == new.state
     {
-        return with_changed_fields(deviation, system, old, new, most_steps);
+        return with_changed_fields(deviation, system, old, new, max_steps);
     }
+
+    with_closest_outcome(deviation, explainer, knowledge, seen, max_steps)
+}
+
+/// Adds the outcome that comes closest to explaining the change of a known row.
+fn with_closest_outcome(
+    mut deviation: Deviation,
+    explainer: &Explainer,
+    knowledge: &Knowledge,
+    seen: &ObservedRow,
+    max_steps: u32,
+) -> Deviation {
+    let system = explainer.system;
+    let before = knowledge.row(seen.entity, &seen.key);
 
     // The closest outcome differs in the fewest fields. A reason other than fields counts as one field.
     let mismatches =
         explainer.leading(before, seen).filter_map(|cause| Some((cause, mismatch(explainer, knowledge, cause, seen)?)));
     let closest = mismatches.min_by_key(|(_, mismatch)| mismatch.fields.len().max(1));
     let Some((cause, Mismatch { fields, words })) = closest else {
-        deviation.kind.push_str(if most_steps == 0 { " without a command" } else { ", which no outcome allows there" });
+        deviation.kind.push_str(if max_steps == 0 { " without a command" } else { ", which no outcome allows there" });
         return deviation;
     };
 
@@ -77,7 +91,7 @@ pub(crate) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &Obser
 }
 
 /// Describes the fields that have changed in a row which had to stay as it was.
-fn with_changed_fields(mut deviation: Deviation, system: &System, old: &Row, new: &Row, most_steps: u32) -> Deviation {
+fn with_changed_fields(mut deviation: Deviation, system: &System, old: &Row, new: &Row, max_steps: u32) -> Deviation {
     let declared = &system.entity(deviation.entity()).fields;
     let changed: Vec<_> = (0..new.fields.len()).filter(|&index| old.fields[index] != new.fields[index]).collect();
     for &index in &changed {
@@ -87,7 +101,7 @@ fn with_changed_fields(mut deviation: Deviation, system: &System, old: &Row, new
         let _ = write!(deviation.why.found, "; `{}` was {was} and is now {is}", field.name);
     }
 
-    deviation.is_slightly_early = most_steps == 0
+    deviation.is_slightly_early = max_steps == 0
         && system.reads_clock()
         && !changed.is_empty()
         && changed.iter().all(|&index| {
@@ -152,7 +166,7 @@ struct Mismatch {
 }
 
 /// Finds the first reason among these: a field that the cause does not set, a timer that is not due, another outcome
-/// that answers instead, and a field that it sets. For an `also`, it looks only for the first.
+/// that answers instead, and a field that it sets. For an `also`, only the fields that it does not set are compared.
 fn mismatch(explainer: &Explainer, knowledge: &Knowledge, cause: &ChangeCause, seen: &ObservedRow) -> Option<Mismatch> {
     let system = explainer.system;
     let before = knowledge.world.row(seen.entity, &seen.key);

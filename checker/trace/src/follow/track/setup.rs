@@ -1,0 +1,108 @@
+//! The options and tools of one search for explanations of a log, and the facts that all its trackers share.
+
+use crate::follow::explain::Explainer;
+use crate::follow::index::IndexPlans;
+use crate::follow::judge::Judge;
+use crate::options::TraceOptions;
+use selvedge_spec::internal::is_machine;
+use selvedge_spec::ir::System;
+use std::cell::Cell;
+use std::ops::Range;
+
+/// The initial value of [`TraceSetup::tries_left`].
+const FIRST_TRIES: usize = 50_000;
+
+/// The purpose of a search for explanations.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum SearchPurpose {
+    /// All lines and all rules.
+    Everything,
+    /// The lines and the rules of each row alone. Independent rows are ordered one by one, which scales.
+    EachRow,
+    /// Only the rules over several rows, which a search of each row leaves out.
+    ForRules,
+}
+
+/// The parts of a search that all trackers share.
+pub(crate) struct TraceSetup<'a> {
+    pub(crate) system: &'a System,
+    pub(super) explainer: &'a Explainer<'a>,
+    pub(crate) judge: &'a Judge<'a>,
+    pub(super) plans: &'a IndexPlans<'a>,
+    /// The indexes that guards use.
+    pub(super) guard_indexes: Range<usize>,
+    pub(crate) options: TraceOptions,
+    pub(crate) purpose: SearchPurpose,
+    /// True if rows may have changed since their last line, or are tracked elsewhere.
+    pub(super) ignores_others: bool,
+    /// True if the lines are in order, and nothing reads another row than that of the line.
+    pub(super) reads_one_row: bool,
+    pub(super) is_machine: bool,
+    /// The budget for ordering lines with equal instants. Each such line adds to it, and each try of a line costs 1.
+    pub(crate) tries_left: Cell<usize>,
+    /// The number of the first line with a command.
+    first_command: Cell<Option<u64>>,
+    /// Set when a search of each row meets a line that could not be read and may belong to any row.
+    pub(crate) has_lost_line: Cell<bool>,
+    /// Set when a tracker takes a row to be created, because its first change begins in an initial state.
+    pub(crate) lacks_creations: Cell<bool>,
+}
+
+impl<'a> TraceSetup<'a> {
+    pub(crate) fn new(
+        explainer: &'a Explainer<'a>,
+        judge: &'a Judge<'a>,
+        plans: &'a IndexPlans<'a>,
+        guard_indexes: Range<usize>,
+        options: TraceOptions,
+        purpose: SearchPurpose,
+    ) -> Self {
+        Self {
+            system: explainer.system,
+            explainer,
+            judge,
+            plans,
+            guard_indexes,
+            options,
+            purpose,
+            ignores_others: purpose == SearchPurpose::EachRow || options.hides_steps(),
+            reads_one_row: options.reordered == 0
+                && !explainer.relates_rows()
+                && judge.relating().next().is_none()
+                && !judge.reads_clock()
+                && explainer.system.commands.iter().all(|command| command.due.is_none() && command.from.is_none()),
+            is_machine: is_machine(explainer.system),
+            tries_left: FIRST_TRIES.into(),
+            first_command: Cell::new(None),
+            has_lost_line: false.into(),
+            lacks_creations: false.into(),
+        }
+    }
+
+    /// Notes that the line of this number has a command.
+    pub(crate) fn note_command(&self, line: u64) {
+        let first = self.first_command.get().unwrap_or(line);
+        self.first_command.set(Some(first.min(line)));
+    }
+
+    /// Returns true if an unreadable line with a readable key cannot have changed other rows.
+    pub(crate) fn loses_only_its_row(&self) -> bool {
+        !self.explainer.has_also
+    }
+
+    /// Returns true if rows change only at the lines of commands, from this line on.
+    pub(super) fn shows_each_step(&self, line: u64) -> bool {
+        self.options.is_complete() && self.max_steps(line) == 0
+    }
+
+    /// The greatest number of steps that may lead to the row of this line.
+    pub(crate) fn max_steps(&self, line: u64) -> u32 {
+        let precedes_commands = match self.first_command.get() {
+            None => true,
+            // Lines that are taken in order may have falling numbers.
+            Some(first) => self.options.reordered > 0 && line < first,
+        };
+        // From the first command on, each step has its own line, and a row only confirms the result.
+        self.options.coalesced.unwrap_or(u32::from(precedes_commands))
+    }
+}
