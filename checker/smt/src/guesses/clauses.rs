@@ -1,16 +1,24 @@
 //! The parts of clauses. A *clause* says: all rows in some states that satisfy a few premises satisfy a conclusion.
+//!
+//! For example: each order in `Packed` with `is_express` has `fee > 0`. A *space* lists the possible premises and
+//! conclusions, and the engine picks the combinations that hold in the observed rows. A row *names* another if it has
+//! the key of that row, as a booking does with `Room[a.room]`. The declaration *suggests* a comparison of two values if
+//! it copies, adds or compares them itself.
+//!
+//! A *guess* is a condition that may be an invariant. The engine proves each guess before relying on it, so a wrong or
+//! missing guess can only lose a proof.
 
 use super::candidates::{Breadth, implication};
 use super::flow::{ValueFlow, roots_within};
 use super::templates::{Guesses, Vocabulary};
 use super::terms::{
-    BoundRow, COMPARISONS, ROW, add_new, column, compare, fields_of, flags_of, is_aggregate, lookup, not,
+    BoundRow, COMPARISONS, EQUALITIES, ROW, add_new, column, compare, fields_of, flags_of, is_aggregate, lookup, not,
 };
 use selvedge_spec::internal::places::{ValueSort, sort_of};
 use selvedge_spec::ir::{Comparison, EntityId, Expr, Field, Path, Root, Slot, StateId, Step, System, Type};
 use std::collections::BTreeSet;
 
-/// The most entities of a declaration that gets clauses over three rows.
+/// The maximum number of entities of a declaration that gets clauses over three rows.
 const MAX_ENTITIES_FOR_TRIPLES: usize = 4;
 
 /// The conclusion which says that no rows satisfy the premises.
@@ -22,7 +30,7 @@ pub struct ClauseSpace {
     pub entities: Vec<EntityId>,
     pub premises: Vec<Expr>,
     pub conclusions: Vec<Expr>,
-    /// The most premises of one clause.
+    /// The maximum number of premises of one clause.
     pub max_premises: usize,
     /// True if a budget left out some conclusions.
     pub is_cut: bool,
@@ -84,7 +92,7 @@ impl ClauseSpace {
         Self { entities, premises, conclusions, max_premises, is_cut }
     }
 
-    /// Returns `None` if one of the rows has nothing to do with the others.
+    /// Returns the space over several rows; `None` if one of them has nothing to do with the others.
     fn of_rows(flow: &ValueFlow<'_>, entities: &[EntityId], max_premises: usize) -> Option<Self> {
         let mut conclusions = Guesses::default();
         let mut connected = BTreeSet::new();
@@ -107,6 +115,7 @@ impl ClauseSpace {
         let is_cut = conclusions.is_full();
         let conclusions = conclusions.list;
         let is_premise = |it: &&Expr| !matches!(it, Expr::Compare(Comparison::Ne, ..));
+        // The first conclusion is `NO_ROWS`, which is of no use as a premise.
         let premises = conclusions[1..].iter().filter(is_premise).cloned().collect();
         Some(Self { entities: entities.to_vec(), premises, conclusions, max_premises, is_cut })
     }
@@ -147,6 +156,7 @@ impl ClauseSpace {
         }
         self.require(system, conclusion, &mut parts);
 
+        // `a && b implies false` is written as `a implies !b`.
         let last = parts.pop_if(|_| *conclusion == NO_ROWS).map(negated);
         let body = implication(parts, last.as_ref().unwrap_or(conclusion));
         self.entities.iter().rfold(body, |body, entity| Expr::Quantified {
@@ -185,7 +195,7 @@ fn comparisons_between(flow: &ValueFlow<'_>, entities: &[EntityId], depths: [usi
                 (true, true) => &[Comparison::Lt, Comparison::Gt],
                 (true, false) => &[],
                 (false, true) => &COMPARISONS,
-                (false, false) => &COMPARISONS[..2],
+                (false, false) => &EQUALITIES,
             };
             let comparisons =
                 orders.iter().map(|order| compare(*order, &Expr::Path(one.clone()), &Expr::Path(other.clone())));
@@ -233,7 +243,7 @@ impl Vocabulary<'_> {
                 premises.extend([is_current, compare(Comparison::Gt, &own, &other)]);
             }
         }
-        // A message that is on its way to a new row knows more than a repeat, and a counter may not have counted yet.
+        // Some guesses hold only until a named row exists, such as those about a message that will create it.
         premises.extend(self.links.iter().map(|link| Expr::Exists(lookup(link.entity, &link.key), false)));
         if !matches!(breadth, Breadth::Wide | Breadth::Long) {
             return premises;

@@ -5,6 +5,8 @@
 //!
 //! Unlike the guesses of this folder, these conditions are trusted. They may be false although the command is enabled,
 //! which only costs proofs, so an outcome or an assignment that they cannot express is left out.
+//!
+//! A *witness* is an expression over the row that is tried as the value of an input.
 
 use super::terms::{add_new, column, compare, element, int, over, sought_element};
 use selvedge_spec::internal::places::{ValueSort, sort_of};
@@ -15,14 +17,14 @@ use selvedge_spec::ir::{
 };
 use std::collections::BTreeSet;
 
-/// The most combinations of witnesses for one outcome.
+/// The maximum number of combinations of witnesses for one outcome.
 const MAX_WITNESSES: usize = 128;
 
 /// A condition on `self` under which a command is enabled, once its deadlines have passed.
 pub struct Enabling {
     /// Its `now` is the end of time.
     pub condition: Expr,
-    /// The values that it compares with `now`. Only if these stay, time gets beyond them.
+    /// The values that the condition compares with `now`. Time is sure to pass them only if no step changes them.
     pub deadlines: BTreeSet<Path>,
 }
 
@@ -63,6 +65,24 @@ impl Enabling {
     }
 }
 
+/// An outcome in which witnesses have replaced some inputs.
+struct WitnessCase {
+    /// The condition that the witnesses are legal inputs, and that the outcome answers them.
+    answers: Expr,
+    /// Conditions of which each implies that the row changes.
+    changes: Vec<Expr>,
+}
+
+impl WitnessCase {
+    /// Applies the replacement of an input, which is valid under a precondition.
+    fn replaced(&self, precondition: Expr, replace: impl Fn(&Expr) -> Expr) -> Self {
+        Self {
+            answers: all([precondition, replace(&self.answers)]),
+            changes: self.changes.iter().map(replace).collect(),
+        }
+    }
+}
+
 /// Lists conditions on the row, each of which says that an outcome answers one input and changes the row.
 fn witnessed(system: &System, command: &Command, id: OutcomeId) -> Vec<Expr> {
     let outcome = command.outcome(id);
@@ -73,9 +93,10 @@ fn witnessed(system: &System, command: &Command, id: OutcomeId) -> Vec<Expr> {
         return Vec::new();
     }
 
-    // An input that only an assignment reads gets witnesses too, but the guards cannot do without theirs.
+    // Replace one input after the other. At the end, a case whose guards still read an input is dropped, and so is each
+    // change that does.
     let whole = all([answers.clone(), any(changes.clone())]);
-    let mut cases = vec![(answers.clone(), changes)];
+    let mut cases = vec![WitnessCase { answers: answers.clone(), changes }];
     for (index, input) in command.inputs.iter().enumerate().filter(|(index, _)| reads_input(&whole, *index)) {
         let is_key = index == command.key_input;
         let witnesses = if is_key {
@@ -86,28 +107,29 @@ fn witnessed(system: &System, command: &Command, id: OutcomeId) -> Vec<Expr> {
         let mut longer = Vec::new();
         for list in lists_with_input(system, command, index, &answers) {
             let has_element = compare(Comparison::Gt, &Elements::length(list.clone()).into(), &int(0));
-            for (answers, changes) in &cases {
-                let answers = all([has_element.clone(), with_first_element(answers, index, &list)]);
-                longer.push((answers, changes.iter().map(|change| with_first_element(change, index, &list)).collect()));
+            for case in &cases {
+                longer.push(case.replaced(has_element.clone(), |part| with_first_element(part, index, &list)));
             }
         }
-        longer.retain(|(answers, _)| !reads_input(answers, index));
+        longer.retain(|case| !reads_input(&case.answers, index));
         if witnesses.is_empty() && longer.is_empty() {
             continue;
         }
 
         for witness in witnesses.iter().take((MAX_WITNESSES / cases.len()).max(2)) {
-            for (answers, changes) in &cases {
-                let answers = all([is_admitted(system, input, witness), with_input(answers, index, witness)]);
-                longer.push((answers, changes.iter().map(|change| with_input(change, index, witness)).collect()));
+            for case in &cases {
+                longer
+                    .push(case.replaced(is_admitted(system, input, witness), |part| with_input(part, index, witness)));
             }
         }
         longer.truncate(MAX_WITNESSES);
         cases = longer;
     }
 
-    let complete = cases.into_iter().filter(|(answers, _)| !answers.reads_input());
-    complete.map(|(answers, changes)| all([answers, any(changes.into_iter().filter(|it| !it.reads_input()))])).collect()
+    let complete = cases.into_iter().filter(|case| !case.answers.reads_input());
+    complete
+        .map(|WitnessCase { answers, changes }| all([answers, any(changes.into_iter().filter(|it| !it.reads_input()))]))
+        .collect()
 }
 
 /// Returns true if each comparison with `now` keeps one value from some time on.
@@ -251,7 +273,8 @@ fn searched_list(condition: &Expr, index: usize) -> Option<&Path> {
     (input_of(value) == Some(index) && value.steps.len() == 1).then_some(list)
 }
 
-/// Takes an input to be the first element of a list, for which both of those conditions hold. A use that this cannot express stays.
+/// Replaces an input by the first element of a list, so that `input in list` and `first x in list: x == input` are
+/// true. A use of the input that cannot be replaced stays.
 fn with_first_element(expr: &Expr, index: usize, list: &Path) -> Expr {
     match expr {
         _ if searched_list(expr, index) == Some(list) => all([]),

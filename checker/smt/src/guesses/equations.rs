@@ -4,18 +4,23 @@
 //! limits their factors or the number of their terms.
 //!
 //! The polyhedral analysis sees one row, so it cannot express a sum over rows, which most counters need.
+//!
+//! Each number is a *column*, and a *table* is a list of columns among which equations are sought. A row *names*
+//! another if it has the key of that row, as a booking does with `Room[a.room]`. A *guess* is a condition that may be
+//! an invariant. The engine proves each guess before relying on it, so a wrong or missing guess can only lose a proof.
 
+use super::aggregates::Aggregate;
 use super::templates::{Guesses, MAX_FACTOR, Vocabulary, times};
-use super::terms::{Aggregate, RowValue, add_new, compare, flags_of, int, is_aggregate, lookup, terms_of};
+use super::terms::{RowValue, add_new, compare, flags_of, int, is_aggregate, lookup, terms_of};
 use selvedge_spec::internal::{compute, sort_by_key};
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, Root, System};
 use std::collections::BTreeSet;
 
-/// The most numbers among which one search looks for equations.
+/// The maximum number of numbers among which one search looks for equations.
 const MAX_COLUMNS: usize = 48;
 
-/// The most terms of an equation. Longer ones are mostly accidents of too few observations.
+/// The maximum number of terms of an equation. Longer ones are mostly accidents of too few observations.
 const MAX_TERMS: usize = 8;
 
 /// A number that can occur in an equation.
@@ -34,6 +39,29 @@ pub fn guess_for_rows(
     is_wanted: &dyn Fn(&Expr) -> bool,
     guesses: &mut Guesses,
 ) {
+    let system = own.row.system;
+    let mut tables = tables_for_rows(own, all);
+    tables.iter_mut().for_each(|columns| columns.retain(|column| is_wanted(&column.term(system).expr)));
+    for (index, columns) in tables.iter().enumerate() {
+        // The first table has the row's own numbers. Each other table includes these, and is searched only if it has
+        // more.
+        if index == 0 || columns.len() > tables[0].len() {
+            guesses.add(equations(own, columns, states));
+        }
+    }
+
+    for term in own.numbers().filter(|term| is_wanted(&term.expr)) {
+        let values = |scopes: &[Scope<'_>]| -> BTreeSet<_> {
+            scopes.iter().filter_map(|it| it.number(&term.expr).ok()).collect()
+        };
+        let groups: Vec<_> = states.iter().map(|scopes| values(scopes)).collect();
+        let all = groups.iter().flatten().copied().collect();
+        guesses.add([&all].into_iter().chain(&groups).filter_map(|values| congruence(&term.expr, values)));
+    }
+}
+
+/// Lists the tables for a row. The first has its own numbers. Each other adds aggregates, or the numbers of a row that it names.
+fn tables_for_rows(own: &Vocabulary<'_>, all: &[Vocabulary<'_>]) -> Vec<Vec<Column>> {
     let system = own.row.system;
     let terms: Vec<_> = own.numbers().chain(&own.list_sums).cloned().map(Column::RowValue).collect();
     let referrers = own.referrers(all);
@@ -59,6 +87,7 @@ pub fn guess_for_rows(
             tables.push([columns, terms.clone()].concat());
         }
     }
+    // Split the aggregates by the values of one Boolean, enum or optional field of the counted rows.
     for counted in referrers.chunk_by(|one, other| (one.entity, &one.conditions) == (other.entity, &other.conditions)) {
         for flag in flags_of(system, counted[0].entity, &Root::Bound(1)) {
             let kinds = flag.iter().flat_map(|value| {
@@ -73,21 +102,7 @@ pub fn guess_for_rows(
         }
     }
 
-    tables.iter_mut().for_each(|columns| columns.retain(|column| is_wanted(&column.term(system).expr)));
-    for (index, columns) in tables.iter().enumerate() {
-        if index == 0 || columns.len() > tables[0].len() {
-            guesses.add(equations(own, columns, states));
-        }
-    }
-
-    for term in own.numbers().filter(|term| is_wanted(&term.expr)) {
-        let values = |scopes: &[Scope<'_>]| -> BTreeSet<_> {
-            scopes.iter().filter_map(|it| it.number(&term.expr).ok()).collect()
-        };
-        let groups: Vec<_> = states.iter().map(|scopes| values(scopes)).collect();
-        let all = groups.iter().flatten().copied().collect();
-        guesses.add([&all].into_iter().chain(&groups).filter_map(|values| congruence(&term.expr, values)));
-    }
+    tables
 }
 
 /// Guesses equations between some numbers of the type `Int`.
@@ -110,7 +125,7 @@ pub(crate) fn congruence(number: &Expr, values: &BTreeSet<i64>) -> Option<Expr> 
     Some(compare(Comparison::Eq, &remainder, &int(first.rem_euclid(modulus))))
 }
 
-/// Returns both halves of an equation that computes. If one of its counters saturates, only one half is an invariant, and
+/// Returns the `<=` and the `>=` of an equation that computes. If one of its counters saturates, only one half is an invariant, and
 /// no run is long enough to show that.
 pub fn halves(equation: &Expr) -> Vec<Expr> {
     let Expr::Compare(Comparison::Eq, left, right) = equation else { return Vec::new() };
@@ -159,6 +174,7 @@ fn equations(vocabulary: &Vocabulary<'_>, columns: &[Column], groups: &[Vec<Scop
     let numbers: Vec<_> = columns.iter().map(|column| column.term(system).expr).collect();
     let observe = |scope: &Scope<'_>| {
         let values = numbers.iter().map(|number| scope.number(number).ok().map(i128::from));
+        // The leading 1 is the column of the constant term.
         std::iter::once(Some(1)).chain(values).collect()
     };
     let groups: Vec<Vec<Vec<Option<i128>>>> = groups.iter().map(|group| group.iter().map(observe).collect()).collect();

@@ -1,6 +1,10 @@
 //! Classes of places whose values have to do with each other: the declaration copies, adds or compares them.
 //!
 //! An invariant rarely compares values of two classes, even if they have one type.
+//!
+//! A *place* is a key, a field or an input, with records taken apart into their fields.
+//! `set { total = self.total + input.amount }` puts `total` and `amount` into one class. The classes only guide guesses
+//! and the search for paths; no proof relies on them.
 
 use super::terms::add_new;
 use selvedge_spec::internal::places::{PerPlace, PlaceId, ValuePlaces, ValueSort};
@@ -14,7 +18,7 @@ use std::collections::BTreeSet;
 
 pub struct ValueFlow<'a> {
     pub places: &'a ValuePlaces<'a>,
-    /// For each place an earlier one of its class, or else itself.
+    /// A union-find forest: for each place an earlier place of its class, or else itself.
     parents: PerPlace<PlaceId>,
     /// The classes with which the declaration computes, or whose order it tests.
     ordered: BTreeSet<PlaceId>,
@@ -50,6 +54,7 @@ impl<'a> ValueFlow<'a> {
             searched_condition(rule).into_iter().for_each(|condition| flow.expr(condition, &roots_of(rule)));
         }
 
+        // Until now these sets had arbitrary members of their classes.
         flow.ordered = flow.ordered.iter().map(|place| flow.class(*place)).collect();
         flow.pinned = flow.pinned.iter().map(|place| flow.class(*place)).collect();
         flow
@@ -196,7 +201,8 @@ impl<'a> ValueFlow<'a> {
         });
     }
 
-    /// Joins the values from which an expression is computed with a place, which is the first of them by default.
+    /// Joins the classes of the operands of an expression with the class of `first`. If `first` is `None`, it becomes
+    /// the place of the first operand.
     fn join_operands(&mut self, first: &mut Option<PlaceId>, expr: &Expr, roots: &PathRoots) {
         if let Some(place) = self.place_of(expr, roots) {
             let first = *first.get_or_insert(place);

@@ -1,4 +1,7 @@
 //! Guesses the limits of the numbers in a row: other integers, and the constants with which their type is compared.
+//!
+//! A *guess* is a condition that may be an invariant. The engine proves each guess before relying on it, so a wrong or
+//! missing guess can only lose a proof.
 
 use super::templates::{Guesses, Vocabulary};
 use super::terms::{ORDERS, RowValue, compare, int};
@@ -6,7 +9,7 @@ use selvedge_spec::internal::compute;
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr};
 
 impl Vocabulary<'_> {
-    /// Guesses the order of two integers that only a conversion can compare: what is left of a dose fits into the syringe.
+    /// Guesses the order of two integers that only a conversion can compare, such as a `u8` and a `u32`.
     pub(super) fn guess_across_widths(&self, guesses: &mut Guesses) {
         let integers: Vec<_> = self.terms.iter().filter(|term| term.is_plain_integer(self.row.system)).collect();
         for (index, one) in integers.iter().enumerate() {

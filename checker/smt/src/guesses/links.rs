@@ -1,20 +1,51 @@
 //! The rows that a row names: by a field, by a constant, or by a key that is built of its values.
+//!
+//! A booking names the room `Room[a.room]`, and such a lookup is a *link*. Guessed invariants can speak about linked
+//! rows. The engine proves each guess, so a wrong or missing link can only lose a proof.
 
 use super::flow::{ValueFlow, roots_within};
 use super::restated::Restated;
 use super::terms::{ROW, add_new, column, compare, fields_of};
 use selvedge_spec::ir::{Comparison, EntityId, Expr, Lookup, Path, Root, Slot, Step, Type, TypeKind};
 
-/// The most built keys of one entity in the guesses about another.
+/// The maximum number of built keys of one entity in the guesses about another.
 const MAX_BUILT: usize = 2;
 
+/// Lists the links of an entity: by its fields, by the lookups in the declaration, and by built keys for the entities
+/// that still have none.
 pub(super) fn links_of(flow: &ValueFlow<'_>, entity: EntityId, restated: &Restated) -> Vec<Lookup> {
-    let system = flow.places.system;
-    let targets = || (0..system.as_declared().entities.len()).map(EntityId);
+    let mut links = links_by_fields(flow, entity);
+    for condition in &restated.conditions {
+        if let Expr::In(Root::Other(link), _) | Expr::Exists(Root::Other(link), _) = condition
+            && (link.key.root == ROW || link.entity != entity && is_constant(&link.key))
+        {
+            add_new(&mut links, (**link).clone());
+        }
+    }
 
+    for target in declared_entities(flow).filter(|target| *target != entity) {
+        if links.iter().all(|link| link.entity != target) {
+            links.extend(built_links(flow, entity, target));
+        }
+    }
+    links
+}
+
+/// Lists the entities without the hidden ones for messages.
+fn declared_entities(flow: &ValueFlow<'_>) -> impl Iterator<Item = EntityId> {
+    (0..flow.places.system.as_declared().entities.len()).map(EntityId)
+}
+
+fn is_constant(key: &Path) -> bool {
+    matches!(&key.root, Root::Key(_, value) if matches!(**value, Expr::Literal(_)))
+}
+
+/// Lists a link for each reference, and for each other field that looks like the key of an entity.
+fn links_by_fields(flow: &ValueFlow<'_>, entity: EntityId) -> Vec<Lookup> {
+    let system = flow.places.system;
     let mut links = Vec::new();
     for (key, field) in fields_of(system, entity, &ROW) {
-        for target in targets() {
+        for target in declared_entities(flow) {
             // The fields of a message often have other names than the keys of its sender and its receiver.
             let wanted = &system.entity(target).key;
             let is_namesake =
@@ -29,21 +60,6 @@ pub(super) fn links_of(flow: &ValueFlow<'_>, entity: EntityId, restated: &Restat
         }
     }
 
-    for condition in &restated.conditions {
-        if let Expr::In(Root::Other(link), _) | Expr::Exists(Root::Other(link), _) = condition
-            && (link.key.root == ROW
-                || link.entity != entity
-                    && matches!(&link.key.root, Root::Key(_, key) if matches!(**key, Expr::Literal(_))))
-        {
-            add_new(&mut links, (**link).clone());
-        }
-    }
-
-    for target in targets().filter(|target| *target != entity) {
-        if links.iter().all(|link| link.entity != target) {
-            links.extend(built_links(flow, entity, target));
-        }
-    }
     links
 }
 

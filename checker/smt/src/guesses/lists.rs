@@ -1,4 +1,7 @@
 //! Guesses conditions on the lists of a row.
+//!
+//! An example is `all e in a.levels: e <= a.depth`. A *guess* is a condition that may be an invariant. The engine
+//! proves each guess before relying on it, so a wrong or missing guess can only lose a proof.
 
 use super::templates::{Guesses, Vocabulary};
 use super::terms::{
@@ -62,7 +65,7 @@ impl Vocabulary<'_> {
         }
     }
 
-    /// Lists the orders of an element and each limit or number of its type: no open level is beyond the depth.
+    /// Lists the orders of an element and each limit or number of its type, such as `e <= a.depth`.
     fn orders_of_element(&self, each: &RowValue) -> Vec<Expr> {
         let mut orders = self.limits_of(each);
         orders.push(compare(Comparison::Gt, &each.expr, &int(0)));

@@ -1,4 +1,7 @@
 //! Joins candidates into fewer invariants that say the same, so that a proof needs few and a person can read them.
+//!
+//! A *candidate* is a guessed condition on the rows in some states. A *linked row* is one that the condition looks up,
+//! such as `T[k]`.
 
 use super::candidates::{Candidate, CandidateRows};
 use super::terms::not;
@@ -20,7 +23,8 @@ pub fn merge<'c>(system: &System, candidates: impl Iterator<Item = &'c Candidate
     (0..merged.len()).filter(|index| !is_needless(*index)).map(|index| merged[index].invariant(system)).collect()
 }
 
-/// Returns the linked row of which a condition excludes some cases, and these: states, or `None` for its absence.
+/// Recognises `T[k] is some` and `!(T[k] in A)`. Returns the linked row, its entity, and the excluded cases. A case is
+/// a state, or `None` for the absence of the row.
 pub fn excluded_cases(condition: &Expr) -> Option<(&Root, EntityId, Vec<Option<StateId>>)> {
     match condition {
         Expr::Exists(root @ Root::Other(link), true) => Some((root, link.entity, vec![None])),
@@ -59,12 +63,21 @@ fn join_linked_states(system: &System, candidates: &[&Candidate]) -> Vec<Candida
 pub fn excluding(system: &System, root: &Root, entity: EntityId, cases: &BTreeSet<Option<StateId>>) -> Expr {
     let states: BTreeSet<_> = cases.iter().flatten().copied().collect();
     let allowed: BTreeSet<_> = system.entity(entity).state_ids().filter(|it| !states.contains(it)).collect();
-    match (cases.contains(&None), states.is_empty(), allowed.is_empty()) {
-        (true, true, _) => Expr::Exists(root.clone(), true),
-        (true, _, true) => Expr::Any(Vec::new()),
-        (true, ..) => Expr::In(root.clone(), allowed),
-        (false, _, true) => Expr::Exists(root.clone(), false),
-        (false, ..) => not(Expr::In(root.clone(), states)),
+    let must_exist = cases.contains(&None);
+    if !must_exist {
+        return if allowed.is_empty() {
+            Expr::Exists(root.clone(), false)
+        } else {
+            not(Expr::In(root.clone(), states))
+        };
+    }
+
+    if states.is_empty() {
+        Expr::Exists(root.clone(), true)
+    } else if allowed.is_empty() {
+        Expr::Any(Vec::new())
+    } else {
+        Expr::In(root.clone(), allowed)
     }
 }
 

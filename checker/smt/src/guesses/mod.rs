@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `terms`, `links` | the values of a row, the rows that it names, and the conditions under which they can be read |
 //! | `flow` | the values that have to do with each other |
-//! | `restated`, `templates`, `limits`, `lists`, `equations` | guess conditions: from the declaration's own, from templates, and from worlds |
+//! | `restated`, `templates`, `aggregates`, `limits`, `lists`, `equations` | guess conditions: from the declaration's own, from templates, and from worlds |
 //! | `rings`, `updates`, `linear` | guess how the counters of a row keep in step if they wrap around |
 //! | `instants` | guesses that an instant has no fraction of a millisecond |
 //! | `clauses` | the premises and conclusions from which the engine builds invariants over one to three rows |
@@ -12,8 +12,9 @@
 //! | `candidates`, `merging` | the invariants over one row that a migration tests, joined into few |
 //! | `horn` | the commands on one row as Horn clauses, from which invariants are derived |
 //! | `progress`, `enabling` | the ranks and facts for a proof of liveness, and when a fair command is enabled |
-//! | `units` | make them valid text where they read a duration |
+//! | `units` | makes guesses valid text where they read a duration |
 
+mod aggregates;
 pub mod candidates;
 pub mod clauses;
 pub mod enabling;

@@ -6,6 +6,9 @@
 //! which of them imply which, and in which states.
 //!
 //! An atom that cannot be carried through the step is left out, since the result is only a guess.
+//!
+//! The lot and the inspection are *shared rows*: free variables that the atoms of the claim and of the step have in
+//! common. They are written as `Root::Bound` with a depth from [`FIRST_SHARED`] on, until a space binds them.
 
 use super::clauses::{ClauseSpace, NO_ROWS, negated};
 use super::substitution::{Substitution, roots_in, with_roots};
@@ -16,10 +19,10 @@ use selvedge_spec::ir::{
 };
 use std::collections::BTreeSet;
 
-/// The most rows of a clause.
+/// The maximum number of rows of a clause.
 const MAX_ROWS: usize = 3;
 
-/// The most premises of a clause.
+/// The maximum number of premises of a clause.
 const MAX_PREMISES: usize = 3;
 
 /// The depth of the first row that atoms share. No quantifier within an atom is that deep, so none captures such a row.
@@ -44,7 +47,7 @@ pub fn spaces_for_worlds(condition: &Expr, command: &Command, outcome: OutcomeId
     spaces
 }
 
-/// Does the same for a rule about steps, whose condition must have a value.
+/// Lists the spaces for a step and a rule about steps, whose condition must have a value.
 pub fn spaces_for_steps(rule: &StepBody, value: bool, command: &Command, outcome: OutcomeId) -> Vec<ClauseSpace> {
     let mut rows = SharedRows::default();
     let claim = rows.atoms(&rule.condition, value, &[]);
@@ -77,8 +80,8 @@ impl SharedRows {
         }
     }
 
-    /// Lists the atoms of a condition that has a value. A quantifier that then speaks of all rows gets a shared one;
-    /// `bound` has those of the enclosing quantifiers.
+    /// Lists the atoms of a condition that must have a value. The variable of each quantifier that is universal for
+    /// this value becomes a shared row. `bound` has the shared rows of the enclosing quantifiers.
     fn atoms(&mut self, condition: &Expr, value: bool, bound: &[Root]) -> Vec<Expr> {
         match condition {
             _ if let Some((order, [left, right])) = condition.as_comparison() => {
@@ -200,7 +203,7 @@ struct RowChange {
     key: Path,
     row: Root,
     creates: bool,
-    /// The new value of each column that has one.
+    /// The new value of each written column; `None` if it is absent or has no expression.
     values: Vec<(Slot, Option<Expr>)>,
 }
 

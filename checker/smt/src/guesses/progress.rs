@@ -1,4 +1,9 @@
 //! Guesses for a proof that one row makes progress: the numbers that may serve as a rank, and facts about the row.
+//!
+//! A *measure* is a number such as `total - done`. A *rank* is a list of measures that falls while the row waits for
+//! the goal of a liveness rule. A *flag* is an expression with few values, by which the proof tells rows apart.
+//! Throughout, `read` has the fields that matter to the rule. The solver tests each guess, but `measures` is trusted to
+//! leave out the numbers that grow with the clock.
 
 use super::candidates::{Breadth, implication};
 use super::equations::{congruence, guess_for_rows};
@@ -14,10 +19,10 @@ use selvedge_spec::ir::{
 };
 use std::collections::BTreeSet;
 
-/// The most numbers of a row that are combined in pairs.
+/// The maximum number of numbers of a row that are combined in pairs.
 const MAX_PAIRED: usize = 12;
 
-/// The most combinations of the values of flags.
+/// The maximum number of combinations of the values of flags.
 const MAX_FLAG_VALUES: i128 = 64;
 
 /// A number that is computed from a row.
@@ -231,8 +236,8 @@ pub fn row_comparisons(system: &System, entity: EntityId, goal: Option<&Expr>) -
     [comparisons, sides].concat()
 }
 
-/// Returns the condition that an assignment would change nothing, if it computes a number from other fields. A layout that is
-/// measured again and again ends because the second result is the first.
+/// Returns the condition that an assignment would change nothing, if it computes a number from other fields.
+/// `set { width = self.columns * 8 }` makes progress only until `width == columns * 8`.
 fn is_up_to_date(set: &Assignment) -> Option<Expr> {
     let value = match &set.value {
         ValueExpr::Path(path) => Expr::Path(path.clone()),

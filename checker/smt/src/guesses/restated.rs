@@ -2,6 +2,9 @@
 //!
 //! A guard that lets a row be stored often holds for that row ever after, in some form: `input.amount <= self.limit`
 //! with `set { amount }` suggests `a.amount <= a.limit`.
+//!
+//! Here `a` is the row of the guess, `ROW`. A *guess* is a condition that may be an invariant. The engine proves each
+//! guess before relying on it, so a wrong or missing guess can only lose a proof.
 
 use super::terms::{ROW, add_new, column, compare, fields_of, lookup, millis};
 use selvedge_spec::internal::{add_fields, compute, searched_condition};
@@ -11,7 +14,7 @@ use selvedge_spec::ir::{
 };
 use std::collections::BTreeSet;
 
-/// What the declaration says about the rows of one entity.
+/// The statements of the declaration about the rows of one entity.
 #[derive(Clone, Default)]
 pub struct Restated {
     /// Conditions without `&&`, `||` and `!` at the top, which read the row as `ROW`.
@@ -22,18 +25,18 @@ pub struct Restated {
     pub(crate) state_sets: BTreeSet<BTreeSet<StateId>>,
 }
 
-/// One row among those that an expression can read.
+/// The row that becomes `ROW` when an expression is restated. The expression reads it as `root`.
 #[derive(Clone)]
 struct Viewpoint {
     entity: EntityId,
     root: Root,
-    /// Values that the row has or gets, each with its field.
+    /// Each value that the row has or gets, with the field that holds it: `(input.amount, a.amount)`.
     known: Vec<(Path, Path)>,
 }
 
 /// Restates the declaration for each entity.
 pub fn restate(system: &System) -> Vec<Restated> {
-    let mut found = Restatement { entities: vec![Restated::default(); system.entities.len()], is_rule: false };
+    let mut found = Restatement { entities: vec![Restated::default(); system.entities.len()] };
     for command in &system.commands {
         for (index, outcome) in command.outcomes.iter().enumerate() {
             // The guards above an outcome decide when it answers, as much as its own.
@@ -43,15 +46,22 @@ pub fn restate(system: &System) -> Vec<Restated> {
             }
         }
     }
-    found.is_rule = true;
+
+    let mut of_rules = Restatement { entities: vec![Restated::default(); system.entities.len()] };
     for rule in &system.rules {
         let roots = if let RuleBody::Step(body) = &rule.body {
             [Root::Before, Root::After].map(|root| Viewpoint { entity: body.entity, root, known: Vec::new() }).into()
         } else {
             Vec::new()
         };
-        searched_condition(rule).into_iter().for_each(|condition| found.condition(condition, &roots, 0));
+        searched_condition(rule).into_iter().for_each(|condition| of_rules.condition(condition, &roots, 0));
     }
+    for (all, own) in found.entities.iter_mut().zip(of_rules.entities) {
+        all.conditions.extend(own.conditions.iter().cloned());
+        all.state_sets.extend(own.state_sets);
+        all.of_rules = own.conditions;
+    }
+
     system.commands.iter().for_each(|command| found.at_deadline(system, command));
     found.entities
 }
@@ -74,7 +84,6 @@ pub(super) fn of_namesakes(system: &System, condition: &Expr, from: EntityId, to
 
 struct Restatement {
     entities: Vec<Restated>,
-    is_rule: bool,
 }
 
 impl Restatement {
@@ -181,12 +190,7 @@ impl Restatement {
             match viewpoint.expr(atom, depth) {
                 Some(Expr::In(ROW, states)) => _ = restated.state_sets.insert(states),
                 Some(Expr::Exists(ROW, _)) | None => {}
-                Some(condition) => {
-                    if self.is_rule {
-                        restated.of_rules.insert(condition.clone());
-                    }
-                    restated.conditions.insert(condition);
-                }
+                Some(condition) => _ = restated.conditions.insert(condition),
             }
         }
     }

@@ -13,7 +13,7 @@ use selvedge_spec::interpret::Scope;
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, Root, ValueExpr};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most counters with one modulus. The guesses grow with the cube of their number.
+/// The maximum number of counters with one modulus. The guesses grow with the cube of their number.
 const MAX_INDICES: usize = 4;
 
 /// The guesses about the rings of one entity, in the making.

@@ -1,4 +1,11 @@
 //! Guesses conditions on one row: on its values, on the rows that it names, and on the rows that name it.
+//!
+//! A row *names* another if it has the key of that row, as a booking does with `Room[a.room]`. A *log* is the hidden
+//! entity whose rows are the emitted messages. A *restated* condition is a guard or a rule, rewritten to read only one
+//! row.
+//!
+//! A *guess* is a condition that may be an invariant. The engine proves each guess before relying on it, so a wrong or
+//! missing guess can only lose a proof.
 
 use super::candidates::Breadth;
 use super::flow::ValueFlow;
@@ -6,26 +13,24 @@ use super::links::links_of;
 use super::lists::sums_of_lists;
 use super::restated::{Restated, of_namesakes, restate};
 use super::terms::{
-    Aggregate, BoundRow, COMPARISONS, ROW, RowValue, column, compare, flags_of, int, is_aggregate, lookup, millis,
-    moved, not, terms_of,
+    BoundRow, COMPARISONS, EQUALITIES, ROW, RowValue, column, compare, flags_of, int, is_aggregate, lookup, millis,
+    not, terms_of,
 };
 use selvedge_spec::internal::places::{ValueSort, number};
 use selvedge_spec::internal::{compute, has_list_operations, sort_by_key};
-use selvedge_spec::ir::{
-    Arithmetic, Comparison, EntityId, Expr, Literal, Lookup, Root, Slot, StateId, System, Time, Type,
-};
+use selvedge_spec::ir::{Arithmetic, Comparison, EntityId, Expr, Literal, Lookup, Slot, StateId, System, Time, Type};
 use std::collections::BTreeSet;
 
-/// The most guesses about the rows of one entity.
+/// The maximum number of guesses about the rows of one entity.
 pub const MAX_GUESSES: usize = 5_000;
 
 /// The largest constant factor of a guess. With it, no guess needs more than 128 bits.
 pub(crate) const MAX_FACTOR: i64 = 1_000_000;
 
-/// The most pairs of numbers of one entity that are treated as versions.
+/// The maximum number of pairs of numbers of one entity that are treated as versions.
 const MAX_VERSIONS: usize = 4;
 
-/// What guesses can say about the rows of one entity.
+/// The values, rows and conditions from which the guesses about one entity are built.
 pub struct Vocabulary<'s> {
     pub row: BoundRow<'s>,
     pub(crate) terms: Vec<RowValue>,
@@ -132,54 +137,14 @@ impl<'s> Vocabulary<'s> {
         sets
     }
 
-    /// Lists a count, and a sum of each number, over all rows that satisfy a condition.
-    pub(crate) fn aggregates(&self, depth: usize, condition: Option<&Expr>) -> Vec<Aggregate> {
-        let BoundRow { system, entity, .. } = self.row;
-        let summands = terms_of(system, entity, &Root::Bound(depth), false).into_iter().filter(RowValue::is_number);
-        let states: BTreeSet<_> = system.entity(entity).state_ids().collect();
-        let conditions: Vec<_> = condition.into_iter().cloned().collect();
-        let aggregate =
-            |summand| Aggregate { entity, depth, states: states.clone(), conditions: conditions.clone(), summand };
-        [None].into_iter().chain(summands.map(Some)).map(aggregate).collect()
-    }
-
-    /// Lists the aggregates over the rows that name a row of this entity.
-    pub(crate) fn referrers(&self, all: &[Self]) -> Vec<Aggregate> {
-        let mut aggregates = Vec::new();
-        // A log may lack any message, so nothing follows from their number.
-        for other in all.iter().filter(|other| !other.is_log()) {
-            for link in other.links.iter().filter(|link| link.entity == self.row.entity) {
-                // A row with the same key is one of the links of this row.
-                if link.key.root == ROW && link.key != column(ROW, Slot::Key) {
-                    let key = Expr::Path(moved(&link.key, Root::Bound(1)));
-                    let names_row = compare(Comparison::Eq, &key, &Expr::Path(column(ROW, Slot::Key)));
-                    aggregates.extend(other.aggregates(1, Some(&names_row)));
-                }
-            }
-        }
-        aggregates
-    }
-
+    /// Adds the guesses about one row. The order matters, since `guesses` has limited room. `all` has the vocabulary of
+    /// each entity.
     pub fn guess(&self, all: &[Self], breadth: Breadth, guesses: &mut Guesses) {
-        let BoundRow { system, entity, .. } = self.row;
-        for flag in flags_of(system, entity, &ROW) {
-            // With two values, excluding one is the same as having the other.
-            let excluded = flag.iter().filter_map(|value| match value {
-                Expr::Compare(_, field, variant) if flag.len() > 2 => Some(compare(Comparison::Ne, field, variant)),
-                _ => None,
-            });
-            guesses.add(flag.iter().cloned().chain(excluded));
-        }
+        let system = self.row.system;
+        self.guess_flags(guesses);
         self.links.iter().for_each(|link| self.guess_link(link, guesses));
         self.numbers().for_each(|term| guess_constant(term, 0, guesses));
-        for (own, other) in self.versions() {
-            guesses.add([compare(Comparison::Le, &own, &compute(Arithmetic::Add, other, int(1)))]);
-        }
-        if self.has_logs() {
-            // A message can fix the key of the row that it creates, as an idempotency key does.
-            let keys = self.terms.iter().filter(|term| term.sort == ValueSort::Int && term.is_identity);
-            keys.filter(|key| key.range.0 >= 0).for_each(|key| guess_constant(key, 0, guesses));
-        }
+        self.guess_for_messages(guesses);
         // A stored instant lies in the past.
         for term in self.terms.iter().filter(|term| term.sort == ValueSort::Instant && system.reads_clock()) {
             guesses.add([compare(Comparison::Le, &millis(term.expr.clone()), &Expr::Time(Time::Now))]);
@@ -197,11 +162,7 @@ impl<'s> Vocabulary<'s> {
         if self.has_lists {
             self.guess_lists(guesses);
         }
-        for aggregate in self.referrers(all) {
-            for states in all[aggregate.entity.0].state_sets() {
-                self.guess_aggregate(&Aggregate { states, ..aggregate.clone() }, breadth, guesses);
-            }
-        }
+        self.guess_aggregates(all, breadth, guesses);
         if breadth != Breadth::Narrow {
             self.guess_across_widths(guesses);
             self.numbers().for_each(|term| guesses.add(self.limits_of(term)));
@@ -210,6 +171,31 @@ impl<'s> Vocabulary<'s> {
             for (index, one) in self.numbers().enumerate() {
                 self.numbers().skip(index + 1).for_each(|other| self.guess_total(one, other, guesses));
             }
+        }
+    }
+
+    /// Guesses the values of Booleans and enums, and the presence of optional fields.
+    fn guess_flags(&self, guesses: &mut Guesses) {
+        let BoundRow { system, entity, .. } = self.row;
+        for flag in flags_of(system, entity, &ROW) {
+            // With two values, excluding one is the same as having the other.
+            let excluded = flag.iter().filter_map(|value| match value {
+                Expr::Compare(_, field, variant) if flag.len() > 2 => Some(compare(Comparison::Ne, field, variant)),
+                _ => None,
+            });
+            guesses.add(flag.iter().cloned().chain(excluded));
+        }
+    }
+
+    /// Guesses, in a system with messages, that a version is at most one ahead of the other side, and whether a key is 0.
+    fn guess_for_messages(&self, guesses: &mut Guesses) {
+        for (own, other) in self.versions() {
+            guesses.add([compare(Comparison::Le, &own, &compute(Arithmetic::Add, other, int(1)))]);
+        }
+        if self.has_logs() {
+            // A message can fix the key of the row that it creates, as an idempotency key does.
+            let keys = self.terms.iter().filter(|term| term.sort == ValueSort::Int && term.is_identity);
+            keys.filter(|key| key.range.0 >= 0).for_each(|key| guess_constant(key, 0, guesses));
         }
     }
 
@@ -256,13 +242,16 @@ impl<'s> Vocabulary<'s> {
             // The comparisons of two values are guessed anyway.
             (Some(_), Some(_), _)
             | (_, _, Expr::Literal(Literal::List(_) | Literal::Json(_) | Literal::Record(..))) => {}
+            // The loop below compares a number with the constant.
             (Some(term), _, Expr::Literal(_)) if term.is_number() => {}
-            _ if is_computed(left) || is_computed(right) || !COMPARISONS[..2].contains(order) => {
+            _ if is_computed(left) || is_computed(right) || !EQUALITIES.contains(order) => {
                 // `a < b + 1` is only a clumsy form of another guess.
                 let adds_one = condition
                     .contains(|part| matches!(part, Expr::Arithmetic(_, _, one) if small_factor(one) == Some(1)));
-                guesses
-                    .add(COMPARISONS[..if adds_one { 4 } else { 6 }].iter().map(|order| compare(*order, left, right)));
+                let orders = COMPARISONS
+                    .into_iter()
+                    .filter(|order| !(adds_one && matches!(order, Comparison::Lt | Comparison::Gt)));
+                guesses.add(orders.map(|order| compare(order, left, right)));
             }
             _ => guesses.add([condition.clone(), compare(order.negated(), left, right)]),
         }
@@ -290,7 +279,9 @@ impl<'s> Vocabulary<'s> {
             }
         });
         let computes = condition.contains(|part| is_aggregate(part) || matches!(part, Expr::Arithmetic(..)));
-        if !computes || condition.uses_time() || products > 2 || factors.len() <= products {
+        // `factors` has 1, and an entry for each product with a small constant.
+        let has_other_product = factors.len() <= products;
+        if !computes || condition.uses_time() || products > 2 || has_other_product {
             return;
         }
         for (low, high) in [(left, right), (right, left)] {
@@ -317,43 +308,6 @@ impl<'s> Vocabulary<'s> {
             Expr::Convert(_, inner) => self.as_int(inner),
             _ if self.terms.iter().any(|term| term.expr == *number && term.ty == Some(Type::Int)) => number.clone(),
             _ => Expr::Convert(None, number.clone().into()),
-        }
-    }
-
-    /// Guesses that some row names this one, and that a field or a constant limits such rows. Equations have a module of their own.
-    fn guess_aggregate(&self, aggregate: &Aggregate, breadth: Breadth, guesses: &mut Guesses) {
-        let system = self.row.system;
-        let total = aggregate.term(system);
-        if aggregate.summand.is_none() && breadth == Breadth::Wide {
-            guesses.add([Expr::Quantified {
-                all: false,
-                entity: aggregate.entity,
-                body: aggregate.rows(system).condition,
-            }]);
-        }
-        for term in self.numbers().filter(|term| !total.comparisons(term, system).is_empty()) {
-            // A counter that saturates falls behind the rows that it counts.
-            let orders = [Comparison::Eq, Comparison::Le, Comparison::Ge];
-            let orders = &orders[..if self.saturates(&self.as_int(&term.expr)) { 3 } else { 2 }];
-            guesses.add(orders.iter().map(|order| compare(*order, &total.expr, &term.expr)));
-            if breadth == Breadth::Wide {
-                self.guess_total(&total, term, guesses);
-            }
-        }
-
-        // The limit of a rule often holds for the rows in earlier states too, which the guards count.
-        for condition in &self.restated.of_rules {
-            let Expr::Compare(order, limited, limit) = condition else { continue };
-            let is_alike = match (&**limited, &total.expr) {
-                (Expr::Count(one), Expr::Count(other)) => one.entity == other.entity,
-                (Expr::Sum(path, one), Expr::Sum(summand, other)) => one.entity == other.entity && path == summand,
-                _ => false,
-            };
-            // A `never` states the opposite of its limit.
-            let order = if matches!(order, Comparison::Lt | Comparison::Ge) { Comparison::Lt } else { Comparison::Le };
-            if is_alike && matches!(**limit, Expr::Literal(_)) {
-                guesses.add([compare(order, &total.expr, limit)]);
-            }
         }
     }
 

@@ -1,4 +1,7 @@
 //! The values of a row as expressions, and the conditions under which an expression can be read.
+//!
+//! A guessed invariant may read an optional value or another row only after *presence tests*. For example,
+//! `Room[a.room].size > 0` needs `a.room is some` if that field is optional, and `Room[a.room] is some`.
 
 use selvedge_spec::internal::places::{ValueSort, sort_of};
 use selvedge_spec::internal::rust_integer_range;
@@ -52,9 +55,9 @@ impl RowValue {
         match (&self.ty, &other.ty) {
             _ if self.expr == other.expr => &[],
             (Some(one), Some(two)) if !system.are_interchangeable(one, two) => &[],
-            (Some(Type::Ref(_)), Some(_)) | (Some(_), Some(Type::Ref(_))) => &COMPARISONS[..2],
+            (Some(Type::Ref(_)), Some(_)) | (Some(_), Some(Type::Ref(_))) => &EQUALITIES,
             (Some(_), Some(_)) if matches!(self.sort, ValueSort::Int | ValueSort::Instant) => &COMPARISONS,
-            (Some(_), Some(_)) => &COMPARISONS[..2],
+            (Some(_), Some(_)) => &EQUALITIES,
             _ if self.is_number() && other.is_number() => &COMPARISONS,
             _ => &[],
         }
@@ -63,6 +66,8 @@ impl RowValue {
 
 pub(crate) const COMPARISONS: [Comparison; 6] =
     [Comparison::Eq, Comparison::Ne, Comparison::Le, Comparison::Ge, Comparison::Lt, Comparison::Gt];
+
+pub(crate) const EQUALITIES: [Comparison; 2] = [Comparison::Eq, Comparison::Ne];
 
 /// The comparisons that do not test for equality.
 pub(crate) const ORDERS: [Comparison; 4] = [Comparison::Le, Comparison::Ge, Comparison::Lt, Comparison::Gt];
@@ -136,23 +141,21 @@ pub(crate) fn terms_of(system: &System, entity: EntityId, root: &Root, has_lists
     for (path, field) in fields {
         let (sort, range) = sort_of(system, &field.ty);
         let is_in_key = record_keys.iter().any(|key| path != *key && path.steps.starts_with(&key.steps));
-        match (system.underlying_type(&field.ty), sort) {
+        let ty = system.underlying_type(&field.ty);
+        let is_list = matches!(ty, Type::List(_) | Type::Set(_));
+        let is_comparable = match sort {
+            ValueSort::Bool | ValueSort::Enum | ValueSort::Int | ValueSort::Instant => true,
             // A key is compared as a whole. Guesses about each of its strings would be many, and mostly say the same.
-            (_, ValueSort::Record) if record_keys.contains(&path) => {
-                let ty = Some(field.ty.clone());
-                terms.push(RowValue { expr: Expr::Path(path), ty, sort, range, is_identity: true });
-            }
-            (_, ValueSort::Unordered) if is_in_key => {}
-            (Type::List(_) | Type::Set(_), _) => {
-                if has_lists {
-                    terms.push(RowValue::count(Elements::length(path).into()));
-                }
-            }
-            (ty, ValueSort::Record | ValueSort::Unordered) if *ty != Type::String => {}
-            _ => {
-                let is_identity = matches!(field.ty, Type::Ref(_)) || path.steps[0] == Step::Slot(Slot::Key);
-                terms.push(RowValue { expr: Expr::Path(path), ty: Some(field.ty.clone()), sort, range, is_identity });
-            }
+            ValueSort::Record => record_keys.contains(&path),
+            ValueSort::Unordered => *ty == Type::String && !is_in_key,
+        };
+
+        if is_comparable {
+            let is_identity =
+                sort == ValueSort::Record || matches!(field.ty, Type::Ref(_)) || path.steps[0] == Step::Slot(Slot::Key);
+            terms.push(RowValue { expr: Expr::Path(path), ty: Some(field.ty.clone()), sort, range, is_identity });
+        } else if is_list && has_lists && !is_in_key {
+            terms.push(RowValue::count(Elements::length(path).into()));
         }
     }
     terms
@@ -203,7 +206,16 @@ pub(crate) fn moved(path: &Path, root: Root) -> Path {
     Path { root, steps: path.steps.clone() }
 }
 
-/// A bound row, for which expressions are built.
+/// The way in which an expression uses the end of a path.
+#[derive(Clone, Copy, PartialEq)]
+enum PathUse {
+    /// It reads the value, which must be present.
+    Value,
+    /// It only asks `is some` or `is none`.
+    Presence,
+}
+
+/// The row that a quantifier binds. `depth` is the number of enclosing quantifiers.
 #[derive(Clone, Copy)]
 pub struct BoundRow<'s> {
     pub system: &'s System,
@@ -216,8 +228,9 @@ impl BoundRow<'_> {
         Root::Bound(self.depth)
     }
 
-    /// Returns the conjunction that the row is in some states and satisfies some conditions, with the tests that make
-    /// these conditions and `read` readable.
+    /// Lists the conjuncts that select a row: it is in one of the `states`, and satisfies the `conditions`. Each
+    /// condition follows its presence tests. The presence tests of `read`, which the caller will evaluate for the row,
+    /// come last.
     pub fn selection(self, states: &BTreeSet<StateId>, conditions: &[&Expr], read: Option<&Expr>) -> Vec<Expr> {
         let mut parts = Vec::new();
         if states.len() < self.system.entity(self.entity).states.len() {
@@ -235,38 +248,55 @@ impl BoundRow<'_> {
         Rows { entity: self.entity, condition: conjunction(self.selection(states, conditions, read)).into() }
     }
 
-    /// Adds the tests that the optional values and other rows are present which an expression reads through this row.
+    /// Adds the presence tests for everything that an expression reads through this row.
     pub(crate) fn require(self, expr: &Expr, tests: &mut Vec<Expr>) {
         expr.visit(&mut |part| match part {
-            Expr::Path(path) | Expr::Sum(path, _) | Expr::Unique(path, _) => _ = self.require_path(path, true, tests),
-            Expr::Is(path, _) => _ = self.require_path(path, false, tests),
-            Expr::In(Root::Other(lookup), _) | Expr::Exists(Root::Other(lookup), _) => {
-                self.require_path(&lookup.key, true, tests);
+            Expr::Path(path) | Expr::Sum(path, _) | Expr::Unique(path, _) => {
+                self.require_path(path, PathUse::Value, tests);
             }
-            Expr::Elements(elements) => _ = self.require_path(&elements.list, true, tests),
+            Expr::Is(path, _) => self.require_path(path, PathUse::Presence, tests),
+            Expr::In(Root::Other(lookup), _) | Expr::Exists(Root::Other(lookup), _) => {
+                self.require_path(&lookup.key, PathUse::Value, tests);
+            }
+            Expr::Elements(elements) => self.require_path(&elements.list, PathUse::Value, tests),
             _ => {}
         });
     }
 
-    /// Adds the tests for the way to a value, and for the value itself if it `is_read`. Returns false if the path starts
-    /// at another variable, whose quantifier has its own tests.
-    fn require_path(self, path: &Path, is_read: bool, tests: &mut Vec<Expr>) -> bool {
-        let entity = match &path.root {
+    /// Returns false if a root is reached from another variable, whose quantifier has its own presence tests.
+    fn leads_to(self, root: &Root) -> bool {
+        match root {
+            Root::Other(lookup) => self.leads_to(&lookup.key.root),
             Root::Key(_, key) => {
                 let mut is_own = true;
                 key.visit_paths(&mut |part| {
                     is_own &= matches!(part.root, Root::Other(_) | Root::Key(..)) || part.root == self.root();
                 });
-                self.require(key, tests);
-                return is_own;
+                is_own
             }
-            Root::Other(lookup) if self.require_path(&lookup.key, true, tests) => {
-                add_new(tests, Expr::Exists(path.root.clone(), true));
-                lookup.entity
+            _ => *root == self.root(),
+        }
+    }
+
+    /// Adds the presence tests for a path: first for the row at its root, and then for its fields.
+    fn require_path(self, path: &Path, usage: PathUse, tests: &mut Vec<Expr>) {
+        match &path.root {
+            // A computed key, as in `Node[a.node + 1]`, is no row. Only its operands can be absent.
+            Root::Key(_, key) => self.require(key, tests),
+            Root::Other(lookup) => {
+                self.require_path(&lookup.key, PathUse::Value, tests);
+                if self.leads_to(&path.root) {
+                    add_new(tests, Expr::Exists(path.root.clone(), true));
+                    self.require_fields(lookup.entity, path, usage, tests);
+                }
             }
-            root if *root == self.root() => self.entity,
-            _ => return false,
-        };
+            root if *root == self.root() => self.require_fields(self.entity, path, usage, tests),
+            _ => {}
+        }
+    }
+
+    /// Adds a presence test for each optional field along a path from a row of an entity.
+    fn require_fields(self, entity: EntityId, path: &Path, usage: PathUse, tests: &mut Vec<Expr>) {
         let entity = self.system.entity(entity);
         let mut field = &entity.key;
         for (index, step) in path.steps.iter().enumerate() {
@@ -275,45 +305,15 @@ impl BoundRow<'_> {
                 (Step::Field(index), Some(TypeKind::Record(fields))) => &fields[*index],
                 _ => field,
             };
-            if field.optional && (is_read || index + 1 < path.steps.len()) {
+            if field.optional && (usage == PathUse::Value || index + 1 < path.steps.len()) {
                 add_new(tests, Expr::Is(Path { root: path.root.clone(), steps: path.steps[..=index].to_vec() }, true));
             }
         }
-        true
     }
 }
 
 pub(crate) fn add_new<T: PartialEq>(list: &mut Vec<T>, item: T) {
     if !list.contains(&item) {
         list.push(item);
-    }
-}
-
-/// A count or a sum over some rows of an entity.
-#[derive(Clone, PartialEq)]
-pub(crate) struct Aggregate {
-    pub entity: EntityId,
-    /// The depth of its variable: 1 inside a guess about a row, and 0 in one about the world.
-    pub depth: usize,
-    pub states: BTreeSet<StateId>,
-    /// Further conditions: that the row names the one of the guess, and a flag.
-    pub conditions: Vec<Expr>,
-    /// The value to add up; `None` for a count.
-    pub(crate) summand: Option<RowValue>,
-}
-
-impl Aggregate {
-    pub(crate) fn rows(&self, system: &System) -> Rows {
-        let row = BoundRow { system, entity: self.entity, depth: self.depth };
-        let conditions: Vec<_> = self.conditions.iter().collect();
-        row.rows(&self.states, &conditions, self.summand.as_ref().map(|summand| &summand.expr))
-    }
-
-    pub(crate) fn term(&self, system: &System) -> RowValue {
-        let rows = self.rows(system);
-        match self.summand.as_ref().and_then(|summand| Some((summand, summand.path()?))) {
-            Some((summand, path)) => RowValue { expr: Expr::Sum(path.clone(), rows), ..summand.clone() },
-            None => RowValue::count(Expr::Count(rows)),
-        }
     }
 }

@@ -1,4 +1,10 @@
 //! Translates the conditions and the values of one clause.
+//!
+//! A Horn clause says: if a reachable row satisfies the *body* (the guards), then the *head* (the row after the step)
+//! is reachable. The row is a tuple of integer variables. An input, or anything without an encoding, becomes a further
+//! variable, an *unknown*. The clauses only suggest invariants, so they may be imprecise.
+//!
+//! For a step, call `select` and then `answer`, and finish with `with_head` or `into_goal`.
 
 use super::{Formula, HornClause, Number, RowFacts, RowPart, RowTuple};
 use crate::guesses::terms::{ROW, column, compare, element, over, sought_element};
@@ -13,19 +19,25 @@ use std::collections::BTreeMap;
 const ZERO: Number = Number::Constant(0);
 const ONE: Number = Number::Constant(1);
 
+/// The index of the variable for the state of the row.
+const STATE: usize = 0;
+
 /// One clause in the making.
 #[derive(Clone)]
 pub(super) struct ClauseBuilder<'t> {
     tuple: &'t RowTuple<'t>,
     command: Option<&'t Command>,
-    /// The way in which conditions and values read the row.
+    /// The root by which expressions read the row. It is `ROW` until `select` or `condition_on_step` changes it.
     root: Root,
+    /// False if the step creates the row.
     has_row: bool,
     facts: &'t RowFacts,
-    /// The row that a rule about the step reads as `after`.
+    /// The row that a rule about the step reads as `after`. `condition_on_step` sets it.
     after: Vec<Number>,
-    /// The variables for the inputs, and for all that has no encoding.
+    /// The unknown for each expression that has one.
     unknowns: BTreeMap<Expr, Number>,
+    /// The number of variables so far: those of the row, and the unknowns.
+    variable_count: usize,
     known: Vec<Formula>,
     body: Vec<Formula>,
 }
@@ -45,6 +57,7 @@ impl<'t> ClauseBuilder<'t> {
             facts,
             after: Vec::new(),
             unknowns: BTreeMap::new(),
+            variable_count: tuple.variables.len(),
             known: Vec::new(),
             body: Vec::new(),
         };
@@ -70,12 +83,8 @@ impl<'t> ClauseBuilder<'t> {
         Self { command, ..clause }
     }
 
-    fn variable_count(&self) -> usize {
-        self.tuple.variables.len() + self.unknowns.len()
-    }
-
     pub(super) fn with_head(self, head: Option<Vec<Number>>) -> HornClause {
-        let variable_count = self.variable_count();
+        let variable_count = self.variable_count;
         HornClause { has_row: self.has_row, variable_count, known: self.known, body: Formula::All(self.body), head }
     }
 
@@ -199,11 +208,11 @@ impl<'t> ClauseBuilder<'t> {
             Expr::Implies(premise, conclusion) => {
                 Formula::Any(vec![self.condition(premise).has_value(false), self.condition(conclusion)])
             }
-            Expr::Exists(root, exists) if self.variable_of(root, 0).is_some() => {
+            Expr::Exists(root, exists) if self.variable_of(root, STATE).is_some() => {
                 Formula::constant(self.has_row == *exists)
             }
             Expr::In(root, _) if *root == self.root && !self.has_row => Formula::constant(false),
-            Expr::In(root, states) if let Some(state) = self.variable_of(root, 0) => {
+            Expr::In(root, states) if let Some(state) = self.variable_of(root, STATE) => {
                 Formula::Any(states.iter().map(|it| state.clone().compared(Comparison::Eq, it.0 as i128)).collect())
             }
             Expr::Is(path, false) => self.condition(&Expr::Is(path.clone(), true)).has_value(false),
@@ -267,7 +276,7 @@ impl<'t> ClauseBuilder<'t> {
             return variable.clone();
         }
 
-        let variable = Number::Variable(self.variable_count());
+        let variable = self.any_number();
         self.unknowns.insert(expr.clone(), variable.clone());
         if let Expr::Path(path) = expr
             && let Some(input) = self.input(path)
@@ -277,10 +286,10 @@ impl<'t> ClauseBuilder<'t> {
         variable
     }
 
+    /// Adds an unknown.
     fn any_number(&mut self) -> Number {
-        // No expression of a declaration reads such a variable.
-        let root = Root::Bound(usize::MAX - self.unknowns.len());
-        self.unknown(&Expr::Exists(root, true))
+        self.variable_count += 1;
+        Number::Variable(self.variable_count - 1)
     }
 }
 

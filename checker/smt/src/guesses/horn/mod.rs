@@ -32,7 +32,7 @@ use selvedge_spec::ir::{
 };
 use std::collections::BTreeSet;
 
-/// The most values of an enum that the clauses follow.
+/// The maximum number of values of an enum that the clauses follow.
 const MAX_VARIANTS: i128 = 16;
 
 /// The rows of an entity as tuples of integers.

@@ -2,13 +2,16 @@
 //!
 //! A guard reserves `dose * cycles`, and each cycle uses up one dose. With a variable `p` for that product, `cycles - 1` turns `p`
 //! into `p - dose`. So the invariant `supply >= p` is linear.
+//!
+//! The variables of a Horn clause are indices: first the `width` variables of the row, then the inputs. Its *head* is
+//! the row after the step. The products are inserted between the two groups, so the inputs shift.
 
 use super::{Formula, HornClause, Meaning, Number, RowPart, RowTuple, Variable};
 use selvedge_spec::internal::compute;
 use selvedge_spec::ir::{Arithmetic, Comparison};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most parts of two factors that are multiplied out.
+/// The maximum number of parts of two factors that are multiplied out.
 const MAX_PARTS: usize = 24;
 
 /// The factors of a product, in ascending order.
@@ -46,7 +49,7 @@ fn multiplied_fields(clause: &HornClause, width: usize) -> Vec<Pair> {
     pairs
 }
 
-/// The products follow the other variables of the row.
+/// Restates a clause with a variable for the product of each pair.
 fn restated(clause: &HornClause, width: usize, pairs: &[Pair]) -> HornClause {
     let mut variable_count = clause.variable_count + pairs.len();
     let shifted: Vec<_> = (0..width).chain(width + pairs.len()..variable_count).map(Number::Variable).collect();

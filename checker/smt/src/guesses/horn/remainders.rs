@@ -2,6 +2,10 @@
 //!
 //! A column grows by 4 while it is below 76. It never exceeds 76, but only because it is a multiple of 4. If `4 * q + r` takes its
 //! place, that reason is the equation `r == 0`.
+//!
+//! The variables of a Horn clause are indices: first the `width` variables of the row, then the inputs. Its *head* is
+//! the row after the step. `r` keeps the index of the replaced variable, and `q` is inserted before the inputs. A
+//! *stride* is a constant that a step adds to a variable, here 4.
 
 use super::{Formula, HornClause, Meaning, Number, RowPart, RowTuple, Variable};
 use crate::guesses::equations::greatest_common_divisor;
@@ -141,7 +145,7 @@ impl Division {
         HornClause { has_row: clause.has_row, variable_count, known, body: Formula::All(body), head }
     }
 
-    /// Makes a variable the remainder of its former value. Returns its new range.
+    /// Replaces the variable `r` in `value` by `divisor * quotient + r`. Returns the formula for the range of `r`.
     fn divide(&self, value: &mut Number, quotient: usize) -> Formula {
         let remainder = value.clone();
         let multiple = self.with_divisor(Arithmetic::Mul, Number::Variable(quotient));
