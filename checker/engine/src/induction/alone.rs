@@ -1,4 +1,7 @@
 //! Induction without the searches, for callers that search in their own way.
+//!
+//! `selvedge migrate` is such a caller. *Inference* guesses auxiliary invariants for the rules that are not inductive
+//! by themselves.
 
 use super::{Prover, ProverState};
 use crate::declaration::{CommandError, Declaration};
@@ -35,6 +38,7 @@ pub enum Induction {
 pub fn prove_by_induction(declaration: &Declaration, options: &Options) -> Result<Vec<Induction>, String> {
     let task = ProofTask::new(Inference::Plain);
 
+    // Take the system without the hidden rows for messages, and let any client send any command. That only adds runs.
     let is_lowered = declaration.system.commands.iter().any(|command| command.inbox.is_some());
     let written = if is_lowered { declaration.system.as_declared() } else { &declaration.system };
     let mut system = System { declared: None, ..written.clone() };
@@ -49,21 +53,21 @@ pub fn prove_by_induction(declaration: &Declaration, options: &Options) -> Resul
 /// The guesses that an induction may try.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Inference {
-    /// None.
+    /// No guesses.
     None,
-    /// Those of the proof file, and the few about the values that matter most to a rule.
+    /// The invariants of the proof file, and a few guesses about the values that matter most to a rule.
     Narrow,
-    /// The plain ones. A rule that they leave open is often false.
+    /// Also guesses about all values of one row. A rule that they leave open is often false.
     Plain,
     /// All that `selvedge check` tries.
     Wide,
 }
 
-/// The wishes of a caller that needs to know on what the proofs rest.
+/// The rules to prove, and the invariants that their proofs may use.
 #[derive(Clone, Copy)]
 #[expect(missing_debug_implementations, reason = "it consists of functions")]
 pub struct ProofTask<'a> {
-    /// The guesses.
+    /// The range of invariants to guess.
     pub inference: Inference,
     /// True for the rules whose proofs matter. The others are lemmas.
     pub is_goal: &'a dyn Fn(&Rule) -> bool,
@@ -86,8 +90,8 @@ impl ProofTask<'_> {
 pub struct Proofs {
     /// The result for each declared rule.
     pub rules: Vec<Induction>,
-    /// Conditions that every step keeps true together. The proved goals hold from each world on that satisfies them and
-    /// has its types and facts.
+    /// Conditions that are inductive together. If a world satisfies them and has its types and facts, the proved goals
+    /// hold in it and in all later worlds.
     pub invariants: Vec<Expr>,
     /// The further such conditions that read emitted messages or outside rows, as text.
     pub beyond_service: Vec<String>,
@@ -112,7 +116,7 @@ impl Proofs {
     }
 }
 
-/// Does the same as [`prove_by_induction`], but follows messages, and also returns the invariants of the proofs.
+/// Proves rules like [`prove_by_induction`], but follows messages, and also returns the invariants of the proofs.
 ///
 /// # Errors
 /// As [`prove_by_induction`].

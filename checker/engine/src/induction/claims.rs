@@ -59,6 +59,16 @@ impl<'a> InductiveClaim<'a> {
         Self::auxiliary(name, ClaimBody::World(condition, true))
     }
 
+    /// Claims a guessed invariant. It has no name until the inference selects it for a proof.
+    pub(super) fn guess(condition: Expr) -> Self {
+        Self::invariant(String::new(), condition)
+    }
+
+    /// Returns true for a guessed invariant that has no name yet.
+    pub(super) fn is_guess(&self) -> bool {
+        self.name.is_empty()
+    }
+
     pub(super) fn timers_advance() -> Self {
         Self::auxiliary(TimerRule::TimersAdvance.name().to_owned(), ClaimBody::TimersAdvance)
     }
@@ -77,7 +87,7 @@ impl<'a> InductiveClaim<'a> {
         self.assumption_at(script, Moment::Before)
     }
 
-    fn assumption_at(&self, script: &mut SmtScript<'_>, moment: Moment) -> Option<String> {
+    pub(super) fn assumption_at(&self, script: &mut SmtScript<'_>, moment: Moment) -> Option<String> {
         match &self.body {
             // The script has no term for the time at which the command was issued.
             ClaimBody::World(condition, _) if moment == Moment::Issued && condition.reads_clock() => None,
@@ -160,8 +170,8 @@ impl<'a> InductiveClaim<'a> {
         matches!(self.body, ClaimBody::Step(_) | ClaimBody::TimersAdvance)
     }
 
-    /// Returns true if the claim counts or adds rows, or asks for a row that no key names. As an assumption, it brings
-    /// further rows into a question, with which all others are instantiated.
+    /// Returns true if the claim counts or adds rows, or asks for a row that no key names. Assuming it brings further
+    /// rows into a question, and the solver instantiates all other assumptions with these rows too.
     pub(super) fn is_costly(&self) -> bool {
         matches!(&self.body, ClaimBody::World(condition, value) if brings_rows(condition, *value))
     }
@@ -199,6 +209,7 @@ impl<'a> InductiveClaim<'a> {
         outcome: OutcomeId,
         scope: &TermScope,
     ) -> Option<String> {
+        // The script sets this flag again if the formula below reads something that the step writes.
         script.reads_changes = false;
         let broken = match &self.body {
             // The other rows satisfy the claim before the step, and it reads nothing else. Z3 often gives up on arithmetic
@@ -275,41 +286,8 @@ pub(super) fn asks_for_row(condition: &Expr, value: bool) -> bool {
     }
 }
 
-/// Asserts that the world before the step satisfies some claims. This comes last, because they are instantiated with
-/// the keys named so far. Leaving out a claim only admits more worlds.
-pub(super) fn assume<'c>(script: &mut SmtScript<'_>, claims: impl IntoIterator<Item = &'c InductiveClaim<'c>>) {
-    assume_if(script, claims.into_iter().map(|claim| (None, claim)).collect());
-}
-
-/// Does the same as [`assume`], but a claim with the number 7 is assumed only if the new Boolean `a7` is true.
-pub(super) fn assume_if(script: &mut SmtScript<'_>, mut claims: Vec<(Option<usize>, &InductiveClaim<'_>)>) {
-    let moments: &[_] = if script.has_basis { &[Moment::Before, Moment::Issued] } else { &[Moment::Before] };
-    for number in claims.iter().filter_map(|(number, _)| *number) {
-        script.text += &format!("(declare-const a{number} Bool)\n");
-    }
-
-    // A claim about all rows of an entity that nothing reads cannot help: it is true if that entity has no rows.
-    let matters = |script: &SmtScript<'_>, claim: &InductiveClaim<'_>| {
-        script.is_finite || claim.subject().is_none_or(|entity| script.is_read[entity.0])
-    };
-    // An assumption can read further entities, so the claims that were passed over are tested again.
-    while let Some(next) = claims.iter().position(|(_, claim)| matters(script, claim)) {
-        let (number, claim) = claims.remove(next);
-        for moment in moments {
-            let Some(formula) = script.attempt(|script| claim.assumption_at(script, *moment)).flatten() else {
-                continue;
-            };
-            match number {
-                Some(number) => script.assert(&format!("(=> a{number} {formula})")),
-                None => script.assert(&formula),
-            }
-        }
-    }
-    script.relate_sums();
-}
-
-/// Asserts that the world after the step satisfies the auxiliary invariants among some claims. Only the proof of a rule may
-/// assume that: their own proofs do not, so the argument has no cycle.
+/// Asserts that the world after the step satisfies the auxiliary invariants among some claims. Only the proof of a rule
+/// may call this. The proofs of the auxiliary invariants do not, so the argument has no cycle.
 pub(super) fn assume_invariants_after(script: &mut SmtScript<'_>, claims: &[InductiveClaim<'_>]) {
     for claim in claims.iter().filter(|claim| claim.rule.is_none() && !claim.is_costly()) {
         if claim.condition().is_some_and(|condition| !condition.reads_clock())
@@ -338,7 +316,7 @@ impl<'a> Prover<'_, 'a> {
 
         for (index, entity) in system.entities.iter().enumerate() {
             for (field, declared) in entity.fields.iter().enumerate() {
-                // A caller without a report would have to test this on stored rows.
+                // A migration, which makes no report, would have to test this claim on stored rows.
                 if self.evidence.has_report
                     && let Some(is_whole) = whole_millisecond(system, EntityId(index), FieldId(field))
                 {

@@ -1,6 +1,9 @@
 //! Asks whether a condition can hold in any world, reachable or not.
+//!
+//! The condition becomes the only guard of the only command. A first question, about any number of rows, can prove that
+//! it never holds. A second question, about a few rows, gives example values.
 
-use super::solver::SmtSolver;
+use super::solver::{SmtSolver, SolverAnswer};
 use crate::options::Options;
 use crate::support::Instant;
 use selvedge_smt::encoding::formula::Moment;
@@ -11,7 +14,7 @@ use selvedge_spec::internal::places::{MAX_PLACES, ValuePlaces, ValueSort};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Command, CommandId, EntityId, Expr, Field, OutcomeId, Path, Root, Step, System, Type};
 
-/// The most rows of each entity in a world from which values are read.
+/// The maximum number of rows of each entity in a world from which values are read.
 const MAX_ROWS: usize = 3;
 
 /// The answer of Z3 about a condition.
@@ -56,17 +59,18 @@ impl<'a> ConditionSolver<'a> {
             return Err(format!("the encoding for Z3 does not cover {construct}"));
         }
         let answer = self.0.is_satisfiable(&any.text)?;
-        if answer == Some(false) {
+        if answer == SolverAnswer::Unsat {
             return Ok(Satisfiability::Never);
         }
 
         let mut small = encode(&places, Some(&vec![MAX_ROWS; system.entities.len()]));
-        if self.0.is_satisfiable(&small.text)? == Some(true) {
+        if self.0.is_satisfiable(&small.text)? == SolverAnswer::Sat {
             return Ok(Satisfiability::Possible(self.values(&mut small)));
         }
-        match answer {
-            Some(_) => Ok(Satisfiability::Possible(Vec::new())),
-            None => Err("Z3 gave up".to_owned()),
+        if answer == SolverAnswer::Sat {
+            Ok(Satisfiability::Possible(Vec::new()))
+        } else {
+            Err("Z3 gave up".to_owned())
         }
     }
 

@@ -4,10 +4,12 @@
 //! the world more plausible or easier to read, and is given up if it excludes the step.
 
 use super::Prover;
-use super::claims::{InductiveClaim, StepId, assume, assume_if};
+use super::assumptions::{assume, assume_if};
+use super::claims::{InductiveClaim, StepId};
 use super::model::SolverModel;
 use super::proof::FailedClaim;
 use super::session::SmtSession;
+use super::solver::SolverAnswer;
 use crate::report::{FirstRowReport, describe_path_from, first_rows_text, instant_text, skew_text};
 use crate::simulation::tenants::has_several_tenants;
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, PathStep};
@@ -20,10 +22,10 @@ use selvedge_spec::interpret::{self, Input, Row, World, wire};
 use selvedge_spec::ir::{CLOCK_START, EntityId, Type};
 use std::sync::Arc;
 
-/// The most rows of each entity that a step and a claim name in a small world.
+/// The maximum number of rows of each entity that a step and a claim name in a small world.
 const MAX_NAMED: usize = 3;
 
-/// The most further rows of each entity.
+/// The maximum number of further rows of each entity.
 pub(super) const MAX_SPARE: usize = 2;
 
 /// The work for one question.
@@ -32,7 +34,7 @@ const QUESTION_WORK: u64 = 500_000;
 /// The work for all questions about one claim.
 const CLAIM_WORK: u64 = 3_000_000;
 
-/// The most elements of a list that are printed.
+/// The maximum number of elements of a list that are printed.
 const MAX_SHOWN: usize = 16;
 
 const NANOS_PER_MILLI: i128 = 1_000_000;
@@ -44,8 +46,10 @@ pub(super) struct ShownStep {
     pub(super) numbers: Vec<i128>,
 }
 
-/// Returns the number of rows of each entity for a small world in which to seek the step of a script: those that it
-/// names, one of each entity that it reads or that these refer to, and some spare ones.
+/// Chooses the number of rows of each entity for a small world in which to seek the step of a script.
+///
+/// The world has a row for each key that the script names, at least one row of each entity that is read or referred to,
+/// and `spare` further rows of each entity that is not a log of messages.
 pub(super) fn rows_for_step(script: &SmtScript<'_>, claim: &InductiveClaim<'_>, spare: usize) -> Vec<usize> {
     let places = script.places;
     let system = places.system;
@@ -71,8 +75,8 @@ pub(super) fn rows_for_step(script: &SmtScript<'_>, claim: &InductiveClaim<'_>, 
 }
 
 impl<'a> Prover<'_, 'a> {
-    /// Describes a simple world from which a step breaks a claim, or says why there is none. The world satisfies the
-    /// proved ones of some claims, and as many of the others as it can.
+    /// Describes a simple world from which a step breaks the failed claim, or says why none was found. The world
+    /// satisfies all proved `claims`, and as many of the unproved ones as it can.
     pub(super) fn counterexample(
         &self,
         session: &mut SmtSession<'_>,
@@ -99,8 +103,8 @@ impl<'a> Prover<'_, 'a> {
             let text = std::mem::take(&mut script.text);
             let shown = session.with(&text, |session| {
                 let answer = session.check(&[], QUESTION_WORK)?;
-                gave_up |= answer.is_none();
-                if answer != Some(true) {
+                gave_up |= answer == SolverAnswer::Unknown;
+                if answer != SolverAnswer::Sat {
                     return Ok(None);
                 }
                 simplify(session, &mut script, step, &likely)?;
@@ -112,7 +116,18 @@ impl<'a> Prover<'_, 'a> {
             }
         }
 
-        let any = claim.broken_by(SmtScript::untyped(self.setting.places, None), first);
+        Ok(without_world(self.describe_missing_world(session, claim, first, gave_up)))
+    }
+
+    /// Says that a step has neither a proof nor a small counterexample. `gave_up` is true if a search for one was cut short.
+    fn describe_missing_world(
+        &self,
+        session: &mut SmtSession<'_>,
+        claim: &InductiveClaim<'_>,
+        step: StepId,
+        gave_up: bool,
+    ) -> String {
+        let any = claim.broken_by(SmtScript::untyped(self.setting.places, None), step);
         let has_sums =
             any.is_some_and(|script| (0..script.named.len()).any(|entity| script.sums_over(EntityId(entity))));
         let outcome = match (gave_up, has_sums) {
@@ -122,11 +137,11 @@ impl<'a> Prover<'_, 'a> {
             }
             (false, false) => "and found no world with up to 3 rows of each entity in which it breaks",
         };
-        Ok(without_world(format!(
+        format!(
             "{} gave up on proving that `{}` keeps the rule, {outcome}",
             session.solver.name(),
-            self.step_name(first)
-        )))
+            self.step_name(step)
+        )
     }
 
     /// Describes the step of a model. A construct that the script only `approximates` is blamed if the interpreter takes another step.
@@ -219,20 +234,26 @@ fn simplify(
     }
     session.add(script)?;
 
-    // A core need not be minimal. So a wish is given up only if those before it can be fulfilled without it.
+    // An unsat core need not be minimal. So a wish is given up only if the wishes before it can be fulfilled.
+    // Each round asks for `wishes[..end]`. If that leaves some out, `wishes[end]` was the last wish of the latest core.
     let mut end = wishes.len();
-    while let Some(is_possible) = session.check_numbered(&wishes[..end], QUESTION_WORK)? {
-        if !is_possible {
-            let core = session.core()?;
-            let Some(last) = wishes.iter().rposition(|wish| core.contains(wish)) else { break };
-            end = last;
-        } else if end < wishes.len() {
-            wishes.remove(end);
-            end = wishes.len();
-        } else {
-            return Ok(());
+    loop {
+        match session.check_numbered(&wishes[..end], QUESTION_WORK)? {
+            SolverAnswer::Unsat => {
+                let core = session.core()?;
+                let Some(last) = wishes.iter().rposition(|wish| core.contains(wish)) else { break };
+                end = last;
+            }
+            SolverAnswer::Sat if end < wishes.len() => {
+                wishes.remove(end);
+                end = wishes.len();
+            }
+            SolverAnswer::Sat => return Ok(()),
+            SolverAnswer::Unknown => break,
         }
     }
+
+    // The caller needs some model, so ask again without wishes.
     session.renew(QUESTION_WORK);
     session.check(&[], QUESTION_WORK).map(drop)
 }

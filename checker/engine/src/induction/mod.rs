@@ -7,7 +7,7 @@
 //! | modules | job |
 //! |---|---|
 //! | `strategy` | the tasks that the plan gives, and what they pass on to each other |
-//! | `claims`, `proof` | the statements of an induction, and their proof |
+//! | `claims`, `assumptions`, `proof` | the statements of an induction, and their proof |
 //! | `inference` | finds the invariants that a rule needs |
 //! | `counterexample` | shows the step at which an induction fails |
 //! | `ranks` | decides the liveness rules about one row |
@@ -16,6 +16,7 @@
 //! | `alone`, `condition` | the induction and single questions, for `selvedge migrate` and `selvedge diff` |
 
 pub(crate) mod alone;
+mod assumptions;
 mod claims;
 mod condition;
 mod counterexample;
@@ -46,10 +47,11 @@ pub(crate) struct ProverState<'a> {
     has_ended: bool,
     /// The conditions about worlds that the inductions have assumed and proved.
     invariants: Vec<Expr>,
-    /// The number of proved claims when ranks were last sought.
+    /// The number of proved claims at the last full attempt to find ranks. `next_rank_effort` sets this field and the
+    /// next.
     claims_for_ranks: Option<usize>,
     has_tried_ranks: bool,
-    /// True if an induction without a report has proved that built-in rule.
+    /// True if `prove_alone` has proved the built-in rule `timers_advance`.
     timers_advance: bool,
 }
 

@@ -2,6 +2,8 @@
 //!
 //! The solver's values are all integers: true is 1, and a string is a code. A method returns `None` if the solver gives
 //! no value, or one that cannot be converted.
+//!
+//! A *place* is a key, a field or an input, with records taken apart into their fields.
 
 use super::solver::SmtSolver;
 use crate::runs::constants_of;
@@ -14,18 +16,19 @@ use selvedge_spec::internal::values::nth;
 use selvedge_spec::interpret::{Input, Value, World, admits};
 use selvedge_spec::ir::{CommandId, EntityId, StateId, System, Type};
 
-/// The most times that one value occurs in a list that is read from a model, unless the declaration has a larger constant. Z3
-/// chooses thousands where nothing depends on the number. Fewer do no harm, since such a world only suggests something.
+/// The maximum number of times that one value occurs in a list that is read from a model, unless the declaration has a
+/// larger constant. Z3 chooses thousands where nothing depends on the number. Fewer do no harm, since such a world only
+/// suggests something.
 const MAX_OCCURRENCES: usize = 100;
 
-/// The largest such constant.
+/// The greatest constant of a declaration that can raise [`MAX_OCCURRENCES`].
 const MAX_LENGTH: usize = 5_000;
 
 /// The solver's values for a script with finitely many rows.
 pub(super) struct SolverModel<'m, 's, 'p> {
     solver: &'m mut SmtSolver<'s>,
     script: &'m mut SmtScript<'p>,
-    /// The codes of the strings that are no constants.
+    /// The codes of the strings that are not constants of the script, in the order in which `value` has met them.
     others: Vec<i128>,
     /// The integers read so far.
     pub(super) numbers: Vec<i128>,

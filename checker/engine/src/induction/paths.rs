@@ -1,12 +1,17 @@
 //! Asks the solver for paths (bounded model checking). It finds the values, and the coincidences of several rows, that no run has.
 //!
 //! A path counts only by what its execution shows, so the encoding may leave out worlds or admit too many.
+//!
+//! A *goal* is something that the check still lacks a path to, such as an outcome or the violation of a rule. The
+//! *pattern* lists the outcomes in a likely order: `Open, Apply, Accept`. A path is a few *passes* through the pattern,
+//! in which each step is optional. A *loop* repeats steps without encoding each repeat; those steps are *skipped*.
 
 use super::Prover;
 use super::claims::{StepId, steps_of};
 use super::path_goals::{conditions_of, reaches};
 use super::pattern::{Loops, SymbolicPath};
 use super::session::SmtSession;
+use super::solver::SolverAnswer;
 use crate::entity_reads::quantifier_depth;
 use crate::evidence::{Evidence, PathGoal};
 use crate::simulation::Run;
@@ -29,7 +34,8 @@ enum PathRows {
     Each(usize),
     /// Two of each entity, and four of one whose key is a record. Such a key mostly relates two rows, so each pair gets one.
     Pairs,
-    /// This many of each entity to which nothing refers. They share one row of each other, and so its limits.
+    /// This many rows of each entity to which nothing refers, and one row of every other entity. So the many rows refer
+    /// to the same row, and compete for its limits.
     Sharing(usize),
     /// The row that a run has taken to a limit, such as a full list. The longest such run has the index 0.
     AfterRun(usize),
@@ -55,7 +61,7 @@ const SIZES: [PathSize; 16] = [
     PathSize { rows: PathRows::Each(1), passes: 12, loops: Loops::None },
 ];
 
-/// The fewest steps of a run from whose end the solver goes on. It finds shorter ones by itself.
+/// The minimum number of steps of a run from whose end the solver goes on. It finds shorter ones by itself.
 const MIN_PREFIX: usize = 8;
 
 /// The passes of a path to a row that may hang.
@@ -73,7 +79,7 @@ const TOTAL_WORK: u64 = 9_000_000;
 /// The greatest [cost](SymbolicPath::cost_of_pass) of all passes. Z3 does not count the work of reading them.
 const MAX_COST: usize = 1_200;
 
-/// The most combinations of rows over which nested quantifiers range.
+/// The maximum number of combinations of rows over which nested quantifiers range.
 const MAX_COMBINATIONS: usize = 64;
 
 const FOUND_BY_SOLVER: &str = "Z3 found the path; a shorter one may exist";
@@ -177,7 +183,11 @@ impl<'a> Prover<'_, 'a> {
 
         let mut session = SmtSession::start(self.setting.options, self.setting.started, QUESTION_WORK)?;
         session.add(&mut path.script)?;
-        Ok(if session.check_unrolled(QUESTION_WORK)? == Some(true) { path.run_in_model(&mut session) } else { None })
+        Ok(if session.check_unrolled(QUESTION_WORK)? == SolverAnswer::Sat {
+            path.run_in_model(&mut session)
+        } else {
+            None
+        })
     }
 }
 
@@ -189,7 +199,8 @@ fn pattern_of(system: &System, shortest: &BTreeMap<StepId, Run>) -> Vec<StepId> 
     pattern
 }
 
-/// Lists the long ones of these runs without their last steps, the longest first.
+/// Lists the runs from whose ends a path may start: the long runs of `shortest` without their last steps, the longest
+/// first.
 fn prefixes_of(shortest: &BTreeMap<StepId, Run>) -> Vec<Run> {
     let mut prefixes: Vec<_> = shortest.values().filter(|run| run.steps.len() > MIN_PREFIX).cloned().collect();
     prefixes.iter_mut().for_each(|run| _ = run.steps.pop());
@@ -235,7 +246,7 @@ fn solve(
     path: &mut SymbolicPath<'_>,
     goals: &[String],
 ) -> Result<Option<SolvedPath>, String> {
-    if session.check_unrolled(QUESTION_WORK)? != Some(true) {
+    if session.check_unrolled(QUESTION_WORK)? != SolverAnswer::Sat {
         return Ok(None);
     }
     let claimed = session.values(goals)?;

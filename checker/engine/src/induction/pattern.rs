@@ -20,7 +20,7 @@ use selvedge_spec::interpret::World;
 use selvedge_spec::ir::{EntityId, Expr, FieldId, Path, Root, System};
 use std::collections::BTreeSet;
 
-/// The most first worlds from which a path can start.
+/// The maximum number of first worlds from which a path can start.
 const MAX_FIRST_WORLDS: usize = 16;
 
 /// The parts of a path that it can repeat any number of times.
@@ -36,7 +36,7 @@ pub(super) enum Loops {
 /// Optional steps, of which the taken ones are repeated.
 struct Round {
     steps: Vec<SymbolicStep>,
-    /// The term for the number of repeats.
+    /// The term for the number of further times that the round is taken; `None` if it is taken only once.
     repeats: Option<String>,
 }
 
@@ -46,7 +46,7 @@ pub(super) struct SymbolicPath<'a> {
     start: String,
     /// The run that leads to that world, unless it is one of the declaration's own.
     prefix: Option<Run>,
-    /// The instant at its end.
+    /// The instant at the end of `prefix`, or else the start of the clock.
     now: i64,
     rounds: Vec<Round>,
     /// For each loop, the term for the number of its skipped steps.
@@ -60,7 +60,8 @@ impl<'a> SymbolicPath<'a> {
         Self::starting_in(setting, &setting.first[..setting.first.len().min(MAX_FIRST_WORLDS)], rows, sought)
     }
 
-    /// Does the same at the end of a run, for the rows that this has.
+    /// Creates the path without steps at the end of a run. It has the rows of that world, and room for one row of each
+    /// entity that has none.
     pub(super) fn after(setting: &Setting<'a>, prefix: &Run, sought: &[&Expr]) -> Self {
         let Simulation { world, now, .. } = setting.end_of(prefix);
         let entities = (0..setting.places.entities.len()).map(EntityId);
@@ -136,6 +137,8 @@ impl<'a> SymbolicPath<'a> {
         steps
     }
 
+    /// Encodes the first and the last round of a loop. Any number of equal rounds between them are *skipped*: only
+    /// their effect on counters is encoded.
     fn add_loop(&mut self, outcomes: &[StepId]) {
         let first = self.optional_steps(outcomes);
         let repeats = self.script.skip_rounds(&first);
@@ -178,8 +181,8 @@ impl<'a> SymbolicPath<'a> {
     }
 }
 
-/// Collects the fields on which no guard and none of some conditions depends, if rows are independent. A counter that only wraps
-/// around would still make the solver seek integer solutions.
+/// Collects the fields that influence neither a guard nor the `conditions`, assuming that rows are independent. A path
+/// leaves them out, since even a counter that nothing reads makes the solver seek integer solutions.
 fn without_influence(system: &System, conditions: &[&Expr]) -> BTreeSet<(EntityId, FieldId)> {
     let mut read = Vec::new();
     for condition in conditions {

@@ -6,7 +6,8 @@
 //! can cost a proof, but cannot produce one.
 
 use super::Prover;
-use super::claims::{InductiveClaim, StepId, assume, assume_invariants_after};
+use super::assumptions::assume;
+use super::claims::{InductiveClaim, StepId, assume_invariants_after};
 use super::solver::{SmtSolver, Tactic};
 use crate::evidence::RuleEvidence;
 use crate::rules::RuleId;
@@ -33,8 +34,11 @@ struct Proof {
 }
 
 impl<'a> Prover<'_, 'a> {
-    /// Drops claims until the rest are inductive together, marks these as proved, and returns the dropped ones. It
-    /// proves nothing if no claim remains that `is_goal`.
+    /// Drops claims until the rest are inductive together, and marks the rest as proved. It proves nothing if no
+    /// unproved claim remains that `is_goal`.
+    ///
+    /// Returns the claims whose induction step failed. Claims that are forbidden, or false in a first world, are only
+    /// dropped.
     pub(super) fn prove_all(
         &mut self,
         solver: &mut SmtSolver<'_>,
@@ -44,7 +48,8 @@ impl<'a> Prover<'_, 'a> {
         claims.retain(|claim| claim.holds_at_first(self.setting));
         claims.retain(|claim| !claim.condition().as_ref().is_some_and(self.is_forbidden));
 
-        // `next` goes round the claims, and `proofs` has the proofs of those just before it.
+        // `next` cycles through the claims. `proofs` has a proof for each of the claims just before `next`, so all are
+        // proved once there are as many proofs as claims.
         let mut failures = Vec::new();
         let mut next = 0;
         let mut proofs = Vec::new();
@@ -132,7 +137,8 @@ impl<'a> Prover<'_, 'a> {
         }
 
         let mut world = SmtScript::untyped(self.setting.places, None);
-        // A caller without a report starts from stored rows, of whose earlier worlds nothing is known.
+        // `basis` is the row in the earlier world in which the command was issued. A migration, which makes no report,
+        // starts from stored rows, and knows nothing of their earlier worlds.
         if self.evidence.has_report && claim.reads_basis() {
             world.declare_basis();
         }
@@ -193,21 +199,22 @@ fn refute(
         Ok(is_refuted)
     };
 
-    let mut few = broken.clone();
-    assume(&mut few, all.iter().filter(|other| !other.is_costly() || std::ptr::eq(*other, claim)));
-    if ask(&few, Tactic::Triggers, RowLimits::new())? {
+    let mut with_cheap_claims = broken.clone();
+    assume(&mut with_cheap_claims, all.iter().filter(|other| !other.is_costly() || std::ptr::eq(*other, claim)));
+    if ask(&with_cheap_claims, Tactic::Triggers, RowLimits::new())? {
         return Ok(true);
     }
-    let mut whole = broken.clone();
-    assume(&mut whole, all);
+    let mut with_all_claims = broken.clone();
+    assume(&mut with_all_claims, all);
 
-    // The limits on rows follow from the types of the terms.
+    // A proof may assume that sums do not overflow, up to a number of rows that it reports. That number follows from
+    // the types of the summands, so no claim about types may have been dropped.
     let entity_count = broken.named.len();
     let has_types = all.iter().filter(|other| other.is_about_types()).count() == entity_count;
     // Some of these combinations give the same script, which `ask` sends only once.
     for has_more_laws in [false, true] {
         for is_exact in [false, has_types] {
-            for mut script in [few.clone(), whole.clone()] {
+            for mut script in [with_cheap_claims.clone(), with_all_claims.clone()] {
                 if has_more_laws {
                     script.relate_sums_further();
                 }
@@ -218,17 +225,17 @@ fn refute(
             }
         }
     }
-    if ask(&whole, Tactic::Models, RowLimits::new())? {
+    if ask(&with_all_claims, Tactic::Models, RowLimits::new())? {
         return Ok(true);
     }
-    if !few.has_products {
+    if !with_cheap_claims.has_products {
         return Ok(false);
     }
 
     // Z3 sees that `heat + dose * shots <= 100` implies `heat <= 100`, but hardly that it leaves room for one more dose.
     if claim.rule.is_some() {
-        assume_invariants_after(&mut few, all);
+        assume_invariants_after(&mut with_cheap_claims, all);
     }
-    few.add_laws_of_products();
-    ask(&few, Tactic::Products, RowLimits::new())
+    with_cheap_claims.add_laws_of_products();
+    ask(&with_cheap_claims, Tactic::Products, RowLimits::new())
 }

@@ -3,7 +3,7 @@
 //! No answer from a session is a proof. Sessions only suggest invariants, which the induction confirms, and paths, which
 //! the system executes.
 
-use super::solver::{SmtSolver, Tactic};
+use super::solver::{SmtSolver, SolverAnswer, Tactic};
 use crate::options::Options;
 use crate::support::Instant;
 use selvedge_smt::encoding::LOGIC;
@@ -40,8 +40,9 @@ impl<'a> SmtSession<'a> {
         self.spent
     }
 
-    /// Does the same as [`SmtSession::check`] for literals such as `a7`, given their numbers.
-    pub(super) fn check_numbered(&mut self, numbers: &[usize], work: u64) -> Result<Option<bool>, String> {
+    /// Calls [`SmtSession::check`] with a literal for each number: `a7` for 7. `assume_if` declares such
+    /// literals.
+    pub(super) fn check_numbered(&mut self, numbers: &[usize], work: u64) -> Result<SolverAnswer, String> {
         self.check(&numbers.iter().map(|number| format!("a{number}")).collect::<Vec<_>>(), work)
     }
 
@@ -68,23 +69,23 @@ impl<'a> SmtSession<'a> {
         Ok(result)
     }
 
-    /// Returns true if the assertions can be satisfied together with some literals. Returns `None` if that takes more
-    /// than this work, or than is left.
-    pub(super) fn check(&mut self, literals: &[String], work: u64) -> Result<Option<bool>, String> {
+    /// Asks whether the assertions can be satisfied together with some literals, within `work` and the remaining
+    /// budget.
+    pub(super) fn check(&mut self, literals: &[String], work: u64) -> Result<SolverAnswer, String> {
         self.ask(&format!("(check-sat-assuming ({}))", literals.join(" ")), work)
     }
 
-    /// Does the same without literals, for a large formula without quantifiers. Z3 first substitutes its equations, and then
+    /// Asks without literals about a large formula without quantifiers. Z3 first substitutes its equations, and then
     /// uses its newer solver for arithmetic, which gets stuck less often on chains of counters.
-    pub(super) fn check_unrolled(&mut self, work: u64) -> Result<Option<bool>, String> {
+    pub(super) fn check_unrolled(&mut self, work: u64) -> Result<SolverAnswer, String> {
         let tactic =
             "(then simplify propagate-values solve-eqs elim-uncnstr (! smt :arith.solver 6 :auto_config false))";
         self.ask(&format!("(check-sat-using {tactic})"), work)
     }
 
-    fn ask(&mut self, question: &str, work: u64) -> Result<Option<bool>, String> {
+    fn ask(&mut self, question: &str, work: u64) -> Result<SolverAnswer, String> {
         if self.is_exhausted() {
-            return Ok(None);
+            return Ok(SolverAnswer::Unknown);
         }
         // A limit that is set during a `push` would apply to the whole scope.
         let work = work.min(self.budget - self.spent);

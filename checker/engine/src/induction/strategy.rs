@@ -1,9 +1,15 @@
 //! The tasks of the solver, and what they pass on to each other.
+//!
+//! The induction comes first, and divides the *claims* (rules and auxiliary invariants) into proved and failed ones.
+//! Each *inference* then guesses invariants, from a narrow, plain or wide range, with which failed rules can be proved.
+//! *Ranks* prove liveness rules from the proved claims. `evidence.kept` has the lemmas and invariants of the proof
+//! file.
 
 use super::Prover;
 use super::alone::{Inference, ProofTask};
 use super::claims::InductiveClaim;
 use super::proof::FailedClaim;
+use super::ranks::RankEffort;
 use super::session::SmtSession;
 use super::solver::{CANNOT_RUN, SmtSolver};
 use crate::evidence::Evidence;
@@ -39,6 +45,7 @@ pub(super) struct InductionState<'a> {
 impl<'a> Prover<'_, 'a> {
     /// Carries out a task. A note tells if that fails.
     pub(crate) fn carry_out(&mut self, task: SolverTask) {
+        // Failures get their reasons even after the solver has ended: `explain` can do without it.
         if self.state.has_ended && task != SolverTask::FailingSteps {
             return;
         }
@@ -81,11 +88,13 @@ impl<'a> Prover<'_, 'a> {
             (SolverTask::WideInference, Some(state)) => {
                 let goals = self.evidence.rule_goals();
                 self.infer_invariants(&WIDE, state, any)?;
-                // A rule that is proved now needs its premise, and no longer takes work from the others.
+                // A newly proved rule needs a path to its premise. It also no longer uses up the budget for the paths
+                // of other rules.
                 if self.evidence.rule_goals() != goals {
                     self.find_paths(Evidence::rule_goals)?;
                 }
             }
+            // The remaining tasks work on the failures of an induction, and none has run.
             _ => {}
         }
         Ok(())
@@ -103,17 +112,30 @@ impl<'a> Prover<'_, 'a> {
             Some(state) => state,
             None => induction.insert(self.start_with_induction()?),
         };
-        // The further attempts take long to fail, and often need a rule that the inference has yet to prove.
-        let is_brief = !std::mem::replace(&mut self.state.has_tried_ranks, true) && self.evidence.has_open_rule();
-        if !is_brief && self.state.claims_for_ranks.replace(state.proved.len()) == Some(state.proved.len()) {
-            return Ok(());
-        }
+        let Some(effort) = self.next_rank_effort(state.proved.len()) else { return Ok(()) };
         for rule in rules {
             if !self.evidence.fails_fast() {
-                self.decide_liveness(rule, &state.proved, is_brief)?;
+                self.decide_liveness(rule, &state.proved, effort)?;
             }
         }
         Ok(())
+    }
+
+    /// Chooses the effort of the next search for ranks, and records the choice. Returns `None` if a full search has
+    /// already had this number of proved claims.
+    fn next_rank_effort(&mut self, proved_claims: usize) -> Option<RankEffort> {
+        let is_first = !self.state.has_tried_ranks;
+        self.state.has_tried_ranks = true;
+        // A full search takes long to fail, and often needs a rule that the inference has yet to prove.
+        if is_first && self.evidence.has_open_rule() {
+            return Some(RankEffort::Brief);
+        }
+
+        if self.state.claims_for_ranks == Some(proved_claims) {
+            return None;
+        }
+        self.state.claims_for_ranks = Some(proved_claims);
+        Some(RankEffort::Full)
     }
 
     /// Runs only the induction, with inferred invariants. Returns each rule that fails, with the integers of the step
@@ -190,7 +212,7 @@ impl<'a> Prover<'_, 'a> {
         let mut numbers = Vec::new();
         for failure in &state.failures {
             let lemma = self.evidence.kept.lemma(&failure.claim.name);
-            // Only a caller without searches of its own takes the numbers, also for a rule that a run has broken.
+            // `prove_alone`, which makes no report, returns the integers even for a rule that a run has broken.
             let needs_reason = match failure.claim.rule {
                 Some(rule) => !self.evidence.has_report || self.evidence.is_open(rule),
                 None => lemma.is_some(),

@@ -1,4 +1,9 @@
 //! The invariants that a migration assumes of the stored rows, and therefore has to test.
+//!
+//! A proof of a migration starts from the rows in a database, so the invariants that it uses must hold there. The
+//! caller says which invariants are *costly*, and the proofs do without those where they can. A *claim* is a statement
+//! of the induction: a rule, an invariant, or the types or facts of an entity. A *goal* is a rule whose proof the
+//! caller wants.
 
 use super::ROUND_WORK;
 use super::candidates::Candidates;
@@ -11,12 +16,12 @@ use selvedge_smt::guesses::candidates::Breadth;
 use selvedge_smt::guesses::flow::ValueFlow;
 use selvedge_spec::ir::{Expr, Rule};
 
-/// The most candidates that are screened.
+/// The maximum number of candidates that are screened.
 const MAX_CANDIDATES: usize = 1_500;
 
 impl Prover<'_, '_> {
-    /// Proves the goals that have a proof once more, with as few costly invariants as the solver finds. Afterwards
-    /// `self.state.invariants` has those of the new proof. It stays as it is if there is none.
+    /// Proves the proved goals again, with as few costly invariants as the solver finds. If that succeeds, the
+    /// invariants of the new proof replace `self.state.invariants`.
     pub(in crate::induction) fn reduce_invariants(
         &mut self,
         is_goal: &dyn Fn(&Rule) -> bool,
@@ -27,7 +32,8 @@ impl Prover<'_, '_> {
             return Ok(());
         }
 
-        // The types and the facts have no condition. The goals become open again.
+        // Start from the proved goals, the claims without a condition (such as types and facts), and the invariants
+        // that are not costly. All count as unproved, since their proofs may have used a costly invariant.
         let rules = &self.setting.places.system.rules;
         let mut claims = self.claims();
         claims.retain(|claim| match claim.rule {
@@ -36,7 +42,7 @@ impl Prover<'_, '_> {
         });
         claims.iter_mut().for_each(|claim| claim.is_proved = false);
         let known: Vec<_> = claims.iter().filter_map(InductiveClaim::condition).collect();
-        claims.extend(free.into_iter().filter(|it| !known.contains(it)).map(unnamed));
+        claims.extend(free.into_iter().filter(|it| !known.contains(it)).map(InductiveClaim::guess));
 
         let mut session = SmtSession::start(self.setting.options, self.setting.started, ROUND_WORK)?;
         let flow = ValueFlow::new(self.setting.places);
@@ -47,6 +53,7 @@ impl Prover<'_, '_> {
         let mut selection = Selection::new(claims, candidates);
         let Some(needed) = selection.prove(self.evidence, &mut session, &goals)? else { return Ok(()) };
 
+        // The selection only suggests claims. `prove_all` proves them, and removes each that fails.
         let mut claims = needed.iter().map(|index| selection.claims[*index].clone()).collect();
         self.prove_all(&mut SmtSolver::start(self.setting.options, self.setting.started)?, &mut claims, &|_| true)?;
         if claims.len() == needed.len() {
@@ -73,11 +80,7 @@ impl Prover<'_, '_> {
         let mut claims = self.claims();
         claims.retain(|claim| claim.condition().is_none_or(|condition| is_wanted(&condition)));
         let screened = self.screen(&mut session, &mut claims, &candidates)?;
-        claims.extend(screened.into_iter().map(unnamed));
+        claims.extend(screened.into_iter().map(InductiveClaim::guess));
         self.prove_all(&mut solver, &mut claims, &|_| true).map(drop)
     }
-}
-
-fn unnamed<'a>(condition: Expr) -> InductiveClaim<'a> {
-    InductiveClaim::invariant(String::new(), condition)
 }

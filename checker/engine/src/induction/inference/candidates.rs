@@ -2,46 +2,40 @@
 //!
 //! A table is built when it is first needed. It then observes the worlds that were added in the meantime, so that no
 //! table misses a world that has refuted a guess.
+//!
+//! Most guesses are *clauses*: "each order in `Packed` with `is_express` (a *premise*) has `fee > 0` (the
+//! *conclusion*)". A *space* lists the possible premises and conclusions for some entities, and its *table* finds the
+//! clauses that hold in all observed rows. A guess *excludes* a world in which it is false. The induction proves each
+//! guess that is used, so a guess that is wrong or missing can only lose a proof.
 
 use super::focus::Focus;
+use super::ranking::{ClauseRanking, MIN_SUPPORT, leaves_of_equation};
 use super::table::{Clause, ClauseTable, NO_PREMISES, Premises, TimedWorld, has_rows, spread};
 use super::wider_limits::guess_wider_limits;
 use crate::evidence::Evidence;
-use crate::induction::claims::{InductiveClaim, StepId, asks_for_row, brings_rows};
+use crate::induction::claims::{InductiveClaim, StepId, brings_rows};
 use selvedge_smt::guesses::candidates::{Breadth, Candidate, CandidateRows};
 use selvedge_smt::guesses::clauses::{ClauseSpace, NO_ROWS};
 use selvedge_smt::guesses::equations;
-use selvedge_smt::guesses::flow::{ValueFlow, roots_within};
+use selvedge_smt::guesses::flow::ValueFlow;
 use selvedge_smt::guesses::preconditions::{spaces_for_steps, spaces_for_worlds};
 use selvedge_smt::guesses::rings;
 use selvedge_smt::guesses::templates::{Guesses, Vocabulary};
 use selvedge_smt::guesses::terms::is_aggregate;
-use selvedge_spec::internal::places::{PlaceId, ValueSort};
+use selvedge_spec::internal::places::PlaceId;
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::ir::{Comparison, EntityId, Expr, Path};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// The most worlds in which a guess is tested at first.
+/// The maximum number of worlds in which a guess is tested at first.
 const MAX_WORLDS_AT_FIRST: usize = 200;
 
-/// The most worlds in which it is tested before a proof relies on it.
+/// The maximum number of worlds in which a guess is tested before a proof relies on it.
 const MAX_WORLDS_BEFORE_PROOF: usize = 4_000;
 
-/// The increase in the rank of a clause for each of its entities that the question does not read.
-const UNREAD_PENALTY: usize = 4;
-
-/// The increase in the rank of a clause that asks for no row, if the claim does. A row that has to exist after a step mostly
-/// existed before it, in an earlier state, and only such a clause says so.
-const NO_WITNESS_PENALTY: usize = 9;
-
-/// The increase in the rank of an equation that has failed in another spelling, or for other states. Its halves then come first.
-const FAILED_PENALTY: usize = 8;
-
-/// The fewest rows that satisfy the premises of a likely clause. With fewer, nearly every conclusion would hold.
-const MIN_SUPPORT: usize = 4;
-
-/// The most steps through which a rule is carried back. With a counter, each gives new atoms.
+/// The maximum number of weakest preconditions that are taken in succession from a rule. With a counter, each would
+/// give new conditions without end.
 const MAX_GENERATIONS: usize = 3;
 
 pub(super) struct Candidates<'f, 'a> {
@@ -50,7 +44,8 @@ pub(super) struct Candidates<'f, 'a> {
     /// True if the plain guesses have failed, so that dearer ones are worth making.
     is_wide: bool,
     vocabularies: Vec<Vocabulary<'a>>,
-    /// The first are the spaces of one row, by [`EntityId`].
+    /// First the space over one row of each entity, at the index of its [`EntityId`]. Then the spaces over several
+    /// rows, and those from weakest preconditions.
     spaces: Vec<LazyTable<'a>>,
     /// The guesses about whole worlds.
     pub(super) of_worlds: Vec<Expr>,
@@ -66,7 +61,7 @@ pub(super) struct Candidates<'f, 'a> {
 struct LazyTable<'a> {
     space: ClauseSpace,
     table: Option<ClauseTable<'a>>,
-    /// The number of steps through which its atoms were carried back from a rule; `None` if they come from templates.
+    /// The number of weakest preconditions that lead from a rule to the space; `None` if it comes from templates.
     generation: Option<usize>,
 }
 
@@ -74,7 +69,7 @@ struct LazyTable<'a> {
 pub(super) struct RankedClause {
     pub(super) rank: usize,
     pub(super) is_costly: bool,
-    /// That of its table.
+    /// The [`LazyTable::generation`] of its table.
     pub(super) generation: Option<usize>,
     table: usize,
     clause: Clause,
@@ -128,7 +123,8 @@ impl<'f, 'a> Candidates<'f, 'a> {
         all
     }
 
-    /// Adds the clauses over the atoms of the weakest precondition of a claim, which is of some generation.
+    /// Adds spaces whose premises and conclusions are the parts of a claim's weakest precondition for a step. They are
+    /// one generation later than the claim.
     pub(super) fn add_precondition(&mut self, claim: &InductiveClaim<'_>, step: StepId, generation: usize) {
         if !self.is_wide || generation >= MAX_GENERATIONS {
             return;
@@ -177,6 +173,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
         let mut guesses = Guesses::default();
         equations::guess_for_rows(own, &self.vocabularies, &states, &is_wanted, &mut guesses);
 
+        // A speculative conclusion is tried only if it excludes a world that the solver has shown.
         let mut speculative: Vec<_> = guesses.list.iter().flat_map(equations::halves).collect();
         if !table.has_speculative_conclusions() {
             speculative.extend(rings::guess(own, &states, &is_wanted));
@@ -210,8 +207,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
             .cloned()
     }
 
-    /// Lists the clauses that exclude a world, the best first. A question reads some places, and rows of some entities.
-    /// It `needs_witness` if its claim says that some row exists.
+    /// Lists the clauses that exclude a world, the best first. The other arguments are the fields of [`ClauseRanking`].
     pub(super) fn excluding(
         &mut self,
         world: &TimedWorld,
@@ -219,24 +215,17 @@ impl<'f, 'a> Candidates<'f, 'a> {
         is_read: &[bool],
         needs_witness: bool,
     ) -> Vec<RankedClause> {
-        let flow = self.flow;
         let (rows, _) = world;
         let failed_equations = self.failed_equations.clone();
+        let ranking = ClauseRanking { flow: self.flow, places, is_read, needs_witness, failed_equations };
         let mut ranked = Vec::new();
         for index in 0..self.spaces.len() {
             if has_rows(&self.spaces[index].space.entities, rows) {
                 let generation = self.spaces[index].generation;
                 let table = self.table(index);
                 for clause in table.excluding(world) {
-                    let unread = table.space.entities.iter().filter(|entity| !is_read[entity.0]).count();
-                    let conclusion = &table.space.conclusions[clause.conclusion];
-                    let lacks_witness = needs_witness && !asks_for_row(conclusion, true);
-                    let has_failed = leaves_of_equation(conclusion).is_some_and(|it| failed_equations.contains(&it));
-                    let rank = rank(flow, table, &clause, places)
-                        + FAILED_PENALTY * usize::from(has_failed)
-                        + UNREAD_PENALTY * unread
-                        + NO_WITNESS_PENALTY * usize::from(lacks_witness);
-                    let is_costly = brings_rows(conclusion, true);
+                    let rank = ranking.rank(table, &clause);
+                    let is_costly = brings_rows(&table.space.conclusions[clause.conclusion], true);
                     ranked.push(RankedClause { rank, is_costly, generation, table: index, clause });
                 }
             }
@@ -283,7 +272,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
     pub(super) fn all(&mut self) -> Vec<Candidate> {
         let mut all = Vec::new();
         for entity in (0..self.vocabularies.len()).map(EntityId) {
-            // These are the first premises of a space.
+            // The flags are the first premises of a space.
             let flags = self.vocabularies[entity.0].flags().len().min(Premises::BITS as usize - 1);
             let flag_premises: Premises = (1 << flags) - 1;
             for clause in self.of_entity(entity, flag_premises, &|conclusion| *conclusion != NO_ROWS) {
@@ -305,7 +294,8 @@ impl<'f, 'a> Candidates<'f, 'a> {
         all
     }
 
-    /// Guesses every conclusion for the states that no run has reached. Stored rows can be in them, and nothing refutes one.
+    /// Guesses every conclusion for the states that no run has reached. The stored rows of a migration can be in such a
+    /// state, and no observation refutes a guess about it.
     fn of_unobserved_states(&mut self, entity: EntityId) -> Vec<Candidate> {
         let declared = self.flow.places.system.entity(entity);
         let table = self.table(entity.0);
@@ -339,48 +329,9 @@ impl<'f, 'a> Candidates<'f, 'a> {
     }
 }
 
-/// Short clauses with many observations are more often true, and those about the values of a question more often help.
-fn rank(flow: &ValueFlow<'_>, table: &ClauseTable<'_>, clause: &Clause, of_question: &BTreeSet<PlaceId>) -> usize {
-    let roots = roots_within(&table.space.entities);
-    let conclusion = &table.space.conclusions[clause.conclusion];
-    let premises = table.premises(clause.premises);
-
-    let mut read = BTreeSet::new();
-    premises.iter().chain([&conclusion]).for_each(|part| flow.collect_reads(part, &roots, &mut read));
-    let foreign =
-        read.difference(of_question).filter(|place| flow.places.all[**place].sort != ValueSort::Record).count();
-
-    let is_equation = matches!(conclusion, Expr::Compare(Comparison::Eq, ..));
-    let penalties = [
-        (3, premises.len()),
-        (3, table.space.entities.len() - 1),
-        (1, foreign),
-        (3, usize::from(table.is_speculative(clause.conclusion))),
-        (4, usize::from(!flow.suggests(conclusion, &roots))),
-        (4, usize::from(clause.support < MIN_SUPPORT)),
-        (2, usize::from(matches!(conclusion, Expr::Compare(Comparison::Ne, ..)))),
-        (if is_equation { 4 } else { 5 }, usize::from(brings_rows(conclusion, true))),
-    ];
-    penalties.iter().map(|(weight, count)| weight * count).sum()
-}
-
 fn limits_list(conclusion: &Expr) -> bool {
     let Expr::Compare(Comparison::Le, length, limit) = conclusion else { return false };
     matches!((&**length, &**limit), (Expr::Elements(_), Expr::Literal(_)))
-}
-
-/// Returns the values, constants and states in an equation with an aggregate, which are the same in any order of its parts.
-fn leaves_of_equation(condition: &Expr) -> Option<BTreeSet<Expr>> {
-    if !matches!(condition, Expr::Compare(Comparison::Eq, ..)) || !condition.contains(is_aggregate) {
-        return None;
-    }
-    let mut leaves = BTreeSet::new();
-    condition.visit(&mut |part| {
-        if matches!(part, Expr::Path(_) | Expr::Literal(_) | Expr::In(..)) {
-            leaves.insert(part.clone());
-        }
-    });
-    Some(leaves)
 }
 
 fn paths_of(condition: &Expr) -> BTreeSet<Path> {

@@ -1,4 +1,9 @@
 //! The values that matter most to a claim, and to the messages on which it may depend.
+//!
+//! The first, narrow inference guesses invariants only about these values. A *place* is a key, a field or an input,
+//! with records taken apart into their fields. Places are in one *class* if the declaration copies, adds or compares
+//! their values: `set { total = input.amount }` joins `total` and `amount`. A value that is missing from the focus can
+//! only lose a guess.
 
 use crate::induction::Prover;
 use crate::induction::claims::{InductiveClaim, StepId};

@@ -5,7 +5,7 @@
 //! | `selvedge_smt::guesses` | the premises and conclusions of clauses |
 //! | `focus` | the values that matter most to a claim |
 //! | `table` | finds the clauses that hold in the observed worlds, and fail in another |
-//! | `candidates` | ranks the clauses of all tables, and the guesses about whole worlds |
+//! | `candidates`, `ranking` | collect the guesses about whole worlds and the clauses of all tables, and rank the clauses |
 //! | `selection` | keeps track of the invariants that a rule needs |
 //! | `support` | finds those for one step, by excluding one counterexample after the other |
 //! | `question`, `small_worlds` | ask the solver for it: about any number of rows, and about a few |
@@ -24,6 +24,7 @@ mod candidates;
 mod focus;
 mod polyhedra;
 mod question;
+mod ranking;
 mod screening;
 mod selection;
 mod single_rows;
@@ -64,16 +65,21 @@ impl<'a> Prover<'_, 'a> {
     ) -> Result<(), String> {
         let flow = ValueFlow::new(self.setting.places);
         for breadth in breadths {
-            let has_hope = |it: &&FailedClaim<'_>| it.step.is_some();
+            // The inference works on the step at which a claim fails. A failure without a step, such as a missing
+            // encoding, is left alone.
+            let fails_at_step = |it: &&FailedClaim<'_>| it.step.is_some();
             let is_open_goal =
                 |it: &&FailedClaim<'_>| it.claim.rule.is_some_and(|rule| is_goal(rule) && self.evidence.is_open(rule));
-            let rules = state.failures.iter().filter(has_hope).filter(is_open_goal);
+            let rules = state.failures.iter().filter(fails_at_step).filter(is_open_goal);
             if rules.clone().count() == 0 {
                 break;
             }
 
-            let lemmas =
-                state.failures.iter().filter(has_hope).filter(|it| self.evidence.kept.lemma(&it.claim.name).is_some());
+            let lemmas = state
+                .failures
+                .iter()
+                .filter(fails_at_step)
+                .filter(|it| self.evidence.kept.lemma(&it.claim.name).is_some());
             let goals: Vec<_> = lemmas.chain(rules).map(|failure| failure.claim.clone()).collect();
             self.infer_for(&goals, *breadth, &flow, state)?;
         }
@@ -123,8 +129,8 @@ impl<'a> Prover<'_, 'a> {
         Ok(())
     }
 
-    /// Runs the induction on the claims that a goal needs, of which the new ones have no name yet. Returns true if it
-    /// proves all.
+    /// Names the guesses among the claims that a goal needs, runs the induction, and records what it proves. The claims
+    /// that fail are removed. Returns true if none was removed.
     fn confirm(
         &mut self,
         state: &mut InductionState<'a>,
@@ -132,7 +138,7 @@ impl<'a> Prover<'_, 'a> {
         goal: &InductiveClaim<'a>,
     ) -> Result<bool, String> {
         let mut inferred = Vec::new();
-        for claim in claims.iter_mut().filter(|claim| claim.name.is_empty()) {
+        for claim in claims.iter_mut().filter(|claim| claim.is_guess()) {
             let condition = claim.condition().expect("a guess is about worlds");
             let condition = units::with_units(self.setting.places, &condition, &PathRoots::new(None, None));
             *claim = InductiveClaim::invariant(self.evidence.name_for_invariant(), condition);

@@ -4,10 +4,14 @@
 //! It is *costly* if it counts, adds or asks for rows: assuming it brings further rows into a question. Any other is
 //! *cheap*.
 //! A *core* is the set of assumptions that the solver has used to refute a question.
+//!
+//! A *guess* is a claim that may be an invariant. It *excludes* a world in which it is false.
 
 use super::selection::{ClaimSet, Selection};
-use crate::induction::claims::{StepId, assume_if};
+use crate::induction::assumptions::assume_if;
+use crate::induction::claims::StepId;
 use crate::induction::session::SmtSession;
+use crate::induction::solver::SolverAnswer;
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_spec::internal::places::PlaceId;
 use std::collections::BTreeSet;
@@ -24,7 +28,7 @@ pub(super) struct Question<'a> {
     /// The places on which the answer depends.
     pub(super) read: BTreeSet<PlaceId>,
     /// The accepted claims that are always assumed: the cheap ones, and `claim` itself.
-    pub(super) free: Vec<usize>,
+    pub(super) always_assumed: Vec<usize>,
     /// The other accepted claims. One joins `guesses` when it excludes a world.
     pub(super) accepted_costly: Vec<usize>,
     /// The claims that have excluded a world. The list only grows.
@@ -38,7 +42,7 @@ pub(super) struct RankedGuess {
     pub(super) claim: usize,
 }
 
-/// The laws of sums that a question may use.
+/// The axioms about counts and sums over rows that a question may use.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum SumLaws {
     Basic,
@@ -47,7 +51,7 @@ pub(super) enum SumLaws {
 }
 
 impl Question<'_> {
-    /// Lists the guesses that pass a test, the best first.
+    /// Lists the claims of the guesses that pass a test, the lowest rank first.
     pub(super) fn best(&self, is_wanted: impl Fn(usize) -> bool) -> Vec<usize> {
         let sorted = BTreeSet::from_iter(&self.guesses);
         sorted.into_iter().map(|guess| guess.claim).filter(|claim| is_wanted(*claim)).collect()
@@ -70,21 +74,21 @@ impl Selection<'_, '_> {
         &self,
         session: &mut SmtSession<'_>,
         script: &SmtScript<'_>,
-        free: &[usize],
+        always_assumed: &[usize],
         guesses: &[usize],
         laws: SumLaws,
     ) -> Result<Option<ClaimSet>, String> {
         let mut script = script.clone();
-        self.assume(&mut script, &[free, guesses].concat());
+        self.assume(&mut script, &[always_assumed, guesses].concat());
         script.assume_exact_sums();
 
         // After this, the text of the script has only the further laws.
         let text = std::mem::take(&mut script.text);
         script.relate_sums_further();
-        session.with(&text, |session| match best_core(session, free, guesses)? {
+        session.with(&text, |session| match best_core(session, always_assumed, guesses)? {
             None if laws == SumLaws::All && !script.text.is_empty() => {
                 session.add(&mut script)?;
-                best_core(session, free, guesses)
+                best_core(session, always_assumed, guesses)
             }
             core => Ok(core),
         })
@@ -99,16 +103,16 @@ impl Selection<'_, '_> {
 /// Returns the claims that a proof uses; `None` if there is no proof. It uses a guess only if the earlier ones are not enough.
 pub(super) fn best_core(
     session: &mut SmtSession<'_>,
-    free: &[usize],
+    always_assumed: &[usize],
     mut guesses: &[usize],
 ) -> Result<Option<ClaimSet>, String> {
     let mut core_with = |claims: Vec<usize>| {
-        let is_proof = session.check_numbered(&claims, WORK)? == Some(false);
+        let is_proof = session.check_numbered(&claims, WORK)? == SolverAnswer::Unsat;
         if is_proof { session.core().map(ClaimSet::from_iter).map(Some) } else { Ok(None) }
     };
 
-    let mut required = free.to_vec();
-    let Some(mut core) = core_with([free, guesses].concat())? else { return Ok(None) };
+    let mut required = always_assumed.to_vec();
+    let Some(mut core) = core_with([always_assumed, guesses].concat())? else { return Ok(None) };
     // Each round tries to do without the worst guess of the core, which is required if that fails.
     while let Some(last) = guesses.iter().rposition(|guess| core.contains(guess)) {
         match core_with([&required, &guesses[..last]].concat())? {

@@ -2,10 +2,14 @@
 //!
 //! With few rows the formulas need no quantifiers, so the solver answers quickly, and each of its worlds refutes many
 //! candidates at once. A candidate that fails here would fail for any number of rows too.
+//!
+//! A *claim* is a statement to prove by induction, and a *candidate* is a guessed invariant. Screening proves nothing:
+//! the caller passes the survivors to the induction.
 
 use crate::induction::Prover;
 use crate::induction::claims::{InductiveClaim, StepId, steps_of};
 use crate::induction::session::SmtSession;
+use crate::induction::solver::SolverAnswer;
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_smt::guesses::candidates::Candidate;
 use selvedge_smt::guesses::merging::merge;
@@ -43,10 +47,9 @@ impl<'a> Prover<'_, 'a> {
         candidates: &[Candidate],
     ) -> Result<Vec<Expr>, String> {
         let system = self.setting.places.system;
-        let as_claim = |invariant| InductiveClaim::invariant(String::new(), invariant);
-
         let own = claims.len();
-        let all: Vec<_> = claims.drain(..).chain(candidates.iter().map(|it| as_claim(it.invariant(system)))).collect();
+        let all: Vec<_> =
+            claims.drain(..).chain(candidates.iter().map(|it| InductiveClaim::guess(it.invariant(system)))).collect();
         // A claim that fails in a first world is no invariant.
         let is_alive = all.iter().map(|claim| claim.holds_at_first(self.setting)).collect();
         let mut screening = Screening { claims: &all, is_alive };
@@ -88,7 +91,7 @@ impl<'a> Prover<'_, 'a> {
             if screening.count() < before {
                 steps.extend(settled.drain(..));
             }
-            // A step about which the solver has given up is not asked about again. The selection examines it anyway.
+            // A step about which the solver has given up is not asked about again. The induction examines it anyway.
             if is_settled {
                 settled.push(step);
             }
@@ -112,7 +115,9 @@ impl Screening<'_, '_> {
             script.text += &format!("(declare-const a{index} Bool)\n");
             match script.attempt(|script| claim.assumption(script)) {
                 Some(Some(formula)) => script.assert(&format!("(=> a{index} {formula})")),
+                // A claim about steps says nothing of a world.
                 Some(None) => {}
+                // The claim has no encoding.
                 None => self.is_alive[index] = false,
             }
         }
@@ -156,8 +161,8 @@ impl Screening<'_, '_> {
             };
             let literals: Vec<_> = self.is_alive.iter().enumerate().map(literal).collect();
             let answer = session.check(&literals, WORK)?;
-            if answer != Some(true) {
-                return Ok(answer.is_some());
+            if answer != SolverAnswer::Sat {
+                return Ok(answer == SolverAnswer::Unsat);
             }
             let before = self.is_alive.clone();
             for (index, is_broken) in question.concerned.iter().zip(session.values(&names)?) {

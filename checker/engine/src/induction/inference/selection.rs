@@ -6,6 +6,10 @@
 //!
 //! Claims are known by their indices, so none is ever removed. One that fails goes through `drop_claim`, which also
 //! forgets each step that assumed it.
+//!
+//! A *claim* is a statement to prove. It is *given* by the caller, like a rule, or it is a *guess*. A guess is about
+//! whole worlds ("no two seats have the same holder"), or is a *clause* about a few rows ("packed orders are paid").
+//! The caller proves the selected claims again, so a mistake here can only lose a proof.
 
 use super::candidates::Candidates;
 use super::table::TimedWorld;
@@ -15,32 +19,35 @@ use crate::induction::session::SmtSession;
 use selvedge_smt::guesses::terms::is_aggregate;
 use selvedge_spec::ir::{Comparison, Expr};
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
-/// The most counterexamples that are read for one rule. Z3 does not count that work.
-const MAX_WORLDS: usize = 600;
+/// The maximum number of counterexamples that are read for one rule. Z3 does not count that work.
+const MAX_COUNTEREXAMPLES: usize = 600;
 
 /// Indices of claims.
 pub(super) type ClaimSet = BTreeSet<usize>;
 
 pub(super) struct Selection<'f, 'a> {
     pub(super) candidates: Candidates<'f, 'a>,
-    /// The given claims, then the guesses about worlds, and then the clauses that were tried.
+    /// The given claims, then the guesses about whole worlds, and then the clauses that were tried.
     pub(super) claims: Vec<InductiveClaim<'a>>,
-    /// The number of the given claims.
-    pub(super) given: usize,
-    /// The number of the claims that are no clauses.
-    pub(super) listed: usize,
+    /// The index of the first claim that is not given.
+    first_guess: usize,
+    /// The index of the first clause.
+    first_clause: usize,
     /// The index of the claim that states each condition.
     indices: BTreeMap<Expr, usize>,
     pub(super) failed: ClaimSet,
-    /// For the given claims 0, and for a clause from a weakest precondition the number of steps back from one of these.
+    /// The number of weakest preconditions that lead from a given claim to each claim: 0 for a given claim itself.
+    /// Guesses from templates have no entry. `add_clause` adds the entries of clauses.
     pub(super) generations: BTreeMap<usize, usize>,
     /// For each claim that has passed its tests, and each step that keeps it, the claims that this assumes.
     uses: BTreeMap<usize, BTreeMap<StepId, ClaimSet>>,
-    /// For some claims that have failed, the step and the guesses that did not exclude it.
+    /// For a claim, the last step that was hard to prove, with the guesses that were tried. `note_obstacle` fills it,
+    /// to explain a failure.
     pub(super) obstacles: BTreeMap<usize, (StepId, Vec<usize>)>,
-    /// The number of counterexamples for the current goals.
-    pub(super) worlds: usize,
+    /// The number of counterexamples read for the current goals. `prove` resets it, and `exclude_worlds` counts.
+    pub(super) counterexamples: usize,
 }
 
 impl<'f, 'a> Selection<'f, 'a> {
@@ -49,21 +56,31 @@ impl<'f, 'a> Selection<'f, 'a> {
             claims.iter().enumerate().filter_map(|(index, claim)| Some((claim.condition()?, index))).collect();
         let mut selection = Self {
             candidates,
-            given: claims.len(),
-            listed: 0,
+            first_guess: claims.len(),
+            first_clause: 0,
             generations: (0..claims.len()).map(|claim| (claim, 0)).collect(),
             claims,
             indices,
             failed: ClaimSet::new(),
             uses: BTreeMap::new(),
             obstacles: BTreeMap::new(),
-            worlds: 0,
+            counterexamples: 0,
         };
         for guess in selection.candidates.of_worlds.clone() {
             selection.add(guess);
         }
-        selection.listed = selection.claims.len();
+        selection.first_clause = selection.claims.len();
         selection
+    }
+
+    /// Returns the indices of the claims that were passed to [`Self::new`].
+    pub(super) fn given_claims(&self) -> Range<usize> {
+        0..self.first_guess
+    }
+
+    /// Returns the indices of the guesses about whole worlds.
+    pub(super) fn world_guesses(&self) -> Range<usize> {
+        self.first_guess..self.first_clause
     }
 
     pub(super) fn index_of(&self, goal: &InductiveClaim<'a>) -> usize {
@@ -73,13 +90,13 @@ impl<'f, 'a> Selection<'f, 'a> {
     /// Returns the index of a guess, and adds it if it is new.
     pub(super) fn add(&mut self, guess: Expr) -> usize {
         *self.indices.entry(guess).or_insert_with_key(|guess| {
-            self.claims.push(InductiveClaim::invariant(String::new(), guess.clone()));
+            self.claims.push(InductiveClaim::guess(guess.clone()));
             self.claims.len() - 1
         })
     }
 
     pub(super) fn is_exhausted(&self, session: &SmtSession<'_>) -> bool {
-        session.is_exhausted() || self.worlds >= MAX_WORLDS
+        session.is_exhausted() || self.counterexamples >= MAX_COUNTEREXAMPLES
     }
 
     /// Returns the step at which a claim has failed, and the guesses that did not exclude it.
@@ -95,7 +112,7 @@ impl<'f, 'a> Selection<'f, 'a> {
         session: &mut SmtSession<'_>,
         goals: &[usize],
     ) -> Result<Option<ClaimSet>, String> {
-        self.worlds = 0;
+        self.counterexamples = 0;
         loop {
             if self.is_exhausted(session) || goals.iter().any(|goal| self.failed.contains(goal)) {
                 return Ok(None);
@@ -116,6 +133,7 @@ impl<'f, 'a> Selection<'f, 'a> {
             let Some((claim, step)) = open.by_ref().rev().find_map(open_step) else { break };
             match self.support(evidence, session, claim, step, &needed)? {
                 Some(used) => _ = self.uses.entry(claim).or_default().insert(step, used),
+                // The budget of these goals has ended, which says nothing about the claim.
                 None if self.is_exhausted(session) => {}
                 None => {
                     self.claims[claim].condition().iter().for_each(|it| self.candidates.note_failure(it));
@@ -124,17 +142,22 @@ impl<'f, 'a> Selection<'f, 'a> {
             }
         }
 
-        for guess in self.needed(goals).range(self.given..).rev() {
+        self.minimise(session, goals).map(Some)
+    }
+
+    /// Returns the claims that the finished proofs of the goals need, after trying to do without each guess.
+    fn minimise(&mut self, session: &mut SmtSession<'_>, goals: &[usize]) -> Result<ClaimSet, String> {
+        for guess in self.needed(goals).range(self.first_guess..).rev() {
             self.try_without(session, goals, *guess)?;
         }
         let mut needed = self.needed(goals);
         // Proved claims without a condition, such as the types and the facts, always take part.
-        for (index, claim) in self.claims[..self.given].iter().enumerate() {
+        for (index, claim) in self.claims[..self.first_guess].iter().enumerate() {
             if claim.is_proved && claim.condition().is_none() {
                 needed.insert(index);
             }
         }
-        Ok(Some(needed))
+        Ok(needed)
     }
 
     /// Returns the goals, and everything that their proofs use so far.
@@ -161,11 +184,12 @@ impl<'f, 'a> Selection<'f, 'a> {
         }
     }
 
-    /// Lets the guesses fail that are false in a world, if they hold in the one that it comes from.
+    /// Drops the guesses that are false in `world`. If that world follows from an `origin` that may be unreachable, it
+    /// refutes only the guesses that hold in the origin.
     pub(super) fn observe(&mut self, world: TimedWorld, origin: Option<&TimedWorld>) {
         let system = self.candidates.flow.places.system;
-        let tested_clauses = self.uses.range(self.listed..).map(|(claim, _)| *claim);
-        let guesses = (self.given..self.listed).chain(tested_clauses);
+        let tested_clauses = self.uses.range(self.first_clause..).map(|(claim, _)| *claim);
+        let guesses = self.world_guesses().chain(tested_clauses);
         let is_open = |claim: &usize| !self.failed.contains(claim) && !self.claims[*claim].is_proved;
         let open: Vec<_> = guesses.filter(is_open).collect();
         for claim in open {

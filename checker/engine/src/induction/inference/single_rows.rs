@@ -24,7 +24,7 @@ impl<'a> Prover<'_, 'a> {
             {
                 let invariants =
                     conditions.into_iter().map(|it| Expr::Quantified { all: true, entity, body: it.into() });
-                let guessed = invariants.map(|invariant| InductiveClaim::invariant(String::new(), invariant));
+                let guessed = invariants.map(InductiveClaim::guess);
                 let mut claims = state.proved.iter().cloned().chain(guessed).chain([goal.clone()]).collect();
                 self.confirm(state, &mut claims, &goal)?;
             }
@@ -58,7 +58,7 @@ impl<'a> Prover<'_, 'a> {
 
         conditions.push(self.invariant_for(&tuple, &known, goal)?);
         conditions.dedup();
-        // They come last, because the solver relates them only to the sums that it has seen.
+        // The limits come last, because the solver relates them only to the sums that it has seen.
         conditions.extend(known.limits.iter().map(|limit| limit.condition()));
         Some(conditions)
     }

@@ -1,7 +1,12 @@
-//! Collects guesses that exclude the small worlds from which a step breaks a claim. `question` defines the terms.
+//! Collects guesses that exclude the small worlds from which a step breaks a claim.
 //!
 //! A rule says that shipped orders are paid. The solver shows an unpaid order in `Packed`, which `Ship` would take. Every run
 //! agrees with the guess "packed orders are paid", and that world does not. So the guess is assumed, and the solver is asked again.
+//!
+//! - A *claim* is a statement to prove, known by its index. It is *given*, like that rule, or it is a *guess*.
+//! - A guess is a *clause* about a few rows, like the one above, or is about whole worlds, like a `unique`.
+//! - A claim *excludes* the worlds in which it is false.
+//! - A claim is *costly* if it counts, adds or asks for rows: assuming it brings further rows into a question.
 //!
 //! No edit here can prove a false rule. The limits below decide which proofs are found within the budget, and
 //! `benches/scoreboard.sh right/` shows what a change wins or loses.
@@ -14,6 +19,7 @@ use crate::evidence::Evidence;
 use crate::induction::counterexample::rows_for_step;
 use crate::induction::model::SolverModel;
 use crate::induction::session::SmtSession;
+use crate::induction::solver::SolverAnswer;
 use crate::runs::worlds_from;
 use selvedge_smt::encoding::clock::NOW;
 use selvedge_smt::encoding::formula::Moment;
@@ -23,10 +29,11 @@ use std::sync::Arc;
 /// One world adds at most this many clauses, or as many as the question has guesses if that is more.
 const BATCH_LIMIT: usize = 8;
 
-/// The most costly ones among them.
+/// The maximum number of costly clauses that one world adds.
 const MAX_COSTLY: usize = 2;
 
-/// The most by which their ranks differ. A worse guess gets its turn if the better ones leave a world.
+/// The maximum difference between the ranks of the clauses that one world adds. A worse clause gets its turn if the
+/// better ones leave a world.
 const RANK_RANGE: usize = 3;
 
 /// The rank of a claim that is proved or needed anyway. Lower ranks are tried first.
@@ -36,7 +43,7 @@ const RANK_OF_ACCEPTED: usize = 0;
 const RANK_OF_GIVEN: usize = 2;
 
 /// The rank of a guess about whole worlds, on the scale of the clauses.
-const RANK_OF_LISTED: usize = 6;
+const RANK_OF_WORLD_GUESS: usize = 6;
 
 /// The rows of a small world beyond those that a question names.
 #[derive(Clone, Copy, PartialEq)]
@@ -49,12 +56,21 @@ pub(super) enum WorldSize {
 
 /// The result of a search among small worlds.
 pub(super) enum SmallWorlds {
-    /// None is left. Of the costly guesses, those in this list are enough. It may contain other claims too.
+    /// No world is left. Of the costly guesses, those in this list are enough. It may contain other claims too.
     Excluded(Vec<usize>),
-    /// One satisfies all guesses.
+    /// Some world satisfies all guesses.
     Remain,
     /// The search has reached a limit, could not read a world, or could not exclude a crowd.
     Unknown,
+}
+
+/// A question about small worlds that the solver has received. Only [`Selection::add_guesses`] adds assumptions.
+struct PosedQuestion<'q, 'a> {
+    question: &'q mut Question<'a>,
+    /// The encoding of the small world. Its text has been sent, and is empty.
+    script: SmtScript<'a>,
+    /// The claims that the solver assumes, in the order in which they were added.
+    assumed: Vec<usize>,
 }
 
 impl<'a> Selection<'_, 'a> {
@@ -77,60 +93,70 @@ impl<'a> Selection<'_, 'a> {
             // The step does not concern the claim among these rows, which says nothing about more rows.
             return Ok(SmallWorlds::Unknown);
         };
-        let assumed = [question.free.clone(), question.all_guesses()].concat();
+        let assumed = [question.always_assumed.clone(), question.all_guesses()].concat();
         self.assume(&mut script, &assumed);
 
         let text = std::mem::take(&mut script.text);
-        session.with(&text, |session| self.exclude_in_scope(evidence, session, question, &mut script, assumed, size))
+        let posed = PosedQuestion { question, script, assumed };
+        session.with(&text, |session| self.exclude_one_by_one(evidence, session, posed, size))
     }
 
-    /// The loop of [`Self::exclude_worlds`], within a scope of the solver that has received `script`.
-    ///
-    /// The text of `script` is only what is still to be sent. `assumed` lists the free claims and the guesses of the
-    /// question, so a new guess must go to the solver, to `assumed` and to the question.
-    fn exclude_in_scope(
+    /// Asks for a world and assumes guesses that exclude it, again and again.
+    fn exclude_one_by_one(
         &mut self,
         evidence: &Evidence<'a>,
         session: &mut SmtSession<'_>,
-        question: &mut Question<'a>,
-        script: &mut SmtScript<'a>,
-        mut assumed: Vec<usize>,
+        mut posed: PosedQuestion<'_, 'a>,
         size: WorldSize,
     ) -> Result<SmallWorlds, String> {
-        while let Some(has_world) = session.check_numbered(&assumed, WORK)?
-            && !self.is_exhausted(session)
-        {
-            if !has_world {
-                return self.needed_costly(session, question, assumed).map(SmallWorlds::Excluded);
+        loop {
+            let answer = session.check_numbered(&posed.assumed, WORK)?;
+            if answer == SolverAnswer::Unknown || self.is_exhausted(session) {
+                break;
+            }
+            if answer == SolverAnswer::Unsat {
+                return self.needed_costly(session, posed.question, posed.assumed).map(SmallWorlds::Excluded);
             }
 
-            self.worlds += 1;
-            let mut model = SolverModel::new(&mut session.solver, script);
+            self.counterexamples += 1;
+            let mut model = SolverModel::new(&mut session.solver, &mut posed.script);
             let now = model.instant(NOW).unwrap_or(evidence.setting.system.clock_start);
             let Some(before) = model.world(Moment::Before).map(|world| (Arc::new(world), now)) else { break };
 
-            let added = self.choose_guesses(&before, question, &assumed);
+            let added = self.choose_guesses(&before, posed.question, &posed.assumed);
+            // A model with a crowd is no real world, so it refutes no guess.
             if added.is_empty() && size == WorldSize::Crowd {
                 break;
             }
             if added.is_empty() {
                 // Inductive guesses hold in this world, and so in each that follows it, reachable or not.
                 if let Some(after) = model.world(Moment::After) {
-                    for later in worlds_from(evidence.setting, after, now, self.worlds as u64) {
+                    for later in worlds_from(evidence.setting, after, now, self.counterexamples as u64) {
                         self.observe(later, Some(&before));
                     }
                 }
-                self.note_obstacle(question);
+                self.note_obstacle(posed.question);
                 return Ok(SmallWorlds::Remain);
             }
 
-            let claims: Vec<_> = added.iter().map(|guess| guess.claim).collect();
-            self.assume(script, &claims);
-            session.add(script)?;
-            assumed.extend(claims);
-            question.guesses.extend(added);
+            self.add_guesses(session, &mut posed, added)?;
         }
         Ok(SmallWorlds::Unknown)
+    }
+
+    /// Adds guesses to a question, and lets the solver assume them.
+    fn add_guesses(
+        &self,
+        session: &mut SmtSession<'_>,
+        posed: &mut PosedQuestion<'_, 'a>,
+        guesses: Vec<RankedGuess>,
+    ) -> Result<(), String> {
+        let claims: Vec<_> = guesses.iter().map(|guess| guess.claim).collect();
+        self.assume(&mut posed.script, &claims);
+        session.add(&mut posed.script)?;
+        posed.assumed.extend(claims);
+        posed.question.guesses.extend(guesses);
+        Ok(())
     }
 
     /// Returns the list for [`SmallWorlds::Excluded`]: a core with few costly guesses, or else all costly guesses.
@@ -149,32 +175,36 @@ impl<'a> Selection<'_, 'a> {
     /// Chooses the best claims that exclude a world and are not assumed yet. New clauses among them become claims.
     fn choose_guesses(&mut self, world: &TimedWorld, question: &Question<'a>, assumed: &[usize]) -> Vec<RankedGuess> {
         let mut passed_over: ClaimSet = assumed.iter().chain(&self.failed).copied().collect();
-        let mut chosen = self.excluding_claims(world, question, &mut passed_over);
+        let accepted = question.accepted_costly.iter().copied();
+        let mut chosen = self.excluding_claims(world, accepted, RANK_OF_ACCEPTED, &mut passed_over);
+        chosen.extend(self.excluding_claims(world, self.given_claims(), RANK_OF_GIVEN, &mut passed_over));
+        let mut world_guesses =
+            self.excluding_claims(world, self.world_guesses(), RANK_OF_WORLD_GUESS, &mut passed_over);
         let clauses = self.add_excluding_clauses(world, question, &mut passed_over);
 
         // An equation between counts can exclude all small worlds, only because these lack the rows of some entity.
-        if clauses.first().is_some_and(|best| best.rank + RANK_RANGE < RANK_OF_LISTED) {
-            chosen.retain(|guess| guess.rank != RANK_OF_LISTED || !self.claims[guess.claim].is_costly());
+        // So a much better clause takes its place.
+        if clauses.first().is_some_and(|best| best.rank + RANK_RANGE < RANK_OF_WORLD_GUESS) {
+            world_guesses.retain(|guess| !self.claims[guess.claim].is_costly());
         }
+        chosen.extend(world_guesses);
         chosen.extend(clauses);
         chosen
     }
 
-    /// Lists the accepted claims, the given ones and the guesses about whole worlds that exclude a world.
+    /// Gives a rank to each of the `claims` that excludes a world and is not in `passed_over`, and adds it to that set.
     fn excluding_claims(
         &self,
         world: &TimedWorld,
-        question: &Question<'a>,
+        claims: impl Iterator<Item = usize>,
+        rank: usize,
         passed_over: &mut ClaimSet,
     ) -> Vec<RankedGuess> {
         let (rows, now) = world;
         let system = self.candidates.flow.places.system;
-        let accepted = question.accepted_costly.iter().map(|claim| (RANK_OF_ACCEPTED, *claim));
-        let given = (0..self.given).map(|claim| (RANK_OF_GIVEN, claim));
-        let of_worlds = (self.given..self.listed).map(|claim| (RANK_OF_LISTED, claim));
 
         let mut found = Vec::new();
-        for (rank, claim) in accepted.chain(given).chain(of_worlds) {
+        for claim in claims {
             if !passed_over.contains(&claim) && !self.claims[claim].holds_at(system, rows, *now) {
                 passed_over.insert(claim);
                 found.push(RankedGuess { rank, claim });

@@ -4,9 +4,13 @@
 //! assumed, and so on until there is none. A question about any number of rows then tells which of them are needed. So
 //! the solver sees only the few guesses that have to do with the step.
 //!
-//! `question` defines the terms. An edit here, there or in `small_worlds` cannot prove a false rule, since the result is
-//! proved again. But it can lose proofs, even by reordering assumptions, because the solver's work is limited. The
-//! tests in `checker/tests/unbounded/inference.rs` show that. They need Z3.
+//! A *claim* is a statement to prove, known by its index. A *guess* is a claim that may be an invariant, and *excludes*
+//! the worlds in which it is false. A claim is *accepted* if it is proved or needed anyway. It is *costly* if it
+//! counts, adds or asks for rows, because assuming it brings further rows into a question.
+//!
+//! An edit here cannot prove a false rule, since the result is proved again. But it can lose proofs, even by reordering
+//! assumptions, because the solver's work is limited. The tests in `checker/tests/unbounded/inference.rs` show that.
+//! They need Z3.
 
 use super::focus::read_by_step;
 use super::question::{Question, SumLaws};
@@ -19,7 +23,8 @@ use crate::induction::session::SmtSession;
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_spec::ir::EntityId;
 
-/// The most guesses with counts or sums that are tried one by one, if no small world tells which one helps.
+/// The maximum number of guesses with counts or sums that are tried one by one, if no small world tells which one
+/// helps.
 const MAX_BLIND_TRIES: usize = 16;
 
 /// The result of the attempt to find a proof with the help of small worlds.
@@ -28,7 +33,8 @@ enum GuidedProof {
     Found(ClaimSet),
     /// The step breaks the claim from a world that no guess excludes.
     Impossible,
-    /// Neither. These costly guesses, besides the accepted claims, were needed for the largest excluded size.
+    /// There is neither a proof nor such a world. The list has the costly guesses, apart from accepted claims, that
+    /// were needed to exclude the largest worlds so far.
     Open(Vec<usize>),
 }
 
@@ -51,9 +57,9 @@ impl<'a> Selection<'_, 'a> {
         }
 
         let accepted = (0..self.claims.len()).filter(|it| self.claims[*it].is_proved || needed.contains(it));
-        let (free, accepted_costly): (Vec<_>, Vec<_>) =
+        let (always_assumed, accepted_costly): (Vec<_>, Vec<_>) =
             accepted.partition(|it| *it == claim || !self.claims[*it].is_costly());
-        if let Some(used) = self.core(session, &script, &free, &[], SumLaws::Basic)? {
+        if let Some(used) = self.core(session, &script, &always_assumed, &[], SumLaws::Basic)? {
             return Ok(Some(used));
         }
 
@@ -61,7 +67,7 @@ impl<'a> Selection<'_, 'a> {
             self.candidates.add_precondition(&self.claims[claim], step, *generation);
         }
         let read = read_by_step(self.candidates.flow, &self.claims[claim], step);
-        let mut question = Question { claim, step, script, read, free, accepted_costly, guesses: Vec::new() };
+        let mut question = Question { claim, step, script, read, always_assumed, accepted_costly, guesses: Vec::new() };
         let costly_guesses = match self.try_small_worlds(evidence, session, &mut question)? {
             GuidedProof::Found(used) => return Ok(Some(used)),
             GuidedProof::Impossible => return Ok(None),
@@ -77,8 +83,9 @@ impl<'a> Selection<'_, 'a> {
 
         // No world has shown a need for a guess, so the solver may only have given up. A rule has nothing to lose by leaving
         // the step to the induction, which has a stronger tactic.
-        let is_left_to_induction = used.is_none() && claim < self.given && question.guesses.is_empty();
-        Ok(if is_left_to_induction { Some(question.free.into_iter().collect()) } else { used })
+        let is_left_to_induction =
+            used.is_none() && self.given_claims().contains(&claim) && question.guesses.is_empty();
+        Ok(if is_left_to_induction { Some(question.always_assumed.into_iter().collect()) } else { used })
     }
 
     /// Collects guesses from ever larger worlds, and tries a proof after each size.
@@ -100,7 +107,8 @@ impl<'a> Selection<'_, 'a> {
 
             let is_new_question = spare == 0 || question.guesses.len() > count_before;
             if is_new_question
-                && let Some(used) = self.core(session, &question.script, &question.free, &selected, SumLaws::All)?
+                && let Some(used) =
+                    self.core(session, &question.script, &question.always_assumed, &selected, SumLaws::All)?
             {
                 return Ok(GuidedProof::Found(used));
             }
@@ -127,8 +135,10 @@ impl<'a> Selection<'_, 'a> {
         self.core(session, &script, assumed, &[], SumLaws::Basic)
     }
 
-    /// Tries the guesses so far, and then adds, one at a time, costly ones that no small world asks for. A limit of 100
-    /// rows breaks in none, and the laws of sums may need an equation that follows from the others.
+    /// Tries a proof with the guesses so far, and then with one further costly guess at a time.
+    ///
+    /// Small worlds do not suggest every needed guess. No small world breaks a limit of 100 rows, and the laws of sums
+    /// may need an equation that follows from other guesses.
     fn try_blindly(
         &mut self,
         session: &mut SmtSession<'_>,
@@ -136,7 +146,8 @@ impl<'a> Selection<'_, 'a> {
         costly_guesses: &[usize],
     ) -> Result<Option<ClaimSet>, String> {
         let script = &question.script;
-        let mut extras: Vec<_> = (0..self.listed).filter(|it| self.claims[*it].is_costly()).collect();
+        let mut extras: Vec<_> =
+            self.given_claims().chain(self.world_guesses()).filter(|it| self.claims[*it].is_costly()).collect();
         let mut limits = Vec::new();
         for entity in (0..script.named.len()).filter(|entity| !script.named[*entity].is_empty()) {
             let aggregates = self.candidates.with_aggregates(EntityId(entity));
@@ -147,18 +158,18 @@ impl<'a> Selection<'_, 'a> {
 
         let cheap_guesses = question.best(|it| !self.claims[it].is_costly());
         let mut guesses = [question.accepted_costly.as_slice(), costly_guesses, cheap_guesses.as_slice()].concat();
-        let mut seen: ClaimSet = guesses.iter().chain(&question.free).chain(&self.failed).copied().collect();
+        let mut seen: ClaimSet = guesses.iter().chain(&question.always_assumed).chain(&self.failed).copied().collect();
         guesses.extend(limits.into_iter().filter(|limit| seen.insert(*limit)));
         let reads_summed_rows =
             |claim: usize| self.claims[claim].entities().into_iter().flatten().any(|entity| script.sums_over(entity));
         extras.retain(|claim| seen.insert(*claim) && reads_summed_rows(*claim));
 
-        if let Some(used) = self.core(session, script, &question.free, &guesses, SumLaws::All)? {
+        if let Some(used) = self.core(session, script, &question.always_assumed, &guesses, SumLaws::All)? {
             return Ok(Some(used));
         }
         for added in extras.into_iter().take(MAX_BLIND_TRIES) {
             let extended = [guesses.as_slice(), &[added]].concat();
-            if let Some(used) = self.core(session, script, &question.free, &extended, SumLaws::Basic)? {
+            if let Some(used) = self.core(session, script, &question.always_assumed, &extended, SumLaws::Basic)? {
                 return Ok(Some(used));
             }
         }

@@ -4,6 +4,10 @@
 //! was seen to fail. A clause holds if its premises are part of no such set. A conclusion is evaluated only when asked for.
 //!
 //! Observations and conclusions are only ever appended, because the recorded failures refer to them by position.
+//!
+//! A *clause* is a guessed invariant: "each order in `Packed` with `is_express` (a *premise*) has `fee > 0` (the
+//! *conclusion*)". A *space* lists the possible premises and conclusions for some entities. An *observation* is a row
+//! of each of these entities, all from one world.
 
 use selvedge_smt::guesses::clauses::{ClauseSpace, NO_ROWS};
 use selvedge_smt::guesses::merging::{excluded_cases, excluding};
@@ -13,16 +17,16 @@ use selvedge_spec::ir::{EntityId, Expr, StateId, System};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// The most observations in one state with which a table of one row begins.
+/// The maximum number of observations in one state with which a table of one row begins.
 const MAX_SINGLE_OBSERVATIONS: usize = 200;
 
-/// The same for a table of several rows.
+/// The corresponding limit for a table of several rows.
 const MAX_COMBINED_OBSERVATIONS: usize = 500;
 
-/// The most worlds from which they come.
+/// The maximum number of worlds from which the first observations come.
 const MAX_WORLDS: usize = 3_000;
 
-/// The most rows of each entity of one world that are combined with others.
+/// The maximum number of rows of each entity of one world that are combined with others.
 const MAX_COMBINED: usize = 5;
 
 /// A world, and an instant at which it exists.
@@ -257,24 +261,10 @@ impl<'a> ClauseTable<'a> {
         self.space.invariant(self.system, &states, &self.premises(clause.premises), conclusion)
     }
 
-    /// Returns a clause as an invariant, for all states in which it was seen to hold. If it excludes a state of a linked
-    /// row, it also excludes the others that were not seen. One such invariant does the work of many.
+    /// Returns a clause as an invariant, with a strengthened conclusion and for all states in which no observation
+    /// refutes it. One such invariant does the work of many.
     pub(super) fn generalised(&mut self, clause: &Clause) -> Expr {
-        let mut conclusion = self.space.conclusions[clause.conclusion].clone();
-        let mut parts = vec![clause.conclusion];
-        if let Some((root, entity, _)) = excluded_cases(&conclusion) {
-            let mut excluded = BTreeSet::new();
-            for index in 0..self.space.conclusions.len() {
-                if let Some((other_root, _, cases)) = excluded_cases(&self.space.conclusions[index])
-                    && other_root == root
-                    && self.holds(&clause.states, clause.premises, &[index])
-                {
-                    excluded.extend(cases);
-                    parts.push(index);
-                }
-            }
-            conclusion = excluding(self.system, root, entity, &excluded);
-        }
+        let (conclusion, parts) = self.strengthened_conclusion(clause);
 
         // One row after the other gains states, so that `covered` stays the product of a set of states for each row.
         let mut covered = vec![clause.states.clone()];
@@ -292,6 +282,30 @@ impl<'a> ClauseTable<'a> {
         let states: Vec<_> =
             (0..clause.states.len()).map(|depth| covered.iter().map(|states| states[depth]).collect()).collect();
         self.space.invariant(self.system, &states, &self.premises(clause.premises), &conclusion)
+    }
+
+    /// Returns the conclusion of a clause, and the indices of the conclusions of which it is the conjunction.
+    ///
+    /// A conclusion such as `!(Order[a.order] in Open)` is joined with all others that exclude a state of the same row,
+    /// or its absence, and that hold under the same premises. Any other conclusion stays as it is.
+    fn strengthened_conclusion(&mut self, clause: &Clause) -> (Expr, Vec<usize>) {
+        let mut conclusion = self.space.conclusions[clause.conclusion].clone();
+        let mut parts = vec![clause.conclusion];
+        if let Some((root, entity, _)) = excluded_cases(&conclusion) {
+            let mut excluded = BTreeSet::new();
+            for index in 0..self.space.conclusions.len() {
+                if let Some((other_root, _, cases)) = excluded_cases(&self.space.conclusions[index])
+                    && other_root == root
+                    && self.holds(&clause.states, clause.premises, &[index])
+                {
+                    excluded.extend(cases);
+                    parts.push(index);
+                }
+            }
+            conclusion = excluding(self.system, root, entity, &excluded);
+        }
+
+        (conclusion, parts)
     }
 
     fn holds(&mut self, states: &[StateId], premises: Premises, conclusions: &[usize]) -> bool {
@@ -314,7 +328,8 @@ impl ObservedRows {
     }
 }
 
-/// Collects the ways to add up to `most` premises to the chosen ones, so that they are part of none of some sets.
+/// Collects in `found` the ways to add up to `most` allowed premises to `chosen`, so that the result is a subset of
+/// none of the `sets`.
 fn extend_beyond(chosen: Premises, mut allowed: Premises, most: usize, sets: &[Premises], found: &mut Vec<Premises>) {
     let Some(set) = sets.iter().find(|set| is_subset(chosen, **set)) else {
         found.push(chosen);

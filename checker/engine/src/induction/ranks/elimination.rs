@@ -9,6 +9,9 @@
 //!
 //! Take `tick`, which counts `waited` up to 500 and then ends the wait. The first rule fixes `-waited`, which leaves no step of
 //! `tick`. The second says that `tick` is disabled, and there is no such row.
+//!
+//! A row *waits* from the premise of a liveness rule until its goal. A *node* is the set of rows with one state and the
+//! same values of a few flags. A *measure* is a number that is computed from the row. Formulas are SMT-LIB text.
 
 use super::questions::{Abort, RowQuestions};
 use super::regions::{Node, Regions};
@@ -23,7 +26,7 @@ use std::collections::BTreeSet;
 /// A list that can grow beyond this length counts as endless. Every other part of a measure has a finite type.
 const ENDLESS_LENGTH: i64 = 1 << 62;
 
-/// The most components without a proof that are reported.
+/// The maximum number of components without a proof that are reported.
 const MAX_STUCK: usize = 3;
 
 /// An assumption of fairness about the row. A timer is a weak one.
@@ -35,7 +38,7 @@ pub(super) struct Assumption {
 }
 
 impl Assumption {
-    /// Lists those of a rule. Leaving one out only admits more runs.
+    /// Lists the assumptions of a rule. Leaving one out only admits more runs.
     pub(super) fn all(rule: RowLiveness<'_>, questions: &RowQuestions<'_>) -> Vec<Self> {
         let system = rule.system;
         let mut all = Vec::new();
@@ -96,6 +99,7 @@ impl<'p> Elimination<'p, '_> {
     fn eliminate(&mut self, nodes: &[Node], known: &Eventually, stuck: &mut Vec<Vec<Node>>) -> Result<(), Abort> {
         for component in self.components(nodes, known)? {
             let remainder = self.remainder(&component, known);
+            // A component is skipped if the proof has failed anyway, or if no row is left in it.
             if stuck.len() == MAX_STUCK || !self.questions.is_possible(std::slice::from_ref(&remainder.row))? {
                 continue;
             }
@@ -142,6 +146,8 @@ impl<'p> Elimination<'p, '_> {
         let mut edges = BTreeSet::new();
         while let Some(values) = self.questions.example(&parts, &terms)? {
             let (from, to) = values.split_at(values.len() / 2);
+            // After `unknown`, an example need not satisfy the question. It can then show a foreign node or a known
+            // edge.
             let [Some(from), Some(to)] = [from, to].map(|end| nodes.iter().position(|node| node == end)) else {
                 return Err(Abort::GaveUp);
             };
@@ -187,7 +193,7 @@ impl<'p> Elimination<'p, '_> {
     fn apply_rank(&mut self, remainder: &Remainder, known: &mut Eventually) -> Result<bool, Abort> {
         for group in self.measures {
             let mut candidates = self.never_raised(remainder, group)?;
-            // The solver has only failed to see that no step is left that lowers these.
+            // A measure that is already constant adds nothing, even if the solver fails to see that no step lowers it.
             candidates.retain(|measure| !known.constant.contains(&self.compared("=", measure)));
 
             if let Some(measure) = self.first_lowered(remainder, &candidates)? {

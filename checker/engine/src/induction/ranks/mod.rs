@@ -12,6 +12,10 @@
 //!
 //! The first attempt knows only the proved claims and the premise. The second also guesses facts about the row, and the third
 //! tells rows apart by the comparisons in the guards.
+//!
+//! In `P leads to G`, `P` is the *premise* and `G` the *goal*. A row *waits* from the premise until the goal, and a
+//! *hang* is a fair run in which it waits forever. A *measure* is a number that may be part of a rank. A rule with
+//! neither a proof nor a hang stays open.
 
 mod elimination;
 mod questions;
@@ -37,8 +41,16 @@ use selvedge_spec::ir::Expr;
 use std::collections::{BTreeMap, BTreeSet};
 use traps::TrapSolver;
 
-/// The most observed rows of each state that refute guesses before the solver is asked.
+/// The maximum number of observed rows of each state that refute guesses before the solver is asked.
 const MAX_OBSERVED: usize = 200;
+
+/// The attempts that a search for a rank may make.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum RankEffort {
+    /// Only the first attempt.
+    Brief,
+    Full,
+}
 
 /// The result of one attempt.
 enum Attempt {
@@ -49,12 +61,12 @@ enum Attempt {
 }
 
 impl<'a> Prover<'_, 'a> {
-    /// Proves a rule, or else seeks a hang with the solver's help. If `is_brief`, it makes only the first attempt.
+    /// Proves a rule, or else seeks a hang with the solver's help.
     pub(super) fn decide_liveness(
         &mut self,
         rule: RowLiveness<'a>,
         proved: &[InductiveClaim<'a>],
-        is_brief: bool,
+        effort: RankEffort,
     ) -> Result<(), String> {
         // The row may satisfy the goal only within a transaction, where no rule sees it.
         let has_routed_steps = self.setting.system.commands.iter().any(|command| {
@@ -81,7 +93,7 @@ impl<'a> Prover<'_, 'a> {
             if self.runs().seek_hang_briefly(rule, solver) {
                 return Ok(());
             }
-            if is_brief {
+            if effort == RankEffort::Brief {
                 self.record_missing_rank(rule);
                 return Ok(());
             }
@@ -150,6 +162,7 @@ impl<'a> Prover<'_, 'a> {
         let waiting = &waiting_rows(rule, questions, &reachable, flags)?;
 
         let mut groups = Vec::from(measures(rule.system, rule.entity, &read));
+        // The measures that the proof file names are tried first.
         let kept = self.evidence.kept.rank(rule.index);
         groups.insert(0, groups.iter().flatten().filter(|measure| kept.contains(&measure.text)).cloned().collect());
         let assumptions = &Assumption::all(rule, questions);

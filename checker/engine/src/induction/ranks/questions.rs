@@ -5,7 +5,7 @@
 
 use crate::evidence::Setting;
 use crate::induction::claims::InductiveClaim;
-use crate::induction::solver::{SmtSolver, Tactic};
+use crate::induction::solver::{SmtSolver, SolverAnswer, Tactic};
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::row_step::RowStep;
 use selvedge_smt::encoding::script::SmtScript;
@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 /// The work for most questions, in the solver's units.
 const QUESTION_WORK: u32 = 300_000;
 
-/// The work for each case of a question that this was not enough for.
+/// The work for each case of a question for which [`QUESTION_WORK`] was not enough.
 const CASE_WORK: u32 = 1_000_000;
 
 /// The work for all questions of one attempt.
@@ -56,6 +56,19 @@ impl From<String> for Abort {
     }
 }
 
+/// An expression on the row before or after the step.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct ExprInStep {
+    expr: Expr,
+    is_after: bool,
+}
+
+impl ExprInStep {
+    fn new(expr: &Expr, moment: Moment) -> Self {
+        Self { expr: expr.clone(), is_after: moment == Moment::After }
+    }
+}
+
 struct QuestionResult {
     /// False if the solver has proved that there is no example.
     is_possible: bool,
@@ -68,16 +81,17 @@ pub(super) struct RowQuestions<'a> {
     solver: SmtSolver<'a>,
     script: SmtScript<'a>,
     pub(super) step: RowStep,
-    /// The name for each condition, at `After` or not, with each value.
-    names: BTreeMap<(Expr, bool, bool), String>,
-    /// The name for each number, at `After` or not.
-    numbers: BTreeMap<(Expr, bool), String>,
+    /// The name of the formula for each condition and its value.
+    names: BTreeMap<(ExprInStep, bool), String>,
+    /// The name of the term for each number.
+    numbers: BTreeMap<ExprInStep, String>,
     /// The name for each formula that many questions have.
     abbreviations: BTreeMap<String, String>,
     /// The part of the script that the solver has received.
     sent: String,
     /// The questions without an example, on which a proof may rest.
     refuted: Vec<String>,
+    /// The caller sets this before each attempt, and `example` uses it up.
     pub(super) budget: QuestionBudget,
     /// The work that the solver has done since it started.
     spent: u64,
@@ -126,7 +140,7 @@ impl<'a> RowQuestions<'a> {
 
     /// States that a condition on the row has a value.
     pub(super) fn condition(&mut self, condition: &Expr, value: bool, moment: Moment) -> String {
-        let key = (condition.clone(), moment == Moment::After, value);
+        let key = (ExprInStep::new(condition, moment), value);
         if let Some(name) = self.names.get(&key) {
             return name.clone();
         }
@@ -143,7 +157,7 @@ impl<'a> RowQuestions<'a> {
 
     /// Returns the term for a number of the row.
     pub(super) fn number(&mut self, number: &Expr, moment: Moment) -> String {
-        let key = (number.clone(), moment == Moment::After);
+        let key = ExprInStep::new(number, moment);
         if let Some(name) = self.numbers.get(&key) {
             return name.clone();
         }
@@ -194,12 +208,12 @@ impl<'a> RowQuestions<'a> {
         let assertion = format!("(push)\n(assert {formula})\n");
         // A limit that stayed would apply to the whole scope.
         let check = format!("(set-option :rlimit {work})\n(check-sat)\n(set-option :rlimit 0)");
-        let is_satisfiable = self.solver.ask(&format!("{assertion}{check}"))?;
+        let answer = self.solver.ask(&format!("{assertion}{check}"))?;
         self.solver.check_time()?;
 
         // After `unknown` the solver mostly has a world that satisfies all but the laws of lists.
-        let is_possible = is_satisfiable != Some(false);
-        let needs_more_work = is_satisfiable.is_none() && self.solver.has_used_up_work()?;
+        let is_possible = answer != SolverAnswer::Unsat;
+        let needs_more_work = answer == SolverAnswer::Unknown && self.solver.has_used_up_work()?;
         let terms: Vec<_> = terms.iter().map(String::as_str).collect();
         let values = if is_possible { self.solver.evaluate_all(&terms) } else { None };
         self.solver.execute("(pop)")?;
@@ -213,7 +227,7 @@ impl<'a> RowQuestions<'a> {
         Ok(QuestionResult { is_possible, needs_more_work, values })
     }
 
-    /// Returns the commands that repeat those proofs.
+    /// Returns the commands that repeat the refuted questions.
     pub(super) fn certificate(&self, rule: &str) -> String {
         let script = self.sent.strip_prefix(LOGIC).unwrap_or(&self.sent);
         let mut text = format!("(reset)\n{}{LOGIC}{script}", Tactic::Triggers.settings());

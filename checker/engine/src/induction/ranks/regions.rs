@@ -14,7 +14,7 @@ use selvedge_spec::interpret::{Row, Scope, World};
 use selvedge_spec::ir::{Comparison, Expr, Literal, Path, Root, Slot, StateId, Step, ValueExpr};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A state, and the values of the flags.
+/// The index of a state, followed by the value of each flag. A condition has the value 0 or 1.
 pub(super) type Node = Vec<i128>;
 
 pub(super) struct Regions<'a> {
@@ -122,6 +122,7 @@ impl<'a> Regions<'a> {
         let known = self.facts.get(&node).map(BTreeSet::len);
         let facts = self.facts.entry(node).or_insert_with(|| (0..self.guesses.len()).collect());
         facts.retain(|guess| has_failed[*guess] == 0);
+        // After `unknown`, the example may be a row that the set already has. Asking again would never end.
         if known == Some(facts.len()) { Err(Abort::GaveUp) } else { Ok(true) }
     }
 }

@@ -2,6 +2,9 @@
 //!
 //! A trap refutes a rule because some fair run executes only the fair commands and the timers: it takes them in turn,
 //! whenever they are enabled. If none of their steps leaves a set of waiting rows, that run waits forever.
+//!
+//! A row *waits* from the premise of a liveness rule until its goal. A *hang* is a fair run in which it waits forever,
+//! and a *trap* is a set of waiting rows that no fair command and no timer leaves.
 
 use super::questions::{Abort, QuestionBudget, RowQuestions};
 use super::regions::{Regions, column};
@@ -14,13 +17,13 @@ use selvedge_spec::interpret::Row;
 use selvedge_spec::ir::{Expr, Fairness, FieldId, Root, Slot, StateId};
 use std::collections::BTreeSet;
 
-/// The most rows of a run with which a trap begins.
+/// The maximum number of rows of a run with which a trap begins.
 const MAX_FIRST_ROWS: usize = 64;
 
-/// The most questions about one set of rows. A set that keeps growing mostly ends with a way out.
+/// The maximum number of questions about one set of rows. A set that keeps growing mostly ends with a way out.
 const MAX_QUESTIONS_PER_TRAP: usize = 40;
 
-/// The most questions about all sets of one search.
+/// The maximum number of questions about all sets of one search.
 const MAX_TRAP_QUESTIONS: usize = 240;
 
 pub(super) struct TrapSolver<'q, 'a> {

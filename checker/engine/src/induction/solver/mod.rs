@@ -28,6 +28,15 @@ const MIN_MEBIBYTES: u64 = 128;
 /// The beginning of the error for a solver that is not installed.
 pub(super) const CANNOT_RUN: &str = "cannot run";
 
+/// The answer to the question whether some assertions can be satisfied.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum SolverAnswer {
+    Sat,
+    Unsat,
+    /// The solver gave up, or had no budget left.
+    Unknown,
+}
+
 /// A way in which Z3 instantiates quantifiers.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Tactic {
@@ -35,7 +44,7 @@ pub(super) enum Tactic {
     Triggers,
     /// Also with the values of its models. That is its default.
     Models,
-    /// The same, after it has taken the cases of a step out of products, and multiplied these out.
+    /// Like `Models`, after Z3 has moved the cases of a step out of products, and multiplied the products out.
     Products,
 }
 
@@ -78,6 +87,7 @@ pub(super) struct SmtSolver<'a> {
     started: Instant,
     /// True if the solver is set up for triggers, and has no assertions.
     is_prepared: bool,
+    /// Set by `ask` once any question has reached the time limit, and never cleared.
     has_timed_out: bool,
 }
 
@@ -94,7 +104,7 @@ impl<'a> SmtSolver<'a> {
         answer.split('"').nth(1).map_or_else(|| "Z3".to_owned(), |version| format!("Z3 {version}"))
     }
 
-    /// The commands that clear the solver, and limit its work for each question.
+    /// Returns the commands that clear the solver, and limit its work for each question. For Z3, 0 means no limit.
     pub(super) fn reset(&self, work: u32) -> String {
         let mebibytes = (self.options.limits.max_bytes() >> 20).clamp(MIN_MEBIBYTES, u32::MAX.into());
         // Z3 measures the time on a thread, which it cannot start in a browser. There the page does it.
@@ -107,45 +117,46 @@ impl<'a> SmtSolver<'a> {
 
     /// Returns true if the solver shows that a script cannot be satisfied.
     ///
-    /// A reset takes Z3 several times as long as a usual question, so one with triggers gets only a scope. A certificate
-    /// resets, and its questions must be those that were answered.
+    /// A reset takes Z3 several times as long as a usual question, so a question with triggers only uses `push` and
+    /// `pop`. The exception is a check that writes a certificate: the certificate resets before each question, and must
+    /// repeat exactly what the solver has answered.
     pub(super) fn refutes(&mut self, script: &str, tactic: Tactic) -> Result<bool, String> {
         if tactic != Tactic::Triggers {
-            return Ok(self.ask_anew(script, tactic)? == Some(false));
+            return Ok(self.ask_anew(script, tactic)? == SolverAnswer::Unsat);
         }
 
         let preparation = if self.is_prepared { String::new() } else { self.reset(0) + &tactic.settings() + LOGIC };
         self.is_prepared = !self.options.unbounded.certificate;
         let assertions = script.strip_prefix(LOGIC).unwrap_or(script);
         let question = format!("(set-option :rlimit {TRIGGER_WORK})\n(check-sat)\n(set-option :rlimit 0)");
-        Ok(self.ask(&format!("{preparation}(push)\n{assertions}{question}\n(pop)"))? == Some(false))
+        Ok(self.ask(&format!("{preparation}(push)\n{assertions}{question}\n(pop)"))? == SolverAnswer::Unsat)
     }
 
-    /// Returns true if a script can be satisfied, and `None` if the solver gives up.
-    pub(super) fn is_satisfiable(&mut self, script: &str) -> Result<Option<bool>, String> {
+    /// Resets the solver, and asks whether a script can be satisfied.
+    pub(super) fn is_satisfiable(&mut self, script: &str) -> Result<SolverAnswer, String> {
         self.ask_anew(script, Tactic::Models)
     }
 
-    fn ask_anew(&mut self, script: &str, tactic: Tactic) -> Result<Option<bool>, String> {
+    fn ask_anew(&mut self, script: &str, tactic: Tactic) -> Result<SolverAnswer, String> {
         self.is_prepared = false;
         self.ask(&format!("{}{}{script}{}", self.reset(MAX_WORK), tactic.settings(), tactic.question()))
     }
 
     /// Sends commands that end with a question, and returns its answer.
-    pub(super) fn ask(&mut self, commands: &str) -> Result<Option<bool>, String> {
+    pub(super) fn ask(&mut self, commands: &str) -> Result<SolverAnswer, String> {
         let asked = Instant::now();
         // Z3 skips a command that it cannot read, so any further line makes the answer worthless.
         match self.send(commands)?.join(" ").as_str() {
-            "sat" => Ok(Some(true)),
-            "unsat" => Ok(Some(false)),
+            "sat" => Ok(SolverAnswer::Sat),
+            "unsat" => Ok(SolverAnswer::Unsat),
             "unknown" => {
                 self.has_timed_out |= asked.elapsed().as_millis() >= MAX_MILLISECONDS.into();
-                Ok(None)
+                Ok(SolverAnswer::Unknown)
             }
             // A host that keeps the time for Z3 answers in its place.
             "timeout" => {
                 self.has_timed_out = true;
-                Ok(None)
+                Ok(SolverAnswer::Unknown)
             }
             other => Err(format!("the solver answered `{other}`")),
         }

@@ -7,7 +7,7 @@
 
 use super::work::Work;
 
-/// The most rays of a cone. Their number can double with each constraint.
+/// The maximum number of rays of a cone. Their number can double with each constraint.
 const MAX_RAYS: usize = 256;
 
 /// A set of constraints, by the order in which they were added.

@@ -2,24 +2,27 @@
 //!
 //! An encoder takes up to 8,192 bytes, and a rule says that it writes at most 16,384. Its author has `written <= 2 * taken` in mind.
 //! That need not be a facet of any hull, so the ratio of two limits is a direction too.
+//!
+//! The analysis divides the rows into *cells*, such as "in `Open` with `fill < 56`". The *region* of a cell is a set of
+//! linear inequalities, such as `padding - fill <= 8`, whose left side is a *direction* and whose right side is a
+//! *limit*. A *clause* is the Horn clause for an outcome, or for a violation of the *goal*, the rule to prove. A
+//! *threshold* is a value to which a growing limit may jump. The result is only a guess, which the induction has to
+//! prove.
 
 use super::affine::{Affine, Direction};
 use super::cone::Generators;
 use super::precision::{Partition, partitions};
-use super::steps::Steps;
+use super::steps::{Postcondition, Steps};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The greatest [`weight`] of a facet. Heavier ones are accidents of the first few steps.
 const MAX_WEIGHT: u64 = 1 << 24;
 
-/// The same for a facet in which no variable has the factor 1.
+/// The greatest weight of a facet in which no variable has the factor 1.
 const MAX_WEIGHT_OF_RATIO: u64 = 1 << 10;
 
 /// Returns the limits that are likely to last: those that the clauses compare, and those that hold after a step from any row.
-pub(super) fn thresholds(
-    steps: &Steps<'_>,
-    postconditions: &[(Vec<Affine>, Generators)],
-) -> BTreeMap<Direction, BTreeSet<i64>> {
+pub(super) fn thresholds(steps: &Steps<'_>, postconditions: &[Postcondition]) -> BTreeMap<Direction, BTreeSet<i64>> {
     let mut thresholds: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
     for number in steps.precision.numbers.iter().copied().map(Affine::variable) {
         thresholds.extend([number.negated(), number].map(|direction| (direction, BTreeSet::new())));
@@ -36,13 +39,13 @@ pub(super) fn thresholds(
         }
     }
 
-    // Many cells make a table of limits, in which ratios only cost work.
+    // With several partitions, the many cells relate the variables already, and ratios would only cost work.
     if steps.precision.partitions.len() > 1 {
         of_goal.clear();
     }
     let ratios: Vec<_> =
         of_goal.iter().flat_map(|goal| compared.iter().filter_map(|other| ratio(goal, other))).collect();
-    for (after, rows) in postconditions {
+    for Postcondition { after, rows } in postconditions {
         // A limit holds after a step only if the corresponding one has held before it.
         let before = ratios.iter().filter_map(|ratio| Some(ratio.substituted(after)?.at_most(0)?.0));
         for direction in before.chain(ratios.iter().cloned()).filter(|it| steps.precision.follows(it)) {
@@ -53,6 +56,7 @@ pub(super) fn thresholds(
             thresholds.entry(direction).or_default().insert(limit);
         }
     }
+    // `i64::MAX` stands for no limit.
     thresholds.values_mut().for_each(|limits| _ = limits.remove(&i64::MAX));
     thresholds
 }
@@ -68,6 +72,7 @@ fn ratio(goal: &Partition, other: &Partition) -> Option<Direction> {
     }
 }
 
+/// Lists the directions of the facets that are worth keeping: equations, and facets with likely or small factors.
 pub(super) fn simple_facets(steps: &Steps<'_>, rows: &Generators) -> BTreeSet<Direction> {
     let facets = rows.facets(&steps.precision.numbers, steps.work).into_iter();
     let is_equation = |sum: &Direction| matches!(rows.range(sum, steps.work), (low, high) if low == high);

@@ -8,13 +8,13 @@ use super::polyhedron::{Interval, Polyhedron};
 use selvedge_smt::guesses::horn::{Formula, Number};
 use selvedge_spec::ir::{Arithmetic, Comparison};
 
-/// The most cases of a formula or a number. Beyond that, a formula is ignored, and a number has any value.
+/// The maximum number of cases of a formula or a number. Beyond that, a formula is ignored, and a number has any value.
 const MAX_CASES: usize = 48;
 
-/// The most values of a factor or a divisor that get a case each.
+/// The maximum number of values of a factor or a divisor that get a case each.
 const MAX_FACTORS: i64 = 16;
 
-/// The same for a quotient.
+/// The maximum number of values of a quotient that get a case each.
 const MAX_QUOTIENTS: i64 = 3;
 
 /// A part of a polyhedron, and the value that a number has there.

@@ -3,6 +3,11 @@
 //! Each dart adds 1 to `darts`, and up to 60 to `score`. After one dart, the convex hull has the facets `score <= 60 * darts` and
 //! `darts <= 1`. After two, the first is the same, and the second has moved. *Widening* keeps what is stable, and lets the rest
 //! jump to the next *threshold*. Here that is `darts <= 3`, which holds after any step with the guard `darts < 3`.
+//!
+//! The analysis divides the rows into *cells*, such as "in `Open` with `fill < 56`". The *region* of a cell is a set of
+//! linear inequalities, such as `padding - fill <= 8`, whose left side is a *direction* and whose right side is a
+//! *limit*. A *clause* is the Horn clause for an outcome, or for a violation of the *goal*, the rule to prove. The
+//! result is only a guess, which the induction has to prove.
 
 use super::affine::{Affine, Direction};
 use super::cone::Generators;
@@ -11,13 +16,14 @@ use super::polyhedron::Polyhedron;
 use super::steps::{RowCell, StepImage, Steps};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most cells of an analysis.
+/// The maximum number of cells of an analysis.
 const MAX_CELLS: usize = 600;
 
-/// A step that closes a cycle widens each time that it has enlarged a region so often. In between, the hull shows new facets.
+/// The number of times that a back edge enlarges a region from one widening to the next. In between, the hull shows new
+/// facets.
 const WIDENING_PERIOD: usize = 3;
 
-/// The widening delay after which such a step always widens, so that the analysis ends.
+/// The number of enlargements after which a back edge always widens, so that the analysis ends.
 const MAX_JOINS: usize = 12;
 
 /// The least limit that a hull ignores. It is the end of a type, and would only give facets with huge factors.
@@ -36,14 +42,23 @@ struct Reached<'a> {
     rows: Option<Polyhedron<'a>>,
 }
 
-/// The clauses with the same number of resets, applied to one region.
+/// The clauses with the same number of resets, applied to one region. A *reset* is an assignment such as `count = 0`.
 ///
 /// Those with fewer resets go first. They are the inner loops, and the facet `total <= 300 * rounds` shows only after a round
 /// has got to 300.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Expansion {
     resets: usize,
+    /// The position of the region in `Fixpoint::reached`.
     source: usize,
+}
+
+/// A clause of an expansion, with the position of a cell to which it leads.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct CellEdge {
+    expansion: Expansion,
+    clause: usize,
+    target: usize,
 }
 
 struct Fixpoint<'s, 'a> {
@@ -55,8 +70,8 @@ struct Fixpoint<'s, 'a> {
     reached: Vec<Reached<'a>>,
     positions: BTreeMap<RowCell, usize>,
     open: BTreeSet<Expansion>,
-    /// The number of times that an expansion has enlarged an earlier region, by the clause and that region.
-    growths: BTreeMap<(Expansion, usize, usize), usize>,
+    /// The number of times that each back edge has enlarged the region of its target.
+    growths: BTreeMap<CellEdge, usize>,
 }
 
 /// Returns regions with all reachable rows; `None` if they include a row that breaks the goal, or take too much work.
@@ -64,7 +79,7 @@ pub(super) fn reachable(steps: &Steps<'_>) -> Option<CellRegions> {
     let (reached, positions, open, growths) = Default::default();
     let postconditions = steps.postconditions()?;
     let thresholds = thresholds(steps, &postconditions);
-    let updates = postconditions.into_iter().map(|(after, _)| after).collect();
+    let updates = postconditions.into_iter().map(|postcondition| postcondition.after).collect();
     let mut fixpoint = Fixpoint { steps, thresholds, updates, reached, positions, open, growths };
     fixpoint.add_all(None, steps.first_rows()?)?;
     while let Some(expansion) = fixpoint.open.pop_first() {
@@ -76,6 +91,8 @@ pub(super) fn reachable(steps: &Steps<'_>) -> Option<CellRegions> {
 }
 
 impl Fixpoint<'_, '_> {
+    /// Adds the rows to which an expansion leads, or the newly created rows if there is no expansion. Returns `None` if
+    /// the analysis fails: a region may break the goal, or a budget is used up.
     fn add_all(&mut self, expansion: Option<Expansion>, successors: Vec<StepImage>) -> Option<()> {
         let mut grown = BTreeSet::new();
         for StepImage { clause, cell, rows } in successors {
@@ -88,13 +105,8 @@ impl Fixpoint<'_, '_> {
                 None => self.reached.push(Reached { cell, region: self.region_of(&rows), rows: None }),
                 Some(region) if contains(self.steps, region, &rows) => continue,
                 Some(region) => {
-                    let count = 1 + expansion
-                        .and_then(|expansion| self.growths.get(&(expansion, clause, target)))
-                        .unwrap_or(&0);
-                    let widens = count.is_multiple_of(WIDENING_PERIOD) && self.keep_equations(region, &rows)
-                        || count > MAX_JOINS;
                     self.reached[target].region = match expansion {
-                        Some(expansion) if widens => {
+                        Some(expansion) if self.should_widen(CellEdge { expansion, clause, target }, &rows) => {
                             self.widened(region, &rows, &self.utmost(expansion.source, clause, &cell)?)
                         }
                         _ => self.joined(region, &rows),
@@ -107,11 +119,18 @@ impl Fixpoint<'_, '_> {
         // Each cycle has a step that does not lead to a later cell, so it is enough to widen there.
         for (clause, target) in grown.iter().copied() {
             if let Some(expansion) = expansion.filter(|expansion| target <= expansion.source) {
-                *self.growths.entry((expansion, clause, target)).or_default() += 1;
+                *self.growths.entry(CellEdge { expansion, clause, target }).or_default() += 1;
             }
         }
         let targets: BTreeSet<_> = grown.into_iter().map(|(_, target)| target).collect();
         targets.into_iter().try_for_each(|target| self.reopen(target))
+    }
+
+    /// Returns true if an edge should add rows to the region of its target by widening, and not by the convex hull.
+    fn should_widen(&self, edge: CellEdge, rows: &Generators) -> bool {
+        let count = 1 + self.growths.get(&edge).unwrap_or(&0);
+        let region = &self.reached[edge.target].region;
+        count.is_multiple_of(WIDENING_PERIOD) && self.keep_equations(region, rows) || count > MAX_JOINS
     }
 
     /// Plans the steps from a region that has grown. Returns `None` if it may break the goal.
@@ -168,7 +187,8 @@ impl Fixpoint<'_, '_> {
         joined
     }
 
-    /// Returns all rows of a cell to which a clause can lead from another, however far the region of that one grows.
+    /// Returns all rows of `target` to which a clause can lead from the cell `source`, however far the region of
+    /// `source` grows.
     fn utmost(&self, source: usize, clause: usize, target: &RowCell) -> Option<Generators> {
         let cell = &self.reached[source].cell;
         let successors = self.steps.successors(&[clause], cell, &rows_of(self.steps, cell, &Region::new())?)?;

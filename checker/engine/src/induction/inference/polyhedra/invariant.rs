@@ -1,4 +1,8 @@
 //! Turns regions into a short condition. People read it, and Z3 has to prove it.
+//!
+//! The analysis divides the rows into *cells*, such as "in `Open` with `fill < 56`". The *region* of a cell is a set of
+//! linear inequalities, such as `padding - fill <= 8`, whose left side is a *direction* and whose right side is a
+//! *limit*. The *goal* is the rule to prove.
 
 use super::affine::Direction;
 use super::directions::weight;
@@ -22,7 +26,8 @@ pub(super) fn weaken(steps: &Steps<'_>, regions: &mut CellRegions) {
     }
 }
 
-/// Drops the limit in a direction from all regions, since it may be needed only for itself. Restores it where that fails.
+/// Drops the limit in a direction from all regions at once, since these limits may only be needed to keep each other.
+/// Then restores it in each region that is not closed without it.
 fn drop_where_needless(steps: &Steps<'_>, regions: &mut CellRegions, direction: &Direction) {
     let limits = regions.iter_mut().filter_map(|(cell, region)| Some((cell.clone(), region.remove(direction)?)));
     let mut dropped: Vec<_> = limits.collect();
@@ -60,6 +65,7 @@ pub(super) fn condition_of(steps: &Steps<'_>, regions: &CellRegions) -> Expr {
         let values: Vec<_> =
             cell.flags.iter().map(|value| usize::try_from(*value).expect("flags count from 0")).collect();
         let mut parts = Vec::new();
+        // The first flag is the state. Cells that differ only in their state share one case.
         for (flag, value) in steps.precision.flags.iter().zip(&values).skip(1) {
             if let Meaning::Cases(conditions) = &steps.tuple.variables[*flag].meaning {
                 parts.push(conditions[*value].clone());

@@ -43,13 +43,13 @@ use work::Work;
 /// The work of an analysis at one precision.
 const SHORT_WORK: usize = 1_500_000;
 
-/// The work of a second attempt, if that was not enough and no other precision has succeeded.
+/// The work of a second attempt at a precision that has used up [`SHORT_WORK`], if no other precision has succeeded.
 const LONG_WORK: usize = 25_000_000;
 
 /// The work after which no further first attempt begins. The second attempts get as much.
 const PASS_WORK: usize = 50_000_000;
 
-/// The most inequalities from the analyses without a goal.
+/// The maximum number of inequalities from the analyses without a goal.
 const MAX_INEQUALITIES: usize = 200;
 
 /// Lists inequalities between the numbers of a row that hold in some state. Rules about lists or several rows may need them.
@@ -79,6 +79,7 @@ pub(super) fn invariant_for(
     let mut open: Vec<_> = precisions(tuple, clauses).into_iter().map(|it| (tuple, clauses, it)).collect();
     let restated: Vec<_> = tuple.with_products(clauses).into_iter().chain(tuple.with_remainders(clauses)).collect();
     for (wider, clauses) in &restated {
+        // The restated clauses have further variables at the end. A precision that follows none of these adds nothing.
         let follows_more = |precision: &AnalysisPrecision| precision.numbers.last() >= Some(&tuple.variables.len());
         open.extend(precisions(wider, clauses).into_iter().filter(follows_more).map(|it| (wider, &clauses[..], it)));
     }

@@ -2,6 +2,10 @@
 //!
 //! Each cell gets one convex region. If a guard says `fill != 56`, the rows with `fill` below, at and above 56 may well obey
 //! different inequalities. So each comparison of the declaration suggests a *partition* with such cells.
+//!
+//! A *clause* is the Horn clause for an outcome, or for a violation of the *goal*, the rule to prove. Variables are
+//! indices: first the values of the row, then the inputs of a clause. A *precision* is one choice of variables and
+//! partitions. A poor choice only loses an invariant.
 
 use super::affine::{Affine, Direction};
 use super::polyhedron::Interval;
@@ -156,7 +160,11 @@ pub(super) fn precisions_without_goal(tuple: &RowTuple<'_>, clauses: &[HornClaus
         .collect()
 }
 
-/// Lists the variables of the goal; these with any one more; with those that guard their changes; all; and all that can matter.
+/// Lists the sets of variables to follow, among the `count` variables of a row. Each has the state.
+///
+/// The first set has the variables of the goal and those from which they are computed. The next sets add one variable
+/// each. The last three add the variables of their guards, all variables, and the variables that matter through any
+/// chain of guards.
 fn sets_of_variables(count: usize, clauses: &[HornClause]) -> Vec<BTreeSet<usize>> {
     let of_goal = clauses.iter().flat_map(HornClause::goal_variables).filter(|it| (1..count).contains(it));
     let least = with_sources(of_goal.collect(), clauses);
@@ -175,7 +183,7 @@ fn sets_of_variables(count: usize, clauses: &[HornClause]) -> Vec<BTreeSet<usize
     sets.iter().map(|set| set | &[STATE].into()).collect()
 }
 
-/// Adds the variables from which some are computed.
+/// Adds the variables of the row from which the given variables are computed, transitively.
 fn with_sources(mut variables: BTreeSet<usize>, clauses: &[HornClause]) -> BTreeSet<usize> {
     let mut open = Vec::from_iter(variables.clone());
     while let Some(variable) = open.pop() {
@@ -186,7 +194,7 @@ fn with_sources(mut variables: BTreeSet<usize>, clauses: &[HornClause]) -> BTree
     variables
 }
 
-/// Adds the variables that decide whether some change, or whether a step is judged.
+/// Adds the variables that are tested by a clause of the goal, or by a clause that changes one of the given variables.
 fn with_guards(variables: &BTreeSet<usize>, count: usize, clauses: &[HornClause]) -> BTreeSet<usize> {
     let mut wider = variables.clone();
     for clause in clauses {
@@ -197,7 +205,8 @@ fn with_guards(variables: &BTreeSet<usize>, count: usize, clauses: &[HornClause]
     with_sources(wider, clauses)
 }
 
-/// Lists the sums that the clauses compare, with the values at which they do, or which they store.
+/// Lists a partition for each sum that the clauses compare or assign. Both `fill != 56` and `fill = 56` give `fill` the
+/// point 56.
 pub(super) fn partitions(clauses: &[&HornClause]) -> Vec<Partition> {
     let mut differences = Vec::new();
     for clause in clauses {
@@ -218,6 +227,7 @@ pub(super) fn partitions(clauses: &[&HornClause]) -> Vec<Partition> {
     differences.extend(distances_in_rings(clauses));
 
     let mut points: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+    // `max` picks one of the two signs, so that `a - b` and `b - a` share a partition.
     for (sum, point) in differences.into_iter().filter_map(|it| it.at_most(0).max(it.negated().at_most(0))) {
         points.entry(sum).or_default().insert(point);
     }
@@ -275,7 +285,7 @@ fn without_fractions(number: &Number) -> Option<Affine> {
     }
 }
 
-/// Lists numbers of which a number is one.
+/// Lists the numbers between which `min`, `max` or a choice selects: `min(x, 5)` gives `x` and 5.
 fn alternatives(number: &Number) -> Vec<&Number> {
     match number {
         Number::Computed(Arithmetic::Min | Arithmetic::Max, parts) | Number::Choice(_, parts) => {

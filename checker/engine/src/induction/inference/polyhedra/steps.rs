@@ -1,4 +1,10 @@
 //! Computes the rows to which the clauses lead from those of one region.
+//!
+//! The analysis divides the rows into *cells*, such as "in `Open` with `fill < 56`". The *region* of a cell is a set of
+//! linear inequalities, such as `padding - fill <= 8`, whose left side is a *direction* and whose right side is a
+//! *limit*. A *clause* is the Horn clause for an outcome, or for a violation of the *goal*, the rule to prove. The
+//! *precision* says which variables are *followed*; all others can have any value. The result is only a guess, which
+//! the induction has to prove.
 
 use super::affine::Affine;
 use super::cone::Generators;
@@ -26,6 +32,14 @@ pub(super) struct StepImage {
     pub(super) rows: Generators,
 }
 
+/// One case of a step from any row.
+pub(super) struct Postcondition {
+    /// Each followed number after the step, in terms of the row before it and the inputs.
+    pub(super) after: Vec<Affine>,
+    /// The rows to which the case can lead.
+    pub(super) rows: Generators,
+}
+
 /// Some rows and inputs for which the row after a step is linear in them.
 #[derive(Clone)]
 struct StepCase<'w> {
@@ -41,7 +55,8 @@ pub(super) struct Steps<'a> {
     pub(super) clauses: &'a [HornClause],
     pub(super) precision: AnalysisPrecision,
     pub(super) work: &'a Work,
-    /// The clauses that change a followed variable of a row, by the number of numbers that they overwrite.
+    /// The indices of the clauses that change a followed variable, grouped by their number of *resets*. A reset is an
+    /// assignment that ignores the old value, such as `count = 0`.
     pub(super) changing: BTreeMap<usize, Vec<usize>>,
     /// The factors that a facet is likely to have.
     pub(super) factors: BTreeSet<i128>,
@@ -117,8 +132,8 @@ impl<'a> Steps<'a> {
         self.apply(clauses, &self.valuation(cell), rows)
     }
 
-    /// Lists the cases of a step from any row, whatever its flags are: the numbers after it, and their possible values.
-    pub(super) fn postconditions(&self) -> Option<Vec<(Vec<Affine>, Generators)>> {
+    /// Lists the cases of a step from any row, whatever its flags are.
+    pub(super) fn postconditions(&self) -> Option<Vec<Postcondition>> {
         let valuation = self.valuation(&RowCell::default());
         // The ranges of other numbers would only add vertices.
         let mut rows = self.whole();
@@ -132,7 +147,9 @@ impl<'a> Steps<'a> {
         for clause in self.changing.values().flatten() {
             let (valuation, start) = self.with_inputs(*clause, &valuation, &rows);
             let cases = self.cases(&self.clauses[*clause], &valuation, &start)?;
-            images.extend(cases.iter().filter_map(|case| Some((case.after.clone(), case.before.image(&case.after)?))));
+            images.extend(cases.iter().filter_map(|case| {
+                Some(Postcondition { after: case.after.clone(), rows: case.before.image(&case.after)? })
+            }));
         }
         Some(images)
     }
@@ -219,6 +236,7 @@ impl<'a> Steps<'a> {
 }
 
 impl StepCase<'_> {
+    /// Splits the case so that the new value of a variable is linear in each part.
     fn by_number(&self, valuation: &Valuation, variable: usize, number: &Number, is_natural: bool) -> Vec<Self> {
         let mut parts = Vec::new();
         for (before, value) in valuation.evaluate(&self.before, number) {
@@ -233,6 +251,7 @@ impl StepCase<'_> {
         parts
     }
 
+    /// Splits the case by the new value of a flag, from 0 to `last`, and appends that value to the cell.
     fn by_flag(&self, valuation: &Valuation, flag: &Number, last: i64) -> Vec<Self> {
         let mut parts = Vec::new();
         for (case, sum) in valuation.evaluate(&self.before, flag) {
@@ -246,6 +265,7 @@ impl StepCase<'_> {
         parts
     }
 
+    /// Splits the case by the intervals of a partition, and appends the interval to the cell.
     fn by_partition(&self, partition: &Partition) -> Vec<Self> {
         let mut case = self.before.clone();
         let sum = partition.sum.substituted(&self.after).unwrap_or_else(|| case.add_variable());

@@ -1,0 +1,90 @@
+//! Ranks the clauses that could help to prove that a step keeps a claim. The lowest rank is tried first.
+//!
+//! A *clause* is a guessed invariant: rows that satisfy its premises satisfy its conclusion. Its *support* is the number
+//! of observations that satisfy the premises. The weights are heuristics: they decide only which proofs are found in time.
+
+use super::table::{Clause, ClauseTable};
+use crate::induction::claims::{asks_for_row, brings_rows};
+use selvedge_smt::guesses::flow::{ValueFlow, roots_within};
+use selvedge_smt::guesses::terms::is_aggregate;
+use selvedge_spec::internal::places::{PlaceId, ValueSort};
+use selvedge_spec::ir::{Comparison, Expr};
+use std::collections::BTreeSet;
+
+/// The penalty for each entity of a clause that the step and the claim do not read.
+const UNREAD_PENALTY: usize = 4;
+
+/// The penalty for a clause that asks for no row, if the claim does. A row that has to exist after a step mostly existed
+/// before it, in an earlier state, and only a clause that asks for a row says so.
+const NO_WITNESS_PENALTY: usize = 9;
+
+/// The penalty for an equation that has failed in another spelling, or for other states. Its `<=` and `>=` then come first.
+const FAILED_PENALTY: usize = 8;
+
+/// The minimum support of a likely clause. With less, nearly every conclusion would hold.
+pub(super) const MIN_SUPPORT: usize = 4;
+
+/// The facts about a step and a claim on which the ranks depend.
+pub(super) struct ClauseRanking<'r, 'a> {
+    pub(super) flow: &'r ValueFlow<'a>,
+    /// The keys, fields and inputs that the step and the claim read.
+    pub(super) places: &'r BTreeSet<PlaceId>,
+    /// For each entity, true if they read its rows.
+    pub(super) is_read: &'r [bool],
+    /// True if the claim says that some row exists.
+    pub(super) needs_witness: bool,
+    /// The [leaves](leaves_of_equation) of each equation that some step has broken.
+    pub(super) failed_equations: BTreeSet<BTreeSet<Expr>>,
+}
+
+impl ClauseRanking<'_, '_> {
+    pub(super) fn rank(&self, table: &ClauseTable<'_>, clause: &Clause) -> usize {
+        let unread = table.space.entities.iter().filter(|entity| !self.is_read[entity.0]).count();
+        let conclusion = &table.space.conclusions[clause.conclusion];
+        let lacks_witness = self.needs_witness && !asks_for_row(conclusion, true);
+        let has_failed = leaves_of_equation(conclusion).is_some_and(|it| self.failed_equations.contains(&it));
+        base_rank(self.flow, table, clause, self.places)
+            + FAILED_PENALTY * usize::from(has_failed)
+            + UNREAD_PENALTY * unread
+            + NO_WITNESS_PENALTY * usize::from(lacks_witness)
+    }
+}
+
+/// Short clauses with many observations are more often true, and those about the values of a question more often help.
+fn base_rank(flow: &ValueFlow<'_>, table: &ClauseTable<'_>, clause: &Clause, of_question: &BTreeSet<PlaceId>) -> usize {
+    let roots = roots_within(&table.space.entities);
+    let conclusion = &table.space.conclusions[clause.conclusion];
+    let premises = table.premises(clause.premises);
+
+    let mut read = BTreeSet::new();
+    premises.iter().chain([&conclusion]).for_each(|part| flow.collect_reads(part, &roots, &mut read));
+    let foreign =
+        read.difference(of_question).filter(|place| flow.places.all[**place].sort != ValueSort::Record).count();
+
+    let is_equation = matches!(conclusion, Expr::Compare(Comparison::Eq, ..));
+    let penalties = [
+        (3, premises.len()),
+        (3, table.space.entities.len() - 1),
+        (1, foreign),
+        (3, usize::from(table.is_speculative(clause.conclusion))),
+        (4, usize::from(!flow.suggests(conclusion, &roots))),
+        (4, usize::from(clause.support < MIN_SUPPORT)),
+        (2, usize::from(matches!(conclusion, Expr::Compare(Comparison::Ne, ..)))),
+        (if is_equation { 4 } else { 5 }, usize::from(brings_rows(conclusion, true))),
+    ];
+    penalties.iter().map(|(weight, count)| weight * count).sum()
+}
+
+/// Returns the values, constants and states in an equation with an aggregate, which are the same in any order of its parts.
+pub(super) fn leaves_of_equation(condition: &Expr) -> Option<BTreeSet<Expr>> {
+    if !matches!(condition, Expr::Compare(Comparison::Eq, ..)) || !condition.contains(is_aggregate) {
+        return None;
+    }
+    let mut leaves = BTreeSet::new();
+    condition.visit(&mut |part| {
+        if matches!(part, Expr::Path(_) | Expr::Literal(_) | Expr::In(..)) {
+            leaves.insert(part.clone());
+        }
+    });
+    Some(leaves)
+}
