@@ -1,14 +1,18 @@
 //! Guesses how a log of rows marks a deletion. Without the mark, such a line looks like a row that has not changed.
 //!
 //! For example, a column `op` with the values `I` and `U` follows a convention, so the log gets `--deletion op=D`.
+//!
+//! A proposal alone leaves the verdict as it is. If some line has the mark, a *doubt* also keeps the check from
+//! establishing anything until the user has decided.
 
 use super::Guess;
 use super::sample::{LinePair, LogColumn};
 use crate::read::spelling::{for_shell, is_same_name};
 use selvedge_spec::ir::Entity;
 
-/// Words in the names of columns for the kind of a change, and their texts for a deletion.
+/// Words in the name of a column that has the kind of a change.
 const OPERATIONS: [&str; 5] = ["op", "operation", "type", "action", "event"];
+/// Values of such a column that mean a deletion.
 const DELETIONS: [&str; 5] = ["delete", "deleted", "destroy", "remove", "removed"];
 
 /// The usual sets of values of such a column. The first of each marks a deletion.
@@ -24,10 +28,12 @@ const CONVENTIONS: [&[&str]; 5] = [
 const KNOWN_COLUMNS: [(&str, &str); 2] = [("revtype", "2"), ("__deleted", "true")];
 
 impl Guess<'_> {
+    /// Proposes `--deletion` for the first column that has a plausible mark.
     pub(super) fn deletions(&mut self, entity: &Entity, state: &LogColumn) {
         if !self.reading.mapping.deletions.is_empty() {
             return;
         }
+        // The events of Kubernetes have a fixed mark.
         if self.is_watch() {
             return self.propose("--deletion", "type=DELETED");
         }
@@ -38,7 +44,7 @@ impl Guess<'_> {
             let Some(mark) = conventional.or_else(|| word_for_deletion(column)) else { continue };
 
             // Outside a convention, a line that changes the state is a step, whatever it is called.
-            let moving = if conventional.is_some() {
+            let marked_moves = if conventional.is_some() {
                 0
             } else {
                 steps
@@ -47,7 +53,7 @@ impl Guess<'_> {
                     .count()
             };
             let marked = column.count(|value| value == mark);
-            let always_moves = moving > 0 && moving == marked;
+            let always_moves = marked_moves > 0 && marked_moves == marked;
             if self.reading.state(entity, mark).is_some() || always_moves {
                 continue;
             }
@@ -58,7 +64,7 @@ impl Guess<'_> {
                     "some lines may be deletions: add `--deletion {yes}`, or else `--deletion {no}`"
                 ));
             }
-            if moving == 0 {
+            if marked_moves == 0 {
                 self.propose("--deletion", &deletion_argument(column, mark));
             }
             return;

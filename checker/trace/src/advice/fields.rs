@@ -7,6 +7,9 @@
 //!
 //! For example, a history of `Order` has the columns `id,order_id,state`. The known key is `id`, but it differs in each
 //! line, while `order_id` repeats. So the log gets `--column id=order_id`.
+//!
+//! All this only guesses. An option is *proposed*, a *question* withdraws all proposals, and a *doubt* keeps the check
+//! from establishing anything. A *watch* is a stream of events from Kubernetes.
 
 use super::sample::{LogColumn, words};
 use super::states::EARLIER;
@@ -99,7 +102,7 @@ impl<'a> Guess<'a> {
             question += &format!("; a key of text needs `key {name}: String;` in the machine");
             self.questions.push(question.clone());
         } else if has_no_key && column.is_called("id") && !column.repeats() {
-            // It may only number the lines.
+            // The column may only number the lines.
             self.questions.push(question.clone());
         }
         if self.coverage.is_keyless {
@@ -107,6 +110,7 @@ impl<'a> Guess<'a> {
         }
     }
 
+    /// Returns true if some outcome sets a field of this name.
     fn is_written(&self, field: &Field) -> bool {
         let system = self.reading.system;
         system.changes().any(|change| {
@@ -187,20 +191,15 @@ impl<'a> Guess<'a> {
                 return self.guess_column(name, key, path).into_iter().collect();
             };
 
+            // `scope_of` compares the lines of each row, for which it needs a provisional key.
             self.key = vec![column];
-            match self.scope_of(column) {
+            if let Some(scope) = self.scope_of(column) {
                 // Joined columns are a text, so only a key of that type can include its scope.
-                Some(scope) if *system.underlying_type(&key.ty) == Type::String => columns.push(scope),
-                Some(scope) => {
-                    let question = format!(
-                        "one key has several values of `{}`: choose one with `--where`, or add {} if that is one row",
-                        scope.name.escape_debug(),
-                        column_option(name, within(path, column))
-                    );
-                    self.doubt = Some(question.clone());
-                    self.questions.push(question);
+                if *system.underlying_type(&key.ty) == Type::String {
+                    columns.push(scope);
+                } else {
+                    self.ask_about_scope(scope, &column_option(name, within(path, column)));
                 }
-                None => {}
             }
             columns.push(column);
         }
@@ -210,6 +209,16 @@ impl<'a> Guess<'a> {
             self.propose_column(name, &joined);
         }
         columns
+    }
+
+    /// Asks whether equal keys in different scopes are one row. `key_option` is the option that says so.
+    fn ask_about_scope(&mut self, scope: &LogColumn, key_option: &str) {
+        let question = format!(
+            "one key has several values of `{}`: choose one with `--where`, or add {key_option} if that is one row",
+            scope.name.escape_debug()
+        );
+        self.doubt = Some(question.clone());
+        self.questions.push(question);
     }
 
     /// Finds a scope in the object of the key that differs between two lines with the same key.
@@ -265,7 +274,7 @@ impl<'a> Guess<'a> {
             _ => known.or(likeliest)?,
         };
 
-        // Such an `id` may number the lines, or be that of the actor of an event.
+        // An `id` that never repeats may number the lines. The `id` of a nested object may be that of an actor.
         let is_of_other_object = chosen.path() != path;
         if chosen.is_called("id") && (!chosen.repeats() || is_of_other_object) {
             let rivals = self.rival_keys(chosen, near, path);

@@ -69,18 +69,12 @@ pub(crate) fn advise(
         guess.propose("--where", &condition);
     }
 
-    if !guess.questions.is_empty() {
-        guess.options.clear();
-        if guess.is_read_backwards && traced.unexplained.is_some() {
-            guess.doubt.get_or_insert_with(|| "the newest line seems to come first".to_owned());
-        }
-        if !is_readable || traced.unexplained.is_some() {
-            guess.notes.append(&mut guess.questions);
-        }
-    }
-    if (guess.is_read_backwards || guess.is_misread) && guess.doubt.is_some() && traced.broken.is_empty() {
+    guess.settle_questions(traced);
+    let may_be_misread = (guess.is_read_backwards || guess.is_misread) && guess.doubt.is_some();
+    if may_be_misread && traced.broken.is_empty() {
         traced.withdraw_unexplained();
     }
+
     traced.summary.notes.append(&mut guess.notes);
 
     if !is_readable || !guess.options.is_empty() || guess.doubt.is_some() {
@@ -122,9 +116,11 @@ struct Guess<'a> {
     all: &'a [LogColumn],
     /// The columns that have no meaning yet.
     unassigned: Vec<&'a LogColumn>,
-    /// The columns that make up the key, and those of fields with instants.
+    /// The columns that make up the key. `fields` sets them, and `steps` depends on them.
     key: Vec<&'a LogColumn>,
+    /// The columns with instants. `fields` and `order` add to them.
     instants: Vec<&'a LogColumn>,
+    /// The direction of the log: as the options say, until `order` has guessed it. `steps` depends on it.
     is_newest_first: bool,
     /// True if the newest line comes first, and no option says so.
     is_read_backwards: bool,
@@ -132,6 +128,7 @@ struct Guess<'a> {
     is_misread: bool,
     /// True if the log has no key, and needs none.
     is_one_machine: bool,
+    /// Set by `values` if the log has unrelated lines. `advise` then guesses again without them.
     selection: Option<RelatedLines>,
     options: Vec<String>,
     questions: Vec<String>,
@@ -168,6 +165,21 @@ impl<'a> Guess<'a> {
         }
     }
 
+    /// Withdraws all options if a question is open. Shows the questions only if a line is unreadable or unexplained.
+    fn settle_questions(&mut self, traced: &Traced) {
+        if self.questions.is_empty() {
+            return;
+        }
+
+        self.options.clear();
+        if self.is_read_backwards && traced.unexplained.is_some() {
+            self.doubt.get_or_insert_with(|| "the newest line seems to come first".to_owned());
+        }
+        if !self.is_readable || traced.unexplained.is_some() {
+            self.notes.append(&mut self.questions);
+        }
+    }
+
     /// Decides whether the log has rows or commands, and makes the guesses for that.
     fn run(&mut self) {
         let reading @ Reading { system, mapping, .. } = self.reading;
@@ -190,6 +202,7 @@ impl<'a> Guess<'a> {
             (Some((states, entity)), _) if commands.is_none_or(|commands| commands.fitting <= states.fitting) => {
                 self.rows(entity, states.column);
             }
+            // More lines have commands than states, but the log is readable as it is.
             (Some((states, _)), _) if self.is_readable && states.fitting > 0 => {}
             (rows, Some(commands)) => {
                 if !self.is_readable && rows.is_some_and(|(states, _)| states.column.is_called("state")) {
@@ -205,7 +218,7 @@ impl<'a> Guess<'a> {
 
     /// The column that the user has named, or else the one with the most fitting lines, or else one with a usual name.
     fn best(&self, name: &str, usual: &[&str], fits: impl Fn(&str) -> bool) -> Option<CandidateColumn<'a>> {
-        if self.reading.mapping.column(name) == Some("") {
+        if self.reading.mapping.denies_column(name) {
             return None;
         }
 

@@ -5,6 +5,8 @@
 //!
 //! For example, `changed_at` has instants and a name that suggests a change, so the log gets `--column at=changed_at`.
 //! If it falls from one line of a row to the next more often than it rises, the log also gets `--newest-first`.
+//!
+//! A *step* is a pair of consecutive lines of one row. A *doubt* keeps the check from establishing anything.
 
 use super::sample::{LinePair, LogColumn, words};
 use super::states::EARLIER;
@@ -15,9 +17,10 @@ use jiff::tz::TimeZone;
 use std::cmp::Ordering;
 use std::ops::Range;
 
-/// Words in the names of columns with the time of a change, and of those that may have it.
+/// Words in the name of a column with the time of a change.
 const CHANGE_WORDS: [&str; 9] =
     ["changed", "updated", "modified", "occurred", "logged", "recorded", "timestamp", "ts", "when"];
+/// Words in the name of a column that suggest a time, but not the time of what.
 const TIME_WORDS: [&str; 9] = ["day", "at", "on", "time", "date", "datetime", "created", "event", "utc"];
 
 /// The usual names of a column that numbers the lines.
@@ -46,6 +49,7 @@ impl Trend {
 }
 
 impl<'a> Guess<'a> {
+    /// Guesses the column of `at`, the form of its instants, the direction of the log, and the need to sort.
     pub(super) fn order(&mut self) {
         let mapping = self.reading.mapping;
         let steps = self.steps();
@@ -57,6 +61,7 @@ impl<'a> Guess<'a> {
         let time = if read.is_some() || mapping.column("at").is_some() { read } else { self.guess_time(&steps) };
         self.instants.extend(time);
         self.read_instants();
+        // The user has said that lines are out of order, so falling times show nothing.
         if self.given.reordered > 0 {
             return;
         }
@@ -230,7 +235,7 @@ impl<'a> Guess<'a> {
     }
 }
 
-/// The order of day and month, if it reads more dates than the other.
+/// The order of day and month with which more dates can be read. `None` if both read equally many.
 fn date_order(columns: &[&LogColumn]) -> Option<DateOrder> {
     match count_instants(columns, DateOrder::Dmy).cmp(&count_instants(columns, DateOrder::Mdy)) {
         Ordering::Greater => Some(DateOrder::Dmy),

@@ -12,8 +12,9 @@ use selvedge_spec::ir::{Outcome, System};
 const REFUSALS: [&str; 10] =
     ["refused", "rejected", "denied", "forbidden", "conflict", "invalid", "error", "fail", "failed", "failure"];
 
-/// Words in the names of columns that say whether a command took place, and of those that have any other result.
+/// Words in the names of columns that say whether a command took place.
 const SUCCESSES: [&str; 5] = ["ok", "success", "successful", "succeeded", "accepted"];
+/// Words in the names of columns with any other result of a command.
 const RESULTS: [&str; 7] = ["result", "outcome", "status", "response", "reply", "verdict", "http"];
 
 /// The usual spellings of Booleans in exports.

@@ -13,7 +13,7 @@ use std::ops::Range;
 
 /// The greatest numbers of lines, bytes and columns that are looked at.
 const MAX_LINES: usize = 1_000;
-const MOST_BYTES: usize = 1 << 20;
+const MAX_BYTES: usize = 1 << 20;
 const MAX_COLUMNS: usize = 1_000;
 
 /// The greatest number of objects around a value that counts as a column.
@@ -27,7 +27,7 @@ pub(crate) struct Sample {
 
 impl Sample {
     pub(crate) fn add(&mut self, line: &[u8]) {
-        if self.lines.len() < MAX_LINES && self.bytes + line.len() <= MOST_BYTES {
+        if self.lines.len() < MAX_LINES && self.bytes + line.len() <= MAX_BYTES {
             self.bytes += line.len();
             self.lines.push(String::from_utf8_lossy(line).into_owned());
         }
@@ -187,7 +187,7 @@ impl LogColumn {
         self.counts.iter().filter(|(value, _)| has(value)).map(|(_, count)| count).sum()
     }
 
-    /// Returns true if at least half of the lines with a value have such a one.
+    /// Returns true if `has` holds in at least half of the lines that have a value.
     pub(super) fn mostly(&self, has: impl Fn(&str) -> bool) -> bool {
         !self.counts.is_empty() && self.count(has) * 2 >= self.count(|_| true)
     }

@@ -2,6 +2,10 @@
 //!
 //! For example, the check has explained two lines of one day by exchanging them, but their column `rev` rises. So the
 //! log probably has their true order, and the exchange may hide a fault. It gets `--ties ordered`.
+//!
+//! A *tie* is a run of lines with one instant, a *step* a pair of consecutive lines of one row, and a *serial* a column
+//! such as `rev` that orders lines more finely than their time. A *doubt* keeps the check from establishing anything,
+//! and `withdraw` also takes back the unexplained lines.
 
 use super::order::{SERIALS, Trend};
 use super::sample::{LinePair, LogColumn};
@@ -19,29 +23,17 @@ impl<'a> Guess<'a> {
             && mapping.ties.is_none()
             && let Some(serial) = serial
         {
-            let ties: Vec<_> = steps.iter().copied().filter(|step| !time.changes_in(*step)).collect();
-            if never_falls(serial, &ties) {
-                self.propose("--ties", "ordered");
-            }
-            self.doubt.get_or_insert(format!(
-                "`{}` seems to order the lines of one instant: with the log in that order, add `--ties ordered`; if it does not, `--ties unordered`",
-                serial.name.escape_debug()
-            ));
+            self.doubt_reordered_ties(time, serial, &steps);
         }
 
         if mapping.sorts || self.is_read_backwards {
             return;
         }
         if self.coverage.needs_sorting {
-            match serial.filter(|serial| never_falls(serial, &steps)) {
-                Some(serial) => self.notes.push(format!(
-                    "the lines are in the order of `{}`: add `--sort` if `{}` has their true order",
-                    serial.name.escape_debug(),
-                    time.name.escape_debug()
-                )),
-                None => self.options.push("--sort".to_owned()),
-            }
+            self.suggest_sorting(time, serial, &steps);
         }
+
+        // With a serial, the log may well have the true order, so its deviations stand.
         if serial.is_some() {
             return;
         }
@@ -53,6 +45,30 @@ impl<'a> Guess<'a> {
             self.withdraw(format!(
                 "the lines that do not fit may have another order: add {option}, or `--column at=` if that is not the time of a line"
             ));
+        }
+    }
+
+    /// Objects that the check has reordered ties, although a serial seems to give their order.
+    fn doubt_reordered_ties(&mut self, time: &LogColumn, serial: &LogColumn, steps: &[LinePair]) {
+        let ties: Vec<_> = steps.iter().copied().filter(|step| !time.changes_in(*step)).collect();
+        if never_falls(serial, &ties) {
+            self.propose("--ties", "ordered");
+        }
+        self.doubt.get_or_insert(format!(
+                "`{}` seems to order the lines of one instant: with the log in that order, add `--ties ordered`; if it does not, `--ties unordered`",
+                serial.name.escape_debug()
+            ));
+    }
+
+    /// Proposes `--sort`, or only mentions it if a serial supports the present order.
+    fn suggest_sorting(&mut self, time: &LogColumn, serial: Option<&LogColumn>, steps: &[LinePair]) {
+        match serial.filter(|serial| never_falls(serial, steps)) {
+            Some(serial) => self.notes.push(format!(
+                "the lines are in the order of `{}`: add `--sort` if `{}` has their true order",
+                serial.name.escape_debug(),
+                time.name.escape_debug()
+            )),
+            None => self.options.push("--sort".to_owned()),
         }
     }
 

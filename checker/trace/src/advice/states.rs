@@ -42,7 +42,7 @@ impl<'a> Guess<'a> {
             self.propose("--entity", entity.name.as_str());
         }
 
-        // Among the rows of several entities, `order` is the reference of another one, and no better key.
+        // In a log of several entities, a column such as `order` may be a field that refers to a row, and so is no key.
         if has_entity_column {
             let fields = system.entities.iter().flat_map(|entity| &entity.fields);
             self.unassigned.retain(|column| !fields.clone().any(|field| is_field(column.own_name(), field)));
@@ -143,11 +143,11 @@ impl<'a> Guess<'a> {
         rivals.retain(|rival| chosen.differs_from(rival));
 
         // In a faulty log, the later side may have mostly undeclared states. So weaker evidence has to do for a rival.
-        let has_obscure_name = read.is_none() && !chosen.has_word(&STATE_NAMES) && !chosen.has_word(&LATER);
+        let is_obscure = read.is_none() && has_obscure_name(chosen);
         if rivals.is_empty() {
             for column in undeclared.filter(|column| chosen.differs_from(column) && !column.counts.is_empty()) {
                 if is_counterpart(chosen, column)
-                    || (has_obscure_name && column.count(|value| self.is_state(entity, value)) > 0)
+                    || (is_obscure && column.count(|value| self.is_state(entity, value)) > 0)
                 {
                     rivals.push(column);
                 }
@@ -155,15 +155,8 @@ impl<'a> Guess<'a> {
         }
 
         let Some([before, after]) = rivals.iter().find_map(|rival| self.in_order(entity, chosen, rival)) else {
-            let has_earlier_name = read.is_none() && chosen.has_word(&EARLIER);
-            let is_constant = chosen.counts.len() == 1;
-            if read.is_none() && !rivals.is_empty() {
-                self.ask("state", &[&[chosen], &rivals[..]].concat());
-            } else if has_earlier_name || (has_obscure_name && is_constant) {
-                self.questions.push(format!(
-                    "`{}` may be the state before a change: name that after it with `--column state=COLUMN`",
-                    chosen.name.escape_debug()
-                ));
+            if read.is_none() {
+                self.ask_about_state(chosen, &rivals);
             }
             return StateColumns { before: None, after: chosen };
         };
@@ -182,6 +175,19 @@ impl<'a> Guess<'a> {
         }
         self.take(before);
         StateColumns { before: Some(before), after }
+    }
+
+    /// Asks for the column of the state, if `chosen` has rivals or may be the earlier side.
+    fn ask_about_state(&mut self, chosen: &LogColumn, rivals: &[&LogColumn]) {
+        let is_constant = chosen.counts.len() == 1;
+        if !rivals.is_empty() {
+            self.ask("state", &[&[chosen], rivals].concat());
+        } else if chosen.has_word(&EARLIER) || (has_obscure_name(chosen) && is_constant) {
+            self.questions.push(format!(
+                "`{}` may be the state before a change: name that after it with `--column state=COLUMN`",
+                chosen.name.escape_debug()
+            ));
+        }
     }
 
     /// Returns true if the reader takes a column for the state without a further option.
@@ -243,6 +249,11 @@ impl<'a> Guess<'a> {
     }
 }
 
+/// Returns true if the name of a column suggests neither a state nor the later side.
+fn has_obscure_name(column: &LogColumn) -> bool {
+    !column.has_word(&STATE_NAMES) && !column.has_word(&LATER)
+}
+
 fn is_state_name(entity: &Entity, column: &LogColumn) -> bool {
     column.is_called("state") || table::state_column(entity).is_some_and(|stored| column.is_called(stored))
 }
@@ -256,9 +267,20 @@ fn words_without_tense(column: &LogColumn) -> impl Iterator<Item = String> {
     words(&column.name).into_iter().filter(|word| !EARLIER.contains(&word.as_str()) && !LATER.contains(&word.as_str()))
 }
 
-/// 1 for a name such as `new_status`, -1 for one such as `old_status`, and 0 for neither or both.
-fn tense(column: &LogColumn) -> i8 {
-    i8::from(column.has_word(&LATER)) - i8::from(column.has_word(&EARLIER))
+/// The side of a change that the name of a column suggests.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Tense {
+    Earlier,
+    Neutral,
+    Later,
+}
+
+fn tense(column: &LogColumn) -> Tense {
+    match (column.has_word(&EARLIER), column.has_word(&LATER)) {
+        (true, false) => Tense::Earlier,
+        (false, true) => Tense::Later,
+        _ => Tense::Neutral,
+    }
 }
 
 /// Counts the steps in which `before` has the value that `after` had in the older line.

@@ -12,8 +12,9 @@ use selvedge_spec::ir::Entity;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-/// Words in the names of columns that say which part of a database a line is about, or only what kind of line it is.
+/// Words in the name of a column that says which part of a database a line is about.
 const PARTS: [&str; 6] = ["field", "attribute", "column", "property", "table", "model"];
+/// Words in the name of a column that only says what kind of line it is.
 const KINDS: [&str; 4] = ["type", "kind", "event", "topic"];
 
 /// The greatest number of undeclared values that a note lists.
@@ -106,8 +107,8 @@ impl Guess<'_> {
         None
     }
 
-    /// Selects the events of a watch that have a status. A resource has none until its controller has seen it. One that
-    /// loses it again is at fault, and then nothing may be left out.
+    /// Selects the Kubernetes events that have a status. A resource has none until its controller has seen it.
+    /// A resource that loses its status again is at fault, and then nothing may be left out.
     fn lines_with_status(&self, state: &LogColumn) -> Option<RelatedLines> {
         let kind = self.find("type")?;
         let loses_status = self.steps().iter().any(|step| {

@@ -2,6 +2,8 @@
 //!
 //! The order of the cases matters. A refutation stands even if the log was not read to its end, so it comes first.
 //! An entry is established last, and only through [`WholeLog`].
+//!
+//! An entry is *left out* if such a log cannot show it, and *not examined* if something kept the check from deciding it.
 
 use super::Traced;
 use super::evidence::WholeLog;
@@ -35,13 +37,14 @@ pub(crate) struct LogCoverage {
     pub(crate) deviating_keys: Vec<String>,
     /// True if sorting the lines may change some finding.
     pub(crate) needs_sorting: bool,
-    /// True if it may change the findings of every row that deviates.
+    /// True if sorting may change the findings of every row that deviates.
     pub(crate) deviates_only_unsorted: bool,
     /// The number of lines that `--where` has not selected.
     pub(crate) unselected: u64,
     /// True if a `row` or `deleted` line may stand for a step.
     pub(crate) has_steps_without_command: bool,
     pub(crate) ends_within_step: bool,
+    /// The number of the first line that has no record.
     pub(crate) first_ordinary: Option<u64>,
     /// The number of lines with a state before their change.
     pub(crate) changes: u64,
@@ -121,21 +124,7 @@ impl<'a> Claims<'a> {
             self.list.record(entry, finding);
         }
 
-        for (index, command) in self.system.commands.iter().enumerate() {
-            let id = CommandId(index);
-            // Most messages have no delay, and then there is nothing to claim.
-            if command.due.is_none() && Tolerance::of(self.system, id).is_none() {
-                continue;
-            }
-            let finding = match (timeline.overdue.get(&id).or(messages.overdue.get(&id)), &whole) {
-                (Some(words), _) => Finding::Refuted { example: words.clone() },
-                (_, Err(finding)) => finding.clone(),
-                (_, Ok(log)) => self.in_time(*log, id, traced, coverage, timeline, messages),
-            };
-            let entry = self.list.add(format!("the delay of `{}`", command.name));
-            self.list.record(entry, finding);
-        }
-
+        self.add_delays(&whole, traced, coverage, timeline, messages);
         if self.system.commands.iter().any(has_own_event) {
             let finding = match (&messages.misdelivery, &whole) {
                 (Some(words), _) => Finding::Refuted { example: words.clone() },
@@ -148,6 +137,31 @@ impl<'a> Claims<'a> {
 
         self.add_left_out(traced, coverage);
         self.list
+    }
+
+    /// Adds an entry for each timer, and for each message that has a delay.
+    fn add_delays(
+        &mut self,
+        whole: &Result<WholeLog, Finding>,
+        traced: &Traced,
+        coverage: &LogCoverage,
+        timeline: &Timeline,
+        messages: &Messages,
+    ) {
+        for (index, command) in self.system.commands.iter().enumerate() {
+            let id = CommandId(index);
+            // Most messages have no delay, and then there is nothing to claim.
+            if command.due.is_none() && Tolerance::of(self.system, id).is_none() {
+                continue;
+            }
+            let finding = match (timeline.overdue.get(&id).or(messages.overdue.get(&id)), whole) {
+                (Some(words), _) => Finding::Refuted { example: words.clone() },
+                (_, Err(finding)) => finding.clone(),
+                (_, Ok(log)) => self.in_time(*log, id, traced, coverage, timeline, messages),
+            };
+            let entry = self.list.add(format!("the delay of `{}`", command.name));
+            self.list.record(entry, finding);
+        }
     }
 
     /// Adds an entry for each part of a run that the log does not show.
@@ -231,6 +245,7 @@ impl<'a> Claims<'a> {
         let has_also = outcomes.flat_map(|outcome| &outcome.also).any(|also| also.entity() == command.entity);
         let has_unknown_rows =
             self.options.midway || timeline.unknown.is_some() || has_first_rows(self.system, command.entity);
+        // A command with `from` is sent by a message. Any other is a timer.
         let gap = match &command.from {
             Some(from) if from.event.is_none() => Some("a log does not show when another system emits an event".into()),
             Some(_) if self.options.midway => Some("messages from before the log may hold others back".into()),

@@ -4,13 +4,13 @@ use super::Traced;
 use super::claims::LogCoverage;
 use selvedge_engine::checklist::Finding;
 
-/// Shows that a log was read to its end, that it has a valid line that is no rejection, and that its own columns do not speak against the way
-/// in which it was read.
+/// A token that permits [`Finding::Established`]. It exists only if the log was read to its end, has a valid line that
+/// is no rejection, and has no column which suggests that it was misread.
 #[derive(Clone, Copy)]
 pub(crate) struct WholeLog(());
 
 impl WholeLog {
-    /// Fails with the finding for all that no line has refuted.
+    /// Checks these conditions. The error is the finding for every entry of the checklist that no line has refuted.
     pub(crate) fn of(traced: &Traced, coverage: &LogCoverage) -> Result<Self, Finding> {
         if let Some(cause) = coverage.stop.clone() {
             return Err(Finding::NotExamined { cause });
@@ -30,7 +30,8 @@ impl WholeLog {
                 cause: format!("every command is rejected, so the log shows no step{help}"),
             });
         }
-        // Both the start and the rejection would be guesses, and together they explain any log.
+        // The check has assumed that a machine was new, and that a command without a reply was rejected. Together these
+        // two assumptions explain any log.
         match assumed.rejected.first {
             Some(line) if assumed.has_started_machine => Err(Finding::NotExamined {
                 cause: format!(

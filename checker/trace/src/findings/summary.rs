@@ -1,4 +1,7 @@
 //! Counts the findings of a log by kind, the rows that they concern, and the moves and last states of all rows.
+//!
+//! A *kind* groups the findings with the same words, such as `Open -> Shipped, which is not declared`. A row or a line
+//! *deviates* if it is unexplained or breaks a rule.
 
 use super::advice::Advice;
 use crate::follow::knowledge::{Knowledge, Moves, StateChange};
@@ -14,7 +17,7 @@ use selvedge_spec::ir::{Entity, EntityId, System};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// The greatest number of kinds of lines that were not checked. Their words have texts of the log.
+/// The greatest number of kinds of lines that were not checked. Their words quote the log, so each may be new.
 const MAX_UNCHECKED_KINDS: usize = 100;
 
 /// The totals of a log.
@@ -162,7 +165,7 @@ impl<'a> Counter<'a> {
         self.deviating.keys()
     }
 
-    /// Their keys, as a cell has them.
+    /// The keys of the rows that have deviated, as texts without quotes.
     pub(crate) fn deviating_keys(&self) -> Vec<String> {
         let encoded = |(entity, key): &RowId| wire::encode_value(self.system, &self.system.entity(*entity).key.ty, key);
         self.deviating_rows().map(|row| text_of(&encoded(row)).into_owned()).collect()
@@ -189,7 +192,7 @@ impl<'a> Counter<'a> {
                     self.count(entry, Some(row));
                 }
             }
-            // A rule over several rows names none, and is not evaluated again.
+            // A rule about each row is counted by `Breach` already. A rule over several rows has only this finding.
             LogFinding::Broken(Broken { line, rule, is_hazard: false }) => {
                 if self.summary.kinds.iter().all(|kind| kind.example.kind != breaks(rule)) {
                     let words = format!("first line that {}", breaks(rule));
@@ -197,14 +200,7 @@ impl<'a> Counter<'a> {
                 }
             }
             LogFinding::Unchecked(line, problem) => {
-                let mut kind =
-                    if problem.contains(UNDECLARED_STATE) { problem.clone() } else { without_numbers(problem) };
-                if !self.positions.contains_key(&(FindingClass::Unchecked, None, kind.clone())) {
-                    self.unchecked_kinds += 1;
-                    if self.unchecked_kinds > MAX_UNCHECKED_KINDS {
-                        "other problems".clone_into(&mut kind);
-                    }
-                }
+                let kind = self.unchecked_kind(problem);
                 self.count(self.entry(*line, FindingClass::Unchecked, None, kind, problem.clone()), None);
             }
             LogFinding::Broken(_)
@@ -213,6 +209,19 @@ impl<'a> Counter<'a> {
             | LogFinding::Doubted(..)
             | LogFinding::Gap => {}
         }
+    }
+
+    /// Names the kind of a line that was not checked. Beyond [`MAX_UNCHECKED_KINDS`], all new kinds share one name.
+    fn unchecked_kind(&mut self, problem: &str) -> String {
+        // Each undeclared state is a kind of its own, even if it is a number.
+        let mut kind = if problem.contains(UNDECLARED_STATE) { problem.to_owned() } else { without_numbers(problem) };
+        if !self.positions.contains_key(&(FindingClass::Unchecked, None, kind.clone())) {
+            self.unchecked_kinds += 1;
+            if self.unchecked_kinds > MAX_UNCHECKED_KINDS {
+                "other problems".clone_into(&mut kind);
+            }
+        }
+        kind
     }
 
     fn entry(

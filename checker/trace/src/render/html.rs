@@ -72,7 +72,7 @@ fn lifecycle(out: &mut String, system: &System, id: EntityId, totals: &EntityTot
         }
     }
 
-    let most = counts.iter().copied().max().unwrap_or(0);
+    let max_count = counts.iter().copied().max().unwrap_or(0);
 
     // Only changes of state are counted.
     for (edge, count) in edges.iter_mut().zip(counts).filter(|(edge, _)| edge.from != edge.to) {
@@ -92,7 +92,7 @@ fn lifecycle(out: &mut String, system: &System, id: EntityId, totals: &EntityTot
         out,
         "<h2>{}</h2>\n<p class=\"count\">Each arrow says how often a row took it, and each state how many rows end there.{unknown}</p>\n{}",
         xml(&totals.entity),
-        figure(&diagram.figure(&format!("e{}", id.0), &marks), most)
+        figure(&diagram.figure(&format!("e{}", id.0), &marks), max_count)
     );
 }
 
@@ -113,7 +113,7 @@ fn take_merged_edges(diagram: &mut Diagram) -> Vec<Edge> {
 /// Gives each arrow a width by the count in its label, and chooses a drawing whose labels stay legible.
 ///
 /// It edits the SVG of [`Diagram::figure`] as text, so it depends on that markup and on the ` × ` in each label.
-fn figure(drawings: &str, most: u64) -> String {
+fn figure(drawings: &str, max_count: u64) -> String {
     const EDGE: &str = "<g class=\"edge\"";
 
     let width = number_after(drawings, "lifecycle across\" width=\"").unwrap_or(0);
@@ -125,7 +125,7 @@ fn figure(drawings: &str, most: u64) -> String {
         // From 1 to 6 pixels. With the square root, a rare arrow still differs from one that no row took.
         let tenths = match number_after(edge, " × ") {
             Some(0) => 5,
-            count => 10 + (count.unwrap_or(0).saturating_mul(2_500) / most.max(1)).isqrt(),
+            count => 10 + (count.unwrap_or(0).saturating_mul(2_500) / max_count.max(1)).isqrt(),
         };
         let _ = write!(out, "{EDGE} style=\"--arrow: {}.{}px\"{edge}", tenths / 10, tenths % 10);
     }

@@ -89,6 +89,7 @@ fn totals(summary: &LogSummary) -> Option<String> {
 }
 
 /// Lists the kinds of deviations, if there is more to say than the first line and the broken rules do.
+/// Returns true if it has written the table.
 fn deviations(out: &mut String, summary: &LogSummary) -> bool {
     let is_plain = summary.deviating_rows <= 1
         && summary.deviations().filter(|kind| kind.rows > 0).map(|kind| kind.lines).sum::<u64>() <= 1;
@@ -191,6 +192,7 @@ fn key_text(key: &serde_json::Value) -> String {
     key.as_str().map_or_else(|| key.to_string(), str::to_owned)
 }
 
+/// The first sentence of a report. It is based on the first entry of the checklist, which is about the lines.
 fn headline(traced: &Traced) -> String {
     let list = &traced.checklist;
     let Some(lines) = list.entries().first().map(|entry| &entry.finding) else {
@@ -198,14 +200,15 @@ fn headline(traced: &Traced) -> String {
     };
     let words = lines.detail();
     let gaps = list.gaps().map_or(String::new(), |gaps| format!("; of {} checks, {gaps}", list.entries().len()));
+    // Only used if the verdict is `Violated` although no line is unexplained.
     let fault = if traced.broken.iter().any(|rule| !rule.is_hazard) {
         "a declared rule is broken"
     } else if traced.has_overdue_message {
         "a message is overdue"
-    } else if traced.overdue.is_empty() {
-        "a message is delivered out of turn"
-    } else {
+    } else if !traced.overdue.is_empty() {
         "a timer is overdue"
+    } else {
+        "a message is delivered out of turn"
     };
     match (lines, list.verdict()) {
         (Finding::Established { .. }, Verdict::Violated) => format!("{words}, and {fault}"),
