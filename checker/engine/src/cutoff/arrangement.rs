@@ -1,7 +1,8 @@
 //! Arrangements: one world stands for all whose values relate in the same way to each other and to the constants.
 //!
 //! That world is their *representative*. Two worlds may share one only if no guard or rule can distinguish them.
-//! [`classes`](super::classes) defines symbolic values and gaps.
+//! Fields and inputs (*places*) that are compared or copied form a [class](super::classes). Its values other than the
+//! constants are *symbolic*, and may be renamed. A *gap* is the range between two neighbouring constants.
 //!
 //! For example, if a declaration compares `price` and `limit` with each other and with 100, then (3, 5) and (10, 99)
 //! have one arrangement: `price < limit < 100`. Both (5, 3) and (3, 100) have others.
@@ -19,7 +20,7 @@ pub(super) enum RowRole {
     Stored,
     /// A command in flight was issued on the row as it was then.
     Basis,
-    /// The same, and the row has been deleted since.
+    /// A basis whose row has been deleted since the command was issued.
     DeletedBasis,
 }
 
@@ -164,7 +165,7 @@ impl ValueClasses<'_> {
         }
     }
 
-    /// Returns the part of a representative that tells it from others.
+    /// Returns the key by which the search recognises a representative: its rows without the values that nothing reads.
     pub(super) fn identity(&self, rows: &[FlatRow]) -> Vec<FlatRow> {
         let mut rows = rows.to_vec();
         self.rewrite(&mut rows, &mut |place, value| if self.of(place).ignores_presence { None } else { Some(value) });

@@ -1,5 +1,8 @@
 //! Classes of places, and the inputs that stand for all values of a class.
 //!
+//! A *place* is a key, a field or an input. Places form one *class* if the declaration compares them or copies between
+//! them. A class with which it computes is *exact*. An *arrangement* says how the stored values of each class compare.
+//!
 //! A class that is only tested for equality is *equated*, and one that is also tested for order is *ordered*. Their
 //! values other than the constants are *symbolic*: the search may rename them. The constants of an ordered class divide
 //! its range into *gaps*.
@@ -20,16 +23,16 @@ use selvedge_spec::internal::values::different;
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, Rule};
 
-/// The most inputs that the search tries for one command in one arrangement.
+/// The maximum number of inputs that the search tries for one command in one arrangement.
 const MAX_INPUTS: usize = 50_000;
 
-/// The most inputs of one command that can be ordered together. Eight values have 545,835 orders.
+/// The maximum number of inputs of one command that can be ordered together. Eight values have 545,835 orders.
 const MAX_ORDERED: usize = 7;
 
 /// The widest range of a computed input that a proof tries in full.
 const PROOF_RANGE: i128 = 128;
 
-/// The same for a search that only looks for violations.
+/// The widest such range in a search that only looks for violations.
 const TRIAL_RANGE: i128 = 8;
 
 /// The integers strictly between two constants, or between a constant and the end of a range.
@@ -55,14 +58,15 @@ pub(super) struct ValueClass {
     range: (i128, i128),
     /// The constants, sorted.
     pub(super) constants: Vec<Value>,
-    /// For an equated class, enough values other than the constants. For an exact class with an input that has too
-    /// many values, the samples to try.
+    /// Enough values other than the constants; empty unless the class is equated.
     pub(super) pool: Vec<Value>,
+    /// The values to try; empty unless the class is exact, and has an input with too many values.
+    pub(super) samples: Vec<Value>,
     /// True if the pool of an equated class is too small, although its type may have more values.
     pub(super) has_run_out: bool,
     /// True if the values are only copied, and nothing tests whether they are present.
     pub(super) ignores_presence: bool,
-    /// The most places that one command has in this class.
+    /// The maximum number of places that one command has in this class.
     pub(super) inputs: usize,
 }
 
@@ -76,6 +80,7 @@ impl ValueClass {
             range,
             constants: Vec::new(),
             pool: Vec::new(),
+            samples: Vec::new(),
             has_run_out: false,
             ignores_presence: true,
             inputs: 0,
@@ -198,7 +203,8 @@ impl<'a> ValueClasses<'a> {
         }
         class.constants.retain(|constant| is_within(constant, class.range));
 
-        // A wrong copy shows only if each place has a value of its own.
+        // A copied place gets one example value. The built-in rules notice a copy from the wrong source only if each
+        // source has a value of its own. Where the examples do not ensure that, the search varies the values.
         if builtin && (!class.constants.is_empty() || examples.len() < class.members.len()) {
             class.usage = class.usage.max(ValueUse::Equated);
         }
@@ -269,15 +275,15 @@ impl<'a> ValueClasses<'a> {
         samples.extend_from_slice(&[least, greatest]);
         for sample in samples {
             let value = class.sort.value(sample.clamp(least, greatest));
-            if !class.pool.contains(&value) {
-                class.pool.push(value);
+            if !class.samples.contains(&value) {
+                class.samples.push(value);
             }
         }
     }
 
     /// Returns true if the search tries only samples of a place's class.
     pub(super) fn is_sampled(&self, place: PlaceId) -> bool {
-        self.of(place).usage == ValueUse::Exact && !self.of(place).pool.is_empty()
+        !self.of(place).samples.is_empty()
     }
 
     /// Lists an input for each way in which a command's values can relate to each other, to the stored values and to
@@ -351,7 +357,7 @@ impl<'a> ValueClasses<'a> {
                     }
                 }
             }
-            ValueUse::Exact if self.sampled.contains(&at) => values.clone_from(&class.pool),
+            ValueUse::Exact if self.sampled.contains(&at) => values.clone_from(&class.samples),
             ValueUse::Exact => {
                 values = (place.range.0..=place.range.1).map(|number| class.sort.value(number)).collect();
             }

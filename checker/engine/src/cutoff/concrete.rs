@@ -1,5 +1,8 @@
 //! Chooses real values for a path between arrangements.
 //!
+//! An *arrangement* fixes only how the values of a *class* (fields and inputs that meet) compare. A value that is no
+//! constant is *symbolic*, and lies in a *gap* between constants. An *equated* class is only tested for equality.
+//!
 //! The search moves values apart after each step, which a real run cannot do. Each symbolic value of the path becomes a
 //! variable, and each step orders the variables that it sees. The longest chain in a gap is the number of integers that
 //! the path needs there.
@@ -117,6 +120,7 @@ impl<'a> ConcretePath<'a> {
         }
 
         let current = Some(value.clone());
+        // Only an equated class has a pool. An ordered variable gets its real value in `finish`.
         let value = unused.first().unwrap_or(value).clone();
         self.variables.push(PathVariable { class: class_index, current, value, greater, height });
         self.raise_heights_above(new);

@@ -10,8 +10,8 @@
 //! | `lists` | find the rules that no search can decide, because they depend on a list |
 //! | `usage`, `classes` | find the distinctions that the declaration makes between the values at its places |
 //! | `rows`, `plan` | find the number of rows that each rule needs |
-//! | `arrangement`, `search` | explore one representative of each arrangement |
-//! | `concrete` | turn a path between representatives into a real one |
+//! | `arrangement`, `search`, `step_limits` | explore one representative of each arrangement |
+//! | `concrete`, `findings` | turn a path between representatives into a real one, and record it |
 //! | `proof`, `too_few_values` | record what a search proves |
 //! | `certificate` | write such a proof for a solver to confirm (feature `solver`) |
 
@@ -20,11 +20,13 @@ mod arrangement;
 mod certificate;
 mod classes;
 mod concrete;
+mod findings;
 mod lists;
 mod plan;
 mod proof;
 mod rows;
 mod search;
+mod step_limits;
 mod too_few_values;
 mod usage;
 

@@ -1,5 +1,8 @@
 //! Distributes the rules among searches. Rules that need several rows, commands in flight or arithmetic get searches of
 //! their own, so that they do not burden the others.
+//!
+//! A *cutoff* is a number of rows that is enough to decide a rule for any number. A rule without one is still searched
+//! for counterexamples, but `obstruct` records that this is no proof.
 
 use super::Cutoffs;
 use super::lists::depends_on_lists;
@@ -32,14 +35,14 @@ pub(super) struct PlannedRule {
 pub(super) struct SearchPlan {
     /// True if other methods go first when the search is unlikely to finish.
     pub(super) may_be_postponed: bool,
-    /// True if a row stores a computed number with many values, each of which is an arrangement of its own.
+    /// True if a row stores a computed number with many values. `proof.rs` sets this just before the search.
     pub(super) counts_far: bool,
     /// True if the search executes the system under check and decides the built-in rules. Otherwise it uses the
     /// interpreter alone, and only its paths are replayed on the system.
     pub(super) builtin: bool,
     /// The indices of the declared rules.
     pub(super) rules: Vec<usize>,
-    /// The most rows of each entity.
+    /// The maximum number of rows of each entity.
     pub(super) rows: Vec<usize>,
     /// True if these rows are enough for any number.
     pub(super) has_cutoff: bool,
@@ -78,6 +81,7 @@ impl SearchPlan {
         if !self.has_cutoff {
             return true;
         }
+        // A number with which one rule computes may need samples, and then no rule of the search would be proved.
         if self.computes || other.computes {
             return false;
         }
@@ -95,21 +99,7 @@ impl Cutoffs<'_, '_> {
         let cutoffs = RowCutoffs::new(self.setting.places, &first);
         let cutoffs = || cutoffs.as_ref().map_err(String::clone);
 
-        let mut plans = Vec::new();
-        for entity in 0..system.entities.len() {
-            let plan = SearchPlan { builtin: true, ..SearchPlan::default() };
-            if self.setting.uses_elements {
-                self.obstruct(&plan, ANY_LENGTH);
-                break;
-            }
-            let plan = self.with_cutoff(plan, cutoffs().and_then(|cutoffs| cutoffs.of_entity(EntityId(entity))));
-            if !plan.has_cutoff {
-                plans = vec![plan];
-                break;
-            }
-            plans.push(plan);
-        }
-
+        let mut plans = self.plan_builtin_rules(&|entity| cutoffs()?.of_entity(entity));
         for (index, rule) in system.rules.iter().enumerate() {
             let Some(condition) = searched_condition(rule) else { continue };
             if self.evidence.ignores(RuleId::declared(index)) {
@@ -138,6 +128,26 @@ impl Cutoffs<'_, '_> {
             }
         }
 
+        plans
+    }
+
+    /// Plans one search for each entity. If some entity has no cutoff, a single search tests them all.
+    fn plan_builtin_rules(&mut self, cutoff_of: &dyn Fn(EntityId) -> Result<Vec<usize>, String>) -> Vec<SearchPlan> {
+        let mut plans = Vec::new();
+        for entity in (0..self.setting.places.system.entities.len()).map(EntityId) {
+            let plan = SearchPlan { builtin: true, ..SearchPlan::default() };
+            // No search covers lists of any length, so random runs test the built-in rules.
+            if self.setting.uses_elements {
+                self.obstruct(&plan, ANY_LENGTH);
+                return Vec::new();
+            }
+
+            let plan = self.with_cutoff(plan, cutoff_of(entity));
+            if !plan.has_cutoff {
+                return vec![plan];
+            }
+            plans.push(plan);
+        }
         plans
     }
 

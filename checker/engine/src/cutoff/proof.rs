@@ -1,8 +1,12 @@
 //! Runs the planned searches, and records what each of them proves.
 //!
-//! A rule with grounds counts as proved unless it has an obstacle. A search that tries only samples or too few
-//! rows adds grounds too, so each such shortcut must be recorded with `obstruct`. For samples, `search` below does that.
-//! For too few rows, `plan.rs` does when it makes a plan without a cutoff.
+//! A search visits *arrangements*: one world for each order of the stored values. A *place* is a key, a field or an
+//! input. A search is a proof if it has a *cutoff* (a number of rows that is enough for any number), and if it tries
+//! every value of each place with which the declaration computes. Of a wide type it tries only *samples*.
+//!
+//! The description of a search becomes the *grounds* of its rules, and a rule with grounds counts as proved unless it
+//! has an *obstacle*. So each shortcut must be recorded with `obstruct`: `search` below records samples, and `plan.rs`
+//! a missing cutoff.
 
 use super::Cutoffs;
 use super::classes::{ValueClasses, insert_sorted};
@@ -24,7 +28,7 @@ pub(super) const TRIAL_STEPS: u128 = 100_000;
 /// The reason why random runs test the built-in rules in place of a search.
 const TOO_MANY_INPUTS: &str = "a command has too many combinations of inputs for a search";
 
-/// The most rows of each entity that a search tries without a cutoff.
+/// The maximum number of rows of each entity that a search tries without a cutoff.
 const TRIAL_ROWS: usize = 3;
 
 /// The number of the last arrangements from which the causes of a large search are read.
@@ -54,13 +58,14 @@ impl Cutoffs<'_, '_> {
         }
     }
 
-    /// Searches with the rows of the cutoff, or else with more and more rows. Describes the largest complete search, or
-    /// else the first one if it was [cut](FinishedSearch::is_cut). Otherwise returns the reason why that one stopped.
+    /// Runs the searches of a plan. Returns the grounds for its rules, or else the reason why the search has stopped.
     pub(super) fn carry_out(&mut self, plan: &SearchPlan) -> Result<String, String> {
-        if plan.has_cutoff {
-            return self.search(plan).map(|searched| searched.text);
-        }
+        if plan.has_cutoff { self.search(plan).map(|searched| searched.text) } else { self.search_growing_rows(plan) }
+    }
 
+    /// Searches with more and more rows, and describes the largest complete search. If not even the first is complete,
+    /// its result counts.
+    fn search_growing_rows(&mut self, plan: &SearchPlan) -> Result<String, String> {
         let mut largest = None;
         let mut plan = plan.clone();
         plan.rows = self.setting.first_row_counts();
@@ -75,8 +80,8 @@ impl Cutoffs<'_, '_> {
         Ok(largest.unwrap_or_default())
     }
 
-    /// Returns true if a plan tries only samples of some input of which these classes try every value.
-    fn has_fewer_inputs(&self, plan: &SearchPlan, classes: &ValueClasses<'_>, system: &System) -> bool {
+    /// Returns true if `plan` tries only samples of some input of which `classes` has every value.
+    fn samples_more(&self, plan: &SearchPlan, classes: &ValueClasses<'_>, system: &System) -> bool {
         ValueClasses::new(self.setting.places, plan, &system.rules, self.setting.first).sampled.len()
             > classes.sampled.len()
     }
@@ -89,11 +94,12 @@ impl Cutoffs<'_, '_> {
 
         let limits = self.setting.options.limits;
         let has_limit = limits.worlds.is_some() || limits.time.is_some() || limits.bytes.is_some();
-        // If the check adds to the bounds, the user's limit is meant for those.
+        // If declared bounds have been searched before, the user's limit was meant for those.
         if has_limit && !self.evidence.adds_to_bounds { u128::MAX } else { PROOF_STEPS }
     }
 
-    /// Runs one search. It starts again with more constants if a gap is too narrow, and with samples if it is too large.
+    /// Runs one search. It starts again with more constants if a path needs more integers between two constants than
+    /// exist, and with samples if there are too many steps or inputs.
     fn search(&mut self, plan: &SearchPlan) -> Result<FinishedSearch, String> {
         let mut system = self.setting.places.system.clone();
         system.rules = plan.rules.iter().map(|rule| system.rules[*rule].clone()).collect();
@@ -111,11 +117,10 @@ impl Cutoffs<'_, '_> {
         let is_proof = plan.has_cutoff && sampled.is_empty();
         let max_steps = self.max_steps(is_proof);
         let sampling = SearchPlan { inputs: ComputedInputs::Samples, ..plan.clone() };
-        // `search.rs` decides whether to put a search off, and adds it to `postponed`.
-        // Until its turn, a search with samples takes the place of one that is put off.
+        // Postponing pays if a counter makes the search long, or if a search with samples can stand in until its turn.
+        // `step_limits.rs` decides whether it happens.
         let counts_far = is_proof && classes.stores_far_counts(plan);
-        let may_be_postponed =
-            plan.may_be_postponed && (counts_far || self.has_fewer_inputs(&sampling, &classes, system));
+        let may_be_postponed = plan.may_be_postponed && (counts_far || self.samples_more(&sampling, &classes, system));
         let plan = &SearchPlan { may_be_postponed, counts_far, ..plan.clone() };
 
         loop {
@@ -129,7 +134,7 @@ impl Cutoffs<'_, '_> {
                 }
                 // A narrower type must not prove less than a wide one, of which the search tries samples at once.
                 Err(SearchBreak::Steps(_) | SearchBreak::Inputs(_))
-                    if self.has_fewer_inputs(&sampling, &classes, system) =>
+                    if self.samples_more(&sampling, &classes, system) =>
                 {
                     return self.search(&sampling);
                 }

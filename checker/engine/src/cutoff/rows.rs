@@ -19,7 +19,7 @@ use selvedge_spec::ir::{
     RuleBody, RuleKind, Slot, Step, ValueExpr,
 };
 
-/// The most rows of one entity that a rule may ask for.
+/// The maximum number of rows of one entity that a rule may ask for.
 const MAX_ROWS: usize = 8;
 
 const ALTERNATION: &str = "asks for another row for each row";
@@ -89,7 +89,7 @@ pub(super) struct RowCutoffs<'a> {
     places: &'a ValuePlaces<'a>,
     /// For each entity, the rows on which changes of its rows depend. Their keys never change.
     references: Vec<Vec<Lookup>>,
-    /// For each entity, the most rows in a first world. They always stay.
+    /// For each entity, the maximum number of rows in a first world. They always stay.
     first: &'a [usize],
 }
 

@@ -1,51 +1,63 @@
 //! Breadth-first search over arrangements.
 //!
-//! To *expand* an arrangement is to execute every input of every command in its representative. A path between
-//! representatives need not be a real one. So new coverage counts only if [`ConcretePath`] has integers for its path,
-//! and a rule is decided only by a replay with real values.
+//! An *arrangement* is a set of worlds whose values compare alike, such as all with `price < limit < 100`. One of them,
+//! the *representative*, stands for all. To *expand* an arrangement is to execute each command in that world, with one
+//! input for each way in which its values can compare. [`ValueClasses`] supplies representatives and inputs.
 //!
-//! At most one command is in flight. Its basis is the last row of the arrangement, because rows sort by their role.
+//! At most one command is *in flight*: issued, but not yet executed. Its *basis* is a copy of the addressed row from
+//! the time of issue. The basis is the last row of the arrangement, because rows sort by their role.
+//!
+//! A complete search is not yet a proof, because it drops two kinds of worlds:
+//!
+//! - Those with more rows than the plan has. With a cutoff, no counterexample needs them (`rows.rs`). Without one,
+//!   `plan.rs` has already recorded that the search proves nothing.
+//! - Those with a computed number outside its *samples*, the few values that are tried of a wide type. If a search has
+//!   samples, `proof.rs` has already recorded that it proves nothing.
+//!
+//! `step_limits.rs` decides when a search gives up, and `findings.rs` records what its steps have shown.
 
 use super::Cutoffs;
 use super::arrangement::{FlatRow, RenamedValue, RowRole};
 use super::classes::ValueClasses;
-use super::concrete::{ConcretePath, NarrowGap};
+use super::concrete::NarrowGap;
 use super::plan::{PlannedRule, SearchPlan};
-use super::proof::{PROOF_STEPS, PostponedSearch, TRIAL_STEPS};
+use super::proof::PostponedSearch;
 use crate::evidence::Evidence;
 use crate::limits::Stop;
-use crate::rules::RuleId;
 use crate::state_graph::{
     Action, ActionExt, CommandIndex, Delivery, InFlightCommand, StateGraph, SystemState, WorldId,
 };
 use crate::support::fast_map::Set;
-use crate::support::numbers::grouped;
 use selvedge_spec::internal::places::FlatValues;
 use selvedge_spec::internal::searched_condition;
 use selvedge_spec::interpret::{Input, World};
 use selvedge_spec::ir::{CommandId, EntityId, Root, Slot, Step, System};
 use std::sync::Arc;
 
-/// A search that may be postponed gets this many steps, also if the user's limits allow more.
-const SHORT_SEARCH_STEPS: u128 = PROOF_STEPS / 4;
-
-/// The same if a number is counted up. Such a search mostly ends only with the type of that number.
-const COUNTING_SEARCH_STEPS: u128 = 20_000;
-
 /// An arrangement that the search reached.
 pub(super) struct ReachedArrangement {
+    /// The rows of the representative.
     pub(super) rows: Vec<FlatRow>,
-    /// The arrangement before it; at depth 0, the index of the first world.
-    parent: usize,
     pub(super) depth: u32,
-    /// The command that led here; `None` if the step issued a command. Its input is chosen when it is executed.
-    command: Option<(CommandId, FlatValues)>,
-    renamed: Vec<RenamedValue>,
+    pub(super) reached_by: ReachedBy,
+    /// The replacements that turned the world after the last step into the representative.
+    pub(super) renamed: Vec<RenamedValue>,
+}
+
+/// The last step on the way to an arrangement. A `parent` is an index into [`ArrangementSearch::reached`].
+pub(super) enum ReachedBy {
+    /// There is no step: runs start here.
+    Start { first_world: usize },
+    /// A command was executed.
+    Command { parent: usize, command: (CommandId, FlatValues) },
+    /// A command was issued. Only its basis is stored: the command and its input are chosen when it is executed.
+    Issue { parent: usize },
 }
 
 /// The reason why a search ends before it has expanded every arrangement.
 pub(super) enum SearchBreak {
-    /// The search has to start again with more constants.
+    /// A path needs more integers between two constants than exist. The search has to start again with each of these
+    /// integers as a constant.
     Narrow(NarrowGap),
     /// The search reached a limit of the check.
     Limit(String),
@@ -65,26 +77,17 @@ struct NewSuccessor {
     world: Option<WorldId>,
 }
 
-/// The way to an arrangement.
-struct SearchedPath<'a> {
-    /// The index of the first world.
-    first: usize,
-    path: ConcretePath<'a>,
-    /// The number of commands before the one in flight was issued.
-    issued: Option<usize>,
-}
-
 /// One search.
 pub(super) struct ArrangementSearch<'s, 'a> {
-    evidence: &'s mut Evidence<'a>,
-    postponed: &'s mut Vec<PostponedSearch>,
-    plan: &'s SearchPlan,
+    pub(super) evidence: &'s mut Evidence<'a>,
+    pub(super) postponed: &'s mut Vec<PostponedSearch>,
+    pub(super) plan: &'s SearchPlan,
     /// The system with only the rules of the plan.
     system: &'s Arc<System>,
-    classes: &'s ValueClasses<'a>,
+    pub(super) classes: &'s ValueClasses<'a>,
     /// The arrangements in order of depth. Those not yet expanded are the queue.
     pub(super) reached: Vec<ReachedArrangement>,
-    /// The identity of each of them.
+    /// The [identity](ValueClasses::identity) of each reached arrangement.
     known: Set<Vec<FlatRow>>,
     /// An estimate of the memory of `reached` and `known`.
     bytes: usize,
@@ -104,13 +107,14 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
     /// Searches until no arrangement is new, or every rule of the plan has its path.
     pub(super) fn run(&mut self, max_steps: u128) -> Result<(), SearchBreak> {
         for (index, world) in self.evidence.setting.first.iter().enumerate() {
-            self.insert(self.classes.flat_rows(world), index, 0, None);
+            self.insert(self.classes.flat_rows(world), 0, || ReachedBy::Start { first_world: index });
         }
 
         let steps_before = self.evidence.found.steps;
         let rules = self.plan.rule_ids();
         let mut next = 0;
         while let Some(&ReachedArrangement { depth, .. }) = self.reached.get(next) {
+            // Deeper arrangements cannot give a shorter path. A rule without a path has an infinite length here.
             if rules.iter().all(|rule| self.evidence.path_length(rule.in_check) <= depth as usize) {
                 break;
             }
@@ -119,15 +123,7 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
             }
 
             let steps = self.evidence.found.steps - steps_before;
-            if steps > max_steps || self.is_hopeless(next, steps, max_steps) {
-                if self.plan.may_be_postponed && steps <= max_steps {
-                    let evidence = self.evidence.rules.clone();
-                    self.postponed.push(PostponedSearch { plan: self.plan.clone(), evidence });
-                }
-                let limit =
-                    if self.plan.may_be_postponed && self.plan.counts_far { COUNTING_SEARCH_STEPS } else { max_steps };
-                return Err(SearchBreak::Steps(format!("the limit of {} steps was reached", grouped(limit))));
-            }
+            self.check_step_limits(steps, next, max_steps)?;
 
             self.expand(next, &rules)?;
             self.evidence.setting.options.watch.expanded(1);
@@ -149,43 +145,30 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         time.or(size).or(memory)
     }
 
-    /// Returns true if the search is to end early, judged by the steps that the known arrangements would take.
-    ///
-    /// A postponed search is repeated if no other method decides its rules, so it need only be long. Any other has to be
-    /// far beyond its limit, with a path for each declared rule.
-    fn is_hopeless(&self, expanded: usize, steps: u128, max_steps: u128) -> bool {
-        if self.plan.may_be_postponed && self.plan.counts_far && steps > COUNTING_SEARCH_STEPS {
-            return true;
-        }
-        if steps <= TRIAL_STEPS {
-            return false;
-        }
-
-        let expected = steps / expanded as u128 * self.reached.len() as u128;
-        let has_path = |rule: &usize| self.evidence.has_path(RuleId::declared(*rule));
-        if self.plan.may_be_postponed {
-            expected > SHORT_SEARCH_STEPS
-        } else {
-            expected / 2 > max_steps && self.plan.rules.iter().all(has_path)
+    /// Adds the arrangement of some rows to the queue, unless it is known or leaves the samples.
+    fn insert(&mut self, mut rows: Vec<FlatRow>, depth: u32, reached_by: impl FnOnce() -> ReachedBy) {
+        let leaves_samples = self.leaves_samples(&rows);
+        let renamed = self.classes.normalise(&mut rows);
+        if !leaves_samples && self.known.insert(self.classes.identity(&rows)) {
+            let arrangement = ReachedArrangement { rows, depth, reached_by: reached_by(), renamed };
+            self.bytes += estimated_bytes(&arrangement);
+            self.reached.push(arrangement);
+            self.evidence.setting.options.watch.found(1, depth);
         }
     }
 
-    /// Adds the arrangement of some rows to the queue, unless it is known.
-    fn insert(&mut self, mut rows: Vec<FlatRow>, parent: usize, depth: u32, command: Option<&(CommandId, FlatValues)>) {
+    /// Returns true if a sampled field has a number that is no sample. Sums of samples would give ever new worlds.
+    fn leaves_samples(&self, rows: &[FlatRow]) -> bool {
         let classes = self.classes;
-        // Adding samples gives ever new numbers, so an arrangement with a number that is no sample is not followed.
         let mut leaves_samples = false;
-        classes.visit(&rows, &mut |place, value| {
-            leaves_samples |= classes.is_sampled(place) && !classes.of(place).pool.contains(value);
+        classes.visit(rows, &mut |place, value| {
+            leaves_samples |= classes.is_sampled(place) && !classes.of(place).samples.contains(value);
         });
-        let renamed = classes.normalise(&mut rows);
-        if !leaves_samples && self.known.insert(classes.identity(&rows)) {
-            self.bytes += 2 * size_of::<ReachedArrangement>() + size_of_val(&*renamed);
-            self.bytes += command.map_or(0, |(_, input)| size_of_val(&**input));
-            rows.iter().for_each(|row| self.bytes += 2 * (size_of_val(row) + size_of_val(&*row.values)));
-            self.reached.push(ReachedArrangement { rows, parent, depth, command: command.cloned(), renamed });
-            self.evidence.setting.options.watch.found(1, depth);
-        }
+        leaves_samples
+    }
+
+    fn fits_planned_rows(&self, world: &World) -> bool {
+        self.plan.rows.iter().enumerate().all(|(entity, max_rows)| world.rows(EntityId(entity)).len() <= *max_rows)
     }
 
     /// Executes every command in an arrangement. Steps that exceed the rows of the plan are evaluated, but not followed.
@@ -203,23 +186,27 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
             let Some(world) = world.and_then(|world| graph.rows(world)) else {
                 return Err(SearchBreak::Failed("a step failed".to_owned()));
             };
-            if self.plan.rows.iter().enumerate().all(|(entity, most)| world.rows(EntityId(entity)).len() <= *most) {
-                self.insert(self.with_basis(&world, basis), index, depth, Some(&inputs[command]));
+            if self.fits_planned_rows(&world) {
+                let reached_by = || ReachedBy::Command { parent: index, command: inputs[command].clone() };
+                self.insert(self.with_basis(&world, basis), depth, reached_by);
             }
         }
 
         // Issuing a command on a row is a step too.
         for row in &rows {
             if basis.is_none() && self.plan.basis == Some(row.entity) {
-                self.insert([rows.as_slice(), &[self.as_basis(row)]].concat(), index, depth, None);
+                let with_basis = [rows.as_slice(), &[self.as_basis(row)]].concat();
+                self.insert(with_basis, depth, || ReachedBy::Issue { parent: index });
             }
         }
         Ok(())
     }
 
+    /// Lists the commands to execute in an arrangement, each with its input.
     fn inputs(&self, rows: &[FlatRow]) -> Result<Vec<(CommandId, FlatValues)>, SearchBreak> {
         let mut all = Vec::new();
         for (index, command) in self.system.commands.iter().enumerate() {
+            // The declared rules of this plan need no row of the entity. The built-in rules judge every command.
             if self.plan.rows[command.entity.0] == 0 && !self.plan.builtin {
                 continue;
             }
@@ -296,102 +283,14 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         }
         FlatRow { role: RowRole::Basis, values: places.flatten(row.entity, &basis), ..*row }
     }
+}
 
-    /// Records what the steps from an arrangement showed. Anything new counts only if integers exist for its path.
-    fn record(
-        &mut self,
-        index: usize,
-        graph: &StateGraph,
-        inputs: &[(CommandId, FlatValues)],
-        rules: &[PlannedRule],
-    ) -> Result<(), SearchBreak> {
-        if self.shows_more(graph, rules) {
-            // Only the error matters here: a path without integers must not add to what was found.
-            self.path_to(index)?;
-            let found = &mut self.evidence.found;
-            found.cells.extend(&graph.cells);
-            found.moves.extend(&graph.moves);
-            found.states.extend(&graph.states);
-            if self.plan.builtin {
-                found.event_faults.extend(graph.event_faults.iter().cloned());
-            }
-        }
-
-        for &PlannedRule { in_search, in_check: rule } in rules {
-            let record = graph.record(in_search);
-            self.evidence.found.rulings[rule.0].exercised += record.exercised.min(1);
-            let Some(witness) = record.meaningless.or(record.decided) else { continue };
-            let last = graph.path(witness).pop().map(|(_, action)| (&inputs[action.command as usize], action.way));
-            let length = self.reached[index].depth as usize + usize::from(last.is_some());
-            if length < self.evidence.path_length(rule) {
-                self.replay(index, last, rule)?;
-            }
-        }
-        Ok(())
-    }
-
-    /// Returns true if a graph has coverage or faults that the evidence lacks, or is the first to exercise a rule.
-    fn shows_more(&self, graph: &StateGraph, rules: &[PlannedRule]) -> bool {
-        let found = &self.evidence.found;
-        !graph.cells.is_subset(&found.cells)
-            || !graph.moves.is_subset(&found.moves)
-            || !graph.states.is_subset(&found.states)
-            || (self.plan.builtin && !graph.event_faults.is_subset(&found.event_faults))
-            || rules
-                .iter()
-                .any(|rule| graph.record(rule.in_search).exercised > 0 && found.rulings[rule.in_check.0].exercised == 0)
-    }
-
-    /// Replays the path to a witness with real values.
-    fn replay(
-        &mut self,
-        index: usize,
-        last: Option<(&(CommandId, FlatValues), Delivery)>,
-        rule: RuleId,
-    ) -> Result<(), SearchBreak> {
-        let SearchedPath { first, mut path, issued } = self.path_to(index)?;
-        let mut alone = Vec::new();
-        if let Some(((command, input), _)) = last {
-            path.push(*command, input);
-            alone.push(self.classes.nested(*command, input));
-        }
-
-        let is_late = matches!(last, Some((_, Delivery::Late(_))));
-        let issued = if is_late { issued } else { None };
-        let first = &self.evidence.setting.first[first];
-        if self.evidence.replay(rule, first, &path.finish(), issued) {
-            return Ok(());
-        }
-
-        // Faulty code can depend on the very numbers of the representative. The path then starts with its rows.
-        let world = self.classes.world(&self.reached[index].rows);
-        let is_builtin = rule < RuleId::declared(0);
-        if is_builtin && self.evidence.replay(rule, &world, &alone, None) {
-            return Ok(());
-        }
-        Err(SearchBreak::Failed("a path of the search could not be replayed".to_owned()))
-    }
-
-    /// Returns the path to an arrangement, unless a gap has too few integers for it.
-    fn path_to(&self, index: usize) -> Result<SearchedPath<'s>, SearchBreak> {
-        let mut steps = Vec::new();
-        let mut at = index;
-        while self.reached[at].depth > 0 {
-            steps.push(at);
-            at = self.reached[at].parent;
-        }
-
-        let mut path = ConcretePath::new(self.classes);
-        let mut issued = None;
-        while let Some(step) = steps.pop() {
-            let step = &self.reached[step];
-            match &step.command {
-                Some((command, input)) => path.push(*command, input),
-                None => issued = Some(step.depth as usize - 1),
-            }
-            path.rename(&step.renamed);
-        }
-        path.check_room().map_err(SearchBreak::Narrow)?;
-        Ok(SearchedPath { first: self.reached[at].parent, path, issued })
-    }
+/// Estimates the memory of an arrangement. Its rows are stored twice: in `reached`, and in `known`.
+fn estimated_bytes(arrangement: &ReachedArrangement) -> usize {
+    let rows: usize = arrangement.rows.iter().map(|row| size_of_val(row) + size_of_val(&*row.values)).sum();
+    let input = match &arrangement.reached_by {
+        ReachedBy::Command { command: (_, input), .. } => size_of_val(&**input),
+        ReachedBy::Start { .. } | ReachedBy::Issue { .. } => 0,
+    };
+    2 * (size_of::<ReachedArrangement>() + rows) + size_of_val(&*arrangement.renamed) + input
 }

@@ -1,4 +1,4 @@
-//! Finds out what a declaration does with the values at each place.
+//! Finds out what a declaration does with the values at each *place*: a key, a field or an input.
 //!
 //! Two places belong to one class if the declaration compares them or copies between them. The search distinguishes
 //! only what this analysis reports, so every operation of the interpreter has to appear here.
@@ -98,6 +98,7 @@ impl<'a> PlaceUsage<'a> {
             usage.mark(key, ValueUse::Equated);
             if plan.builtin {
                 for facts in entity.facts.iter().flatten() {
+                    // The fields of a row follow its key.
                     usage.facts(places.sibling(key, 1), &facts.fields);
                 }
                 usage.rebuilt_rows(EntityId(index));
@@ -325,6 +326,7 @@ impl<'a> PlaceUsage<'a> {
             let RebuiltOutcome { id, outcome, is_checked, .. } = *rebuilt;
             let has_rival = outcomes.iter().any(|rival| (is_checked || rival.is_checked) && are_rivals(rebuilt, rival));
             match &outcome.emits {
+                // Without an event, the rule compares the written fields before and after the step.
                 None if is_checked => {}
                 Some(emission) if has_rival => {
                     for (index, source) in emission.payload.iter().enumerate() {
@@ -333,6 +335,7 @@ impl<'a> PlaceUsage<'a> {
                         self.mark(place, ValueUse::Equated);
                     }
                 }
+                // The outcome is exempt, or no other outcome can be mistaken for it.
                 _ => continue,
             }
             outcome.sets.iter().for_each(|set| self.mark(places.field(entity, set.field), ValueUse::Equated));
