@@ -1,7 +1,7 @@
 //! Random runs that aim at one command.
 //!
 //! A fault of a command often shows only beside rows that need many steps of their own, and a plain run rarely has both.
-//! So an aimed run begins with a short run to any cell, and goes on with just the commands that lead to its aim.
+//! So an aimed run begins with a short run to any outcome, and goes on with just the commands that lead to its aim.
 
 use super::RandomRuns;
 use super::inputs::RandomInputs;
@@ -56,6 +56,7 @@ fn with_twins(system: &System, run: Run, of_other_tenant: bool, is_twin_first: b
             if !of_other_tenant {
                 *value = twin(value);
             }
+            // If all texts have just been marked, this takes the mark off the tenants again.
             edit_tenants(system, &field.ty, value, &mut |tenant| *tenant = twin(tenant));
             is_admitted &= admits(system, &field.ty, value);
         }
@@ -70,7 +71,7 @@ fn with_twins(system: &System, run: Run, of_other_tenant: bool, is_twin_first: b
     Run { first: run.first, steps }
 }
 
-/// Adds a mark to each text of a value, or removes it. So doing this twice keeps a tenant.
+/// Adds a mark to each text of a value, or removes the mark if it is there.
 fn twin(value: &Value) -> Value {
     match value {
         Value::Text(text) => {

@@ -1,4 +1,7 @@
 //! Random runs without searches and proofs, for callers that only ask whether faulty code is caught, or need examples.
+//!
+//! A *mutant* is the system with one planted fault. A *cell* is an outcome of a command in one state, and a *short run*
+//! is a shortened run to one cell.
 
 use super::{FOUND_BY_RUN, RandomRuns, with_runs};
 use crate::declaration::{CommandError, Declaration};
@@ -12,13 +15,13 @@ use selvedge_spec::interpret::{Input, World, step_at};
 use selvedge_spec::ir::{CommandId, System};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The runs that all mutants share, for each short run.
+/// The number of runs that all mutants share is this many times the number of short runs.
 const SHARED_RUNS: usize = 100;
 
-/// One in this many shared runs has no aim.
+/// One in this many shared runs is not aimed at a changed command.
 const PLAIN_SHARE: usize = 8;
 
-/// The most runs in which a mutant has another result, and yet breaks no rule.
+/// A mutant is given up after this many runs in which it has another result, and yet is not caught.
 const MAX_MISSES: usize = 50;
 
 /// The number of runs that seek a violation.
@@ -113,8 +116,9 @@ pub fn seek_violations_together(
     })?
 }
 
-/// Returns the commands of some runs that together reach as many cells as they can, each with the world before it, and
-/// each command for each row at their ends. These worlds also have rows of hidden entities, after those of the declared ones.
+/// Returns examples of commands, each with the world before it: the steps of runs to as many cells as possible, and
+/// then each command for each row at the end of such a run. The worlds also have rows of hidden entities, after those
+/// of the declared ones.
 #[must_use]
 pub fn example_steps(system: &System) -> Vec<(World, CommandId, Input)> {
     let declaration = without_text(system.as_declared().clone());
@@ -124,7 +128,7 @@ pub fn example_steps(system: &System) -> Vec<(World, CommandId, Input)> {
 
         let mut steps = BTreeSet::new();
         let mut ends = Vec::new();
-        for run in &runs.corpus.beginnings {
+        for run in &runs.corpus.runs_to_new_cells {
             let mut simulation = runs.setting.simulation(run.first);
             for step in &run.steps {
                 if let RunStep::Command(id, input) = step {

@@ -17,7 +17,7 @@ const VARIED_STEPS: usize = 4;
 /// No bisection starts after this many steps of the interpreter.
 const MAX_STEPS: usize = 20_000;
 
-/// The cells of the last step of a run; `None` if that step is not possible.
+/// The outcomes of the last step of a run, with their states; `None` if that step is not possible.
 type Answer = Option<Vec<Cell>>;
 
 /// The end of a run, as a function of one input of its first step.
@@ -48,11 +48,12 @@ impl Bisection<'_, '_> {
         last.map(|taken| taken.cells)
     }
 
-    /// Returns two neighbouring numbers of which only one gets the answer of `near`, if `far` gets another.
+    /// Bisects between two numbers. Returns neighbours of which only the first gets the answer of `near`; `None` if
+    /// `far` gets that answer too.
     fn edge(&mut self, mut near: i128, mut far: i128) -> Option<[i128; 2]> {
         let own = self.answer(near);
         let other = self.answer(far);
-        // No client can choose the numbers of a message.
+        // The last step is impossible, for example, if it delivers a message with a number that nobody has sent.
         if other == own || other.is_none() {
             return None;
         }

@@ -38,6 +38,7 @@ pub fn runs_to_outcomes(declaration: &Declaration, options: &Options) -> Vec<Tim
     let found = with_runs(declaration, options, &interpreter, |mut runs| {
         runs.evidence.read_proof_file();
         runs.evidence.select(&is_about_coverage);
+        // No search follows, so the runs must not leave any outcome to a bound.
         runs.evidence.has_searches = false;
 
         runs.follow_kept_paths();
@@ -90,5 +91,6 @@ fn with_waits(setting: &Setting<'_>, run: &TimedRun) -> Run {
         }
         steps.push(RunStep::Command(command.id, command.input.clone()));
     }
+    // The run comes from another system, which may have more first worlds.
     Run { first: run.first % setting.first.len(), steps }
 }

@@ -19,7 +19,7 @@ use selvedge_spec::internal::{Lengths, RustType};
 use selvedge_spec::interpret::{Input, Row, Value, World, admits};
 use selvedge_spec::ir::{Command, CommandId, EntityId, Field, IntRange, System, Type};
 
-/// The most elements of a list.
+/// The maximum number of elements of a list.
 const MAX_LENGTH: usize = 256;
 
 /// The largest constant that a style without large numbers uses.
@@ -28,7 +28,7 @@ const MAX_NARROW_CONSTANT: i128 = 100;
 /// The largest small number in a key that is drawn as any other value. A large key would hardly ever name a row.
 const KEY_SCALE: i128 = 3;
 
-/// The source of a drawn number. One that does not apply gives a small number.
+/// The source of a drawn number. If the source has nothing to offer, the number is a small one.
 #[derive(Clone, Copy)]
 enum NumberSource {
     Stored,
@@ -48,7 +48,7 @@ const NUMBER_SOURCES: [(NumberSource, u8); 6] = [
     (NumberSource::Small, 7),
 ];
 
-/// The source of a drawn key. One that does not apply gives one of the style's keys.
+/// The source of a drawn key. If the source has nothing to offer, the key is one of the style's.
 #[derive(Clone, Copy)]
 enum KeySource {
     AnyValue,
@@ -71,13 +71,13 @@ pub(crate) struct RandomInputs<'a> {
     context: ValueContext<'a>,
 }
 
-/// The context that all parts of a drawn value share. The recursion of [`DrawValues`] has no parameter for it.
+/// The arguments that all parts of a drawn value share, for which the recursion of [`DrawValues`] has no parameter.
 struct ValueContext<'a> {
-    /// The time of the command that is being drawn.
+    /// The time of the simulation. `command` sets it before it draws inputs.
     now: i64,
-    /// The largest small number of the input that is being drawn.
+    /// The upper limit of a "small" number. `command` and `varied` set it for each input, and `small_key` for its key.
     scale: i128,
-    /// True while a key at the ends of its range is being drawn.
+    /// True only within `key_at_end`.
     is_at_end: bool,
     open_lists: Vec<&'a Type>,
 }
@@ -114,7 +114,7 @@ impl<'a> RandomInputs<'a> {
         self.style.keep_to(self.system, commands, &mut self.random);
     }
 
-    /// Returns the number of commands among which a run chooses.
+    /// Estimates the number of commands among which a run chooses. Most runs keep to one group of related entities.
     pub(super) fn command_count(&self) -> usize {
         self.system.commands.len() / self.style.groups.len().max(1)
     }
@@ -179,6 +179,7 @@ impl<'a> RandomInputs<'a> {
         }
 
         if let Some(row) = values[command.key_input].as_ref().and_then(|key| world.row(command.entity, key)) {
+            // An input that the command `reads` has to equal the stored field, or the command cannot be sent.
             command.reads.iter().for_each(|(index, field)| values[*index].clone_from(&row.fields[field.0]));
             self.address_as_owner(command, row, &mut values);
         }
@@ -213,7 +214,8 @@ impl<'a> RandomInputs<'a> {
         }
     }
 
-    /// Gives all inputs the same tenant, as the server does: that of the addressed row, or else mostly the first.
+    /// Gives all inputs the same tenant, as the server does: that of the addressed row, or else mostly that of the
+    /// world's first row.
     fn keep_to_one_tenant(&mut self, command: &Command, values: &mut [Option<Value>], world: &World) {
         let system = self.system;
         let Some(supplied) = system.tenant() else { return };
@@ -333,6 +335,7 @@ impl<'a> DrawValues<'a> for RandomInputs<'a> {
             Type::Int => sort.value(self.number(low, high, world).clamp(low, high)),
             _ => {
                 let word = nth(system, ty, self.random.usize(..self.style.words * 2));
+                // A constant or a text of another length need not be legal for a Rust type.
                 if RustType::of(system, ty).is_some() {
                     return word;
                 }
@@ -348,10 +351,12 @@ impl<'a> DrawValues<'a> for RandomInputs<'a> {
         }
     }
 
-    /// Returns the length of a list. Where no search follows the runs, it is sometimes just beyond a small constant.
+    /// Draws the length of a list. With time or messages, it is sometimes just beyond a small constant, because no
+    /// search follows the runs there.
     fn length(&mut self) -> usize {
         let short = self.random.u8(..3).into();
-        if self.style.waits.or(self.style.deliveries).is_none() || !self.one_in(16) {
+        let has_time_or_messages = self.style.waits.is_some() || self.style.deliveries.is_some();
+        if !has_time_or_messages || !self.one_in(16) {
             return short;
         }
         let constant = self.constant_like(&Value::Int(0)).as_ref().and_then(number);

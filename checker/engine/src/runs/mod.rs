@@ -1,6 +1,8 @@
 //! Random runs. They go deeper than a search, and have more rows and other values. They prove nothing; they find paths,
 //! and their worlds refute most wrong guesses of invariants. The seeds are fixed, so a check has the same runs each time.
 //!
+//! A *cell* is an outcome of a command in one state of its row. A *first world* is one in which runs start.
+//!
 //! | modules | job |
 //! |---|---|
 //! | `inputs`, `style`, `odds`, `boundaries`, `stored`, `text_lengths` | draw commands |
@@ -63,7 +65,7 @@ const BASE_STEPS: usize = 24;
 /// The further steps for each command of the declaration.
 const STEPS_PER_COMMAND: usize = 2;
 
-/// The most commands that add to the steps.
+/// The maximum number of commands that add to the steps.
 const MAX_COMMANDS: usize = 50;
 
 /// The commands that a run tries to find one that changes a row.
@@ -72,23 +74,23 @@ const TRIES: usize = 10;
 /// A run usually keeps one in this many of the steps that change nothing.
 const IDLE_SHARE: u8 = 32;
 
-/// The grounds of a path from the proof file.
+/// The report's remark on a path from the proof file.
 const FOUND_IN_FILE: &str = "the path is part of one in the proof file, so a shorter one may exist";
 
-/// The grounds of a path from a run.
+/// The report's remark on a path from a run.
 const FOUND_BY_RUN: &str = "a random run found the path, so a shorter one may exist";
 
 /// The results of the runs so far, on which later ones build.
 #[derive(Default)]
 pub(crate) struct RunCorpus {
-    /// Replaces [`IDLE_SHARE`].
+    /// Replaces [`IDLE_SHARE`]. The comparison of generated code sets it before its first run.
     idle_share: Option<u8>,
     /// The number of guided searches so far. Each has its own seed.
     searches: usize,
     /// The cells that the interpreter has reached.
     cells: BTreeSet<Cell>,
     /// The runs up to each step that reached a cell first. Half of the later runs continue one of them.
-    beginnings: Vec<Run>,
+    runs_to_new_cells: Vec<Run>,
     /// The shortest run to each cell that the last guided search has.
     shortest: Vec<Run>,
 }
@@ -120,7 +122,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
 
     /// Lists runs whose last steps together reach every cell, and every premise of liveness, that any run has.
     pub(crate) fn runs_to_cells(&self) -> impl Iterator<Item = &Run> {
-        self.corpus.shortest.iter().chain(&self.corpus.beginnings).chain(self.evidence.runs_to_premises.values())
+        self.corpus.shortest.iter().chain(&self.corpus.runs_to_new_cells).chain(self.evidence.runs_to_premises.values())
     }
 
     /// Executes the first runs, unless that has happened or nothing needs them.
@@ -150,7 +152,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         self.run_while(count, &mut self.random_inputs(), &|_| true);
     }
 
-    /// Drops the steps of a run without which a further step gets the same answer.
+    /// Shortens a run as far as the step `next` still gets the same answer after it.
     fn needed_for(&self, run: Run, next: &RunStep) -> Run {
         let answers = |run: &Run| self.setting.end_of(run).take(next).map(|taken| taken.cells);
         let expected = answers(&run);
@@ -164,7 +166,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
 
     fn run_while(&mut self, most: usize, inputs: &mut RandomInputs<'_>, is_needed: &dyn Fn(&Evidence<'_>) -> bool) {
         while self.evidence.run_count < most && self.evidence.stop().is_none() && is_needed(self.evidence) {
-            let beginning = inputs.random.choice(&self.corpus.beginnings);
+            let beginning = inputs.random.choice(&self.corpus.runs_to_new_cells);
             let first = inputs.random.usize(..self.setting.first.len());
             let run = match beginning {
                 Some(beginning) if self.evidence.run_count % 2 == 1 => beginning.clone(),
@@ -174,6 +176,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         }
     }
 
+    /// Creates a source of commands. Its seed changes with each random run and each guided search.
     pub(crate) fn random_inputs(&self) -> RandomInputs<'a> {
         let seed = self.evidence.run_count + self.corpus.searches;
         RandomInputs::new(self.setting.system, constants_of(self.setting.system), seed as u64)
@@ -186,7 +189,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         self.evidence.follow(run, FOUND_BY_RUN);
     }
 
-    /// Adds random steps to a run.
+    /// Adds random steps to a run on the interpreter alone, and records its new cells in the corpus.
     pub(crate) fn extended(&mut self, mut run: Run, inputs: &mut RandomInputs<'_>) -> Run {
         let mut simulation = self.setting.end_of(&run);
         let idle_share = self.corpus.idle_share.unwrap_or(IDLE_SHARE);
@@ -203,7 +206,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
                 if taken.has_effect || is_new || taken.cells.is_empty() || inputs.one_in(idle_share) {
                     run.steps.push(step);
                     if is_new {
-                        self.corpus.beginnings.push(run.clone());
+                        self.corpus.runs_to_new_cells.push(run.clone());
                     }
                     break;
                 }
@@ -241,7 +244,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
             for (index, step) in run.steps.iter().enumerate() {
                 let cells = simulation.take(step).map(|taken| taken.cells).unwrap_or_default();
                 if self.corpus.add_cells(&cells) {
-                    self.corpus.beginnings.push(Run { first: run.first, steps: run.steps[..=index].to_vec() });
+                    self.corpus.runs_to_new_cells.push(Run { first: run.first, steps: run.steps[..=index].to_vec() });
                 }
             }
             self.evidence.follow(run, origin);
@@ -249,7 +252,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
     }
 }
 
-/// Returns any world, and some to which random steps lead from it. They need not be reachable.
+/// Returns the given world and some to which random steps lead from it, each with its time. They need not be reachable.
 #[cfg(feature = "solver")]
 pub(crate) fn worlds_from(setting: &Setting<'_>, world: World, now: i64, seed: u64) -> Vec<(Arc<World>, i64)> {
     let mut inputs = RandomInputs::new(setting.system, constants_of(setting.system), seed);

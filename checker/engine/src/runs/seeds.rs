@@ -1,4 +1,4 @@
-//! The short runs to the cells that have been reached, on which other methods build.
+//! Short runs on which other methods build: one to each reached *cell*, which is an outcome of a command in one state.
 
 use super::RandomRuns;
 use crate::simulation::{Run, RunStep};
@@ -12,17 +12,18 @@ use {
     std::collections::BTreeMap,
 };
 
-/// The most cells that get a short run.
+/// The maximum number of cells that get a short run.
 const MAX_CELLS: usize = 128;
 
-/// The most steps of such a run. A few longer ones would use up the work of a search that begins with them.
+/// The maximum number of steps of such a run. A few longer ones would use up the work of a search that begins with
+/// them.
 const MAX_STEPS: usize = 5_000;
 
 impl RandomRuns<'_, '_> {
     /// Returns short runs to the cells that were reached last, also with small numbers if these lead there too.
     pub(super) fn short_runs(&self) -> Vec<Run> {
         let mut short = Vec::new();
-        let affordable = self.corpus.beginnings.iter().rev().filter(|run| run.steps.len() <= MAX_STEPS);
+        let affordable = self.corpus.runs_to_new_cells.iter().rev().filter(|run| run.steps.len() <= MAX_STEPS);
         for run in affordable.take(MAX_CELLS).take_while(|_| self.evidence.stop().is_none()) {
             let mut run = run.clone();
             let Some(last) = run.steps.pop() else { continue };

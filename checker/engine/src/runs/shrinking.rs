@@ -1,4 +1,7 @@
 //! Variants of a long run that may get as far in fewer steps.
+//!
+//! A download of a million bytes takes thousands of chunks. With a size that is a constant of the guards, a few may do.
+//! The variants are guesses: the caller tests whether they still reach its goal.
 
 use super::RandomRuns;
 use super::boundaries::{number_inputs, numbers_in_guards, set_number};
@@ -7,7 +10,7 @@ use selvedge_spec::interpret::Input;
 use selvedge_spec::ir::{CommandId, System};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most variants of one run.
+/// The maximum number of variants of one run.
 const MAX_VARIANTS: usize = 16;
 
 impl RandomRuns<'_, '_> {
@@ -18,7 +21,7 @@ impl RandomRuns<'_, '_> {
         [run, regular].iter().flat_map(|run| self.lowered(run)).collect()
     }
 
-    /// Lowers the numbers of the first different steps, one at a time, wherever that step stands.
+    /// Lists the variants in which one number of one step is lowered, in that step and in all that equal it.
     fn lowered(&self, run: &Run) -> Vec<Run> {
         let system = self.setting.system;
         let constants = numbers_in_guards(system);
@@ -53,8 +56,8 @@ impl RandomRuns<'_, '_> {
     }
 }
 
-/// Gives each step the largest input that its command has for the same row. With strides of several sizes, a run would hardly
-/// meet a lower goal exactly.
+/// Gives each step the largest input that its command has for the same row. With chunks of several sizes, a run would
+/// hardly meet a lowered total exactly.
 fn with_largest_strides(system: &System, mut run: Run) -> Run {
     let row_of = |id: CommandId, input: &Input| (id, input.0[system.command(id).key_input].clone());
     let mut largest: BTreeMap<_, Input> = BTreeMap::new();

@@ -12,7 +12,7 @@ use selvedge_spec::ir::{Expr, Root, Rule, RuleBody, RuleKind, StepBody};
 const RUNS: usize = 30;
 
 impl RandomRuns<'_, '_> {
-    /// Records an outcome for each of those rules that a step would break if it were not skipped.
+    /// Records, for each of the [`one_sided_rules`], an outcome that would break it if the rule did not skip that step.
     pub(crate) fn try_skipped_steps(&mut self) {
         let rules = one_sided_rules(self.evidence);
         let mut inputs = self.random_inputs();
@@ -83,7 +83,8 @@ fn reads(body: &StepBody, side: &Root) -> bool {
     is_read
 }
 
-/// Lists the unbroken safety rules over steps that have a value without one side of their row.
+/// Lists the unbroken safety rules over steps that skip absent rows, although they do not read both `before` and
+/// `after`.
 pub(crate) fn one_sided_rules<'a>(evidence: &Evidence<'a>) -> Vec<(&'a Rule, &'a StepBody)> {
     let mut rules = Vec::new();
     for (index, rule) in evidence.setting.system.rules.iter().enumerate() {

@@ -47,7 +47,7 @@ pub(super) fn own_numbers<'w>(
     fields.filter_map(|(index, value)| if let Some(Value::Int(number)) = value { Some((index, *number)) } else { None })
 }
 
-/// Lists the lists in that row that have elements which a client could send as the input with an index.
+/// Returns the non-empty lists of the addressed row whose elements a client could send as the input at `index`.
 pub(super) fn own_lists<'w>(
     system: &System,
     command: &Command,

@@ -26,7 +26,7 @@ enum RoundBranch {
     Order(Option<Ordering>),
     /// A divisor or a factor; `None` if it has no value.
     Constant(Option<i128>),
-    /// One of the two has to stay.
+    /// A division, of which either the quotient or the remainder has to stay the same.
     Division {
         quotient: Option<i128>,
         remainder: Option<i128>,
@@ -34,7 +34,7 @@ enum RoundBranch {
 }
 
 impl RoundBranch {
-    /// Returns true if all rounds up to a later one take this branch of the first.
+    /// Returns true if each round up to the `later` one takes the same branch as the first round, which has `self`.
     fn lasts(&self, second: &Self, later: &Self) -> bool {
         match (self, second, later) {
             (
@@ -47,7 +47,7 @@ impl RoundBranch {
     }
 }
 
-/// Returns true if that is so for all branches.
+/// Returns true if each branch of the first round [lasts](RoundBranch::lasts).
 fn all_last(first: &[RoundBranch], second: &[RoundBranch], later: &[RoundBranch]) -> bool {
     [second.len(), later.len()] == [first.len(); 2]
         && first.iter().zip(second).zip(later).all(|((first, second), later)| first.lasts(second, later))
@@ -117,8 +117,8 @@ impl<'a> AlikeRounds<'_, 'a> {
     }
 }
 
-/// Repeats some steps as long as they take the same branches, but at most so often. Returns `None` if they do not move one
-/// row along a line.
+/// Repeats some steps as long as they take the same branches, for at most `most` rounds. Returns `None` if they do not
+/// move one row along a line.
 pub(super) fn accelerate<'r, 'a>(
     system: &System,
     start: &'r Simulation<'a>,
@@ -139,7 +139,7 @@ pub(super) fn accelerate<'r, 'a>(
     Some(AlikeRounds { count, start, entity: round.entity, line })
 }
 
-/// Returns the last index of the interval from 0 on in which a test holds.
+/// Returns the greatest index at which a test holds, by exponential search. The test must hold from 0 up to there.
 fn last_where(holds: impl Fn(u64) -> bool) -> u64 {
     let mut inside = 0;
     let mut outside = 1;

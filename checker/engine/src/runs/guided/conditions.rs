@@ -1,4 +1,8 @@
 //! The features of one condition: the value of each part, and how far each comparison is from its other value.
+//!
+//! For `is_open && count < 10` with a count of 7, it records that both parts are true, and that the sides of the
+//! comparison are 3 apart. The guided search keeps the paths that show a new value or a smaller difference. A part is
+//! identified by its address.
 
 use super::features::{Feature, FeatureKind, Sighting, bucket, plain};
 use super::lens::Lens;
@@ -9,7 +13,7 @@ use selvedge_spec::ir::{EntityId, Expr, Rows};
 /// Evaluates a condition as the interpreter does, and records each part that it gets to.
 pub(super) struct Walk<'w> {
     pub(super) kind: FeatureKind,
-    /// Tells apart the evaluations of one condition that have different goals.
+    /// A hash of the circumstances, such as the state of the row. A condition has separate features in each context.
     pub(super) context: u64,
     pub(super) lens: &'w Lens,
     pub(super) world: &'w World,
@@ -48,8 +52,8 @@ impl<'w> Walk<'w> {
         }
     }
 
-    /// Evaluates the body of a quantifier. A rule comes close in each state on its own: a buffer that is full just before a step
-    /// which appends is nearer to a fault than one that is only full.
+    /// Evaluates the body of a quantifier for one row. In a rule, the row's state becomes the context, so the search
+    /// keeps a closest path for each state: a full buffer is nearer to a fault in a state that appends next.
     fn of_row(&mut self, entity: EntityId, row: &'w Row, body: &Expr, scope: &Scope<'w>) -> Option<bool> {
         let outer = self.context;
         if self.kind == FeatureKind::Rule {

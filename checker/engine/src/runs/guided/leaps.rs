@@ -6,7 +6,7 @@
 
 use super::GuidedSearch;
 use super::acceleration::{AlikeRounds, accelerate};
-use super::pool::{Gain, Path};
+use super::pool::{Gain, Path, PathBeginning};
 use crate::runs::FOUND_BY_RUN;
 use crate::simulation::{Run, RunStep, Simulation};
 use selvedge_spec::ir::CommandId;
@@ -15,19 +15,20 @@ use std::collections::BTreeSet;
 /// The fewest steps of a leap. The search takes fewer one by one.
 const MIN_STEPS: u128 = 200;
 
-/// The most steps of a round in which nothing repeats.
+/// The maximum number of steps of a round in which nothing repeats.
 const MAX_ROUND_STEPS: usize = 8;
 
-/// The most steps of a round of an outer loop.
+/// The maximum number of steps of a round of an outer loop.
 const MAX_OUTER_ROUND_STEPS: usize = 5_000;
 
-/// The most times that the search leaps from all its closest paths.
+/// The maximum number of times that the search leaps from all its closest paths.
 const MAX_TURNS: usize = 6;
 
 /// The work of the search after each turn.
 const WORK_PER_TURN: usize = 3_000;
 
-/// The most steps of a path with leaps that is executed in full. That is enough for a `u16` to wrap around.
+/// The maximum number of steps of a path with leaps that is executed in full. That is enough for a `u16` to wrap
+/// around.
 const MAX_UNFOLDED_STEPS: u128 = 150_000;
 
 /// Many equal rounds after a run.
@@ -50,22 +51,21 @@ impl<'a> Leap<'a> {
 }
 
 impl<'a> GuidedSearch<'_, '_, 'a> {
-    /// Returns the leap at whose end the paths with an index begin; `None` for a first world.
-    pub(super) fn leap_before(&self, first: usize) -> Option<&Leap<'a>> {
-        self.leaps.get(first.checked_sub(self.runs.setting.first.len())?)
-    }
-
     /// Returns the path without steps that begins in a first world, or after a leap.
-    pub(super) fn empty_path(&self, first: usize) -> Path<'a> {
-        match self.leap_before(first) {
-            Some(leap) => Path::empty(first, leap.end.clone(), leap.before.unfolded_length() + leap.length()),
-            None => Path::empty(first, self.runs.setting.simulation(first), 0),
+    pub(super) fn empty_path(&self, beginning: PathBeginning) -> Path<'a> {
+        match beginning {
+            PathBeginning::FirstWorld(first) => Path::empty(beginning, self.runs.setting.simulation(first), 0),
+            PathBeginning::AfterLeap(index) => {
+                let leap = &self.leaps[index];
+                Path::empty(beginning, leap.end.clone(), leap.before.unfolded_length() + leap.length())
+            }
         }
     }
 
     /// Leaps and searches in turn, while that brings a goal closer. This comes last, because a path with a leap would
     /// take the place of a slower one that can be executed.
     pub(super) fn go_on_by_leaps(&mut self) {
+        // A leap could pass the user's limit on the depth.
         if self.runs.setting.options.limits.depth.is_some() {
             return;
         }
@@ -92,11 +92,11 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
                 leaps.push(Leap::new(path, round, &alike, alike.count - 1));
             }
         }
-        // Of two that get equally far, the last has the shorter round.
+        // `max_by_key` takes the last maximum. After `rev`, that is the leap with the shorter round.
         let longest = leaps.into_iter().rev().max_by_key(Leap::length);
         let Some(leap) = longest.filter(|leap| leap.length() >= MIN_STEPS) else { return false };
 
-        // The round after it may only meet a limit, and the third passes that.
+        // Three rounds follow: the last equal one, one that may only meet the limit, and one that passes it.
         let steps = [&leap.round[..]; 3].concat();
         let mut after = self.path_after(leap);
 
@@ -110,10 +110,11 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Begins a path at the end of a leap.
     pub(super) fn path_after(&mut self, leap: Leap<'a>) -> Path<'a> {
         self.leaps.push(leap);
-        self.empty_path(self.runs.setting.first.len() + self.leaps.len() - 1)
+        self.empty_path(PathBeginning::AfterLeap(self.leaps.len() - 1))
     }
 
-    /// Lists the short ends of a path, and then the last rounds of the next outer loop and of the outermost.
+    /// Guesses the *rounds*, or loop bodies, that could be repeated after a path: its last few steps, the steps since
+    /// its last step began to repeat the time before (an outer loop), and the longest such period of any command.
     fn possible_rounds(&self, path: &Path<'a>) -> Vec<Vec<RunStep>> {
         let steps = self.unfolded(path, 2 * MAX_OUTER_ROUND_STEPS).steps;
         let is_outer = |period: &usize| (MAX_ROUND_STEPS + 1..=MAX_OUTER_ROUND_STEPS).contains(period);
@@ -129,7 +130,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         ends.chain(steps.last().and_then(|last| self.round_of_one_command(path, last))).collect()
     }
 
-    /// Repeats a step until its outcomes repeat, if it has one left to reach. A single `clock` can drive nested loops.
+    /// Returns as many copies of a step as its outcomes need to repeat, if its command has an outcome left to reach. A
+    /// single `clock` can drive nested loops.
     fn round_of_one_command(&self, path: &Path<'a>, step: &RunStep) -> Option<Vec<RunStep>> {
         if !matches!(step, RunStep::Command(id, _) if self.observer.seeks_outcome_of(*id)) {
             return None;
@@ -146,7 +148,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Executes the steps after the last leap of a run. If they decide a rule, it executes the whole run, or notes that this
     /// is too long.
     pub(super) fn execute_after_leap(&mut self, path: &Path<'a>) {
-        let decided = self.runs.evidence.follow_after(&self.empty_path(path.first).end, &self.pool.run(path).steps);
+        let decided =
+            self.runs.evidence.follow_after(&self.empty_path(path.beginning).end, &self.pool.listed(path).steps);
         let length = path.unfolded_length();
         if length <= MAX_UNFOLDED_STEPS && !decided.is_empty() {
             return self.runs.evidence.follow(self.unfolded(path, usize::MAX), FOUND_BY_RUN);
@@ -161,19 +164,23 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Returns the last steps of a path, at most `count`, with the rounds of its leaps.
     fn unfolded<'p>(&'p self, mut path: &'p Path<'a>, count: usize) -> Run {
         let mut backwards = Vec::new();
-        loop {
+        let first = loop {
             backwards.extend(self.pool.last_steps(path, count - backwards.len()).into_iter().rev());
-            let Some(leap) = self.leap_before(path.first) else { break };
+            let leap = match path.beginning {
+                PathBeginning::FirstWorld(first) => break first,
+                PathBeginning::AfterLeap(index) => &self.leaps[index],
+            };
             let skipped = (0..leap.rounds).flat_map(|_| leap.round.iter().rev());
             backwards.extend(skipped.take(count - backwards.len()).cloned());
             path = &leap.before;
-        }
+        };
         backwards.reverse();
-        Run { first: path.first, steps: backwards }
+        Run { first, steps: backwards }
     }
 }
 
-/// Returns the distance between the last two times that some kind of step began to be repeated.
+/// Returns the distance between the starts of the last two blocks of some kind of step. For `a` in `a a b a a`, it is
+/// 3.
 fn last_period<T>(steps: &[T], is_of_kind: impl Fn(&T) -> bool) -> Option<usize> {
     let begins = |index: &usize| is_of_kind(&steps[*index]) && (*index == 0 || !is_of_kind(&steps[index - 1]));
     let mut beginnings = (0..steps.len()).rev().filter(begins);

@@ -12,7 +12,7 @@ use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{EntityId, Field, System, Type};
 use std::collections::BTreeSet;
 
-/// The most fields of each entity.
+/// The maximum number of fields of each entity.
 const MAX_FIELDS: usize = 3;
 
 /// The numbers from this one on look alike, unless they are constants of the declaration.

@@ -3,6 +3,9 @@
 //! A mower must keep enough charge to drive home, and the guard for driving outwards is off by two. That shows only if it mows
 //! until it hardly may go on, drives outwards, and then all the way home. On most of these 1,500 steps nothing comes closer.
 //! But they are only four choices for a walk that repeats a command until just before, or just after, some guard changes its value.
+//!
+//! A *round* is the last few chosen commands. A *limit* is a number of rounds after which a guard changes its value. A
+//! walk *leaps* over most rounds before a far limit: it computes their result without taking them.
 
 use super::GuidedSearch;
 use super::acceleration::accelerate;
@@ -13,10 +16,10 @@ use crate::simulation::RunStep;
 /// The walks end after this much work without a far limit.
 const PATIENCE: usize = 3_000;
 
-/// The most steps of a walk. A longer counterexample takes seconds to execute and to report.
+/// The maximum number of steps of a walk. A longer counterexample takes seconds to execute and to report.
 const MAX_STEPS: u128 = 20_000;
 
-/// The most commands that a walk chooses.
+/// The maximum number of commands that a walk chooses.
 const MAX_CHOICES: usize = 48;
 
 /// The commands that a walk tries to find one that changes something.
@@ -34,6 +37,7 @@ const OVERSHOOTS: [i64; 8] = [-3, -2, -1, 0, 0, 0, 1, 1];
 impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Spends some work on walks from the kept paths.
     pub(super) fn walk_between_limits(&mut self, work: usize) {
+        // A leap computes only one row, and could pass the user's limit on the depth.
         if !self.needs_one_row || self.runs.setting.options.limits.depth.is_some() {
             return;
         }
@@ -64,20 +68,20 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         has_gone_far
     }
 
-    /// Repeats a round up to one of its own limits or those of other commands. Returns the rounds to that limit; `None` if
-    /// none lies within the steps.
+    /// Repeats a round until about a random limit, in the guards of any command. Returns the rounds to that limit;
+    /// `None` if the round is empty, cannot be accelerated, or meets no limit within [`MAX_STEPS`].
     fn repeat_to_limit(&mut self, path: &mut Path<'a>, round: &[RunStep]) -> Option<u64> {
         let system = self.runs.setting.system;
         let room = MAX_STEPS.checked_sub(path.unfolded_length())?;
-        let most = u64::try_from(room.checked_div(round.len() as u128)?).ok()?;
+        let max_rounds = u64::try_from(room.checked_div(round.len() as u128)?).ok()?;
         self.work += round.len();
-        let alike = accelerate(system, &path.end, round, most)?;
+        let alike = accelerate(system, &path.end, round, max_rounds)?;
         // Limits are found by bisection.
-        self.work += round.len() * if alike.count < most { alike.count.ilog2() as usize } else { 1 };
+        self.work += round.len() * if alike.count < max_rounds { alike.count.ilog2() as usize } else { 1 };
 
         let mut limits = alike.turning_points(system);
         limits.push(alike.count);
-        limits.retain(|rounds| *rounds < most);
+        limits.retain(|rounds| *rounds < max_rounds);
         let limit = self.inputs.random.choice(limits)?;
 
         let mut left = limit;

@@ -4,25 +4,29 @@
 //!
 //! Take the path `OpenAccount, Reserve, PickUp, Settle`. From `Reserve` on, it settles a second rental of the same account.
 //! That shows `balance = share` to be a fault, which the first rental cannot tell from `balance = balance + share`.
+//!
+//! A *feature* is something that a step can show, such as an outcome or the value of a comparison. A *milestone* is a
+//! feature whose path deserves these variations. A *stretch* is some consecutive steps that can be repeated. The varied
+//! paths are not returned: `take` itself offers each to the pool. All of this only guesses.
 
 use super::GuidedSearch;
 use super::acceleration::accelerate;
 use super::features::{Feature, FeatureKind, Sighting};
-use super::pool::{Gain, Path, Pool};
+use super::pool::{Gain, ListedPath, Path, Pool};
 use super::stretch::Stretch;
 use crate::runs::boundaries::{number_inputs, set_number};
 use crate::runs::stored::wait_for_last_instant;
 use crate::simulation::tenants::share_tenant;
-use crate::simulation::{PossibleDelivery, Run, RunStep, Simulation};
+use crate::simulation::{PossibleDelivery, RunStep, Simulation};
 use selvedge_spec::interpret::{Input, due_at};
 use selvedge_spec::ir::CommandId;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// The most steps of a path that is executed again from its start.
+/// The maximum number of steps of a path that is executed again from its start.
 const MAX_STEPS: usize = 40;
 
-/// The most steps of a path whose last stretches are repeated.
+/// The maximum number of steps of a path whose last stretches are repeated.
 const MAX_STEPS_BEFORE_REPEATS: usize = 4_000;
 
 /// The number of other inputs for the last step.
@@ -31,13 +35,13 @@ const OTHER_INPUTS: usize = 8;
 /// The number of inputs with which each command is tried as the next step.
 const DRAWS: usize = 4;
 
-/// The most messages and timers that are let happen after a path.
+/// The maximum number of messages and timers that are let happen after a path.
 const MAX_PENDING: usize = 8;
 
 /// The rounds in a row that may bring nothing closer while the inputs count up. The next numbers may have been used already.
 const MAX_COUNTING_ROUNDS: usize = 4;
 
-/// The most equal steps that let a counter run out.
+/// The maximum number of equal steps that let a counter run out.
 const MAX_RUN_OUT: u64 = 1_000;
 
 /// The last steps of a path that are repeated, and whose numbers are taken to the boundaries.
@@ -52,7 +56,7 @@ pub(super) struct Milestones {
 }
 
 impl Milestones {
-    /// No milestones, as if earlier ones had taken some work.
+    /// Creates an empty queue that counts `work` as already spent.
     pub(super) fn after(work: usize) -> Self {
         Self { waiting: Vec::new(), work }
     }
@@ -71,7 +75,8 @@ impl Milestones {
         }
     }
 
-    /// Takes an outcome before anything else, and then the longest path: random runs are the least likely to have gone that way.
+    /// Removes the next milestone, and those of its kind with the same path. Outcomes come first, and then long paths,
+    /// which random runs are the least likely to have taken.
     fn take<'a>(&mut self, pool: &Pool<'a>) -> Option<(Feature, Rc<Path<'a>>)> {
         let priority = |feature: &&Feature| (feature.kind == FeatureKind::Cell, pool.path_to(**feature).length);
         let next = *self.waiting.iter().max_by_key(priority)?;
@@ -89,29 +94,29 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let is_short = kept.length <= MAX_STEPS;
         if matches!(feature.kind, FeatureKind::Cell | FeatureKind::Number) {
             if is_short {
-                let run = self.pool.run(&kept);
+                let run = self.pool.listed(&kept);
                 self.try_other_inputs(&run);
                 if !self.needs_one_row {
                     self.try_second_rows(&run, &kept);
                 }
             }
         } else if kept.length <= MAX_STEPS_BEFORE_REPEATS {
-            let run = self.pool.run(&kept);
+            let run = self.pool.listed(&kept);
             if is_short {
                 self.try_boundaries(&run);
             }
             self.try_last_steps_again(&run, feature, &kept);
         }
-        self.try_next_steps(&kept, feature.kind == FeatureKind::Number);
+        self.try_next_steps(&kept, feature.kind);
 
         self.milestones.work += self.work - work_before;
         self.last_progress = self.work;
         true
     }
 
-    fn try_other_inputs(&mut self, run: &Run) {
+    fn try_other_inputs(&mut self, run: &ListedPath) {
         let (earlier, last) = run.steps.split_at(run.steps.len() - 1);
-        let before = self.replayed(run.first, earlier);
+        let before = self.replayed(run.beginning, earlier);
         for _ in 0..OTHER_INPUTS {
             if let Some(step) = self.inputs.varied(last, &before.end) {
                 self.take(&mut before.clone(), step);
@@ -119,28 +124,27 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
     }
 
-    fn try_next_steps(&mut self, kept: &Path<'a>, runs_out: bool) {
+    /// Tries each command after the path to a feature of some kind. The first draw addresses the path's last row.
+    fn try_next_steps(&mut self, kept: &Path<'a>, kind: FeatureKind) {
         for id in (0..self.runs.setting.system.commands.len()).map(CommandId) {
             self.inputs.keep_to([id].into_iter());
-            let mut has_boundaries = false;
+            let mut has_tried_boundaries = false;
             for draw in 0..DRAWS {
                 let Some(mut step) = self.next_command(&kept.end) else { continue };
                 if draw == 0 {
                     self.address_last_row(&mut step, kept);
                 }
                 let mut next = kept.clone();
-                if self.take_alike(&mut next, step.clone()).is_some_and(|taken| taken.has_effect)
-                    && runs_out
-                    && draw == 0
-                {
+                let has_effect = self.take_alike(&mut next, step.clone()).is_some_and(|taken| taken.has_effect);
+                if has_effect && kind == FeatureKind::Number && draw == 0 {
                     self.let_run_out(&mut next, &step);
                 }
 
                 if let RunStep::Command(id, input) = step
-                    && !has_boundaries
+                    && !has_tried_boundaries
                     && self.addresses_row(&kept.end, id, &input)
                 {
-                    has_boundaries = true;
+                    has_tried_boundaries = true;
                     for changed in self.at_boundaries(kept, id, &input) {
                         self.take(&mut kept.clone(), RunStep::Command(id, changed));
                     }
@@ -150,8 +154,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         self.let_pending_happen(&mut kept.clone());
     }
 
-    /// Repeats a step that counts towards a limit, until it has passed that. Like a timer, that takes whatever is special about
-    /// a row into its next state.
+    /// Repeats a step that counts towards a limit until it has passed the limit. This carries the row's other numbers
+    /// into its next state.
     fn let_run_out(&mut self, path: &mut Path<'a>, step: &RunStep) {
         let accelerated = accelerate(self.runs.setting.system, &path.end, std::slice::from_ref(step), MAX_RUN_OUT + 1);
         if let Some(rounds @ 2..=MAX_RUN_OUT) = accelerated.map(|alike| alike.count) {
@@ -203,13 +207,13 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 
     /// Repeats ever longer ends of the path to a feature, each as long as that brings something closer.
-    fn try_last_steps_again(&mut self, run: &Run, feature: Feature, kept: &Rc<Path<'a>>) {
+    fn try_last_steps_again(&mut self, run: &ListedPath, feature: Feature, kept: &Rc<Path<'a>>) {
         for from in starts_of_stretches(&run.steps).take(LAST_STEPS) {
             // A better path has its own turn, and may need far fewer repeats.
             if !Rc::ptr_eq(self.pool.path_to(feature), kept) {
                 return;
             }
-            let start = self.replayed(run.first, &run.steps[..from]).end;
+            let start = self.replayed(run.beginning, &run.steps[..from]).end;
             let stretch = Stretch::new(self.runs.setting.system, &start, &run.steps[from..]).with_echoes(&start);
             let stretch =
                 if self.needs_one_row { stretch } else { stretch.with_fresh_keys(&start.world, &kept.end.world) };
@@ -224,7 +228,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 
     /// Changes each number of the last steps by the distance of each comparison in its guards, and takes the rest again.
-    fn try_boundaries(&mut self, run: &Run) {
+    fn try_boundaries(&mut self, run: &ListedPath) {
         let system = self.runs.setting.system;
         for (position, step) in run.steps.iter().enumerate().rev().take(LAST_STEPS) {
             let RunStep::Command(id, input) = step else { continue };
@@ -233,7 +237,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
                 continue;
             }
 
-            let before = self.replayed(run.first, &run.steps[..position]);
+            let before = self.replayed(run.beginning, &run.steps[..position]);
             let mut after = before.end.clone();
             after.take(step);
             let rest = Stretch::new(system, &after, &run.steps[position + 1..]).with_echoes(&after);
@@ -255,6 +259,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         self.observer.before(&before.end, id, input);
 
         let mut inputs = BTreeSet::new();
+        // The distance of a comparison is one more than the difference of its sides. Other conditions have 0.
         for difference in
             self.observer.sightings.iter().filter_map(|it| i64::try_from(it.distance.checked_sub(1)?).ok())
         {
@@ -271,8 +276,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 
     /// Lists the position of each step that creates a row, with the simulation before it.
-    fn creations(&mut self, run: &Run) -> Vec<(usize, Simulation<'a>)> {
-        let mut simulation = self.empty_path(run.first).end;
+    fn creations(&mut self, run: &ListedPath) -> Vec<(usize, Simulation<'a>)> {
+        let mut simulation = self.empty_path(run.beginning).end;
         let mut creations = Vec::new();
         for (position, step) in run.steps.iter().enumerate() {
             let before = simulation.clone();
@@ -285,7 +290,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 
     /// Repeats a path from each step that creates a row.
-    fn try_second_rows(&mut self, run: &Run, kept: &Path<'a>) {
+    fn try_second_rows(&mut self, run: &ListedPath, kept: &Path<'a>) {
         for (from, start) in self.creations(run) {
             let stretch = Stretch::new(self.runs.setting.system, &start, &run.steps[from..]);
             let stretch = stretch.with_fresh_keys(&start.world, &kept.end.world);

@@ -7,14 +7,16 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `features`, `conditions` | what a step shows: its outcome, the values of conditions, how close comparisons are, numbers of rows |
+//! | `features`, `observer`, `conditions` | what a step shows: its outcome, the values of conditions, how close comparisons are, numbers of rows |
 //! | `lens` | tells rows apart by some of their fields, once the plain features show nothing new |
 //! | `pool` | the best path to each feature |
 //! | `trial` | executes the steps of a new path on the interpreter, and offers it to the pool |
 //! | `variations`, `stretch` | make a new path from kept ones, at random |
-//! | `milestones` | does so for each path that has got somewhere new, in turn |
+//! | `milestones` | tries the likeliest variations of each path that has got somewhere new |
 //! | `leaps`, `acceleration` | skip the millions of equal rounds before a counter reaches its limit |
 //! | `limit_walks` | takes one row from limit to limit, at random |
+//!
+//! *Work* measures effort, in steps on a small world. A *cell* is an outcome of a command in one state of its row.
 //!
 //! The search only proposes paths. One counts after [`Evidence::follow`](crate::evidence::Evidence::follow) has executed it.
 
@@ -25,6 +27,7 @@ mod leaps;
 mod lens;
 mod limit_walks;
 mod milestones;
+mod observer;
 mod pool;
 mod stretch;
 mod trial;
@@ -34,10 +37,11 @@ use super::boundaries::numbers_in_guards;
 use super::inputs::RandomInputs;
 use super::{FOUND_BY_RUN, RandomRuns};
 use crate::simulation::Run;
-use features::{FeatureKind, Observer};
+use features::FeatureKind;
 use leaps::Leap;
 use lens::Lens;
 use milestones::Milestones;
+use observer::Observer;
 use pool::Pool;
 
 /// The work of a search, in steps on a small world.
@@ -52,10 +56,10 @@ const BRIEF_WORK: usize = 20_000;
 /// A search gives up after one in this many parts of its work without progress.
 const PATIENCE_SHARE: usize = 8;
 
-/// It waits this much longer for each cell.
+/// The further work without progress that a search allows for each reached cell.
 const PATIENCE_PER_CELL: usize = 300;
 
-/// The most work of each later part of the longer search for a feature. A design that shows few has little to hide.
+/// Limits each later phase of the longer search to this work per feature seen. A design with few has little to hide.
 const WORK_PER_FEATURE: usize = 400;
 
 /// The number of lenses of the longer search.
@@ -72,7 +76,9 @@ struct GuidedSearch<'s, 'e, 'a> {
     leaps: Vec<Leap<'a>>,
     /// True if a second row of an entity would show nothing that the first cannot.
     needs_one_row: bool,
+    /// The work so far, in all phases.
     work: usize,
+    /// The value of `work` at which `run` ends. The phases with lenses and with leaps set it anew before each call.
     max_work: usize,
     /// The deepest nesting of quantifiers in a step.
     nesting: u32,
@@ -88,7 +94,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         self.search_guided_within(self.usual_work());
     }
 
-    /// Does the same once more, for what the other methods have left open, and then makes the variations that cost more.
+    /// Seeks the paths that the other methods have left missing, also with the variations that cost more.
     pub(crate) fn search_guided_longer(&mut self) {
         let work = self.usual_work();
         let mut search = self.begin_search(work);
@@ -101,7 +107,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         search.go_on_by_leaps();
     }
 
-    /// Does the same with little work.
+    /// Seeks the missing paths with little work.
     pub(super) fn search_guided_briefly(&mut self) {
         self.search_guided_within(BRIEF_WORK);
     }
@@ -110,7 +116,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         BASE_WORK + WORK_PER_CELL * self.corpus.cells.len()
     }
 
-    /// Does the same with at most this work.
+    /// Seeks the missing paths. The main phase takes at most `max_work`.
     pub(crate) fn search_guided_within(&mut self, max_work: usize) {
         if !self.evidence.lacks_path() {
             return;
@@ -131,7 +137,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         }
     }
 
-    /// Seeks those paths.
+    /// Returns a run to each value of each part of a guard that a brief search reaches.
     pub(super) fn runs_to_guards(&mut self) -> Vec<Run> {
         let mut search = self.begin_search(BRIEF_WORK);
         search.observer.seeks_guards = true;
@@ -170,6 +176,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
 impl GuidedSearch<'_, '_, '_> {
     fn run(&mut self) {
         while self.has_budget() && self.observer.has_goals() {
+            // Milestones get up to half of the work, and random variations the rest.
             if self.milestones.work < self.work / 2 && self.vary_milestone() {
                 continue;
             }
@@ -187,6 +194,7 @@ impl GuidedSearch<'_, '_, '_> {
         for _ in 0..LENSES {
             let RandomInputs { constants, random, .. } = &mut self.inputs;
             self.observer.lens = Lens::drawn(self.runs.setting.system, constants, random);
+            // Milestones must not catch up on the share that they have left unused in earlier phases.
             self.milestones = Milestones::after(self.work / 2);
             self.last_progress = self.work;
             self.max_work = self.work + work / LENSES;
@@ -196,7 +204,8 @@ impl GuidedSearch<'_, '_, '_> {
         self.pool.keep_first_features(plain);
     }
 
-    /// Hands the shortest path to each outcome on to later methods. The first that was found may be thousands of steps long.
+    /// Hands the shortest path to each outcome on to later methods. The first that was found may be thousands of steps
+    /// long. This must precede the walks and the leaps, whose paths do not begin in a first world.
     fn keep_shortest_paths(&mut self) {
         let shortest = self.pool.paths_of(FeatureKind::Cell).map(|path| self.pool.run(path));
         self.runs.corpus.shortest = shortest.collect();

@@ -1,16 +1,21 @@
 //! The best path to each feature: the closest, and among those the shortest.
+//!
+//! A *feature* is something that a step can show, such as "`count < 10` is true". A *sighting* of it has a distance
+//! from the other value of the comparison. A *leap* skips many equal rounds of steps, and new paths begin at its end.
+//! The pool only steers the guided search, so no verdict depends on what it drops.
 
-use super::features::{Feature, FeatureKind, Observer, Sighting};
+use super::features::{Feature, FeatureKind, Sighting};
+use super::observer::Observer;
 use crate::simulation::{Run, RunStep, Simulation};
 use crate::state_graph::Cell;
 use crate::support::fast_map::Map;
 use crate::support::random::Rng;
 use std::rc::Rc;
 
-/// The most steps that a comparison may need to change its value, at the pace of one step that has brought it closer.
+/// A smaller distance counts as closer only if this many equal improvements would bring it to 0.
 const MAX_APPROACH: u128 = 20_000;
 
-/// The same in the guards of a command that has no outcome left to reach, such as one against an overflow.
+/// Replaces [`MAX_APPROACH`] for a command that has no outcome left to reach. Its guard may only prevent an overflow.
 const MAX_IDLE_APPROACH: u128 = 100;
 
 /// The number of times that a slower approach counts all the same. Larger inputs may speed it up.
@@ -19,16 +24,30 @@ const SLOW_APPROACHES: usize = 8;
 /// The number of entries of which the least used is chosen.
 const TOURNAMENT: usize = 3;
 
-/// A path with the simulation at its end. Paths share their beginnings, so a copy costs nothing for its length.
+/// The world in which a path begins.
+#[derive(Clone, Copy)]
+pub(super) enum PathBeginning {
+    /// The first world with this index.
+    FirstWorld(usize),
+    /// The end of the search's leap with this index.
+    AfterLeap(usize),
+}
+
+/// The steps of a path, as a list that can be edited.
+pub(super) struct ListedPath {
+    pub(super) beginning: PathBeginning,
+    pub(super) steps: Vec<RunStep>,
+}
+
+/// A path with the simulation at its end. Paths share their prefixes, so a copy costs nothing for its length.
 #[derive(Clone)]
 pub(super) struct Path<'a> {
-    /// The index of the first world. The leaps are numbered after the first worlds.
-    pub(super) first: usize,
+    pub(super) beginning: PathBeginning,
     /// The index of the last step in [`Pool::steps`].
     last: Option<usize>,
-    /// The number of steps since the last leap.
+    /// The number of steps since the beginning.
     pub(super) length: usize,
-    /// The number of steps before these.
+    /// The number of steps from the first world to the beginning.
     skipped: u128,
     pub(super) end: Simulation<'a>,
     /// The answer to the last command that had an effect, if the search has observed it.
@@ -36,8 +55,8 @@ pub(super) struct Path<'a> {
 }
 
 impl<'a> Path<'a> {
-    pub(super) fn empty(first: usize, start: Simulation<'a>, skipped: u128) -> Self {
-        Self { first, last: None, length: 0, skipped, end: start, last_cell: None }
+    pub(super) fn empty(beginning: PathBeginning, start: Simulation<'a>, skipped: u128) -> Self {
+        Self { beginning, last: None, length: 0, skipped, end: start, last_cell: None }
     }
 
     /// Returns the number of steps from the first world on.
@@ -52,6 +71,7 @@ pub(super) struct KeptPath<'a> {
     pub(super) path: Rc<Path<'a>>,
     /// The amount by which a number has to change for a comparison to get its other value; else 0.
     pub(super) distance: u128,
+    /// The number of times that [`Pool::choose`] has returned the path.
     uses: usize,
     /// The number of times that the feature has come closer.
     approaches: usize,
@@ -91,8 +111,14 @@ impl<'a> Pool<'a> {
         steps
     }
 
+    pub(super) fn listed(&self, path: &Path<'a>) -> ListedPath {
+        ListedPath { beginning: path.beginning, steps: self.last_steps(path, path.length) }
+    }
+
+    /// Converts a path that begins in a first world.
     pub(super) fn run(&self, path: &Path<'a>) -> Run {
-        Run { first: path.first, steps: self.last_steps(path, path.length) }
+        let PathBeginning::FirstWorld(first) = path.beginning else { unreachable!("a leap must be unfolded first") };
+        Run { first, steps: self.last_steps(path, path.length) }
     }
 
     /// Returns the gain of a sighting at the end of a path of some length.
@@ -111,12 +137,12 @@ impl<'a> Pool<'a> {
         }
     }
 
-    /// A distance is of no interest once the comparison has had both values.
+    /// Returns the distance of a sighting, or 0 once its comparison has had both values.
     fn distance(&self, sighting: Sighting) -> u128 {
         if self.kept.contains_key(&sighting.feature.opposite()) { 0 } else { sighting.distance }
     }
 
-    /// Makes a path the one to the feature of a sighting.
+    /// Stores a path as the best for the feature of a sighting.
     pub(super) fn keep(&mut self, sighting: Sighting, gain: Gain, path: &Rc<Path<'a>>) {
         let Sighting { feature, .. } = sighting;
         let earlier = self.kept.get(&feature);
@@ -128,7 +154,7 @@ impl<'a> Pool<'a> {
         }
     }
 
-    /// No longer chooses the paths that were kept for the outcomes of a command, once it has answered with all.
+    /// Stops choosing the paths to the guards of a command once all its outcomes are reached.
     pub(super) fn drop_reached_goals(&mut self, observer: &Observer<'_>) {
         let is_reached =
             |feature: &Feature| matches!(feature.kind, FeatureKind::Goal(id) if !observer.seeks_outcome_of(id));
@@ -139,7 +165,7 @@ impl<'a> Pool<'a> {
         self.by_kind.each_ref().map(Vec::len)
     }
 
-    /// No longer chooses the paths of the features that came after so many of their kind.
+    /// Stops choosing the features that were added since [`Self::feature_counts`] returned `counts`.
     pub(super) fn keep_first_features(&mut self, counts: [usize; FeatureKind::COUNT]) {
         self.by_kind.iter_mut().zip(counts).for_each(|(features, count)| features.truncate(count));
     }

@@ -2,6 +2,8 @@
 //!
 //! In `Found(1), Invite(7, team 1), Accept(7)`, the last two steps create the member 7. Taken again, they are
 //! `Invite(8, team 1), Accept(8)`: the team was there before them, so it is shared.
+//!
+//! A *round* is one repetition. Which values name a row is only a guess: a wrong one gives a useless path.
 
 use crate::runs::boundaries::{number_inputs, set_number};
 use crate::runs::stored::own_numbers;
@@ -11,7 +13,7 @@ use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{EntityId, Field, System, Type, TypeKind};
 use std::cell::Cell;
 
-/// The most values that are tried beyond the number of rows to find an unused key.
+/// The maximum number of values that are tried beyond the number of rows to find an unused key.
 const SPARE_KEYS: usize = 8;
 
 pub(super) struct Stretch<'a> {
@@ -22,12 +24,12 @@ pub(super) struct Stretch<'a> {
     /// The keys that each round replaces.
     created: Vec<CreatedKey<'a>>,
     echoes: Vec<Echo>,
-    /// The number of rounds so far, if the numbers of the steps count up with them.
+    /// The number of calls of `steps_after` so far; `None` unless the stretch is [counting up](Self::counting_up).
     count: Option<Cell<i64>>,
 }
 
-/// An input that was equal to a field of the addressed row, or one more, as an acknowledgement or a sequence number is. It is
-/// of use in a later round only if it follows that field.
+/// A numeric input that was equal to a field of the addressed row, or one more, such as a sequence number. Later rounds
+/// set the input to the field's current value plus `offset`.
 struct Echo {
     /// The index of the step.
     position: usize,
@@ -36,7 +38,7 @@ struct Echo {
     offset: i64,
 }
 
-/// The part that tells the key of a created row from those of similar rows: the last that is no tenant.
+/// The key of a row that the steps have created. Of a record, only the last field that is no tenant is replaced.
 struct CreatedKey<'a> {
     entity: EntityId,
     part: &'a Field,
@@ -55,7 +57,8 @@ struct ValueSite<'a> {
 }
 
 impl CreatedKey<'_> {
-    /// Returns true if a value probably names the row. A plain number or text also needs its entity or its name.
+    /// Returns true if a value probably names the row. It must equal the key. Unless its type is a named one, it must
+    /// also be a key of the same entity, or stand in a field of the same name.
     fn is_meant(&self, site: ValueSite<'_>, ty: &Type, value: &Value) -> bool {
         // The plate of a car may be of the same type as the name of a booking, and even have the same value.
         if site.is_in_record && self.is_in_record {
@@ -197,6 +200,7 @@ struct Repetition<'r, 'a> {
 }
 
 impl Repetition<'_, '_> {
+    /// Returns a value for this round: with fresh keys in place of the created ones, and with shifted instants.
     fn moved(&self, site: ValueSite<'_>, ty: &Type, value: &Value) -> Value {
         let Stretch { system, created, .. } = self.stretch;
         match (value, ty, system.underlying_kind(ty)) {

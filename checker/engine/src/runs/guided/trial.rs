@@ -1,12 +1,18 @@
-//! Executes the steps of a new path, and offers each of its beginnings to the pool.
+//! Takes the steps of a new path on the interpreter, and offers each prefix to the pool.
+//!
+//! The observer lists the *features* that a step shows (its *sightings*): its *cell*, which is its outcome in a state,
+//! the values of conditions, and so on. The *pool* keeps the best path to each feature. Only a path that may add to the
+//! report is *executed* on the system under check, and only that execution counts for a verdict.
+//!
+//! *Work* is the search's measure of effort. A step on a small world costs one unit.
 
 use super::GuidedSearch;
 use super::features::FeatureKind;
-use super::pool::{Gain, Path};
+use super::pool::{Gain, Path, PathBeginning};
 use crate::entity_reads::quantifier_depth;
 use crate::runs::FOUND_BY_RUN;
 use crate::runs::stored::stored_elements;
-use crate::simulation::{Run, RunStep, Simulation};
+use crate::simulation::{Run, RunStep, Simulation, TakenStep};
 use selvedge_spec::internal::{operands, searched_condition};
 use selvedge_spec::interpret::due_at;
 use selvedge_spec::ir::{Expr, Outcome, System, Target};
@@ -16,7 +22,7 @@ use std::sync::Arc;
 /// A step costs one more unit of work for this many rows and messages.
 const SIZE_PER_WORK: usize = 8;
 
-/// It costs another for this many elements of lists.
+/// A step costs one more unit for this many elements of lists.
 const ELEMENTS_PER_WORK: usize = 48;
 
 /// Nested quantifiers cost another for this many combinations of rows.
@@ -31,10 +37,10 @@ const REPLAYS_PER_WORK: usize = 3;
 /// The inference gets one in this many worlds, besides those with a new feature.
 const STEPS_PER_SAMPLE: usize = 4;
 
-/// The most rows and messages of such a world. Testing a guess about pairs in a larger one costs too much.
+/// The maximum number of rows and messages of such a world. Testing a guess about pairs in a larger one costs too much.
 const MAX_SAMPLE_SIZE: usize = 40;
 
-/// The most steps of a path that is executed from its start for each new outcome. The interpreter has taken them all.
+/// Of a longer path to a new outcome, only the last step is executed. The interpreter has taken all others.
 const MAX_EXECUTED_STEPS: usize = 1_000;
 
 /// The result of a step that was possible.
@@ -53,15 +59,15 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Offers all beginnings of a run to the pool.
     pub(super) fn try_run(&mut self, run: &Run) {
-        let mut path = self.empty_path(run.first);
+        let mut path = self.empty_path(PathBeginning::FirstWorld(run.first));
         for step in &run.steps {
             self.take(&mut path, step.clone());
         }
     }
 
     /// Returns the path of some steps that the pool has seen.
-    pub(super) fn replayed(&mut self, first: usize, steps: &[RunStep]) -> Path<'a> {
-        let mut path = self.empty_path(first);
+    pub(super) fn replayed(&mut self, beginning: PathBeginning, steps: &[RunStep]) -> Path<'a> {
+        let mut path = self.empty_path(beginning);
         for step in steps {
             self.work += self.nested_work(&path.end);
             if path.end.take(step).is_some() {
@@ -112,30 +118,19 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let before = path.end.world.clone();
         let before_last_step = if path.length > MAX_EXECUTED_STEPS { Some(path.end.clone()) } else { None };
         let taken = path.end.take(&step)?;
-        let is_hit = self.observer.after(&before, &taken, &path.end);
-        if taken.has_effect
-            && let Some(cell) = taken.cells.first()
-            && let Some(earlier) = path.last_cell.replace(*cell)
-        {
-            self.observer.observe_order(earlier, *cell);
-        }
-        if taken.has_effect
-            && let Some((id, input)) = taken.commands.first()
-            && let command = self.runs.setting.system.command(*id)
-            && let Some(row) =
-                input.0[command.key_input].as_ref().and_then(|key| path.end.world.row(command.entity, key))
-        {
-            self.observer.look_ahead(&path.end, command.entity, row);
-            self.observer.observe_orders(command.entity, row);
-            self.observer.observe_view(command.entity, row);
+        let may_reach_goal = self.observer.after(&before, &taken, &path.end);
+        if taken.has_effect {
+            self.observe_change(path, &taken);
         }
         self.work += self.observer.sightings.len() / SIGHTINGS_PER_WORK;
-        let has_leapt = self.leap_before(path.first).is_some();
+
+        // The corpus holds runs from a first world, so it gets no path that has skipped steps by a leap.
+        let has_leapt = matches!(path.beginning, PathBeginning::AfterLeap(_));
         let has_new_cell = !has_leapt && self.runs.corpus.add_cells(&taken.cells);
 
         let length = path.unfolded_length() + 1;
         let gain = self.observer.sightings.iter().map(|it| self.pool.gain(*it, length)).max().unwrap_or(Gain::Nothing);
-        if !taken.has_effect && !is_hit && gain == Gain::Nothing {
+        if !taken.has_effect && !may_reach_goal && gain == Gain::Nothing {
             return Some(StepGain { has_effect: false, gain });
         }
 
@@ -149,33 +144,60 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         };
         self.pool.push(path, step);
 
-        self.effective_steps += usize::from(taken.has_effect);
-        let is_sample = taken.has_effect && self.effective_steps.is_multiple_of(STEPS_PER_SAMPLE);
-        // Such worlds refute the guesses of invariants that hold only because no random run got there.
-        if gain == Gain::New || is_sample && path.end.size() <= MAX_SAMPLE_SIZE {
-            self.runs.evidence.keep_world(Arc::new(path.end.world.clone()), path.end.now);
-        }
+        self.sample_world(&path.end, StepGain { has_effect: taken.has_effect, gain });
 
         let has_new_rows = gain > Gain::Nothing && self.keep(path, taken.has_effect);
         if has_new_cell {
-            self.runs.corpus.beginnings.push(self.pool.run(path));
+            self.runs.corpus.runs_to_new_cells.push(self.pool.run(path));
         }
         // Only the execution tells which moves an `also` has taken.
-        if is_hit || has_new_cell || (has_new_rows && self.observer.seeks_move()) || (has_leapt && gain == Gain::New) {
-            self.execute(path, if is_hit { None } else { before_last_step });
+        let may_show_move = has_new_rows && self.observer.seeks_move();
+        if may_reach_goal {
+            self.execute(path, None);
+        } else if has_new_cell || may_show_move || (has_leapt && gain == Gain::New) {
+            self.execute(path, before_last_step);
         }
         Some(StepGain { has_effect: taken.has_effect, gain })
     }
 
-    /// Executes a path on the system under check, and forgets the goals that it reaches. With the simulation before the last
-    /// step, it executes only that step unless this decides a rule.
-    fn execute(&mut self, path: &Path<'a>, before_last_step: Option<Simulation<'a>>) {
-        if self.leap_before(path.first).is_some() {
-            self.execute_after_leap(path);
-        } else if before_last_step
-            .is_none_or(|start| !self.runs.evidence.follow_after(&start, &self.pool.last_steps(path, 1)).is_empty())
+    /// Observes the features that only a step with an effect has, and notes its outcome in the path.
+    fn observe_change(&mut self, path: &mut Path<'a>, taken: &TakenStep) {
+        if let Some(cell) = taken.cells.first()
+            && let Some(earlier) = path.last_cell.replace(*cell)
         {
-            self.runs.evidence.follow(self.pool.run(path), FOUND_BY_RUN);
+            self.observer.observe_outcome_pair(earlier, *cell);
+        }
+
+        let Some((id, input)) = taken.commands.first() else { return };
+        let command = self.runs.setting.system.command(*id);
+        if let Some(row) = input.0[command.key_input].as_ref().and_then(|key| path.end.world.row(command.entity, key)) {
+            self.observer.look_ahead(&path.end, command.entity, row);
+            self.observer.observe_number_orders(command.entity, row);
+            self.observer.observe_view(command.entity, row);
+        }
+    }
+
+    /// Hands some worlds to the inference. They refute guessed invariants that hold only because no random run got there.
+    fn sample_world(&mut self, end: &Simulation<'_>, step: StepGain) {
+        self.effective_steps += usize::from(step.has_effect);
+        let is_sample = step.has_effect && self.effective_steps.is_multiple_of(STEPS_PER_SAMPLE);
+        if step.gain == Gain::New || is_sample && end.size() <= MAX_SAMPLE_SIZE {
+            self.runs.evidence.keep_world(Arc::new(end.world.clone()), end.now);
+        }
+    }
+
+    /// Executes a path on the system under check, and forgets the goals that it reaches. Given `before_last_step`, it
+    /// executes the earlier steps only if the last one decides a rule, since a counterexample needs them all.
+    fn execute(&mut self, path: &Path<'a>, before_last_step: Option<Simulation<'a>>) {
+        match (path.beginning, before_last_step) {
+            (PathBeginning::AfterLeap(_), _) => self.execute_after_leap(path),
+            (PathBeginning::FirstWorld(_), None) => self.runs.evidence.follow(self.pool.run(path), FOUND_BY_RUN),
+            (PathBeginning::FirstWorld(_), Some(start)) => {
+                let decided = self.runs.evidence.follow_after(&start, &self.pool.last_steps(path, 1));
+                if !decided.is_empty() {
+                    self.runs.evidence.follow(self.pool.run(path), FOUND_BY_RUN);
+                }
+            }
         }
         self.observer.update(self.runs.evidence);
         self.pool.drop_reached_goals(&self.observer);
@@ -219,7 +241,7 @@ fn nesting_in(outcome: &Outcome) -> u32 {
     values.chain(targets).max().unwrap_or(0)
 }
 
-/// Takes each computed key to stand within the innermost quantifier.
+/// Returns the depth of the quantifiers, as if each computed key stood within the innermost one.
 fn depth_with_keys(expr: &Expr) -> u32 {
     let mut of_keys = 0;
     expr.visit_paths(&mut |path| of_keys = of_keys.max(path.root.computed_key().map_or(0, quantifier_depth)));

@@ -1,4 +1,10 @@
-//! The ways in which a new path is made from a kept one.
+//! Makes new paths from kept ones at random, as the mutators of a fuzzer do.
+//!
+//! The methods here return no path. `take` and `take_alike` append a step, and themselves offer the result to the pool
+//! of kept paths. A *stretch* is some consecutive steps that can be repeated, and a *round* is one repetition. A step
+//! *brings something closer* if it lowers the distance between the sides of a comparison.
+//!
+//! All of this only guesses, but moving a random draw changes the paths in reports.
 
 use super::GuidedSearch;
 use super::features::FeatureKind;
@@ -6,12 +12,13 @@ use super::pool::{Gain, KeptPath, Path};
 use super::stretch::Stretch;
 use super::trial::StepGain;
 use crate::runs::boundaries::{number_inputs, set_number};
+use crate::runs::odds::Odds;
 use crate::runs::stored::{own_lists, own_numbers};
 use crate::simulation::{RunStep, Simulation};
 use selvedge_spec::internal::places::{ValueSort, number, sort_of};
 use selvedge_spec::internal::sort_by_key;
 use selvedge_spec::interpret::{Input, Value, World};
-use selvedge_spec::ir::Command;
+use selvedge_spec::ir::{Command, CommandId};
 use std::cmp::Reverse;
 use std::rc::Rc;
 
@@ -21,22 +28,57 @@ const EXTENSIONS: [usize; 6] = [1, 2, 3, 5, 8, 16];
 /// The commands that an extension tries to find one that changes something.
 const TRIES: usize = 4;
 
-/// The most steps of a path that is executed again from its start. A longer one only repeats a stretch.
+/// The maximum length of a path that is taken again from its start. A longer one is only extended.
 const MAX_REPLAYED: usize = 200;
 
-/// The most steps of a path after which a row starts over.
+/// The maximum number of steps of a path after which a row starts over.
 const MAX_FIRST_LIFE: usize = 32;
 
 /// The choices for the number of rounds that a stretch gets without bringing anything closer.
 const IDLE_ROUNDS: [usize; 8] = [1, 1, 1, 2, 2, 3, 5, 12];
 
+#[derive(Clone, Copy)]
+enum PathVariation {
+    Edit,
+    RepeatStretch,
+    Splice,
+    Extend,
+}
+
+const VARIATIONS: [(PathVariation, u8); 4] = [
+    (PathVariation::Edit, 3),
+    (PathVariation::RepeatStretch, 2),
+    (PathVariation::Splice, 1),
+    (PathVariation::Extend, 4),
+];
+
+/// A change at one position of a path. If the drawn edit does not apply, the step gets another input.
+#[derive(Clone, Copy)]
+enum PathEdit {
+    InsertSteps,
+    InsertCommand,
+    InsertVariedEarlierStep,
+    Remove,
+    ShiftNumber,
+    VaryInput,
+}
+
+const EDITS: [(PathEdit, u8); 6] = [
+    (PathEdit::InsertSteps, 1),
+    (PathEdit::InsertCommand, 1),
+    (PathEdit::InsertVariedEarlierStep, 1),
+    (PathEdit::Remove, 1),
+    (PathEdit::ShiftNumber, 2),
+    (PathEdit::VaryInput, 2),
+];
+
 impl<'a> GuidedSearch<'_, '_, 'a> {
     pub(super) fn vary(&mut self, kept: &KeptPath<'a>) {
         let is_short = kept.path.length <= MAX_REPLAYED;
-        match self.inputs.random.u8(..10) {
-            0..3 if is_short => self.edit(kept),
-            3 | 4 if is_short => self.repeat_own_stretch(&kept.path),
-            5 if is_short => self.splice(&kept.path),
+        match self.inputs.random.weighted(&VARIATIONS) {
+            PathVariation::Edit if is_short => self.edit(kept),
+            PathVariation::RepeatStretch if is_short => self.repeat_own_stretch(&kept.path),
+            PathVariation::Splice if is_short => self.splice(&kept.path),
             _ => self.extend_and_retry(&kept.path),
         }
     }
@@ -70,33 +112,38 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         None
     }
 
-    /// Draws a command. Half of the time, one of its numbers is next to one of its guards or its row, however large that is.
+    /// Draws a command, and fits some of its inputs to the guards and to the addressed row.
     pub(super) fn next_command(&mut self, simulation: &Simulation<'_>) -> Option<RunStep> {
         let mut step = self.inputs.command(simulation)?;
-        let system = self.runs.setting.system;
-        if self.needs_one_row
-            && let RunStep::Command(id, input) = &mut step
-            && let command = system.command(*id)
-            && let Some(row) = simulation.world.rows(command.entity).next()
-        {
-            input.0[command.key_input] = Some(row.key.clone());
-        }
-        if let RunStep::Command(id, input) = &mut step
-            && let command = system.command(*id)
-            && command.from.is_none()
-            && self.inputs.random.bool()
-            && let Some((index, _)) = self.inputs.random.choice(number_inputs(command, input).collect::<Vec<_>>())
-        {
-            let stored = own_numbers(command, input, &simulation.world).map(|(_, number)| number.into());
-            let numbers: Vec<i128> = self.guard_numbers[id.0].iter().copied().chain(stored).collect();
-            if let Some(number) = self.inputs.random.choice(numbers) {
-                set_number(system, command, input, index, number + self.inputs.one_of(&[0, 0, 0, 0, 1, -1]));
-            }
-        }
         if let RunStep::Command(id, input) = &mut step {
-            self.take_stored_elements(system.command(*id), input, &simulation.world);
+            let command = self.runs.setting.system.command(*id);
+            if self.needs_one_row
+                && let Some(row) = simulation.world.rows(command.entity).next()
+            {
+                input.0[command.key_input] = Some(row.key.clone());
+            }
+            // The inputs of a message cannot be chosen.
+            if command.from.is_none() && self.inputs.random.bool() {
+                self.take_boundary_number(*id, input, &simulation.world);
+            }
+            self.take_stored_elements(command, input, &simulation.world);
         }
         Some(step)
+    }
+
+    /// Puts one numeric input at or next to a number of the guards or of the addressed row, however large that is.
+    fn take_boundary_number(&mut self, id: CommandId, input: &mut Input, world: &World) {
+        let system = self.runs.setting.system;
+        let command = system.command(id);
+        let Some((index, _)) = self.inputs.random.choice(number_inputs(command, input).collect::<Vec<_>>()) else {
+            return;
+        };
+
+        let stored = own_numbers(command, input, world).map(|(_, number)| number.into());
+        let numbers: Vec<i128> = self.guard_numbers[id.0].iter().copied().chain(stored).collect();
+        if let Some(number) = self.inputs.random.choice(numbers) {
+            set_number(system, command, input, index, number + self.inputs.one_of(&[0, 0, 0, 0, 1, -1]));
+        }
     }
 
     /// Sometimes replaces an input by an element of a list in the addressed row. Queues and stacks ask for one of its ends.
@@ -114,18 +161,20 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Inserts steps, drops one or gives one another input, and takes the rest again.
     fn edit(&mut self, kept: &KeptPath<'a>) {
-        let mut run = self.pool.run(&kept.path);
+        let mut run = self.pool.listed(&kept.path);
         let position =
             if self.inputs.one_in(3) { run.steps.len() - 1 } else { self.inputs.random.usize(..run.steps.len()) };
         let mut rest = run.steps.split_off(position);
-        let mut path = self.replayed(run.first, &run.steps);
+        let mut path = self.replayed(run.beginning, &run.steps);
 
-        match self.inputs.random.u8(..8) {
-            0 => self.extend(&mut path),
-            1 => rest.splice(..0, self.next_command(&path.end)).for_each(drop),
-            2 => rest.splice(..0, self.inputs.varied(&run.steps, &path.end)).for_each(drop),
-            3 if rest.len() > 1 => _ = rest.remove(0),
-            4 | 5 if kept.distance > 0 => self.shift_number(&mut rest[0], kept.distance),
+        match self.inputs.random.weighted(&EDITS) {
+            PathEdit::InsertSteps => self.extend(&mut path),
+            PathEdit::InsertCommand => rest.splice(..0, self.next_command(&path.end)).for_each(drop),
+            PathEdit::InsertVariedEarlierStep => {
+                rest.splice(..0, self.inputs.varied(&run.steps, &path.end)).for_each(drop);
+            }
+            PathEdit::Remove if rest.len() > 1 => _ = rest.remove(0),
+            PathEdit::ShiftNumber if kept.distance > 0 => self.shift_number(&mut rest[0], kept.distance),
             _ => rest[0] = self.inputs.varied(&rest[..1], &path.end).unwrap_or_else(|| rest[0].clone()),
         }
         for step in rest {
@@ -161,12 +210,12 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
     }
 
-    /// Takes the longest path to an outcome again after each short one that is back in the initial state. A field that a reset
-    /// forgets may show only thousands of steps later.
+    /// Gives a row a second life: appends the longest path to an outcome to each short path that has led back to the
+    /// initial state. A field that a reset forgets may show only thousands of steps later.
     pub(super) fn start_over(&mut self, work: usize) {
         let end = self.work + work;
         let longest = self.pool.paths_of(FeatureKind::Cell).max_by_key(|path| path.length);
-        let Some(run) = longest.map(|path| self.pool.run(path)) else { return };
+        let Some(run) = longest.map(|path| self.pool.listed(path)) else { return };
         if !self.needs_one_row || run.steps.len() <= MAX_FIRST_LIFE {
             return;
         }
@@ -199,7 +248,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Repeats the end of a path, or a part of it, for new rows or for the same.
     fn repeat_own_stretch(&mut self, kept: &Path<'a>) {
-        let run = self.pool.run(kept);
+        let run = self.pool.listed(kept);
         let length = run.steps.len();
         let from = if self.inputs.random.bool() {
             length - self.inputs.random.usize(1..=length.min(3))
@@ -208,8 +257,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         };
         let to = if self.inputs.one_in(4) { self.inputs.random.usize(from + 1..=length) } else { length };
 
-        let start = self.replayed(run.first, &run.steps[..from]);
-        let mut path = if to == length { kept.clone() } else { self.replayed(run.first, &run.steps[..to]) };
+        let start = self.replayed(run.beginning, &run.steps[..from]);
+        let mut path = if to == length { kept.clone() } else { self.replayed(run.beginning, &run.steps[..to]) };
         let stretch = self.stretch(&start, &run.steps[from..to], &path);
         self.repeat_often(&mut path, &stretch);
         for step in &run.steps[to..] {
@@ -222,9 +271,9 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let Some(other) = self.pool.choose(&mut self.inputs.random).filter(|it| it.path.length <= MAX_REPLAYED) else {
             return;
         };
-        let run = self.pool.run(&other.path);
+        let run = self.pool.listed(&other.path);
         let from = self.inputs.random.usize(..run.steps.len());
-        let start = self.replayed(run.first, &run.steps[..from]);
+        let start = self.replayed(run.beginning, &run.steps[..from]);
         let stretch = self.stretch(&start, &run.steps[from..], &other.path);
 
         let mut path = kept.clone();
@@ -255,7 +304,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         self.repeat(path, stretch, rounds);
     }
 
-    /// Takes a stretch until so many rounds in a row have brought nothing closer.
+    /// Repeats a stretch until `rounds` consecutive rounds have brought nothing closer.
     pub(super) fn repeat(&mut self, path: &mut Path<'a>, stretch: &Stretch<'a>, rounds: usize) {
         let mut idle = 0;
         while idle < rounds && self.has_budget() && self.observer.has_goals() {

@@ -9,7 +9,8 @@ use selvedge_spec::interpret::Row;
 use selvedge_spec::ir::{Command, CommandId, Effect, Expr, FieldId, Outcome, Root, StateId};
 use std::collections::BTreeSet;
 
-/// Fields whose values after a command follow from their values before it, its input and the state. So does the next state.
+/// A set of fields that is closed under influence: these fields, the state and the input of a command together
+/// determine these fields and the state after the command.
 pub(super) struct Cone {
     pub(super) fields: BTreeSet<FieldId>,
     /// The other fields that the commands write.
@@ -65,7 +66,8 @@ impl Cone {
     }
 }
 
-/// Lists the expressions on which it depends what a command does to the state and to some fields.
+/// Lists the guards and the assigned values that decide the effect of a command's outcomes on the state and on
+/// `fields`.
 fn influences(outcomes: &[&Outcome], fields: &BTreeSet<FieldId>) -> Vec<Expr> {
     if !outcomes.iter().any(|outcome| affects(outcome, fields)) {
         return Vec::new();

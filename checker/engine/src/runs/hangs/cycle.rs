@@ -1,6 +1,11 @@
-//! Tells whether a run that repeats a cycle is fair.
+//! Tells whether a run of one row that repeats a cycle forever is fair.
 //!
-//! A step counts only if it changes the cone, or lengthens a list. That is sound although fairness asks about the whole row: wherever a fair
+//! A cycle meets a weak assumption if it executes the command, or passes a row that disables it. For a strong
+//! assumption, every row of the cycle has to disable it. Only `Fair` yields a counterexample, so `Unknown` is always
+//! safe.
+//!
+//! The *cone* is the state and the fields that decide whether the row keeps waiting for its goal. A step counts only if
+//! it changes the cone, or lengthens a list. That is sound although fairness asks about the whole row: wherever a fair
 //! command can change just the other fields, the run can execute it and stay in its cycle.
 
 use super::HangSearch;
@@ -13,13 +18,14 @@ use selvedge_spec::interpret::{self, Row, World, due_at};
 use selvedge_spec::ir::{Assignment, Fairness, ListEdit, Outcome, Path, Root, Slot, Step, ValueExpr};
 use std::cmp::Reverse;
 
-/// The most rows of a cycle about which the solver is asked.
+/// The maximum number of rows of a cycle about which the solver is asked.
 const MAX_ASKED_ROWS: usize = 8;
 
 /// Rows of which the first and the last have the same cone, and the answers between them.
 #[derive(Clone, Copy)]
 pub(super) struct Cycle<'c> {
     pub(super) rows: &'c [Row],
+    /// The command, state and outcome of the step after each row but the last; `None` for a wait.
     pub(super) cells: &'c [Option<Cell>],
 }
 
@@ -40,6 +46,7 @@ enum Enabledness {
 impl HangSearch<'_, '_, '_> {
     pub(super) fn fairness_of(&mut self, cycle: Cycle<'_>, cone: &Cone) -> CycleFairness {
         let system = self.rule.system;
+        // A running timer fires at some time, and the cycle does not show what happens then.
         let has_timer = |row: &Row| self.rule.timers().any(|timer| due_at(system, timer, row).ok() != Some(None));
         if cycle.rows.iter().any(has_timer) {
             return CycleFairness::Unknown;
@@ -80,6 +87,7 @@ impl HangSearch<'_, '_, '_> {
         }
         unknown.dedup();
 
+        // No listed input enables the command in these rows. Only the solver can tell that no other input does.
         let is_disabled =
             |row: &&Row| self.solver.as_mut().is_some_and(|solver| solver.is_disabled(fair, row, &cone.fields));
         let is_met = if fair.strong {
@@ -90,7 +98,8 @@ impl HangSearch<'_, '_, '_> {
         if is_met { CycleFairness::Fair } else { owed.map_or(CycleFairness::Unknown, CycleFairness::Owes) }
     }
 
-    /// Tries the listed inputs of the commands of an assumption.
+    /// Tells whether a command of an assumption can change the cone of a row, by trying a list of inputs. If the list
+    /// is not complete, a failure proves nothing.
     fn enabledness(&mut self, fair: &Fairness, row: &Row, cone: &Cone) -> Enabledness {
         let system = self.rule.system;
         let mut world = World::empty(system);

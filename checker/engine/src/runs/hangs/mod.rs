@@ -1,4 +1,4 @@
-//! Seeks a fair run in which one row waits forever.
+//! Seeks a *hang*: a fair run in which one row waits forever for the goal of a liveness rule.
 //!
 //! Take a copy loop whose `block` does nothing once less than 512 bytes are left. The runs have found `start(7), block`.
 //! This search replaces the 7 by values that hurt, such as 513, and then repeats the fair commands until the row repeats.
@@ -65,8 +65,10 @@ struct HangSearch<'s, 'e, 'a> {
     commands: BTreeSet<CommandId>,
     values: Values,
     inputs: RandomInputs<'a>,
-    /// True while fair commands get the largest listed input that enables them, and not the smallest.
+    /// True while fair commands get the largest listed input that enables them, and not the smallest. `try_at_random`
+    /// flips it before each attempt.
     prefers_large_inputs: bool,
+    /// The number of steps taken so far.
     work: usize,
     effort: HangEffort,
     /// For the answers in the last round of a run, the number of times that the solver has found no trap.
@@ -80,12 +82,13 @@ impl<'a> RandomRuns<'_, 'a> {
         walk::usable_commands(self.setting, rule).is_some()
     }
 
-    /// Records a hang as the counterexample of a rule, if it finds one. It begins with the ends of the `suspects`.
+    /// Records a hang as the counterexample of a rule, if it finds one. The `suspects` are runs after which the caller
+    /// expects a hang, and are tried first.
     pub(crate) fn seek_hang(&mut self, rule: RowLiveness<'a>, solver: Option<&mut dyn HangSolver>, suspects: &[Run]) {
         self.search_for_hang(rule, solver, suspects, HangEffort::Full);
     }
 
-    /// Does so with little work. Returns true if it has found one.
+    /// Seeks a hang with little work. Returns true if it has recorded one.
     #[cfg(feature = "solver")]
     pub(crate) fn seek_hang_briefly(&mut self, rule: RowLiveness<'a>, solver: &mut dyn HangSolver) -> bool {
         self.search_for_hang(rule, Some(solver), &[], HangEffort::Brief)
@@ -125,6 +128,7 @@ impl<'a> RandomRuns<'_, 'a> {
 }
 
 impl HangSearch<'_, '_, '_> {
+    /// Tries ever more stems: known runs with other numbers, random variations, and last runs that use something up.
     fn run(&mut self, suspects: &[Run]) -> Option<Hang> {
         let mut stems = self.first_stems(suspects);
         if let Some(hang) = self.try_each_value(&stems) {

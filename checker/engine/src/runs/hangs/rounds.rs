@@ -1,7 +1,11 @@
-//! Repeats a *round* of commands after a stem, until the row stops waiting or repeats itself.
+//! Repeats a *round* of commands on one row, to find a *hang*: a fair run in which the row waits forever for its goal.
 //!
-//! If the cycle is not fair, the command that it owes joins the round. So an empty round grows into one of fair commands.
-//! If the row neither stops nor repeats, it may be in a trap, which only the solver can tell.
+//! The rounds follow a *stem*, a run after which the row waits. They have found a cycle once the row's *cone* repeats:
+//! its state, and the fields that decide whether it keeps waiting. If the cycle neglects a fair command, it *owes* that
+//! command, which joins the round. So an empty round grows into one of fair commands.
+//!
+//! If the row neither stops waiting nor repeats, it may be in a *trap*: a set of waiting rows that no fair command and
+//! no timer leaves. Only the solver can tell. Giving up is always safe, since it only loses a counterexample.
 
 use super::cone::Cone;
 use super::cycle::{Cycle, CycleFairness};
@@ -15,19 +19,22 @@ use selvedge_spec::interpret::Row;
 use selvedge_spec::ir::{FieldId, StateId};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most rounds. That is enough for a `u8` to wrap around twice.
+/// The maximum number of rounds. That is enough for a `u8` to wrap around twice.
 const MAX_ROUNDS: usize = 600;
 
-/// The most rounds with a wait.
+/// The maximum number of rounds with a wait.
 const MAX_TIMED_ROUNDS: usize = 40;
 
-/// The most commands that join a round.
+/// A larger constant is not taken for a duration. In milliseconds, this is about 50 days.
+const MAX_DURATION: i64 = 1 << 32;
+
+/// The maximum number of commands that join a round.
 const MAX_OWED: usize = 8;
 
-/// The most runs with the same last answers that the solver tests for a trap.
+/// The maximum number of runs with the same last answers that the solver tests for a trap.
 const MAX_TRAP_TRIES: usize = 4;
 
-/// The most runs that it tests in all.
+/// The maximum number of runs that the solver tests for a trap.
 const MAX_TRAPS: usize = 16;
 
 /// The part of a walk after its stem.
@@ -35,6 +42,7 @@ struct Tail<'a> {
     walk: RowWalk<'a>,
     /// The row at the end of the stem, and after each later step.
     rows: Vec<Row>,
+    /// The command, state and outcome of each step after the stem; `None` for a wait.
     cells: Vec<Option<Cell>>,
 }
 
@@ -59,8 +67,8 @@ enum RoundsEnd {
 }
 
 impl<'a> HangSearch<'_, '_, 'a> {
-    /// Seeks a hang that repeats some commands, and those that fairness adds, after a stem in which the row waits.
-    /// Its cone has at least the `fields`.
+    /// Seeks a hang that repeats `round`, and the commands that fairness adds, after a stem. The cone has at least
+    /// `fields`.
     pub(super) fn hang_after(
         &mut self,
         stem: &RowWalk<'a>,
@@ -104,6 +112,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
         Some(())
     }
 
+    /// Appends rounds to the tail until the cone of the row at the start of a round repeats.
     fn repeat(&mut self, tail: &mut Tail<'a>, round: &[RunStep], fields: &BTreeSet<FieldId>) -> RoundsEnd {
         let mut states = BTreeSet::new();
         let mut cone = None;
@@ -114,6 +123,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
         for _ in 0..MAX_ROUNDS {
             let known = states.len();
             states.extend(tail.rows[round_start..].iter().map(|row| row.state));
+            // A new state can bring further guards into play, and so further fields into the cone.
             if states.len() > known {
                 cone = self.cone(round, &states, fields.clone());
                 seen.clear();
@@ -123,7 +133,8 @@ impl<'a> HangSearch<'_, '_, 'a> {
             round_start = tail.cells.len();
             let row = &tail.rows[round_start];
             if let Some(start) = seen.insert(current.part_of(row), round_start) {
-                // A field outside the cone often has its last value after one cycle, and the next is then exact.
+                // Only the cone need repeat, but a cycle of the whole row is preferred. A field outside the cone often
+                // has its final value after one cycle, so the first repetition gets another try.
                 if has_repeated || tail.rows[start] == *row {
                     return cone.map_or(RoundsEnd::Open, |cone| RoundsEnd::Cycle(start, cone));
                 }
@@ -149,7 +160,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
         let first = self.values.of_fair.iter().map(|(id, listed)| RunStep::Command(*id, listed.inputs[0].clone()));
         let round: Vec<_> = first.collect();
         let constants = self.inputs.constants.iter().filter_map(number).filter_map(|it| i64::try_from(it).ok());
-        let longest = constants.filter(|constant| *constant < 1 << 32).max().unwrap_or(0).max(1);
+        let longest = constants.filter(|constant| *constant < MAX_DURATION).max().unwrap_or(0).max(1);
 
         for _ in 0..MAX_TIMED_ROUNDS {
             let end = &tail.walk.end;
@@ -160,6 +171,8 @@ impl<'a> HangSearch<'_, '_, 'a> {
         Some(())
     }
 
+    /// Builds the hang whose cycle begins at the row `start`. It is exact if the cycle also closes, and is fair, with
+    /// all fields.
     fn hang_with_cycle(&mut self, tail: &Tail<'a>, start: usize, round: &[RunStep], cone: Cone) -> Hang {
         let cycle = tail.cycle_from(start);
         let states = cycle.rows.iter().map(|row| row.state).collect();
@@ -191,7 +204,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
         Some(Hang { stem: run.steps.len(), run, end: HangEnd::Trap(states) })
     }
 
-    /// Returns a short run after which the row waits, and is the one with an index.
+    /// Returns a short run after which the row waits, and equals `tail.rows[index]`.
     fn stem_to(&mut self, tail: &Tail<'a>, index: usize) -> Run {
         let run = Run { first: 0, steps: tail.walk.steps[..tail.steps_before(index)].to_vec() };
         let run = run.shortened(|shorter| {

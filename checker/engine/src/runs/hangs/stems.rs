@@ -1,5 +1,9 @@
-//! Makes *stems*: walks after which a hang may begin. First it tries each value in the walks that the runs have found, and
-//! then it varies and extends them at random.
+//! Makes *stems*: runs of one row (*walks*) after which that row may wait forever for the goal of a liveness rule.
+//!
+//! For example, `start(513)` is a stem for a copy loop that only moves whole blocks of 512 bytes. Stems come from the
+//! random runs, first with boundary values in place of their numbers, and then varied and extended at random. They are
+//! only guesses: `hang_after` repeats a *round* of commands after a stem, and tells whether that is a fair run (a
+//! *hang*).
 
 use super::HangSearch;
 use super::values::reads_key;
@@ -11,26 +15,26 @@ use selvedge_spec::internal::values::nth;
 use selvedge_spec::ir::{FieldId, System};
 use std::collections::BTreeSet;
 
-/// The most steps of a stem in which each value is tried.
+/// The maximum number of steps of a stem in which each value is tried.
 const MAX_VARIED_STEPS: usize = 4;
 
-/// The most random commands that extend a stem at once.
+/// The maximum number of random commands that extend a stem at once.
 const MAX_ADDED: usize = 6;
 
-/// The most repeats of a command that uses something up.
+/// The maximum number of repeats of a command that uses something up.
 const MAX_EXHAUSTING: usize = 600;
 
-/// The most commands that a round has besides those that fairness asks for.
+/// The maximum number of commands that a round has besides those that fairness asks for.
 const MAX_UNFAIR: usize = 3;
 
-/// The most commands of a round in which they fit together.
+/// The maximum length of a round in which each command changes the row and keeps it waiting.
 const MAX_FITTING: usize = 6;
 
-/// The draws for the next of these, for each command of the row.
+/// The number of draws for each step of such a round, per usable command.
 const TRIES_PER_COMMAND: usize = 2;
 
 impl<'a> HangSearch<'_, '_, 'a> {
-    /// Lists the part that concerns one row of some runs, and then of each run to an outcome, the shortest first.
+    /// Makes stems of the `suspects`, and then of the known runs to outcomes, the shortest first.
     pub(super) fn first_stems(&mut self, suspects: &[Run]) -> Vec<RowWalk<'a>> {
         let system = self.rule.system;
         let runs: Vec<_> = self.runs.runs_to_cells().map(|run| steps_of_last_row(system, run)).collect();
@@ -42,7 +46,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
         for run in suspects {
             stems.insert(0, self.with_plain_key(&steps_of_last_row(system, run)));
         }
-        // The length of the runs was not this search's choice.
+        // The budget begins here, so that long runs from other methods do not use it up.
         self.work = 0;
         stems
     }
@@ -63,30 +67,30 @@ impl<'a> HangSearch<'_, '_, 'a> {
         if content(&plain) == content(&walk) { plain } else { walk }
     }
 
-    /// Tries the stems as they are, and then with one number replaced.
+    /// Tries the stems as they are, and then with one number replaced. This gets half of the budget.
     pub(super) fn try_each_value(&mut self, stems: &[RowWalk<'a>]) -> Option<Hang> {
         let mut variants: Vec<_> = stems.iter().map(|stem| stem.steps.clone()).collect();
-        let mut seen = BTreeSet::new();
-        for stem in [None].into_iter().chain(stems.iter().map(Some)) {
-            if let Some(stem) = stem {
-                variants = self.with_each_number(&stem.steps);
-            }
-            for steps in std::mem::take(&mut variants) {
+        let mut to_vary = stems.iter();
+        let mut seen_rows = BTreeSet::new();
+        loop {
+            for steps in variants {
                 if !self.has_budget(self.effort.steps() / 2) {
                     return None;
                 }
                 let walk = self.walk(&steps);
                 if walk.waits
-                    && seen.insert(walk.row().cloned())
+                    && seen_rows.insert(walk.row().cloned())
                     && let Some(hang) = self.hang_after(&walk, Vec::new(), &BTreeSet::new())
                 {
                     return Some(hang);
                 }
             }
+            variants = self.with_each_number(&to_vary.next()?.steps);
         }
-        None
     }
 
+    /// Lists the variants in which one number is a boundary value: the row's key, or an input in the last use of a
+    /// command.
     fn with_each_number(&self, steps: &[RunStep]) -> Vec<Vec<RunStep>> {
         let system = self.rule.system;
         let mut variants = Vec::new();
@@ -124,13 +128,15 @@ impl<'a> HangSearch<'_, '_, 'a> {
         variants
     }
 
-    /// Keeps each stem that ends with a new pair of answers, and tries it with random rounds.
+    /// Varies random stems, and tries each with a random round. A variation joins `stems` if its last two outcomes are
+    /// a new pair.
     pub(super) fn try_at_random(&mut self, stems: &mut Vec<RowWalk<'a>>, max_work: usize) -> Option<Hang> {
         let system = self.rule.system;
         stems.push(self.walk(&[]));
         let mut seen = BTreeSet::new();
         while self.has_budget(max_work) {
-            // One byte at a time, the rounds would end long before a window of 65,535 is used up.
+            // Fair commands get small and large inputs in turn. With one byte at a time, the rounds would end long
+            // before a window of 65,535 is used up.
             self.prefers_large_inputs = !self.prefers_large_inputs;
             self.inputs.keep_to(self.commands.iter().copied());
             let mut stem = self.inputs.random.choice(&*stems)?.clone();
@@ -148,7 +154,8 @@ impl<'a> HangSearch<'_, '_, 'a> {
             }
 
             let round = self.random_round(&stem);
-            // A fair command can be served by a step that changes only a field outside the cone.
+            // Sometimes all fields count, and not only those that influence the goal: a step that changes any field can
+            // satisfy fairness.
             let fields = if self.inputs.one_in(4) { system.entity(self.rule.entity).fields.len() } else { 0 };
             if stem.waits
                 && let Some(hang) = self.hang_after(&stem, round, &(0..fields).map(FieldId).collect())
@@ -180,7 +187,8 @@ impl<'a> HangSearch<'_, '_, 'a> {
         walk.steps
     }
 
-    /// Lists walks that have taken some part of a guard to its other value. A table hangs once it is full.
+    /// Lists long walks that have taken some part of a guard to its other value, such as one that fills a table. They
+    /// are not charged to the budget.
     pub(super) fn stems_at_limits(&mut self) -> Vec<RowWalk<'a>> {
         let work = self.work;
         let runs = self.runs.runs_to_guards();

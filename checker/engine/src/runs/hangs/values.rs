@@ -1,4 +1,8 @@
-//! The inputs with which a search for hangs tries a command.
+//! The inputs with which a command is tried in the search for a row that waits forever.
+//!
+//! A small type gives all its values, and a large one its boundary values. If no input of a complete list changes a
+//! row, the search takes the command to be disabled. So `is_complete` must be false whenever a value that matters is
+//! left out.
 
 use crate::rules::row_liveness::RowLiveness;
 use selvedge_spec::internal::operands;
@@ -8,11 +12,11 @@ use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::{Command, CommandId, Expr, Root, Slot, Step, System};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most inputs of a command that are listed.
+/// The maximum number of inputs of a command that are listed.
 const MAX_INPUTS: usize = 512;
 
 pub(super) struct Values {
-    /// The numbers that often hurt, the most promising first.
+    /// The boundary values, by ascending magnitude.
     numbers: Vec<i128>,
     /// The inputs of each fair command and timer.
     pub(super) of_fair: BTreeMap<CommandId, ListedInputs>,
@@ -21,7 +25,7 @@ pub(super) struct Values {
 /// Some inputs of a command. Their key is arbitrary.
 pub(super) struct ListedInputs {
     pub(super) inputs: Vec<Input>,
-    /// True if each other input changes a row as one of these does.
+    /// True if every input that is not listed has the same effect on a row as some listed one.
     pub(super) is_complete: bool,
 }
 
@@ -56,6 +60,7 @@ impl Values {
         all.filter(|number| (low..=high).contains(number) && seen.insert(*number)).collect()
     }
 
+    /// Lists combinations of values for the inputs of a command. An input that cannot affect the row gets one value.
     fn list_inputs(&self, system: &System, command: &Command) -> ListedInputs {
         let mut listed = ListedInputs { inputs: vec![Input(Vec::new())], is_complete: true };
         for (index, input) in command.inputs.iter().enumerate() {

@@ -1,4 +1,5 @@
-//! A run with one row, which knows whether that row waits.
+//! A *walk* is a run with one row. It tracks whether that row *waits*: it has met the premise of a liveness rule, and
+//! not yet the goal.
 
 use super::HangSearch;
 use crate::evidence::Setting;
@@ -46,7 +47,7 @@ pub(super) fn usable_commands(setting: &Setting<'_>, rule: RowLiveness<'_>) -> O
 }
 
 impl<'a> HangSearch<'_, '_, 'a> {
-    /// Returns the walk that takes those of some steps that change anything.
+    /// Takes some steps from the empty world, and leaves out those that change nothing.
     pub(super) fn walk(&mut self, steps: &[RunStep]) -> RowWalk<'a> {
         let mut walk =
             RowWalk { steps: Vec::new(), end: self.runs.setting.simulation(0), waits: false, last_cell: None };
@@ -65,6 +66,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
             if let Some(row) = walk.row() {
                 input.0[system.command(*id).key_input] = Some(row.key.clone());
             }
+            // Any other command may involve a second row, and no server sends inputs of several tenants.
             if !self.commands.contains(id) || has_several_tenants(system, *id, input) {
                 return false;
             }
