@@ -1,5 +1,7 @@
 //! A path that the system under check has executed, and the part of it that decides a rule.
 //!
+//! A *witness* is the world or the step at which a rule is broken, or has its example.
+//!
 //! A world is *settled* if no transaction is open in it. The graph also has the worlds between the commands of one
 //! transaction, so the witness of a declared rule about worlds counts only if a settled world confirms it.
 
@@ -36,7 +38,8 @@ impl ExecutedPath {
         self.worlds.len() > self.path.actions.len()
     }
 
-    /// Returns true if the premise of a rule has held. Only a constraint sees the worlds within a transaction.
+    /// Returns true if the premise of a rule has held. For a declared rule about worlds, that must be in a settled
+    /// world, unless the rule is a constraint on single rows, which also applies within a transaction.
     pub(super) fn exercises(&self, system: &System, rule: RuleId) -> bool {
         if self.graph.record(rule).exercised == 0 {
             return false;
@@ -61,7 +64,7 @@ impl ExecutedPath {
         witnesses.any(|witness| self.length_to(system, rule, witness).is_some())
     }
 
-    /// Returns the steps up to the witness of a rule; `None` if no other transaction can see it.
+    /// Returns the steps up to the witness of a rule, without the idle ones; `None` if no settled world confirms it.
     pub(super) fn steps_to(&self, system: &System, rule: RuleId, witness: Witness) -> Option<Vec<PathStep>> {
         let length = self.length_to(system, rule, witness)?;
         // A step that changes no row can still send or accept a message.

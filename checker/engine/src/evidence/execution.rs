@@ -2,6 +2,9 @@
 //!
 //! Searches, runs and the solver only propose paths. One is recorded for a rule after the system under check has
 //! executed it, and only if that execution decides the rule.
+//!
+//! A path *decides* a rule if it is a counterexample, or the example that a `reach` asks for. A run is first
+//! *simulated* on the interpreter, which skips its impossible steps and turns each delivery of a message into commands.
 
 use super::Evidence;
 use super::executed_path::{ExecutedPath, PlannedPath};
@@ -22,20 +25,21 @@ use selvedge_spec::ir::{CommandId, Rule, RuleBody, RuleKind, System};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The most worlds that are kept of one run.
+/// The maximum number of worlds that are kept of one run.
 const MAX_KEPT: usize = 64;
 
-/// The most steps that are tried to rid a long run of its detours.
+/// The maximum number of steps that are tried to rid a long run of its detours.
 const MAX_DETOUR_WORK: usize = 500_000;
 
-/// Each counts once more for this many rows and messages.
+/// A step counts once more against [`MAX_DETOUR_WORK`] for this many rows and messages.
 const SIZE_PER_STEP: usize = 8;
 
 /// The length of the path of a rule that has none. Every path is shorter.
 pub(super) const NO_PATH: usize = usize::MAX;
 
 impl Evidence<'_> {
-    /// Loads rows into the system under check, or only into the interpreter. Their world has the index 0.
+    /// Loads rows into the system under check if `uses_subject`, and else into the interpreter. Their world has the
+    /// index 0. If the system refuses the commands, that is also recorded as a violation of `wire_as_declared`.
     pub(crate) fn start(
         &mut self,
         system: &Arc<System>,
@@ -75,22 +79,22 @@ impl Evidence<'_> {
         Ok((lockstep, world))
     }
 
-    /// Executes a path on the system under check. If it decides the rule, records it and returns true. `issued` is the
-    /// number of commands after which the last one is issued, if that is late.
+    /// Executes a path on the system under check. If it decides the rule, records it and returns true. With
+    /// `issued_after`, the last command is sent after that many others, and stays in flight until the end.
     pub(crate) fn replay(
         &mut self,
         rule: RuleId,
         first: &World,
         commands: &[(CommandId, Input)],
-        issued: Option<usize>,
+        issued_after: Option<usize>,
     ) -> bool {
         let mut actions = Vec::new();
         for index in 0..commands.len() {
             let last = commands.len() - 1;
-            if issued == Some(index) {
+            if issued_after == Some(index) {
                 actions.push(Action::send(CommandIndex::new(last), Delivery::Issued));
             }
-            let way = if issued.is_some() && index == last { Delivery::Late(0) } else { Delivery::AtOnce };
+            let way = if issued_after.is_some() && index == last { Delivery::Late(0) } else { Delivery::AtOnce };
             actions.push(Action::send(CommandIndex::new(index), way));
         }
 
@@ -121,7 +125,8 @@ impl Evidence<'_> {
         true
     }
 
-    /// Lets steps refer to the places that their commands get when they are appended to those of the earlier paths.
+    /// Shifts the command indices of some steps past `self.commands`. The caller then appends the steps' commands
+    /// there.
     pub(super) fn with_kept_commands(&self, mut steps: Vec<PathStep>) -> Vec<PathStep> {
         for step in &mut steps {
             let command = CommandIndex::new(self.commands.len() + step.act.command_index().get());
@@ -175,8 +180,8 @@ impl Evidence<'_> {
         self.execute(&start.world, path)
     }
 
-    /// Executes a run on the system under check, and records everything that it shows. `origin` is the grounds for a
-    /// rule that it decides.
+    /// Executes a run on the system under check, and records everything that it shows. For a rule that it decides, the
+    /// report prints `origin` as the source of the path.
     pub(crate) fn follow(&mut self, mut run: Run, origin: &'static str) {
         run.steps.truncate(self.setting.max_depth());
         let Some(executed) = self.execute_run(&run) else { return };
@@ -195,7 +200,7 @@ impl Evidence<'_> {
     }
 
     /// Executes some steps from a world that is known to be reachable, and adds them to the coverage. Returns the rules
-    /// without a path that they decide. Those need the whole run.
+    /// that they newly decide, but records no path: for that, the caller has to [follow](Self::follow) the whole run.
     pub(crate) fn follow_after(&mut self, start: &Simulation<'_>, steps: &[RunStep]) -> Vec<RuleId> {
         let Some(executed) = self.execute_after(start, steps) else { return Vec::new() };
         self.add_coverage(&executed);
@@ -225,6 +230,7 @@ impl Evidence<'_> {
 
         self.found.cells.extend(&graph.cells);
         if executed.is_complete() {
+            // The simulation also has the answers that were rolled back.
             self.found.cells.extend(&executed.path.cells);
         }
         self.found.moves.extend(&graph.moves);

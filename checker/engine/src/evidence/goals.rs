@@ -1,4 +1,8 @@
 //! The goals of runs and of the solver: the coverage, examples and counterexamples that the searches have not found.
+//!
+//! A *cell* is an outcome of a command in one state of its row. An *example* is a path to a cell, to the premise of a
+//! rule, or to the condition of a `reach` or `hazard`. A rule is *open* while it has neither a proof nor a
+//! counterexample. Goals only direct the effort: leaving one out cannot make a rule pass.
 
 use super::Evidence;
 use crate::rules::row_liveness::RowLiveness;
@@ -19,7 +23,7 @@ pub(crate) enum PathGoal {
     Move(EntityId, MoveId),
     /// The premise of the declared rule with this index holds.
     Premise(usize),
-    /// That rule is broken, or has the example that it asks for.
+    /// The declared rule with this index is broken, or has the example that it asks for.
     Decision(usize),
 }
 
@@ -36,13 +40,15 @@ impl<'a> Evidence<'a> {
         self.accepts_path(rule) && !self.rules[rule.0].is_proof()
     }
 
-    /// Returns true if examples are left to the bound, which has the user's own values. With time or messages, a search
-    /// within it can take far longer than the runs and the solver.
+    /// Returns true if runs and the solver need not seek examples, because a declared bound supplies them.
     fn leaves_examples_to_bound(&self) -> bool {
         if self.adds_to_bounds {
-            // The worlds on the way to them help to decide an open rule, and a bound must not take that help away.
+            // The bounds have been searched. Examples are still sought if the bounds have missed some, or while a rule
+            // is open, because the worlds on the way to them help to decide it.
             return !self.bounds_lack_examples && !self.has_open_rule();
         }
+        // The bound has the user's own values. But with time or messages (no `has_searches`), its search can take far
+        // longer than the runs and the solver.
         self.setting.bound.is_some() && self.has_searches
     }
 
@@ -56,6 +62,7 @@ impl<'a> Evidence<'a> {
         let system = self.setting.system;
         let mut goals = Vec::new();
         let is_wanted = self.seeks_coverage || self.has_open_rule();
+        // All rules about coverage share the goals of `every_outcome_reached`.
         if !is_wanted || self.leaves_examples_to_bound() || !self.needs_path(Builtin::EveryOutcomeReached.into()) {
             return goals;
         }

@@ -1,4 +1,4 @@
-//! The paths of a liveness rule about one row: the example of its premise, and its counterexample with the words for it.
+//! Records the paths of a liveness rule about one row: a run to its premise, and a *hang*, which is its counterexample.
 
 use super::Evidence;
 use crate::rules::row_liveness::RowLiveness;
@@ -24,7 +24,8 @@ pub(crate) struct Hang {
 pub(crate) enum HangEnd {
     /// The steps after the stem lead back to the same row.
     Cycle,
-    /// They do so apart from these fields, on which neither they nor the fair commands depend.
+    /// The steps after the stem lead back to the same row apart from these fields, which neither those steps nor the
+    /// fair commands depend on.
     CycleApartFrom(BTreeSet<FieldId>),
     /// The row is among waiting rows in these states, which no fair command and no timer leaves.
     Trap(BTreeSet<StateId>),
@@ -38,7 +39,7 @@ impl<'a> Evidence<'a> {
         rules
     }
 
-    /// Keeps the beginning of an executed run for each of those premises that it reaches.
+    /// Keeps the prefix of an executed run up to each premise that no earlier run has reached.
     pub(super) fn keep_runs_to_premises(&mut self, run: &Run) {
         for rule in self.liveness_without_premise() {
             if let Some(beginning) = self.setting.up_to(run, &[rule.premise_of_some_row()]) {

@@ -1,33 +1,34 @@
-//! Uses the entries of a proof file, and collects new ones.
+//! Reads the entries of a proof file, and reports those that are of no use.
 //!
-//! Nothing in the file is trusted. Its invariants are further claims of the induction, and its paths are further runs.
+//! The file has *lemmas* (invariants that the user has written), inferred invariants, *ranks* (the measures that fall
+//! until a liveness rule is met) and paths. Nothing in it is trusted. The induction proves its invariants and ranks
+//! again, and its paths are further runs. So an entry that cannot be read is left out with a note.
 
-use super::executed_path::ExecutedPath;
 use super::goals::PathGoal;
 use super::proof_file::{Numbered, ProofFile};
 use super::{Evidence, interpreter, with_evidence};
 use crate::declaration::Declaration;
 use crate::options::Options;
 use crate::report::internal::{lemma_parser, proof_path};
-use crate::rules::{Kind, RuleId};
+use crate::rules::RuleId;
 use crate::simulation::tenants::has_several_tenants;
 use crate::simulation::{Run, RunStep};
-use selvedge_spec::internal::{not, searched_condition};
+use selvedge_spec::internal::not;
 use selvedge_spec::interpret::{Scope, wire};
-use selvedge_spec::ir::{EntityId, Expr, Rule, RuleKind};
+use selvedge_spec::ir::{Expr, Rule, RuleKind};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most problems of the file that get a note each.
+/// The maximum number of problems of the file that get a note each.
 const MAX_NOTES: usize = 5;
 
-/// The most steps of a path that is kept. A longer one repeats a command, and is soon found again.
-const MAX_STEPS: usize = 1_000;
+/// The maximum number of steps of a path that is kept. A longer one repeats a command, and is soon found again.
+pub(super) const MAX_STEPS: usize = 1_000;
 
 #[derive(Default)]
 pub(crate) struct KeptProofs {
     pub(crate) invariants: Vec<KeptInvariant>,
     pub(crate) paths: Vec<Run>,
-    /// The line and the measures of the rank for the declared rule with an index.
+    /// The line and the measures of each rank, by the index of its rule.
     ranks: BTreeMap<usize, Numbered<Vec<String>>>,
     problems: Vec<Numbered<String>>,
     /// True once the induction has tried the invariants.
@@ -38,9 +39,10 @@ pub(crate) struct KeptProofs {
     last_number: usize,
     /// The conditions of the inferred invariants that are proved, old and new.
     pub(crate) inferred: Vec<String>,
-    /// The runs that were the first to reach something.
-    firsts: Vec<(Run, BTreeSet<PathGoal>)>,
-    reached: BTreeSet<PathGoal>,
+    /// The executed runs that were the first to reach some goals, with these goals.
+    pub(super) firsts: Vec<(Run, BTreeSet<PathGoal>)>,
+    /// The goals that executed runs have reached.
+    pub(super) reached: BTreeSet<PathGoal>,
 }
 
 pub(crate) struct KeptInvariant {
@@ -50,6 +52,7 @@ pub(crate) struct KeptInvariant {
     pub(crate) condition: Expr,
     /// True if the user has written it.
     pub(crate) is_lemma: bool,
+    /// False until the induction has proved the invariant in this check.
     pub(crate) is_proved: bool,
     /// The reason why the induction does not prove it.
     pub(crate) obstacle: Option<String>,
@@ -184,6 +187,7 @@ impl Evidence<'_> {
         Ok(())
     }
 
+    /// Returns the next name `inferred_N` that no rule has.
     pub(crate) fn name_for_invariant(&mut self) -> String {
         loop {
             self.kept.last_number += 1;
@@ -237,104 +241,5 @@ impl Evidence<'_> {
         let first = self.setting.first.iter().map(|world| (world, system.clock_start));
         let mut worlds = first.chain(self.seen_worlds.iter().map(|(world, now)| (&**world, *now)));
         worlds.any(|(world, now)| Scope::world(system, world).at(now).holds(condition).ok() == Some(false))
-    }
-
-    /// Remembers a run that is the first to reach something.
-    pub(super) fn keep_if_new(&mut self, run: &Run, executed: &ExecutedPath) {
-        let mut new = self.reached_by(executed);
-        new.retain(|goal| self.kept.reached.insert(*goal));
-        if !new.is_empty() && run.steps.len() <= MAX_STEPS {
-            self.kept.firsts.push((run.clone(), new));
-        }
-    }
-
-    fn reached_by(&self, executed: &ExecutedPath) -> BTreeSet<PathGoal> {
-        let system = self.setting.system;
-        let mut goals: BTreeSet<_> = executed.path.cells.iter().map(|cell| PathGoal::Cell(*cell)).collect();
-        goals.extend(executed.graph.moves.iter().map(|(entity, taken)| PathGoal::Move(EntityId(*entity), *taken)));
-
-        for (index, rule) in system.rules.iter().enumerate().filter(|(_, rule)| searched_condition(rule).is_some()) {
-            let id = RuleId::declared(index);
-            if Kind::from(rule.kind).is_search() {
-                if executed.decides(system, id) {
-                    goals.insert(PathGoal::Decision(index));
-                }
-            } else if executed.exercises(system, id) {
-                goals.insert(PathGoal::Premise(index));
-            }
-        }
-        goals
-    }
-
-    /// Returns the entries that the proof file should have after this check.
-    pub(crate) fn entries_to_keep(&mut self) -> Vec<String> {
-        let mut entries = Vec::new();
-        if self.kept.is_cut_short
-            && let Ok(old) = ProofFile::of(self.setting.declaration)
-        {
-            entries = old.written;
-        }
-        entries.extend(self.kept.inferred.iter().map(|condition| format!("inferred: {condition};")));
-        for (index, rule) in self.setting.system.rules.iter().enumerate() {
-            if let Some(rank) = &self.rules[RuleId::declared(index).0].rank {
-                let measures: String = rank.iter().map(|measure| format!(", {measure}")).collect();
-                entries.push(format!("rank {}: state{measures};", rule.name));
-            }
-        }
-
-        // A late run has often passed through what the early ones reached.
-        let mut covered = BTreeSet::new();
-        let mut paths = Vec::new();
-        for (run, new) in std::mem::take(&mut self.kept.firsts).into_iter().rev() {
-            let wanted = &new - &covered;
-            let Some(last) = wanted.last() else { continue };
-
-            let reached = |evidence: &mut Self, run: &Run| {
-                evidence.execute_run(run).map(|it| evidence.reached_by(&it)).unwrap_or_default()
-            };
-            let run = run.shortened(|shorter| {
-                self.stop().is_none() && self.has_cells(shorter, &wanted) && reached(self, shorter).is_superset(&wanted)
-            });
-            covered.extend(reached(self, &run));
-            paths.push(self.path_entry(&run, *last));
-        }
-        entries.extend(paths.into_iter().rev());
-        entries
-    }
-
-    /// Returns true if a run reaches the cells among some goals. That needs only the interpreter.
-    fn has_cells(&self, run: &Run, goals: &BTreeSet<PathGoal>) -> bool {
-        let mut simulation = self.setting.simulation(run.first);
-        let cells: Vec<_> =
-            run.steps.iter().filter_map(|step| simulation.take(step)).flat_map(|taken| taken.cells).collect();
-        goals.iter().all(|goal| match goal {
-            PathGoal::Cell(cell) => cells.contains(cell),
-            _ => true,
-        })
-    }
-
-    fn path_entry(&self, run: &Run, goal: PathGoal) -> String {
-        let system = self.setting.system;
-        let mut lines = vec![match goal {
-            PathGoal::Outcome(id, outcome) | PathGoal::Cell((id, _, outcome)) => {
-                format!("path: to {}.{}", system.command(id).name, system.command(id).outcome(outcome).name)
-            }
-            PathGoal::Move(id, taken) => {
-                format!("path: to {}.{}", system.entity(id).name, system.entity(id).move_(taken).name)
-            }
-            PathGoal::Premise(rule) | PathGoal::Decision(rule) => format!("path: for {}", system.rules[rule].name),
-        }];
-
-        if run.first > 0 {
-            lines.push(format!("from {}", run.first));
-        }
-        lines.extend(run.steps.iter().map(|step| match step {
-            RunStep::Wait(time) => format!("wait {time}"),
-            RunStep::Command(id, input) => {
-                let name = system.command(*id).name.as_str();
-                format!("{name} {}", wire::encode_command(system, *id, input)[name])
-            }
-        }));
-        lines.join("\n    ")
     }
 }

@@ -10,6 +10,7 @@
 //! | cell | a command, the state of the row that it addresses (or none), and the outcome that answers |
 //! | basis | the addressed row as it was when a late command was issued |
 //! | open rule | a safety rule that needs a verdict, and has neither a proof nor a counterexample |
+//! | search | here a search of arrangements (`cutoff`): a few rows, with one world for each order of their values |
 //!
 //! | modules | job |
 //! |---|---|
@@ -17,7 +18,7 @@
 //! | `selection`, `goals` | the rules that are asked for, and the paths that are still missing |
 //! | `rule` | what is known about one rule |
 //! | `execution`, `executed_path`, `hang` | execute a proposed path, and record what it shows |
-//! | `proof_file`, `kept` | read and write the lemmas, invariants and paths that are kept between checks |
+//! | `proof_file`, `kept`, `new_entries` | read and write the lemmas, invariants and paths that are kept between checks |
 //! | `verdicts`, `summary`, `notes` | the scope of each verdict, and the report |
 //!
 //! `docs/internals/soundness.md` lists the assumptions of the proofs.
@@ -27,6 +28,7 @@ mod execution;
 mod goals;
 mod hang;
 mod kept;
+mod new_entries;
 mod notes;
 mod proof_file;
 mod rule;
@@ -73,15 +75,17 @@ pub(crate) struct Evidence<'a> {
     subject: &'static str,
 
     /// True if the declared bounds have been searched, so that only proofs and counterexamples are of interest.
+    /// [`Self::add_to`] sets it before any method runs.
     pub(crate) adds_to_bounds: bool,
-    /// True if they have missed an outcome or a premise, so that examples are of interest too.
+    /// True if the declared bounds have missed an outcome or a premise, so that examples are of interest too.
     bounds_lack_examples: bool,
+    /// False if [`Self::select`] has left out all rules about coverage.
     seeks_coverage: bool,
-    /// The rules whose violation ends the check, if it consists only of runs.
+    /// The rules whose violation ends the check; `None` unless [`Self::seek_only`] was called.
     sought: Option<Vec<RuleId>>,
     /// False if the caller takes only the results of the induction.
     pub(crate) has_report: bool,
-    /// False with time, messages or `reads`, which arrangements do not cover.
+    /// False with time, messages or `reads`, which arrangements do not cover, and if the caller asks only for runs.
     pub(crate) has_searches: bool,
     /// The reason why random runs test the built-in rules, if no search does.
     pub(crate) reason_for_runs: Option<&'static str>,
@@ -94,7 +98,7 @@ pub(crate) struct Evidence<'a> {
     commands: Vec<(CommandId, Input)>,
     /// Some of the worlds that executed runs have reached, each with an instant at which it existed.
     pub(crate) seen_worlds: Vec<(Arc<World>, i64)>,
-    /// For the liveness rule about one row with an index, the first run that has ended in its premise.
+    /// The first run to the premise of each liveness rule about one row, by the index of the rule.
     pub(crate) runs_to_premises: BTreeMap<usize, Run>,
     /// The number of random runs.
     pub(crate) run_count: usize,
@@ -104,7 +108,7 @@ pub(crate) struct Evidence<'a> {
     bounded: Option<Report>,
     /// The rules over steps that an outcome which they skip would break, each with that outcome.
     pub(crate) false_where_skipped: BTreeMap<String, String>,
-    /// The most rows that the proofs assume of some entities, so that sums over them are exact.
+    /// The maximum number of rows that the proofs assume of some entities, so that sums over them are exact.
     pub(crate) row_limits: BTreeMap<EntityId, u128>,
     /// The remark that there is no solver, if a method has asked for it.
     missing_solver: Option<String>,
@@ -175,7 +179,7 @@ impl<'a> Evidence<'a> {
         self.fails_fast_within(NO_PATH - 1)
     }
 
-    /// Returns true if that violation has at most this many steps.
+    /// Returns true if the check is to end at the first violation, and has one of at most this many steps.
     pub(crate) fn fails_fast_within(&self, steps: usize) -> bool {
         let is_broken = |id: RuleId| {
             let seeks_example = self.setting.declared_rule(id).is_some_and(|rule| Kind::from(rule.kind).is_search());

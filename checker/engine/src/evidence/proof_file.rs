@@ -1,6 +1,16 @@
 //! The text of a proof file: the user's lemmas, and the invariants and paths that a check has written.
 //!
 //! The format is made of lines, so that a damaged one costs only its own entry.
+//!
+//! ```text
+//! always covered: CONDITION;     a lemma of the user's, which may span lines
+//! proved: shipped_is_charged;    this entry and the following ones are written by a check
+//! rank finishes: state, MEASURE;
+//! inferred: CONDITION;
+//! path: to Pay.paid
+//!     wait 5
+//!     Pay {"id":1}
+//! ```
 
 use crate::declaration::Declaration;
 use crate::report::internal::{proof_text, with_proof_text};
@@ -56,50 +66,60 @@ impl ProofFile {
         for (number, line) in (1..).zip(text.trim_start_matches('\u{feff}').lines()) {
             let code = without_comment(line).trim();
             let word = code.split([' ', '\t', ':']).next().unwrap_or_default();
-            let mut is_own = false;
 
             if line.trim_end() == "=======" || MERGE_MARKS.iter().any(|mark| line.starts_with(mark)) {
                 file.problems.push((number, "this is a mark of an unfinished merge".to_owned()));
-            } else if code.starts_with("inferred:") {
-                file.claims.push((number, code.to_owned()));
-                file.written.push(code.to_owned());
-                open = OpenEntry::None;
-            } else if let Some(name) = code.strip_prefix("proved:") {
-                file.proved.push(name.trim_end_matches(';').trim().to_owned());
-                file.written.push(code.to_owned());
-                open = OpenEntry::None;
-            } else if word == "rank" && open != OpenEntry::Lemma && code.contains(':') && !code.contains('{') {
-                file.ranks.push((number, code[word.len()..].to_owned()));
-                file.written.push(code.to_owned());
-                open = OpenEntry::None;
-            } else if code.starts_with("path:") {
-                file.paths.push(Vec::new());
-                file.written.push(code.to_owned());
-                open = OpenEntry::Path;
-            } else if open == OpenEntry::Path
-                && is_step(word, code)
-                && let (Some(path), Some(entry)) = (file.paths.last_mut(), file.written.last_mut())
-            {
-                path.push((number, code.to_owned()));
-                *entry += &format!("\n    {code}");
-            } else {
-                is_own = !HEADER.contains(&line.trim()) && !line.trim().starts_with(ANY_HEADER);
-            }
-
-            if is_own {
+                file.keep_comment(line, code);
+            } else if let Some(next) = file.add_to_written(number, code, word, &open) {
+                open = next;
+                file.keep_comment(line, code);
+            } else if !HEADER.contains(&line.trim()) && !line.trim().starts_with(ANY_HEADER) {
                 file.own.push(line.trim_end().to_owned());
                 if !code.is_empty() {
                     open = file.add_to_lemmas(number, code, word, &open);
                 }
-            } else if !code.is_empty()
-                && let comment = &line[without_comment(line).len()..]
-                && !comment.is_empty()
-            {
-                // The entry may be gone after the next check, and the user's remark must not go with it.
-                file.own.push(format!("{} (on `{code}`)", comment.trim_end()));
             }
         }
         file
+    }
+
+    /// Adds a line that a check has written, and returns the entry that is open after it; `None` for any other line.
+    fn add_to_written(&mut self, number: usize, code: &str, word: &str, open: &OpenEntry) -> Option<OpenEntry> {
+        // `rank` can also be a name within a lemma, or the command of a step.
+        let is_rank = word == "rank" && *open != OpenEntry::Lemma && code.contains(':') && !code.contains('{');
+
+        let next = if code.starts_with("inferred:") {
+            self.claims.push((number, code.to_owned()));
+            OpenEntry::None
+        } else if let Some(name) = code.strip_prefix("proved:") {
+            self.proved.push(name.trim_end_matches(';').trim().to_owned());
+            OpenEntry::None
+        } else if is_rank {
+            self.ranks.push((number, code[word.len()..].to_owned()));
+            OpenEntry::None
+        } else if code.starts_with("path:") {
+            self.paths.push(Vec::new());
+            OpenEntry::Path
+        } else if *open == OpenEntry::Path
+            && is_step(word, code)
+            && let (Some(path), Some(entry)) = (self.paths.last_mut(), self.written.last_mut())
+        {
+            path.push((number, code.to_owned()));
+            *entry += &format!("\n    {code}");
+            return Some(OpenEntry::Path);
+        } else {
+            return None;
+        };
+        self.written.push(code.to_owned());
+        Some(next)
+    }
+
+    /// Moves the comment after an entry to the user's lines, because the entry may be gone after the next check.
+    fn keep_comment(&mut self, line: &str, code: &str) {
+        let comment = &line[without_comment(line).len()..];
+        if !code.is_empty() && !comment.is_empty() {
+            self.own.push(format!("{} (on `{code}`)", comment.trim_end()));
+        }
     }
 
     /// Begins or continues a lemma with a line of the user's, whose first word is `word`.

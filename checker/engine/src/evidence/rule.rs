@@ -9,9 +9,10 @@ use crate::report::RuleReport;
 pub(crate) struct RuleEvidence {
     /// The descriptions of the searches, or of the induction. A search that was cut has an obstacle too.
     pub(crate) grounds: Vec<String>,
-    /// The reasons why these are no proof.
+    /// The reasons why the grounds are no proof.
     pub(crate) obstacles: Vec<String>,
-    /// The same if a search had too few values of a type. Unlike the others, it can leave the rule holding.
+    /// The reason why they are no proof if a search had too few values of a type. Unlike an obstacle, it lets the rule
+    /// pass for the values tried, unless the user demands proofs.
     pub(crate) too_few_values: Option<String>,
     /// The reason why not even the smallest search was complete.
     pub(crate) stop: Option<String>,
@@ -23,7 +24,7 @@ pub(crate) struct RuleEvidence {
     pub(crate) failed_induction: Option<String>,
     /// True if the inference for the rule has reached a budget.
     pub(crate) is_inference_cut: bool,
-    /// The steps of the shortest run that would decide the rule, but is too long to be executed.
+    /// The length of the shortest run that would decide the rule, but is too long to be executed.
     pub(crate) overlong_run: Option<u128>,
     /// The origin of the rule's path, unless a search found it.
     pub(crate) path_origin: Option<&'static str>,
@@ -38,7 +39,7 @@ impl RuleEvidence {
         self.covers_known_values() && self.too_few_values.is_none()
     }
 
-    /// Returns true if the grounds are a proof for the values that the maker has.
+    /// Returns true if the grounds are a proof, at least for the values that the checker can make up.
     pub(super) fn covers_known_values(&self) -> bool {
         !self.grounds.is_empty() && self.obstacles.is_empty() && self.stop.is_none()
     }

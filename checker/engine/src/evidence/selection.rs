@@ -7,12 +7,12 @@ use crate::report::{Extent, Report, RuleReport};
 use crate::rules::{Builtin, Kind, RuleId, RuleRef, rules_of};
 use crate::verdict::Verdict;
 
-/// The built-in rules that share the goals of the first.
+/// The built-in rules about coverage.
 const COVERAGE: [Builtin; 4] =
     [Builtin::EveryOutcomeReached, Builtin::EveryMoveReached, Builtin::EveryStateReached, Builtin::EveryCellReached];
 
 impl Evidence<'_> {
-    /// Records the obstacles that are known before any method runs.
+    /// Reads the proof file, and records the reasons that are known in advance why searches cannot prove some rules.
     pub(crate) fn prepare(&mut self) -> Result<(), CommandError> {
         let subject = (self.setting.make)(&self.setting.declaration.system, &[]).map_err(CommandError::usage)?;
         self.subject = subject.describe();
@@ -47,7 +47,8 @@ impl Evidence<'_> {
             || rules.iter().any(|rule| rule.kind == Kind::Reach && is_selected(&rule.name));
     }
 
-    /// Spends no work on what is refuted or proved for all bounds, and on the rules that are left to them.
+    /// Makes this check a supplement to `known`, the report on the declared bounds. It skips the rules that are already
+    /// violated or proved, and those that are left to the bounds, unless a rule still lacks its example.
     pub(crate) fn add_to(&mut self, known: &Report) {
         self.adds_to_bounds = true;
         self.bounds_lack_examples =
@@ -65,6 +66,7 @@ impl Evidence<'_> {
             }
 
             let is_violated = known.rules.iter().any(|it| it.name == info.name && it.verdict == Verdict::Violated);
+            // A report on the bound "none" is a single proof, which covers only the first rows that it assumes.
             let is_proved = info.kind != Kind::Builtin
                 && known.scope(&info.name).is_some_and(|it| it.extent == Extent::Unbounded)
                 && known.bound != "none";

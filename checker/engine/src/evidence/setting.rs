@@ -40,11 +40,13 @@ pub(crate) struct Setting<'a> {
     pub(crate) make: MakeSubject<'a>,
     /// The bound whose first rows, delays and skews the check assumes.
     pub(crate) bound: Option<&'a Bound>,
-    /// The places of the system about which proofs reason: the declared one with the logs of its messages.
+    /// The keys, fields and inputs of the system about which proofs reason: the declared one with the logs of its
+    /// messages.
     pub(crate) places: &'a ValuePlaces<'a>,
     pub(crate) logs: &'a MessageLogs,
     /// The worlds in which runs start.
     pub(crate) first: &'a [World],
+    /// The outcomes, moves and states that the coverage has to reach.
     pub(crate) demands: Demands<'a>,
     pub(crate) started: Instant,
     /// True if the declaration has sets or operations on lists. Random runs then take the place of most searches.
@@ -108,7 +110,7 @@ impl<'a> Setting<'a> {
         }
     }
 
-    /// Returns the beginning of a run in which some conditions hold one after another.
+    /// Returns the shortest prefix of a run in which the conditions of `stages` hold one after another.
     pub(crate) fn up_to(&self, run: &Run, stages: &[Expr]) -> Option<Run> {
         let mut simulation = self.simulation(run.first);
         let mut open = stages;
@@ -133,7 +135,7 @@ impl<'a> Setting<'a> {
         }
     }
 
-    /// Returns the most steps that the limits allow a path.
+    /// Returns the maximum number of steps that the limits allow a path.
     pub(crate) fn max_depth(&self) -> usize {
         self.options.limits.depth.map_or(usize::MAX, |depth| depth as usize)
     }
@@ -165,7 +167,7 @@ impl<'a> Setting<'a> {
         simulation
     }
 
-    /// Returns, for each entity, the most rows in a first world.
+    /// Returns, for each entity, the maximum number of rows in a first world.
     pub(crate) fn first_row_counts(&self) -> Vec<usize> {
         let mut counts = vec![0; self.places.entities.len()];
         for world in self.first {

@@ -9,6 +9,24 @@ use crate::rules::{Kind, RuleId, rules_of};
 use crate::support::numbers::plural;
 use crate::verdict::Verdict;
 
+/// The number of proofs among some safety rules.
+#[derive(Default)]
+struct ProvedShare {
+    proved: usize,
+    total: usize,
+}
+
+impl ProvedShare {
+    fn count(&mut self, is_proved: bool) {
+        self.proved += usize::from(is_proved);
+        self.total += 1;
+    }
+
+    fn text(&self) -> String {
+        format!("{} of {}", self.proved, self.total)
+    }
+}
+
 impl Evidence<'_> {
     /// Names the limit that left a rule undecided, or else the undecided rules.
     pub(crate) fn incomplete(&self, report: &Report) -> Option<String> {
@@ -34,29 +52,29 @@ impl Evidence<'_> {
 
     /// Counts the proofs among all safety rules, also those that name bounds.
     pub(super) fn summary(&self, report: &Report) -> String {
-        // For each safety rule, true if it is proved.
-        let mut declared = Vec::new();
-        let mut builtin = Vec::new();
+        let mut declared = ProvedShare::default();
+        let mut builtin = ProvedShare::default();
         for (index, info) in rules_of(self.setting.places.system).iter().enumerate() {
             let rule = report.rules.iter().find(|rule| rule.name == info.name);
             let is_proved = rule.is_some_and(|rule| rule.verdict == Verdict::Holds)
                 && report.scope(&info.name).is_some_and(|scope| scope.extent == Extent::Unbounded);
             match info.kind {
-                Kind::Always | Kind::Never => declared.push(is_proved),
-                Kind::Builtin if rule.is_some() && self.is_safety_rule(RuleId(index)) => builtin.push(is_proved),
+                Kind::Always | Kind::Never => declared.count(is_proved),
+                Kind::Builtin if rule.is_some() && self.is_safety_rule(RuleId(index)) => builtin.count(is_proved),
                 _ => {}
             }
         }
 
-        let share = |rules: &[bool]| format!("{} of {}", rules.iter().filter(|it| **it).count(), rules.len());
-        let all = [&declared[..], &builtin].concat();
-        let has_builtin_proof = self.has_searches && builtin.contains(&true);
-        let rules = if !self.has_searches && declared.is_empty() {
+        let total = declared.total + builtin.total;
+        let is_all_proved = total > 0 && declared.proved + builtin.proved == total;
+        // The sentence leaves the built-in rules out unless a search has proved some.
+        let has_builtin_proof = self.has_searches && builtin.proved > 0;
+        let rules = if !self.has_searches && declared.total == 0 {
             return "The declaration has no safety rule.".to_owned();
-        } else if !declared.is_empty() && !has_builtin_proof {
-            format!("{} declared safety rules are proved", share(&declared))
-        } else if all.contains(&false) || all.is_empty() || self.rules.iter().any(|it| it.is_skipped) {
-            format!("{} declared safety rules and {} built-in ones are proved", share(&declared), share(&builtin))
+        } else if declared.total > 0 && !has_builtin_proof {
+            format!("{} declared safety rules are proved", declared.text())
+        } else if !is_all_proved || self.rules.iter().any(|it| it.is_skipped) {
+            format!("{} declared safety rules and {} built-in ones are proved", declared.text(), builtin.text())
         } else {
             "Every safety rule holds".to_owned()
         };
@@ -71,7 +89,7 @@ impl Evidence<'_> {
         format!("{rules} for every value and any number of rows{start}.")
     }
 
-    /// Says how far the liveness rules reach that hold, in sentences that follow the summary.
+    /// Says how many liveness rules are proved, and whether others hold only within a derived bound.
     pub(super) fn summary_of_liveness(&self, report: &Report) -> String {
         let holding =
             report.rules.iter().filter(|rule| rule.kind == Kind::Eventually && rule.verdict == Verdict::Holds);

@@ -1,6 +1,7 @@
 //! Gives each rule its verdict and its scope.
 //!
-//! The *scope* says how far a verdict reaches: to every world, a bound, an example, or only what was tried.
+//! The *scope* says how far a verdict reaches: to every world, a bound, an example, or only what was tried. A *search*
+//! is here one without a bound (`cutoff`), and the *grounds* of a rule describe the methods that have covered it.
 //!
 //! 1. `searched_report` judges each rule as if the searches had covered everything.
 //! 2. `scope` withdraws the verdicts that the evidence does not carry. Only a proof gets [`Extent::Unbounded`].
@@ -11,7 +12,7 @@ use super::{Evidence, RuleEvidence};
 use crate::entity_reads::fixed_entity;
 use crate::report::internal::{Omissions, judged};
 use crate::report::{CheckRun, Extent, FoundHazard, Report, RuleReport, VerdictScope};
-use crate::rules::{Builtin, Kind, RuleId, RuleRef, TimerRule, rules_of};
+use crate::rules::{Builtin, Kind, RuleId, RuleInfo, RuleRef, TimerRule, rules_of};
 use crate::support::numbers::plural;
 use crate::verdict::Verdict;
 use selvedge_spec::internal::searched_condition;
@@ -33,7 +34,7 @@ enum RuleForm {
     Safety,
     /// An example, or a proof that there is none.
     Reachability,
-    /// The rank or the hang that a liveness rule has.
+    /// For a liveness rule, a ranking function or a fair run that waits forever.
     Progress,
     /// A check within a bound, for this reason.
     Bounded(&'static str),
@@ -45,13 +46,13 @@ impl Evidence<'_> {
         self.form(rule) == RuleForm::Safety
     }
 
-    /// Returns true if a declared rule claims safety beyond all bounds, and no path breaks it.
+    /// Returns true if the declared rule at `index` claims safety beyond all bounds, and no path breaks it.
     pub(crate) fn is_unbroken(&self, index: usize) -> bool {
         let rule = RuleId::declared(index);
         self.is_safety_rule(rule) && !self.has_path(rule)
     }
 
-    /// Returns true if such a rule needs a proof, and has none yet.
+    /// Returns true if a declared safety rule is selected, and has neither a proof nor a counterexample.
     pub(crate) fn is_open(&self, index: usize) -> bool {
         let evidence = &self.rules[RuleId::declared(index).0];
         self.is_unbroken(index) && !evidence.is_proof() && !evidence.is_skipped
@@ -102,7 +103,8 @@ impl Evidence<'_> {
         }
     }
 
-    /// Brings the evidence up to date for the rules that share that of others, or have that of the runs.
+    /// Completes the evidence before it is read. The built-in rules get the random runs as their grounds if no search
+    /// has tested them, and the declared rules about coverage get the evidence of `every_outcome_reached`.
     fn share_evidence(&mut self) {
         let system = self.setting.system;
         if self.reason_for_runs.is_some() && (self.run_count > 0 || self.runs_stop.is_some()) {
@@ -123,11 +125,35 @@ impl Evidence<'_> {
         }
     }
 
-    /// Returns the verdict that a rule has without a bound, if it applies, and its scope.
+    /// Returns the result of a rule without a bound, and its scope. The result is `None` if the rule does not apply.
     fn verdict(&self, id: RuleId, name: &str, searched: &[RuleReport]) -> (Option<RuleReport>, VerdictScope) {
         let adopted = self.rules[id.0].adopted.as_ref();
         let mut rule = adopted.or_else(|| searched.iter().find(|rule| rule.name == name)).cloned();
         let scope = self.scope(id, rule.as_mut());
+        (rule, scope)
+    }
+
+    /// Returns the result and the scope of a rule, from the check within a bound where that says more.
+    fn verdict_with_bound(
+        &self,
+        id: RuleId,
+        info: &RuleInfo,
+        searched: &[RuleReport],
+    ) -> (Option<RuleReport>, VerdictScope) {
+        let (mut rule, mut scope) = self.verdict(id, &info.name, searched);
+        if self.rules[id.0].is_skipped && !self.has_path(id) {
+            rule = None;
+        }
+
+        if let Some(bounded) = &self.bounded
+            && self.needs_bound(id, rule.as_ref(), &scope)
+        {
+            let within = bounded.rules.iter().find(|rule| rule.name == info.name).cloned();
+            // A search that ended early has not shown that a built-in rule has no instance.
+            if within.is_some() || bounded.incomplete.is_none() || info.kind != Kind::Builtin {
+                use_bound(self.form(id), &bounded.bound, within, &mut rule, &mut scope);
+            }
+        }
         (rule, scope)
     }
 
@@ -146,7 +172,7 @@ impl Evidence<'_> {
         rules
     }
 
-    /// Returns true if that check would only add to the runs as a test of the built-in rules.
+    /// Returns true if a check within a bound would only test the built-in rules further, after the random runs.
     pub(crate) fn needs_bound_only_as_test(&mut self) -> bool {
         !self.has_searches && self.rules_for_bound().iter().all(|it| self.is_tested(*it) || self.has_no_instance(*it))
     }
@@ -160,19 +186,7 @@ impl Evidence<'_> {
 
         for (index, info) in rules_of(self.setting.system).iter().enumerate() {
             let id = RuleId(index);
-            let (mut rule, mut scope) = self.verdict(id, &info.name, &searched);
-            if self.rules[index].is_skipped && !self.has_path(id) {
-                rule = None;
-            }
-            if let Some(bounded) = &self.bounded
-                && self.needs_bound(id, rule.as_ref(), &scope)
-            {
-                let within = bounded.rules.iter().find(|rule| rule.name == info.name).cloned();
-                // A search that ended early has not shown that a built-in rule has no instance.
-                if within.is_some() || bounded.incomplete.is_none() || info.kind != Kind::Builtin {
-                    use_bound(self.form(id), &bounded.bound, within, &mut rule, &mut scope);
-                }
-            }
+            let (rule, scope) = self.verdict_with_bound(id, info, &searched);
             let Some(rule) = rule else {
                 report.not_applicable.push(info.name.clone());
                 continue;
@@ -212,6 +226,7 @@ impl Evidence<'_> {
             return false;
         }
         if TimerRule::of(self.setting.system, id) == Some(TimerRule::TimePasses) {
+            // Only a delay of 0 can keep time from passing.
             return self.setting.bound.is_some_and(|bound| bound.delay.contains(&Some(0)));
         }
         if self.form(id) == RuleForm::Progress {
@@ -219,6 +234,7 @@ impl Evidence<'_> {
             return self.found.rulings[id.0].exercised == 0;
         }
         if self.setting.bound.is_none() {
+            // Without a declared bound, only liveness rules take their verdict from a derived one.
             return self.setting.declared_rule(id).is_some_and(|rule| matches!(rule.body, RuleBody::Run(_)));
         }
         scope.extent == Extent::Tried || rule.is_some_and(|rule| rule.verdict == Verdict::Incomplete)
@@ -258,6 +274,7 @@ impl Evidence<'_> {
     /// Reports on each rule as if the searches had covered everything.
     fn searched_report(&self) -> Report {
         let system = self.setting.system;
+        // A report is built for a bound, so an empty one stands in.
         let bound = &Bound {
             name: Name { text: String::new(), at: system.name.at },
             docs: String::new(),

@@ -1,4 +1,8 @@
-//! Checks a rule on a graph whose caller says which runs count, as the search over zones does.
+//! Checks a liveness rule on a graph whose caller says which infinite runs count, as the search over zones does.
+//!
+//! The caller's *demands* are Streett pairs: a cycle that visits a request must also visit a response. An *obligation*
+//! starts in a world in which the premise holds and the goal is still to come. A violation is a *lasso*: a stem, and a
+//! cycle that never fulfils the obligation.
 
 use crate::limits::Stop;
 use crate::liveness::budget::{SearchBudget, USUAL_INTERVAL};

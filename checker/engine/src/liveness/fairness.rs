@@ -26,7 +26,8 @@ pub(super) struct FairnessConstraints<'a> {
     /// For each command of the bound, the number of the row that it addresses.
     addressed_rows: &'a [usize],
     rows: usize,
-    /// Further strong constraints. A request enables one, and a response executes it.
+    /// Streett pairs, each with an entry for every world. A pair acts as a further strong constraint, which a *request*
+    /// world enables and a *response* world executes.
     recurrences: &'a [Vec<Recurrence>],
     /// The system, if it has worlds within a transaction.
     with_transactions: Option<&'a System>,

@@ -4,7 +4,7 @@
 use selvedge_spec::interpret::command_count;
 use selvedge_spec::ir::{Bound, System};
 
-/// The most worlds and steps of a search.
+/// The maximum number of worlds and steps of a search.
 #[derive(Clone, Copy)]
 pub(super) struct BoundBudget {
     worlds_with_time: usize,

@@ -1,5 +1,7 @@
 //! The obligations to reach something: each outcome, move and state, and the premise of each rule. Any executed path counts
 //! for them, whichever method has found it.
+//!
+//! A rule with something unreached is *vacuous*. The *chosen* bound is the first, unless the user names one.
 
 use super::run::PlanRun;
 use super::sources::find;
@@ -32,7 +34,8 @@ impl PlanRun<'_> {
                 continue;
             };
 
-            // A check that has seen a violation must not pass. Whoever has chosen a bound gets the report on that one.
+            // A check that has seen a violation must not pass, so the report on that bound takes over. But a user who
+            // has named a bound gets the report on the named one, which stays vacuous.
             if has_final_violation(other) {
                 if self.options.bound.is_some() {
                     report.method +=
@@ -56,8 +59,11 @@ impl PlanRun<'_> {
         }
 
         if self.is_whole && (lacks_coverage(&report) || report.verdict == Verdict::Incomplete) {
-            let added = self.reports.proofs.iter().filter(|beyond| add_coverage(&mut report, beyond)).count();
-            if added > 0 {
+            let mut has_added = false;
+            for beyond in &self.reports.proofs {
+                has_added |= add_coverage(&mut report, beyond);
+            }
+            if has_added {
                 report.method += "; coverage includes paths beyond the bounds";
             }
         }
@@ -65,7 +71,8 @@ impl PlanRun<'_> {
     }
 }
 
-/// Lets a check without a bound take the outcomes and premises that only the declared bounds have reached.
+/// Lets the `report` of a check with `--unbounded` take the outcomes and premises that only `plain`, the check without
+/// that option, has reached.
 pub(super) fn take_coverage_of(plain: &Report, report: &mut Report) {
     let is_proved = |rule: &RuleReport| report.scope(&rule.name).is_some_and(|it| it.extent == Extent::Unbounded);
     let is_reached = |rule: &&RuleReport| {

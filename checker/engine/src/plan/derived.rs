@@ -14,7 +14,8 @@ use selvedge_spec::ir::{Root, System, Target};
 /// A search that cannot afford this many worlds would not get beyond its first steps.
 const MIN_WORLDS: usize = 50;
 
-/// The most steps of a search for paths if rows get computed keys. The bound does not limit those, so each step can add one.
+/// The maximum number of steps of a search for paths if rows get computed keys. The bound does not limit those, so each
+/// step can add one.
 const GROWING_DEPTH: u32 = 24;
 
 /// The reason why a liveness rule that fails in a derived bound is not violated.
@@ -26,7 +27,8 @@ impl PlanRun<'_> {
     pub(super) fn search_small_bounds(&self, methods: &mut Methods<'_, '_>) {
         let evidence = &mut *methods.evidence;
         for rows in 1..=MAX_SMALL_ROWS {
-            // Two rows can starve each other, and a search for cycles among three rarely ends within its budget.
+            // Liveness needs a second row, which can starve the first. It gets no third, because a search for cycles
+            // among three rows rarely ends within its budget.
             let is_useful = evidence.lacks_path() || rows < MAX_SMALL_ROWS && evidence.has_open_liveness();
             if !is_useful || evidence.stop().is_some() {
                 return;
@@ -35,7 +37,8 @@ impl PlanRun<'_> {
             let Some(derived) = small_bound(evidence, rows) else { continue };
             let is_complete = self.search_small_bound(evidence, &derived, SHORT);
             methods.is_one_row_visited |= is_complete && rows == 1;
-            // A second row may show at once what the first hides among its many values. A third hardly does.
+            // Two rows are tried even if the search of one was cut off, since they may break a rule in a few steps.
+            // After a cut with two rows, a third hardly helps.
             if !is_complete && rows > 1 {
                 return;
             }
@@ -95,8 +98,8 @@ impl PlanRun<'_> {
     }
 }
 
-/// Returns an engine that obeys a limit of worlds. Where the exact one does not cache steps, it tests that the rows are
-/// independent, and no such limit ends that.
+/// Returns an engine that obeys a limit of worlds. Where `Exact` does not cache steps, it tests that the rows are
+/// independent, and that test ignores the limit.
 pub(super) fn limited_engine(system: &System) -> EngineChoice {
     if caches_steps(system) { EngineChoice::Exact } else { EngineChoice::Walk }
 }

@@ -1,7 +1,8 @@
-//! Checks the liveness rules within derived bounds.
+//! Checks the liveness rules within *derived* bounds, which the checker makes up from the values of random runs.
 //!
-//! A small declaration gets one bound for all rules. If that is too large, each rule gets the smallest that concerns it,
-//! which grows while the budget lasts. With declared bounds these searches only add counterexamples.
+//! It first searches a *joint* bound for all rules. If that is too large, each rule gets a bound with only the commands
+//! that it needs, which grows while the budget lasts. Either kind is also tried with a second row, which can starve the
+//! first. If the user has declared bounds, these searches only add counterexamples.
 
 use super::budget::{BoundBudget, FOR_GROWTH, FOR_LIVENESS, FOR_PATHS};
 use super::derived::{MAY_LACK_INPUT, limited_engine};
@@ -18,7 +19,7 @@ use crate::runs::RandomRuns;
 use crate::verdict::Verdict;
 use selvedge_spec::ir::{Rule, RuleBody};
 
-/// A bound with second rows is tried only if the budget leaves room for this many times the worlds of the one without.
+/// The factor by which second rows are assumed to multiply the worlds. They are tried only if the budget allows that.
 const WIDER_FACTOR: usize = 100;
 
 /// The words before the counters in the reason for an undecided rule.
@@ -95,6 +96,7 @@ impl PlanRun<'_> {
         }
 
         if self.decides_in_derived_bounds() {
+            // The joint bound is named unless every rule has got a bound of its own.
             if notes.len() < joint.results().count() {
                 notes.insert(0, joint.note("The derived bound"));
             }
@@ -126,7 +128,8 @@ impl PlanRun<'_> {
         Some(wider.filter(is_no_worse).unwrap_or(narrow))
     }
 
-    /// Returns the search that shows a rule to fail, or else the largest that is complete, or else the first.
+    /// Searches ever larger bounds for one rule. Returns the search in which the rule fails, or else the largest
+    /// complete search, or else the first.
     fn search_growing_bounds<'a>(&self, runs: &mut RandomRuns<'_, 'a>, rule: &'a Rule) -> Option<SearchedBound> {
         let RuleBody::Run(body) = &rule.body else { return None };
         let RuleBounds { growing, with_second_row } = bounds_of_rule(runs, body);
@@ -155,6 +158,7 @@ impl PlanRun<'_> {
         best
     }
 
+    /// Searches a bound without the other rules, apart from the hidden rule that stands for its `until`.
     fn search_for_rule(
         &self,
         evidence: &mut Evidence<'_>,

@@ -1,4 +1,7 @@
-//! The one thing to do after a check that is neither passed nor failed for good. The first cause that applies gives it.
+//! The advice at the end of an incomplete or vacuous report. Each function below handles one cause, and returns `None`
+//! if that does not apply. The first advice wins.
+//!
+//! A *rank* is the ranking function that proves a liveness rule. A *kept* proof is one that the proof file lists.
 
 use super::liveness::KEPT_GROWING;
 use crate::limits::{Limits, Stop};
@@ -96,7 +99,8 @@ fn unproved_rule(report: &Report) -> Option<&RuleReport> {
     })
 }
 
-/// Only the author can find a lemma, so the step that can be pasted is to ask for less.
+/// Advises on a safety rule without a proof. Only the author can find a lemma, so it also offers a way to ask for less.
+/// `is_empty_bound_small` says that a search of `bound small {}` is known to end.
 fn do_without_proof(report: &Report, options: &Options, is_empty_bound_small: bool) -> Option<String> {
     let rule = &unproved_rule(report)?.name;
     let has_bounds = !report.declaration.system.bounds.is_empty();

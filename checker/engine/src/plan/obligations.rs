@@ -18,7 +18,7 @@ use std::borrow::Cow;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Source {
     Main,
-    /// A further bound, or the plain check.
+    /// A further bound, or the check of the declared bounds that follows one with `--unbounded`.
     OtherBound,
     /// The methods without a bound.
     Beyond,
@@ -110,10 +110,10 @@ fn row_within<'r>(bound: &'r str, entries: &[MethodResult<'r>]) -> Obligation<'r
 impl<'r> Obligation<'r> {
     /// Returns the entry that decides the row; `None` if no method has one that counts.
     fn decisive(&self) -> Option<&MethodResult<'r>> {
-        let mut entries = self.entries.iter();
-        let with_path = entries.clone().find(|it| it.is_counterexample());
-        let with_path = with_path.or_else(|| entries.clone().find(|it| it.is_example()));
-        with_path.or_else(|| entries.find(|it| self.bound.is_some() || it.source == Source::Main))
+        let entries = || self.entries.iter();
+        let with_path = entries().find(|it| it.is_counterexample()).or_else(|| entries().find(|it| it.is_example()));
+        // A result without a path says nothing about other bounds. A row for one bound has only entries for that bound.
+        with_path.or_else(|| entries().find(|it| self.bound.is_some() || it.source == Source::Main))
     }
 }
 
@@ -125,7 +125,8 @@ impl<'r> RuleObligations<'r> {
     /// Returns the result of the rule: that of its worst row, with the scope of its proof.
     pub(super) fn answer(&self) -> Option<MethodResult<'r>> {
         let decided: Vec<_> = self.rows.iter().filter_map(Obligation::decisive).collect();
-        // Earlier releases pass a check whose further bound is not finished, so only the headline tells of it.
+        // An unfinished search of a further bound is left out, unless the user has named the rule. Earlier releases
+        // pass such a check, so only the headline of the report mentions it.
         let counts =
             |entry: &&MethodResult<'_>| entry.source == Source::Main || self.is_asked || !entry.is(Verdict::Incomplete);
         let entry =
@@ -162,7 +163,8 @@ impl<'r> RuleObligations<'r> {
     }
 }
 
-/// Orders the rows of a rule, the worst first. A premise has to hold in only one of its bounds.
+/// Orders the rows of a rule; the lowest gives the verdict. `Vacuous` comes after `Holds`, because a premise has to
+/// hold in only one of the bounds.
 fn rank(entry: &MethodResult<'_>) -> u8 {
     match entry.result.verdict {
         Verdict::Violated if entry.is_counterexample() => 0,

@@ -1,4 +1,8 @@
 //! The reports of the methods of a plan. Methods only add to these, and the verdict follows from them.
+//!
+//! A *proof* is here the report of the methods without a bound, whether or not they have succeeded. They run once for
+//! each set of first rows, delays and skews that some bound assumes. Bounds with the same first rows have the same
+//! *start*.
 
 use crate::report::{Extent, Report, RuleReport};
 use crate::rules::Kind;
@@ -15,13 +19,13 @@ pub(super) struct MethodReports {
     pub(super) others: Vec<(String, Option<Report>)>,
     /// The results without a bound, for each set of assumptions. The first has those of the chosen bound.
     pub(super) proofs: Vec<Report>,
-    /// The plain check that has followed one with the demand for proofs.
+    /// With `--unbounded`, the check without that option that has followed for the undecided rules.
     pub(super) plain: Option<Report>,
     /// The *start* of each bound: the index of the first bound that has the same first worlds.
     pub(super) starts: Vec<usize>,
     /// True if `bound b {}` has been searched to its end.
     pub(super) is_empty_bound_small: bool,
-    /// The start that each of the `proofs` assumes.
+    /// The start that each of the `proofs` assumes. [`Self::begin_proof`] adds it before the proof has a report.
     starts_of_proofs: Vec<usize>,
 }
 
@@ -40,9 +44,10 @@ impl MethodReports {
 
     /// Stores the search of a further bound, in place of a shorter one. A search that a limit has cut off sooner is dropped.
     pub(super) fn set_other(&mut self, bound: &str, report: Option<Report>) {
-        let worlds = |report: &Option<Report>| report.as_ref().map(|it| (it.incomplete.is_none(), it.worlds));
+        // A complete search beats an incomplete one, and otherwise the search with more worlds wins.
+        let progress = |report: &Option<Report>| report.as_ref().map(|it| (it.incomplete.is_none(), it.worlds));
         match self.others.iter_mut().find(|(name, _)| name == bound) {
-            Some((_, known)) if worlds(&report) >= worlds(known) => *known = report,
+            Some((_, known)) if progress(&report) >= progress(known) => *known = report,
             Some(_) => {}
             None => self.others.push((bound.to_owned(), report)),
         }
@@ -57,7 +62,8 @@ impl MethodReports {
         self.others.iter().filter_map(|(_, report)| report.as_ref())
     }
 
-    /// Returns the proof if it holds where the search has run out of slots. It covers every run of the bound.
+    /// Returns the first proof if it holds, and the chosen bound had too few slots for its messages. The proof covers
+    /// every run of that bound.
     pub(super) fn proof_in_place_of(&self, chosen: &Report) -> Option<Report> {
         let command = self.overflowing_command.as_ref()?;
         let mut proof = self.proofs.first()?.clone();
@@ -72,8 +78,10 @@ impl MethodReports {
         Some(proof)
     }
 
-    /// Returns a result that proves a rule, provided that there is one for every start. Otherwise it returns the failed
-    /// attempt, if any. One for each start is enough, because a proof holds for all delays and for the greatest skews.
+    /// Returns a report that proves a rule, provided that every start has such a report. Otherwise returns the failed
+    /// attempt of the first start without one, if there was an attempt.
+    ///
+    /// One proof for each start is enough, because it holds for all delays and for the greatest skews.
     pub(super) fn weakest_proof(&self, rule: &RuleReport) -> Option<&Report> {
         let mut first = None;
         for start in &self.starts {

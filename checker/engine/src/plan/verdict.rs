@@ -1,4 +1,9 @@
-//! Writes the report of a plan: the main one, with the answer that the table of obligations has for each rule.
+//! Makes one report of the reports of all methods.
+//!
+//! It begins with the *main* report: that on the chosen bound, or else the first without a bound. If the plan is
+//! *whole* (the caller has not restricted it to one bound or to proofs), each rule then gets its *answer* from
+//! `obligations.rs`. For example, a counterexample from a random run replaces "holds" from the bound. The *scope* of an
+//! answer says how far it reaches.
 
 use super::coverage::take_coverage_of;
 use super::obligations::{MethodResult, Source, table};
@@ -60,12 +65,14 @@ impl PlanRun<'_> {
         all
     }
 
+    /// Enters each answer that comes from another method, or that adds a scope to the main report.
     fn write_answers(&self, report: &mut Report) {
         let mut answers = Vec::new();
         for rule in table(report, &self.reports, self.plan.rules) {
-            if let Some(answer) = rule.answer()
-                && (answer.source != Source::Main || report.unbounded.is_none() && states_scope(&answer))
-            {
+            let Some(answer) = rule.answer() else { continue };
+            // A main report without a bound has its scopes already.
+            let adds_scope = report.unbounded.is_none() && states_scope(&answer);
+            if answer.source != Source::Main || adds_scope {
                 answers.push((answer.into_owned(), rule.names_bounds()));
             }
         }
@@ -83,8 +90,10 @@ impl PlanRun<'_> {
         }
     }
 
+    /// Lists the rules that the user has not selected as not applicable, unless they have a counterexample.
     fn leave_out_unselected(&self, report: &mut Report) {
-        // A rule that is missing from both lists counts as not examined.
+        // A rule that the user has named must not pass as not applicable. Without a result, it then counts as not
+        // examined.
         let is_declared = |name: &&String| self.declaration.system.rules.iter().any(|rule| rule.name.text == **name);
         for name in self.plan.rules.iter().filter(is_declared) {
             report.not_applicable.retain(|other| other != name);
@@ -111,7 +120,7 @@ impl PlanRun<'_> {
         }
     }
 
-    /// Tells those who meant only the chosen bound how to say so.
+    /// Adds a note on how to restrict a rule to the chosen bound, after a counterexample from outside that bound.
     fn advise_on_bound(&self, report: &mut Report, rule: &RuleReport) {
         let Some(Report { bound, incomplete: None, .. }) = &self.reports.chosen else { return };
         let remedy = format!("write `within {bound}` after the rule's name, or use `--bound {bound}`");
@@ -124,13 +133,14 @@ impl PlanRun<'_> {
     }
 }
 
-/// Returns true if the line of a rule says how far it holds. That of any other rule of the main bound counts its worlds.
+/// Returns true if the report prints the scope of a result: for a proof, and for a declared claim that holds. For other
+/// results it prints the number of worlds.
 fn states_scope(MethodResult { result, scope, .. }: &MethodResult<'_>) -> bool {
     let is_declared_claim = result.kind != Kind::Builtin && !result.kind.is_search();
     scope.extent == Extent::Unbounded || result.verdict == Verdict::Holds && is_declared_claim
 }
 
-/// Lets a rule that the proof file lists as proved fail the check without a proof.
+/// Makes the check fail if a rule has lost the proof that the proof file lists for it.
 fn demand_kept_proofs(proved: &[String], report: &mut Report) {
     Omissions::of_mut(report).with_kept_proofs = proved.to_vec();
     let lost: Vec<_> = open_rules(report).into_iter().filter(|name| proved.iter().any(|it| it == name)).collect();
