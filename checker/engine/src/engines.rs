@@ -15,7 +15,7 @@ impl Engine for BreadthFirst {
 
 impl Engine for Exact {
     fn explore(&self, task: &Task) -> Result<Explored, String> {
-        // The shortcuts never see a whole world, so they would go on beyond the end.
+        // The faster searches never see a whole world, so they cannot tell where the `until` of a bound ends a run.
         if task.system.end_of_runs(task.bound).is_some() {
             return BreadthFirst.explore(task);
         }

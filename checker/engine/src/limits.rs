@@ -6,14 +6,14 @@ use crate::support::Instant;
 use std::sync::LazyLock;
 use std::time::Duration;
 
-/// The most commands that a bound may have: with more, even listing them takes too long.
+/// The maximum number of commands that a bound may have: with more, even listing them takes too long.
 pub const MAX_COMMANDS: u128 = 1_000_000;
 
 /// Bytes of worlds that a search may keep where [`Limits::bytes`] is not set.
 pub(crate) const DEFAULT_BYTES: u64 = 4 << 30;
 
-/// The most bytes of worlds that fit into the address space of the process. A table that doubles its size needs three times
-/// as much for a moment.
+/// The maximum number of bytes of worlds that fit into the address space of the process. A table that doubles its size
+/// needs three times as much for a moment.
 static ADDRESSABLE_BYTES: LazyLock<u64> = LazyLock::new(|| addressable_bytes().map_or(u64::MAX, |bytes| bytes / 3));
 
 /// Limits that end a search before it is complete.

@@ -34,6 +34,7 @@ pub trait DrawValues<'a> {
 
     /// Draws the elements of a list. In a record that contains itself, the lists get shorter at each level, and so end.
     fn elements(&mut self, system: &'a System, item: &'a Type, world: &World) -> Vec<Value> {
+        // The count is the number of enclosing lists with the same type of elements.
         let longest = match self.open_lists().iter().filter(|open| **open == item).count() {
             0 => usize::MAX,
             1 => 2,

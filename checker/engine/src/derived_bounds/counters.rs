@@ -14,8 +14,8 @@ use std::collections::BTreeSet;
 /// A counter with fewer values is not the reason why a search has no end.
 const MANY_VALUES: i128 = 255;
 
-/// Returns the condition that a counter of some commands is more than one beyond its values in some worlds; `None` if there
-/// is no such counter.
+/// Returns the condition at which clients stop: a field that one of the `commands` computes lies more than 1 outside
+/// the range that it has in `worlds`. Returns `None` if there is no such field.
 pub(super) fn counter_beyond(system: &System, commands: &BTreeSet<CommandId>, worlds: &[World]) -> Option<Expr> {
     let counters = counters_of(system, commands).into_iter();
     let conditions: Vec<_> =
@@ -57,6 +57,8 @@ fn is_computed(value: &ValueExpr) -> bool {
     }
 }
 
+/// Returns the condition that, in some row, a number or the length of a list lies more than 1 outside its range in
+/// `worlds`.
 fn field_beyond(system: &System, entity: EntityId, field: FieldId, worlds: &[World]) -> Option<Expr> {
     let declared = system.entity(entity).field(field);
     let path = Path { root: Root::Bound(0), steps: vec![Step::Slot(Slot::Field(field))] };
@@ -73,6 +75,7 @@ fn field_beyond(system: &System, entity: EntityId, field: FieldId, worlds: &[Wor
 
     let mut sides = Vec::new();
     for (order, limit) in [(Comparison::Lt, low), (Comparison::Gt, high)] {
+        // No value can pass a limit at the end of its type.
         if lowest < limit && limit < highest {
             let limit = Expr::Literal(Literal::Int(limit.try_into().ok()?));
             sides.push(Expr::Compare(order, size.clone().into(), limit.into()));

@@ -8,7 +8,7 @@ use crate::options::Options;
 use selvedge_spec::interpret::command_count;
 use selvedge_spec::ir::{RuleKind, System};
 
-/// The most commands of a bound with several rows. In the explorer, a person chooses among them.
+/// The maximum number of commands of a bound with several rows. In the explorer, a person chooses among them.
 const MAX_COMMANDS: u128 = 200;
 
 /// Adds a small bound to a declaration that has none, and returns it with the text of that bound. Returns `None` if it

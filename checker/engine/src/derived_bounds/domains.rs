@@ -1,4 +1,7 @@
 //! The keys and the values of a derived bound, and their text.
+//!
+//! They are collected from runs. After `Pay(order 7, amount 30)`, the bound has the key 7 for `Order` and the value 30
+//! for `amount`. [`Domains::fill_gaps`] has to supply what no run has used before the bound is written.
 
 use crate::simulation::RunStep;
 use crate::support::random::Rng;
@@ -9,7 +12,7 @@ use selvedge_spec::ir::{CommandId, EntityId, Expr, Fairness, Field, RunBody, Sys
 use selvedge_spec::print::{Printer, duration};
 use std::collections::BTreeSet;
 
-/// The most keys of an entity that runs add up to. A declaration can number its rows without end.
+/// The maximum number of keys that are collected for an entity. A declaration can number its rows without end.
 const MAX_KEYS: usize = 4;
 
 /// The keys of each entity, and the values of each input.
@@ -17,6 +20,7 @@ pub(super) struct Domains<'a> {
     system: &'a System,
     keys: Vec<BTreeSet<Value>>,
     max_keys: usize,
+    /// The values by command and input; `None` is the absent value.
     inputs: Vec<Vec<BTreeSet<Option<Value>>>>,
 }
 
@@ -150,6 +154,7 @@ impl<'a> Domains<'a> {
                 Some(value) => value_text(system, &input.ty, value),
                 None => "none".to_owned(),
             };
+            // No entry is needed: a message brings its inputs, and a small type has all its values by default.
             if command.from.is_some() || has_few_values(system, input) {
                 return None;
             }

@@ -32,12 +32,13 @@ impl DerivedBound {
                 has_few_values(system, &command.inputs[index]) || index == command.key_input && !acts_without_row
             };
             let has_all_inputs = (0..command.inputs.len()).all(has_values);
-            !acts_without_row && !acts_on_row || has_all_inputs && self.has_all_keys(system, command.entity, path)
+            let is_disabled_for_any_input = !acts_without_row && !acts_on_row;
+            is_disabled_for_any_input || (has_all_inputs && self.has_all_keys(system, command.entity, path))
         })
     }
 
-    /// Returns true if the bound has the key of each row of an entity that a path has. A command addresses only keys of the
-    /// bound, so only an `also` can create a row with another.
+    /// Returns true if each row of an entity on a path has a key of the bound. A command addresses only such keys, so
+    /// it is enough to look at the rows that an `also` changes.
     fn has_all_keys(&self, system: &System, id: EntityId, path: &[StepReport]) -> bool {
         let entity = system.entity(id);
         let text = |key| wire::encode_value(system, &entity.key.ty, &Value::from(key)).to_string();

@@ -1,4 +1,14 @@
 //! Bounds that the checker adds to a declaration, and what a search within one shows beyond it.
+//!
+//! A *derived* bound is written as text, such as `bound derived { Seat: 2; }`, and parsed like a declared one. Each of
+//! its runs is a real run, so its paths count. That a rule holds in it proves nothing, except as `exhaustive` explains.
+//!
+//! | module | job |
+//! |---|---|
+//! | `of_runs`, `domains`, `counters` | bounds for liveness rules, with the values of random runs |
+//! | `fairness` | tells whether a counterexample to liveness is only due to the bound |
+//! | `exhaustive` | tells whether a bound has every run of a row |
+//! | `default` | the bound for tools that need one |
 
 mod counters;
 mod default;
@@ -28,10 +38,11 @@ use std::collections::BTreeSet;
 /// The grounds of a path from a derived bound.
 const FOUND_IN_BOUND: &str = "a search within a derived bound found the path, so a shorter one may exist";
 
-/// The most rows of an entity in a bound whose values the analysis derives.
+/// The maximum number of rows of an entity in a bound whose values the analysis derives.
 pub(crate) const MAX_SMALL_ROWS: usize = 3;
 
-/// A bound that has not been analysed yet, which takes about as long as reading the declaration.
+/// A bound that is not parsed yet. Parsing takes about as long as reading the declaration, so it waits until the
+/// search.
 #[derive(PartialEq)]
 pub(crate) struct BoundSketch {
     entries: String,
@@ -44,6 +55,7 @@ impl BoundSketch {
         let mut derived = with_entries(setting, &self.entries)?;
         let Some(end) = &self.last_world else { return Some(derived) };
 
+        // An `until` is encoded as a `reach` rule with a special name.
         let mut system = derived.declaration.system.as_declared().clone();
         derived.clients_stop = Some(Printer::new(&system).expr(end));
         system.rules.push(Rule {
@@ -113,8 +125,8 @@ pub(crate) fn small_bound(evidence: &Evidence<'_>, rows: usize) -> Option<Derive
     if entries.is_empty() { None } else { with_entries(evidence.setting, &entries.join(" ")) }
 }
 
-/// Lists the entities that the open rules read. Rows get in each other's way if they refer to the same row, so an
-/// entity to which another of them refers is left out.
+/// Lists the entities that get several rows: those that the undecided rules read, without the targets of their
+/// references. Two bookings get in each other's way if they refer to the same seat, so one seat is enough.
 fn contending_entities(evidence: &Evidence<'_>) -> BTreeSet<EntityId> {
     let system = evidence.setting.system;
     let mut reads = EntityReads::default();
@@ -163,6 +175,7 @@ pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, re
             evidence.rules[index].adopted = Some(rule.clone());
             evidence.rules[index].path_origin = Some(FOUND_IN_BOUND);
         } else if rule.verdict == Verdict::Holds && evidence.rules[index].is_inductive {
+            // Induction has proved the rule, and the bound shows that its premise occurs.
             evidence.found.rulings[index].exercised += rule.worlds_exercised.min(1);
         }
     }

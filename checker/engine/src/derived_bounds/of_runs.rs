@@ -22,7 +22,7 @@ use std::collections::BTreeSet;
 /// The number of runs that seek the goal after a premise.
 const RUNS_TO_GOAL: usize = 20;
 
-/// The most steps of a run whose numbers are good enough for a bound.
+/// A longer run is shortened by lowering its numbers before they go into a bound.
 const LONG_RUN: usize = 40;
 
 /// The number of runs that seek the keys which messages and `also` need.
@@ -33,9 +33,9 @@ const STEPS_FOR_KEYS: usize = 100;
 
 /// The bounds for one rule.
 pub(crate) struct RuleBounds {
-    /// Each has every run of the one before it.
+    /// Bounds of growing size. Each has every run of its predecessor.
     pub(crate) growing: Vec<BoundSketch>,
-    /// The first of them with a second row, which can get in the way of the first.
+    /// The smallest bound with a second row, which can get in the way of the first row.
     pub(crate) with_second_row: Option<BoundSketch>,
 }
 
@@ -181,8 +181,8 @@ fn add_values(runs: &RandomRuns<'_, '_>, run: &Run, domains: &mut Domains<'_>) -
     worlds
 }
 
-/// Adds numbers with which a fair command has an effect, one for each outcome. Without them it could not make progress, and
-/// with only the best it would never be seen to get stuck.
+/// Adds numbers with which a fair command has an effect, since it could not make progress without them. Each outcome
+/// gives its own numbers, so that the bound also has those with which a row may get stuck.
 fn add_fair_inputs(runs: &RandomRuns<'_, '_>, rules: &[&RunBody], domains: &mut Domains<'_>) {
     let fair: BTreeSet<_> =
         rules.iter().flat_map(|rule| &rule.fair).flat_map(Fairness::commands).map(|(id, _)| id).collect();

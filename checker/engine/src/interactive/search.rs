@@ -45,7 +45,7 @@ pub(super) const LIMITS: Limits = Limits {
     fail_fast: false,
 };
 
-/// The most worlds of a search without a cache.
+/// The maximum number of worlds of a search without a cache.
 pub(super) const MAX_SLOW_WORLDS: usize = 300_000;
 
 /// The numbers of worlds after which such a search looks for its answer. Most answers are near, and need only the first.

@@ -7,7 +7,7 @@ use selvedge_spec::ir::{Bound, Command, EntityId, ListEdit, System, ValueExpr};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-/// The most entities that a report names as causes.
+/// The maximum number of entities that a report names as causes.
 const MAX_FACTORS: usize = 4;
 
 /// Names the limit that ended a search and, if time or memory ran out, the likely causes.
@@ -16,7 +16,7 @@ const MAX_FACTORS: usize = 4;
 pub(super) fn incomplete_reason(system: &System, bound: &Bound, stop: Stop, contents: &[(EntityId, usize)]) -> String {
     let mut reason = stop.reason().to_owned();
 
-    // A hidden row always exists, and one that was never written multiplies nothing.
+    // A count includes the row's absence. A hidden row always exists, so with a count of 2 it has never changed.
     let varying: Vec<_> = contents.iter().copied().filter(|(id, count)| *count > 2 || !system.is_hidden(*id)).collect();
     let entities = by_factor(&varying);
     if let (Stop::Memory | Stop::Time, Some(largest)) = (stop, entities.first()) {
@@ -37,7 +37,7 @@ pub(super) fn incomplete_reason(system: &System, bound: &Bound, stop: Stop, cont
 struct EntityFactor {
     entity: EntityId,
     rows: usize,
-    /// The most contents of one row.
+    /// The maximum number of contents of one row.
     max_contents: usize,
     /// The product of the numbers of contents of all rows.
     combinations: u128,

@@ -9,6 +9,9 @@
 //! | equal messages were merged | paths after that do not count, nor proofs of liveness | [`merged_reason`] |
 //! | a path delivers copies that were not counted | that path does not count | [`uncounted_reason`] |
 //! | a path ends in a transaction that is rolled back | that path does not count | [`undone_reason`] |
+//!
+//! A command's *inbox* names its hidden entities. A row of `slots` holds a waiting message, and the state of a row of
+//! `keys` records a loss, a merge or a rollback. A *ruling* is the result of the search for one rule.
 
 use crate::explored::Explored;
 use crate::report::internal::{command_text, siblings};
@@ -43,8 +46,8 @@ fn merged_text(command: &Command) -> String {
     )
 }
 
-/// Says why merged messages leave a rule open, if they do. They add runs and remove waiting. So no path counts that
-/// has one, and a rule that `depends_on_waiting` is not proved.
+/// Says why merged messages leave a rule open, if they do. Merging adds runs, so a path that goes on after a merge does
+/// not count. It also removes waiting, so a rule that `depends_on_waiting` is not proved.
 pub(super) fn merged_reason(
     system: &System,
     explored: &Explored,
@@ -195,7 +198,7 @@ pub(super) fn uncounted_reason(system: &System, commands: &[(CommandId, Input)],
     // A cycle is followed twice, because its second round can deliver what the first has emitted.
     let path = ruling.decided.as_ref()?;
     let cycle = ruling.again.and_then(|again| path.get(again..)).unwrap_or_default();
-    // The entities of the slots that have got a further message while one of them had stopped counting.
+    // The inboxes, by their `slots`, that have got a further message while a slot had stopped counting.
     let mut miscounted = BTreeSet::new();
     let mut now = system.clock_start;
     for (index, step) in path.iter().chain(cycle).enumerate() {

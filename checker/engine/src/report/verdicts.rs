@@ -25,22 +25,26 @@ pub(super) struct RuleVerdicts<'a> {
     pub(super) has_overflow: bool,
 }
 
+/// The state of the coverage that a rule asks for.
+#[derive(Clone, Copy, PartialEq)]
+enum RuleCoverage<'a> {
+    /// The rule is not about coverage.
+    NotAsked,
+    Full,
+    /// The items with these names were not reached.
+    Lacks(&'a [String]),
+}
+
 impl RuleVerdicts<'_> {
     pub(super) fn rule(&self, index: usize, info: &RuleInfo) -> RuleReport {
         let ruling = &self.explored.rulings[index];
-        let missing = self.missing(index);
-        let open = self.zones().and_then(|zones| match missing {
-            Some([]) => None,
-            Some(_) => zones.open_coverage.as_ref(),
-            None => zones.open.get(&RuleId(index)),
-        });
-        let open = open.cloned().or_else(|| self.inexact_messages(index));
-
-        let verdict = match missing {
+        let coverage = self.coverage_of(index);
+        let open = self.why_open(index, coverage);
+        let verdict = match coverage {
             _ if open.is_some() => Verdict::Incomplete,
-            Some([]) => Verdict::Holds,
-            Some(_) => self.unmet(index, info.kind),
-            None => self.verdict(index, info.kind, ruling),
+            RuleCoverage::Full => Verdict::Holds,
+            RuleCoverage::Lacks(_) => self.unmet(index, info.kind),
+            RuleCoverage::NotAsked => self.verdict(index, info.kind, ruling),
         };
 
         let shows_path = verdict == Verdict::Violated || (info.kind.is_search() && verdict == Verdict::Holds);
@@ -50,9 +54,9 @@ impl RuleVerdicts<'_> {
             kind: info.kind,
             says: info.says.clone(),
             verdict,
-            worlds_exercised: if missing.is_some() { self.explored.worlds } else { ruling.exercised },
-            detail: match missing {
-                Some(missing @ [_, ..]) => format!("never reached: {}", missing.join(", ")),
+            worlds_exercised: if coverage == RuleCoverage::NotAsked { ruling.exercised } else { self.explored.worlds },
+            detail: match coverage {
+                RuleCoverage::Lacks(missing) => format!("never reached: {}", missing.join(", ")),
                 _ if verdict == Verdict::Vacuous && self.awaits_implication(index) => IMPLICATION.to_owned(),
                 _ => open.unwrap_or_else(|| self.detail(index, ruling)),
             },
@@ -60,6 +64,16 @@ impl RuleVerdicts<'_> {
             start: path.map_or_else(Vec::new, |path| self.start(ruling, path)),
             loop_from: if shows_path && ruling.meaningless.is_none() { ruling.again } else { None },
         }
+    }
+
+    /// Returns the reason why zones or inexact messages leave the result of a rule in doubt, if they do.
+    fn why_open(&self, index: usize, coverage: RuleCoverage<'_>) -> Option<String> {
+        let of_zones = self.zones().and_then(|zones| match coverage {
+            RuleCoverage::Full => None,
+            RuleCoverage::Lacks(_) => zones.open_coverage.as_ref(),
+            RuleCoverage::NotAsked => zones.open.get(&RuleId(index)),
+        });
+        of_zones.cloned().or_else(|| self.inexact_messages(index))
     }
 
     /// Returns true for an `eventually` rule whose whole condition is `a implies b`, for all rows or for the world.
@@ -177,24 +191,26 @@ impl RuleVerdicts<'_> {
         }
     }
 
-    /// The unreached items of a rule that requires coverage; `None` for other rules.
-    fn missing(&self, index: usize) -> Option<&[String]> {
+    fn coverage_of(&self, index: usize) -> RuleCoverage<'_> {
+        let rules = &self.run.declaration.system.rules;
         let share = match RuleId(index).rule() {
             RuleRef::Builtin(rule) => match rule {
                 Builtin::EveryOutcomeReached => &self.coverage.outcomes,
                 Builtin::EveryMoveReached => &self.coverage.moves,
                 Builtin::EveryStateReached => &self.coverage.states,
                 Builtin::EveryCellReached => &self.coverage.cells,
-                _ => return None,
+                _ => return RuleCoverage::NotAsked,
             },
-            RuleRef::Declared(declared) => match self.run.declaration.system.rules.get(declared)?.body {
-                RuleBody::EveryOutcome => &self.coverage.outcomes,
-                RuleBody::EveryMove => &self.coverage.moves,
-                RuleBody::EveryState => &self.coverage.states,
-                RuleBody::World(_) | RuleBody::Step(_) | RuleBody::Run(_) => return None,
+            RuleRef::Declared(declared) => match rules.get(declared).map(|rule| &rule.body) {
+                Some(RuleBody::EveryOutcome) => &self.coverage.outcomes,
+                Some(RuleBody::EveryMove) => &self.coverage.moves,
+                Some(RuleBody::EveryState) => &self.coverage.states,
+                Some(RuleBody::World(_) | RuleBody::Step(_) | RuleBody::Run(_)) | None => {
+                    return RuleCoverage::NotAsked;
+                }
             },
         };
-        Some(&share.missing)
+        if share.missing.is_empty() { RuleCoverage::Full } else { RuleCoverage::Lacks(&share.missing) }
     }
 
     /// The rows of the world in which a path starts.

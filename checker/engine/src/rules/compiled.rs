@@ -20,8 +20,10 @@ pub(crate) struct CompiledRules {
     pub(crate) covers_absent_rows: Vec<bool>,
     /// The condition after the `until` of the bound.
     pub(crate) end_of_runs: Option<Expr>,
-    /// The commands that go on after that; `None` if the run ends. Only a derived bound has both an `until` and a liveness
-    /// rule. Its clients stop, which real ones may do at any time, so each of its endless runs is a real one.
+    /// The commands that are still sent once `end_of_runs` holds; `None` if the run ends there.
+    ///
+    /// A liveness rule needs endless runs, so only the clients stop. Real clients may stop at any time, so these runs
+    /// are real. Only a derived bound has both an `until` and a liveness rule.
     pub(crate) sent_after_end: Option<BTreeSet<CommandId>>,
     /// The indices of the declared rules that the evaluator applies to each new world.
     pub(crate) over_worlds: Vec<usize>,
@@ -30,7 +32,7 @@ pub(crate) struct CompiledRules {
     /// True if a liveness rule applies to the bound, for which the search has to keep the edges of the state graph.
     pub(crate) needs_edges: bool,
     pub(crate) time: TimeAssumptions,
-    /// The kind of each declared rule that applies to the bound.
+    /// The kind of each declared rule; `None` if the rule does not apply to the bound.
     pub(crate) kinds: Vec<Option<Kind>>,
 }
 
@@ -61,7 +63,8 @@ impl CompiledRules {
         }
     }
 
-    /// Returns true if a witness that decides a rule, or at which it cannot be evaluated, violates it.
+    /// Returns true if a finding violates its rule, and is not the example that the rule asks for. `is_error` says that
+    /// the rule could not be evaluated.
     pub(crate) fn is_violation(&self, rule: RuleId, is_error: bool) -> bool {
         let RuleRef::Declared(index) = rule.rule() else { return true };
         match self.kinds.get(index) {

@@ -2,6 +2,10 @@
 //!
 //! A run may contain any steps. A simulation takes only those that the running system certainly allows, and skips the
 //! others. So whatever it shows is real, wherever the run came from, and steps can be dropped from a run at will.
+//!
+//! Messages follow the outbox. A message is *owed* to each command that comes from its event, until the command accepts
+//! it. The outbox first sends it to the outside systems, and then *routes* it: it executes all receiving commands of
+//! the service in one transaction. The ordered messages of one row wait for each other.
 
 mod message_log;
 mod run;
@@ -43,7 +47,7 @@ impl PossibleDelivery {
 pub(crate) struct TakenStep {
     /// The commands of its transaction. A wait has none.
     pub(crate) commands: Vec<(CommandId, Input)>,
-    /// The answers, also those that were rolled back.
+    /// The command, the row's state and the outcome of each answer, also of those that were rolled back.
     pub(crate) cells: Vec<Cell>,
     /// True if a later step may depend on it.
     pub(crate) has_effect: bool,
@@ -244,8 +248,8 @@ impl<'a> Simulation<'a> {
         Some(taken)
     }
 
-    /// Executes all commands of the service that come from a message, or none. One that rejects gets another turn if
-    /// others have accepted.
+    /// Executes all commands of the service that come from a message, and rolls back unless all accept. A command that
+    /// rejects is tried again as long as some other has accepted in the same pass.
     fn route(&mut self, index: usize) -> TakenStep {
         let message = self.messages[index].clone();
         let mut after = self.clone();
@@ -272,7 +276,8 @@ impl<'a> Simulation<'a> {
             *self = after;
             self.messages[index].owed.clear();
         } else if let Some(first_accepted) = first_accepted {
-            // Only the rejections before it have met rows that were not rolled back.
+            // The transaction is rolled back. Only the rejections before its first accepted command have seen the real
+            // rows, so only they can be executed again on the system under check.
             taken.commands.truncate(first_accepted);
         }
         taken

@@ -2,7 +2,7 @@
 
 use super::RunStep;
 
-/// The most steps of a run that is shortened. The time for that is quadratic.
+/// The maximum number of steps of a run that is shortened. The time for that is quadratic.
 pub(crate) const MAX_SHORTENED: usize = 200;
 
 /// Steps from a first world.
@@ -22,27 +22,37 @@ impl Run {
             self = self.with_joined_waits(&mut is_enough);
         }
 
-        let mut length = usize::MAX;
-        while self.steps.len() < length && self.steps.len() <= MAX_SHORTENED {
-            length = self.steps.len();
+        while self.steps.len() <= MAX_SHORTENED {
+            let length = self.steps.len();
             for size in [length / 4, length / 8, 2, 1].into_iter().filter(|size| *size > 0) {
-                let mut end = self.steps.len();
-                // Among equal steps, it is the same which ones are dropped.
-                let mut refused = None;
-                while end >= size {
-                    let shorter = Self { steps: [&self.steps[..end - size], &self.steps[end..]].concat(), ..self };
-                    if refused.as_ref() != Some(&shorter.steps) && is_enough(&shorter) {
-                        self = shorter;
-                        end -= size;
-                    } else {
-                        refused = Some(shorter.steps);
-                        end -= if size > 2 { size } else { 1 };
-                    }
-                }
+                self = self.without_blocks(size, &mut is_enough);
+            }
+            if self.steps.len() == length {
+                break;
             }
         }
 
         self.with_joined_waits(&mut is_enough)
+    }
+
+    /// Drops each block of `size` steps without which the run `is_enough`, beginning at the end.
+    fn without_blocks(mut self, size: usize, is_enough: &mut impl FnMut(&Self) -> bool) -> Self {
+        // Small blocks are tried at every position, and large ones side by side.
+        let stride = if size > 2 { size } else { 1 };
+        let mut end = self.steps.len();
+        // Among equal steps, neighbouring blocks leave the same run, which need not be tested again.
+        let mut refused = None;
+        while end >= size {
+            let shorter = Self { steps: [&self.steps[..end - size], &self.steps[end..]].concat(), ..self };
+            if refused.as_ref() != Some(&shorter.steps) && is_enough(&shorter) {
+                self = shorter;
+                end -= size;
+            } else {
+                refused = Some(shorter.steps);
+                end -= stride;
+            }
+        }
+        self
     }
 
     /// Drops the detours of a run that is too long for [`Self::shortened`], as long as the rest `is_enough`. It treats equal steps

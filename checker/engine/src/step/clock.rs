@@ -18,7 +18,8 @@ use selvedge_spec::interpret::{Input, World, due_at, is_owed};
 use selvedge_spec::ir::{CommandId, System};
 use std::sync::Arc;
 
-/// Returns the instant at which a command is due for the row that it addresses.
+/// Returns the instant at which a command is due for the row that it addresses. A message that is owed has no instant
+/// of its own, and counts as due from the start of the clock.
 fn due(system: &System, sent: &(CommandId, Input), rows: &World) -> Option<i64> {
     let (id, input) = sent;
     let command = system.command(*id);
@@ -115,6 +116,7 @@ impl Lockstep {
             }
             let fired = &self.commands[action.command as usize];
             let restarts = has_fired && restarts_delay(&self.system, &after.rows, fired, &self.commands[index]);
+            // A timer that was due before the step keeps its instant, unless the step restarts its delay.
             match self.due_since(world, before, index) {
                 Some(since) if since <= now && !restarts => Some((index, since)),
                 _ => Some((index, now)),

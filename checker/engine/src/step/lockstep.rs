@@ -93,12 +93,8 @@ impl Lockstep {
     pub fn may_expand(&self, world: &SystemState) -> bool {
         self.with_progress(|progress| {
             let Some(id) = progress.graph.find(world) else { return false };
-            let depth = progress.graph.depth_of(id);
             let worlds = progress.graph.worlds() as u64;
-            let stop = self.limits.over(self.started, &self.watch).or_else(|| self.limits.reached(depth, worlds));
-            let stop = stop.or_else(|| progress.memory.exceeds(self.limits.max_bytes()).then_some(Stop::Memory));
-            let is_violated = self.limits.fail_fast && self.rules.violations(&progress.graph).next().is_some();
-            let stop = stop.or(is_violated.then_some(Stop::Violation));
+            let stop = self.limit_before_expanding(progress, id);
             progress.stop = progress.stop.or(stop);
             self.watch.expanded(u64::from(stop.is_none()));
             if stop.is_some() {
@@ -112,11 +108,22 @@ impl Lockstep {
         })
     }
 
+    /// Returns the first limit that forbids expanding a world.
+    fn limit_before_expanding(&self, progress: &mut SearchProgress, id: WorldId) -> Option<Stop> {
+        let SearchProgress { graph, memory, .. } = progress;
+        let is_violated = self.limits.fail_fast && self.rules.violations(graph).next().is_some();
+        self.limits
+            .over(self.started, &self.watch)
+            .or_else(|| self.limits.reached(graph.depth_of(id), graph.worlds() as u64))
+            .or_else(|| memory.exceeds(self.limits.max_bytes()).then_some(Stop::Memory))
+            .or(is_violated.then_some(Stop::Violation))
+    }
+
     /// Lists the steps that are possible in a world, given the indices of the commands to use, in ascending order.
     ///
     /// Each command can be executed at once, if its row has the inputs that it `reads`. It can be issued if the bound
     /// allows one more command in flight to its row. Commands in flight can be executed, and views that lag can be
-    /// updated. No command follows the `until` of the bound.
+    /// updated. After the `until` of the bound, only the commands that a liveness rule relies on remain.
     #[must_use]
     pub fn actions(&self, world: &SystemState, commands: &[usize]) -> Vec<Action> {
         let has_reads = self.system.commands.iter().any(|command| !command.reads.is_empty());

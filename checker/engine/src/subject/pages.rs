@@ -5,6 +5,9 @@
 //!
 //! For example, a view selects by `owner` and an optional `colour`, and the rows are (ann, red) and (ben, blue). It is
 //! read for both owners, each with red, with blue and without a colour, and each time in pages of one and of two rows.
+//!
+//! A *selector* compares a parameter with a column of the view's own row. A view can also test *related* rows, which it
+//! looks up by key or *searches* with a quantifier.
 
 use crate::subject::{Fault, Observed};
 use crate::support::fast_map::Set;
@@ -161,13 +164,7 @@ fn matching_inputs(system: &System, view: &View, query: &Query, world: &World) -
     let related: Vec<_> = comparisons.filter(|(column, _)| !is_searched(&column.root)).collect();
     let selectors: Vec<_> = query.selectors.iter().map(|selector| (&selector.column, &selector.parameter)).collect();
 
-    let mut searched = vec![Vec::new()];
-    for search in test.iter().flat_map(RelatedTest::searches) {
-        let mut compared = search.test.comparisons();
-        compared.retain(|(column, _)| is_searched(&column.root));
-        let scopes = world.rows(search.entity).map(|row| Scope::row(system, world, search.entity, row));
-        searched.extend(scopes.map(|scope| compared_values(&scope, &compared)));
-    }
+    let searched = values_of_searched_rows(system, test.as_ref(), world);
 
     let mut matching = BTreeSet::new();
     for row in world.rows(view.entity) {
@@ -175,7 +172,8 @@ fn matching_inputs(system: &System, view: &View, query: &Query, world: &World) -
         let selecting = compared_values(&scope, &selectors);
         for of_searched_row in &searched {
             let tested = [compared_values(&scope, &related), of_searched_row.clone()].concat();
-            // The condition on related rows can compare a parameter with several columns. Each gives its value once.
+            // A parameter can be compared with several columns, and takes the first candidate. So each column gets a
+            // turn at the front.
             for first in 0..tested.len().max(1) {
                 let candidates = selecting.iter().chain(&tested[first..]).chain(&tested);
                 matching.insert(input_with(system, query, &|steps| first_value(candidates.clone(), steps)));
@@ -183,6 +181,22 @@ fn matching_inputs(system: &System, view: &View, query: &Query, world: &World) -
         }
     }
     matching
+}
+
+/// For each row that a test searches, the values with which it compares parameters. The first entry is empty, for no row.
+fn values_of_searched_rows<'a>(
+    system: &System,
+    test: Option<&'a RelatedTest<'_>>,
+    world: &World,
+) -> Vec<Vec<ComparedValue<'a>>> {
+    let mut searched = vec![Vec::new()];
+    for search in test.into_iter().flat_map(RelatedTest::searches) {
+        let mut compared = search.test.comparisons();
+        compared.retain(|(column, _)| is_searched(&column.root));
+        let scopes = world.rows(search.entity).map(|row| Scope::row(system, world, search.entity, row));
+        searched.extend(scopes.map(|scope| compared_values(&scope, &compared)));
+    }
+    searched
 }
 
 /// A parameter or a part of one, with the value of a column with which it is compared.
@@ -225,7 +239,8 @@ fn without_optional(query: &Query, input: &Input) -> Input {
     Input(values.map(|(parameter, value)| if parameter.optional { None } else { value.clone() }).collect())
 }
 
-/// A value of a type with the parts that `part` knows for their steps, and any legal value elsewhere.
+/// Builds a value for the parameter, or the field of one, at the path `steps`. `part` supplies the values that rows
+/// have for such paths, and the rest is filled with any legal value.
 fn value(system: &System, ty: &Type, steps: &mut Vec<Step>, part: &dyn Fn(&[Step]) -> Option<Value>) -> Value {
     if let Some(value) = part(steps) {
         return value;
