@@ -192,3 +192,18 @@ fn an_undeclared_value_can_be_copied_into_an_option() {
     assert_exit(MACHINE, &[&log], &["--value", &format!("Paid={value}")], 0);
     assert_followed(MACHINE, &format!("{log}{}", "x".repeat(500)), &[], 4, "x...` (1)");
 }
+
+#[test]
+fn a_large_tie_of_commands_is_judged_by_rules_over_time_and_several_rows() {
+    let holds = "context min.holds {
+        entity Hold { key id: Int; ends: Timestamp; states initial final Kept; }
+        command Keep(id: Int) on Hold[id] { kept when absent => create, set { ends = now + 60h }; known otherwise => keep; }
+        never many: count(h in Hold: h in Kept) > 500;
+        never old: LATE;
+    }";
+    let lines: String = (0..200).map(|id| format!("\n{id},Keep,2026-05-01T00:00:00Z")).collect();
+    let log = format!("id,command,at{lines}");
+    for late in ["some h in Hold: now > h.ends + 30d", "count(h in Hold: h.id == 7 && now > h.ends + 30d) > 0"] {
+        assert_exit(&holds.replace("LATE", late), &[&log], &["--succeeded", "--ties", "unordered"], 0);
+    }
+}

@@ -61,10 +61,13 @@ impl<'a> Tracker<'a> {
             return;
         }
 
-        let mut failures = Vec::new();
-        judge.prepare(&mut self.knowledge, self.line);
-        judge.idle_world(self.line, instant, &self.knowledge, &mut failures);
-        self.record_idle(failures);
+        // A search of each row has neither the other rows nor their indexes.
+        if self.setup.purpose != SearchPurpose::EachRow {
+            let mut failures = Vec::new();
+            judge.prepare(&mut self.knowledge, self.line);
+            judge.idle_world(self.line, instant, &self.knowledge, &mut failures);
+            self.record_idle(failures);
+        }
 
         self.judge_idle_row(exchange.entity, exchange.key(self.setup.system));
     }
