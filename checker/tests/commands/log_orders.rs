@@ -207,3 +207,25 @@ fn a_large_tie_of_commands_is_judged_by_rules_over_time_and_several_rows() {
         assert_exit(&holds.replace("LATE", late), &[&log], &["--succeeded", "--ties", "unordered"], 0);
     }
 }
+
+#[test]
+fn explanations_with_different_open_transactions_stay_apart() {
+    let pairs = "context min.pairs {
+        event Asked { id: Int }
+        entity Ask { key id: Int; states initial final Made; }
+        entity Left { key id: Int; states initial final Here; }
+        entity Right { key id: Int; states initial final There; }
+        command Request(id: Int) on Ask[id] { made when absent => create, emit Asked { id }; again otherwise => keep, emit Asked { id }; }
+        command Debit(id: Int) on Left[id] from Asked { made when absent => create; known otherwise => keep; }
+        command Credit(id: Int) on Right[id] from Asked { made when absent => create; known otherwise => keep; }
+        always paired: all l in Left: Right[l.id] is some;
+    }";
+    let sent = |name: &str, id: u8| json!({ "command": { name: { "id": id } } }).to_string();
+    let unknown = |name: &str| json!({ "command": { name: { "id": 1 } }, "effect": "unknown" }).to_string();
+    let whole = |id| ["Request", "Debit", "Credit"].map(|name| sent(name, id)).join("\n");
+
+    // Neither command of unknown effect changes a row. The rule is kept without the first, and with the second.
+    for between in [unknown("Credit"), [unknown("Debit"), sent("Credit", 1)].join("\n")] {
+        assert_exit(pairs, &[&whole(1), &sent("Request", 1), &between, &whole(2)], &[], 0);
+    }
+}

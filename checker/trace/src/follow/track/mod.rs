@@ -121,7 +121,10 @@ impl<'a> Tracker<'a> {
 
     /// Returns true if both trackers explain the same further lines.
     pub(crate) fn has_same_rows(&self, other: &Self) -> bool {
-        self.shown == other.shown && self.sighted == other.sighted && self.knowledge == other.knowledge
+        self.shown == other.shown
+            && self.sighted == other.sighted
+            && self.transactions.is_same(&other.transactions)
+            && self.knowledge == other.knowledge
     }
 
     pub(crate) fn is_within_step(&self) -> bool {

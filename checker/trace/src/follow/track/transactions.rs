@@ -25,6 +25,13 @@ pub(super) struct Transactions {
 }
 
 impl Transactions {
+    /// Returns true if both defer and doubt the same breaches from here on.
+    pub(super) fn is_same(&self, other: &Self) -> bool {
+        self.lacking == other.lacking
+            && self.is_within == other.is_within
+            && self.deferred.keys().eq(other.deferred.keys())
+    }
+
     pub(super) fn is_any_open(&self) -> bool {
         !self.lacking.is_empty()
     }
