@@ -141,3 +141,13 @@ fn a_monthly_timer_fires_after_its_anchor_unless_it_counts_back() {
     };
     assert_eq!([1, -1].map(is_proved), [true, false]);
 }
+
+#[test]
+fn an_unfinished_search_does_not_blame_a_late_timer() {
+    let old = LOANS.replace("Loan: 1;", "Loan: 4;");
+    let mut options = without_solver(&["bound one", "skip early", "skip ends"]);
+    options.check.limits.worlds = Some(300);
+
+    let words = ["`late`: undecided", "the search without late timers is incomplete"];
+    expect(&old, &next(&old, &[("14d", "7d")]), &options, Exit::Inconclusive, &words);
+}

@@ -126,24 +126,33 @@ fn search_and_record(
     let has_delays = !engine.union.delays(search.bound).is_empty();
     let may_be_late = |claim: &RuleClaim<'_>| has_delays && report.iter().any(|it| claim.violation(it).is_some());
     let punctual = if purpose == Purpose::Safety && claims.iter().any(|claim| may_be_late(claim)) {
-        search_unless_stopped(engine, &Phases::punctual(engine.union, search.bound), &claims, &cone, search).ok()
+        search_unless_stopped(engine, &Phases::punctual(engine.union, search.bound), &claims, &cone, search)
     } else {
-        None
+        Err(NEEDS_DELAY.to_owned())
     };
 
     let is_complete = report.as_ref().is_ok_and(|report| report.incomplete.is_none());
     let completed = if is_complete { claims.iter().map(|claim| claim.entry).collect() } else { Vec::new() };
     for claim in due {
         let deciding = if may_be_late(claim) {
-            // An unconfirmed violation leaves the claim open. `NEEDS_DELAY` only guesses the cause: the second search
-            // may also have failed, been stopped, or not been made.
-            punctual.as_ref().filter(|report| claim.violation(report).is_some()).ok_or_else(|| NEEDS_DELAY.to_owned())
+            punctual.as_ref().map_err(String::clone).and_then(|report| confirming(claim, report))
         } else {
             report.as_ref().map_err(String::clone)
         };
         claim.search_failure = deciding.and_then(|report| record_search(claim, report, engine, search.bound)).err();
     }
     completed
+}
+
+/// Returns the report of a search without late timers if it violates the claim too, or else why the claim stays open.
+fn confirming<'r>(claim: &RuleClaim<'_>, punctual: &'r Report) -> Result<&'r Report, String> {
+    if claim.violation(punctual).is_some() {
+        return Ok(punctual);
+    }
+    match &punctual.incomplete {
+        Some(reason) => Err(format!("the search without late timers is incomplete: {reason}")),
+        None => Err(NEEDS_DELAY.to_owned()),
+    }
 }
 
 fn search_unless_stopped(
