@@ -80,3 +80,22 @@ fn the_page_has_its_date_and_the_revision_of_the_declaration() {
     write("// more");
     assert!(page().contains(&format!("{stamp} with a changed declaration")));
 }
+
+#[test]
+fn an_undecided_rule_is_reported_once_in_each_format_for_ci() {
+    let dial = "machine Dial { a: Int = 0; b: Int = 0; states initial final On;
+        turn(to: Int): On when input.to > 0 && input.to < 1000000 => set { a = input.to, b = input.to + 1 };
+        BOUND always below: self.a <= self.b; }";
+    let scratch = Scratch::new("undecided");
+    scratch.file("dial.proof", "proved: below;\n");
+
+    for bound in ["", "bound one { to: {1}; }"] {
+        scratch.file("dial.life", dial.replace("BOUND", bound));
+        for (format, mark) in [("github", "nor refuted: below"), ("sarif", "nor refuted: below"), ("junit", "<error ")]
+        {
+            let ran =
+                run_in(scratch.directory(), &["check", "dial.life", "--solver", "./no-solver", "--format", format]);
+            assert_eq!((ran.exit, ran.out.matches(mark).count()), (4, 1), "{}", ran.out);
+        }
+    }
+}

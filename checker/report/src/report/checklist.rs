@@ -115,7 +115,18 @@ impl Report {
         self.declaration.omissions.unselected_rules.iter().any(|name| name == rule)
     }
 
-    fn exploration(&self) -> Finding {
+    /// Returns why the check is incomplete, and the names of the rules that it leaves open; `None` if nothing is open.
+    pub(super) fn unfinished(&self) -> Option<(&str, Vec<&str>)> {
+        let open = self.rules.iter().filter(|rule| matches!(finding_of(self, rule), Finding::NotExamined { .. }));
+        let names: Vec<_> = open.map(|rule| rule.name.as_str()).collect();
+        match self.incomplete.as_deref() {
+            Some(reason) => Some((reason, names)),
+            None if names.is_empty() => None,
+            None => Some(("some rules remain undecided", names)),
+        }
+    }
+
+    pub(super) fn exploration(&self) -> Finding {
         match &self.incomplete {
             // Without a bound, each rule has searches of its own, and its entry tells whether they were complete.
             Some(cause) if !self.has_no_bound() => Finding::NotExamined { cause: cause.clone() },

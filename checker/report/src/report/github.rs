@@ -81,9 +81,8 @@ impl WorkflowLine {
 
 /// One annotation for all rules that are neither proved nor refuted.
 fn undecided(report: &Report) -> Option<WorkflowLine> {
-    let reason = report.incomplete.as_ref()?;
+    let (reason, names) = report.unfinished()?;
     let (line, _) = report.declaration.line(report.declaration.system.name.at);
-    let names = report.undecided();
     let rules =
         if names.is_empty() { String::new() } else { format!("\nNeither proved nor refuted: {}", names.join(", ")) };
     Some(WorkflowLine::Annotation {

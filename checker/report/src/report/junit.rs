@@ -66,10 +66,10 @@ fn counts(tally: CaseCounts) -> String {
 
 /// The reason why the exploration itself counts as an error.
 fn unexplored(report: &Report) -> Option<(Verdict, String)> {
-    match &report.incomplete {
-        Some(reason) => Some((Verdict::Incomplete, reason.clone())),
-        None if report.steps == 0 => Some((Verdict::Vacuous, "no command was executed".to_owned())),
-        None => None,
+    match report.exploration() {
+        Finding::NotExamined { cause } => Some((Verdict::Incomplete, cause)),
+        Finding::Vacuous { cause } => Some((Verdict::Vacuous, cause)),
+        Finding::Established { .. } | Finding::LeftOut { .. } | Finding::Refuted { .. } => None,
     }
 }
 

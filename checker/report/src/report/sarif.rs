@@ -174,8 +174,8 @@ fn result(report: &Report, rule: &RuleReport, index: usize) -> Option<Value> {
 
 /// One result for all rules that are neither proved nor refuted.
 fn undecided(report: &Report, rules: &mut RuleIndex) -> Option<Value> {
-    let reason = report.incomplete.as_ref()?;
-    let names = report.undecided().join(", ");
+    let (reason, names) = report.unfinished()?;
+    let names = names.join(", ");
     let text = format!(
         "The exploration is not complete: {reason}. Neither proved nor refuted: {names} ({}, bound {})",
         report.system, report.bound
