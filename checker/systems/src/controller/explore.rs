@@ -116,6 +116,11 @@ impl<'a, C: Controller> Explorer<'a, C> {
         }
 
         let rules = rules(&config.permits, &config.claims, config.rounds);
+        // The rules that a world exercises are the bits of one word.
+        if rules.len() > u64::BITS as usize {
+            return Err(format!("the loop has {} rules with the built-in ones, and 64 is the most", rules.len()));
+        }
+
         let tallies = vec![Tally::default(); rules.len()];
         Ok(Self {
             config,

@@ -1,16 +1,17 @@
 //! Loops that do not fit their declaration. The check rejects each with a reason.
 
 use super::declaration;
+use selvedge_engine::rules::Kind;
 use selvedge_model::container::{Command, ContainerId, StopContainer};
 use selvedge_systems::check::Options;
-use selvedge_systems::controller::Loop;
 use selvedge_systems::controller::reconcile::{Agent, Planner, Policy, reconcile_loop};
+use selvedge_systems::controller::{Claim, Loop, Moment};
 
 /// Makes a loop invalid.
 type Spoil = fn(&mut Loop<Agent>);
 
 /// Each invalid loop with a part of the error message.
-const UNFIT: [(Spoil, &str); 7] = [
+const UNFIT: [(Spoil, &str); 8] = [
     (|it| it.agent = "agnet", "the declaration has no actor `agnet`"),
     (|it| it.carries_on = &["motor"], "the declaration has no actor `motor`"),
     (|it| it.others.push(stop()), "is the controller's, and happens only where it decides so"),
@@ -18,7 +19,12 @@ const UNFIT: [(Spoil, &str); 7] = [
     (|it| it.wanted = vec![it.wanted[0].clone(); 257], "257 states may be wanted, and 256 is the most"),
     (|it| drop(it.wanted.pop()), "the wanted states do not belong to the parts, equally many to each"),
     (|it| it.parts.as_mut().expect("it has parts").count = 0, "the wanted states do not belong to the parts"),
+    (|it| it.claims.resize_with(64, claim), "rules with the built-in ones, and 64 is the most"),
 ];
+
+fn claim() -> Claim<Agent> {
+    Claim { name: "more", says: "It holds.", kind: Kind::Always, moment: Moment::Begins, weigh: |_| Some(true) }
+}
 
 fn stop() -> Command {
     Command::StopContainer(StopContainer { id: ContainerId::new("a") })
