@@ -237,3 +237,16 @@ fn messages_are_one_list_beside_the_diagram_and_no_rows() {
     assert!(!approved.contains("Stray") && !approved.contains("no message"), "{approved}");
     has(&approved, &["<code>Approved</code> from Credit vase/7"]);
 }
+
+#[test]
+fn each_creation_takes_the_edge_to_its_own_state() {
+    let club = "context club {
+        entity Guest { key id: Int; states initial final Seated, initial final Waiting; }
+        command Seat(id: Int) on Guest[id] { made when absent => create in Seated; known otherwise => keep; }
+        command Queue(id: Int) on Guest[id] { made when absent => create in Waiting; known otherwise => keep; }
+        bound one { Guest: 1; }
+    }";
+    let scratch = Scratch::new("creations");
+    let explorer = Explorer::start(&[&scratch.file("club.life", club)]);
+    has(&explorer.get(&explorer.first()).body, &["2 possible moves"]);
+}

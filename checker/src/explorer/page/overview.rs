@@ -92,7 +92,7 @@ fn marked_diagrams(session: &WebSession, position: &PathPosition, world: &World)
 fn takes_edge(diagram: &Diagram, edge: &Edge, state: Option<usize>, change: &RowChange, label: Option<&str>) -> bool {
     // The node of a state has the index of that state.
     match (diagram.nodes[edge.from].kind, diagram.nodes[edge.to].kind) {
-        (NodeKind::Start, _) => matches!(change, RowChange::Created(_)),
+        (NodeKind::Start, _) => matches!(change, RowChange::Created(row) if row.state.0 == edge.to),
         (from, _) if from != NodeKind::AnyState && state != Some(edge.from) => false,
         (_, NodeKind::End) => *change == RowChange::Deleted,
         _ => edge.step.as_deref() == label,
