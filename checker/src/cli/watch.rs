@@ -3,8 +3,10 @@
 use super::output::{self, Output};
 use super::target::Targets;
 use super::{CheckArgs, check};
-use selvedge_engine::declaration::CommandError;
+use selvedge_engine::declaration::{CommandError, Declaration};
+use selvedge_engine::report::internal::proof_path;
 use selvedge_engine::verdict::Exit;
+use std::path::PathBuf;
 use std::time::Duration;
 
 /// The time between two looks at the files.
@@ -17,20 +19,34 @@ pub(super) fn watch(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
         return Err(CommandError::usage(message));
     }
     loop {
-        let before = contents(&args.targets);
+        // The targets are read first, so a change of what they include is not missed.
+        let mut paths: Vec<_> = args.targets.iter().map(PathBuf::from).collect();
+        let mut before = contents(&paths);
+        let sources: Vec<_> = args.targets.iter().flat_map(|target| sources_of(target)).collect();
+        before.extend(contents(&sources));
+        paths.extend(sources);
+
         match check::check(args, targets, output) {
             Ok(Exit::Interrupted) => return Ok(Exit::Interrupted),
             Ok(_) => {}
             Err(error) => output::complain(&error.message),
         }
         output::complain(&format!("watching {}", args.targets.join(", ")));
-        while contents(&args.targets) == before {
+        while contents(&paths) == before {
             std::thread::sleep(PAUSE);
         }
     }
 }
 
+/// The file with the declaration of a target, which a Rust file may include, and the proof file of a valid one.
+fn sources_of(target: &str) -> Vec<PathBuf> {
+    match Declaration::examine(target, false) {
+        Ok(declaration) => vec![PathBuf::from(&declaration.path), proof_path(&declaration)],
+        Err(refused) => refused.errors.into_iter().take(1).map(|error| error.path.into()).collect(),
+    }
+}
+
 /// The contents of the files; `None` for one that cannot be read, for example while an editor replaces it.
-fn contents(paths: &[String]) -> Vec<Option<Vec<u8>>> {
+fn contents(paths: &[PathBuf]) -> Vec<Option<Vec<u8>>> {
     paths.iter().map(|path| std::fs::read(path).ok()).collect()
 }

@@ -83,3 +83,28 @@ fn the_transcript_is_this() {
     ];
     transcript("shell.txt", &runs);
 }
+
+#[test]
+fn the_included_file_and_the_proof_file_are_watched() {
+    let scratch = Scratch::new("watch-included");
+    scratch.file("Cargo.toml", "");
+    scratch.file("lib.rs", r#"lifecycle!(file = "door.life");"#);
+    let arguments = ["check", "--watch", "lib.rs", "--format", "github", "--solver", "./no-solver"];
+    let mut command = selvedge(scratch.directory(), &arguments);
+    let mut watching = Running::start(command.stdout(Stdio::null()).stderr(Stdio::piped()));
+    let mut err = BufReader::new(watching.stderr.take().expect("a pipe")).lines();
+    until(&mut err, "watching lib.rs");
+
+    let door = include_str!("../engine/door.life");
+    scratch.file("door.proof", "inferred: all g in Ghost: true;\n");
+    for (file, text, words) in [
+        ("door.life", door, "door.proof:1 is left out"),
+        ("door.proof", "\ninferred: all g in Ghost: true;\n", "door.proof:2 is left out"),
+        ("door.life", "context a {", "error[syntax]"),
+        ("door.life", door, "door.proof:2 is left out"),
+    ] {
+        scratch.file(file, text);
+        until(&mut err, words);
+        until(&mut err, "watching lib.rs");
+    }
+}
