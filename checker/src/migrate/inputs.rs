@@ -8,7 +8,7 @@
 use super::union::Union;
 use selvedge_spec::internal::{declared_paths, key_sources, range};
 use selvedge_spec::ir::{Field, Step, System, Type, TypeKind};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 impl Union<'_> {
     /// Describes when a command comes, and with which inputs.
@@ -44,12 +44,12 @@ impl Union<'_> {
 
 /// Describes the values of a field, whatever its types are called.
 pub(super) fn values(system: &System, field: &Field) -> String {
-    values_at_depth(system, field, 0)
+    describe_values(system, field, &mut Vec::new())
 }
 
-fn values_at_depth(system: &System, field: &Field, depth: usize) -> String {
-    /// The maximum nesting of records that is described. It ends the recursion for a record that contains itself.
-    const MAX_DEPTH: usize = 8;
+/// Describes each record once, and from then on by its position in `visited`. That ends the recursion for a record that
+/// contains itself, and keeps the text short if many fields share a record.
+fn describe_values<'s>(system: &'s System, field: &'s Field, visited: &mut Vec<&'s Type>) -> String {
     let mut ty = &field.ty;
     let mut text = format!("{} ", field.optional);
     while let list @ (Type::List(item) | Type::Set(item)) = system.underlying_type(ty) {
@@ -58,8 +58,18 @@ fn values_at_depth(system: &System, field: &Field, depth: usize) -> String {
     }
     let members: BTreeSet<String> = match system.underlying_kind(ty) {
         Some(TypeKind::Enum(variants)) => variants.iter().map(|(name, _)| name.text.clone()).collect(),
-        Some(TypeKind::Record(fields)) if depth < MAX_DEPTH => {
-            fields.iter().map(|it| format!("{}: {}", it.wire, values_at_depth(system, it, depth + 1))).collect()
+        Some(TypeKind::Record(fields)) => {
+            let record = system.underlying_type(ty);
+            if let Some(number) = visited.iter().position(|it| *it == record) {
+                return format!("{text}record {number}");
+            }
+            visited.push(record);
+
+            // The numbers must not depend on the order in which the fields are declared.
+            let by_name: BTreeMap<_, _> = fields.iter().map(|it| (&it.wire, it)).collect();
+            let parts = by_name.iter().map(|(name, it)| format!("{name:?}: {}", describe_values(system, it, visited)));
+            // Quoting the parts would double their backslashes at each level.
+            return format!("{text}({})", parts.collect::<Vec<_>>().join(", "));
         }
         Some(_) => BTreeSet::new(),
         None if let Some(length) = system.text_length(ty) => [format!("text {length:?}")].into(),

@@ -106,3 +106,24 @@ fn a_mended_guard_does_not_mend_the_stored_rows() {
     }"#;
     expect(old, &next(old, &[("> 8", ">= 8")]), &options(NO_OPTIONS), Exit::Violated, &["`seated`", "old Board("]);
 }
+
+#[test]
+fn a_change_at_any_depth_of_an_input_touches_the_rules_that_read_it() {
+    let tanks = r#"context test.deep @ "1" {
+        newtype Level(Int in 0..=1);
+        record R0 { v: Level } RECORDS
+        entity Tank { key id: Int; level: Int; states initial final Full; }
+        command Fill(id: Int, data: OUTER) on Tank[id] { made when absent => create, set { level = Int(input.dataPATH.v) }; kept otherwise => keep; }
+        never apart: count(t in Tank) > 2 && (some a in Tank: some b in Tank: a.level > b.level + 1);
+    }"#;
+    let options = without_solver(&[]);
+    for depth in [2, 10] {
+        let records: Vec<_> = (0..depth).map(|inner| format!("record R{} {{ v: R{inner} }}", inner + 1)).collect();
+        let old = tanks
+            .replace("RECORDS", &records.join(" "))
+            .replace("OUTER", &format!("R{depth}"))
+            .replace("PATH", &".v".repeat(depth));
+        expect(&old, &next(&old, &[]), &options, Exit::Holds, &["`apart`: as in the old"]);
+        expect(&old, &next(&old, &[("0..=1", "2..=3")]), &options, Exit::Violated, &["`apart`: violated"]);
+    }
+}
