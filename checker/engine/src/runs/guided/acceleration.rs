@@ -58,6 +58,8 @@ struct RowRound<'r> {
     system: &'r System,
     entity: EntityId,
     commands: Vec<(CommandId, &'r Input)>,
+    /// The instant of all rounds, since none waits.
+    now: i64,
 }
 
 /// The rows `first + i * stride`.
@@ -97,9 +99,9 @@ impl<'a> AlikeRounds<'_, 'a> {
 
     fn turning_point(&self, system: &System, command: &Command, comparison: &Expr) -> Option<u64> {
         let Expr::Compare(_, left, right) = comparison else { return None };
-        let mut reads_only_row = true;
-        comparison.visit_paths(&mut |path| reads_only_row &= path.root == Root::Row);
-        if !reads_only_row {
+        // A comparison inside `all e in list: ...` has no value by itself.
+        let reads_element = comparison.contains(|it| matches!(it, Expr::Path(path) if path.root != Root::Row));
+        if reads_element || !reads_only_row(comparison) {
             return None;
         }
 
@@ -117,6 +119,13 @@ impl<'a> AlikeRounds<'_, 'a> {
     }
 }
 
+/// Returns true if a part of a guard reads no input and no other row.
+pub(super) fn reads_only_row(part: &Expr) -> bool {
+    let mut reads_more = part.relates_rows();
+    part.visit_paths(&mut |path| reads_more |= !matches!(path.root, Root::Row | Root::Element(_)));
+    !reads_more
+}
+
 /// Repeats some steps as long as they take the same branches, for at most `most` rounds. Returns `None` if they do not
 /// move one row along a line.
 pub(super) fn accelerate<'r, 'a>(
@@ -125,7 +134,7 @@ pub(super) fn accelerate<'r, 'a>(
     steps: &[RunStep],
     most: u64,
 ) -> Option<AlikeRounds<'r, 'a>> {
-    let (round, key) = RowRound::of(system, steps)?;
+    let (round, key) = RowRound::of(system, steps, start.now)?;
     let first = start.world.row(round.entity, key)?;
     let (branches, second) = round.take(first.clone())?;
     let line = RowLine::through(first, &second)?;
@@ -157,7 +166,7 @@ fn last_where(holds: impl Fn(u64) -> bool) -> u64 {
 
 impl<'r> RowRound<'r> {
     /// Returns the round of some steps with the key of their row.
-    fn of(system: &'r System, steps: &'r [RunStep]) -> Option<(Self, &'r Value)> {
+    fn of(system: &'r System, steps: &'r [RunStep], now: i64) -> Option<(Self, &'r Value)> {
         let mut commands = Vec::new();
         let mut addressed = None;
         for step in steps {
@@ -171,7 +180,7 @@ impl<'r> RowRound<'r> {
         }
 
         let (entity, key) = addressed?;
-        Some((Self { system, entity, commands }, key))
+        Some((Self { system, entity, commands, now }, key))
     }
 
     /// Returns the branches that the round takes for a row, and the row after it; `None` if a command does nothing.
@@ -183,12 +192,12 @@ impl<'r> RowRound<'r> {
         let mut branches = Vec::new();
         for (id, input) in &self.commands {
             let command = self.system.command(*id);
-            let step = interpret::step_at(self.system, &world, *id, input, self.system.clock_start).ok()?;
+            let step = interpret::step_at(self.system, &world, *id, input, self.now).ok()?;
             if !command.outcome(step.outcome).changes_rows() {
                 return None;
             }
             let row = world.row(self.entity, &key)?;
-            let scope = Scope::guard(self.system, &world, command, input, Some(row));
+            let scope = Scope::guard(self.system, &world, command, input, Some(row)).at(self.now);
 
             branches.push(RoundBranch::Outcome(step.outcome));
             for expr in evaluated(command, row, step.outcome)? {
@@ -233,6 +242,8 @@ fn add_branches(expr: &Expr, scope: &Scope<'_>, branches: &mut Vec<RoundBranch>)
         Expr::Arithmetic(Arithmetic::Mul, left, right) => {
             branches.push(RoundBranch::Constant(value(if matches!(**left, Expr::Literal(_)) { left } else { right })));
         }
+        // The clock stands still, so a computed instant is constant if its operands are.
+        Expr::Time(_) => expr.for_each_child(|operand, _| branches.push(RoundBranch::Constant(value(operand)))),
         // No round edits a list, so its length is constant.
         Expr::Elements(elements) if elements.condition == Expr::All(Vec::new()) => {}
         Expr::Arithmetic(Arithmetic::Add | Arithmetic::Sub, ..)
@@ -247,7 +258,6 @@ fn add_branches(expr: &Expr, scope: &Scope<'_>, branches: &mut Vec<RoundBranch>)
         | Expr::Implies(..)
         | Expr::Convert(..) => {}
         Expr::Elements(_)
-        | Expr::Time(_)
         | Expr::Gone
         | Expr::Quantified { .. }
         | Expr::Count(_)
@@ -323,7 +333,10 @@ mod tests {
         let order = ["<", "!=", "!=", ">="][random.usize(..4)];
         let guard = format!("{} {order} {}", number(random, 2), random.u32(1..900));
         let next = if random.bool() { format!("self.b + {}", random.i8(-2..3)) } else { number(random, 2) };
-        format!("{name}: On when {guard} => set {{ a = min(self.a + 1, 2000), b = min(max({next}, 0), 2000) }};")
+        let on_time = ["", "", "", "&& now + self.a * 1ms < self.at + 300ms"][random.usize(..4)];
+        let stamp = ["", "", "at = now,", "at = now + self.a / 100 * 1s,"][random.usize(..4)];
+        let sets = format!("{stamp} a = min(self.a + 1, 2000), b = min(max({next}, 0), 2000)");
+        format!("{name}: On when {guard} {on_time} => set {{ {sets} }};")
     }
 
     #[test]
@@ -332,7 +345,8 @@ mod tests {
         for seed in (first_seed()..).take(scaled(600)) {
             let random = &mut Rng::with_seed(seed);
             let transitions = ["one", "one", "other"].map(|name| transition(random, name)).concat();
-            let text = format!("machine Drawn {{ a: u16 = 0; b: u16 = 500; states initial final On; {transitions} }}");
+            let fields = "a: u16 = 0; b: u16 = 500; at: Timestamp = now;";
+            let text = format!("machine Drawn {{ {fields} states initial final On; {transitions} }}");
             let Ok(declaration) = Declaration::parse("drawn.life", &text, false) else { continue };
 
             let system = &declaration.system;
@@ -341,6 +355,7 @@ mod tests {
             let round: Vec<_> = (0..random.usize(1..4)).map(|_| step(random.usize(1..3))).collect();
             let mut simulation = Simulation::new(system, &logs, &[], World::empty(system));
             simulation.take(&step(0));
+            simulation.take(&RunStep::Wait(random.i64(1..100)));
 
             for _ in 0..5 {
                 let alike = accelerate(system, &simulation, &round, u64::MAX);

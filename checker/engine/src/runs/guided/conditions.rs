@@ -80,8 +80,13 @@ impl<'w> Walk<'w> {
             Expr::Count(Rows { entity, condition })
             | Expr::Sum(_, Rows { entity, condition })
             | Expr::Unique(_, Rows { entity, condition }) => {
-                let scopes = self.world.rows(*entity).map(|row| scope.clone().with_bound_row(*entity, row));
-                let count = scopes.filter(|scope| self.condition(condition, scope) == Some(true)).count();
+                let outer = self.context;
+                let mut count = 0;
+                for row in self.world.rows(*entity) {
+                    let value = self.condition(condition, &scope.clone().with_bound_row(*entity, row));
+                    count += usize::from(value == Some(true));
+                    self.context = outer;
+                }
                 self.sightings.push(plain(self.kind, (std::ptr::from_ref(operand), self.context, bucket(count))));
             }
             Expr::Arithmetic(_, left, right) => {
@@ -96,6 +101,11 @@ impl<'w> Walk<'w> {
     fn record(&mut self, condition: &Expr, value: bool, distance: u128) -> bool {
         let subject = hash((std::ptr::from_ref(condition), self.context));
         self.sightings.push(Sighting { feature: Feature { kind: self.kind, subject, value }, distance });
+        // Before a missing outcome, each way through the guards keeps its own closest path. The one that has got furthest
+        // may be stuck at a limit which does not apply to another.
+        if matches!(self.kind, FeatureKind::Goal(_)) {
+            self.context = hash((self.context, value));
+        }
         value
     }
 }

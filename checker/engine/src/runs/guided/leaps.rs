@@ -162,7 +162,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 
     /// Returns the last steps of a path, at most `count`, with the rounds of its leaps.
-    fn unfolded<'p>(&'p self, mut path: &'p Path<'a>, count: usize) -> Run {
+    pub(super) fn unfolded<'p>(&'p self, mut path: &'p Path<'a>, count: usize) -> Run {
         let mut backwards = Vec::new();
         let first = loop {
             backwards.extend(self.pool.last_steps(path, count - backwards.len()).into_iter().rev());

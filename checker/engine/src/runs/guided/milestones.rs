@@ -106,6 +106,13 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
                 self.try_boundaries(&run);
             }
             self.try_last_steps_again(&run, feature, &kept);
+            if is_short
+                && !self.needs_one_row
+                && matches!(feature.kind, FeatureKind::Goal(_))
+                && self.pool.can_come_closer(feature)
+            {
+                self.try_other_settings(&run);
+            }
         }
         self.try_next_steps(&kept, feature.kind);
 
@@ -276,7 +283,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 
     /// Lists the position of each step that creates a row, with the simulation before it.
-    fn creations(&mut self, run: &ListedPath) -> Vec<(usize, Simulation<'a>)> {
+    pub(super) fn creations(&mut self, run: &ListedPath) -> Vec<(usize, Simulation<'a>)> {
         let mut simulation = self.empty_path(run.beginning).end;
         let mut creations = Vec::new();
         for (position, step) in run.steps.iter().enumerate() {

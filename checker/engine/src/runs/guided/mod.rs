@@ -12,15 +12,17 @@
 //! | `pool` | the best path to each feature |
 //! | `trial` | executes the steps of a new path on the interpreter, and offers it to the pool |
 //! | `variations`, `stretch` | make a new path from kept ones, at random |
-//! | `milestones` | tries the likeliest variations of each path that has got somewhere new |
+//! | `milestones`, `settings` | try the likeliest variations of each path that has got somewhere new |
 //! | `leaps`, `acceleration` | skip the millions of equal rounds before a counter reaches its limit |
 //! | `limit_walks` | takes one row from limit to limit, at random |
+//! | `climbing` | takes one row ever nearer to a missing outcome |
 //!
 //! *Work* measures effort, in steps on a small world. A *cell* is an outcome of a command in one state of its row.
 //!
 //! The search only proposes paths. One counts after [`Evidence::follow`](crate::evidence::Evidence::follow) has executed it.
 
 mod acceleration;
+mod climbing;
 mod conditions;
 mod features;
 mod leaps;
@@ -29,6 +31,7 @@ mod limit_walks;
 mod milestones;
 mod observer;
 mod pool;
+mod settings;
 mod stretch;
 mod trial;
 mod variations;
@@ -127,6 +130,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         search.keep_shortest_paths();
         search.walk_between_limits(max_work / PATIENCE_SHARE);
         search.go_on_by_leaps();
+        search.climb_to_outcomes(max_work / PATIENCE_SHARE);
     }
 
     /// Seeks the missing outcomes with little work, and executes a path to each value of each part of a guard. Code with

@@ -116,6 +116,10 @@ impl<'a> Observer<'a> {
         self.seeks_guards || !self.goals.is_empty()
     }
 
+    pub(super) fn seeks(&self, goal: PathGoal) -> bool {
+        self.goals.contains(&goal)
+    }
+
     pub(super) fn seeks_outcome_of(&self, id: CommandId) -> bool {
         self.goals
             .iter()

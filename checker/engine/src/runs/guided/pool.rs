@@ -170,6 +170,10 @@ impl<'a> Pool<'a> {
         self.by_kind.iter_mut().zip(counts).for_each(|(features, count)| features.truncate(count));
     }
 
+    pub(super) fn paths(&self) -> impl Iterator<Item = &Rc<Path<'a>>> + Clone {
+        self.by_kind.iter().flatten().map(|feature| self.path_to(*feature))
+    }
+
     pub(super) fn paths_of(&self, kind: FeatureKind) -> impl Iterator<Item = &Rc<Path<'a>>> {
         self.by_kind[kind.index()].iter().map(|feature| self.path_to(*feature))
     }
@@ -186,7 +190,7 @@ impl<'a> Pool<'a> {
         let mut paths: Vec<Rc<Path<'a>>> = Vec::new();
         for feature in self.by_kind.iter().flatten() {
             let kept = &self.kept[feature];
-            let is_open = kept.distance > 0 && !self.kept.contains_key(&feature.opposite());
+            let is_open = self.can_come_closer(*feature);
             let is_promising = match feature.kind {
                 FeatureKind::Goal(_) | FeatureKind::Rule => is_open,
                 FeatureKind::Guard => is_open && seeks_decision,
@@ -198,6 +202,11 @@ impl<'a> Pool<'a> {
             }
         }
         paths
+    }
+
+    /// Returns true for a comparison of numbers that has had only this value so far.
+    pub(super) fn can_come_closer(&self, feature: Feature) -> bool {
+        self.kept[&feature].distance > 0 && !self.kept.contains_key(&feature.opposite())
     }
 
     pub(super) fn path_to(&self, feature: Feature) -> &Rc<Path<'a>> {

@@ -1,0 +1,75 @@
+//! Changes the settings that a path has chosen long before the guard at which it is stuck.
+//!
+//! A nursery refuses the ninth preschool child for one carer. A path with a room for three infants never gets there, and no
+//! change of one step brings it closer. The room and its children need the other age, all at once, and the room more places.
+//!
+//! This only guesses: `take` offers each new path to the pool.
+
+use super::GuidedSearch;
+use super::pool::ListedPath;
+use super::stretch::Stretch;
+use crate::runs::boundaries::{number_inputs, set_number};
+use crate::simulation::RunStep;
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{Command, System, Type, TypeKind};
+
+/// The value for an input that may limit a number of rows.
+const LARGE_LIMIT: i128 = 100;
+
+/// The number of the last creations from which a path is repeated.
+const LAST_ROWS: usize = 2;
+
+/// The number of rounds in which the new path has to catch up with the closest one so far.
+const IDLE_ROUNDS: usize = 4;
+
+impl GuidedSearch<'_, '_, '_> {
+    /// Tries larger limits for a path, and for its twin with the next variant of each enum. Equal inputs stay equal there.
+    pub(super) fn try_other_settings(&mut self, run: &ListedPath) {
+        let system = self.runs.setting.system;
+        self.try_larger_limits(run);
+        let steps: Vec<_> = run.steps.iter().map(|step| with_next_variants(system, step.clone())).collect();
+        if steps != run.steps {
+            self.try_larger_limits(&ListedPath { beginning: run.beginning, steps });
+        }
+    }
+
+    /// Repeats the ends of a path for new rows, after raising the numbers of the steps before them.
+    fn try_larger_limits(&mut self, run: &ListedPath) {
+        let system = self.runs.setting.system;
+        for (from, start) in self.creations(run).into_iter().rev().take(LAST_ROWS) {
+            let (earlier, last) = run.steps.split_at(from);
+            let raised: Vec<_> = earlier.iter().map(|step| with_large_numbers(system, step.clone())).collect();
+            let mut path = self.replayed(run.beginning, &[&raised, last].concat());
+            let stretch = Stretch::new(system, &start, last).with_fresh_keys(&start.world, &path.end.world);
+            self.repeat(&mut path, &stretch, IDLE_ROUNDS);
+        }
+    }
+}
+
+fn with_next_variants(system: &System, mut step: RunStep) -> RunStep {
+    if let RunStep::Command(id, input) = &mut step {
+        for (field, value) in system.command(*id).inputs.iter().zip(&mut input.0) {
+            if let (Some(TypeKind::Enum(variants)), Some(Value::Variant(index))) =
+                (system.underlying_kind(&field.ty), value)
+                && !system.contains_tenant(&field.ty)
+            {
+                *index = (*index + 1) % variants.len();
+            }
+        }
+    }
+    step
+}
+
+/// Raises each number that a client sends to [`LARGE_LIMIT`], as far as its type allows. The keys of rows stay.
+fn with_large_numbers(system: &System, mut step: RunStep) -> RunStep {
+    if let RunStep::Command(id, input) = &mut step
+        && let command @ Command { from: None, .. } = system.command(*id)
+    {
+        for (index, number) in number_inputs(command, input).collect::<Vec<_>>() {
+            if !matches!(command.inputs[index].ty, Type::Ref(_)) {
+                set_number(system, command, input, index, LARGE_LIMIT.max(number.into()));
+            }
+        }
+    }
+    step
+}
