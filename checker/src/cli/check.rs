@@ -150,6 +150,9 @@ fn run_check(
     let so_far = Mutex::new(None);
     let progress = ProgressReporter::start(&target.declaration.system.name.text, &options.watch, &args.progress);
     let observer = |state: &PlanProgress<'_>| {
+        if args.trace_methods {
+            output::complain(&format!("method: {}", state.method));
+        }
         progress.show(state, Style { colour: output.colour, width: output.width, verbose: false });
         *so_far.lock().unwrap_or_else(PoisonError::into_inner) = state.report.cloned();
     };

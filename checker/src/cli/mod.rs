@@ -182,6 +182,9 @@ struct CheckArgs {
     /// Switch off a method, to measure what it adds
     #[arg(long, hide = true, value_name = "NAME")]
     without_method: Vec<String>,
+    /// Name each method on stderr when it begins
+    #[arg(long, hide = true)]
+    trace_methods: bool,
 }
 
 /// Options of the exact engine.

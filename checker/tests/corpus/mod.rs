@@ -74,6 +74,20 @@ fn faults_that_need_several_things_at_once_are_found() {
     }
 }
 
+/// Their limits lie behind rounds that grow, behind nested loops that read the clock, and behind the settings of an early row.
+#[test]
+#[ignore = "slow: takes several seconds"]
+fn far_outcomes_are_reached_without_a_solver() {
+    let others = ["arrangements", "induction", "paths from Z3"].map(String::from);
+    let rules = ["every_outcome_reached".to_owned()];
+    let plan = without_methods(CheckPlan::new(), &others).expect("the methods exist").only_rules(&rules);
+    for name in ["indent_lexer", "smt_tape_feeder", "daycare_ratios"] {
+        let text = std::fs::read_to_string(corpus().join(format!("right/{name}.life"))).expect("it is there");
+        let report = plan.check_interpreted(&declared(&text), &Options::default()).expect("it can be checked");
+        assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
+    }
+}
+
 /// Its last retry needs four rounds with the provider, in each of which a message creates the row of the next command.
 #[test]
 #[ignore = "slow: takes several seconds"]
@@ -166,13 +180,18 @@ fn the_invariants_of_each_kind_of_cell_and_variable_can_be_kept() {
     need!(Z3);
     assert_invariants_can_be_kept(&[
         "annual_leave",
+        "btree_slotted_page",
         "bump_arena",
         "certificate_authority",
         "flatbed_knitter",
+        "gauge_calibration",
         "handle_free_list",
         "hotel_door_keys",
         "hpack_table",
+        "iceberg_order",
+        "lsm_write_stall",
         "nine_darts",
+        "pipetting_robot",
         "press_die",
         "sha256_padding",
         "store_buffer",

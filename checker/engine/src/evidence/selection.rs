@@ -78,9 +78,14 @@ impl Evidence<'_> {
     /// Asks only for violations of some safety rules, and ends the check at the first.
     pub(crate) fn seek_only(&mut self, is_sought: &dyn Fn(&str) -> bool) {
         self.subject = "the mutant";
+        self.forgo_searches();
+        self.sought = Some(self.safety_rules(is_sought));
+    }
+
+    /// Lets runs take the place of the searches of arrangements. Otherwise all that is not reached would count as unreachable.
+    pub(crate) fn forgo_searches(&mut self) {
         self.has_searches = false;
         self.reason_for_runs = Some("only runs were asked for");
-        self.sought = Some(self.safety_rules(is_sought));
     }
 
     /// Returns true if a path for a rule is of no interest. The built-in rules cost nothing, so they always get theirs.

@@ -76,6 +76,9 @@ const QUESTION_WORK: u64 = 2_000_000;
 /// The work for all questions.
 const TOTAL_WORK: u64 = 9_000_000;
 
+/// The work for all questions of a first attempt.
+const BRIEF_WORK: u64 = 1_000_000;
+
 /// The greatest [cost](SymbolicPath::cost_of_pass) of all passes. Z3 does not count the work of reading them.
 const MAX_COST: usize = 1_200;
 
@@ -90,10 +93,18 @@ type Wanted<'a> = fn(&Evidence<'a>) -> Vec<PathGoal>;
 impl<'a> Prover<'_, 'a> {
     /// Looks for paths to the goals that `wanted` lists, and executes each.
     pub(super) fn find_paths(&mut self, wanted: Wanted<'a>) -> Result<(), String> {
+        self.find_paths_within(TOTAL_WORK, wanted)
+    }
+
+    /// Looks for the counterexamples that take little work, which most do.
+    pub(super) fn find_easy_counterexamples(&mut self) -> Result<(), String> {
+        self.find_paths_within(BRIEF_WORK, Evidence::rule_goals)
+    }
+
+    fn find_paths_within(&mut self, mut work: u64, wanted: Wanted<'a>) -> Result<(), String> {
         let shortest = self.runs().shortest_runs_to_outcomes();
         let pattern = pattern_of(self.setting.places.system, &shortest);
         let prefixes = prefixes_of(&shortest);
-        let mut work = TOTAL_WORK;
         for size in SIZES {
             let goals = wanted(self.evidence);
             if goals.is_empty() || work == 0 || self.evidence.fails_fast() {

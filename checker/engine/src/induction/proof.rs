@@ -225,6 +225,7 @@ fn refute(
             }
         }
     }
+    with_all_claims.drop_laws_of_products();
     if ask(&with_all_claims, Tactic::Models, RowLimits::new())? {
         return Ok(true);
     }
@@ -236,6 +237,5 @@ fn refute(
     if claim.rule.is_some() {
         assume_invariants_after(&mut with_cheap_claims, all);
     }
-    with_cheap_claims.add_laws_of_products();
     ask(&with_cheap_claims, Tactic::Products, RowLimits::new())
 }

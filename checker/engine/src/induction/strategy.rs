@@ -28,6 +28,7 @@ pub(crate) enum SolverTask {
     FailingSteps,
     NarrowInference,
     PlainInference,
+    PolyhedralInference,
     WideInference,
     PathsToOutcomes,
     PathsForRules,
@@ -81,8 +82,12 @@ impl<'a> Prover<'_, 'a> {
             (SolverTask::PathsForRules, _) => self.find_paths(Evidence::rule_goals)?,
             (SolverTask::FailingSteps, Some(state)) => _ = self.explain(state),
             (SolverTask::NarrowInference, Some(state)) => self.infer_invariants(&[Breadth::Narrow], state, any)?,
-            (SolverTask::PlainInference, Some(state)) => {
-                self.infer_invariants(&PLAIN, state, any)?;
+            (SolverTask::PlainInference, Some(state)) => self.infer_invariants(&PLAIN, state, any)?,
+            (SolverTask::PolyhedralInference, Some(state)) => {
+                // The analysis needs seconds to give up on a false rule.
+                if self.has_goal_for_single_rows(state) {
+                    self.find_easy_counterexamples()?;
+                }
                 self.infer_for_single_rows(state, any)?;
             }
             (SolverTask::WideInference, Some(state)) => {

@@ -64,6 +64,7 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::Induction
             | ProofMethod::FailingSteps
             | ProofMethod::PlainInference
+            | ProofMethod::PolyhedralInference
             | ProofMethod::WideInference => evidence.has_open_rule(),
             ProofMethod::PathsToOutcomes => !evidence.coverage_goals().is_empty(),
             ProofMethod::PathsForRules => !evidence.rule_goals().is_empty(),
@@ -122,6 +123,7 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::FailingSteps => SolverTask::FailingSteps,
             ProofMethod::NarrowInference => SolverTask::NarrowInference,
             ProofMethod::PlainInference => SolverTask::PlainInference,
+            ProofMethod::PolyhedralInference => SolverTask::PolyhedralInference,
             ProofMethod::WideInference => SolverTask::WideInference,
             ProofMethod::PathsToOutcomes => SolverTask::PathsToOutcomes,
             ProofMethod::PathsForRules => SolverTask::PathsForRules,

@@ -143,6 +143,10 @@ impl<'a> CheckPlan<'a> {
         run::check(self, declaration, options, make)
     }
 
+    fn omits(self, method: ProofMethod) -> bool {
+        self.omitted_methods.iter().any(|name| method.name().ends_with(name))
+    }
+
     fn selects(self, rule: &str) -> bool {
         self.rules.is_empty() || self.rules.iter().any(|name| name == rule)
     }
@@ -154,13 +158,13 @@ impl fmt::Debug for CheckPlan<'_> {
     }
 }
 
-/// Switches off the methods of these names, to measure what they add.
+/// Switches off the methods whose names end in one of these, to measure what they add.
 ///
 /// # Errors
 /// If no method has one of the names.
 pub fn without_methods<'a>(plan: CheckPlan<'a>, names: &'a [String]) -> Result<CheckPlan<'a>, CommandError> {
     let known: BTreeSet<_> = ProofMethod::in_order(true).map(ProofMethod::name).collect();
-    if let Some(name) = names.iter().find(|name| !known.contains(name.as_str())) {
+    if let Some(name) = names.iter().find(|name| !known.iter().any(|known| known.ends_with(*name))) {
         let known = Vec::from_iter(known).join("`, `");
         return Err(CommandError::usage(format!("no method is called `{name}`; there are `{known}`")));
     }

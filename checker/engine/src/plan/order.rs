@@ -27,6 +27,7 @@ pub(super) enum ProofMethod {
     NarrowInference,
     PathsToOutcomes,
     PlainInference,
+    PolyhedralInference,
     PathsForRules,
     WideInference,
     /// A search for the rules that only a bound decides: in the chosen one, or else with the values of short runs.
@@ -37,7 +38,7 @@ pub(super) enum ProofMethod {
 
 impl ProofMethod {
     /// All methods, the cheapest first.
-    const ALL: [Self; 20] = [
+    const ALL: [Self; 21] = [
         Self::Cutoffs,
         // It precedes the runs, so that a limit which ends them leaves its proofs.
         Self::Induction,
@@ -53,6 +54,7 @@ impl ProofMethod {
         // The worlds of these paths refute the guesses that hold only because no run got there.
         Self::PathsToOutcomes,
         Self::PlainInference,
+        Self::PolyhedralInference,
         Self::OneRow,
         // The wide inference needs far longer to give up on a false rule than these to break it.
         Self::PathsForRules,
@@ -77,14 +79,20 @@ impl ProofMethod {
     /// Returns the name that the progress shows.
     pub(super) fn name(self) -> &'static str {
         match self {
-            Self::Cutoffs | Self::LongCutoffs => "arrangements",
+            Self::Cutoffs => "arrangements",
+            Self::LongCutoffs => "postponed arrangements",
             Self::Induction | Self::FailingSteps => "induction",
             Self::KeptPaths => "kept paths",
             Self::RandomRuns | Self::SkippedSteps => "random runs",
-            Self::GuidedSearch | Self::LongerSearch => "guided search",
+            Self::GuidedSearch => "guided search",
+            Self::LongerSearch => "longer guided search",
             Self::Progress => "ranks and hangs",
-            Self::SmallBounds | Self::OneRow => "derived bound",
-            Self::NarrowInference | Self::PlainInference | Self::WideInference => "inference",
+            Self::SmallBounds => "derived bound",
+            Self::OneRow => "exhaustive derived bound",
+            Self::NarrowInference => "narrow inference",
+            Self::PlainInference => "plain inference",
+            Self::PolyhedralInference => "polyhedral inference",
+            Self::WideInference => "wide inference",
             Self::PathsToOutcomes | Self::PathsForRules => "paths from Z3",
             Self::RemainingInBound => "search within a bound",
         }

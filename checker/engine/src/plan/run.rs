@@ -201,6 +201,9 @@ impl PlanRun<'_> {
         let index = self.reports.proofs.len();
 
         with_evidence(self.declaration, &options, self.make, |evidence| {
+            if self.plan.omits(ProofMethod::Cutoffs) {
+                evidence.forgo_searches();
+            }
             evidence.prepare()?;
             evidence.select(&|name| self.plan.selects(name));
             if is_supplement && let Some(known) = &known {
@@ -210,7 +213,7 @@ impl PlanRun<'_> {
             let mut methods = Methods::new(evidence);
             let mut has_begun = false;
             for method in ProofMethod::in_order(self.is_whole) {
-                if self.plan.omitted_methods.iter().any(|name| name == method.name()) || !methods.needs(method) {
+                if self.plan.omits(method) || !methods.needs(method) {
                     continue;
                 }
                 if self.plan.observer.is_some() && std::mem::replace(&mut has_begun, true) {

@@ -1,30 +1,41 @@
 //! Encodes the product of two numbers of which neither is a constant.
 //!
-//! Z3 multiplies out `dose * (left - 1)`, and then often misses that it is not negative. So a last attempt at a proof makes the
-//! product a function of its own, with the laws that proofs need most.
+//! Z3 often misses that `(sold + more) * limit` is at least `sold * limit + more * price`, if `price <= limit`. So a product is
+//! a function of its own, with laws that reduce such a question to linear arithmetic. The difference of the first two products
+//! is `more * limit`, and a product of natural numbers grows with both.
 
 use super::formula::TermScope;
 use super::script::SmtScript;
 use selvedge_spec::ir::Expr;
 
+/// A question about finitely many rows asks for a model, which Z3 does not find beside quantifiers.
 const DEFINITION: &str = "(define-fun times ((a Int) (b Int)) Int (* a b))\n";
 
-/// The product of natural numbers is natural, and grows with both.
-const LAWS: &str = "(declare-fun times (Int Int) Int)\n\
+/// Both functions stand for multiplication. The declaration's products are `times`, and those that the laws introduce are
+/// `product`. Only `times` gets differences, so the instances have an end.
+const LAWS: &str = "(declare-fun times (Int Int) Int)\n(declare-fun product (Int Int) Int)\n\
+    (assert (forall ((a Int) (b Int)) (! (= (times a b) (product a b) (* a b)) :pattern ((times a b)))))\n\
+    (assert (forall ((a Int) (b Int) (c Int)) \
+    (! (= (times a b) (+ (times c b) (product (- a c) b))) :pattern ((times a b) (times c b)))))\n\
+    (assert (forall ((a Int) (b Int) (c Int)) \
+    (! (= (times b a) (+ (times b c) (product b (- a c)))) :pattern ((times b a) (times b c)))))\n\
     (assert (forall ((a Int) (b Int)) \
-    (! (and (= (times a b) (* a b)) (=> (and (>= a 0) (>= b 0)) (>= (times a b) 0))) :pattern ((times a b)))))\n\
+    (! (and (= (product a b) (product b a)) (=> (= a 0) (= (product a b) 0)) (=> (= a 1) (= (product a b) b)) \
+    (=> (and (>= a 1) (>= b 0)) (>= (product a b) b))) :pattern ((product a b)))))\n\
     (assert (forall ((a Int) (b Int) (c Int) (d Int)) \
-    (! (=> (and (<= 0 a c) (<= 0 b d)) (<= (times a b) (times c d))) :pattern ((times a b) (times c d)))))\n";
+    (! (and (=> (and (<= 0 a c) (<= 0 b d)) (<= (times a b) (product c d))) \
+    (=> (and (<= 0 c a) (<= 0 d b)) (>= (times a b) (product c d)))) :pattern ((times a b) (product c d)))))\n";
 
 impl SmtScript<'_> {
     pub(super) fn product(&mut self, left: &Expr, right: &Expr, scope: &TermScope) -> String {
         if !std::mem::replace(&mut self.has_products, true) {
-            self.text += DEFINITION;
+            self.text += if self.is_finite { DEFINITION } else { LAWS };
         }
         format!("(times {} {})", self.operand(left, scope), self.operand(right, scope))
     }
 
-    pub fn add_laws_of_products(&mut self) {
-        self.text = self.text.replacen(DEFINITION, LAWS, 1);
+    /// Leaves the products to Z3's own arithmetic. Many products have more instances of the laws than it can handle.
+    pub fn drop_laws_of_products(&mut self) {
+        self.text = self.text.replacen(LAWS, DEFINITION, 1);
     }
 }

@@ -38,6 +38,7 @@ impl Vocabulary<'_> {
             }
             if let Some(number) = as_number(system, each.clone(), item) {
                 conditions.extend(self.orders_of_element(&number));
+                conditions.extend(self.alignments_of(&each));
                 // Most numbers begin at 0, so a list of their earlier values does too.
                 guesses.add((number.range.0 == 0).then_some(contains(list, 0, &int(0))));
             }

@@ -6,6 +6,7 @@
 //! | `flow` | the values that have to do with each other |
 //! | `restated`, `templates`, `aggregates`, `limits`, `lists`, `equations` | guess conditions: from the declaration's own, from templates, and from worlds |
 //! | `rings`, `updates`, `linear` | guess how the counters of a row keep in step if they wrap around |
+//! | `nonlinear` | guesses products and alignments |
 //! | `instants` | guesses that an instant has no fraction of a millisecond |
 //! | `clauses` | the premises and conclusions from which the engine builds invariants over one to three rows |
 //! | `preconditions`, `substitution` | further such parts, from a claim and the step that may break it |
@@ -27,6 +28,7 @@ pub mod linear;
 mod links;
 mod lists;
 pub mod merging;
+mod nonlinear;
 pub mod preconditions;
 pub mod progress;
 pub mod restated;

@@ -13,12 +13,14 @@ use super::links::links_of;
 use super::lists::sums_of_lists;
 use super::restated::{Restated, of_namesakes, restate};
 use super::terms::{
-    BoundRow, COMPARISONS, EQUALITIES, ROW, RowValue, column, compare, flags_of, int, is_aggregate, lookup, millis,
-    not, terms_of,
+    BoundRow, COMPARISONS, EQUALITIES, ROW, RowValue, column, compare, fields_of, flags_of, int, is_aggregate, lookup,
+    millis, not, terms_of,
 };
 use selvedge_spec::internal::places::{ValueSort, number};
 use selvedge_spec::internal::{compute, has_list_operations, sort_by_key};
-use selvedge_spec::ir::{Arithmetic, Comparison, EntityId, Expr, Literal, Lookup, Slot, StateId, System, Time, Type};
+use selvedge_spec::ir::{
+    Arithmetic, Comparison, EntityId, Expr, Literal, Lookup, Root, Slot, StateId, System, Time, Type,
+};
 use std::collections::BTreeSet;
 
 /// The maximum number of guesses about the rows of one entity.
@@ -166,10 +168,28 @@ impl<'s> Vocabulary<'s> {
         if breadth != Breadth::Narrow {
             self.guess_across_widths(guesses);
             self.numbers().for_each(|term| guesses.add(self.limits_of(term)));
+            self.guess_aligned_pairs(guesses);
+            self.restated.of_rules.iter().for_each(|condition| self.guess_closer_witness(condition, guesses));
         }
         if breadth == Breadth::Wide {
             for (index, one) in self.numbers().enumerate() {
                 self.numbers().skip(index + 1).for_each(|other| self.guess_total(one, other, guesses));
+            }
+        }
+    }
+
+    /// Guesses that the row which a rule asks for shares a further reference with this one: a lot has not just any inspection,
+    /// but one by its own standard.
+    fn guess_closer_witness(&self, condition: &Expr, guesses: &mut Guesses) {
+        let Expr::Quantified { all: false, entity, body } = condition else { return };
+        for (path, field) in fields_of(self.row.system, *entity, &Root::Bound(1)) {
+            if !matches!(field.ty, Type::Ref(_)) || field.optional || path.steps.len() > 1 {
+                continue;
+            }
+            for own in self.terms.iter().filter(|term| term.ty.as_ref() == Some(&field.ty)) {
+                let shares = compare(Comparison::Eq, &Expr::Path(path.clone()), &own.expr);
+                let body = Expr::All(vec![(**body).clone(), shares]).into();
+                guesses.add([Expr::Quantified { all: false, entity: *entity, body }]);
             }
         }
     }

@@ -177,6 +177,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
         let mut speculative: Vec<_> = guesses.list.iter().flat_map(equations::halves).collect();
         if !table.has_speculative_conclusions() {
             speculative.extend(rings::guess(own, &states, &is_wanted));
+            speculative.extend(own.equations_with_products(&states).into_iter().filter(is_wanted));
             if self.is_wide {
                 speculative.extend(super::polyhedra::inequalities(self.flow.places.system, entity));
             }

@@ -50,7 +50,10 @@ impl RowTuple<'_> {
 
             let below = constants.range(..=least).next_back().map(|it| if it + 1 == least { least } else { *it });
             let above = constants.range(greatest..).next().map(|it| if it - 1 == greatest { greatest } else { *it });
-            for (order, limit) in [(Comparison::Ge, below), (Comparison::Le, above)] {
+            // A guard that tests a size before it adds to it lets the size pass its limit by one amount.
+            let overshoot: i128 = constants.range(..greatest).rev().take(2).sum();
+            let overshoot = Some(overshoot).filter(|sum| *sum >= greatest && above.is_none_or(|above| *sum < above));
+            for (order, limit) in [(Comparison::Ge, below), (Comparison::Le, above), (Comparison::Le, overshoot)] {
                 if let Some(Ok(limit @ 1..)) = limit.map(i32::try_from) {
                     limits.push(ElementLimit { field, order, limit: limit.into() });
                 }
