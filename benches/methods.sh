@@ -1,0 +1,85 @@
+#!/usr/bin/env bash
+# Measures what each method of the plain check alone decides or saves. It checks checker/tests/corpus, and then once more without
+# each method those designs that got their right verdict and used it. Publishes the table in docs/internals/performance.md.
+#
+#   benches/methods.sh [COUNT]      (Debian: z3)   with COUNT, at most that many designs for each method, evenly spaced
+#
+# The single results stay in target/methods, so a run that was cut off goes on where it ended.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+command -v z3 >/dev/null || { echo "error: \`z3\` is not installed (Debian: z3)" >&2; exit 2; }
+
+methods=(
+    'arrangements' 'postponed arrangements' 'random runs' 'guided search' 'longer guided search' 'derived bound'
+    'exhaustive derived bound' 'ranks and hangs' 'search within a bound' 'paths from Z3'
+    'induction' 'narrow inference' 'plain inference' 'polyhedral inference' 'wide inference'
+)
+count=${1:-1000000}
+program=${SELVEDGE_PROGRAM:-${CARGO_TARGET_DIR:-target}/release/selvedge}
+[[ -v SELVEDGE_PROGRAM ]] || cargo build --quiet --release
+results=${CARGO_TARGET_DIR:-target}/methods/$(sha256sum <"$program" | cut -c1-16)
+
+# score METHOD DESIGN: checks a design without a method, or with all if that is `none`. The result is a line with 1 for the
+# right verdict or else 0, the number of proved rules of a right design, and the user and system time.
+score() {
+    local TIMEFORMAT='%U %S' file=$results/$1/$2 options=() status=0 is_right=0 proofs=0
+    [[ ! -s $file ]] || return 0
+    mkdir -p "$(dirname "$file")"
+    [[ $1 == none ]] || options=(--without-method "$1")
+    {
+        time timeout 600 "$program" check --quiet --threads 1 --fail-fast --trace-methods "${options[@]}" \
+            "checker/tests/corpus/$2.life" >"$file.report" 2>"$file.methods" || status=$?
+    } 2>"$file.time"
+
+    case $status:$2 in
+    0:right/* | 1:faulty/*) is_right=1 ;;
+    2:* | 130:*) cat "$file.methods" >&2 && return 255 ;;
+    esac
+    [[ $2 != right/* ]] || proofs=$(grep -cE '^ *holds +(always|never|eventually) .* for every value' "$file.report" || true)
+    echo "$is_right $proofs $(<"$file.time")" >"$file"
+}
+export -f score
+export program results
+
+score_all() { xargs --no-run-if-empty --max-args 1 --max-procs "$(nproc)" bash -c 'score "$@"' score "$1"; }
+
+designs() { (cd checker/tests/corpus && printf '%s\n' {right,faulty}/*.life | sed 's/\.life$//'); }
+
+designs_using() {
+    local design
+    for design in $(designs); do
+        if grep -q '^1 ' "$results/none/$design" && grep -qxF "method: $1" "$results/none/$design.methods"; then
+            echo "$design"
+        fi
+    done
+}
+
+row() {
+    local users tried design
+    users=$(designs_using "$1" | wc -l)
+    tried=$(designs_using "$1" | awk -v all="$users" -v count="$count" 'int(NR * count / all) > int((NR - 1) * count / all)')
+    score_all "$1" <<<"$tried"
+    for design in $tried; do
+        paste "$results/none/$design" "$results/$1/$design"
+    done | awk -v method="$1" -v users="$users" '
+        { verdicts += $1 - $5; proofs += $2 > $6 ? $2 - $6 : 0; with += $3 + $4; without += $7 + $8 }
+        END { printf "| %s | %d | %d | %d | %d | %.0f | %.0f |\n", method, users, NR, verdicts, proofs, with, without }'
+}
+
+designs | score_all none
+{
+    for design in $(designs); do
+        echo "${design%/*} $(<"$results/none/$design")"
+    done | awk '
+        { all[$1]++; good[$1] += $2; seconds += $4 + $5 }
+        END {
+            printf "With all methods, %d of %d right designs pass and %d of %d faulty ones fail, in %.0f CPU seconds.\n\n",
+                good["right"], all["right"], good["faulty"], all["faulty"], seconds
+        }'
+    echo '| method | designs that use it | tried without it | verdicts lost | proofs lost | CPU seconds with it | without it |'
+    echo '| --- | ---: | ---: | ---: | ---: | ---: | ---: |'
+    for method in "${methods[@]}"; do
+        row "$method"
+    done
+} >"$results/published"
+benches/publish.sh methods "benches/methods.sh${1:+ $1}" <"$results/published"
