@@ -8,6 +8,9 @@
 //!
 //! The *main* report is that on the chosen bound, or the one without a bound if proofs are demanded. Apart from it, the order of
 //! the evidence only decides which of several paths is shown.
+//!
+//! The methods without a bound contribute in two ways. Their paths are entries of a row, since one path decides a rule.
+//! Their proofs must cover the first worlds of all bounds, so they are judged together, and then widen the main result.
 
 use super::sources::{MethodReports, find, proves};
 use crate::report::{Extent, Report, RuleReport, VerdictScope};
@@ -18,9 +21,10 @@ use std::borrow::Cow;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Source {
     Main,
-    /// A further bound, or the check of the declared bounds that follows one with `--unbounded`.
-    OtherBound,
-    /// The methods without a bound.
+    /// A search within a bound, or the check of the declared bounds that follows one with `--unbounded`. The chosen
+    /// bound is listed here too, since the main report may be one without a bound.
+    BoundedSearch,
+    /// The methods without a bound. Such an entry counts only as an example or a counterexample.
     Beyond,
 }
 
@@ -62,7 +66,7 @@ struct Obligation<'r> {
 /// The rows of one rule.
 pub(super) struct RuleObligations<'r> {
     rows: Vec<Obligation<'r>>,
-    /// The attempt at a proof that counts.
+    /// A proof if all first worlds have one, or else a failed attempt. `None` if there is nothing to add.
     proof: Option<&'r Report>,
     /// True if the user has asked for the rule by its name.
     is_asked: bool,
@@ -74,7 +78,7 @@ pub(super) fn table<'r>(main: &'r Report, reports: &'r MethodReports, asked: &[S
     let adds_proofs = main.unbounded.is_none();
     let mut sources = vec![(main, Source::Main)];
     let of_bounds = reports.chosen.iter().chain(reports.other_reports()).chain(&reports.plain);
-    sources.extend(of_bounds.map(|report| (report, Source::OtherBound)));
+    sources.extend(of_bounds.map(|report| (report, Source::BoundedSearch)));
     sources.extend(reports.proofs.iter().map(|report| (report, Source::Beyond)));
 
     let system = &main.declaration.system;
@@ -102,6 +106,7 @@ fn entry<'r>(report: &'r Report, rule: &str, source: Source) -> Option<MethodRes
 fn row_within<'r>(bound: &'r str, entries: &[MethodResult<'r>]) -> Obligation<'r> {
     let belongs = |entry: &&MethodResult<'_>| match &entry.scope.bound {
         Some(name) => name == bound && entry.source != Source::Beyond,
+        // This result is not tied to any one bound, so it is the answer of the main report for each of them.
         None => entry.source == Source::Main,
     };
     Obligation { bound: Some(bound), entries: entries.iter().filter(belongs).cloned().collect() }
@@ -149,10 +154,11 @@ impl<'r> RuleObligations<'r> {
 
         if proves(proof, result) {
             let result = result.to_mut();
-            let holds = find(proof, &result.name).is_some_and(|rule| rule.verdict == Verdict::Holds);
+            // `proves` only says that nothing breaks the rule. The verdict there may still be vacuous or incomplete.
+            let holds_without_bound = find(proof, &result.name).is_some_and(|rule| rule.verdict == Verdict::Holds);
             if result.verdict == Verdict::Vacuous {
                 "no step breaks the rule, but no bound reaches its premise".clone_into(&mut result.detail);
-            } else if result.verdict == Verdict::Incomplete && holds {
+            } else if result.verdict == Verdict::Incomplete && holds_without_bound {
                 result.verdict = Verdict::Holds;
                 result.detail.clear();
             }

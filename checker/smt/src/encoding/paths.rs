@@ -5,7 +5,8 @@
 //! a restriction or an approximation here cannot cause a false verdict.
 //!
 //! A *place* is a key, a field or an input, with records taken apart into their fields. A world is a set of functions
-//! from keys, a few for each place.
+//! from keys, a few for each place. All terms are SMT-LIB text. As in SMT-LIB, a *constant* is an unknown that the solver
+//! chooses; a known value is a *literal*.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
@@ -22,6 +23,13 @@ use selvedge_spec::ir::{CommandId, EntityId, OutcomeId};
 /// The code of the first key that is a string. Constants have smaller codes.
 pub(crate) const FIRST_KEY: usize = 1_000_000;
 
+/// A term of the sort `Bool`.
+type BoolTerm = String;
+/// A term of the sort `Int`.
+type IntTerm = String;
+/// A term for the key of a row.
+type KeyTerm = String;
+
 /// One step of a path, which any of some outcomes can answer.
 #[derive(Clone)]
 pub struct SymbolicStep {
@@ -29,7 +37,7 @@ pub struct SymbolicStep {
     pub time: usize,
     pub answers: Vec<PossibleAnswer>,
     /// The time of the next step, until which the world after this one lasts.
-    pub until: String,
+    pub until: IntTerm,
 }
 
 impl SymbolicStep {
@@ -42,7 +50,7 @@ impl SymbolicStep {
 #[derive(Clone)]
 pub struct PossibleAnswer {
     /// The formula that this outcome answers.
-    pub is_taken: String,
+    pub is_taken: BoolTerm,
     pub command: CommandId,
     pub outcome: OutcomeId,
     pub scope: TermScope,
@@ -54,7 +62,10 @@ pub type IsOpaque<'f> = &'f dyn Fn(PlaceId) -> bool;
 impl<'a> SmtScript<'a> {
     /// Declares a world with the keys of the first worlds and this many others for each entity.
     pub fn small(places: &'a ValuePlaces<'a>, rows: &[usize], first: &[World], is_opaque: IsOpaque<'_>) -> Self {
-        let mut script = Self::untyped(places, Some(&vec![0; places.entities.len()]));
+        // The keys are named below. The rows need no assumed types, since the caller gives them their values.
+        let no_keys = vec![0; places.entities.len()];
+        let mut script = Self::untyped(places, Some(&no_keys));
+        // After months of 31 days, a timer is due in the real calendar too.
         script.months = Months::Longest;
         for (entity, row) in first.iter().flat_map(World::all_rows) {
             let key = script.key_literal(entity, &row.key);
@@ -72,21 +83,25 @@ impl<'a> SmtScript<'a> {
                 }
             }
         }
-        script.name_elements_of(first);
+
+        // If lists are encoded, `untyped` has named one element, whose value the solver chooses.
+        if let Some(unknown) = script.elements.first().cloned() {
+            script.name_elements_of(first, &unknown);
+        }
         script.name_elements(script.elements.len() + rows.iter().max().unwrap_or(&0));
         script.assert_list_laws();
         script
     }
 
     /// Lets lists contain the values that they have in some worlds.
-    fn name_elements_of(&mut self, worlds: &[World]) {
-        let Some(free) = self.elements.first().cloned() else { return };
+    /// Named elements must be distinct, so each value has to differ from the element `unknown`.
+    fn name_elements_of(&mut self, worlds: &[World], unknown: &str) {
         for value in worlds.iter().flat_map(World::all_rows).flat_map(|(_, row)| row.fields.iter().flatten()) {
             let Value::List(items) = value else { continue };
             for item in items.iter() {
                 let element = self.literal(item);
                 if !self.elements.contains(&element) {
-                    self.assert(&format!("(distinct {free} {element})"));
+                    self.assert(&format!("(distinct {unknown} {element})"));
                     self.elements.push(element);
                 }
             }
@@ -94,7 +109,7 @@ impl<'a> SmtScript<'a> {
     }
 
     /// Returns the tenant of the fixed keys: that of a first row, or else a new one.
-    pub(crate) fn only_tenant(&mut self, first: &[World]) -> String {
+    pub(crate) fn only_tenant(&mut self, first: &[World]) -> IntTerm {
         let places = self.places;
         let mut values = first
             .iter()
@@ -108,7 +123,7 @@ impl<'a> SmtScript<'a> {
 
     /// Returns the key with an index, if the keys of an entity are one string or one opaque integer, perhaps with a tenant.
     /// These have no order and tenants are kept apart, so fixing such keys loses few paths, and saves the solver many cases.
-    fn fixed_key(&self, entity: EntityId, index: usize, tenant: &str, is_opaque: IsOpaque<'_>) -> Option<String> {
+    fn fixed_key(&self, entity: EntityId, index: usize, tenant: &str, is_opaque: IsOpaque<'_>) -> Option<KeyTerm> {
         let places = self.places;
         let key = places.key(entity);
         let mut components = Vec::new();
@@ -132,7 +147,7 @@ impl<'a> SmtScript<'a> {
     }
 
     /// Asserts that the world is one of some worlds. Returns the integer that is its index.
-    pub fn start_in(&mut self, worlds: &[World]) -> String {
+    pub fn start_in(&mut self, worlds: &[World]) -> IntTerm {
         let start = self.constant();
         let cases = worlds.iter().enumerate().map(|(index, it)| and(&[format!("(= {start} {index})"), self.is(it)]));
         let cases: Vec<_> = cases.collect();
@@ -141,7 +156,7 @@ impl<'a> SmtScript<'a> {
     }
 
     /// States that the world before the step is exactly this one.
-    pub fn is(&mut self, world: &World) -> String {
+    pub fn is(&mut self, world: &World) -> BoolTerm {
         let places = self.places;
         let mut parts = Vec::new();
         for entity in (0..places.entities.len()).map(EntityId) {
@@ -197,6 +212,7 @@ impl<'a> SmtScript<'a> {
                 answers.push(PossibleAnswer { is_taken, command, outcome, scope: scope.clone() });
             }
         }
+        // The solver has to choose one of the answers.
         self.assert(&format!("(< (- 1) {choice} {})", answers.len()));
         let step = self.step_with(answers);
         for (entity, function) in self.written_functions() {
@@ -224,13 +240,14 @@ impl<'a> SmtScript<'a> {
         scope
     }
 
+    /// Encodes the guards and effects of each answer, and lets time pass. The caller defines the world after the step.
     fn step_with(&mut self, answers: Vec<PossibleAnswer>) -> SymbolicStep {
         for answer in &answers {
-            self.taken.clone_from(&answer.is_taken);
-            self.add_changes(answer.outcome, &answer.scope);
-            self.assert_answers(answer.outcome, &answer.scope);
+            self.under_condition(&answer.is_taken, |script| {
+                script.add_changes(answer.outcome, &answer.scope);
+                script.assert_answers(answer.outcome, &answer.scope);
+            });
         }
-        self.taken = and(&[]);
         SymbolicStep { time: self.time, answers, until: self.wait_after_step() }
     }
 
@@ -246,16 +263,25 @@ impl<'a> SmtScript<'a> {
 
     /// Makes the world after the step the one before the next. Only the functions that it changes get new names.
     pub(crate) fn advance(&mut self) {
+        let tables = self.tables_after_step();
+        self.begin_next_step(&tables);
+    }
+
+    /// Tabulates all changed functions. Each table reads the old world, so none of the functions is renamed yet.
+    fn tables_after_step(&mut self) -> Vec<(EntityId, RowFunction, String)> {
         let mut tables = Vec::new();
         for (entity, function) in self.written_functions() {
             tables.push((entity, function, self.table_after(entity, function)));
         }
+        tables
+    }
 
+    /// Begins a step without changes, in the world that the tables describe.
+    fn begin_next_step(&mut self, tables: &[(EntityId, RowFunction, String)]) {
         self.time += 1;
         self.changes.clear();
-        for (entity, function, table) in &tables {
-            self.versions.insert((*entity, *function), self.time);
-            let name = self.name(*entity, *function);
+        for (entity, function, table) in tables {
+            let name = self.new_version(*entity, *function);
             self.define_function(&name, *entity, *function, table);
         }
         // An edit keeps the laws of a list, unless the solver chooses the number of its element.
@@ -264,6 +290,12 @@ impl<'a> SmtScript<'a> {
         }) {
             self.assert_list_laws();
         }
+    }
+
+    /// Gives a function a new name for the current step, which all later reads use.
+    fn new_version(&mut self, entity: EntityId, function: RowFunction) -> String {
+        self.versions.insert((entity, function), self.time);
+        self.name(entity, function)
     }
 
     /// Names each value of a function after the step, and returns a term that selects among these.
@@ -286,7 +318,7 @@ impl<'a> SmtScript<'a> {
 
         // Any other key has no row, and any other element does not occur. The other values of such a row do not matter.
         let last = match function {
-            RowFunction::Exists => or(&[]),
+            RowFunction::Exists => "false".to_owned(),
             RowFunction::Occurrences(_) => integer(0),
             RowFunction::State | RowFunction::Has(_) | RowFunction::At(_) | RowFunction::Length(_) => {
                 cases.pop().expect("a path has a key for each entity").1

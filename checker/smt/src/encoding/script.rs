@@ -101,8 +101,8 @@ pub struct SmtScript<'a> {
     pub(crate) versions: BTreeMap<(EntityId, RowFunction), usize>,
     /// The fields whose assignments a path leaves out, since nothing that it asks for depends on them.
     pub ignored: BTreeSet<(EntityId, FieldId)>,
-    /// The condition under which the outcome that is being encoded answers. `step_with` and `step_on_row` set it for
-    /// each of their outcomes. At all other times it is `true`.
+    /// The condition under which the outcome that is being encoded answers. `under_condition` and `step_on_row` set
+    /// it for each of their outcomes. At all other times it is `true`.
     pub taken: String,
     /// The changes of the current step. `add_changes` appends to them, and `advance` clears them.
     pub(crate) changes: Vec<EncodedChange>,

@@ -130,6 +130,13 @@ impl SmtScript<'_> {
         self.is_read = is_read;
     }
 
+    /// Encodes an outcome whose guards and effects apply only if `is_taken` holds.
+    pub(super) fn under_condition(&mut self, is_taken: &str, encode: impl FnOnce(&mut Self)) {
+        is_taken.clone_into(&mut self.taken);
+        encode(self);
+        "true".clone_into(&mut self.taken);
+    }
+
     /// Asserts a formula under the condition that the current outcome answers.
     pub(crate) fn assert_if_taken(&mut self, formula: &str) {
         let is_only = self.taken == and(&[]);

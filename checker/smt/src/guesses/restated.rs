@@ -14,6 +14,9 @@ use selvedge_spec::ir::{
 };
 use std::collections::BTreeSet;
 
+/// The number of quantifiers around a guess. `Root::Bound` numbers them from the outside, and `ROW` is `Bound(0)`.
+const GUESS_DEPTH: usize = 1;
+
 /// The statements of the declaration about the rows of one entity.
 #[derive(Clone, Default)]
 pub struct Restated {
@@ -40,9 +43,10 @@ pub fn restate(system: &System) -> Vec<Restated> {
     for command in &system.commands {
         for (index, outcome) in command.outcomes.iter().enumerate() {
             // The guards above an outcome decide when it answers, as much as its own.
+            // An outcome without writes gives no new viewpoint. The last outcome is taken anyway, to cover every guard.
             let is_last = index + 1 == command.outcomes.len();
             if is_last || !outcome.sets.is_empty() || !outcome.also.is_empty() {
-                found.outcome(command, outcome, &command.outcomes[..=index]);
+                found.add_outcome(command, outcome, &command.outcomes[..=index]);
             }
         }
     }
@@ -54,7 +58,7 @@ pub fn restate(system: &System) -> Vec<Restated> {
         } else {
             Vec::new()
         };
-        searched_condition(rule).into_iter().for_each(|condition| of_rules.condition(condition, &roots, 0));
+        searched_condition(rule).into_iter().for_each(|condition| of_rules.add_condition(condition, &roots, 0));
     }
     for (all, own) in found.entities.iter_mut().zip(of_rules.entities) {
         all.conditions.extend(own.conditions.iter().cloned());
@@ -62,7 +66,7 @@ pub fn restate(system: &System) -> Vec<Restated> {
         all.of_rules = own.conditions;
     }
 
-    system.commands.iter().for_each(|command| found.at_deadline(system, command));
+    system.commands.iter().for_each(|command| found.add_deadline_guesses(system, command));
     found.entities
 }
 
@@ -79,41 +83,42 @@ pub(super) fn of_namesakes(system: &System, condition: &Expr, from: EntityId, to
         known.extend(targets.iter().find(|(_, other)| is_alike(other)).map(|(target, _)| (path, target.clone())));
     }
     // No root of the condition is `self`, so only the known values are translated.
-    Viewpoint { entity: to, root: Root::Row, known }.expr(condition, 1)
+    Viewpoint { entity: to, root: Root::Row, known }.rewrite(condition, GUESS_DEPTH)
 }
 
+/// Collects the conditions that viewpoints have rewritten, for each entity.
 struct Restatement {
     entities: Vec<Restated>,
 }
 
 impl Restatement {
-    fn outcome(&mut self, command: &Command, outcome: &Outcome, guarded: &[Outcome]) {
+    fn add_outcome(&mut self, command: &Command, outcome: &Outcome, up_to_outcome: &[Outcome]) {
         let key = Path { root: Root::Input, steps: vec![Step::Input(command.key_input)] };
         let mut viewpoints = vec![Viewpoint::new(command.entity, Root::Row, key, &outcome.sets)];
-        self.assignments(&viewpoints[0], &outcome.sets);
+        self.add_assignments(&viewpoints[0], &outcome.sets);
         for also in &outcome.also {
             match &also.target {
                 Target::One(row) => {
                     let viewpoint =
                         Viewpoint::new(row.entity, lookup(row.entity, &row.key), row.key.clone(), &also.sets);
-                    self.assignments(&viewpoint, &also.sets);
+                    self.add_assignments(&viewpoint, &also.sets);
                     viewpoints.push(viewpoint);
                 }
                 Target::Each { entity, condition } => {
                     let each = Viewpoint { entity: *entity, root: Root::Bound(0), known: Vec::new() };
-                    self.condition(condition, &[viewpoints[0].clone(), each], 1);
+                    self.add_condition(condition, &[viewpoints[0].clone(), each], 1);
                 }
             }
         }
         viewpoints.extend(Viewpoint::after_copies(command.entity, &outcome.sets));
-        for guard in guarded.iter().filter_map(|outcome| outcome.guard.as_ref()) {
-            self.condition(guard, &viewpoints, 0);
+        for guard in up_to_outcome.iter().filter_map(|outcome| outcome.guard.as_ref()) {
+            self.add_condition(guard, &viewpoints, 0);
         }
     }
 
     /// Guesses that what a rule says of `now` is true of the deadline of a timer. If a lease is seized at `lien_at`, then
     /// `now >= a.paid_until + 60d` suggests `a.lien_at >= a.paid_until + 60d`.
-    fn at_deadline(&mut self, system: &System, command: &Command) {
+    fn add_deadline_guesses(&mut self, system: &System, command: &Command) {
         let Some(due) = &command.due else { return };
         let mut fields = BTreeSet::new();
         add_fields(&due.instant, &Root::Row, &mut fields);
@@ -128,12 +133,12 @@ impl Restatement {
     }
 
     /// Guesses that a field keeps the value that it gets.
-    fn assignments(&mut self, viewpoint: &Viewpoint, sets: &[Assignment]) {
+    fn add_assignments(&mut self, viewpoint: &Viewpoint, sets: &[Assignment]) {
         for set in sets {
             let field = Expr::Path(column(ROW, Slot::Field(set.field)));
             let value = match &set.value {
                 ValueExpr::Number(condition) if condition.is_condition() => {
-                    if let Some(condition) = viewpoint.expr(condition, 0) {
+                    if let Some(condition) = viewpoint.rewrite(condition, 0) {
                         let implies = |a: &Expr, b: &Expr| Expr::Implies(a.clone().into(), b.clone().into());
                         let conditions = &mut self.entities[viewpoint.entity.0].conditions;
                         conditions.extend([implies(&field, &condition), implies(&condition, &field)]);
@@ -141,7 +146,7 @@ impl Restatement {
                     continue;
                 }
                 ValueExpr::Literal(literal) => Some(Expr::Literal(literal.clone())),
-                ValueExpr::Number(number) => viewpoint.expr(number, 0),
+                ValueExpr::Number(number) => viewpoint.rewrite(number, 0),
                 _ => None,
             };
             let conditions = &mut self.entities[viewpoint.entity.0].conditions;
@@ -156,14 +161,15 @@ impl Restatement {
     }
 
     /// Restates each part of a condition that stands inside `depth` quantifiers, for each row that it reads.
-    fn condition(&mut self, condition: &Expr, viewpoints: &[Viewpoint], depth: usize) {
+    fn add_condition(&mut self, condition: &Expr, viewpoints: &[Viewpoint], depth: usize) {
         if !matches!(condition, Expr::Not(_) | Expr::All(_) | Expr::Any(_) | Expr::Implies(..)) {
-            self.atom(condition, viewpoints, depth);
+            self.add_atom(condition, viewpoints, depth);
         }
-        self.children(condition, viewpoints, depth);
+        self.add_nested_conditions(condition, viewpoints, depth);
     }
 
-    fn children(&mut self, parent: &Expr, viewpoints: &[Viewpoint], depth: usize) {
+    fn add_nested_conditions(&mut self, parent: &Expr, viewpoints: &[Viewpoint], depth: usize) {
+        // The conditions inside read an element of the list, which is not in scope in a guess about the row.
         if matches!(parent, Expr::Elements(_)) {
             return;
         }
@@ -171,11 +177,15 @@ impl Restatement {
             let mut inner = viewpoints.to_vec();
             inner.extend(role.bound.map(|entity| Viewpoint { entity, root: Root::Bound(depth), known: Vec::new() }));
             let depth = depth + usize::from(role.bound.is_some());
-            if role.is_condition { self.condition(child, &inner, depth) } else { self.children(child, &inner, depth) }
+            if role.is_condition {
+                self.add_condition(child, &inner, depth);
+            } else {
+                self.add_nested_conditions(child, &inner, depth);
+            }
         });
     }
 
-    fn atom(&mut self, atom: &Expr, viewpoints: &[Viewpoint], depth: usize) {
+    fn add_atom(&mut self, atom: &Expr, viewpoints: &[Viewpoint], depth: usize) {
         let mut looked_up = Vec::new();
         atom.visit_paths(&mut |path| add_new(&mut looked_up, path.root.clone()));
         if let Expr::In(root, _) = atom {
@@ -187,7 +197,7 @@ impl Restatement {
         });
         for viewpoint in viewpoints.iter().cloned().chain(looked_up) {
             let restated = &mut self.entities[viewpoint.entity.0];
-            match viewpoint.expr(atom, depth) {
+            match viewpoint.rewrite(atom, depth) {
                 Some(Expr::In(ROW, states)) => _ = restated.state_sets.insert(states),
                 Some(Expr::Exists(ROW, _)) | None => {}
                 Some(condition) => _ = restated.conditions.insert(condition),
@@ -246,9 +256,9 @@ impl Viewpoint {
 
     /// Rewrites an expression that stands inside `depth` quantifiers. Returns `None` if it needs more than this row leads
     /// to. A summand that does so is left out: `self.used + input.more <= self.limit` suggests `a.used <= a.limit`.
-    fn expr(&self, expr: &Expr, depth: usize) -> Option<Expr> {
+    fn rewrite(&self, expr: &Expr, depth: usize) -> Option<Expr> {
         if let Expr::Arithmetic(operator @ (Arithmetic::Add | Arithmetic::Sub), left, right) = expr {
-            return match (self.expr(left, depth), self.expr(right, depth)) {
+            return match (self.rewrite(left, depth), self.rewrite(right, depth)) {
                 (Some(left), Some(right)) => Some(compute(*operator, left, right)),
                 (None, right) if *operator == Arithmetic::Add => right,
                 (None, _) => None,
@@ -258,7 +268,7 @@ impl Viewpoint {
 
         let mut is_complete = true;
         let mut result = expr.map_children(|child, _| {
-            self.expr(child, depth).unwrap_or_else(|| {
+            self.rewrite(child, depth).unwrap_or_else(|| {
                 is_complete = false;
                 child.clone()
             })
@@ -266,13 +276,13 @@ impl Viewpoint {
 
         match &mut result {
             Expr::Path(path) | Expr::Is(path, _) | Expr::Sum(path, _) | Expr::Unique(path, _) => {
-                *path = self.path(path, depth)?;
+                *path = self.rewrite_path(path, depth)?;
             }
-            Expr::In(root, _) | Expr::Exists(root, _) => *root = self.root(root, depth)?,
+            Expr::In(root, _) | Expr::Exists(root, _) => *root = self.rewrite_root(root, depth)?,
             Expr::Elements(elements) => {
                 let Elements { query, list, .. } = &mut **elements;
                 is_complete &= !matches!(query, ListQuery::Sum(_));
-                *list = self.path(list, depth)?;
+                *list = self.rewrite_path(list, depth)?;
             }
             Expr::Gone => return None,
             _ => {}
@@ -281,7 +291,7 @@ impl Viewpoint {
         is_complete.then_some(result)
     }
 
-    fn path(&self, path: &Path, depth: usize) -> Option<Path> {
+    fn rewrite_path(&self, path: &Path, depth: usize) -> Option<Path> {
         for (value, field) in &self.known {
             if let Some(rest) = path.steps.strip_prefix(value.steps.as_slice())
                 && path.root == value.root
@@ -289,14 +299,15 @@ impl Viewpoint {
                 return Some(Path { root: ROW, steps: [&field.steps, rest].concat() });
             }
         }
-        Some(Path { root: self.root(&path.root, depth)?, steps: path.steps.clone() })
+        Some(Path { root: self.rewrite_root(&path.root, depth)?, steps: path.steps.clone() })
     }
 
-    fn root(&self, root: &Root, depth: usize) -> Option<Root> {
+    fn rewrite_root(&self, root: &Root, depth: usize) -> Option<Root> {
         match root {
             _ if *root == self.root => Some(ROW),
-            Root::Bound(inner) => Some(Root::Bound(inner.checked_sub(depth)? + 1)),
-            Root::Other(row) => Some(lookup(row.entity, &self.path(&row.key, depth)?)),
+            // The `depth` outer quantifiers are gone, so their rows cannot be read. Inner ones are renumbered after `ROW`.
+            Root::Bound(inner) => Some(Root::Bound(inner.checked_sub(depth)? + GUESS_DEPTH)),
+            Root::Other(row) => Some(lookup(row.entity, &self.rewrite_path(&row.key, depth)?)),
             // A computed key is a child of the expression, and has been rewritten as one.
             Root::Key(..) | Root::Element(_) => Some(root.clone()),
             _ => None,

@@ -4,6 +4,9 @@
 //! the values of conditions, and so on. The *pool* keeps the best path to each feature. Only a path that may add to the
 //! report is *executed* on the system under check, and only that execution counts for a verdict.
 //!
+//! A *leap* skips many equal rounds of steps; the *unfolded* length of a path includes the skipped steps. The *corpus*
+//! records the cells that runs have reached, and the runs to new cells.
+//!
 //! *Work* is the search's measure of effort. A step on a small world costs one unit.
 
 use super::GuidedSearch;
@@ -14,7 +17,7 @@ use crate::runs::FOUND_BY_RUN;
 use crate::runs::stored::stored_elements;
 use crate::simulation::{Run, RunStep, Simulation, TakenStep};
 use selvedge_spec::internal::{operands, searched_condition};
-use selvedge_spec::interpret::due_at;
+use selvedge_spec::interpret::{World, due_at};
 use selvedge_spec::ir::{Expr, Outcome, System, Target};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -48,6 +51,21 @@ const MAX_EXECUTED_STEPS: usize = 1_000;
 pub(super) struct StepGain {
     pub(super) has_effect: bool,
     pub(super) gain: Gain,
+}
+
+/// The steps of a path from a first world that the system under check executes.
+enum StepsToExecute<'a> {
+    All,
+    /// The last step, from this state before it. If that decides a rule, the whole path is executed as its evidence.
+    LastFrom(Simulation<'a>),
+}
+
+/// The news that a step has brought.
+#[derive(Clone, Copy)]
+struct StepNews {
+    result: StepGain,
+    may_reach_goal: bool,
+    has_new_cell: bool,
 }
 
 impl<'a> GuidedSearch<'_, '_, 'a> {
@@ -103,7 +121,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         if due > simulation.now { Some(RunStep::Wait(due - simulation.now)) } else { None }
     }
 
-    /// Takes a step, and appends it to the path if it changes or shows anything. Returns `None` if it is not possible.
+    /// Takes a step, and appends it to the path if it has an effect. Returns `None` if it is not possible.
     pub(super) fn take(&mut self, path: &mut Path<'a>, step: RunStep) -> Option<StepGain> {
         self.work += 1 + path.end.size() / SIZE_PER_WORK + self.nested_work(&path.end);
         self.work += stored_elements(&path.end.world) / ELEMENTS_PER_WORK;
@@ -116,11 +134,28 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             self.observer.before(&path.end, *id, input);
         }
         let before = path.end.world.clone();
-        let before_last_step = if path.length > MAX_EXECUTED_STEPS { Some(path.end.clone()) } else { None };
+        let to_execute = if path.length > MAX_EXECUTED_STEPS {
+            StepsToExecute::LastFrom(path.end.clone())
+        } else {
+            StepsToExecute::All
+        };
         let taken = path.end.take(&step)?;
-        let may_reach_goal = self.observer.after(&before, &taken, &path.end);
+        let news = self.observe_step(path, &before, &taken);
+
         if taken.has_effect {
-            self.observe_change(path, &taken);
+            self.append(path, step, news, to_execute);
+        } else if news.may_reach_goal || news.result.gain > Gain::Nothing {
+            // Longer paths do not need a step that changes nothing, so only a copy of the path gets it.
+            self.append(&mut path.clone(), step, news, to_execute);
+        }
+        Some(news.result)
+    }
+
+    /// Completes the sightings of a step that has been taken but not appended, and adds its cells to the corpus.
+    fn observe_step(&mut self, path: &mut Path<'a>, before: &World, taken: &TakenStep) -> StepNews {
+        let may_reach_goal = self.observer.after(before, taken, &path.end);
+        if taken.has_effect {
+            self.observe_change(path, taken);
         }
         self.work += self.observer.sightings.len() / SIGHTINGS_PER_WORK;
 
@@ -130,34 +165,37 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
         let length = path.unfolded_length() + 1;
         let gain = self.observer.sightings.iter().map(|it| self.pool.gain(*it, length)).max().unwrap_or(Gain::Nothing);
-        if !taken.has_effect && !may_reach_goal && gain == Gain::Nothing {
-            return Some(StepGain { has_effect: false, gain });
-        }
+        StepNews { result: StepGain { has_effect: taken.has_effect, gain }, may_reach_goal, has_new_cell }
+    }
 
-        // A step that changes nothing ends the path to what it shows, and is no part of the longer ones.
-        let mut only_shown;
-        let path = if taken.has_effect {
-            path
-        } else {
-            only_shown = path.clone();
-            &mut only_shown
-        };
+    /// Appends the observed step, offers the path to the pool and the corpus, and executes it if it may add to the report.
+    fn append(&mut self, path: &mut Path<'a>, step: RunStep, news: StepNews, to_execute: StepsToExecute<'a>) {
+        let StepGain { has_effect, gain } = news.result;
         self.pool.push(path, step);
+        self.sample_world(&path.end, news.result);
 
-        self.sample_world(&path.end, StepGain { has_effect: taken.has_effect, gain });
-
-        let has_new_rows = gain > Gain::Nothing && self.keep(path, taken.has_effect);
-        if has_new_cell {
+        let has_new_rows = gain == Gain::New && self.shows_new_rows(path);
+        if gain > Gain::Nothing {
+            self.keep(path, has_effect);
+        }
+        if news.has_new_cell {
             self.runs.corpus.runs_to_new_cells.push(self.pool.run(path));
         }
+
         // Only the execution tells which moves an `also` has taken.
         let may_show_move = has_new_rows && self.observer.seeks_move();
-        if may_reach_goal {
-            self.execute(path, None);
-        } else if has_new_cell || may_show_move || (has_leapt && gain == Gain::New) {
-            self.execute(path, before_last_step);
+        let is_new_after_leap = gain == Gain::New && matches!(path.beginning, PathBeginning::AfterLeap(_));
+        if news.may_reach_goal {
+            self.execute(path, StepsToExecute::All);
+        } else if news.has_new_cell || may_show_move || is_new_after_leap {
+            self.execute(path, to_execute);
         }
-        Some(StepGain { has_effect: taken.has_effect, gain })
+    }
+
+    /// Returns true if the last step of a path leads to rows of a kind that the pool does not have yet.
+    fn shows_new_rows(&self, path: &Path<'a>) -> bool {
+        let mut of_rows = self.observer.sightings.iter().filter(|it| it.feature.kind == FeatureKind::Rows);
+        of_rows.any(|it| self.pool.gain(*it, path.unfolded_length()) == Gain::New)
     }
 
     /// Observes the features that only a step with an effect has, and notes its outcome in the path.
@@ -186,13 +224,14 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
     }
 
-    /// Executes a path on the system under check, and forgets the goals that it reaches. Given `before_last_step`, it
-    /// executes the earlier steps only if the last one decides a rule, since a counterexample needs them all.
-    fn execute(&mut self, path: &Path<'a>, before_last_step: Option<Simulation<'a>>) {
-        match (path.beginning, before_last_step) {
+    /// Executes a path on the system under check, and forgets the goals that it reaches.
+    fn execute(&mut self, path: &Path<'a>, to_execute: StepsToExecute<'a>) {
+        match (path.beginning, to_execute) {
             (PathBeginning::AfterLeap(_), _) => self.execute_after_leap(path),
-            (PathBeginning::FirstWorld(_), None) => self.runs.evidence.follow(self.pool.run(path), FOUND_BY_RUN),
-            (PathBeginning::FirstWorld(_), Some(start)) => {
+            (PathBeginning::FirstWorld(_), StepsToExecute::All) => {
+                self.runs.evidence.follow(self.pool.run(path), FOUND_BY_RUN);
+            }
+            (PathBeginning::FirstWorld(_), StepsToExecute::LastFrom(start)) => {
                 let decided = self.runs.evidence.follow_after(&start, &self.pool.last_steps(path, 1));
                 if !decided.is_empty() {
                     self.runs.evidence.follow(self.pool.run(path), FOUND_BY_RUN);
@@ -203,11 +242,10 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         self.pool.drop_reached_goals(&self.observer);
     }
 
-    /// Keeps a path for each feature of its last step for which it is the best. Returns true if its rows are of a new kind.
-    fn keep(&mut self, path: &Path<'a>, has_effect: bool) -> bool {
+    /// Keeps a path for each feature of its last step for which it is the best.
+    fn keep(&mut self, path: &Path<'a>, has_effect: bool) {
         let shared = Rc::new(path.clone());
         let mut best = Gain::Nothing;
-        let mut has_new_rows = false;
         for sighting in &self.observer.sightings {
             let gain = self.pool.gain(*sighting, path.unfolded_length());
             if gain > Gain::Nothing {
@@ -215,13 +253,11 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             }
             self.milestones.add(*sighting, gain, has_effect);
             best = best.max(gain);
-            has_new_rows |= gain == Gain::New && sighting.feature.kind == FeatureKind::Rows;
         }
 
         if best >= Gain::Closer {
             self.last_progress = self.work;
         }
-        has_new_rows
     }
 }
 

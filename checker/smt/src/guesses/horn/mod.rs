@@ -87,46 +87,49 @@ impl<'s> RowTuple<'s> {
         let field = system.entity(self.entity).field(id);
         let path = column(ROW, Slot::Field(id));
         let value = Expr::Path(path.clone());
-        let as_int =
-            |number: Expr, ty: &Type| if *ty == Type::Int { number } else { Expr::Convert(None, number.into()) };
-        let (sort, range) = sort_of(system, &field.ty);
+        let (sort, (low, high)) = sort_of(system, &field.ty);
 
         if field.optional {
             let cases = [false, true].map(|is_some| Expr::Is(path.clone(), is_some));
             self.variables.push(Variable::with_cases(RowPart::Presence(id), cases.into()));
+            // Of an optional field that is no integer, only the presence is followed.
+            if sort != ValueSort::Int {
+                return;
+            }
         }
-        self.variables.extend(match (sort, system.underlying_type(&field.ty)) {
-            _ if field.optional && sort != ValueSort::Int => Vec::new(),
-            _ if field.ty == Type::Bool => {
-                vec![Variable::with_cases(RowPart::Value(id), vec![not(value.clone()), value])]
-            }
-            (ValueSort::Enum, Type::Named(ty)) if range.1 < MAX_VARIANTS => {
-                let is = |index| compare(Comparison::Eq, &value, &Expr::Literal(Literal::Variant(*ty, index)));
-                vec![Variable::with_cases(
-                    RowPart::Value(id),
-                    (0..=range.1).zip(0..).map(|(_, index)| is(index)).collect(),
-                )]
-            }
-            (ValueSort::Int, _) if !matches!(field.ty, Type::Ref(_)) && !system.is_duration(&field.ty) => {
-                // An absent number counts as 0.
-                let range = if field.optional { (range.0.min(0), range.1.max(0)) } else { range };
-                vec![Variable::number(RowPart::Value(id), range, as_int(value, &field.ty))]
-            }
-            (_, Type::List(item) | Type::Set(item)) if has_list_operations(system) => {
-                let length = Elements::length(path.clone()).into();
-                let mut parts = vec![Variable::number(RowPart::Length(id), (0, i64::MAX.into()), length)];
-                if sort_of(system, item).0 == ValueSort::Int
-                    && !matches!(**item, Type::Ref(_))
-                    && !system.is_duration(item)
-                {
-                    let sum = over(ListQuery::Sum(element(0)), &path, Expr::All(Vec::new()));
-                    let least = if sort_of(system, item).1.0 < 0 { i64::MIN } else { 0 };
-                    parts.push(Variable::number(RowPart::Sum(id), (least.into(), i64::MAX.into()), as_int(sum, item)));
-                }
-                parts
-            }
-            _ => Vec::new(),
-        });
+
+        let underlying = system.underlying_type(&field.ty);
+        if field.ty == Type::Bool {
+            self.variables.push(Variable::with_cases(RowPart::Value(id), vec![not(value.clone()), value]));
+        } else if let (ValueSort::Enum, Type::Named(ty)) = (sort, underlying)
+            && high < MAX_VARIANTS
+        {
+            let variants = usize::try_from(high + 1).unwrap_or(0);
+            let is = |index| compare(Comparison::Eq, &value, &Expr::Literal(Literal::Variant(*ty, index)));
+            self.variables.push(Variable::with_cases(RowPart::Value(id), (0..variants).map(is).collect()));
+        } else if is_plain_number(system, &field.ty) {
+            // An absent number counts as 0.
+            let range = if field.optional { (low.min(0), high.max(0)) } else { (low, high) };
+            self.variables.push(Variable::number(RowPart::Value(id), range, as_int(value, &field.ty)));
+        } else if let Type::List(item) | Type::Set(item) = underlying
+            && has_list_operations(system)
+        {
+            self.add_list(id, item);
+        }
+    }
+
+    /// Adds the length of a list, and its sum if it holds numbers.
+    fn add_list(&mut self, id: FieldId, item: &Type) {
+        let path = column(ROW, Slot::Field(id));
+        let length = Elements::length(path.clone()).into();
+        self.variables.push(Variable::number(RowPart::Length(id), (0, i64::MAX.into()), length));
+
+        if is_plain_number(self.system, item) {
+            let sum = over(ListQuery::Sum(element(0)), &path, Expr::All(Vec::new()));
+            let (_, (least_item, _)) = sort_of(self.system, item);
+            let least = if least_item < 0 { i64::MIN } else { 0 };
+            self.variables.push(Variable::number(RowPart::Sum(id), (least.into(), i64::MAX.into()), as_int(sum, item)));
+        }
     }
 
     pub fn is_number(&self, variable: usize) -> bool {
@@ -161,4 +164,15 @@ impl Variable {
     fn with_cases(part: RowPart, cases: Vec<Expr>) -> Self {
         Self { part, range: (0, cases.len() as i128 - 1), meaning: Meaning::Cases(cases) }
     }
+}
+
+/// Returns true for the integers that an invariant may add to each other. A reference only names a row, and a valid rule
+/// compares a duration only with durations.
+fn is_plain_number(system: &System, ty: &Type) -> bool {
+    let (sort, _) = sort_of(system, ty);
+    sort == ValueSort::Int && !matches!(ty, Type::Ref(_)) && !system.is_duration(ty)
+}
+
+fn as_int(number: Expr, ty: &Type) -> Expr {
+    if *ty == Type::Int { number } else { Expr::Convert(None, number.into()) }
 }
