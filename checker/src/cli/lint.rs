@@ -42,10 +42,12 @@ pub(super) fn lint(args: &LintArgs, targets: Targets<'_>) -> Result<Exit, Comman
             }
         }
     }
+
+    let was_check = false;
     if args.format == Format::Github && !errors.is_empty() {
-        job_summary(&Format::Markdown.render_errors(&errors, false))?;
+        job_summary(&Format::Markdown.render_errors(&errors, was_check))?;
     }
-    output::print(&if args.format == Format::Text { summary } else { args.format.render_errors(&errors, false) })?;
+    output::print(&if args.format == Format::Text { summary } else { args.format.render_errors(&errors, was_check) })?;
     Ok(exit)
 }
 
@@ -57,7 +59,8 @@ pub(super) fn warn(declaration: &Declaration) {
 /// Names what the macro would refuse in a `.life` file. That is no error, because the file need not become Rust.
 fn warn_of_macro_errors(declaration: &Declaration) {
     let Ok(tokens) = source::tokens(&declaration.text) else { return };
-    let Examined { analysis, problems, .. } = examine(tokens, true);
+    let is_expanded = true;
+    let Examined { analysis, problems, .. } = examine(tokens, is_expanded);
     let codes = [Code::NameCollision.into(), Code::TypeMismatch.into()];
     for problem in problems.iter().filter(|problem| codes.contains(&problem.code)) {
         let (line, column) = analysis.spans.position(problem.at);

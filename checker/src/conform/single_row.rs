@@ -7,7 +7,7 @@
 
 use super::instants::steps;
 use super::vectors::VectorSet;
-use crate::inputs::{CandidateValues, GuardReads, sample};
+use crate::inputs::{CandidateValues, InputSearch, sample};
 use selvedge_spec::interpret::{self, Input, Row, Value, World};
 use selvedge_spec::ir::{Command, CommandId, EntityId, FieldId, Slot, Step, System};
 use std::collections::BTreeSet;
@@ -85,7 +85,7 @@ fn first_rows(system: &System, entity: EntityId, key: &Value) -> BTreeSet<Row> {
 }
 
 /// The reads of each command on an entity: by its guards, and by conditions that distinguish the rows it writes.
-fn reads(system: &System, entity: EntityId) -> Vec<(CommandId, GuardReads<'_>)> {
+fn reads(system: &System, entity: EntityId) -> Vec<(CommandId, InputSearch<'_>)> {
     let commands: Vec<_> =
         system.commands_on(entity).map(|(id, command)| (id, reads_with_views(system, command))).collect();
     let fields: BTreeSet<FieldId> = commands.iter().flat_map(|(_, reads)| reads.fields()).collect();
@@ -93,14 +93,14 @@ fn reads(system: &System, entity: EntityId) -> Vec<(CommandId, GuardReads<'_>)> 
 }
 
 /// The reads of a command's guards, and of the filters of its entity's views.
-fn reads_with_views<'a>(system: &'a System, command: &'a Command) -> GuardReads<'a> {
+fn reads_with_views<'a>(system: &'a System, command: &'a Command) -> InputSearch<'a> {
     let views = system.views.iter().filter(|view| view.entity == command.entity);
     let filters = views.filter_map(|view| view.filter.as_ref());
-    filters.fold(GuardReads::new(system, command).with_samples(), GuardReads::with_condition)
+    filters.fold(InputSearch::new(system, command).with_samples(), InputSearch::with_condition)
 }
 
 /// The class of a row: its state, its present fields, and how the fields that guards read compare with the constants.
-fn row_class(commands: &[(CommandId, GuardReads)], constants: &CandidateValues, row: Option<&Row>) -> Vec<i64> {
+fn row_class(commands: &[(CommandId, InputSearch)], constants: &CandidateValues, row: Option<&Row>) -> Vec<i64> {
     let Some(row) = row else { return Vec::new() };
     let state = constants.relative_position(&Value::Variant(row.state.0));
     let presence = row.fields.iter().map(|field| i64::from(field.is_some()));
@@ -114,7 +114,7 @@ fn row_class(commands: &[(CommandId, GuardReads)], constants: &CandidateValues, 
 }
 
 /// The class of an input: how it compares with the candidate values.
-fn input_class(input: &Input, reads: &GuardReads, candidates: &CandidateValues) -> Vec<i64> {
+fn input_class(input: &Input, reads: &InputSearch, candidates: &CandidateValues) -> Vec<i64> {
     let input_class = reads.paths().flat_map(|path| candidates.relative_position_of(input_value(input, path)));
     let presence = input.0.iter().map(|value| i64::from(value.is_some()));
     input_class.chain(presence).collect()

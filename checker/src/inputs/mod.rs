@@ -17,9 +17,13 @@ use std::collections::BTreeSet;
 /// The greatest number of inputs to try for one outcome.
 const MAX_INPUTS: usize = 100_000;
 
-/// The parts of its input that a command's guards read, and the constants that they are compared with.
+/// The number of the sample for the empty path, from which those of all other paths are derived.
+const ROOT_SAMPLE: i64 = 3;
+
+/// The search for the inputs of one command. It knows the paths and constants that guards read. Computed values and
+/// added conditions count as guards here.
 #[derive(Clone, Debug)]
-pub(crate) struct GuardReads<'a> {
+pub(crate) struct InputSearch<'a> {
     system: &'a System,
     command: &'a Command,
     /// The paths that guards read in the input.
@@ -34,7 +38,7 @@ pub(crate) struct GuardReads<'a> {
     computes: bool,
 }
 
-impl<'a> GuardReads<'a> {
+impl<'a> InputSearch<'a> {
     pub(crate) fn new(system: &'a System, command: &'a Command) -> Self {
         let mut reads = Self {
             system,
@@ -194,7 +198,7 @@ impl<'a> GuardReads<'a> {
 
 /// A value of a type that differs from the samples at other paths.
 pub(crate) fn sample(system: &System, ty: &Type, prefix: &[Step]) -> Value {
-    let mut number = 3;
+    let mut number = ROOT_SAMPLE;
     for step in prefix {
         if let Step::Input(index) | Step::Field(index) = step {
             number = values::number_of_part(number, *index);

@@ -1,4 +1,7 @@
 //! A few values of each type, for bounds that nobody has declared.
+//!
+//! The constants of both versions are preferred, since guards and rules change their results there. This file fills up with
+//! small numbers, early days and short lists; other strings and values come from `values::nth`.
 
 use jiff::{SignedDuration, Timestamp};
 use selvedge_spec::internal::values::{nth, text};
@@ -7,6 +10,9 @@ use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Field, Literal, System, Type, TypeKind};
 use selvedge_spec::storage::record_fields;
 use std::sync::Arc;
+
+/// The maximum number of strings or instants that follow the constants. It only limits the size of a bound.
+const MAX_FILLERS: u8 = 4;
 
 /// Values to try, the most promising first.
 #[derive(Default)]
@@ -60,17 +66,14 @@ impl SampleValues {
             // Two other strings follow the constants, so that values can be equal or different without being special.
             (Type::String, _) => {
                 let constants = self.texts.iter().take(count.saturating_sub(2)).map(|it| text(system, ty, it));
-                constants.chain((0..count.min(4)).map(|index| nth(system, ty, index))).collect()
+                constants.chain((0..count.min(MAX_FILLERS.into())).map(|index| nth(system, ty, index))).collect()
             }
             (Type::Timestamp, _) => {
-                let days = (0..4).map(|day| Timestamp::UNIX_EPOCH + SignedDuration::from_hours(24 * day));
+                let days =
+                    (0..i64::from(MAX_FILLERS)).map(|day| Timestamp::UNIX_EPOCH + SignedDuration::from_hours(24 * day));
                 self.instants.iter().copied().chain(days).map(Value::Timestamp).collect()
             }
-            // A list in a list is empty, so that this ends for a record that contains itself.
-            (Type::List(item) | Type::Set(item), _) if count > 1 => {
-                vec![Value::List([].into()), Value::List(self.of(system, item, 1)[..1].into())]
-            }
-            (Type::List(_) | Type::Set(_), _) => vec![Value::List([].into())],
+            (Type::List(item) | Type::Set(item), _) => self.lists_of(system, item, count),
             _ => (0..count).map(|index| nth(system, ty, index)).collect(),
         };
         let mut distinct = Vec::new();
@@ -80,6 +83,20 @@ impl SampleValues {
             }
         }
         distinct
+    }
+
+    /// Returns the empty list and, if `count` allows a second value, a list of one element.
+    fn lists_of(&self, system: &System, item: &Type, count: usize) -> Vec<Value> {
+        let mut lists = vec![Value::List([].into())];
+        if count > 1 {
+            lists.push(Value::List([self.first_of(system, item)].into()));
+        }
+        lists
+    }
+
+    /// Returns the first sample of a type. All lists in it are empty, so this ends for a record that contains itself.
+    fn first_of(&self, system: &System, ty: &Type) -> Value {
+        self.of(system, ty, 1).swap_remove(0)
     }
 }
 

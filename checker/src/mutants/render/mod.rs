@@ -57,7 +57,7 @@ fn by_operator(survey: &Survey) -> Vec<OperatorEntry> {
 }
 
 /// The reason why a mutant of this operator is equivalent. Replies name their outcome, so equal replies mean equal
-/// outcomes.
+/// outcomes. `operator` is a name from [`OPERATORS`]; a new operator needs an arm if its change can run without showing.
 fn why(operator: &str) -> &'static str {
     match operator {
         "order-swapped" => "the two guards never hold at once where they are evaluated",

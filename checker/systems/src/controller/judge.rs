@@ -116,10 +116,10 @@ impl<C: Controller> Explorer<'_, C> {
                 RuleResult::NotApplicable
             }
             // A world that is excused from reaching the goal must really have a schedule that misses it.
-            Common::NothingSpared if (self.config.permits.reaches_from)(wanted, &round.listed) => {
+            Common::NoNeedlessExclusion if (self.config.permits.reaches_from)(wanted, &round.listed) => {
                 RuleResult::NotApplicable
             }
-            Common::NothingSpared => RuleResult::of(Some(self.diverges(idle)?.is_none()), Vec::new),
+            Common::NoNeedlessExclusion => RuleResult::of(Some(self.diverges(idle)?.is_none()), Vec::new),
             Common::EventuallyStable => match self.diverges(idle)? {
                 None => RuleResult::Exercised,
                 Some(acts) => RuleResult::Decided(acts),

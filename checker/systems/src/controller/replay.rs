@@ -1,5 +1,8 @@
 //! Replays a saved path of a loop: the controller decides again, the generated code executes all commands, and each
 //! step is compared with the saved one.
+//!
+//! A *loop* is a controller with its environment. In each *round*, the controller lists the rows, makes a plan and issues
+//! its commands. A saved step is JSON with one key: the name of a command, or one of the names below.
 
 use super::explore::Explorer;
 use super::render::FAILS;
@@ -10,6 +13,15 @@ use selvedge_engine::declaration::Declaration;
 use selvedge_spec::interpret::wire;
 use std::sync::Arc;
 
+/// The desired state changes.
+const SAVED_WANTS: &str = "Want";
+/// A round begins with the current rows.
+const SAVED_LIST: &str = "Look";
+/// A round begins with the listing of the previous round.
+const SAVED_LIST_STALE: &str = "LookBack";
+/// The controller restarts without its memory.
+const SAVED_CRASH: &str = "Die";
+
 impl<C: Controller> Loop<C> {
     /// Replays a path from a report on this loop.
     #[must_use]
@@ -18,8 +30,8 @@ impl<C: Controller> Loop<C> {
             Replayed { steps: Vec::new(), ends: None, rows: None, subject: "the controller in its loop" };
         let taken = Explorer::new(self, &declaration.system)
             .and_then(|mut explorer| explorer.replay_steps(declaration, saved, &mut replayed));
-        if let Err(fault) = taken {
-            replayed.ends = Some(fault);
+        if let Err(reason_for_early_end) = taken {
+            replayed.ends = Some(reason_for_early_end);
         }
         replayed
     }
@@ -36,42 +48,45 @@ impl<C: Controller> Explorer<'_, C> {
     ) -> Result<(), String> {
         let mut world = *self.first()?.first().ok_or("there is no first world")?;
         for (number, step) in (1..).zip(&saved.steps) {
-            let act = self.act_of(&world, step);
-            let act = act.ok_or_else(|| format!("step {number} cannot come next there: {}", step.wire))?;
+            let loop_step = self.decode_step(&world, step);
+            let loop_step = loop_step.ok_or_else(|| format!("step {number} cannot come next there: {}", step.wire))?;
             // The bound on faults does not apply to a saved path.
             world.faults = 0;
-            let after = self.execute(&world, act)?.unwrap_or(world);
-            let current = self.describe_act(declaration, &world, act, &after)?;
-            let departures = departure(&current, step).into_iter().collect();
-            replayed.steps.push(ReplayedStep { told: current, departures, breaks: Vec::new() });
+            // `execute` returns no world for a step that is impossible or changes nothing. The replay goes on.
+            let after = self.execute(&world, loop_step)?.unwrap_or(world);
+            let step_report = self.describe_act(declaration, &world, loop_step, &after)?;
+            let departures = departure(&step_report, step).into_iter().collect();
+            replayed.steps.push(ReplayedStep { told: step_report, departures, breaks: Vec::new() });
             world = after;
         }
         replayed.rows = Some(Arc::new(self.rows.world(&world.rows)?));
         Ok(())
     }
 
-    /// The act of a saved step, if it is possible in this world.
-    fn act_of(&self, world: &World, step: &SavedStep) -> Option<LoopStep> {
+    /// Decodes a saved step. Returns `None` if it cannot come next in this world.
+    fn decode_step(&self, world: &World, step: &SavedStep) -> Option<LoopStep> {
         let (name, input) = step.wire.as_object()?.iter().next()?;
-        match (name.as_str(), world.position) {
-            ("Want", _) => {
+        let is_between_rounds = world.position.is_none();
+        match name.as_str() {
+            SAVED_WANTS => {
                 let state = input.get("state")?.as_str()?;
                 let wanted = self.config.wanted.iter().position(|(name, _)| name == state)?;
                 u8::try_from(wanted).ok().map(LoopStep::Wants)
             }
-            ("Look", None) => Some(LoopStep::List),
-            ("LookBack", None) => Some(LoopStep::ListStale),
-            ("Die", _) => Some(LoopStep::Crash),
-            (_, Some(position)) if self.is_saved_as(self.plans.command(position), step) => {
-                Some(if step.outcome == FAILS { LoopStep::Fails } else { LoopStep::Issues })
-            }
-            _ => self
-                .others
-                .iter()
-                .map(|other| other.command)
-                .find(|other| self.is_saved_as(*other, step))
-                .map(LoopStep::Happens),
+            SAVED_LIST if is_between_rounds => Some(LoopStep::List),
+            SAVED_LIST_STALE if is_between_rounds => Some(LoopStep::ListStale),
+            SAVED_CRASH => Some(LoopStep::Crash),
+            _ => self.decode_command(world, step),
         }
+    }
+
+    /// Recognises the next command of the controller's plan, or else a command of another actor.
+    fn decode_command(&self, world: &World, step: &SavedStep) -> Option<LoopStep> {
+        if world.position.is_some_and(|next| self.is_saved_as(self.plans.command(next), step)) {
+            return Some(if step.outcome == FAILS { LoopStep::Fails } else { LoopStep::Issues });
+        }
+        let mut commands = self.others.iter().map(|other| other.command);
+        commands.find(|command| self.is_saved_as(*command, step)).map(LoopStep::Happens)
     }
 
     /// Returns whether a saved step is this command.

@@ -1,7 +1,8 @@
 //! Rules that every loop is checked against, hazards that a loop may permit, and claims about one loop.
 //!
 //! A *loop* is a controller with its environment. In each *round*, the controller lists the rows, makes a plan and
-//! issues its commands. Its *goal* is that the listed rows satisfy the desired state.
+//! issues its commands. Its *goal* is that the listed rows satisfy the desired state. A *part* is a share of the rows that
+//! is explored on its own, such as one workload of the container agent. A *hazard* is an unwanted behaviour that is known.
 
 use super::{CommandOf, Controller};
 use selvedge_core::internal::sort_by_key;
@@ -17,7 +18,7 @@ pub struct Claim<C: Controller> {
     pub kind: Kind,
     /// The moment at which the condition is evaluated.
     pub moment: Moment,
-    /// The condition; `None` if it does not apply to this observation.
+    /// Evaluates the condition of the claim. Returns `None` if the claim does not apply to the observation.
     pub weigh: fn(&Seen<'_, C>) -> Option<bool>,
 }
 
@@ -26,7 +27,8 @@ pub struct Claim<C: Controller> {
 pub enum Moment {
     /// A round has made its plan.
     Plans,
-    /// A step that starts a new row begins although an earlier step of the plan failed to end its row.
+    /// A step that starts a new row begins although an earlier step of the plan failed to end its row. For
+    /// example, a replacement starts while the old container still runs. Other steps are not observed when they begin.
     Begins,
     /// The same as `Begins`. The observation also contains the rows on which the plan was based, which become part of
     /// the world.
@@ -39,7 +41,7 @@ pub enum Moment {
 pub struct Seen<'a, C: Controller> {
     /// The desired state.
     pub wanted: &'a C::Wanted,
-    /// All desired states of the same part.
+    /// All desired states of the part to which `wanted` belongs.
     pub known: &'a [(String, C::Wanted)],
     /// The rows listed at this moment.
     pub listed: &'a C::Store,
@@ -77,7 +79,7 @@ pub struct Permits<C: Controller> {
     pub unbounded: Option<&'static str>,
     /// An interrupted round may end differently when it is repeated: a description of the case.
     pub another_end: Option<&'static str>,
-    /// Selects the desired states to which the rules apply.
+    /// Selects the desired states for which the controller makes its promises. Hazards are sought for all of them.
     pub speaks_of: fn(&C::Wanted) -> bool,
     /// Selects the worlds from which the goal has to be reached.
     pub reaches_from: ClaimedFrom<C>,
@@ -106,7 +108,8 @@ impl<C: Controller> Permits<C> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Common {
     EventuallyStable,
-    NothingSpared,
+    /// `Permits::reaches_from` excludes only worlds from which the goal can be missed.
+    NoNeedlessExclusion,
     WithinRounds,
     Idempotent,
     InterruptedSameEnd,
@@ -121,7 +124,7 @@ pub(super) enum Common {
 impl Common {
     pub(super) const ALL: [Self; 11] = [
         Self::EventuallyStable,
-        Self::NothingSpared,
+        Self::NoNeedlessExclusion,
         Self::WithinRounds,
         Self::Idempotent,
         Self::InterruptedSameEnd,
@@ -133,10 +136,27 @@ impl Common {
         Self::AnotherEnd,
     ];
 
+    /// Returns the rule for a loop with these permits, or `None` if that loop does not need it.
+    fn rule<C: Controller>(self, permits: &Permits<C>, rounds: u16) -> Option<Rule> {
+        let rule = |kind, says| Rule { name: self.name(), kind, says, definition: RuleDefinition::Common(self) };
+        let required = |kind| Some(rule(kind, self.says(rounds)));
+        let hazard = |description: &str| rule(Kind::Hazard, description.to_owned());
+        match self {
+            Self::Wedged => permits.wedged.map(hazard).or_else(|| required(Kind::Never)),
+            Self::Unbounded => permits.unbounded.map(hazard).or_else(|| required(Kind::Never)),
+            // `interrupted_same_end` checks the absence of this hazard.
+            Self::AnotherEnd => permits.another_end.map(hazard),
+            // Without a permitted hazard, no world is excluded.
+            Self::NoNeedlessExclusion if permits.wedged.is_none() => None,
+            Self::EventuallyStable => required(Kind::Eventually),
+            _ => required(Kind::Always),
+        }
+    }
+
     fn name(self) -> &'static str {
         match self {
             Self::EventuallyStable => "eventually_stable",
-            Self::NothingSpared => "nothing_spared",
+            Self::NoNeedlessExclusion => "nothing_spared",
             Self::WithinRounds => "within_rounds",
             Self::Idempotent => "idempotent",
             Self::InterruptedSameEnd => "interrupted_same_end",
@@ -155,7 +175,7 @@ impl Common {
                 "After faults stop, the controller reaches a world in which the goal holds and stays there without planning \
                  anything, on every schedule of its rounds and of unfinished work."
             }
-            Self::NothingSpared => {
+            Self::NoNeedlessExclusion => {
                 "From each world that is excluded from `eventually_stable`, some schedule does not reach the goal: no world is \
                  excluded needlessly."
             }
@@ -206,26 +226,7 @@ pub(super) enum RuleDefinition {
 
 /// Every rule of a loop, hazards last.
 pub(super) fn rules<C: Controller>(permits: &Permits<C>, claims: &[Claim<C>], rounds: u16) -> Vec<Rule> {
-    let common = Common::ALL.iter().filter_map(|common| {
-        let permitted = match common {
-            Common::Wedged => permits.wedged,
-            Common::Unbounded => permits.unbounded,
-            // `interrupted_same_end` checks the absence of this hazard.
-            Common::AnotherEnd if permits.another_end.is_none() => return None,
-            Common::AnotherEnd => permits.another_end,
-            // Without a permitted hazard, no world is excluded.
-            Common::NothingSpared if permits.wedged.is_none() => return None,
-            _ => None,
-        };
-        let kind = match common {
-            _ if permitted.is_some() => Kind::Hazard,
-            Common::EventuallyStable => Kind::Eventually,
-            Common::Wedged | Common::Unbounded => Kind::Never,
-            _ => Kind::Always,
-        };
-        let says = permitted.map_or_else(|| common.says(rounds), str::to_owned);
-        Some(Rule { name: common.name(), kind, says, definition: RuleDefinition::Common(*common) })
-    });
+    let common = Common::ALL.iter().filter_map(|common| common.rule(permits, rounds));
     let claims = claims.iter().enumerate().map(|(place, claim)| Rule {
         name: claim.name,
         kind: claim.kind,

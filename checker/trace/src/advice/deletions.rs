@@ -29,7 +29,7 @@ const KNOWN_COLUMNS: [(&str, &str); 2] = [("revtype", "2"), ("__deleted", "true"
 
 impl Guess<'_> {
     /// Proposes `--deletion` for the first column that has a plausible mark.
-    pub(super) fn deletions(&mut self, entity: &Entity, state: &LogColumn) {
+    pub(super) fn guess_deletions(&mut self, entity: &Entity, state: &LogColumn) {
         if !self.reading.mapping.deletions.is_empty() {
             return;
         }

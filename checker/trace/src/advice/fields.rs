@@ -48,13 +48,13 @@ impl<'a> Guess<'a> {
         }
 
         let entity = reading.system.entity(first.entity);
-        self.fields(entity, key, &inputs, column.path());
+        self.guess_fields(entity, key, &inputs, column.path());
         let names: Vec<_> = reading.system.commands.iter().map(|command| command.name.as_str()).collect();
-        self.values(entity, column, &names, &|value| reading.command(value).is_some());
+        self.guess_values(entity, column, &names, &|value| reading.command(value).is_some());
     }
 
     /// Finds the columns of the object at a path.
-    pub(super) fn fields(&mut self, entity: &Entity, key: &Field, fields: &[&Field], path: &str) {
+    pub(super) fn guess_fields(&mut self, entity: &Entity, key: &Field, fields: &[&Field], path: &str) {
         let known: Vec<_> = fields.iter().map(|field| self.take_known(field, path)).collect();
         self.key = self.key_columns(entity, key, path);
         self.key.clone().iter().for_each(|column| self.take(column));

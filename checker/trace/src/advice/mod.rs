@@ -210,9 +210,9 @@ impl<'a> Guess<'a> {
                 }
                 self.activities(commands.column);
                 self.results();
-                self.order();
+                self.guess_order();
             }
-            _ => self.order(),
+            _ => self.guess_order(),
         }
     }
 

@@ -50,7 +50,7 @@ impl Trend {
 
 impl<'a> Guess<'a> {
     /// Guesses the column of `at`, the form of its instants, the direction of the log, and the need to sort.
-    pub(super) fn order(&mut self) {
+    pub(super) fn guess_order(&mut self) {
         let mapping = self.reading.mapping;
         let steps = self.steps();
         // The column that the reader takes for `at` already.

@@ -32,6 +32,14 @@ struct StateColumns<'a> {
     after: &'a LogColumn,
 }
 
+/// The column that is presumed to have the state, until it has been compared with its rivals.
+#[derive(Clone, Copy)]
+struct StateCandidate<'a> {
+    column: &'a LogColumn,
+    /// True if the reader takes it for the state with the options given so far.
+    is_read_already: bool,
+}
+
 impl<'a> Guess<'a> {
     /// Proposes the options for a log of rows. `best` is some column with states.
     pub(super) fn rows(&mut self, entity: &Entity, best: &'a LogColumn) {
@@ -48,9 +56,12 @@ impl<'a> Guess<'a> {
             self.unassigned.retain(|column| !fields.clone().any(|field| is_field(column.own_name(), field)));
         }
 
-        let StateColumns { before, after: state } = self.sides(entity, best);
+        let StateColumns { before, after: state } = self.guess_sides(entity, best);
+        if let Some(before) = before {
+            self.take(before);
+        }
         let path = self.place_row(entity, state);
-        self.order();
+        self.guess_order();
         if let Some(before) = before
             && mapping.before.is_none()
         {
@@ -65,10 +76,10 @@ impl<'a> Guess<'a> {
                 ));
             }
         }
-        self.deletions(entity, state);
+        self.guess_deletions(entity, state);
 
         let states: Vec<_> = entity.states.iter().map(|state| state.name.as_str()).collect();
-        self.values(entity, state, &states, &|value| reading.state(entity, value).is_some());
+        self.guess_values(entity, state, &states, &|value| reading.state(entity, value).is_some());
 
         if self.is_watch() {
             self.watch(entity, state);
@@ -126,55 +137,67 @@ impl<'a> Guess<'a> {
         is_declared && modifications.any(|step| generation.changes_in(step) && state.changes_in(step))
     }
 
-    /// The columns with the state before a change, if there is one, and after it.
-    fn sides(&mut self, entity: &Entity, best: &'a LogColumn) -> StateColumns<'a> {
-        let mapping = self.reading.mapping;
-        let undeclared = self.all.iter().filter(|column| !is_key_or_field(entity, column));
-        let mut rivals: Vec<_> =
-            undeclared.clone().filter(|column| column.mostly(|value| self.is_state(entity, value))).collect();
-
-        let is_named = mapping.column("state").or(mapping.column("row")).is_some();
-        // The column that the reader takes for the state already.
-        let read = self
-            .named("state")
-            .pop()
-            .or_else(|| rivals.iter().copied().find(|column| self.is_read_as_state(entity, column)));
-        let chosen = read.unwrap_or(best);
-        rivals.retain(|rival| chosen.differs_from(rival));
-
-        // In a faulty log, the later side may have mostly undeclared states. So weaker evidence has to do for a rival.
-        let is_obscure = read.is_none() && has_obscure_name(chosen);
-        if rivals.is_empty() {
-            for column in undeclared.filter(|column| chosen.differs_from(column) && !column.counts.is_empty()) {
-                if is_counterpart(chosen, column)
-                    || (is_obscure && column.count(|value| self.is_state(entity, value)) > 0)
-                {
-                    rivals.push(column);
-                }
-            }
-        }
+    /// Decides which columns have the two sides, and tells the user what is uncertain.
+    fn guess_sides(&mut self, entity: &Entity, fallback: &'a LogColumn) -> StateColumns<'a> {
+        let candidate = self.state_candidate(entity, fallback);
+        let chosen = candidate.column;
+        let rivals = self.rivals_of(entity, candidate);
+        let only_chosen = StateColumns { before: None, after: chosen };
 
         let Some([before, after]) = rivals.iter().find_map(|rival| self.in_order(entity, chosen, rival)) else {
-            if read.is_none() {
+            if !candidate.is_read_already {
                 self.ask_about_state(chosen, &rivals);
             }
-            return StateColumns { before: None, after: chosen };
+            return only_chosen;
         };
 
-        if read.is_some_and(|read| read.name == before.name) {
+        let reads_earlier_side = candidate.is_read_already && chosen.name == before.name;
+        if reads_earlier_side {
             let words = format!(
                 "`{}` seems to be the state before a change, and `{}` that after it",
                 before.name.escape_debug(),
                 after.name.escape_debug()
             );
-            if is_named {
+            let mapping = self.reading.mapping;
+            let is_users_choice = mapping.column("state").or(mapping.column("row")).is_some();
+            if is_users_choice {
                 self.notes.push(words);
-                return StateColumns { before: None, after: chosen };
+                return only_chosen;
             }
             self.doubt = Some(format!("{words}; if not, add {}", column_option("state", before.own_name())));
         }
-        self.take(before);
         StateColumns { before: Some(before), after }
+    }
+
+    /// Returns the column that the reader takes for the state, or else `fallback`.
+    fn state_candidate(&self, entity: &Entity, fallback: &'a LogColumn) -> StateCandidate<'a> {
+        let by_default = || self.columns_of_states(entity).into_iter().find(|it| self.is_read_as_state(entity, it));
+        let read = self.named("state").pop().or_else(by_default);
+        StateCandidate { column: read.unwrap_or(fallback), is_read_already: read.is_some() }
+    }
+
+    /// Lists the columns, other than the key and the fields, whose values are mostly states.
+    fn columns_of_states(&self, entity: &Entity) -> Vec<&'a LogColumn> {
+        let undeclared = self.all.iter().filter(|column| !is_key_or_field(entity, column));
+        undeclared.filter(|column| column.mostly(|value| self.is_state(entity, value))).collect()
+    }
+
+    fn rivals_of(&self, entity: &Entity, candidate: StateCandidate<'a>) -> Vec<&'a LogColumn> {
+        let chosen = candidate.column;
+        let mut rivals = self.columns_of_states(entity);
+        rivals.retain(|rival| chosen.differs_from(rival));
+        if !rivals.is_empty() {
+            return rivals;
+        }
+
+        // In a faulty log, the later side may have mostly undeclared states. So weaker evidence has to do for a rival.
+        let is_obscure = !candidate.is_read_already && has_obscure_name(chosen);
+        let has_some_state = |column: &LogColumn| column.count(|value| self.is_state(entity, value)) > 0;
+        self.all
+            .iter()
+            .filter(|it| !is_key_or_field(entity, it) && chosen.differs_from(it) && !it.counts.is_empty())
+            .filter(|it| is_counterpart(chosen, it) || (is_obscure && has_some_state(it)))
+            .collect()
     }
 
     /// Asks for the column of the state, if `chosen` has rivals or may be the earlier side.
@@ -206,7 +229,7 @@ impl<'a> Guess<'a> {
         // Steps need the key and the direction. They are guessed on a copy, whose proposals are dropped.
         let mut trial = self.clone();
         trial.place_row(entity, chosen);
-        trial.order();
+        trial.guess_order();
         let steps = trial.steps();
         orders.into_iter().find(|[before, after]| {
             chained_steps(&steps, before, after) * 2 > steps.len()
@@ -244,7 +267,7 @@ impl<'a> Guess<'a> {
             self.propose_column("state", &state.name[path.len()..]);
         }
         self.take(state);
-        self.fields(entity, &entity.key, &entity.fields.iter().collect::<Vec<_>>(), path);
+        self.guess_fields(entity, &entity.key, &entity.fields.iter().collect::<Vec<_>>(), path);
         path
     }
 }

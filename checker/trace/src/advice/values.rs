@@ -22,7 +22,7 @@ const MAX_LISTED: usize = 10;
 
 impl Guess<'_> {
     /// Looks at the values of the column with the states or the commands, whose declared names are `names`.
-    pub(super) fn values(
+    pub(super) fn guess_values(
         &mut self,
         entity: &Entity,
         column: &LogColumn,

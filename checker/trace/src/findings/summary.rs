@@ -186,13 +186,13 @@ impl<'a> Counter<'a> {
                     self.count(FindingReport { fields: deviation.fields.clone(), ..entry }, Some(&deviation.row));
                 kind.undeclared = deviation.undeclared;
             }
-            LogFinding::Breach { line, rule, rows } => {
+            LogFinding::OffendingRows { line, rule, rows } => {
                 for row in rows {
                     let entry = self.entry(*line, FindingClass::BrokenRule, Some(row), breaks(rule), breaks(rule));
                     self.count(entry, Some(row));
                 }
             }
-            // A rule about each row is counted by `Breach` already. A rule over several rows has only this finding.
+            // A rule about each row is counted by `OffendingRows`. A rule over several rows has only this finding.
             LogFinding::Broken(Broken { line, rule, is_hazard: false }) => {
                 if self.summary.kinds.iter().all(|kind| kind.example.kind != breaks(rule)) {
                     let words = format!("first line that {}", breaks(rule));

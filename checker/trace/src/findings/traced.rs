@@ -100,7 +100,7 @@ impl Traced {
             LogFinding::Broken(broken) => self.broken.push(broken),
             LogFinding::Overdue(words) => self.overdue.push(words),
             LogFinding::Misdelivered(words) => self.misdelivery = Some(words),
-            LogFinding::Breach { .. } | LogFinding::Doubted(..) => {}
+            LogFinding::OffendingRows { .. } | LogFinding::Doubted(..) => {}
             LogFinding::Gap => self.gaps += 1,
         }
     }

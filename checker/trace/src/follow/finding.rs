@@ -24,7 +24,7 @@ pub(crate) enum LogFinding {
     /// The first line that breaks a rule or meets a hazard.
     Broken(Broken),
     /// Any line at which rows break a rule about each row alone.
-    Breach {
+    OffendingRows {
         line: u64,
         rule: String,
         rows: Vec<RowId>,

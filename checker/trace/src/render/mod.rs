@@ -252,7 +252,7 @@ pub(crate) fn finding(finding: &LogFinding) -> String {
         LogFinding::Broken(rule) => broken(rule) + "\n",
         LogFinding::Overdue(words) | LogFinding::Misdelivered(words) => format!("{words}\n"),
         LogFinding::Doubted(rule, cause) => format!("not examined: rule `{rule}`: {cause}\n"),
-        LogFinding::Breach { .. } | LogFinding::Gap => String::new(),
+        LogFinding::OffendingRows { .. } | LogFinding::Gap => String::new(),
     }
 }
 

@@ -335,7 +335,7 @@ impl<'a> Histories<'a> {
             if doubt.is_none() && rule.is_counted() {
                 let is_common = |row: &&_| breaches.iter().all(|breach| breach.rows.contains(*row));
                 let rows = breaches[0].rows.iter().filter(is_common).cloned().collect();
-                findings.push(LogFinding::Breach {
+                findings.push(LogFinding::OffendingRows {
                     line,
                     rule: self.setup.system.rules[rule.id].name.text.clone(),
                     rows,
