@@ -62,7 +62,7 @@ pub type IsOpaque<'f> = &'f dyn Fn(PlaceId) -> bool;
 impl<'a> SmtScript<'a> {
     /// Declares a world with the keys of the first worlds and this many others for each entity.
     pub fn small(places: &'a ValuePlaces<'a>, rows: &[usize], first: &[World], is_opaque: IsOpaque<'_>) -> Self {
-        // The keys are named below. The rows need no assumed types, since the caller gives them their values.
+        // The keys are named below. The caller constrains the values of the rows, for example with `start_in`.
         let no_keys = vec![0; places.entities.len()];
         let mut script = Self::untyped(places, Some(&no_keys));
         // After months of 31 days, a timer is due in the real calendar too.
