@@ -14,6 +14,10 @@ pub(super) struct Components<'g, 'a> {
     is_on_stack: Vec<bool>,
     /// The visited worlds whose component is not complete.
     stack: Vec<u32>,
+    /// The path of the depth-first search. Each world has the index at which its part of `successors` begins.
+    path: Vec<(u32, usize)>,
+    /// The successors of these worlds that are still to be followed.
+    successors: Vec<u32>,
     visited: u32,
 }
 
@@ -32,6 +36,8 @@ impl<'g, 'a> Components<'g, 'a> {
             low_link: vec![0; size],
             is_on_stack: vec![false; size],
             stack: Vec::new(),
+            path: Vec::new(),
+            successors: Vec::new(),
             visited: 0,
         }
     }
@@ -50,21 +56,18 @@ impl<'g, 'a> Components<'g, 'a> {
         components
     }
 
-    /// Runs a depth-first search. Each entry of `open` is a world with its successors that are still to be followed.
+    /// Runs a depth-first search. An excluded world is neither unvisited nor on the stack, so it is passed over.
     fn search_from(&mut self, root: u32, components: &mut Vec<Vec<u32>>) {
-        let mut open = vec![(root, self.visit(root))];
-        while let Some((world, successors)) = open.last_mut() {
-            let world = *world;
-            match successors.pop() {
-                Some(next) if self.order[next as usize] == UNVISITED => {
-                    let successors = self.visit(next);
-                    open.push((next, successors));
-                }
+        self.visit(root);
+        while let Some(&(world, start)) = self.path.last() {
+            let next = if self.successors.len() > start { self.successors.pop() } else { None };
+            match next {
+                Some(next) if self.order[next as usize] == UNVISITED => self.visit(next),
                 Some(next) if self.is_on_stack[next as usize] => self.lower(world, self.order[next as usize]),
                 Some(_) => {}
                 None => {
-                    open.pop();
-                    if let Some((parent, _)) = open.last() {
+                    self.path.pop();
+                    if let Some((parent, _)) = self.path.last() {
                         self.lower(*parent, self.low_link[world as usize]);
                     }
                     components.extend(self.take_component(world));
@@ -73,14 +76,15 @@ impl<'g, 'a> Components<'g, 'a> {
         }
     }
 
-    /// Marks a world as visited, and returns its successors in the subgraph.
-    fn visit(&mut self, world: u32) -> Vec<u32> {
+    /// Marks a world as visited, and appends it to the path.
+    fn visit(&mut self, world: u32) {
         self.visited += 1;
         self.order[world as usize] = self.visited;
         self.low_link[world as usize] = self.visited;
         self.is_on_stack[world as usize] = true;
         self.stack.push(world);
-        self.graph.steps(world).map(|step| step.to).filter(|to| self.order[*to as usize] != EXCLUDED).collect()
+        self.path.push((world, self.successors.len()));
+        self.graph.add_successors(world, &mut self.successors);
     }
 
     fn lower(&mut self, world: u32, low_link: u32) {

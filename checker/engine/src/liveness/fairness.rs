@@ -214,6 +214,12 @@ pub(super) fn fair_components(
     let mut open: Vec<Vec<u32>> = vec![graph.worlds().filter(|world| is_allowed[*world as usize]).collect()];
     while let Some(worlds) = open.pop() {
         for component in components.find(&worlds) {
+            // Most components are single worlds. Every step leaves such a world, so staying is unfair to any that it enables.
+            if let [world] = component[..]
+                && graph.steps(world).any(|step| constraints.executed_by(step).next().is_some())
+            {
+                continue;
+            }
             let violated: Vec<usize> = status_of(graph, &component, constraints).violated().collect();
             if violated.is_empty() {
                 fair.push(component);

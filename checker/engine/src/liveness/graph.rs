@@ -60,7 +60,7 @@ impl<'a> ProductGraph<'a> {
 
     /// Returns the world of one part.
     pub(super) fn world_of_part(&self, world: u32, part: usize) -> WorldId {
-        world / self.strides[part] % self.parts[part].size()
+        if self.parts.len() == 1 { world } else { world / self.strides[part] % self.parts[part].size() }
     }
 
     /// Iterates over the steps to other worlds.
@@ -73,6 +73,14 @@ impl<'a> ProductGraph<'a> {
                 GraphStep { from: world, to, part, edge }
             })
         })
+    }
+
+    /// Appends the targets of these steps.
+    pub(super) fn add_successors(&self, world: u32, successors: &mut Vec<u32>) {
+        match self.parts {
+            [part] if !self.budget.is_over() => part.add_successors(world, successors),
+            _ => successors.extend(self.steps(world).map(|step| step.to)),
+        }
     }
 
     /// Returns keys of an entity, at least those whose rows exist in some world.

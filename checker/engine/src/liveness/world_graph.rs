@@ -20,6 +20,11 @@ pub(crate) trait WorldGraph {
     /// Returns one of the steps to other worlds; `None` after the last.
     fn edge(&self, from: WorldId, index: usize) -> Option<Edge>;
 
+    /// Appends the targets of these steps.
+    fn add_successors(&self, from: WorldId, successors: &mut Vec<WorldId>) {
+        successors.extend((0..usize::MAX).map_while(|index| self.edge(from, index)).map(|edge| edge.to));
+    }
+
     /// Returns the rows of a world, if they could be read.
     fn rows(&self, id: WorldId) -> Option<Arc<World>>;
 

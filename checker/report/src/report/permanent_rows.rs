@@ -3,8 +3,8 @@
 //! The declaration has to answer commands to rows that do not exist. If a bound starts with all its rows, and no command
 //! deletes them, such an answer cannot be reached there, and its absence from the coverage says nothing.
 
-use selvedge_spec::interpret::{Scope, World, first_worlds, inputs};
-use selvedge_spec::ir::{Bound, Command, CommandId, Effect, EntityId, Expr, Outcome, Root, System};
+use selvedge_spec::interpret::{Scope, World, first_rows, inputs};
+use selvedge_spec::ir::{Bound, Command, CommandId, Effect, EntityId, Expr, Outcome, Root, Start, System};
 
 /// A bound with one of its first worlds. Each of them has all permanent rows.
 struct BoundStart<'a> {
@@ -27,7 +27,8 @@ impl<'a> PermanentRows<'a> {
     pub fn new(system: &'a System, bound: &'a Bound) -> Self {
         let entities: Vec<_> =
             (0..system.entities.len()).map(|index| has_permanent_rows(system, bound, EntityId(index))).collect();
-        let first = if entities.contains(&true) { first_worlds(system, bound).into_iter().next() } else { None };
+        let first =
+            if entities.contains(&true) { bound.start.first().map(|start| one_world_of(system, start)) } else { None };
         Self { start: first.map(|world| BoundStart { system, bound, world }), entities }
     }
 
@@ -80,4 +81,15 @@ fn has_permanent_rows(system: &System, bound: &Bound, entity: EntityId) -> bool 
     !bound.start.is_empty()
         && row_counts.all(|count| count == bound.keys[entity.0].len())
         && !system.changes().any(|change| change.entity == entity && matches!(change.effect, Effect::Delete))
+}
+
+/// Returns one world of a `start`, which may have thousands.
+fn one_world_of(system: &System, start: &Start) -> World {
+    let mut world = World::empty(system);
+    for first in &start.rows {
+        if let Some(row) = first_rows(first).into_iter().next() {
+            world.put(first.entity, row);
+        }
+    }
+    world
 }

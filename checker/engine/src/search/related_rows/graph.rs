@@ -86,6 +86,10 @@ impl WorldGraph for RelatedRows<'_> {
         Some(Edge { to, act: self.action_in(from, transition.action), answer: transition.answer })
     }
 
+    fn add_successors(&self, from: WorldId, successors: &mut Vec<WorldId>) {
+        successors.extend(self.edges_from(from).iter().map(|edge| edge.to));
+    }
+
     fn rows(&self, id: WorldId) -> Option<Arc<World>> {
         Some(self.rows_of(id))
     }

@@ -212,8 +212,9 @@ impl Terms {
     /// Returns the term with exactly this operator and these operands. [`Terms::apply`] simplifies it first.
     pub(super) fn intern(&mut self, operator: GroundOp, operands: &[GroundTerm]) -> GroundTerm {
         let hash = (hash((operator, operands)) >> 32) as u32;
-        let is_same =
-            |(_, term): &(u32, GroundTerm)| self.operator(*term) == operator && self.operands(*term) == operands;
+        let is_same = |(own, term): &(u32, GroundTerm)| {
+            *own == hash && self.operator(*term) == operator && self.operands(*term) == operands
+        };
         if let Some((_, term)) = self.table.find(table_hash(hash), is_same) {
             return *term;
         }
