@@ -54,6 +54,9 @@ const UPDATES: &[&str] = &[
     "mark = self.a",
 ];
 
+/// Updates that need the optional field to be present and positive.
+const MARK_UPDATES: &[&str] = &["mark = self.mark - 1", "mark = (self.mark + 1) % 4", "mark = (self.mark + 2) % 4"];
+
 const INPUT_UPDATES: &[&str] =
     &["a = input.n", "b = input.n", "a = min(self.a + input.n, 3)", "a = max(self.a - input.n, 0)"];
 
@@ -159,6 +162,11 @@ impl Writer {
         for index in 0..self.random.usize(1..4) {
             let state = self.pick(&["A", "B", "{A, B}", "{A, B}"]);
             write!(outcomes, "o{index} when {} => {}; ", self.guard(&state, has_input), self.effects(has_input))
+                .unwrap();
+        }
+        if self.one_in(4) {
+            let update = self.pick(MARK_UPDATES);
+            write!(outcomes, "marked when in {{A, B}} && self.mark is some && self.mark > 0 => set {{ {update} }}; ")
                 .unwrap();
         }
         if self.random.bool() {

@@ -59,7 +59,8 @@ impl Measure {
 }
 
 /// Lists the measures of an entity in the order in which a proof should try them: the fields that conditions read, their
-/// distances and sums, and the other fields.
+/// distances and sums, and the other fields. A measure of an optional field, such as the data of a state, counts only while
+/// that field is present.
 ///
 /// No instant is among them, nor a number that is computed from one. A deadline that is put off again and again does
 /// reach the end of its type, but that is no progress.
@@ -68,12 +69,18 @@ pub fn measures(system: &System, entity: EntityId, read: &BTreeSet<FieldId>) -> 
     let mut numbers = Vec::new();
     let of_time = numbers_of_time(system);
     for field in (0..system.entity(entity).fields.len()).map(FieldId) {
+        let tier = if read.contains(&field) { &mut singles } else { &mut unread };
+        let declared = system.entity(entity).field(field);
+        if declared.optional {
+            let is_some = Expr::Is(column(ROW, Slot::Field(field)), true);
+            let presence = Measure { text: format!("({} is some)", declared.name), number: is_some };
+            tier.extend([presence.clone(), presence.negated()]);
+        }
+
         let Some((measure, sort)) = measure_of(system, entity, field) else { continue };
         if of_time.contains(&(entity, field)) && matches!(measure.number, Expr::Path(_)) && sort == ValueSort::Int {
             continue;
         }
-
-        let tier = if read.contains(&field) { &mut singles } else { &mut unread };
         tier.extend([measure.clone(), measure.negated()]);
         if read.contains(&field) && sort == ValueSort::Int && numbers.len() < MAX_PAIRED {
             numbers.push(measure);
@@ -136,7 +143,6 @@ fn measure_of(system: &System, entity: EntityId, field: FieldId) -> Option<(Meas
     let path = column(ROW, Slot::Field(field));
     let name = &declared.name.text;
     let (text, number, sort) = match (sort_of(system, &declared.ty).0, system.underlying_type(&declared.ty)) {
-        _ if declared.optional => (format!("({name} is some)"), Expr::Is(path, true), ValueSort::Bool),
         (_, Type::List(_) | Type::Set(_)) if has_list_operations(system) => {
             (format!("len({name})"), Elements::length(path).into(), ValueSort::Int)
         }

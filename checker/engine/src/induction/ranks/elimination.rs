@@ -20,7 +20,7 @@ use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::{and, or};
 use selvedge_smt::guesses::enabling::Enabling;
 use selvedge_smt::guesses::progress::Measure;
-use selvedge_spec::ir::{Due, Expr};
+use selvedge_spec::ir::{Due, Expr, Path, Slot, Step};
 use std::collections::BTreeSet;
 
 /// A list that can grow beyond this length counts as endless. Every other part of a measure has a finite type.
@@ -250,13 +250,18 @@ impl<'p> Elimination<'p, '_> {
         Ok(left)
     }
 
-    /// States that the step raises a measure, or lets one of its lists grow without end.
+    /// States that the step raises a measure, lets one of its lists grow without end, or lacks one of its optional fields.
     fn spoils(&mut self, measure: &Measure) -> String {
         let mut cases = vec![self.compared(">", measure)];
         measure.number.visit(&mut |part| {
             if matches!(part, Expr::Elements(_)) {
                 let [before, after] = self.values_of(part);
                 cases.push(format!("(and (> {after} {before}) (> {after} {ENDLESS_LENGTH}))"));
+            }
+            if let Some(path) = optional_value(self.rule, part) {
+                for moment in [Moment::Before, Moment::After] {
+                    cases.push(self.questions.condition(&Expr::Is(path.clone(), false), true, moment));
+                }
             }
         });
         or(&cases)
@@ -266,6 +271,17 @@ impl<'p> Elimination<'p, '_> {
     fn values_of(&mut self, number: &Expr) -> [String; 2] {
         [Moment::Before, Moment::After].map(|moment| self.questions.number(number, moment))
     }
+}
+
+/// Returns the optional field whose value or length a part of a measure reads.
+fn optional_value<'e>(rule: RowLiveness<'_>, part: &'e Expr) -> Option<&'e Path> {
+    let path = match part {
+        Expr::Path(path) => path,
+        Expr::Elements(elements) => &elements.list,
+        _ => return None,
+    };
+    let Some(Step::Slot(Slot::Field(field))) = path.steps.first() else { return None };
+    rule.system.entity(rule.entity).field(*field).optional.then_some(path)
 }
 
 /// Groups the nodes that lead to each other. There are few, so the transitive closure is fast enough.
