@@ -4,17 +4,23 @@
 pub(super) const UNDECIDED_RIGHT: &[&str] = &[
     "boxcar_filter",
     "bresenham_plotter",
+    "cricket_innings",
     "gif_lzw_codes",
     "hls_playlist",
+    "ntp_poll_client",
+    "parquet_rle_encoder",
     "pg_pipeline",
+    "profiling_float",
     "ring_election",
+    "shareholder_meetings",
     "tar_writer",
     "ts_packetizer",
     "warehouse",
 ];
 
 /// The faulty designs that it leaves incomplete.
-pub(super) const UNDECIDED_FAULTY: &[&str] = &["atm_note_dispenser", "ctr_drbg", "franking_meter", "lsm_write_stall"];
+pub(super) const UNDECIDED_FAULTY: &[&str] =
+    &["atm_note_dispenser", "ctr_drbg", "external_merge_sort", "franking_meter", "lsm_write_stall"];
 
 /// The designs that take more than about a second.
 pub(super) const SLOW_RIGHT: &[&str] = &[
@@ -24,6 +30,7 @@ pub(super) const SLOW_RIGHT: &[&str] = &[
     "arm_literal_pool",
     "atm_note_dispenser",
     "auction",
+    "ble_connection_update",
     "bolus_pump",
     "bowling_scorer",
     "btree_slotted_page",
@@ -38,10 +45,12 @@ pub(super) const SLOW_RIGHT: &[&str] = &[
     "curling_match",
     "custom_domains",
     "daycare_ratios",
+    "debugger_breakpoints",
     "dma_scatter_gather",
     "dmx_fixture",
     "dns_name_pointer",
     "elevator_car",
+    "external_merge_sort",
     "ferry_deck",
     "film_rights",
     "filter",
@@ -61,6 +70,7 @@ pub(super) const SLOW_RIGHT: &[&str] = &[
     "hpack_table",
     "i2c_master",
     "iceberg_order",
+    "idempotent_producer",
     "incident_paging",
     "indent_lexer",
     "induction_hob",
@@ -79,12 +89,14 @@ pub(super) const SLOW_RIGHT: &[&str] = &[
     "lz4_block",
     "modbus_rtu_slave",
     "mower_return",
+    "mp3_bit_reservoir",
     "multipart_upload",
     "museum_loans",
     "nand_block",
     "nand_read_disturb",
     "nine_darts",
     "note_escrow",
+    "ogg_page_writer",
     "owing",
     "parcel_locker",
     "pawn_shop",

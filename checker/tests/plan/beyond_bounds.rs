@@ -171,7 +171,7 @@ fn an_observer_sees_a_violation_before_the_later_methods_and_fail_fast_skips_the
 
             let later = later.into_inner();
             assert!(
-                if fail_fast { later.is_empty() } else { later.contains(&"inference: few".to_owned()) },
+                if fail_fast { later.is_empty() } else { later.contains(&"plain inference: few".to_owned()) },
                 "{later:?}"
             );
         }
@@ -186,7 +186,7 @@ fn an_interruption_keeps_the_verdicts_and_the_failing_steps_so_far() {
 
     let options = Options::default();
     let observer = |state: &PlanProgress<'_>| {
-        if state.method == "inference" {
+        if state.method.ends_with("inference") {
             options.watch.interrupt();
         }
     };

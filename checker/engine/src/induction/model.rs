@@ -8,6 +8,7 @@
 use super::solver::SmtSolver;
 use crate::runs::constants_of;
 use selvedge_smt::encoding::formula::Moment;
+use selvedge_smt::encoding::integer;
 use selvedge_smt::encoding::lists::ListTerm;
 use selvedge_smt::encoding::script::{RowFunction, SmtScript};
 use selvedge_spec::internal::RustType;
@@ -123,15 +124,21 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
             values.push(match terms.list {
                 _ if *has != 1 || is_in_absent => None,
                 _ if places.all[place].sort == ValueSort::Record => Some(PRESENT),
-                Some(list) => Some(self.list(places.element_type(place)?, &list)?),
+                Some(list) => Some(self.list(place, &list, *value)?),
                 None => Some(self.value(&places.all[place].ty, *value)?),
             });
         }
         Some(values)
     }
 
-    /// Reads a list in ascending order, which suits a set too.
-    fn list(&mut self, element_type: &Type, list: &ListTerm) -> Option<Value> {
+    /// Reads the list that has a number in the model. A set is in ascending order, and so is any other list after its first
+    /// element.
+    fn list(&mut self, place: PlaceId, list: &ListTerm, list_number: i128) -> Option<Value> {
+        let places = self.script.places;
+        let is_set = matches!(places.system.underlying_type(&places.all[place].ty), Type::Set(_));
+        let first = self.script.known_first_element(&integer(list_number)).filter(|_| !is_set);
+        let first = first.and_then(|term| self.solver.evaluate(&term));
+
         let mut items = Vec::new();
         for element in self.script.elements.clone() {
             let mut count = self.index(&list.count(&element))?;
@@ -140,11 +147,12 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
             }
             if count > 0 {
                 let number = self.solver.evaluate(&element)?;
-                items.extend(std::iter::repeat_n(self.value(element_type, number)?, count));
+                let value = self.value(places.element_type(place)?, number)?;
+                items.extend(std::iter::repeat_n((first != Some(number), value), count));
             }
         }
         items.sort();
-        Some(Value::List(items.into()))
+        Some(Value::List(items.into_iter().map(|(_, value)| value).collect()))
     }
 
     /// Converts a number of the model to a value of a type.

@@ -122,6 +122,11 @@ impl SmtScript<'_> {
         format!("({FIRST} {list})")
     }
 
+    /// Returns that term only if the script has said something about first elements.
+    pub fn known_first_element(&self, list: &str) -> Option<String> {
+        self.reads_first_elements.then(|| format!("({FIRST} {list})"))
+    }
+
     fn assert_first_element(&mut self, list: &BuiltList) {
         self.assert_of_step(list, |script| script.law_of_first_element(list));
     }

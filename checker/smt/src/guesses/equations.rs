@@ -60,6 +60,12 @@ pub fn guess_for_rows(
     }
 }
 
+/// Guesses the equations between the numbers of a row that hold in all of some observations.
+pub fn of_own_numbers(own: &Vocabulary<'_>, observed: Vec<Scope<'_>>) -> Vec<Expr> {
+    let columns: Vec<_> = own.numbers().chain(&own.list_sums).cloned().map(Column::RowValue).collect();
+    equations(own, &columns, &[observed])
+}
+
 /// Lists the tables for a row. The first has its own numbers. Each other adds aggregates, or the numbers of a row that it names.
 fn tables_for_rows(own: &Vocabulary<'_>, all: &[Vocabulary<'_>]) -> Vec<Vec<Column>> {
     let system = own.row.system;

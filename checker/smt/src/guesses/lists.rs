@@ -7,8 +7,11 @@ use super::templates::{Guesses, Vocabulary};
 use super::terms::{
     BoundRow, ORDERS, ROW, RowValue, column, compare, conjunction, element, fields_of, int, lookup, not, over,
 };
+use selvedge_spec::internal::compute;
 use selvedge_spec::internal::places::{ValueSort, sort_of};
-use selvedge_spec::ir::{Comparison, EntityId, Expr, ListQuery, Literal, Path, Root, Slot, System, Type, TypeKind};
+use selvedge_spec::ir::{
+    Arithmetic, Comparison, EntityId, Expr, ListQuery, Literal, Path, Root, Slot, System, Type, TypeKind,
+};
 
 impl Vocabulary<'_> {
     /// Guesses that a list of a row contains a value of this row, or lacks it.
@@ -35,10 +38,16 @@ impl Vocabulary<'_> {
             let mut conditions = vec![compare(Comparison::Le, &over(ListQuery::Count, list, equals), &int(1))];
             for (other, _) in lists.iter().filter(|other| other.0 != *list && other.1 == *item) {
                 conditions.extend([contains(other, 1, &each), not(contains(other, 1, &each))]);
+                // One element may be on its way from list to list, and wait in a field meanwhile.
+                for field in self.terms.iter().filter(|term| term.ty.as_ref() == Some(item)) {
+                    let is_waiting = compare(Comparison::Eq, &each, &field.expr);
+                    conditions.push(Expr::Any(vec![is_waiting, contains(other, 1, &each)]));
+                }
             }
             if let Some(number) = as_number(system, each.clone(), item) {
                 conditions.extend(self.orders_of_element(&number));
                 conditions.extend(self.alignments_of(&each));
+                self.guess_first_element(list, &number, guesses);
                 // Most numbers begin at 0, so a list of their earlier values does too.
                 guesses.add((number.range.0 == 0).then_some(contains(list, 0, &int(0))));
             }
@@ -63,6 +72,25 @@ impl Vocabulary<'_> {
                 conditions.extend(targets.map(|target| Expr::Exists(lookup(target, &element(0)), true)));
             }
             guesses.add(conditions.into_iter().map(|condition| over(ListQuery::All, list, condition)));
+        }
+    }
+
+    /// Guesses that the head of a queue is a number of the row, or the difference of two: the batch in flight is what has been
+    /// stored but not acknowledged.
+    fn guess_first_element(&self, list: &Path, head: &RowValue, guesses: &mut Guesses) {
+        let outcomes = self.row.system.commands_on(self.row.entity).flat_map(|(_, command)| &command.outcomes);
+        let reads_head = |part: &Expr| matches!(part, Expr::Elements(read) if read.query == ListQuery::First && read.list.steps == list.steps);
+        if !outcomes.filter_map(|outcome| outcome.guard.as_ref()).any(|guard| guard.contains(reads_head)) {
+            return;
+        }
+
+        let numbers = self.numbers().filter(|number| number.ty == head.ty);
+        for total in numbers.clone() {
+            let others = numbers.clone().filter(|other| *other != total);
+            let sums = others.map(|other| compute(Arithmetic::Add, head.expr.clone(), other.expr.clone()));
+            for sum in sums.chain([head.expr.clone()]) {
+                guesses.add([over(ListQuery::First, list, compare(Comparison::Eq, &sum, &total.expr))]);
+            }
         }
     }
 

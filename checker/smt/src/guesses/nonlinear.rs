@@ -43,8 +43,8 @@ impl Vocabulary<'_> {
                 let ValueExpr::Number(value) = &set.value else { continue };
                 let mut read = BTreeSet::new();
                 add_fields(value, &Root::Row, &mut read);
-                if read.remove(&set.field) && !value.reads_input() {
-                    if read.is_empty() { counts.push(set.field) } else { amounts.extend(read) }
+                if read.remove(&set.field) {
+                    if read.is_empty() && !value.reads_input() { counts.push(set.field) } else { amounts.extend(read) }
                 }
             }
 

@@ -180,6 +180,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
             speculative.extend(own.equations_with_products(&states).into_iter().filter(is_wanted));
             if self.is_wide {
                 speculative.extend(super::polyhedra::inequalities(self.flow.places.system, entity));
+                speculative.extend(table.parts().into_iter().flat_map(|part| equations::of_own_numbers(own, part)));
             }
         }
 

@@ -110,7 +110,7 @@ impl<'a> Prover<'_, 'a> {
             let index = selection.index_of(goal);
             if let Some(needed) = selection.prove(self.evidence, &mut session, &[index])? {
                 let mut claims: Vec<_> = needed.iter().map(|index| selection.claims[*index].clone()).collect();
-                let is_confirmed = self.confirm(state, &mut claims, goal)?;
+                let is_confirmed = self.confirm(state, &mut claims, &|claim| claim.is_same(goal))?;
                 if is_confirmed {
                     for (index, claim) in needed.into_iter().zip(claims) {
                         selection.claims[index] = claim;
@@ -135,7 +135,7 @@ impl<'a> Prover<'_, 'a> {
         &mut self,
         state: &mut InductionState<'a>,
         claims: &mut Vec<InductiveClaim<'a>>,
-        goal: &InductiveClaim<'a>,
+        is_goal: &dyn Fn(&InductiveClaim<'a>) -> bool,
     ) -> Result<bool, String> {
         let mut inferred = Vec::new();
         for claim in claims.iter_mut().filter(|claim| claim.is_guess()) {
@@ -147,7 +147,7 @@ impl<'a> Prover<'_, 'a> {
 
         let count = claims.len();
         let were_open: Vec<_> = claims.iter().filter(|claim| !claim.is_proved).cloned().collect();
-        self.prove_all(&mut state.solver, claims, &|claim| claim.is_same(goal))?;
+        self.prove_all(&mut state.solver, claims, is_goal)?;
 
         let is_new = |claim: &&InductiveClaim<'a>| claim.is_proved && were_open.iter().any(|open| open.is_same(claim));
         let proved: Vec<_> = claims.iter().filter(is_new).cloned().collect();

@@ -1,6 +1,6 @@
 //! Proves rules about one row with the invariants that the [polyhedral analysis](super::polyhedra) derives from the commands.
 
-use super::polyhedra;
+use super::polyhedra::{self, BRIEF, THOROUGH};
 use crate::induction::Prover;
 use crate::induction::claims::InductiveClaim;
 use crate::induction::strategy::InductionState;
@@ -25,25 +25,54 @@ impl<'a> Prover<'_, 'a> {
         for goal in failed {
             if goal.rule.is_some_and(|rule| is_goal(rule) && self.evidence.is_open(rule))
                 && let Some((entity, row_goal)) = goal_for_each_row(&goal)
-                && let Some(conditions) = self.conditions_for(entity, &row_goal, &state.proved)
+                && let Some(tuple) = RowTuple::new(self.setting.places.system, entity)
             {
-                let invariants =
-                    conditions.into_iter().map(|it| Expr::Quantified { all: true, entity, body: it.into() });
-                let guessed = invariants.map(InductiveClaim::guess);
-                let mut claims = state.proved.iter().cloned().chain(guessed).chain([goal.clone()]).collect();
-                self.confirm(state, &mut claims, &goal)?;
+                match self.conditions_for(entity, &tuple, &row_goal, facts_about(entity, &state.proved)) {
+                    Some(conditions) => {
+                        let guessed = conditions.into_iter().map(|condition| guess_for_each_row(entity, condition));
+                        let mut claims = state.proved.iter().cloned().chain(guessed).chain([goal.clone()]).collect();
+                        self.confirm(state, &mut claims, &|claim| claim.is_same(&goal))?;
+                    }
+                    None => self.prove_unsaturated_counters(entity, &tuple, &row_goal, state)?,
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Tries to prove that the counters of a goal never saturate, which involves few variables. The wide inference can then
+    /// prove an equation between more of them than one analysis can follow.
+    fn prove_unsaturated_counters(
+        &mut self,
+        entity: EntityId,
+        tuple: &RowTuple<'_>,
+        goal: &RowGoal<'_>,
+        state: &mut InductionState<'a>,
+    ) -> Result<(), String> {
+        let known = facts_about(entity, &state.proved);
+        for limit in tuple.unsaturated_counters(&tuple.clauses(&known, goal)) {
+            let clauses = tuple.clauses(&known, &RowGoal::Condition(limit.clone()));
+            if let Some(invariant) =
+                polyhedra::invariant_for(tuple, &clauses, BRIEF, &|| self.evidence.stop().is_some())
+            {
+                let lemma = guess_for_each_row(entity, Expr::All(vec![limit, invariant]));
+                let mut claims = [&state.proved[..], &[lemma]].concat();
+                self.confirm(state, &mut claims, &|_| true)?;
             }
         }
         Ok(())
     }
 
     /// Returns conditions on a row that are inductive together with a goal.
-    fn conditions_for(&self, entity: EntityId, goal: &RowGoal<'_>, proved: &[InductiveClaim<'a>]) -> Option<Vec<Expr>> {
+    fn conditions_for(
+        &self,
+        entity: EntityId,
+        tuple: &RowTuple<'_>,
+        goal: &RowGoal<'_>,
+        mut known: RowFacts,
+    ) -> Option<Vec<Expr>> {
         let system = self.setting.places.system;
-        let tuple = RowTuple::new(system, entity)?;
-        let proved = proved.iter().filter_map(about_each_row).filter(|(of, _)| *of == entity);
-        let mut known = RowFacts { conditions: proved.map(|(_, condition)| condition).collect(), limits: Vec::new() };
-        if let Some(invariant) = self.invariant_for(&tuple, &known, goal) {
+        if let Some(invariant) = self.invariant_for(tuple, &known, goal) {
             return Some(vec![invariant]);
         }
 
@@ -52,7 +81,7 @@ impl<'a> Prover<'_, 'a> {
         let mut conditions = Vec::new();
         for limit in tuple.element_limits(&rows, &constants_of(system).iter().filter_map(number).collect()) {
             known.limits.push(limit);
-            match self.invariant_for(&tuple, &known, &RowGoal::Elements(limit)) {
+            match self.invariant_for(tuple, &known, &RowGoal::Elements(limit)) {
                 Some(invariant) => conditions.push(invariant),
                 None => _ = known.limits.pop(),
             }
@@ -61,7 +90,7 @@ impl<'a> Prover<'_, 'a> {
             return None;
         }
 
-        conditions.push(self.invariant_for(&tuple, &known, goal)?);
+        conditions.push(self.invariant_for(tuple, &known, goal)?);
         conditions.dedup();
         // The limits come last, because the solver relates them only to the sums that it has seen.
         conditions.extend(known.limits.iter().map(|limit| limit.condition()));
@@ -69,8 +98,17 @@ impl<'a> Prover<'_, 'a> {
     }
 
     fn invariant_for(&self, tuple: &RowTuple<'_>, known: &RowFacts, goal: &RowGoal<'_>) -> Option<Expr> {
-        polyhedra::invariant_for(tuple, &tuple.clauses(known, goal), &|| self.evidence.stop().is_some())
+        polyhedra::invariant_for(tuple, &tuple.clauses(known, goal), THOROUGH, &|| self.evidence.stop().is_some())
     }
+}
+
+fn facts_about(entity: EntityId, proved: &[InductiveClaim<'_>]) -> RowFacts {
+    let of_entity = proved.iter().filter_map(about_each_row).filter(|(of, _)| *of == entity);
+    RowFacts { conditions: of_entity.map(|(_, condition)| condition).collect(), limits: Vec::new() }
+}
+
+fn guess_for_each_row<'a>(entity: EntityId, condition: Expr) -> InductiveClaim<'a> {
+    InductiveClaim::guess(Expr::Quantified { all: true, entity, body: condition.into() })
 }
 
 fn goal_for_each_row<'a>(claim: &InductiveClaim<'a>) -> Option<(EntityId, RowGoal<'a>)> {

@@ -158,6 +158,25 @@ impl<'a> ClauseTable<'a> {
             .collect()
     }
 
+    /// Returns parts of the observations that may satisfy equations of their own: those without each state in turn, since a
+    /// cancellation often clears a term, and those with each premise.
+    pub(super) fn parts(&self) -> Vec<Vec<Scope<'_>>> {
+        let mut parts = Vec::new();
+        for states in self.groups.keys() {
+            parts.push(self.scopes_where(&|rows| rows.states() != *states));
+        }
+        for premise in (0..self.space.premises.len()).map(singleton) {
+            parts.push(self.scopes_where(&|rows| is_subset(premise, rows.premises)));
+        }
+        parts
+    }
+
+    fn scopes_where(&self, is_wanted: &dyn Fn(&ObservedRows) -> bool) -> Vec<Scope<'_>> {
+        let all = self.groups.values().flat_map(|group| &group.observations);
+        let wanted = spread(all.filter(|rows| is_wanted(rows)).collect(), MAX_COMBINED_OBSERVATIONS);
+        wanted.map(|rows| rows.scope(self.system, &self.space.entities)).collect()
+    }
+
     /// Returns true if rows were observed in these states.
     pub(super) fn has_observed(&self, states: &[StateId]) -> bool {
         self.groups.get(states).is_some_and(|group| !group.observations.is_empty())

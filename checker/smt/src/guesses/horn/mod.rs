@@ -24,7 +24,7 @@ pub use clauses::{RowFacts, RowGoal};
 pub use elements::ElementLimit;
 pub use formula::{Formula, HornClause, Number};
 
-use super::terms::{ROW, column, compare, element, not, over};
+use super::terms::{ROW, add_new, column, compare, element, int, not, over};
 use selvedge_spec::internal::places::{ValueSort, sort_of};
 use selvedge_spec::internal::{add_fields, has_list_operations};
 use selvedge_spec::ir::{
@@ -143,6 +143,22 @@ impl<'s> RowTuple<'s> {
             add_fields(number, &ROW, &mut fields);
         }
         fields.into_iter().filter_map(|field| self.index_of(RowPart::Presence(field))).collect()
+    }
+
+    /// States for each saturating counter in the goal of some clauses that it stays below its greatest value.
+    pub fn unsaturated_counters(&self, clauses: &[HornClause]) -> Vec<Expr> {
+        let read: BTreeSet<_> = clauses.iter().flat_map(HornClause::goal_variables).collect();
+        let mut conditions = Vec::new();
+        for (index, value) in clauses.iter().flat_map(HornClause::assignments) {
+            if let Variable { range: (_, greatest), meaning: Meaning::Number(counter), .. } = &self.variables[index]
+                && read.contains(&index)
+                && value.parts().contains(&&Number::Constant(*greatest))
+                && let Ok(greatest) = i64::try_from(*greatest)
+            {
+                add_new(&mut conditions, compare(Comparison::Lt, counter, &int(greatest)));
+            }
+        }
+        conditions
     }
 
     fn index_of(&self, part: RowPart) -> Option<usize> {

@@ -49,6 +49,10 @@ const LONG_WORK: usize = 25_000_000;
 /// The work after which no further first attempt begins. The second attempts get as much.
 const PASS_WORK: usize = 50_000_000;
 
+/// The work for each precision in each pass, for a goal that may well be false, and for a rule.
+pub(super) const BRIEF: &[usize] = &[SHORT_WORK];
+pub(super) const THOROUGH: &[usize] = &[SHORT_WORK, LONG_WORK];
+
 /// The maximum number of inequalities from the analyses without a goal.
 const MAX_INEQUALITIES: usize = 200;
 
@@ -73,6 +77,7 @@ pub(super) fn inequalities(system: &System, entity: EntityId) -> Vec<Expr> {
 pub(super) fn invariant_for(
     tuple: &RowTuple<'_>,
     clauses: &[HornClause],
+    budgets: &[usize],
     is_stopped: &dyn Fn() -> bool,
 ) -> Option<Expr> {
     let work = Work::default();
@@ -85,7 +90,7 @@ pub(super) fn invariant_for(
     }
     sort_by_key(&mut open, |(.., precision)| precision.cost());
 
-    for budget in [SHORT_WORK, LONG_WORK] {
+    for budget in budgets.iter().copied() {
         let end = work.spent() + PASS_WORK;
         for (tuple, clauses, precision) in std::mem::take(&mut open) {
             if work.spent() > end || is_stopped() {
