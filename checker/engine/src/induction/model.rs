@@ -136,7 +136,7 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
     fn list(&mut self, place: PlaceId, list: &ListTerm, list_number: i128) -> Option<Value> {
         let places = self.script.places;
         let is_set = matches!(places.system.underlying_type(&places.all[place].ty), Type::Set(_));
-        let first = self.script.known_first_element(&integer(list_number)).filter(|_| !is_set);
+        let first = if is_set { None } else { self.script.known_first_element(&integer(list_number)) };
         let first = first.and_then(|term| self.solver.evaluate(&term));
 
         let mut items = Vec::new();

@@ -124,7 +124,7 @@ impl SmtScript<'_> {
 
     /// Returns that term only if the script has said something about first elements.
     pub fn known_first_element(&self, list: &str) -> Option<String> {
-        self.reads_first_elements.then(|| format!("({FIRST} {list})"))
+        if self.reads_first_elements { Some(format!("({FIRST} {list})")) } else { None }
     }
 
     fn assert_first_element(&mut self, list: &BuiltList) {

@@ -89,7 +89,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Makes the moves of an ascent once more. Returns `None` unless they bring the row nearer again.
     fn ascend_again(&mut self, summit: &Summit<'_>, last: &Ascent<'a>) -> Option<Ascent<'a>> {
         let path = last.moves.iter().try_fold(last.path.clone(), |path, next| self.after_move(&path, next))?;
-        summit.is_nearer(&path, &last.path).then(|| Ascent { path, moves: last.moves.clone() })
+        if summit.is_nearer(&path, &last.path) { Some(Ascent { path, moves: last.moves.clone() }) } else { None }
     }
 
     /// Seeks the fewest moves that bring a row nearer. At the distance 0 there are none, but the search tries the outcome's command.
