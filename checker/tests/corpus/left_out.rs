@@ -19,8 +19,15 @@ pub(super) const UNDECIDED_RIGHT: &[&str] = &[
 ];
 
 /// The faulty designs that it leaves incomplete.
-pub(super) const UNDECIDED_FAULTY: &[&str] =
-    &["atm_note_dispenser", "ctr_drbg", "external_merge_sort", "franking_meter", "lsm_write_stall"];
+pub(super) const UNDECIDED_FAULTY: &[&str] = &[
+    "atm_note_dispenser",
+    "ble_connection_update",
+    "ctr_drbg",
+    "external_merge_sort",
+    "franking_meter",
+    "iec104_link",
+    "profiling_float",
+];
 
 /// The designs that take more than about a second.
 pub(super) const SLOW_RIGHT: &[&str] = &[
@@ -50,8 +57,10 @@ pub(super) const SLOW_RIGHT: &[&str] = &[
     "dmx_fixture",
     "dns_name_pointer",
     "elevator_car",
+    "embroidery_head",
     "external_merge_sort",
     "ferry_deck",
+    "file_readahead",
     "film_rights",
     "filter",
     "flatbed_knitter",
@@ -71,6 +80,7 @@ pub(super) const SLOW_RIGHT: &[&str] = &[
     "i2c_master",
     "iceberg_order",
     "idempotent_producer",
+    "iec104_link",
     "incident_paging",
     "indent_lexer",
     "induction_hob",
@@ -152,6 +162,8 @@ pub(super) const SLOW_FAULTY: &[&str] = &[
     "daycare_ratios",
     "dmx_fixture",
     "dns_name_pointer",
+    "embroidery_head",
+    "file_readahead",
     "film_rights",
     "foster_placements",
     "gif_lzw_codes",
@@ -164,12 +176,14 @@ pub(super) const SLOW_FAULTY: &[&str] = &[
     "incident_paging",
     "induction_hob",
     "jit_tiering",
+    "lsm_write_stall",
     "lz4_block",
     "mower_return",
     "museum_loans",
     "nand_block",
     "nand_read_disturb",
     "nutrunner",
+    "parquet_rle_encoder",
     "pawn_shop",
     "peer_review",
     "pharmacy",
@@ -181,6 +195,7 @@ pub(super) const SLOW_FAULTY: &[&str] = &[
     "rentals",
     "rentals_bounded",
     "ring_election",
+    "shareholder_meetings",
     "telescope_time",
     "tower_crane",
     "toy_consensus",

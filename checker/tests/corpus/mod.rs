@@ -66,6 +66,7 @@ fn faults_that_need_several_things_at_once_are_found() {
         ("custom_domains", "serves_verified_domains"),
         ("telescope_time", "within_award"),
         ("cpu_bandwidth", "overrun_at_most_two_slices"),
+        ("file_readahead", "buffer_suffices"),
     ] {
         let text = std::fs::read_to_string(corpus().join(format!("faulty/{name}.life"))).expect("it is there");
         let report = plan.only_rules(&[rule.to_owned()]).check_interpreted(&declared(&text), &Options::default());

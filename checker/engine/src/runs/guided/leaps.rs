@@ -29,7 +29,7 @@ const WORK_PER_TURN: usize = 3_000;
 
 /// The maximum number of steps of a path with leaps that is executed in full. That is enough for a `u16` to wrap
 /// around.
-const MAX_UNFOLDED_STEPS: u128 = 150_000;
+pub(super) const MAX_UNFOLDED_STEPS: u128 = 150_000;
 
 /// Many equal rounds after a run.
 pub(super) struct Leap<'a> {

@@ -15,7 +15,7 @@
 //! | `milestones`, `settings` | try the likeliest variations of each path that has got somewhere new |
 //! | `leaps`, `acceleration` | skip the millions of equal rounds before a counter reaches its limit |
 //! | `limit_walks` | takes one row from limit to limit, at random |
-//! | `climbing` | takes one row ever nearer to a missing outcome |
+//! | `climbing`, `summits` | take one row ever nearer to a missing outcome or a violation |
 //!
 //! *Work* measures effort, in steps on a small world. A *cell* is an outcome of a command in one state of its row.
 //!
@@ -33,6 +33,7 @@ mod observer;
 mod pool;
 mod settings;
 mod stretch;
+mod summits;
 mod trial;
 mod variations;
 
@@ -108,6 +109,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         search.start_over(work / 2);
         search.go_on_with_lenses(work);
         search.go_on_by_leaps();
+        search.climb_to_violations(work / 2);
     }
 
     /// Seeks the missing paths with little work.
