@@ -11,7 +11,7 @@ use crate::unbounded::support::{declared, shown};
 use left_out::{SLOW_FAULTY, SLOW_RIGHT, UNDECIDED_FAULTY, UNDECIDED_RIGHT};
 use selvedge_engine::check::{CheckPlan, Options};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::internal::without_methods;
+use selvedge_engine::internal::{proof_file_problems, without_methods};
 use selvedge_engine::report::internal::with_proof_text;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::{first_seed, need, scaled};
@@ -202,6 +202,28 @@ fn the_invariants_of_each_kind_of_cell_and_variable_can_be_kept() {
         "virtqueue",
         "xray_tube_heat",
     ]);
+}
+
+#[test]
+#[ignore = "slow: needs several rounds of inference"]
+fn nonlinear_invariants_are_valid_rules_for_durations_and_for_wide_numbers() {
+    need!(Z3);
+    let aligned = "machine Playlist { newtype Length(Duration in 0s..=1h); clips: Vec<Length> = []; played: Int = 0;
+        states initial final On;
+        add(frames: u8): On when self.clips.len() < 100 => set { clips = append(self.clips, Length(frames * 4ms)) };
+        play(clip: Length): On when self.played < 1000000 && self.clips.contains(clip)
+            => set { clips = remove(self.clips, clip), played += Int(clip) };
+        always whole_frames: self.played % 4 == 0; }";
+    let product = "machine Pump { dose: Int; total: Int = 0; count: Int = 0; states initial final On;
+        let is_sane = self.dose > 0 && self.dose < 1000 && self.total > -1000000 && self.total < 100000000;
+        give: On when self.count < 1000 && is_sane => set { total += self.dose * 3, count += 1 };
+        undo: On when self.count > 0 && is_sane => set { total -= self.dose * 3, count -= 1 };
+        always undone: self.count == 0 implies self.total == 0; }";
+
+    for text in [aligned, product, &product.replace("count: Int", "count: u32")] {
+        let (_, proof_file) = with_kept_proofs(text, &Options::default());
+        assert_eq!(proof_file_problems(&with_proof_text(declared(text), &proof_file)), [""; 0], "{proof_file}");
+    }
 }
 
 /// Asserts that some right designs pass with their proof file alone.

@@ -46,7 +46,7 @@ impl Vocabulary<'_> {
             }
             if let Some(number) = as_number(system, each.clone(), item) {
                 conditions.extend(self.orders_of_element(&number));
-                conditions.extend(self.alignments_of(&each));
+                conditions.extend(self.alignments_of(&self.as_int(&each)));
                 self.guess_first_element(list, &number, guesses);
                 // Most numbers begin at 0, so a list of their earlier values does too.
                 guesses.add((number.range.0 == 0).then_some(contains(list, 0, &int(0))));

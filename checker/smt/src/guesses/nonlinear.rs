@@ -9,6 +9,7 @@ use super::equations::equations_of;
 use super::templates::{Guesses, MAX_FACTOR, Vocabulary};
 use super::terms::{compare, int};
 use super::updates::constant_of;
+use selvedge_spec::internal::places::sort_of;
 use selvedge_spec::internal::{add_fields, compute, searched_condition};
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, FieldId, Root, ValueExpr};
@@ -19,7 +20,9 @@ impl Vocabulary<'_> {
     pub fn equations_with_products(&self, states: &[Vec<Scope<'_>>]) -> Vec<Expr> {
         let mut products = Vec::new();
         for (amount, count) in self.counted_amounts() {
-            if let (Some(amount), Some(count)) = (self.counter(amount), self.counter(count)) {
+            // The proof file could not state an equation that may need more than 128 bits.
+            let fits = self.is_narrow(amount) || self.is_narrow(count);
+            if fits && let (Some(amount), Some(count)) = (self.counter(amount), self.counter(count)) {
                 products.push(compute(Arithmetic::Mul, amount, count));
             }
         }
@@ -31,6 +34,12 @@ impl Vocabulary<'_> {
             found.extend(equations.filter(|equation| equation.contains(|part| *part == product)));
         }
         found
+    }
+
+    fn is_narrow(&self, field: FieldId) -> bool {
+        let system = self.row.system;
+        let (_, (low, high)) = sort_of(system, &system.entity(self.row.entity).field(field).ty);
+        low.abs().max(high) <= u32::MAX.into()
     }
 
     /// Lists each field that an outcome accumulates in another, with each field that counts these steps.
