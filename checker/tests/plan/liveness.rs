@@ -54,3 +54,18 @@ fn the_inputs_of_a_fair_command_matter_only_in_the_states_of_the_cycle() {
     let report = planned(&with_items(text, &[again]), &without_solver());
     assert_ne!(rule(&report, "ends").verdict, Violated, "{}", shown(&report));
 }
+
+/// The zones allow the cycle of renewals, but no execution confirms it, because its stored duration grows.
+#[test]
+fn a_bound_with_fewer_commands_does_not_hide_a_suspected_cycle() {
+    for (fields, states) in [("ttl: Duration = 30s;", "Held"), ("", "Held { ttl: Duration = 30s }")] {
+        let text = format!(
+            "machine Lease {{ start: Timestamp = now; {fields} states initial {states}, final Lapsed;
+                renew: Held when now - self.start + 30s > self.ttl => set {{ ttl = now - self.start + 30s }};
+                lapse: Held -> Lapsed due self.start + self.ttl;
+                eventually ends: self in Lapsed; }}"
+        );
+        let report = planned(&text, &without_solver());
+        assert_ne!(report.verdict, Holds, "{}", shown(&report));
+    }
+}

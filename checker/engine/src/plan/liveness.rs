@@ -17,6 +17,7 @@ use crate::report::{Report, RuleReport};
 use crate::rules::Kind;
 use crate::runs::RandomRuns;
 use crate::verdict::Verdict;
+use crate::zones::ENDLESS_RUN;
 use selvedge_spec::ir::{Rule, RuleBody};
 
 /// The factor by which second rows are assumed to multiply the worlds. They are tried only if the budget allows that.
@@ -66,9 +67,9 @@ impl SearchedBound {
     }
 }
 
-/// Returns true if a search has seen a run that breaks a rule. No bound with fewer commands may then make the rule pass.
+/// Returns true if a search has seen a run that may break a rule. No bound with fewer commands may then make the rule pass.
 fn has_failed(rule: &RuleReport) -> bool {
-    rule.verdict == Verdict::Violated || rule.detail == MAY_LACK_INPUT
+    rule.verdict == Verdict::Violated || rule.detail == MAY_LACK_INPUT || rule.detail.contains(ENDLESS_RUN)
 }
 
 impl PlanRun<'_> {

@@ -31,6 +31,9 @@ const PRECISIONS: [GraphPrecision; 3] = [
 /// The maximum number of nodes to which a real run is sought, to show that a rule is not vacuous.
 const MAX_STARTS: usize = 8;
 
+/// The words for a counterexample that the zones allow, and that no execution has confirmed.
+pub(crate) const ENDLESS_RUN: &str = "an endless run that violates it";
+
 /// A finding for which no real run was found, and the reason that the report gives.
 type RunDoubt = (Observation, String);
 
@@ -148,7 +151,7 @@ impl ZoneCheck<'_> {
         let Some(ruling) = ruling else {
             let whole = Route { first: route.first, legs: [route.legs, legs].concat() };
             let cause = "the checker only finds cycles whose rounds are equally long";
-            let reason = whole.doubt_or(model.input, "an endless run that violates it", cause);
+            let reason = whole.doubt_or(model.input, ENDLESS_RUN, cause);
             return Err((Observation::Decides(rule), reason));
         };
 

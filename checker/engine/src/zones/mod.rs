@@ -63,6 +63,7 @@ mod without_clocks;
 mod zone;
 
 use crate::search::{Observation, is_decided_by_single_rows};
+pub(crate) use liveness::ENDLESS_RUN;
 pub(crate) use turning_points::turning_points;
 
 use crate::explored::{Explored, ZoneSummary};
