@@ -54,6 +54,7 @@ impl MessageJudge<'_> {
     pub(super) fn search_bounds(&mut self, claims: &mut [RuleClaim<'_>]) {
         let mut bounded: Vec<_> = claims.iter_mut().filter_map(search_goal).collect();
         // A bound establishes a safety rule only if the user asks for that, by `within` or `--bound`.
+        // `claims_safety` is false for a rule with `within`, so such a rule always stays.
         bounded.retain(|goal| !goal.claim.claims_safety() || self.engine.options.bound.is_some());
 
         let mut by_bound: BTreeMap<_, Vec<_>> = BTreeMap::new();
@@ -76,15 +77,17 @@ impl MessageJudge<'_> {
         }
 
         // Each invariant of a proof becomes a premise about the stored data. The prover tries to do without the costly
-        // ones, which takes twice as long as the proof. That is worth it if it can remove a rule that the user skips,
-        // all the premises about outside rows, or an invariant that no SQL can test.
+        // ones, which takes twice as long as the proof. So an invariant counts as costly only in three cases.
+        // 1. The user skips rules. Any invariant may be one of those rules.
         let skips_rules = !self.with_outside.options.skipped_rules.is_empty();
+        // 2. No goal is about outside rows. A smaller proof may then need no premise about such rows at all.
         let has_outside_goal = claims.iter().any(|claim| is_goal(claim) && claim.is_outside);
-        let needs_fewest = skips_rules || !has_outside_goal;
+        let are_all_costly = skips_rules || !has_outside_goal;
         let task = ProofTask {
             inference,
             is_goal: &is_wanted,
-            is_costly: &|invariant| needs_fewest || is_obstacle(self.with_outside, invariant),
+            // 3. The invariant is an obstacle: it is about stored rows, but no SQL can test it.
+            is_costly: &|invariant| are_all_costly || is_obstacle(self.with_outside, invariant),
             is_forbidden: &|invariant| mixed.reads_filled_field(&Cone::of_condition(self.with_outside, invariant)),
         };
         let proofs = self.engine.prove_with_messages(mixed.for_induction(rules.clone())?, task)?;
@@ -117,12 +120,13 @@ impl MessageJudge<'_> {
         let report = self.engine.check(&self.engine.declaration(system), None)?;
         for SearchGoal { claim, .. } in open.iter_mut() {
             let verdict = report.rules.iter().find(|rule| rule.name == claim.name()).map(|rule| rule.verdict);
-            claim.mixed_failure = Some(match (verdict, &report.incomplete) {
+            let failure = match (verdict, &report.incomplete) {
                 (Some(Verdict::Holds), None)
                     if let Some(reason) = claim.gap_in_bound(self.engine, self.with_outside, choice) =>
                 {
                     reason
                 }
+                // The only success: the claim gets a finding instead of a failure.
                 (Some(Verdict::Holds), None) => {
                     claim.finding = ClaimEvidence::of_search(&report, claim.name(), choice, self.with_outside.new)
                         .map(established_with_messages);
@@ -132,9 +136,11 @@ impl MessageJudge<'_> {
                     format!("it fails within {within} if both versions go on running, with any delays")
                 }
                 (_, Some(reason)) => format!("the search within {within} is incomplete: {reason}"),
+                // This premise is the rule's own condition, not an assumption about the stored data.
                 (Some(Verdict::Vacuous), None) => format!("its premise never holds within {within}"),
                 (Some(Verdict::Incomplete) | None, None) => format!("the search within {within} does not decide it"),
-            });
+            };
+            claim.mixed_failure = Some(failure);
         }
 
         if open.iter().any(|goal| goal.claim.finding.is_some()) {
@@ -176,7 +182,7 @@ fn search_goal<'c, 'a>(claim: &'c mut RuleClaim<'a>) -> Option<SearchGoal<'c, 'a
     let ClaimSubject::Rule(rule) = claim.subject else { return None };
 
     // The system does not know when the rows are converted, so the rule must hold from every point of a run on. A rule
-    // over steps would not see the old commands.
+    // about single commands (`RuleBody::Step`) would not see the old commands.
     let is_suitable = match &rule.body {
         RuleBody::World(_) => true,
         RuleBody::Run(run) => run.premise.is_some() && run.nested.is_empty(),

@@ -77,8 +77,9 @@ impl ZoneCheck<'_> {
         if let Some((search, doubts)) = best {
             self.adopt(search, doubts);
         }
-        // The report names the rows that multiply the worlds. It needs them even if zones only stopped for a turn of
-        // the search without clocks, because that search may reach a limit and end the check.
+        // The report on a search that was too large needs the number of distinct contents of each row. Zones take turns
+        // with a search without clocks, which may reach a limit and end the check. So count at every stop, even one
+        // that only ends a turn.
         if self.stop.is_some() {
             self.contents.extend(model.shapes.contents());
         }
@@ -103,12 +104,18 @@ impl ZoneCheck<'_> {
                 continue;
             }
 
-            let first_real_site = sightings.sites.iter().position(|site| {
+            // Try the sites until one has a real run. `confirm` records all that the run shows in `self.confirmed`.
+            let mut first_real_site = None;
+            for (index, site) in sightings.sites.iter().enumerate() {
                 let route = search.route(model, site);
-                self.confirmed.confirm(model, &route, *observation)
-            });
+                if self.confirmed.confirm(model, &route, *observation) {
+                    first_real_site = Some(index);
+                    break;
+                }
+            }
             may_be_shorter |= observation.has_path() && first_real_site != Some(0);
 
+            // This doubt is provisional: those about confirmed observations are removed after the loop.
             if let Some(site) = sightings.sites.first() {
                 let claim =
                     if observation.rule().is_some() { "a run that decides it" } else { "a run that reaches more" };
@@ -123,6 +130,7 @@ impl ZoneCheck<'_> {
 
     /// Returns true if no verdict depends on whether an observation is real.
     fn is_harmless(&self, observation: Observation) -> bool {
+        // An observation without a rule matters only until real runs have reached all that coverage asks for.
         observation.rule().is_none() && self.is_covered()
     }
 
@@ -139,8 +147,10 @@ impl ZoneCheck<'_> {
                 self.exercised[rule.0] += sightings.nodes;
             }
         }
-        if search.limited > 0 {
-            self.exercised[TimerRule::TimePasses.id(&self.task.system).0] += search.limited;
+        // `TimePasses` counts as exercised in each node where an assumed delay limits how much time can pass.
+        let time_limited_nodes = search.limited;
+        if time_limited_nodes > 0 {
+            self.exercised[TimerRule::TimePasses.id(&self.task.system).0] += time_limited_nodes;
         }
 
         for (item, text) in search.declined {
@@ -161,12 +171,14 @@ fn search_until_drifts_are_known(
 ) -> Result<ZoneSearch, String> {
     loop {
         let search = ZoneSearch::run(model, prober, precision)?;
+        // A branch *shifts* if it stores an instant that it computes from a stored value.
         let may_drift = search.shifts && search.stop.is_none();
         if !may_drift {
             return Ok(search);
         }
 
-        let found = drifts(model, &search.is_taken);
+        let is_branch_taken = &search.is_taken;
+        let found = drifts(model, is_branch_taken);
         if !model.add_drifts(&found) {
             return Ok(search);
         }

@@ -20,7 +20,7 @@ use selvedge_spec::internal::places::{PlaceId, ValuePlaces, ValueSort};
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, OutcomeId};
 
-/// The code of the first key that is a string. Constants have smaller codes.
+/// The integer that encodes the first fixed string key. String literals are numbered from 0, below it.
 pub(crate) const FIRST_KEY: usize = 1_000_000;
 
 /// A term of the sort `Bool`.
@@ -33,10 +33,10 @@ type KeyTerm = String;
 /// One step of a path, which any of some outcomes can answer.
 #[derive(Clone)]
 pub struct SymbolicStep {
-    /// The number of steps before it.
+    /// The index of the step in its path, not a reading of the clock.
     pub time: usize,
     pub answers: Vec<PossibleAnswer>,
-    /// The time of the next step, until which the world after this one lasts.
+    /// The reading of the clock at the next step. The world after this step lasts until then.
     pub until: IntTerm,
 }
 
@@ -62,7 +62,9 @@ pub type IsOpaque<'f> = &'f dyn Fn(PlaceId) -> bool;
 impl<'a> SmtScript<'a> {
     /// Declares a world with the keys of the first worlds and this many others for each entity.
     pub fn small(places: &'a ValuePlaces<'a>, rows: &[usize], first: &[World], is_opaque: IsOpaque<'_>) -> Self {
-        // The keys are named below. The caller constrains the values of the rows, for example with `start_in`.
+        // The order matters. The keys of `first` come before the fixed keys, which must not repeat them. The list laws
+        // come last, because they cover only the keys (`named`) and list values (`elements`) that are known by then.
+        // The caller constrains the values of the rows, for example with `start_in`.
         let no_keys = vec![0; places.entities.len()];
         let mut script = Self::untyped(places, Some(&no_keys));
         // After months of 31 days, a timer is due in the real calendar too.
@@ -88,7 +90,9 @@ impl<'a> SmtScript<'a> {
         if let Some(unknown) = script.elements.first().cloned() {
             script.name_elements_of(first, &unknown);
         }
-        script.name_elements(script.elements.len() + rows.iter().max().unwrap_or(&0));
+        // Lists can contain only named elements. Allow a further value for each new key of the largest entity.
+        let spare_elements = *rows.iter().max().unwrap_or(&0);
+        script.name_elements(script.elements.len() + spare_elements);
         script.assert_list_laws();
         script
     }
@@ -111,6 +115,7 @@ impl<'a> SmtScript<'a> {
     /// Returns the tenant of the fixed keys: that of a first row, or else a new one.
     pub(crate) fn only_tenant(&mut self, first: &[World]) -> IntTerm {
         let places = self.places;
+        // The places of a row are consecutive, from its key onwards.
         let mut values = first
             .iter()
             .flat_map(World::all_rows)
@@ -215,6 +220,8 @@ impl<'a> SmtScript<'a> {
         // The solver has to choose one of the answers.
         self.assert(&format!("(< (- 1) {choice} {})", answers.len()));
         let step = self.step_with(answers);
+        // Unlike `advance`, this renames nothing, so later tables still read the old world. Nor does it assert list
+        // laws: `assert_list_laws` speaks of the world before a step, and no step follows.
         for (entity, function) in self.written_functions() {
             let table = self.table_after(entity, function);
             self.define_function(&self.name_after(entity, function), entity, function, &table);
@@ -225,6 +232,7 @@ impl<'a> SmtScript<'a> {
     /// Lets a path take a step of one outcome for one key, or leave it out. The world after it becomes the one before the next.
     pub fn optional_step(&mut self, command: CommandId, outcome: OutcomeId, key: &str) -> SymbolicStep {
         let mut scope = self.declare_inputs_in_path(command);
+        // The solver chooses this Boolean. If it is true, the input has to address `key`.
         let is_taken = self.implying(&format!("(= {} {key})", scope.key));
         key.clone_into(&mut scope.key);
 
@@ -255,7 +263,11 @@ impl<'a> SmtScript<'a> {
     pub(crate) fn assert_one_tenant(&mut self, command: CommandId) {
         let places = self.places;
         let tenants = places.commands[command.0].iter().filter(|place| places.system.is_tenant(&places.all[*place].ty));
-        let tenants: Vec<_> = tenants.filter(|place| !places.is_record(*place)).map(|it| self.input(it).1).collect();
+        let value_of = |place| {
+            let (_is_present, value) = self.input(place);
+            value
+        };
+        let tenants: Vec<_> = tenants.filter(|place| !places.is_record(*place)).map(value_of).collect();
         if tenants.len() > 1 {
             self.assert(&format!("(= {})", tenants.join(" ")));
         }
@@ -284,7 +296,8 @@ impl<'a> SmtScript<'a> {
             let name = self.new_version(*entity, *function);
             self.define_function(&name, *entity, *function, table);
         }
-        // An edit keeps the laws of a list, unless the solver chooses the number of its element.
+        // An edit keeps the laws of a list, except in a list of records: there the solver chooses the integer that
+        // encodes the element, so the laws must constrain that choice.
         if tables.iter().any(|(_, function, _)| {
             matches!(function, RowFunction::Length(place) if self.element_sort(*place).0 == ValueSort::Record)
         }) {

@@ -1,4 +1,5 @@
-//! Evaluates the claims about the beginning of a step of a controller's plan ([`Moment::Begins`]).
+//! Evaluates claims at [`Moment::Begins`]: a step of a plan starts a new row after an earlier step failed to end a row.
+//! No other step is observed when it begins.
 //!
 //! For example, the plan is "stop the container `a`, then start a new one", and the stop fails. These claims are
 //! evaluated when the start begins, while `a` still exists.
@@ -20,19 +21,22 @@ impl<C: Controller> Explorer<'_, C> {
             return Ok(());
         }
 
-        // A command that the environment refuses does not begin the step.
         let (_, is_accepted) = self.issue(&world.rows, self.plans.command(position))?;
-        let listed = self.rows.store(&self.rows.listed(&world.rows))?;
+        // Build stores for the claims to read: the rows that a listing would show now, and, for `BeginsAsListed`, the
+        // rows on which the plan was based.
+        let visible_rows = self.rows.store(&self.rows.listed(&world.rows))?;
         let planned_on = world.planned_on.map(|planned_on| self.rows.store(&planned_on)).transpose()?;
         let mut exercised = 0;
         for index in 0..self.rules.len() {
             let RuleDefinition::Claim(place) = self.rules[index].definition else { continue };
             let claim = &self.config.claims[place];
             if matches!(claim.moment, Moment::Begins | Moment::BeginsAsListed) {
-                let seen = self.seen(world.wanted, &listed, position.plan, Some(position));
-                let seen = Seen { planned_on: planned_on.as_ref(), ..seen };
-                let condition = (claim.weigh)(&seen).map(|holds| holds && is_accepted);
-                let result = RuleResult::of(condition, || vec![LoopStep::Issues]);
+                let observation = self.seen(world.wanted, &visible_rows, position.plan, Some(position));
+                let observation = Seen { planned_on: planned_on.as_ref(), ..observation };
+                // `weigh` tells if the situation that the claim describes occurs. True decides the claim (it violates a
+                // `Never`), and false only exercises it. A refused command starts nothing, so it counts as false.
+                let occurs = (claim.weigh)(&observation).map(|holds| holds && is_accepted);
+                let result = RuleResult::of(occurs, || vec![LoopStep::Issues]);
                 exercised |= self.record_result(index, world_id, result);
             }
         }

@@ -3,7 +3,13 @@
 //! For example, `start(513)` is a stem for a copy loop that only moves whole blocks of 512 bytes. Stems come from the
 //! random runs, first with boundary values in place of their numbers, and then varied and extended at random. They are
 //! only guesses: `hang_after` repeats a *round* of commands after a stem, and tells whether that is a fair run (a
-//! *hang*).
+//! *hang*). A walk *waits* while the goal is pending for its row. A step in which time passes is a *delay*.
+//!
+//! `HangSearch::run` calls `first_stems`, `try_each_value`, `stems_at_limits`, `try_at_random`, `exhausted_stems` and
+//! `try_at_random` again, in this order. The third and the last two calls need full effort.
+//!
+//! `self.work` is the budget spent so far. `take` tries a step, adds 1 to `work`, and returns true if the step changed
+//! anything. `walk` replays steps, and so is charged for each.
 
 use super::HangSearch;
 use super::values::reads_key;
@@ -32,6 +38,9 @@ const MAX_FITTING: usize = 6;
 
 /// The number of draws for each step of such a round, per usable command.
 const TRIES_PER_COMMAND: usize = 2;
+
+/// Copying this many steps of a stem is charged like taking one step.
+const COPIED_STEPS_PER_WORK: usize = 8;
 
 impl<'a> HangSearch<'_, '_, 'a> {
     /// Makes stems of the `suspects`, and then of the known runs to outcomes, the shortest first.
@@ -69,6 +78,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
 
     /// Tries the stems as they are, and then with one number replaced. This gets half of the budget.
     pub(super) fn try_each_value(&mut self, stems: &[RowWalk<'a>]) -> Option<Hang> {
+        // The first batch is the unchanged stems. Each later batch is the variants of one stem, until no stem is left.
         let mut variants: Vec<_> = stems.iter().map(|stem| stem.steps.clone()).collect();
         let mut to_vary = stems.iter();
         let mut seen_rows = BTreeSet::new();
@@ -85,7 +95,8 @@ impl<'a> HangSearch<'_, '_, 'a> {
                     return Some(hang);
                 }
             }
-            variants = self.with_each_number(&to_vary.next()?.steps);
+            let next_stem = to_vary.next()?;
+            variants = self.with_each_number(&next_stem.steps);
         }
     }
 
@@ -140,7 +151,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
             self.prefers_large_inputs = !self.prefers_large_inputs;
             self.inputs.keep_to(self.commands.iter().copied());
             let mut stem = self.inputs.random.choice(&*stems)?.clone();
-            self.work += 1 + stem.steps.len() / 8;
+            self.work += 1 + stem.steps.len() / COPIED_STEPS_PER_WORK;
             if self.inputs.one_in(3) {
                 stem = self.with_one_number_changed(stem.steps);
             }
@@ -178,7 +189,8 @@ impl<'a> HangSearch<'_, '_, 'a> {
             for _ in 0..TRIES_PER_COMMAND * self.commands.len() {
                 let Some(step) = self.random_command(&walk) else { continue };
                 let mut next = walk.clone();
-                if self.take(&mut next, &step) && next.waits {
+                let has_effect = self.take(&mut next, &step);
+                if has_effect && next.waits {
                     walk = next;
                     break;
                 }
@@ -190,10 +202,10 @@ impl<'a> HangSearch<'_, '_, 'a> {
     /// Lists long walks that have taken some part of a guard to its other value, such as one that fills a table. They
     /// are not charged to the budget.
     pub(super) fn stems_at_limits(&mut self) -> Vec<RowWalk<'a>> {
-        let work = self.work;
+        let work_before_replays = self.work;
         let runs = self.runs.runs_to_guards();
         let mut stems: Vec<_> = runs.iter().map(|run| self.walk(&steps_of_last_row(self.rule.system, run))).collect();
-        self.work = work;
+        self.work = work_before_replays;
 
         // Random commands soon get as far as the short ones.
         let mut seen = BTreeSet::new();
@@ -201,8 +213,8 @@ impl<'a> HangSearch<'_, '_, 'a> {
         stems
     }
 
-    /// Lists walks in which a command has followed a stem until it changed nothing more. A supply that is used up stops the
-    /// work that was accepted before.
+    /// Lists walks that repeat a command after a stem until it changes nothing more. That may use up a supply, such as
+    /// free ids, which the row needs to reach its goal.
     pub(super) fn exhausted_stems(&mut self, stems: &[RowWalk<'a>], max_work: usize) -> Vec<RowWalk<'a>> {
         let mut exhausted = Vec::new();
         for id in self.commands.clone() {
@@ -231,13 +243,14 @@ impl<'a> HangSearch<'_, '_, 'a> {
         self.walk(&steps)
     }
 
-    /// Adds a random command, sometimes after a wait, and sometimes as often as a constant says.
+    /// Adds a random command, sometimes after a delay, and sometimes as often as a constant says.
     fn extend(&mut self, stem: &mut RowWalk<'a>) {
-        if let Some(wait) = self.inputs.wait(&stem.end) {
-            self.take(stem, &wait);
+        if let Some(delay) = self.inputs.wait(&stem.end) {
+            self.take(stem, &delay);
         }
         let Some(step) = self.random_command(stem) else { return };
         let count = if self.inputs.one_in(8) { self.inputs.count_of_repeats() } else { None };
+        // The count is a possible limit plus 1. Subtracting 0, 1 or 2 ends just above, at or just below that limit.
         let count = count.map_or(1, |count| count.saturating_sub(self.inputs.random.usize(..3)));
         for _ in 0..count {
             if !self.take(stem, &step) {
@@ -266,7 +279,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
     }
 }
 
-/// Returns the waits of a run, and the commands to the row that its last command addresses.
+/// Returns the delays of a run, and the commands to the row that its last command addresses.
 fn steps_of_last_row(system: &System, run: &Run) -> Vec<RunStep> {
     let addressed = |step: &RunStep| match step {
         RunStep::Command(id, input) => {

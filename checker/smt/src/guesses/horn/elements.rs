@@ -1,7 +1,8 @@
 //! The limits of the numbers in a list.
 //!
-//! Each entry of a table has at least 32 bytes, and all together have at most 4,096. So there are at most 128. The clauses know only
-//! the length and the sum of a list. A limit of the elements relates the two, and says something of an element that is taken out.
+//! The Horn clauses know only the length and the sum of a list. A limit of the elements relates the two, and bounds an
+//! element that is taken out. For example, if each entry of a table has at least 32 bytes, and all together have at
+//! most 4,096, then there are at most 128 entries.
 
 use super::{Formula, Number, RowPart, RowTuple};
 use crate::guesses::terms::{ROW, column, compare, element, int, over};
@@ -35,7 +36,8 @@ impl ElementLimit {
 }
 
 impl RowTuple<'_> {
-    /// Guesses limits from some rows. Runs need not reach a limit, so each is a constant of the declaration or next to one.
+    /// Guesses limits from some rows. Runs need not reach a limit, so each guess is a constant of the declaration, a
+    /// number next to a constant, or the sum of two constants.
     pub fn element_limits(&self, rows: &[&Row], constants: &BTreeSet<i128>) -> Vec<ElementLimit> {
         let mut limits = Vec::new();
         for variable in &self.variables {
@@ -50,10 +52,14 @@ impl RowTuple<'_> {
 
             let below = constants.range(..=least).next_back().map(|it| if it + 1 == least { least } else { *it });
             let above = constants.range(greatest..).next().map(|it| if it - 1 == greatest { greatest } else { *it });
-            // A guard that tests a size before it adds to it lets the size pass its limit by one amount.
+            // If a guard tests `size <= 100` before 30 is added, the size can reach 130. The roles of the constants are
+            // unknown here, so guess that the two largest below `greatest` are such a threshold and increment. Keep
+            // their sum if it covers all elements seen and is tighter than `above`.
             let overshoot: i128 = constants.range(..greatest).rev().take(2).sum();
             let overshoot = Some(overshoot).filter(|sum| *sum >= greatest && above.is_none_or(|above| *sum < above));
             for (order, limit) in [(Comparison::Ge, below), (Comparison::Le, above), (Comparison::Le, overshoot)] {
+                // Keep only limits in `1..=i32::MAX`; `of_sum` multiplies them by a length. These are guesses, so
+                // dropping one can lose a proof but cannot make a false one.
                 if let Some(Ok(limit @ 1..)) = limit.map(i32::try_from) {
                     limits.push(ElementLimit { field, order, limit: limit.into() });
                 }
