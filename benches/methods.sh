@@ -31,6 +31,10 @@ score() {
             "checker/tests/corpus/$2.life" >"$file.report" 2>"$file.methods" || status=$?
     } 2>"$file.time"
 
+    if grep -q 'Z3 reached its time limit' "$file.report"; then
+        echo "error: Z3 ran out of time on $2; run this again on an idle machine" >&2
+        return 255
+    fi
     case $status:$2 in
     0:right/* | 1:faulty/*) is_right=1 ;;
     2:* | 130:*) cat "$file.methods" >&2 && return 255 ;;

@@ -8,7 +8,7 @@
 //! An atom that cannot be carried through the step is left out, since the result is only a guess.
 //!
 //! The lot and the inspection are *shared rows*: free variables that the atoms of the claim and of the step have in
-//! common. They are written as `Root::Bound` with a depth from [`FIRST_SHARED`] on, until a space binds them.
+//! common. They are written as `Root::Bound` with a depth from `FIRST_SHARED` on, until a space binds them.
 
 use super::clauses::{ClauseSpace, NO_ROWS, negated};
 use super::substitution::{Substitution, roots_in, with_roots};
