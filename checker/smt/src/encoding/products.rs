@@ -8,7 +8,7 @@ use super::formula::TermScope;
 use super::script::SmtScript;
 use selvedge_spec::ir::Expr;
 
-/// A question about finitely many rows asks for a model, which Z3 does not find beside quantifiers.
+/// A question about finitely many rows asks for a model, which Z3 does not find with quantifiers.
 const DEFINITION: &str = "(define-fun times ((a Int) (b Int)) Int (* a b))\n";
 
 /// Both functions stand for multiplication. The declaration's products are `times`, and those that the laws introduce are

@@ -3,7 +3,7 @@
 //! A field that an outcome does not write keeps its stored value. So if only one of the two sets `count = 0`, they differ
 //! wherever `self.count != 0`.
 //!
-//! Where two results cannot be compared, the condition is `TRUE`. That can only prevent a proof that they are equal.
+//! The condition is `TRUE` if two results cannot be compared. That can only prevent a proof that they are equal.
 
 use super::{Existence, NormalPayload, NormalResult, RowResult, WrittenValue};
 use crate::diff::logic::{FALSE, TRUE, all, any, compare, constant, differ, not, some_row};
