@@ -120,7 +120,7 @@ fn escaped(character: char) -> String {
 }
 
 fn steps(out: &mut String, path: &[StepReport]) {
-    for part in repeats::folded(path) {
+    for part in repeats::abridged(path) {
         let (number, step) = match part {
             PathPart::Step(number, step) => (number, step),
             PathPart::Repeats(text) => {

@@ -7,6 +7,15 @@ use crate::report::phrases::short_step;
 /// The maximum number of steps of a repeated stretch.
 const MAX_PERIOD: usize = 12;
 
+/// The maximum number of parts of a round of an outer loop.
+const MAX_OUTER_PERIOD: usize = 64;
+
+/// The number of loops around the innermost that are folded.
+const OUTER_LOOPS: usize = 2;
+
+/// The maximum number of parts that are shown.
+const MAX_PARTS: usize = 200;
+
 /// The minimum number of steps that are worth hiding.
 const MIN_HIDDEN: usize = 12;
 
@@ -15,7 +24,7 @@ const MIN_HIDDEN: usize = 12;
 pub enum PathPart<'a> {
     /// One step.
     Step(usize, &'a StepReport),
-    /// The further rounds of a stretch.
+    /// The further rounds of a stretch, or the middle of a long path.
     Repeats(String),
 }
 
@@ -24,32 +33,74 @@ pub(super) fn unfolded(path: &[StepReport]) -> Vec<PathPart<'_>> {
     (1..).zip(path).map(|(number, step)| PathPart::Step(number, step)).collect()
 }
 
-/// Lists the steps, but only the first round of a stretch whose commands and outcomes repeat. The last step always shows.
+/// A part of a path, with what is needed to fold it further.
+struct FoldablePart<'a> {
+    part: PathPart<'a>,
+    /// The numbers of its first and its last step.
+    steps: (usize, usize),
+    /// Parts of the same kind count as repeats.
+    kind: String,
+}
+
+/// Lists the steps, but only the first round of a stretch whose commands and outcomes repeat. If many parts remain, it folds
+/// outer loops too. The last step always shows.
 #[must_use]
 pub fn folded(path: &[StepReport]) -> Vec<PathPart<'_>> {
-    // Waits of any length count as the same step.
-    let kind = |step: &StepReport| if step.passes_ms.is_some() { String::new() } else { short_step(step) };
-    let kinds: Vec<_> = path.iter().map(kind).collect();
+    folded_parts(path).into_iter().map(|foldable| foldable.part).collect()
+}
 
-    let mut parts = Vec::new();
-    let mut next = 0;
-    while next < path.len() {
-        let RepeatedPrefix { period, repeats } = longest_stretch(&kinds[next..path.len() - 1]);
-        let shown = next..next + period;
-        parts.extend(shown.clone().map(|index| PathPart::Step(index + 1, &path[index])));
-        next = shown.end + period * repeats;
-
-        if repeats > 0 {
-            let subject = if period == 1 {
-                format!("step {}", shown.end)
-            } else {
-                format!("steps {} to {}", shown.start + 1, shown.end)
-            };
-            let times = plural(repeats, "more time");
-            parts.push(PathPart::Repeats(format!("Steps {} to {next}: like {subject}, {times}.", shown.end + 1)));
+fn folded_parts(path: &[StepReport]) -> Vec<FoldablePart<'_>> {
+    let steps = (1..).zip(path).map(|(number, step)| {
+        // Waits of any length count as the same step.
+        let kind = if step.passes_ms.is_some() { String::new() } else { short_step(step) };
+        FoldablePart { part: PathPart::Step(number, step), steps: (number, number), kind }
+    });
+    let mut parts = without_repeats(steps.collect(), MAX_PERIOD);
+    for _ in 0..OUTER_LOOPS {
+        if parts.len() > MAX_OUTER_PERIOD {
+            parts = without_repeats(parts, MAX_OUTER_PERIOD);
         }
     }
     parts
+}
+
+/// Folds a path, and leaves out its middle if nobody would read all that remains.
+pub(super) fn abridged(path: &[StepReport]) -> Vec<PathPart<'_>> {
+    let mut parts = folded_parts(path);
+    if parts.len() > MAX_PARTS {
+        let middle = MAX_PARTS / 4..parts.len() - MAX_PARTS / 4;
+        let steps @ (first, last) = steps_of(&parts[middle.clone()]);
+        let text = format!("Steps {first} to {last} are left out; `--format json` has them.");
+        parts.splice(middle, [FoldablePart { part: PathPart::Repeats(text), steps, kind: String::new() }]);
+    }
+    parts.into_iter().map(|foldable| foldable.part).collect()
+}
+
+/// Replaces the further rounds of each repeated stretch by one part.
+fn without_repeats(parts: Vec<FoldablePart<'_>>, max_period: usize) -> Vec<FoldablePart<'_>> {
+    let kinds: Vec<_> = parts.iter().map(|part| part.kind.clone()).collect();
+    let mut rest = parts.into_iter();
+    let mut kept = Vec::new();
+    while rest.len() > 0 {
+        let before_last = &kinds[kinds.len() - rest.len()..kinds.len() - 1];
+        let RepeatedPrefix { period, repeats } = longest_stretch(before_last, max_period);
+        let (first, last) = steps_of(&rest.as_slice()[..period]);
+        kept.extend(rest.by_ref().take(period));
+
+        if let Some(FoldablePart { steps: (_, end), .. }) = rest.by_ref().take(period * repeats).last() {
+            let subject = if first == last { format!("step {last}") } else { format!("steps {first} to {last}") };
+            let text = format!("Steps {} to {end}: like {subject}, {}.", last + 1, plural(repeats, "more time"));
+            // The kind includes what is repeated, since an outer round may begin with this part.
+            let kind = format!("{repeats} times {:?}", &before_last[..period]);
+            kept.push(FoldablePart { part: PathPart::Repeats(text), steps: (last + 1, end), kind });
+        }
+    }
+    kept
+}
+
+/// Returns the numbers of the first and the last step of one part or more.
+fn steps_of(parts: &[FoldablePart<'_>]) -> (usize, usize) {
+    (parts[0].steps.0, parts[parts.len() - 1].steps.1)
 }
 
 /// The first `period` items of a list, and the number of times that they follow again.
@@ -60,9 +111,9 @@ struct RepeatedPrefix {
 }
 
 /// Returns the shortest stretch that hides the most items, or else one item without repeats.
-fn longest_stretch<T: PartialEq>(items: &[T]) -> RepeatedPrefix {
+fn longest_stretch<T: PartialEq>(items: &[T], max_period: usize) -> RepeatedPrefix {
     let mut best = RepeatedPrefix { period: 1, repeats: 0 };
-    for period in 1..=MAX_PERIOD.min(items.len()) {
+    for period in 1..=max_period.min(items.len()) {
         let repeats = items.chunks_exact(period).skip(1).take_while(|round| *round == &items[..period]).count();
         let hidden = period * repeats;
         if hidden >= MIN_HIDDEN && hidden > best.period * best.repeats {
@@ -78,7 +129,7 @@ mod tests {
 
     #[test]
     fn the_shortest_period_is_taken_and_few_repeats_stay() {
-        let stretch = |text: &str| longest_stretch(text.as_bytes());
+        let stretch = |text: &str| longest_stretch(text.as_bytes(), MAX_PERIOD);
         assert_eq!(stretch(&format!("{}ac", "ab".repeat(10))), RepeatedPrefix { period: 2, repeats: 9 });
         assert_eq!(stretch(&"a".repeat(100)), RepeatedPrefix { period: 1, repeats: 99 });
         assert_eq!(stretch("aaaab"), RepeatedPrefix { period: 1, repeats: 0 });

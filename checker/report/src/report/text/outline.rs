@@ -3,7 +3,7 @@
 use super::wording::{Wording, claim_and_detail};
 use super::{Page, Style, kind_and_name};
 use crate::report::phrases::{complete, describe_run, describe_start, field_change};
-use crate::report::repeats::{PathPart, folded};
+use crate::report::repeats::{PathPart, abridged};
 use crate::report::{Report, RuleReport, StepReport};
 use crate::rules::Kind;
 use crate::verdict::Verdict;
@@ -129,10 +129,14 @@ fn outline_path(report: &Report, rule: &RuleReport) -> Option<OutlinedPath> {
     let path = steps_of(rule)?;
     let wording = Wording::new(&report.declaration.system, path);
     let mut steps: Vec<OutlinedStep> = Vec::new();
-    for part in folded(path) {
+    for part in abridged(path) {
         match part {
             PathPart::Step(number, step) => steps.push(outline_step(report, number, step, &wording)),
-            PathPart::Repeats(sentence) => steps.last_mut()?.repeats = Some(sentence),
+            PathPart::Repeats(sentence) => match &mut steps.last_mut()?.repeats {
+                // An inner and an outer loop can end at the same step.
+                Some(inner) => *inner += &format!(" {sentence}"),
+                none => *none = Some(sentence),
+            },
         }
     }
 

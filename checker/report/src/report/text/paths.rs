@@ -4,13 +4,13 @@ use super::wording::Wording;
 use super::{INDENT, Ink, Page};
 use crate::numbers::plural;
 use crate::report::phrases::{describe_start, field_change};
-use crate::report::repeats::{PathPart, folded, unfolded};
+use crate::report::repeats::{PathPart, abridged, unfolded};
 use crate::report::{FoundHazard, Report, StepReport};
 
 impl Page {
     pub(super) fn path(&mut self, indent: usize, report: &Report, path: &[StepReport]) {
         let wording = Wording::new(&report.declaration.system, path);
-        for part in if self.style.verbose { unfolded(path) } else { folded(path) } {
+        for part in if self.style.verbose { unfolded(path) } else { abridged(path) } {
             match part {
                 PathPart::Step(number, step) => self.step(indent, number, step, &wording),
                 PathPart::Repeats(text) => self.line(indent, &self.inked(Ink::Warn, &text)),
