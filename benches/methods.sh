@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures what each method of the plain check alone decides or saves. It checks checker/tests/corpus, and then once more without
-# each method those designs that got their right verdict and used it. Publishes the table in docs/internals/performance.md.
+# each method those designs that got their right verdict with a result of it. Publishes the table in docs/internals/performance.md.
 #
 #   benches/methods.sh [COUNT]      (Debian: z3)   with COUNT, at most that many designs for each method, evenly spaced
 #
@@ -10,7 +10,7 @@ cd "$(dirname "$0")/.."
 command -v z3 >/dev/null || { echo "error: \`z3\` is not installed (Debian: z3)" >&2; exit 2; }
 
 methods=(
-    'arrangements' 'postponed arrangements' 'random runs' 'guided search' 'longer guided search' 'derived bound'
+    'arrangements' 'postponed arrangements' 'random runs' 'guided search' 'swarm' 'longer swarm' 'derived bound'
     'exhaustive derived bound' 'ranks and hangs' 'search within a bound' 'paths from Z3'
     'induction' 'narrow inference' 'plain inference' 'polyhedral inference' 'wide inference'
 )
@@ -49,10 +49,17 @@ score_all() { xargs --no-run-if-empty --max-args 1 --max-procs "$(nproc)" bash -
 
 designs() { (cd checker/tests/corpus && printf '%s\n' {right,faulty}/*.life | sed 's/\.life$//'); }
 
+# has_added METHOD TRACE: succeeds if the number of results has changed during a method, or the check has ended with it
+has_added() {
+    awk -F '\t' -v method="method: $1" '
+        /^method: / { has_added += is_running && $2 != results; is_running = $1 == method; results = $2 }
+        END { exit !(has_added || is_running) }' "$2"
+}
+
 designs_using() {
     local design
     for design in $(designs); do
-        if grep -q '^1 ' "$results/none/$design" && grep -qxF "method: $1" "$results/none/$design.methods"; then
+        if grep -q '^1 ' "$results/none/$design" && has_added "$1" "$results/none/$design.methods"; then
             echo "$design"
         fi
     done
@@ -80,7 +87,7 @@ designs | score_all none
             printf "With all methods, %d of %d right designs pass and %d of %d faulty ones fail, in %.0f CPU seconds.\n\n",
                 good["right"], all["right"], good["faulty"], all["faulty"], seconds
         }'
-    echo '| method | designs that use it | tried without it | verdicts lost | proofs lost | CPU seconds with it | without it |'
+    echo '| method | designs to which it adds | tried without it | verdicts lost | proofs lost | CPU seconds with it | without it |'
     echo '| --- | ---: | ---: | ---: | ---: | ---: | ---: |'
     for method in "${methods[@]}"; do
         row "$method"

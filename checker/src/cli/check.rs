@@ -151,7 +151,7 @@ fn run_check(
     let progress = ProgressReporter::start(&target.declaration.system.name.text, &options.watch, &args.progress);
     let observer = |state: &PlanProgress<'_>| {
         if args.trace_methods {
-            output::complain(&format!("method: {}", state.method));
+            output::complain(&super::method_trace::line_for(state));
         }
         progress.show(state, Style { colour: output.colour, width: output.width, verbose: false });
         *so_far.lock().unwrap_or_else(PoisonError::into_inner) = state.report.cloned();

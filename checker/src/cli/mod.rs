@@ -13,6 +13,7 @@ mod init;
 mod interruptible;
 mod lint;
 mod lsp;
+mod method_trace;
 mod migrate;
 mod mutants;
 mod output;

@@ -205,6 +205,19 @@ fn the_invariants_of_each_kind_of_cell_and_variable_can_be_kept() {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
+fn the_extremes_of_runs_prove_rules_and_can_be_kept() {
+    need!(Z3);
+    assert_invariants_can_be_kept(&[
+        "boxcar_filter",
+        "cricket_innings",
+        "ntp_poll_client",
+        "snooker_frame",
+        "stapler_finisher",
+    ]);
+}
+
+#[test]
 #[ignore = "slow: needs several rounds of inference"]
 fn nonlinear_invariants_are_valid_rules_for_durations_and_for_wide_numbers() {
     need!(Z3);

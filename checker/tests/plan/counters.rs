@@ -8,20 +8,20 @@ use selvedge_engine::report::Report;
 use selvedge_engine::verdict::Verdict;
 
 /// Checks a text by runs alone. A search of arrangements would count too, for seconds.
-fn searched(text: &str) -> Report {
+pub(super) fn searched(text: &str) -> Report {
     let others = ["arrangements", "derived bound"].map(String::from);
     let plan = without_methods(CheckPlan::new(), &others).expect("the methods exist");
     plan.check_interpreted(&declared(text), &without_solver()).expect("it can be checked")
 }
 
 #[track_caller]
-fn assert_missing(text: &str, expected: &[&str]) {
+pub(super) fn assert_missing(text: &str, expected: &[&str]) {
     let report = searched(text);
     assert_eq!(report.coverage.outcomes.missing, expected, "{text}\n{}", shown(&report));
 }
 
 #[track_caller]
-fn assert_refuted(text: &str) {
+pub(super) fn assert_refuted(text: &str) {
     let report = searched(text);
     assert!(rule(&report, "r").path.is_some(), "{text}\n{}", shown(&report));
 }
@@ -72,6 +72,7 @@ fn a_counterexample_beyond_a_leap_is_executed_or_named() {
     let report = searched(&text.replace("LAST", "30_000_000"));
     assert_eq!(rule(&report, "r").verdict, Verdict::Incomplete);
     assert!(shown(&report).contains("A run of 30,000,002 steps breaks `r`"), "{}", shown(&report));
+    assert!(shown(&report).contains("Next: check once with smaller limits"), "{}", shown(&report));
 }
 
 #[test]
@@ -106,7 +107,7 @@ fn a_far_outcome_is_sought_however_its_states_are_written() {
 }
 
 #[test]
-fn a_walk_stops_at_its_own_limits_and_at_those_of_other_commands() {
+fn a_path_stops_at_its_own_limits_and_at_those_of_other_commands() {
     let mower = searched(include_str!("../corpus/faulty/mower_return.life"));
     assert!(rule(&mower, "no_deep_discharge").path.is_some(), "{}", shown(&mower));
     assert_missing(include_str!("../corpus/right/jit_tiering.life"), &[]);
@@ -165,4 +166,17 @@ fn runs_test_the_built_in_rules_if_a_command_has_too_many_inputs_for_a_search() 
     assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
     let scope = report.scope("wire_as_declared").expect("it is built in");
     assert!(scope.reason.contains("too many combinations") && scope.reason.contains("random runs"), "{}", scope.reason);
+}
+
+#[test]
+fn a_chain_of_rows_is_built() {
+    let text = "context forum { entity Post { key id: Int; parent: ref Post?; depth: u8; states initial Draft, final Shown; move show: Draft -> Shown; }
+        error Refused {}
+        command Start(id: Int) on Post[id] { started when absent => create, set { depth = 0 }; idle otherwise => keep; }
+        command Show(id: Int) on Post[id] { shown when in Draft => move show; idle otherwise => keep; }
+        command Reply(id: Int, parent: ref Post) on Post[id] {
+            idle when present || !(Post[input.parent] in Shown) => reject Refused;
+            too_deep when Post[input.parent].depth >= 25 => reject Refused;
+            replied otherwise => create, set { parent, depth = Post[input.parent].depth + 1 }; } }";
+    assert_missing(text, &[]);
 }

@@ -11,6 +11,7 @@ pub(crate) mod laws;
 mod liveness;
 mod next_step;
 mod obligations;
+mod swarm;
 mod until;
 
 use crate::unbounded::support::{declared, rule, shown};

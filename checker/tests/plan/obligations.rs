@@ -83,11 +83,13 @@ fn a_lost_proof_fails_if_the_proof_file_lists_it() {
 
 #[test]
 fn the_demand_for_proofs_loses_no_coverage_of_another_bound() {
-    let rare = HOTEL
-        .replace("came when", "rare when absent && input.room % 1000003 * 7919 % 1000003 == 1234 => keep; came when");
+    let rare = HOTEL.replace(
+        "came when",
+        "rare when absent && input.room % 1000000007 * 123456791 % 1000000007 == 948118255 => keep; came when",
+    );
     let mut options = without_solver();
     options.unbounded.enabled = true;
-    for (bound, verdict) in [("", Verdict::Incomplete), ("bound rare { room: {797578}; }", Verdict::Holds)] {
+    for (bound, verdict) in [("", Verdict::Incomplete), ("bound rare { room: {797578123}; }", Verdict::Holds)] {
         let report = planned(&with_items(&rare, &["bound low { room: {1}; }", bound]), &options);
         assert_eq!(report.verdict, verdict, "{}", shown(&report));
     }
@@ -104,6 +106,26 @@ fn a_repeated_stretch_of_a_path_is_printed_once() {
     let brief = check(&[]);
     assert!(brief.contains("more times.") && brief.matches("Ring(id").count() <= 4, "{brief}");
     assert_eq!(check(&["--verbose"]).matches("Ring(id").count(), 31);
+}
+
+#[test]
+fn an_outer_loop_is_folded_too_and_a_path_without_a_period_is_abridged() {
+    let scratch = Scratch::new("abridged");
+    let check = |next: &str| {
+        let text = format!(
+            "machine Clock {{ left: u16 = 30; rounds: u16 = 0; states initial final On;
+                tick: On when self.left > 0 => set {{ left -= 1 }};
+                wind: On when self.left == 0 && self.rounds < 100 => set {{ left = {next}, rounds += 1 }};
+                always r: self.rounds < 80; bound one {{ Clock: 1; }} }}"
+        );
+        scratch.file("a.life", text);
+        run_in(scratch.directory(), &["check", "-q", "a.life", "--fail-fast", "--solver", "./no-solver"]).out
+    };
+
+    let regular = check("30");
+    assert!(regular.contains("Steps 33 to 2450: like steps 2 to 32, 78 more times."), "{regular}");
+    let growing = check("self.rounds + 15");
+    assert!(growing.contains("are left out") && growing.contains("rounds: 79 → 80"), "{growing}");
 }
 
 #[test]

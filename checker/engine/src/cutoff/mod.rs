@@ -70,7 +70,9 @@ impl<'e, 'a> Cutoffs<'e, 'a> {
             // The samples that were tried in place of the search must not count against it.
             for rule in plan.rules_in_check() {
                 let failed_induction = self.evidence.rules[rule.0].failed_induction.take();
-                self.evidence.rules[rule.0] = RuleEvidence { failed_induction, ..evidence[rule.0].clone() };
+                let overlong_run = self.evidence.rules[rule.0].overlong_run;
+                self.evidence.rules[rule.0] =
+                    RuleEvidence { failed_induction, overlong_run, ..evidence[rule.0].clone() };
             }
             if plan.builtin || !plan.rules.is_empty() {
                 self.search_and_record(&plan);

@@ -27,6 +27,12 @@ pub(crate) enum PathGoal {
     Decision(usize),
 }
 
+impl PathGoal {
+    pub(crate) fn is_about_rule(self) -> bool {
+        matches!(self, Self::Premise(_) | Self::Decision(_))
+    }
+}
+
 impl<'a> Evidence<'a> {
     /// Returns true if a path from outside the searches may decide a rule. A search that tries every value and enough
     /// rows finds the shortest path, so a rule of such a search waits for it, even if a limit has ended it.
@@ -55,6 +61,10 @@ impl<'a> Evidence<'a> {
     /// Returns true if some path could still add to the report.
     pub(crate) fn lacks_path(&self) -> bool {
         self.has_open_rule() || !self.rule_goals().is_empty() || !self.coverage_goals().is_empty()
+    }
+
+    pub(crate) fn path_goals(&self) -> Vec<PathGoal> {
+        [self.rule_goals(), self.coverage_goals()].concat()
     }
 
     /// Lists what the coverage lacks.

@@ -15,6 +15,7 @@
 //! | modules | job |
 //! |---|---|
 //! | `setting` | what is fixed for a check |
+//! | `order` | the methods that add to it, the cheapest first |
 //! | `selection`, `goals` | the rules that are asked for, and the paths that are still missing |
 //! | `rule` | what is known about one rule |
 //! | `execution`, `executed_path`, `hang` | execute a proposed path, and record what it shows |
@@ -30,6 +31,7 @@ mod hang;
 mod kept;
 mod new_entries;
 mod notes;
+mod order;
 mod proof_file;
 mod rule;
 mod selection;
@@ -40,6 +42,7 @@ mod verdicts;
 pub(crate) use goals::PathGoal;
 pub(crate) use hang::{Hang, HangEnd};
 pub use kept::proof_file_problems;
+pub(crate) use order::ProofMethod;
 pub(crate) use proof_file::ProofFile;
 pub use proof_file::with_kept_paths_only;
 pub(crate) use rule::RuleEvidence;

@@ -47,6 +47,19 @@ impl Evidence<'_> {
         notes
     }
 
+    /// Records that a run which is too long to be executed would decide some rules.
+    pub(crate) fn note_overlong_run(&mut self, decided: &[RuleId], length: u128) {
+        for rule in decided {
+            let known = &mut self.rules[rule.0].overlong_run;
+            *known = Some(known.map_or(length, |known| known.min(length)));
+        }
+    }
+
+    pub(super) fn rules_with_overlong_runs(&self) -> Vec<String> {
+        let rules = rules_of(self.setting.system).into_iter().zip(&self.rules);
+        rules.filter(|(_, evidence)| evidence.overlong_run.is_some()).map(|(rule, _)| rule.name).collect()
+    }
+
     pub(crate) fn row_limits_in_words(&self) -> Option<String> {
         let words = |(entity, rows): (&EntityId, &u128)| {
             format!("{} rows of `{}`", grouped(*rows), self.setting.places.system.entity(*entity).name)

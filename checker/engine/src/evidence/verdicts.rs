@@ -210,6 +210,7 @@ impl Evidence<'_> {
             report.cells.clone_from(&bounded.cells);
         }
         Omissions::of_mut(&mut report).false_where_skipped.clone_from(&self.false_where_skipped);
+        Omissions::of_mut(&mut report).with_overlong_runs = self.rules_with_overlong_runs();
         Omissions::of_mut(&mut report).missing_solver.clone_from(&self.missing_solver);
         beyond.notes.extend(self.notes_on_proofs());
         report.unbounded = Some(beyond);

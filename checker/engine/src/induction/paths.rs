@@ -37,32 +37,24 @@ enum PathRows {
     /// This many rows of each entity to which nothing refers, and one row of every other entity. So the many rows refer
     /// to the same row, and compete for its limits.
     Sharing(usize),
-    /// The row that a run has taken to a limit, such as a full list. The longest such run has the index 0.
-    AfterRun(usize),
 }
 
 /// The sizes that are tried in turn.
-const SIZES: [PathSize; 16] = [
+const SIZES: [PathSize; 13] = [
     PathSize { rows: PathRows::Each(1), passes: 3, loops: Loops::None },
     PathSize { rows: PathRows::Each(2), passes: 2, loops: Loops::None },
     PathSize { rows: PathRows::Each(2), passes: 4, loops: Loops::None },
     PathSize { rows: PathRows::Each(1), passes: 2, loops: Loops::Steps },
-    PathSize { rows: PathRows::AfterRun(0), passes: 1, loops: Loops::None },
-    PathSize { rows: PathRows::AfterRun(1), passes: 1, loops: Loops::None },
     PathSize { rows: PathRows::Pairs, passes: 3, loops: Loops::None },
     PathSize { rows: PathRows::Sharing(4), passes: 4, loops: Loops::None },
     PathSize { rows: PathRows::Each(1), passes: 3, loops: Loops::Passes },
     PathSize { rows: PathRows::Each(1), passes: 4, loops: Loops::Steps },
-    PathSize { rows: PathRows::AfterRun(0), passes: 3, loops: Loops::None },
     PathSize { rows: PathRows::Each(3), passes: 3, loops: Loops::None },
     PathSize { rows: PathRows::Each(1), passes: 5, loops: Loops::Passes },
     PathSize { rows: PathRows::Each(1), passes: 8, loops: Loops::Steps },
     PathSize { rows: PathRows::Each(6), passes: 1, loops: Loops::None },
     PathSize { rows: PathRows::Each(1), passes: 12, loops: Loops::None },
 ];
-
-/// The minimum number of steps of a run from whose end the solver goes on. It finds shorter ones by itself.
-const MIN_PREFIX: usize = 8;
 
 /// The passes of a path to a row that may hang.
 const PASSES_TO_ROW: usize = 4;
@@ -75,9 +67,6 @@ const QUESTION_WORK: u64 = 2_000_000;
 
 /// The work for all questions.
 const TOTAL_WORK: u64 = 9_000_000;
-
-/// The work for all questions of a first attempt.
-const BRIEF_WORK: u64 = 1_000_000;
 
 /// The greatest [cost](SymbolicPath::cost_of_pass) of all passes. Z3 does not count the work of reading them.
 const MAX_COST: usize = 1_200;
@@ -93,25 +82,15 @@ type Wanted<'a> = fn(&Evidence<'a>) -> Vec<PathGoal>;
 impl<'a> Prover<'_, 'a> {
     /// Looks for paths to the goals that `wanted` lists, and executes each.
     pub(super) fn find_paths(&mut self, wanted: Wanted<'a>) -> Result<(), String> {
-        self.find_paths_within(TOTAL_WORK, wanted)
-    }
-
-    /// Looks for the counterexamples that take little work, which most do.
-    pub(super) fn find_easy_counterexamples(&mut self) -> Result<(), String> {
-        self.find_paths_within(BRIEF_WORK, Evidence::rule_goals)
-    }
-
-    fn find_paths_within(&mut self, mut work: u64, wanted: Wanted<'a>) -> Result<(), String> {
-        let shortest = self.runs().shortest_runs_to_outcomes();
-        let pattern = pattern_of(self.setting.places.system, &shortest);
-        let prefixes = prefixes_of(&shortest);
+        let mut work = TOTAL_WORK;
+        let pattern = pattern_of(self.setting.places.system, &self.runs().shortest_runs_to_outcomes());
         for size in SIZES {
             let goals = wanted(self.evidence);
             if goals.is_empty() || work == 0 || self.evidence.fails_fast() {
                 break;
             }
 
-            if let Some(mut path) = self.empty_path(size.rows, &prefixes, &conditions_of(self.setting.system, &goals))
+            if let Some(mut path) = self.empty_path(size.rows, &conditions_of(self.setting.system, &goals))
                 && path.allows(&pattern, size.loops)
                 && size.passes * path.cost_of_pass(&pattern) <= MAX_COST
             {
@@ -125,14 +104,12 @@ impl<'a> Prover<'_, 'a> {
     }
 
     /// Returns the path without steps for some rows; `None` if these do not suit the declaration.
-    fn empty_path(&self, rows: PathRows, prefixes: &[Run], sought: &[&Expr]) -> Option<SymbolicPath<'a>> {
+    fn empty_path(&self, rows: PathRows, sought: &[&Expr]) -> Option<SymbolicPath<'a>> {
         let setting = self.setting;
         let system = setting.places.system;
         let has_record_key =
             |entity: &Entity| matches!(system.underlying_kind(&entity.key.ty), Some(TypeKind::Record(_)));
         let counts = match rows {
-            PathRows::AfterRun(_) if !setting.needs_one_row() => return None,
-            PathRows::AfterRun(index) => return Some(SymbolicPath::after(setting, prefixes.get(index)?, sought)),
             PathRows::Each(count) => vec![count; system.entities.len()],
             PathRows::Pairs if !system.entities.iter().any(has_record_key) => return None,
             PathRows::Pairs => {
@@ -208,18 +185,6 @@ fn pattern_of(system: &System, shortest: &BTreeMap<StepId, Run>) -> Vec<StepId> 
     pattern.retain(|(command, outcome)| system.command(*command).outcome(*outcome).changes_rows());
     sort_by_key(&mut pattern, |step| shortest.get(step).map_or(usize::MAX, |run| run.steps.len()));
     pattern
-}
-
-/// Lists the runs from whose ends a path may start: the long runs of `shortest` without their last steps, the longest
-/// first.
-fn prefixes_of(shortest: &BTreeMap<StepId, Run>) -> Vec<Run> {
-    let mut prefixes: Vec<_> = shortest.values().filter(|run| run.steps.len() > MIN_PREFIX).cloned().collect();
-    prefixes.iter_mut().for_each(|run| _ = run.steps.pop());
-    sort_by_key(&mut prefixes, |run| run.steps.len());
-    // A run that is only a little longer than another has mostly passed the same limit.
-    prefixes.dedup_by(|longer, shorter| longer.steps.len() < shorter.steps.len() + MIN_PREFIX);
-    prefixes.reverse();
-    prefixes
 }
 
 fn is_referred_to(system: &System, entity: EntityId) -> bool {

@@ -9,14 +9,12 @@ use super::claims::StepId;
 use super::model::SolverModel;
 use super::session::SmtSession;
 use crate::evidence::Setting;
-use crate::simulation::{Run, RunStep, Simulation};
-use selvedge_smt::encoding::clock::NOW;
+use crate::simulation::{Run, RunStep};
+use selvedge_smt::encoding::apply;
 use selvedge_smt::encoding::paths::SymbolicStep;
 use selvedge_smt::encoding::script::SmtScript;
-use selvedge_smt::encoding::{apply, integer};
 use selvedge_smt::guesses::flow::ValueFlow;
 use selvedge_spec::internal::{entered_state, influencing_fields};
-use selvedge_spec::interpret::World;
 use selvedge_spec::ir::{EntityId, Expr, FieldId, Path, Root, System};
 use std::collections::BTreeSet;
 
@@ -44,10 +42,6 @@ pub(super) struct SymbolicPath<'a> {
     pub(super) script: SmtScript<'a>,
     /// The term for the index of the first world.
     start: String,
-    /// The run that leads to that world, unless it is one of the declaration's own.
-    prefix: Option<Run>,
-    /// The instant at the end of `prefix`, or else the start of the clock.
-    now: i64,
     rounds: Vec<Round>,
     /// For each loop, the term for the number of its skipped steps.
     skipped: Vec<String>,
@@ -57,31 +51,14 @@ impl<'a> SymbolicPath<'a> {
     /// Creates the path without steps, with room for some rows of each entity. Besides the guards, only the `sought`
     /// conditions will read them.
     pub(super) fn new(setting: &Setting<'a>, rows: &[usize], sought: &[&Expr]) -> Self {
-        Self::starting_in(setting, &setting.first[..setting.first.len().min(MAX_FIRST_WORLDS)], rows, sought)
-    }
-
-    /// Creates the path without steps at the end of a run. It has the rows of that world, and room for one row of each
-    /// entity that has none.
-    pub(super) fn after(setting: &Setting<'a>, prefix: &Run, sought: &[&Expr]) -> Self {
-        let Simulation { world, now, .. } = setting.end_of(prefix);
-        let entities = (0..setting.places.entities.len()).map(EntityId);
-        let rows: Vec<_> = entities.map(|entity| usize::from(world.rows(entity).len() == 0)).collect();
-
-        let mut path = Self::starting_in(setting, &[world], &rows, sought);
-        if path.script.clock.is_some() {
-            path.script.assert(&format!("(>= {NOW} {})", integer(now.into())));
-        }
-        Self { prefix: Some(prefix.clone()), now, ..path }
-    }
-
-    fn starting_in(setting: &Setting<'a>, worlds: &[World], rows: &[usize], sought: &[&Expr]) -> Self {
+        let worlds = &setting.first[..setting.first.len().min(MAX_FIRST_WORLDS)];
         let flow = ValueFlow::new(setting.places);
         let mut script = SmtScript::small(setting.places, rows, worlds, &|place| flow.is_opaque(place));
         if setting.needs_one_row() {
             script.ignored = without_influence(setting.system, sought);
         }
         let start = script.start_in(worlds);
-        Self { script, start, prefix: None, now: setting.system.clock_start, rounds: Vec::new(), skipped: Vec::new() }
+        Self { script, start, rounds: Vec::new(), skipped: Vec::new() }
     }
 
     /// Returns the number of values that one pass computes for each field.
@@ -160,9 +137,9 @@ impl<'a> SymbolicPath<'a> {
     /// Reads the steps that the solver has chosen.
     pub(super) fn run_in_model(&mut self, session: &mut SmtSession<'_>) -> Option<Run> {
         let end = self.rounds.iter().flat_map(|round| &round.steps).next_back().map_or(0, |last| last.time + 1);
+        let mut now = self.script.places.system.clock_start;
         let mut model = SolverModel::new(&mut session.solver, &mut self.script);
-        let mut run = self.prefix.clone().unwrap_or(Run { first: model.index(&self.start)?, steps: Vec::new() });
-        let mut now = self.now;
+        let mut run = Run { first: model.index(&self.start)?, steps: Vec::new() };
         for round in &self.rounds {
             let mut commands = Vec::new();
             for step in &round.steps {

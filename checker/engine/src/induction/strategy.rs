@@ -12,8 +12,9 @@ use super::proof::FailedClaim;
 use super::ranks::RankEffort;
 use super::session::SmtSession;
 use super::solver::{CANNOT_RUN, SmtSolver};
-use crate::evidence::Evidence;
+use crate::evidence::{Evidence, ProofMethod};
 use crate::rules::RuleId;
+use crate::runs::SwarmEffort;
 use selvedge_smt::guesses::candidates::Breadth;
 
 /// The ranges of guesses of the plain inference, and of the wide one.
@@ -83,19 +84,13 @@ impl<'a> Prover<'_, 'a> {
             (SolverTask::FailingSteps, Some(state)) => _ = self.explain(state),
             (SolverTask::NarrowInference, Some(state)) => self.infer_invariants(&[Breadth::Narrow], state, any)?,
             (SolverTask::PlainInference, Some(state)) => self.infer_invariants(&PLAIN, state, any)?,
-            (SolverTask::PolyhedralInference, Some(state)) => {
-                // The analysis needs seconds to give up on a false rule.
-                if self.has_goal_for_single_rows(state) {
-                    self.find_easy_counterexamples()?;
-                }
-                self.infer_for_single_rows(state, any)?;
-            }
+            (SolverTask::PolyhedralInference, Some(state)) => self.infer_for_single_rows(state, any)?,
             (SolverTask::WideInference, Some(state)) => {
                 let goals = self.evidence.rule_goals();
                 self.infer_invariants(&WIDE, state, any)?;
                 // A newly proved rule needs a path to its premise. It also no longer uses up the budget for the paths
-                // of other rules.
-                if self.evidence.rule_goals() != goals {
+                // of other rules. With independent rows, the plan has yet to ask for paths.
+                if self.evidence.rule_goals() != goals && !self.setting.needs_one_row() {
                     self.find_paths(Evidence::rule_goals)?;
                 }
             }
@@ -166,31 +161,34 @@ impl<'a> Prover<'_, 'a> {
         self.evidence.stop().map_or(Ok(numbers), |stop| Err(stop.reason().to_owned()))
     }
 
+    /// Applies those methods of a check that infer invariants, or supply the worlds for that.
     fn infer_alone(
         &mut self,
         inference: Inference,
         state: &mut InductionState<'a>,
         is_goal: &dyn Fn(usize) -> bool,
     ) -> Result<(), String> {
-        self.runs().follow_kept_paths();
-        self.runs().explore();
-        if !self.evidence.has_searches {
-            self.infer_invariants(&[Breadth::Narrow], state, is_goal)?;
-        }
-
-        match inference {
-            Inference::None | Inference::Narrow => Ok(()),
-            Inference::Plain => {
-                self.infer_invariants(&[Breadth::Plain], state, is_goal)?;
-                self.infer_for_single_rows(state, is_goal)
+        let is_wide = inference == Inference::Wide;
+        for method in ProofMethod::in_order(false, self.setting.needs_one_row()) {
+            match method {
+                ProofMethod::KeptPaths => self.runs().follow_kept_paths(),
+                ProofMethod::RandomRuns => self.runs().explore(),
+                ProofMethod::NarrowInference if !self.evidence.has_searches => {
+                    self.infer_invariants(&[Breadth::Narrow], state, is_goal)?;
+                }
+                _ if inference == Inference::Narrow => {}
+                // The whole guided search takes the place of these paths. The narrow inference often makes it needless.
+                ProofMethod::PathsToOutcomes if is_wide => self.runs().search_guided(),
+                ProofMethod::PlainInference => {
+                    self.infer_invariants(if is_wide { &PLAIN } else { &[Breadth::Plain] }, state, is_goal)?;
+                }
+                ProofMethod::Swarm if is_wide => self.runs().search_by_swarm(SwarmEffort::Usual),
+                ProofMethod::PolyhedralInference => self.infer_for_single_rows(state, is_goal)?,
+                ProofMethod::WideInference if is_wide => self.infer_invariants(&WIDE, state, is_goal)?,
+                _ => {}
             }
-            Inference::Wide => {
-                self.runs().search_guided();
-                self.infer_invariants(&PLAIN, state, is_goal)?;
-                self.infer_for_single_rows(state, is_goal)?;
-                self.infer_invariants(&WIDE, state, is_goal)
-            }
         }
+        Ok(())
     }
 
     fn start_with_induction(&mut self) -> Result<InductionState<'a>, String> {

@@ -7,7 +7,7 @@ use crate::evidence::Evidence;
 use crate::induction::{Prover, ProverState, SolverTask};
 use crate::progress::Stage;
 use crate::rules::RuleId;
-use crate::runs::{RandomRuns, RunCorpus, one_sided_rules};
+use crate::runs::{RandomRuns, RunCorpus, SwarmEffort, one_sided_rules};
 
 /// The evidence of one check, and the state of each method. Only the plan knows them all.
 pub(super) struct Methods<'e, 'a> {
@@ -55,7 +55,8 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::Cutoffs => evidence.has_searches,
             ProofMethod::LongCutoffs => !self.postponed.is_empty() && evidence.stop().is_none(),
             ProofMethod::KeptPaths => !evidence.kept.paths.is_empty(),
-            ProofMethod::GuidedSearch | ProofMethod::LongerSearch => lacks_path,
+            ProofMethod::GuidedSearch => lacks_path,
+            ProofMethod::Swarm | ProofMethod::LongerSwarm => lacks_path && evidence.setting.needs_one_row(),
             ProofMethod::RandomRuns => lacks_path || evidence.reason_for_runs.is_some(),
             ProofMethod::Progress => !evidence.open_row_liveness().is_empty(),
             ProofMethod::SmallBounds => lacks_path || evidence.has_open_liveness(),
@@ -82,7 +83,8 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::LongCutoffs => self.cutoffs().search_postponed(),
             ProofMethod::KeptPaths => self.runs().follow_kept_paths(),
             ProofMethod::GuidedSearch => self.runs().search_guided(),
-            ProofMethod::LongerSearch => self.runs().search_guided_longer(),
+            ProofMethod::Swarm => self.runs().search_by_swarm(SwarmEffort::Usual),
+            ProofMethod::LongerSwarm => self.runs().search_by_swarm(SwarmEffort::Last),
             ProofMethod::RandomRuns => self.runs().run_randomly(),
             ProofMethod::SkippedSteps => self.runs().try_skipped_steps(),
             ProofMethod::Progress => self.decide_liveness(),

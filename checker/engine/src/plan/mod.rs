@@ -2,7 +2,6 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `order` | lists the methods, the cheapest first |
 //! | `methods` | says when each method without a bound is needed, and holds their state |
 //! | `run`, `budget` | apply all methods, each with its share of work |
 //! | `derived`, `liveness` | search bounds that the user has not declared |
@@ -18,18 +17,16 @@ mod liveness;
 mod methods;
 mod next_step;
 mod obligations;
-mod order;
 mod refutation;
 mod run;
 mod sources;
 mod verdict;
 
-use order::ProofMethod;
 pub use refutation::RefutationPlan;
 use std::collections::BTreeSet;
 
 use crate::declaration::{CommandError, Declaration};
-use crate::evidence::{MakeSubject, interpreter};
+use crate::evidence::{MakeSubject, ProofMethod, interpreter};
 use crate::options::Options;
 use crate::report::Report;
 use crate::report::internal::open_rules;
@@ -163,7 +160,7 @@ impl fmt::Debug for CheckPlan<'_> {
 /// # Errors
 /// If no method has one of the names.
 pub fn without_methods<'a>(plan: CheckPlan<'a>, names: &'a [String]) -> Result<CheckPlan<'a>, CommandError> {
-    let known: BTreeSet<_> = ProofMethod::in_order(true).map(ProofMethod::name).collect();
+    let known: BTreeSet<_> = ProofMethod::in_order(true, false).map(ProofMethod::name).collect();
     if let Some(name) = names.iter().find(|name| !known.iter().any(|known| known.ends_with(*name))) {
         let known = Vec::from_iter(known).join("`, `");
         return Err(CommandError::usage(format!("no method is called `{name}`; there are `{known}`")));

@@ -21,6 +21,7 @@ pub(super) fn add_next_step(report: &mut Report, options: &Options, is_empty_bou
 
     Omissions::of_mut(report).next_step = raise_limit(report, options.limits)
         .or_else(|| raise_capacity(report))
+        .or_else(|| shorten_path(report))
         .or_else(|| install_solver(report))
         .or_else(|| do_without_proof(report, options, is_empty_bound_small))
         .or_else(|| give_up_rank(report))
@@ -87,6 +88,13 @@ fn lacks_rank(report: &Report, rule: &RuleReport) -> bool {
     let is_demanded =
         rule.verdict == Verdict::Incomplete || Omissions::of(report).with_kept_proofs.contains(&rule.name);
     is_demanded && index.is_some_and(|index| RowLiveness::of(system, index).is_some_and(|it| it.has_fairness()))
+}
+
+/// Advises on a rule whose path is known but too long. No solver and no lemma can help there.
+fn shorten_path(report: &Report) -> Option<String> {
+    let open = open_rules(report);
+    let rule = Omissions::of(report).with_overlong_runs.iter().find(|rule| open.contains(&rule.as_str()))?;
+    Some(format!("check once with smaller limits in the guards, to see the run that decides `{rule}`"))
 }
 
 /// Returns a safety rule that has neither a proof nor a counterexample.

@@ -4,7 +4,7 @@
 use crate::bounded::check_within_bound;
 use crate::declaration::{CommandError, Declaration};
 use crate::derived_bounds::{MAX_SMALL_ROWS, small_bound};
-use crate::evidence::{interpreter, with_evidence};
+use crate::evidence::{ProofMethod, interpreter, with_evidence};
 use crate::options::{EngineChoice, Options};
 use crate::report::Report;
 use crate::report::internal::with_system;
@@ -122,17 +122,32 @@ impl RefutationPlan {
                 found = self.search(declaration, bound, share, &universal_rules)?;
             }
         }
-        if found.is_empty() && self.has_runs && !bound_free_rules.is_empty() {
-            found = self.run(declaration, &bound_free_rules)?;
-        }
-        for bound in &self.derived {
-            if found.is_empty() {
-                let mut system = System::clone(&declaration.system);
-                system.bounds.push(bound.clone());
-                found = self.search(&with_system(declaration, system), bound, share, &bound_free_rules)?;
-            }
+        for method in ProofMethod::in_order(true, false) {
+            found = match method {
+                _ if !found.is_empty() || bound_free_rules.is_empty() => break,
+                ProofMethod::GuidedSearch if self.has_runs => self.run(declaration, &bound_free_rules)?,
+                ProofMethod::SmallBounds => self.search_derived(declaration, share, &bound_free_rules)?,
+                _ => continue,
+            };
         }
         Ok(found)
+    }
+
+    fn search_derived(
+        &self,
+        declaration: &Declaration,
+        steps: u128,
+        rules: &[String],
+    ) -> Result<Vec<String>, CommandError> {
+        for bound in &self.derived {
+            let mut system = System::clone(&declaration.system);
+            system.bounds.push(bound.clone());
+            let found = self.search(&with_system(declaration, system), bound, steps, rules)?;
+            if !found.is_empty() {
+                return Ok(found);
+            }
+        }
+        Ok(Vec::new())
     }
 
     fn further_bounds(&self) -> usize {

@@ -212,7 +212,7 @@ impl PlanRun<'_> {
 
             let mut methods = Methods::new(evidence);
             let mut has_begun = false;
-            for method in ProofMethod::in_order(self.is_whole) {
+            for method in ProofMethod::in_order(self.is_whole, methods.evidence.setting.needs_one_row()) {
                 if self.plan.omits(method) || !methods.needs(method) {
                     continue;
                 }

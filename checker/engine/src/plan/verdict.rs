@@ -55,6 +55,7 @@ impl PlanRun<'_> {
         for own in self.reports.proofs.iter().map(Omissions::of) {
             all.false_where_skipped.extend(own.false_where_skipped.clone());
             all.with_too_few_values.extend(own.with_too_few_values.clone());
+            all.with_overlong_runs.extend(own.with_overlong_runs.clone());
             all.missing_solver = all.missing_solver.or_else(|| own.missing_solver.clone());
         }
 

@@ -65,7 +65,7 @@ pub fn seek_violation_from(
         runs.follow_all(seeds.iter().map(|seed| with_waits(runs.setting, seed)).collect(), FOUND_BY_RUN);
         if effort == RunEffort::Longest {
             runs.run_randomly();
-            runs.search_guided_longer();
+            runs.search_guided();
         }
         runs.evidence.report()
     })

@@ -8,6 +8,9 @@
 //! | `inputs`, `style`, `odds`, `boundaries`, `stored`, `text_lengths` | draw commands |
 //! | `seeds` | short runs to all that has been reached |
 //! | `guided` | makes further paths from those that have shown something new |
+//! | `swarm` | takes a single row through long paths under random policies |
+//! | `targets` | the conditions that these two seek |
+//! | `acceleration` | computes the row after many equal rounds, for both |
 //! | `hangs` | seeks a fair run in which one row waits forever |
 //! | `aimed` | runs towards the command that a mutant has changed |
 //! | `shrinking` | makes a long run shorter by other numbers |
@@ -16,6 +19,7 @@
 //! | `exchange` | the runs that `selvedge diff` and `selvedge migrate` take from one version to another |
 //! | `comparison`, `edges` | the runs as a test of generated code |
 
+mod acceleration;
 mod aimed;
 pub(crate) mod alone;
 mod boundaries;
@@ -31,12 +35,15 @@ mod shrinking;
 mod skipped_steps;
 mod stored;
 mod style;
+mod swarm;
+mod targets;
 mod text_lengths;
 
 pub(crate) use boundaries::constants_of;
 #[cfg(feature = "solver")]
 pub(crate) use hangs::HangSolver;
 pub(crate) use skipped_steps::one_sided_rules;
+pub(crate) use swarm::SwarmEffort;
 
 use crate::declaration::{CommandError, Declaration};
 use crate::evidence::{Evidence, MakeSubject, Setting, with_evidence};
@@ -73,6 +80,12 @@ const TRIES: usize = 10;
 
 /// A run usually keeps one in this many of the steps that change nothing.
 const IDLE_SHARE: u8 = 32;
+
+/// Of a longer path to a new outcome, only the last step is executed. The interpreter has taken all others.
+const MAX_EXECUTED_STEPS: usize = 1_000;
+
+/// The maximum number of steps of a path that is executed in full. That is enough for a `u16` to wrap around.
+const MAX_COUNTEREXAMPLE_STEPS: usize = 150_000;
 
 /// The report's remark on a path from the proof file.
 const FOUND_IN_FILE: &str = "the path is part of one in the proof file, so a shorter one may exist";

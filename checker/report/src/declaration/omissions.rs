@@ -15,6 +15,8 @@ pub struct Omissions {
     pub with_too_few_values: Vec<String>,
     /// The safety rules that the proof file lists as proved. Without a proof they count as not examined.
     pub with_kept_proofs: Vec<String>,
+    /// The rules that a run would decide which is too long to be executed.
+    pub with_overlong_runs: Vec<String>,
     /// The note that there is no solver, if a method has asked for it.
     pub missing_solver: Option<String>,
     /// The thing to do after an incomplete or vacuous check.

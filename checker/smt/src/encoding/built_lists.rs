@@ -9,15 +9,15 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
-use super::element_exprs::{part_of, with_element};
+use super::element_exprs::{limit_of_elements, part_of, whole_element, with_element};
 use super::formula::{Moment, TermScope};
 use super::lists::{FIRST, ListTerm};
 use super::records::key_sort;
 use super::script::{KEY, RowFunction, SmtScript, is_among};
 use super::{INT, and, apply, between, clamped, integer, or};
-use selvedge_spec::internal::places::{PlaceId, ValueSort, number, sort_of};
+use selvedge_spec::internal::places::{PlaceId, ValueSort, sort_of};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Comparison, Elements, EntityId, Expr, ListEdit, ListQuery, Root, Step, Type, ValueExpr};
+use selvedge_spec::ir::{Elements, EntityId, Expr, ListEdit, ListQuery, Step, Type, ValueExpr};
 use std::collections::BTreeMap;
 
 /// The maximum number of occurrences of one value in a list that a script with finitely many rows adds up. More would
@@ -248,7 +248,7 @@ impl SmtScript<'_> {
     /// States the laws of a sum of elements. A script with finitely many rows gets the value of the sum instead.
     ///
     /// - The sum is negative, or less than one of its terms, only if a term is negative.
-    /// - It exceeds a limit times the length only if a term exceeds that limit.
+    /// - It is beyond a limit times the length only if a term is beyond that limit.
     /// - The sum of a single term is that term.
     fn law_of_sum(&self, function: usize, list: &ListTerm, sum: &str) -> String {
         let ListFunction { element, query, condition } = &self.list_queries[function];
@@ -265,6 +265,12 @@ impl SmtScript<'_> {
                 parts.push(format!("(or (<= {sum} (* {limit} {})) {has_greater})", list.length));
             }
             if is_whole {
+                for (order, limit) in &self.element_limits {
+                    let order = order.symbol();
+                    let total = clamped(&format!("(* {limit} {})", list.length), INT);
+                    let has_beyond = format!("(exists ((any Int)) (and (not ({order} any {limit})) {has_any}))");
+                    parts.push(format!("(or ({order} {sum} {total}) {has_beyond})"));
+                }
                 parts.push(format!("(or (forall ((any Int)) (=> {has_any} (<= any {sum}))) {has_negative})"));
                 parts.push(format!("(=> (= {} 1) (forall ((any Int)) (=> {has_any} (= any {sum}))))", list.length));
             }
@@ -281,7 +287,9 @@ impl SmtScript<'_> {
             parts.push(format!("(<= {count} {MAX_SUMMED_OCCURRENCES})"));
             terms.extend((0..MAX_SUMMED_OCCURRENCES).map(|copy| format!("(ite (> {count} {copy}) {element} 0)")));
         }
-        parts.push(format!("(= {sum} {})", clamped(&apply("+", "0", &terms), INT)));
+        // A crowd only suggests guesses. Its elements, which show only in the length, are taken to add to the sum.
+        let order = if self.crowd.is_some() { ">=" } else { "=" };
+        parts.push(format!("({order} {sum} {})", clamped(&apply("+", "0", &terms), INT)));
         and(&parts)
     }
 
@@ -297,23 +305,17 @@ impl SmtScript<'_> {
     /// States what `all e in list: e >= 32` implies, if the script has the sum of such a list: it is at least 32 times the length.
     /// The same goes for the other orders, and for a false `some`.
     pub(super) fn limit_of_sum(&mut self, elements: &Elements, value: bool, scope: &TermScope) -> Option<String> {
-        let Expr::Compare(order, each, limit) = &elements.condition else { return None };
-        let (Expr::Path(each), Expr::Literal(limit)) = (&**each, &**limit) else { return None };
-        let is_universal = elements.query == if value { ListQuery::All } else { ListQuery::Some };
-        if !is_universal || each.root != Root::Element(0) || !scope.elements.is_empty() || self.is_finite {
+        if !scope.elements.is_empty() || self.is_finite {
             return None;
         }
 
-        let limit = number(&limit.into()).filter(|limit| *limit > 0)?;
-        let (order, limit) = match if value { *order } else { order.negated() } {
-            Comparison::Lt => (Comparison::Le, limit - 1),
-            Comparison::Gt => (Comparison::Ge, limit + 1),
-            order @ (Comparison::Le | Comparison::Ge) => (order, limit),
-            Comparison::Eq | Comparison::Ne => return None,
-        };
+        let (order, limit) = limit_of_elements(elements, value)?;
         let element = self.places.element_type(self.places.of_path(&elements.list, &scope.roots)?).cloned();
-        let sum = ListFunction { element, query: ListQuery::Sum(each.clone()), condition: Expr::All(Vec::new()) };
-        let function = self.list_queries.iter().position(|known| *known == sum)?;
+        let sum = ListFunction { element, query: ListQuery::Sum(whole_element()), condition: Expr::All(Vec::new()) };
+        let Some(function) = self.list_queries.iter().position(|known| *known == sum) else {
+            self.element_limits.insert((order, limit));
+            return None;
+        };
         let total = clamped(&format!("(* {limit} {})", self.list_at(&elements.list, 0, scope).length), INT);
         Some(format!("({} (query{function} {}) {total})", order.symbol(), self.value_at(&elements.list, scope)))
     }

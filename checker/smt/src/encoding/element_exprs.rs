@@ -5,7 +5,8 @@
 #![deny(clippy::wildcard_enum_match_arm)]
 
 use super::formula::TermScope;
-use selvedge_spec::ir::{Comparison, Elements, Expr, Path, Root, Step, ValueExpr};
+use selvedge_spec::internal::places::number;
+use selvedge_spec::ir::{Comparison, Elements, Expr, ListQuery, Path, Root, Step, ValueExpr};
 
 /// Returns true if the list is an element itself, or the condition reads a field of an element.
 pub(super) fn reads_inside_elements(elements: &Elements) -> bool {
@@ -30,6 +31,30 @@ pub(super) fn sought_value<'e>(elements: &'e Elements, scope: &TermScope) -> Opt
     let mut is_fixed = !value.reads_elements();
     value.visit_paths(&mut |path| is_fixed &= path.root != root);
     is_fixed.then_some(value)
+}
+
+/// Returns the positive limit, with `<=` or `>=`, that each element keeps if an outermost `all` or `some` has a value.
+pub(crate) fn limit_of_elements(elements: &Elements, value: bool) -> Option<(Comparison, i128)> {
+    let Expr::Compare(order, each, limit) = &elements.condition else { return None };
+    let each = if let Expr::Convert(_, inner) = &**each { inner } else { each };
+    let (Expr::Path(each), Expr::Literal(limit)) = (&**each, &**limit) else { return None };
+    let is_universal = elements.query == if value { ListQuery::All } else { ListQuery::Some };
+    if !is_universal || *each != whole_element() {
+        return None;
+    }
+
+    let limit = number(&limit.into()).filter(|limit| *limit > 0)?;
+    match if value { *order } else { order.negated() } {
+        Comparison::Lt => Some((Comparison::Le, limit - 1)),
+        Comparison::Gt => Some((Comparison::Ge, limit + 1)),
+        order @ (Comparison::Le | Comparison::Ge) => Some((order, limit)),
+        Comparison::Eq | Comparison::Ne => None,
+    }
+}
+
+/// Returns the path to the element of an outermost condition.
+pub(super) fn whole_element() -> Path {
+    Path { root: Root::Element(0), steps: vec![Step::Element] }
 }
 
 /// Replaces the element in a condition that reads nothing else; `None` if that has no expression.

@@ -53,7 +53,7 @@ impl SmtScript<'_> {
     }
 
     /// States what is true of every real list: no count is negative or exceeds the length, in a set none exceeds 1, and one is
-    /// positive if the length is. The counts of different variants together do not exceed it either.
+    /// positive if the length is. The counts of all variants add up to it, since a Rust enum has no other values.
     /// If `is_typed`, each element is also within the range of its type.
     pub(super) fn list_laws(&self, place: PlaceId, list: &ListTerm, is_typed: bool) -> String {
         let system = self.places.system;
@@ -86,7 +86,7 @@ impl SmtScript<'_> {
         ];
         if sort == ValueSort::Enum && range.1 < MAX_VARIANTS {
             let counts: Vec<_> = (0..=range.1).map(|variant| list.count(&variant.to_string())).collect();
-            parts.push(format!("(<= {} {})", apply("+", "0", &counts), list.length));
+            parts.push(format!("(= {} {})", apply("+", "0", &counts), list.length));
         }
         and(&parts)
     }

@@ -9,7 +9,7 @@
 pub mod basis;
 mod built_lists;
 pub mod clock;
-mod element_exprs;
+pub(crate) mod element_exprs;
 pub mod formula;
 mod list_laws;
 pub mod lists;

@@ -20,7 +20,7 @@ use selvedge_spec::internal::has_list_operations;
 use selvedge_spec::internal::places::PlaceId;
 use selvedge_spec::internal::places::{ValuePlaces, ValueSort, number};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{EntityId, FieldId};
+use selvedge_spec::ir::{Comparison, EntityId, FieldId};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A function from the keys of an entity.
@@ -95,6 +95,8 @@ pub struct SmtScript<'a> {
     pub elements: Vec<String>,
     /// The questions about lists that are encoded as functions of the list alone.
     pub(crate) list_queries: Vec<ListFunction>,
+    /// The limits of elements that the script has stated before it had a sum of them. A later sum gets a law for each.
+    pub(crate) element_limits: BTreeSet<(Comparison, i128)>,
     /// The number of steps before the current one.
     pub time: usize,
     /// Each function that those steps have changed, with the number of steps up to its last change.
@@ -174,6 +176,7 @@ impl<'a> SmtScript<'a> {
             clock: None,
             elements: Vec::new(),
             list_queries: Vec::new(),
+            element_limits: BTreeSet::new(),
             time: 0,
             ignored: BTreeSet::new(),
             versions: BTreeMap::new(),

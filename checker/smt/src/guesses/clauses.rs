@@ -264,6 +264,9 @@ impl Vocabulary<'_> {
             add_new(&mut premises, condition.clone());
             add_new(&mut premises, negated(condition.clone()));
         }
+        if self.has_lists && breadth == Breadth::Wide {
+            self.premises_about_lists().into_iter().for_each(|premise| add_new(&mut premises, premise));
+        }
         premises
     }
 }

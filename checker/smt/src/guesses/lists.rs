@@ -94,6 +94,22 @@ impl Vocabulary<'_> {
         }
     }
 
+    /// Lists conditions on the lists of a row that may be premises: a variant occurs or does not, or a counter covers the whole
+    /// list.
+    pub(super) fn premises_about_lists(&self) -> Vec<Expr> {
+        let BoundRow { system, entity, .. } = self.row;
+        let mut premises = Vec::new();
+        for (list, item) in lists_of(system, entity, &ROW) {
+            for variant in variants_of(system, item) {
+                premises.extend([contains(&list, 0, &variant), not(contains(&list, 0, &variant))]);
+            }
+            let length = over(ListQuery::Count, &list, Expr::All(Vec::new()));
+            let counters = self.terms.iter().filter(|term| term.is_plain_integer(system));
+            premises.extend(counters.map(|counter| compare(Comparison::Le, &length, &counter.expr)));
+        }
+        premises
+    }
+
     /// Lists the orders of an element and each limit or number of its type, such as `e <= a.depth`.
     fn orders_of_element(&self, each: &RowValue) -> Vec<Expr> {
         let mut orders = self.limits_of(each);
@@ -109,18 +125,33 @@ impl Vocabulary<'_> {
 pub(super) fn sums_of_lists(system: &System, entity: EntityId) -> Vec<RowValue> {
     let mut sums = Vec::new();
     for (list, item) in lists_of(system, entity, &ROW) {
-        if let (Type::Named(id), Some(TypeKind::Enum(variants))) =
-            (system.underlying_type(item), system.underlying_kind(item))
-        {
-            for variant in (0..variants.len()).map(|index| Expr::Literal(Literal::Variant(*id, index))) {
-                let is_variant = compare(Comparison::Eq, &Expr::Path(element(0)), &variant);
-                sums.push(RowValue::count(over(ListQuery::Count, &list, is_variant)));
-            }
-        } else if !system.is_duration(item) {
+        for variant in variants_of(system, item) {
+            let is_variant = compare(Comparison::Eq, &Expr::Path(element(0)), &variant);
+            sums.push(RowValue::count(over(ListQuery::Count, &list, is_variant)));
+        }
+        if !system.is_duration(item) {
             sums.extend(as_number(system, over(ListQuery::Sum(element(0)), &list, Expr::All(Vec::new())), item));
         }
     }
     sums
+}
+
+/// Lists the values of a type if it is an enum.
+fn variants_of(system: &System, ty: &Type) -> Vec<Expr> {
+    let (Type::Named(id), Some(TypeKind::Enum(variants))) = (system.underlying_type(ty), system.underlying_kind(ty))
+    else {
+        return Vec::new();
+    };
+    (0..variants.len()).map(|index| Expr::Literal(Literal::Variant(*id, index))).collect()
+}
+
+/// Lists the lists of a row whose elements can be added up.
+pub(super) fn lists_of_numbers(own: &Vocabulary<'_>) -> Vec<Path> {
+    let summed = own.list_sums.iter().filter_map(|sum| match &sum.expr {
+        Expr::Elements(elements) if matches!(elements.query, ListQuery::Sum(_)) => Some(elements.list.clone()),
+        _ => None,
+    });
+    summed.collect()
 }
 
 /// Returns an expression as a number of a type, if conditions compute with that.

@@ -6,6 +6,7 @@
 //! | `flow` | the values that have to do with each other |
 //! | `restated`, `templates`, `aggregates`, `limits`, `lists`, `equations` | guess conditions: from the declaration's own, from templates, and from worlds |
 //! | `rings`, `updates`, `linear` | guess how the counters of a row keep in step if they wrap around |
+//! | `extremes` | guesses limits from the rows that runs have reached |
 //! | `nonlinear` | guesses products and alignments |
 //! | `instants` | guesses that an instant has no fraction of a millisecond |
 //! | `clauses` | the premises and conclusions from which the engine builds invariants over one to three rows |
@@ -20,6 +21,7 @@ pub mod candidates;
 pub mod clauses;
 pub mod enabling;
 pub mod equations;
+mod extremes;
 pub mod flow;
 pub mod horn;
 pub mod instants;

@@ -6,10 +6,10 @@
 //! leave out the numbers that grow with the clock.
 
 use super::candidates::{Breadth, implication};
-use super::equations::{congruence, guess_for_rows};
+use super::equations::{congruence, guess_for_rows, of_own_numbers};
 use super::flow::ValueFlow;
 use super::templates::{Guesses, Vocabulary};
-use super::terms::{BoundRow, ROW, add_new, column, compare, int};
+use super::terms::{BoundRow, ROW, add_new, column, compare, flags_of, int};
 use selvedge_spec::internal::places::{ValueSort, number, sort_of};
 use selvedge_spec::internal::{add_fields, compute, has_list_operations, outcome_conditions};
 use selvedge_spec::interpret::{Row, Scope, Value};
@@ -275,6 +275,15 @@ pub fn facts(flow: &ValueFlow<'_>, entity: EntityId, read: &BTreeSet<FieldId>, s
     let mut guesses = Guesses::default();
     own.guess(&vocabularies, Breadth::Wide, &mut guesses);
     guess_for_rows(own, &vocabularies, states, &is_wanted, &mut guesses);
+    // An item in flight is often a flag, so each of its values has another equation.
+    for flag in flags_of(system, entity, &ROW).concat().iter().filter(|flag| is_wanted(flag)) {
+        for scopes in states {
+            guesses.add(of_own_numbers(
+                own,
+                scopes.iter().filter(|row| row.holds(flag).unwrap_or(false)).cloned().collect(),
+            ));
+        }
+    }
     // A sum of two numbers that stay below half of its modulus does not wrap around.
     for modulus in moduli(system, entity) {
         let wrapping = own.numbers().filter(|term| term.range.1 == i128::from(modulus - 1));

@@ -39,7 +39,7 @@ pub struct Vocabulary<'s> {
     /// The rows that a row names.
     pub links: Vec<Lookup>,
     pub(crate) restated: Restated,
-    has_lists: bool,
+    pub(super) has_lists: bool,
     /// The sum of each list of numbers, and the count of each variant in a list.
     pub(crate) list_sums: Vec<RowValue>,
     /// The constants that limit some number, each with its type.

@@ -14,6 +14,7 @@ use super::table::{Clause, ClauseTable, NO_PREMISES, Premises, TimedWorld, has_r
 use super::wider_limits::guess_wider_limits;
 use crate::evidence::Evidence;
 use crate::induction::claims::{InductiveClaim, StepId, brings_rows};
+use crate::support::fast_map::Set;
 use selvedge_smt::guesses::candidates::{Breadth, Candidate, CandidateRows};
 use selvedge_smt::guesses::clauses::{ClauseSpace, NO_ROWS};
 use selvedge_smt::guesses::equations;
@@ -43,6 +44,8 @@ pub(super) struct Candidates<'f, 'a> {
     pub(super) focus: Option<Focus>,
     /// True if the plain guesses have failed, so that dearer ones are worth making.
     is_wide: bool,
+    /// True if the extremes of the runs are worth a guess, because the swarm has been to the boundaries.
+    guesses_extremes: bool,
     vocabularies: Vec<Vocabulary<'a>>,
     /// First the space over one row of each entity, at the index of its [`EntityId`]. Then the spaces over several
     /// rows, and those from weakest preconditions.
@@ -81,6 +84,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
             flow,
             focus: None,
             is_wide: false,
+            guesses_extremes: false,
             vocabularies: Vec::new(),
             spaces: Vec::new(),
             of_worlds: Vec::new(),
@@ -100,7 +104,9 @@ impl<'f, 'a> Candidates<'f, 'a> {
         let first = evidence.setting.first.iter().map(|world| (Arc::new(world.clone()), system.clock_start));
         let reached = first.chain(evidence.seen_worlds.iter().cloned()).collect();
         let is_wide = matches!(breadth, Breadth::Wide | Breadth::Long);
-        let mut all = Self { focus, is_wide, vocabularies: Vocabulary::all(flow), reached, ..Self::none(flow) };
+        let guesses_extremes = breadth == Breadth::Wide && evidence.setting.needs_one_row();
+        let mut all =
+            Self { focus, is_wide, guesses_extremes, vocabularies: Vocabulary::all(flow), reached, ..Self::none(flow) };
 
         for mut space in ClauseSpace::all(flow, &all.vocabularies, breadth) {
             space.premises.retain(|it| all.is_in_focus(it, &space.entities));
@@ -182,11 +188,27 @@ impl<'f, 'a> Candidates<'f, 'a> {
                 speculative.extend(super::polyhedra::inequalities(self.flow.places.system, entity));
                 speculative.extend(table.parts().into_iter().flat_map(|part| equations::of_own_numbers(own, part)));
             }
+            if self.guesses_extremes {
+                speculative.extend(own.extremes(&self.reached_rows(entity)));
+            }
         }
 
         let table = self.table(entity.0);
         guesses.list.into_iter().for_each(|equation| table.add_conclusion(equation));
         speculative.into_iter().for_each(|guess| table.add_speculative_conclusion(guess));
+    }
+
+    /// Lists all different rows of the runs by state. A table has only a sample, which may lack the extreme ones.
+    fn reached_rows(&self, entity: EntityId) -> Vec<Vec<Scope<'_>>> {
+        let system = self.flow.places.system;
+        let mut states = vec![Vec::new(); system.entity(entity).states.len()];
+        let mut seen = Set::default();
+        for (world, _) in &self.reached {
+            for row in world.rows(entity).filter(|row| seen.insert((row.state, &row.fields))) {
+                states[row.state.0].push(Scope::world(system, world).with_bound_row(entity, row));
+            }
+        }
+        states
     }
 
     /// Remembers the equations of a claim that some step breaks. A failed proof about a count takes seconds.

@@ -11,11 +11,6 @@ use selvedge_spec::internal::places::number;
 use selvedge_spec::ir::{EntityId, Expr};
 
 impl<'a> Prover<'_, 'a> {
-    pub(in crate::induction) fn has_goal_for_single_rows(&self, state: &InductionState<'a>) -> bool {
-        let mut failed = state.failures.iter().map(|failure| &failure.claim);
-        failed.any(|it| it.rule.is_some_and(|rule| self.evidence.is_open(rule)) && goal_for_each_row(it).is_some())
-    }
-
     pub(in crate::induction) fn infer_for_single_rows(
         &mut self,
         state: &mut InductionState<'a>,
@@ -92,7 +87,6 @@ impl<'a> Prover<'_, 'a> {
 
         conditions.push(self.invariant_for(tuple, &known, goal)?);
         conditions.dedup();
-        // The limits come last, because the solver relates them only to the sums that it has seen.
         conditions.extend(known.limits.iter().map(|limit| limit.condition()));
         Some(conditions)
     }

@@ -5,7 +5,6 @@
 //! identified by its address.
 
 use super::features::{Feature, FeatureKind, Sighting, bucket, plain};
-use super::lens::Lens;
 use crate::support::fast_map::hash;
 use selvedge_spec::interpret::{Row, Scope, World};
 use selvedge_spec::ir::{EntityId, Expr, Rows};
@@ -15,7 +14,6 @@ pub(super) struct Walk<'w> {
     pub(super) kind: FeatureKind,
     /// A hash of the circumstances, such as the state of the row. A condition has separate features in each context.
     pub(super) context: u64,
-    pub(super) lens: &'w Lens,
     pub(super) world: &'w World,
     pub(super) sightings: &'w mut Vec<Sighting>,
 }
@@ -57,7 +55,7 @@ impl<'w> Walk<'w> {
     fn of_row(&mut self, entity: EntityId, row: &'w Row, body: &Expr, scope: &Scope<'w>) -> Option<bool> {
         let outer = self.context;
         if self.kind == FeatureKind::Rule {
-            self.context = hash((row.state, self.lens.view(entity, row)));
+            self.context = hash(row.state);
         }
         let value = self.condition(body, &scope.clone().with_bound_row(entity, row));
         self.context = outer;

@@ -26,12 +26,10 @@ pub(super) enum FeatureKind {
     Rows,
     /// A row in a state has a positive number in a field, or a number of an open rule in some order with another.
     Number,
-    /// A row in a state has certain values in the few fields of the current [lens](super::lens).
-    View,
 }
 
 impl FeatureKind {
-    pub(super) const COUNT: usize = 7;
+    pub(super) const COUNT: usize = 6;
 
     pub(super) fn index(self) -> usize {
         match self {
@@ -41,7 +39,6 @@ impl FeatureKind {
             Self::Rule => 3,
             Self::Rows => 4,
             Self::Number => 5,
-            Self::View => 6,
         }
     }
 }

@@ -1,13 +1,13 @@
 //! Lets the search go on from worlds that lie very many equal rounds away.
 //!
 //! A key is renewed after 1,048,576 packets, and no run is that long. So the search *leaps*: it
-//! [computes](super::acceleration) the row after all these rounds, and begins new paths there. Their steps are executed on the
+//! [computes](crate::runs::acceleration) the row after all these rounds, and begins new paths there. Their steps are executed on the
 //! loaded rows, and count for coverage. A counterexample counts only once all its rounds have been executed too.
 
 use super::GuidedSearch;
-use super::acceleration::{AlikeRounds, accelerate};
 use super::pool::{Gain, Path, PathBeginning};
-use crate::runs::FOUND_BY_RUN;
+use crate::runs::acceleration::{AlikeRounds, accelerate};
+use crate::runs::{FOUND_BY_RUN, MAX_COUNTEREXAMPLE_STEPS};
 use crate::simulation::{Run, RunStep, Simulation};
 use selvedge_spec::ir::CommandId;
 use std::collections::BTreeSet;
@@ -27,10 +27,6 @@ const MAX_TURNS: usize = 6;
 /// The work of the search after each turn.
 const WORK_PER_TURN: usize = 3_000;
 
-/// The maximum number of steps of a path with leaps that is executed in full. That is enough for a `u16` to wrap
-/// around.
-pub(super) const MAX_UNFOLDED_STEPS: u128 = 150_000;
-
 /// Many equal rounds after a run.
 pub(super) struct Leap<'a> {
     before: Path<'a>,
@@ -40,7 +36,7 @@ pub(super) struct Leap<'a> {
 }
 
 impl<'a> Leap<'a> {
-    pub(super) fn new(before: &Path<'a>, round: Vec<RunStep>, alike: &AlikeRounds<'_, 'a>, rounds: u64) -> Self {
+    fn new(before: &Path<'a>, round: Vec<RunStep>, alike: &AlikeRounds<'_, 'a>, rounds: u64) -> Self {
         Self { before: before.clone(), round, rounds, end: alike.after(rounds) }
     }
 
@@ -108,7 +104,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 
     /// Begins a path at the end of a leap.
-    pub(super) fn path_after(&mut self, leap: Leap<'a>) -> Path<'a> {
+    fn path_after(&mut self, leap: Leap<'a>) -> Path<'a> {
         self.leaps.push(leap);
         self.empty_path(PathBeginning::AfterLeap(self.leaps.len() - 1))
     }
@@ -151,18 +147,15 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let decided =
             self.runs.evidence.follow_after(&self.empty_path(path.beginning).end, &self.pool.listed(path).steps);
         let length = path.unfolded_length();
-        if length <= MAX_UNFOLDED_STEPS && !decided.is_empty() {
+        if length <= MAX_COUNTEREXAMPLE_STEPS as u128 && !decided.is_empty() {
             return self.runs.evidence.follow(self.unfolded(path, usize::MAX), FOUND_BY_RUN);
         }
 
-        for rule in decided {
-            let known = &mut self.runs.evidence.rules[rule.0].overlong_run;
-            *known = Some(known.map_or(length, |known| known.min(length)));
-        }
+        self.runs.evidence.note_overlong_run(&decided, length);
     }
 
     /// Returns the last steps of a path, at most `count`, with the rounds of its leaps.
-    pub(super) fn unfolded<'p>(&'p self, mut path: &'p Path<'a>, count: usize) -> Run {
+    fn unfolded<'p>(&'p self, mut path: &'p Path<'a>, count: usize) -> Run {
         let mut backwards = Vec::new();
         let first = loop {
             backwards.extend(self.pool.last_steps(path, count - backwards.len()).into_iter().rev());

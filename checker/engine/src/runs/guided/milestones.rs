@@ -10,10 +10,10 @@
 //! paths are not returned: `take` itself offers each to the pool. All of this only guesses.
 
 use super::GuidedSearch;
-use super::acceleration::accelerate;
 use super::features::{Feature, FeatureKind, Sighting};
 use super::pool::{Gain, ListedPath, Path, Pool};
 use super::stretch::Stretch;
+use crate::runs::acceleration::accelerate;
 use crate::runs::boundaries::{number_inputs, set_number};
 use crate::runs::stored::wait_for_last_instant;
 use crate::simulation::tenants::share_tenant;
@@ -56,11 +56,6 @@ pub(super) struct Milestones {
 }
 
 impl Milestones {
-    /// Creates an empty queue that counts `work` as already spent.
-    pub(super) fn after(work: usize) -> Self {
-        Self { waiting: Vec::new(), work }
-    }
-
     /// Adds a new outcome or number of a step with an effect, a part of a guard before a missing outcome, and a
     /// comparison of a rule that has come closer.
     pub(super) fn add(&mut self, Sighting { feature, distance }: Sighting, gain: Gain, has_effect: bool) {
@@ -68,7 +63,7 @@ impl Milestones {
             FeatureKind::Cell | FeatureKind::Number => gain == Gain::New && has_effect,
             FeatureKind::Goal(_) => gain >= Gain::Closer,
             FeatureKind::Rule => gain >= Gain::Closer && distance > 0,
-            FeatureKind::Guard | FeatureKind::Rows | FeatureKind::View => false,
+            FeatureKind::Guard | FeatureKind::Rows => false,
         };
         if is_milestone && !self.waiting.contains(&feature) {
             self.waiting.push(feature);
@@ -225,6 +220,9 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             let stretch =
                 if self.needs_one_row { stretch } else { stretch.with_fresh_keys(&start.world, &kept.end.world) };
             self.repeat(&mut Path::clone(kept), &stretch, 1);
+            if let Some(chained) = stretch.chained() {
+                self.repeat(&mut Path::clone(kept), &chained, 1);
+            }
 
             if from + 1 == run.steps.len()
                 && let Some(counting) = Stretch::new(self.runs.setting.system, &start, &run.steps[from..]).counting_up()

@@ -8,42 +8,33 @@
 //! | module | job |
 //! |---|---|
 //! | `features`, `observer`, `conditions` | what a step shows: its outcome, the values of conditions, how close comparisons are, numbers of rows |
-//! | `lens` | tells rows apart by some of their fields, once the plain features show nothing new |
 //! | `pool` | the best path to each feature |
 //! | `trial` | executes the steps of a new path on the interpreter, and offers it to the pool |
 //! | `variations`, `stretch` | make a new path from kept ones, at random |
 //! | `milestones`, `settings` | try the likeliest variations of each path that has got somewhere new |
-//! | `leaps`, `acceleration` | skip the millions of equal rounds before a counter reaches its limit |
-//! | `limit_walks` | takes one row from limit to limit, at random |
-//! | `climbing`, `summits` | take one row ever nearer to a missing outcome or a violation |
+//! | `leaps` | skips the millions of equal rounds before a counter reaches its limit |
 //!
 //! *Work* measures effort, in steps on a small world. A *cell* is an outcome of a command in one state of its row.
 //!
 //! The search only proposes paths. One counts after [`Evidence::follow`](crate::evidence::Evidence::follow) has executed it.
 
-mod acceleration;
-mod climbing;
 mod conditions;
 mod features;
 mod leaps;
-mod lens;
-mod limit_walks;
 mod milestones;
 mod observer;
 mod pool;
 mod settings;
 mod stretch;
-mod summits;
 mod trial;
 mod variations;
 
 use super::boundaries::numbers_in_guards;
 use super::inputs::RandomInputs;
-use super::{FOUND_BY_RUN, RandomRuns};
+use super::{FOUND_BY_RUN, RandomRuns, SwarmEffort};
 use crate::simulation::Run;
 use features::FeatureKind;
 use leaps::Leap;
-use lens::Lens;
 use milestones::Milestones;
 use observer::Observer;
 use pool::Pool;
@@ -63,12 +54,6 @@ const PATIENCE_SHARE: usize = 8;
 /// The further work without progress that a search allows for each reached cell.
 const PATIENCE_PER_CELL: usize = 300;
 
-/// Limits each later phase of the longer search to this work per feature seen. A design with few has little to hide.
-const WORK_PER_FEATURE: usize = 400;
-
-/// The number of lenses of the longer search.
-const LENSES: usize = 6;
-
 struct GuidedSearch<'s, 'e, 'a> {
     runs: &'s mut RandomRuns<'e, 'a>,
     inputs: RandomInputs<'a>,
@@ -82,7 +67,7 @@ struct GuidedSearch<'s, 'e, 'a> {
     needs_one_row: bool,
     /// The work so far, in all phases.
     work: usize,
-    /// The value of `work` at which `run` ends. The phases with lenses and with leaps set it anew before each call.
+    /// The value of `work` at which `run` ends. The phase with leaps sets it anew before each call.
     max_work: usize,
     /// The deepest nesting of quantifiers in a step.
     nesting: u32,
@@ -95,30 +80,12 @@ struct GuidedSearch<'s, 'e, 'a> {
 impl<'e, 'a> RandomRuns<'e, 'a> {
     /// Seeks the outcomes, premises, examples and counterexamples that are still missing.
     pub(crate) fn search_guided(&mut self) {
-        self.search_guided_within(self.usual_work());
-    }
-
-    /// Seeks the paths that the other methods have left missing, also with the variations that cost more.
-    pub(crate) fn search_guided_longer(&mut self) {
-        let work = self.usual_work();
-        let mut search = self.begin_search(work);
-        search.run();
-        search.keep_shortest_paths();
-
-        let work = work.min(WORK_PER_FEATURE * search.pool.feature_counts().iter().sum::<usize>());
-        search.start_over(work / 2);
-        search.go_on_with_lenses(work);
-        search.go_on_by_leaps();
-        search.climb_to_violations(work / 2);
+        self.search_guided_within(BASE_WORK + WORK_PER_CELL * self.corpus.cells.len());
     }
 
     /// Seeks the missing paths with little work.
     pub(super) fn search_guided_briefly(&mut self) {
         self.search_guided_within(BRIEF_WORK);
-    }
-
-    fn usual_work(&self) -> usize {
-        BASE_WORK + WORK_PER_CELL * self.corpus.cells.len()
     }
 
     /// Seeks the missing paths. The main phase takes at most `max_work`.
@@ -130,9 +97,8 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         let mut search = self.begin_search(max_work);
         search.run();
         search.keep_shortest_paths();
-        search.walk_between_limits(max_work / PATIENCE_SHARE);
         search.go_on_by_leaps();
-        search.climb_to_outcomes(max_work / PATIENCE_SHARE);
+        self.search_by_swarm(SwarmEffort::AfterSteps(max_work));
     }
 
     /// Seeks the missing outcomes with little work, and executes a path to each value of each part of a guard. Code with
@@ -194,31 +160,11 @@ impl GuidedSearch<'_, '_, '_> {
         }
     }
 
-    /// Searches through several lenses, each with a share of some work. The paths that only they have kept are then dropped.
-    fn go_on_with_lenses(&mut self, work: usize) {
-        let plain = self.pool.feature_counts();
-        for _ in 0..LENSES {
-            let RandomInputs { constants, random, .. } = &mut self.inputs;
-            self.observer.lens = Lens::drawn(self.runs.setting.system, constants, random);
-            // Milestones must not catch up on the share that they have left unused in earlier phases.
-            self.milestones = Milestones::after(self.work / 2);
-            self.last_progress = self.work;
-            self.max_work = self.work + work / LENSES;
-            self.run();
-        }
-        self.observer.lens = Lens::default();
-        self.pool.keep_first_features(plain);
-    }
-
     /// Hands the shortest path to each outcome on to later methods. The first that was found may be thousands of steps
-    /// long. This must precede the walks and the leaps, whose paths do not begin in a first world.
+    /// long. This must precede the leaps, whose paths do not begin in a first world.
     fn keep_shortest_paths(&mut self) {
         let shortest = self.pool.paths_of(FeatureKind::Cell).map(|path| self.pool.run(path));
         self.runs.corpus.shortest = shortest.collect();
-    }
-
-    fn may_work_until(&self, end: usize) -> bool {
-        self.work < end && self.observer.has_goals() && self.runs.evidence.stop().is_none()
     }
 
     fn has_budget(&self) -> bool {

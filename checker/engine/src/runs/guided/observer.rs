@@ -6,65 +6,25 @@
 
 use super::conditions::Walk;
 use super::features::{Feature, FeatureKind, Sighting, bucket, plain};
-use super::lens::Lens;
 use crate::evidence::{Evidence, PathGoal};
-use crate::rules::premise;
-use crate::rules::row_liveness::RowLiveness;
+use crate::runs::targets::{MAX_HITS, RuleTarget};
 use crate::simulation::{Simulation, TakenStep};
 use crate::state_graph::Cell;
 use crate::support::fast_map::hash;
 use selvedge_spec::internal::add_fields;
 use selvedge_spec::interpret::{Input, Row, Scope, Value, World};
-use selvedge_spec::ir::{
-    CommandId, EntityId, Expr, FieldId, Root, RuleBody, RuleKind, StateId, StepBody, System, Type,
-};
+use selvedge_spec::ir::{CommandId, EntityId, Expr, FieldId, Root, StateId, StepBody, System, Type};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 /// The constants that may limit the length of a list. Random runs reach shorter lists, and longer ones cost too much.
 const LIST_LIMITS: RangeInclusive<i64> = 8..=256;
 
-/// The maximum number of paths that are executed for one target. If it is still open then, they were false alarms.
-const MAX_HITS: usize = 3;
-
-/// A condition that some path should give a value: that of an open rule, or a premise.
-struct Target<'a> {
-    goal: PathGoal,
-    condition: Expr,
-    sought: bool,
-    /// The steps that the rule is about; `None` if it is about worlds.
-    steps: Option<&'a StepBody>,
-    /// The number of steps that have seemed to give the condition its `sought` value.
-    hits: usize,
-}
-
-impl<'a> Target<'a> {
-    fn new(system: &'a System, goal: PathGoal) -> Option<Self> {
-        let (PathGoal::Decision(index) | PathGoal::Premise(index)) = goal else { return None };
-        if let Some(rule) = RowLiveness::of(system, index) {
-            return Some(Self { goal, condition: rule.premise_of_some_row(), sought: true, steps: None, hits: 0 });
-        }
-        let rule = &system.rules[index];
-        let (condition, steps) = match &rule.body {
-            RuleBody::World(condition) => (condition, None),
-            RuleBody::Step(body) if !body.reads_basis() => (&body.condition, Some(body)),
-            _ => return None,
-        };
-
-        let is_claimed = rule.kind == RuleKind::Always;
-        Some(if goal == PathGoal::Premise(index) {
-            Self { goal, condition: premise(condition, is_claimed), sought: true, steps, hits: 0 }
-        } else {
-            Self { goal, condition: condition.clone(), sought: !is_claimed, steps, hits: 0 }
-        })
-    }
-}
-
 /// Collects the features of steps.
 pub(super) struct Observer<'a> {
     system: &'a System,
     /// All targets so far. Features name their conditions by address, so a target that is reached stays here.
-    targets: Vec<Target<'a>>,
+    targets: Vec<RuleTarget<'a>>,
     goals: Vec<PathGoal>,
     /// The fields that open rules about single rows read.
     watched_fields: BTreeSet<(EntityId, FieldId)>,
@@ -74,7 +34,6 @@ pub(super) struct Observer<'a> {
     pub(super) seeks_guards: bool,
     /// The greatest constant that may limit the length of a list, also where no condition asks for that length.
     long_list: Option<usize>,
-    pub(super) lens: Lens,
     /// The output of all observing methods. The caller clears it before each step, so that the buffer is reused.
     pub(super) sightings: Vec<Sighting>,
 }
@@ -82,7 +41,7 @@ pub(super) struct Observer<'a> {
 impl<'a> Observer<'a> {
     pub(super) fn new(evidence: &Evidence<'a>, constants: &[Value]) -> Self {
         let system = evidence.setting.system;
-        let targets = evidence.rule_goals().into_iter().filter_map(|goal| Target::new(system, goal)).collect();
+        let targets = evidence.rule_goals().into_iter().filter_map(|goal| RuleTarget::new(system, goal)).collect();
         let limits = constants.iter().filter_map(|constant| match constant {
             Value::Int(number) if LIST_LIMITS.contains(number) => usize::try_from(*number).ok(),
             _ => None,
@@ -95,7 +54,6 @@ impl<'a> Observer<'a> {
             behind_limits: BTreeSet::new(),
             seeks_guards: false,
             long_list: limits.max(),
-            lens: Lens::default(),
             sightings: Vec::new(),
         };
         observer.update(evidence);
@@ -104,7 +62,7 @@ impl<'a> Observer<'a> {
 
     /// Forgets the goals that executed paths have reached.
     pub(super) fn update(&mut self, evidence: &Evidence<'_>) {
-        self.goals = [evidence.rule_goals(), evidence.coverage_goals()].concat();
+        self.goals = evidence.path_goals();
         self.behind_limits = self.goals.iter().filter_map(|goal| behind_limit(self.system, *goal)).collect();
 
         let open =
@@ -114,10 +72,6 @@ impl<'a> Observer<'a> {
 
     pub(super) fn has_goals(&self) -> bool {
         self.seeks_guards || !self.goals.is_empty()
-    }
-
-    pub(super) fn seeks(&self, goal: PathGoal) -> bool {
-        self.goals.contains(&goal)
     }
 
     pub(super) fn seeks_outcome_of(&self, id: CommandId) -> bool {
@@ -171,13 +125,6 @@ impl<'a> Observer<'a> {
         }
     }
 
-    /// Observes a row through the lens.
-    pub(super) fn observe_view(&mut self, entity: EntityId, row: &Row) {
-        if !self.lens.is_empty() {
-            self.sightings.push(plain(FeatureKind::View, (entity, row.state, self.lens.view(entity, row))));
-        }
-    }
-
     /// Observes the guards of a command for a row, up to the first that holds.
     fn observe_guards(
         &mut self,
@@ -193,7 +140,7 @@ impl<'a> Observer<'a> {
 
         let scope = Scope::guard(self.system, world, command, input, row).at(simulation.now);
         let kind = if self.seeks_outcome_of(id) { FeatureKind::Goal(id) } else { FeatureKind::Guard };
-        let mut walk = Walk { kind, context, lens: &self.lens, world, sightings: &mut self.sightings };
+        let mut walk = Walk { kind, context, world, sightings: &mut self.sightings };
         let guards = command.answers.at(state).iter().filter_map(|outcome| command.outcome(*outcome).guard.as_ref());
         for guard in guards {
             if walk.condition(guard, &scope) != Some(false) {
@@ -219,13 +166,8 @@ impl<'a> Observer<'a> {
                 Some(body) => step_scopes(self.system, body, before, taken, &after.world),
             };
 
-            let mut walk = Walk {
-                kind: FeatureKind::Rule,
-                context: 0,
-                lens: &self.lens,
-                world: &after.world,
-                sightings: &mut self.sightings,
-            };
+            let mut walk =
+                Walk { kind: FeatureKind::Rule, context: 0, world: &after.world, sightings: &mut self.sightings };
             let mut values = scopes.into_iter().map(|scope| walk.condition(&target.condition, &scope.at(after.now)));
             if values.any(|value| value == Some(target.sought)) && target.hits < MAX_HITS {
                 target.hits += 1;

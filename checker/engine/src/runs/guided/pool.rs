@@ -161,19 +161,6 @@ impl<'a> Pool<'a> {
         self.by_kind.iter_mut().for_each(|features| features.retain(|feature| !is_reached(feature)));
     }
 
-    pub(super) fn feature_counts(&self) -> [usize; FeatureKind::COUNT] {
-        self.by_kind.each_ref().map(Vec::len)
-    }
-
-    /// Stops choosing the features that were added since [`Self::feature_counts`] returned `counts`.
-    pub(super) fn keep_first_features(&mut self, counts: [usize; FeatureKind::COUNT]) {
-        self.by_kind.iter_mut().zip(counts).for_each(|(features, count)| features.truncate(count));
-    }
-
-    pub(super) fn paths(&self) -> impl Iterator<Item = &Rc<Path<'a>>> + Clone {
-        self.by_kind.iter().flatten().map(|feature| self.path_to(*feature))
-    }
-
     pub(super) fn paths_of(&self, kind: FeatureKind) -> impl Iterator<Item = &Rc<Path<'a>>> {
         self.by_kind[kind.index()].iter().map(|feature| self.path_to(*feature))
     }
@@ -195,7 +182,7 @@ impl<'a> Pool<'a> {
                 FeatureKind::Goal(_) | FeatureKind::Rule => is_open,
                 FeatureKind::Guard => is_open && seeks_decision,
                 FeatureKind::Cell => seeks_decision,
-                FeatureKind::Rows | FeatureKind::Number | FeatureKind::View => false,
+                FeatureKind::Rows | FeatureKind::Number => false,
             };
             if is_promising && !paths.iter().any(|path| Rc::ptr_eq(path, &kept.path)) {
                 paths.push(Rc::clone(&kept.path));

@@ -11,7 +11,7 @@ use crate::simulation::{RunStep, Simulation};
 use selvedge_spec::internal::values::nth;
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{EntityId, Field, System, Type, TypeKind};
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 
 /// The maximum number of values that are tried beyond the number of rows to find an unused key.
 const SPARE_KEYS: usize = 8;
@@ -26,6 +26,8 @@ pub(super) struct Stretch<'a> {
     echoes: Vec<Echo>,
     /// The number of calls of `steps_after` so far; `None` unless the stretch is [counting up](Self::counting_up).
     count: Option<Cell<i64>>,
+    /// The replacements of the created keys in the last round; `None` unless the stretch is [chained](Self::chained).
+    last_keys: Option<RefCell<Vec<Value>>>,
 }
 
 /// A numeric input that was equal to a field of the addressed row, or one more, such as a sequence number. Later rounds
@@ -76,7 +78,15 @@ impl CreatedKey<'_> {
 impl<'a> Stretch<'a> {
     /// A stretch that addresses the same rows each time. `start` is the simulation before its steps.
     pub(super) fn new(system: &'a System, start: &Simulation<'_>, steps: &[RunStep]) -> Self {
-        Self { system, steps: steps.to_vec(), started: start.now, created: Vec::new(), echoes: Vec::new(), count: None }
+        Self {
+            system,
+            steps: steps.to_vec(),
+            started: start.now,
+            created: Vec::new(),
+            echoes: Vec::new(),
+            count: None,
+            last_keys: None,
+        }
     }
 
     /// Replaces in each round the rows that the steps have created between two worlds.
@@ -101,6 +111,19 @@ impl<'a> Stretch<'a> {
             RunStep::Wait(_) => false,
         };
         if self.steps.iter().any(has_number) { Some(Self { count: Some(Cell::new(0)), ..self }) } else { None }
+    }
+
+    /// Lets each new row refer to that of the round before, as a reply does to the last reply. Returns `None` unless the
+    /// rows can refer to others of their entity.
+    pub(super) fn chained(self) -> Option<Self> {
+        let refers_to_own_kind = |key: &CreatedKey<'_>| {
+            self.system.entity(key.entity).fields.iter().any(|it| it.ty == Type::Ref(key.entity))
+        };
+        if !self.created.iter().any(refers_to_own_kind) {
+            return None;
+        }
+        let keys = self.created.iter().map(|key| key.value.clone()).collect();
+        Some(Self { last_keys: Some(RefCell::new(keys)), ..self })
     }
 
     /// Lets the inputs follow the fields that they were equal to.
@@ -147,7 +170,9 @@ impl<'a> Stretch<'a> {
 
     /// Returns the steps of one more round.
     pub(super) fn steps_after(&self, end: &Simulation<'_>) -> Vec<RunStep> {
-        let round = Repetition { stretch: self, fresh: self.fresh_values(&end.world), shift: end.now - self.started };
+        let fresh = self.fresh_values(&end.world);
+        let last = self.last_keys.as_ref().map(|keys| keys.replace(fresh.clone())).unwrap_or_default();
+        let round = Repetition { stretch: self, fresh, last, shift: end.now - self.started };
         let mut steps = self.steps.clone();
         if let Some(count) = &self.count {
             count.set(count.get() + 1);
@@ -195,6 +220,8 @@ struct Repetition<'r, 'a> {
     stretch: &'r Stretch<'a>,
     /// The replacement of each created key.
     fresh: Vec<Value>,
+    /// In a chain, that of the round before. It takes the place of any older key of its entity.
+    last: Vec<Value>,
     /// The milliseconds since the original steps.
     shift: i64,
 }
@@ -223,9 +250,15 @@ impl Repetition<'_, '_> {
             }
             _ => match created.iter().position(|key| key.is_meant(site, ty, value)) {
                 Some(index) => self.fresh[index].clone(),
-                None => value.clone(),
+                None => self.last_key_for(site).unwrap_or(value).clone(),
             },
         }
+    }
+
+    /// In a chain, returns the key of the round before that belongs at a site.
+    fn last_key_for(&self, site: ValueSite<'_>) -> Option<&Value> {
+        let belongs = |key: &CreatedKey<'_>| site.entity == Some(key.entity) && std::ptr::eq(site.field, key.part);
+        self.last.get(self.stretch.created.iter().position(belongs)?)
     }
 }
 

@@ -13,8 +13,8 @@ use super::GuidedSearch;
 use super::features::FeatureKind;
 use super::pool::{Gain, Path, PathBeginning};
 use crate::entity_reads::quantifier_depth;
-use crate::runs::FOUND_BY_RUN;
 use crate::runs::stored::stored_elements;
+use crate::runs::{FOUND_BY_RUN, MAX_EXECUTED_STEPS};
 use crate::simulation::{Run, RunStep, Simulation, TakenStep};
 use selvedge_spec::internal::{operands, searched_condition};
 use selvedge_spec::interpret::{World, due_at};
@@ -42,9 +42,6 @@ const STEPS_PER_SAMPLE: usize = 4;
 
 /// The maximum number of rows and messages of such a world. Testing a guess about pairs in a larger one costs too much.
 const MAX_SAMPLE_SIZE: usize = 40;
-
-/// Of a longer path to a new outcome, only the last step is executed. The interpreter has taken all others.
-const MAX_EXECUTED_STEPS: usize = 1_000;
 
 /// The result of a step that was possible.
 #[derive(Clone, Copy)]
@@ -211,7 +208,6 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         if let Some(row) = input.0[command.key_input].as_ref().and_then(|key| path.end.world.row(command.entity, key)) {
             self.observer.look_ahead(&path.end, command.entity, row);
             self.observer.observe_number_orders(command.entity, row);
-            self.observer.observe_view(command.entity, row);
         }
     }
 

@@ -7,7 +7,6 @@
 //! All of this only guesses, but moving a random draw changes the paths in reports.
 
 use super::GuidedSearch;
-use super::features::FeatureKind;
 use super::pool::{Gain, KeptPath, Path};
 use super::stretch::Stretch;
 use super::trial::StepGain;
@@ -16,11 +15,8 @@ use crate::runs::odds::Odds;
 use crate::runs::stored::{own_lists, own_numbers};
 use crate::simulation::{RunStep, Simulation};
 use selvedge_spec::internal::places::{ValueSort, number, sort_of};
-use selvedge_spec::internal::sort_by_key;
 use selvedge_spec::interpret::{Input, Value, World};
 use selvedge_spec::ir::{Command, CommandId};
-use std::cmp::Reverse;
-use std::rc::Rc;
 
 /// The choices for the number of random steps that extend a path.
 const EXTENSIONS: [usize; 6] = [1, 2, 3, 5, 8, 16];
@@ -30,9 +26,6 @@ const TRIES: usize = 4;
 
 /// The maximum length of a path that is taken again from its start. A longer one is only extended.
 const MAX_REPLAYED: usize = 200;
-
-/// The maximum number of steps of a path after which a row starts over.
-const MAX_FIRST_LIFE: usize = 32;
 
 /// The choices for the number of rounds that a stretch gets without bringing anything closer.
 const IDLE_ROUNDS: [usize; 8] = [1, 1, 1, 2, 2, 3, 5, 12];
@@ -208,42 +201,6 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             }
             _ => {}
         }
-    }
-
-    /// Gives a row a second life: appends the longest path to an outcome to each short path that has led back to the
-    /// initial state. A field that a reset forgets may show only thousands of steps later.
-    pub(super) fn start_over(&mut self, work: usize) {
-        let end = self.work + work;
-        let longest = self.pool.paths_of(FeatureKind::Cell).max_by_key(|path| path.length);
-        let Some(run) = longest.map(|path| self.pool.listed(path)) else { return };
-        if !self.needs_one_row || run.steps.len() <= MAX_FIRST_LIFE {
-            return;
-        }
-
-        for kept in self.paths_back_to_start() {
-            if !self.may_work_until(end) {
-                return;
-            }
-            let mut path = Path::clone(&kept);
-            for mut step in run.steps.iter().cloned() {
-                self.address_last_row(&mut step, &path);
-                self.take(&mut path, step);
-            }
-        }
-    }
-
-    /// Lists the short paths that leave a number behind in a row in its initial state, the longest first.
-    fn paths_back_to_start(&self) -> Vec<Rc<Path<'a>>> {
-        let system = self.runs.setting.system;
-        let mut paths: Vec<Rc<Path<'a>>> = Vec::new();
-        for path in self.pool.paths_of(FeatureKind::Number).filter(|path| path.length <= MAX_FIRST_LIFE) {
-            let is_back = path.end.world.all_rows().any(|(entity, row)| system.entity(entity).is_initial(row.state));
-            if is_back && !paths.iter().any(|known| Rc::ptr_eq(known, path)) {
-                paths.push(Rc::clone(path));
-            }
-        }
-        sort_by_key(&mut paths, |path| Reverse(path.length));
-        paths
     }
 
     /// Repeats the end of a path, or a part of it, for new rows or for the same.

@@ -128,7 +128,8 @@ impl<'a> RandomRuns<'_, 'a> {
 }
 
 impl HangSearch<'_, '_, '_> {
-    /// Tries ever more stems: known runs with other numbers, random variations, and last runs that use something up.
+    /// Tries ever more stems: known runs with other numbers, random variations, runs that use something up, and last those
+    /// of the swarm.
     fn run(&mut self, suspects: &[Run]) -> Option<Hang> {
         let mut stems = self.first_stems(suspects);
         if let Some(hang) = self.try_each_value(&stems) {
@@ -144,7 +145,8 @@ impl HangSearch<'_, '_, '_> {
 
         let further = self.effort.steps() / 4;
         let mut exhausted = self.exhausted_stems(&stems, self.work + further);
-        if exhausted.is_empty() { None } else { self.try_at_random(&mut exhausted, self.work + further) }
+        let hang = if exhausted.is_empty() { None } else { self.try_at_random(&mut exhausted, self.work + further) };
+        hang.or_else(|| self.try_dead_ends())
     }
 
     fn has_budget(&self, most: usize) -> bool {

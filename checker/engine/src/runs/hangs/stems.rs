@@ -5,9 +5,6 @@
 //! only guesses: `hang_after` repeats a *round* of commands after a stem, and tells whether that is a fair run (a
 //! *hang*). A walk *waits* while the goal is pending for its row. A step in which time passes is a *delay*.
 //!
-//! `HangSearch::run` calls `first_stems`, `try_each_value`, `stems_at_limits`, `try_at_random`, `exhausted_stems` and
-//! `try_at_random` again, in this order. The third and the last two calls need full effort.
-//!
 //! `self.work` is the budget spent so far. `take` tries a step, adds 1 to `work`, and returns true if the step changed
 //! anything. `walk` replays steps, and so is charged for each.
 
@@ -234,6 +231,15 @@ impl<'a> HangSearch<'_, '_, 'a> {
             }
         }
         exhausted
+    }
+
+    /// Tries the runs after which the swarm's fair rollouts got stuck, each with a fresh budget.
+    pub(super) fn try_dead_ends(&mut self) -> Option<Hang> {
+        self.runs.runs_to_dead_ends(self.rule).iter().find_map(|run| {
+            let stem = self.walk(&steps_of_last_row(self.rule.system, run));
+            self.work = 0;
+            if stem.waits { self.hang_after(&stem, Vec::new(), &BTreeSet::new()) } else { None }
+        })
     }
 
     fn with_one_number_changed(&mut self, mut steps: Vec<RunStep>) -> RowWalk<'a> {

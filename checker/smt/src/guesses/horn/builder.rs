@@ -7,6 +7,7 @@
 //! For a step, call `select` and then `answer`, and finish with `with_head` or `into_goal`.
 
 use super::{Formula, HornClause, Number, RowFacts, RowPart, RowTuple};
+use crate::encoding::element_exprs::limit_of_elements;
 use crate::guesses::terms::{ROW, column, compare, element, over, sought_element};
 use selvedge_spec::internal::entered_state;
 use selvedge_spec::internal::places::{number, sort_of};
@@ -231,6 +232,16 @@ impl<'t> ClauseBuilder<'t> {
                     }
                 }
                 Formula::All(parts)
+            }
+            Expr::Elements(elements)
+                if let is_all = elements.query == ListQuery::All
+                    && let Some((order, limit)) = limit_of_elements(elements, is_all)
+                    && let Some(sum) = self.variable(&elements.list, RowPart::Sum)
+                    && let Some(length) = self.variable(&elements.list, RowPart::Length) =>
+            {
+                let total = Number::Computed(Arithmetic::Mul, [Number::Constant(limit), length].into());
+                let are_within = self.unknown(condition).into_flag();
+                Formula::All(vec![are_within, Formula::Compare(order, [sum, total].into())]).has_value(is_all)
             }
             other => self.number(other).into_flag(),
         }

@@ -36,8 +36,7 @@ impl ElementLimit {
 }
 
 impl RowTuple<'_> {
-    /// Guesses limits from some rows. Runs need not reach a limit, so each guess is a constant of the declaration, a
-    /// number next to a constant, or the sum of two constants.
+    /// Guesses limits from some rows: their extreme elements, and the next constants of the declaration beyond these.
     pub fn element_limits(&self, rows: &[&Row], constants: &BTreeSet<i128>) -> Vec<ElementLimit> {
         let mut limits = Vec::new();
         for variable in &self.variables {
@@ -50,14 +49,11 @@ impl RowTuple<'_> {
             }
             let (Some(&least), Some(&greatest)) = (seen.first(), seen.last()) else { continue };
 
-            let below = constants.range(..=least).next_back().map(|it| if it + 1 == least { least } else { *it });
-            let above = constants.range(greatest..).next().map(|it| if it - 1 == greatest { greatest } else { *it });
-            // If a guard tests `size <= 100` before 30 is added, the size can reach 130. The roles of the constants are
-            // unknown here, so guess that the two largest below `greatest` are such a threshold and increment. Keep
-            // their sum if it covers all elements seen and is tighter than `above`.
-            let overshoot: i128 = constants.range(..greatest).rev().take(2).sum();
-            let overshoot = Some(overshoot).filter(|sum| *sum >= greatest && above.is_none_or(|above| *sum < above));
-            for (order, limit) in [(Comparison::Ge, below), (Comparison::Le, above), (Comparison::Le, overshoot)] {
+            let below = constants.range(..=least).next_back().copied();
+            let above = constants.range(greatest..).next().copied();
+            let lower = BTreeSet::from([below, Some(least)]).into_iter().map(|limit| (Comparison::Ge, limit));
+            let upper = BTreeSet::from([above, Some(greatest)]).into_iter().map(|limit| (Comparison::Le, limit));
+            for (order, limit) in lower.chain(upper) {
                 // Keep only limits in `1..=i32::MAX`; `of_sum` multiplies them by a length. These are guesses, so
                 // dropping one can lose a proof but cannot make a false one.
                 if let Some(Ok(limit @ 1..)) = limit.map(i32::try_from) {

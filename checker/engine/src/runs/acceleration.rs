@@ -15,7 +15,7 @@
 use crate::simulation::{RunStep, Simulation, is_isolated};
 use selvedge_spec::internal::operands;
 use selvedge_spec::interpret::{self, Input, Row, Scope, Value, World};
-use selvedge_spec::ir::{Arithmetic, Command, CommandId, EntityId, Expr, OutcomeId, Root, System, ValueExpr};
+use selvedge_spec::ir::{Arithmetic, Command, CommandId, EntityId, Expr, OutcomeId, System, ValueExpr};
 use std::cmp::Ordering;
 
 /// Something in a round that has to stay the same along the line.
@@ -85,45 +85,6 @@ impl<'a> AlikeRounds<'_, 'a> {
         end.world.put(self.entity, self.line.at(rounds).expect("it lies between two rows that were computed"));
         end
     }
-
-    /// Lists the numbers of rounds after which a comparison of stored numbers in some guard has another result.
-    pub(super) fn turning_points(&self, system: &System) -> Vec<u64> {
-        let mut points = Vec::new();
-        for (_, command) in system.commands_on(self.entity) {
-            for guard in command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref()) {
-                guard.visit(&mut |part| points.extend(self.turning_point(system, command, part)));
-            }
-        }
-        points
-    }
-
-    fn turning_point(&self, system: &System, command: &Command, comparison: &Expr) -> Option<u64> {
-        let Expr::Compare(_, left, right) = comparison else { return None };
-        // A comparison inside `all e in list: ...` has no value by itself.
-        let reads_element = comparison.contains(|it| matches!(it, Expr::Path(path) if path.root != Root::Row));
-        if reads_element || !reads_only_row(comparison) {
-            return None;
-        }
-
-        let input = Input(Vec::new());
-        let order_after = |rounds: u64| {
-            let row = self.line.at(rounds)?;
-            let scope = Scope::guard(system, &self.start.world, command, &input, Some(&row)).at(self.start.now);
-            Some(scope.exact(left).ok()?.cmp(&scope.exact(right).ok()?))
-        };
-        let first = order_after(0);
-        if first == order_after(self.count) {
-            return None;
-        }
-        Some(last_where(|rounds| rounds < self.count && order_after(rounds) == first) + 1)
-    }
-}
-
-/// Returns true if a part of a guard reads no input and no other row.
-pub(super) fn reads_only_row(part: &Expr) -> bool {
-    let mut reads_more = part.relates_rows();
-    part.visit_paths(&mut |path| reads_more |= !matches!(path.root, Root::Row | Root::Element(_)));
-    !reads_more
 }
 
 /// Repeats some steps as long as they take the same branches, for at most `most` rounds. Returns `None` if they do not
@@ -149,7 +110,7 @@ pub(super) fn accelerate<'r, 'a>(
 }
 
 /// Returns the greatest index at which a test holds, by exponential search. The test must hold from 0 up to there.
-fn last_where(holds: impl Fn(u64) -> bool) -> u64 {
+pub(super) fn last_where(holds: impl Fn(u64) -> bool) -> u64 {
     let mut inside = 0;
     let mut outside = 1;
     while outside < 1 << 62 && holds(outside) {

@@ -1,10 +1,11 @@
 //! The methods of a check, in their order. Each runs only for what the earlier ones have left open.
 //!
-//! The declared bounds come before all of these, because their paths are the shortest.
+//! The declared bounds come before all of these, because their paths are the shortest. The proofs for `migrate` and the
+//! refutation of mutants apply some of the methods, in the same order.
 
 /// A source of evidence that needs no declared bound.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum ProofMethod {
+pub(crate) enum ProofMethod {
     /// Searches of arrangements, which prove a rule if it has a cutoff. The whole plan puts off one that is unlikely to finish.
     Cutoffs,
     /// The searches that were put off.
@@ -14,8 +15,10 @@ pub(super) enum ProofMethod {
     KeptPaths,
     RandomRuns,
     GuidedSearch,
-    /// The same once more, without the rules that have been proved since.
-    LongerSearch,
+    /// Long runs of single rows under random policies.
+    Swarm,
+    /// The same with ten times the work, and without the rules that have been proved since.
+    LongerSwarm,
     /// A rank or a hang for each liveness rule about one row.
     Progress,
     /// Searches with one row and more, and with the values that the analysis derives from the constants.
@@ -38,7 +41,7 @@ pub(super) enum ProofMethod {
 
 impl ProofMethod {
     /// All methods, the cheapest first.
-    const ALL: [Self; 21] = [
+    const ALL: [Self; 22] = [
         Self::Cutoffs,
         // It precedes the runs, so that a limit which ends them leaves its proofs.
         Self::Induction,
@@ -54,11 +57,13 @@ impl ProofMethod {
         // The worlds of these paths refute the guesses that hold only because no run got there.
         Self::PathsToOutcomes,
         Self::PlainInference,
+        // The polyhedra need seconds to give up on a false rule.
+        Self::Swarm,
         Self::PolyhedralInference,
         Self::OneRow,
         // The wide inference needs far longer to give up on a false rule than these to break it.
         Self::PathsForRules,
-        Self::LongerSearch,
+        Self::LongerSwarm,
         Self::WideInference,
         // A rank may need what the inference has proved.
         Self::Progress,
@@ -69,15 +74,26 @@ impl ProofMethod {
     ];
 
     /// Lists the methods of the whole plan, or those for a caller who has chosen between a bound and the proofs.
-    pub(super) fn in_order(is_whole: bool) -> impl Iterator<Item = Self> {
-        Self::ALL.into_iter().filter(move |method| match method {
+    pub(crate) fn in_order(is_whole: bool, needs_one_row: bool) -> impl Iterator<Item = Self> {
+        let mut all = Self::ALL;
+        // The swarm leaves few false rules open, and one row has few guesses. So the wide inference goes first then.
+        if needs_one_row {
+            for method in &mut all {
+                *method = match *method {
+                    Self::PathsForRules => Self::WideInference,
+                    Self::WideInference => Self::PathsForRules,
+                    other => other,
+                };
+            }
+        }
+        all.into_iter().filter(move |method| match method {
             Self::LongCutoffs | Self::SmallBounds | Self::OneRow => is_whole,
             _ => true,
         })
     }
 
     /// Returns the name that the progress shows.
-    pub(super) fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Cutoffs => "arrangements",
             Self::LongCutoffs => "postponed arrangements",
@@ -85,7 +101,8 @@ impl ProofMethod {
             Self::KeptPaths => "kept paths",
             Self::RandomRuns | Self::SkippedSteps => "random runs",
             Self::GuidedSearch => "guided search",
-            Self::LongerSearch => "longer guided search",
+            Self::Swarm => "swarm",
+            Self::LongerSwarm => "longer swarm",
             Self::Progress => "ranks and hangs",
             Self::SmallBounds => "derived bound",
             Self::OneRow => "exhaustive derived bound",

@@ -1,0 +1,80 @@
+//! Seeks the rows from which the fair commands do not reach the goal of a liveness rule.
+//!
+//! A database flushes its tables before it closes, unless twelve files await a compaction. The archive has a closing row with
+//! twelve, since that is a boundary. A rollout of the fair commands gets stuck after it, and the
+//! [search for hangs](crate::runs::hangs) then judges that run.
+
+use super::archive::{ArchivedRow, MarginValues, RowOrigin};
+use super::margins::Margins;
+use super::program::RowProgram;
+use super::{RolloutPlan, Swarm};
+use crate::evidence::PathGoal;
+use crate::rules::row_liveness::RowLiveness;
+use crate::runs::RandomRuns;
+use crate::simulation::Run;
+use crate::support::fast_map::{Set, hash};
+use std::rc::Rc;
+
+/// The work of filling the archive. The fair rollouts get as much.
+const WORK: usize = 2_000_000;
+
+/// The maximum number of commands before a fair rollout.
+const MAX_STEM: usize = 10_000;
+
+/// The maximum number of steps of a fair rollout.
+const MAX_FAIR_STEPS: usize = 500;
+
+/// A rollout seems to go in circles after this many steps without new margins.
+const MAX_IDLE_STEPS: usize = 50;
+
+/// The maximum number of runs that are returned.
+const MAX_SUSPECTS: usize = 4;
+
+impl RandomRuns<'_, '_> {
+    /// Lists a few short runs after which a row seems to wait forever.
+    pub(in crate::runs) fn runs_to_dead_ends(&mut self, rule: RowLiveness<'_>) -> Vec<Run> {
+        if !self.setting.needs_one_row() {
+            return Vec::new();
+        }
+
+        // As a goal, the premise adds the boundaries of the rule to the margins.
+        let program = &RowProgram::new(self.setting.system, rule.entity, &[PathGoal::Premise(rule.index)]);
+        let margins = &Margins::of(program);
+        let mut swarm = Swarm::new(self, program, margins, WORK);
+        swarm.goals.clear();
+        swarm.may_leap = false;
+        swarm.max_length = swarm.max_length.min(MAX_STEM);
+        swarm.search_while(|_| true);
+
+        swarm.max_work += WORK;
+        swarm.archive.rows().into_iter().filter_map(|row| swarm.dead_end_after(row, rule)).take(MAX_SUSPECTS).collect()
+    }
+}
+
+impl Swarm<'_, '_, '_> {
+    fn dead_end_after(&mut self, start: Rc<ArchivedRow>, rule: RowLiveness<'_>) -> Option<Run> {
+        let no_rows = &self.runs.setting.first[0];
+        if !self.has_budget(0) || !start.timed.exists || !rule.waits(no_rows, &start.timed.row, false) {
+            return None;
+        }
+
+        let fair = rule.fair_commands().into_iter().chain(rule.timers()).collect();
+        let plan = RolloutPlan { start, policy: self.policies.fair_policy(&fair), seed: self.policies.random.u64(..) };
+        let mut rollout = plan.begin(self.program);
+        let mut seen = Set::default();
+        let mut last_news = rollout.length;
+        while rollout.length - last_news < MAX_IDLE_STEPS && rollout.advance(&plan.policy).is_some() {
+            self.work += std::mem::take(&mut rollout.work) + self.margins.count();
+            let timed = &rollout.after;
+            if seen.len() > MAX_FAIR_STEPS || !timed.exists || !rule.waits(no_rows, &timed.row, true) {
+                return None;
+            }
+            if seen.insert(hash((timed.row.state, MarginValues::of(self.margins, timed).values))) {
+                last_news = rollout.length;
+            }
+        }
+
+        self.plans.push(plan);
+        self.run_to(RowOrigin::Rollout(self.plans.len() - 1), last_news)
+    }
+}

@@ -1,0 +1,158 @@
+//! Translates expressions about one row in a known state to [terms](super::terms).
+//!
+//! Each function returns `None` for what has no term, such as `months(..)` or the key of the row. The swarm then does without
+//! that transition or goal.
+
+use super::terms::{
+    ElementTest, MAX_NESTING, RowComparison, RowCondition, RowNumber, StepParameter, ValueSource, as_number, computed,
+};
+use selvedge_spec::ir::{Comparison, Elements, Expr, ListQuery, Path, Root, Slot, StateId, Step, Time};
+
+#[derive(Clone, Copy)]
+pub(super) struct RowLowering {
+    /// The state of `before` in a rule over steps; `None` if there is no such row.
+    old_state: Option<StateId>,
+    /// The state of the row under any other name.
+    state: Option<StateId>,
+    /// The number of enclosing conditions on elements.
+    depth: usize,
+}
+
+impl RowLowering {
+    pub(super) fn new(old_state: Option<StateId>, state: Option<StateId>) -> Self {
+        Self { old_state, state, depth: 0 }
+    }
+
+    /// States that a condition has a value.
+    pub(super) fn condition(self, condition: &Expr, value: bool) -> Option<RowCondition> {
+        Some(match condition {
+            Expr::Not(inner) => self.condition(inner, !value)?,
+            Expr::All(parts) | Expr::Any(parts) => {
+                let parts = parts.iter().map(|part| self.condition(part, value)).collect::<Option<_>>()?;
+                joined(parts, matches!(condition, Expr::All(_)) == value)
+            }
+            Expr::Implies(premise, conclusion) => {
+                joined(vec![self.condition(premise, !value)?, self.condition(conclusion, value)?], !value)
+            }
+            Expr::In(root, states) => {
+                RowCondition::constant(self.state_of(root).is_some_and(|state| states.contains(&state)) == value)
+            }
+            Expr::Exists(root, exists) => RowCondition::constant((self.state_of(root).is_some() == *exists) == value),
+            Expr::Compare(order, left, right) => {
+                compared(if value { *order } else { order.negated() }, self.number(left)?, self.number(right)?)
+            }
+            Expr::Is(path, is_some) => has_value(RowNumber::Presence(source(path)?), *is_some == value),
+            Expr::Elements(elements) if (elements.query == ListQuery::All) == value => {
+                RowCondition::AllElements(self.test(elements, value)?.into())
+            }
+            Expr::Elements(elements) => RowCondition::SomeElement(self.test(elements, value)?.into()),
+            flag => has_value(self.number(flag)?, value),
+        })
+    }
+
+    pub(super) fn number(self, number: &Expr) -> Option<RowNumber> {
+        Some(match number {
+            Expr::Literal(literal) => RowNumber::Constant(as_number(&literal.into())),
+            Expr::Path(path) if path.steps == [Step::Slot(Slot::State)] => {
+                RowNumber::Constant(self.state_of(&path.root)?.0 as i128)
+            }
+            Expr::Path(path) => RowNumber::Value(source(path)?),
+            Expr::Arithmetic(operation, left, right) => match [self.number(left)?, self.number(right)?] {
+                [RowNumber::Constant(left), RowNumber::Constant(right)] => {
+                    RowNumber::Constant(computed(*operation, left, right))
+                }
+                operands => RowNumber::Computed(*operation, operands.into()),
+            },
+            Expr::Convert(_, inner) | Expr::Time(Time::Millis(inner)) => self.number(inner)?,
+            Expr::Time(Time::Now) => RowNumber::Now,
+            Expr::Elements(elements) => self.aggregate(elements)?,
+            _ => return None,
+        })
+    }
+
+    fn aggregate(self, elements: &Elements) -> Option<RowNumber> {
+        let term = match &elements.query {
+            ListQuery::Count if elements.condition == Expr::All(Vec::new()) => {
+                return source(&elements.list).map(RowNumber::Length);
+            }
+            ListQuery::Count => RowNumber::Constant(1),
+            ListQuery::Sum(summand) => RowNumber::Value(source(summand)?),
+            ListQuery::All | ListQuery::Some | ListQuery::First => return None,
+        };
+        Some(RowNumber::Sum((self.test(elements, true)?, term).into()))
+    }
+
+    fn test(self, elements: &Elements, value: bool) -> Option<ElementTest> {
+        if self.depth == MAX_NESTING {
+            return None;
+        }
+        Some(ElementTest {
+            list: source(&elements.list)?,
+            is_about_first: elements.query == ListQuery::First,
+            depth: self.depth,
+            condition: Self { depth: self.depth + 1, ..self }.condition(&elements.condition, value)?,
+        })
+    }
+
+    fn state_of(self, root: &Root) -> Option<StateId> {
+        if *root == Root::Before { self.old_state } else { self.state }
+    }
+}
+
+fn source(path: &Path) -> Option<ValueSource> {
+    let (first, rest) = path.steps.split_first()?;
+    let mut source = match (&path.root, first) {
+        (Root::Row | Root::After | Root::Bound(0), Step::Slot(Slot::Field(field))) => ValueSource::Field(field.0),
+        (Root::Before, Step::Slot(Slot::Field(field))) => ValueSource::OldField(field.0),
+        (Root::Input, Step::Input(input)) => ValueSource::Input(*input),
+        (Root::Element(depth), Step::Element) => ValueSource::Element(*depth),
+        _ => return None,
+    };
+    for step in rest {
+        let Step::Field(field) = step else { return None };
+        source = ValueSource::Part(source.into(), *field);
+    }
+    Some(source)
+}
+
+/// Joins conditions with `&&` if `needs_all`, and else with `||`. Those without a parameter come first: if one of them
+/// decides, no input has to be sought.
+pub(super) fn joined(parts: Vec<RowCondition>, needs_all: bool) -> RowCondition {
+    let mut flat = Vec::new();
+    for part in parts {
+        match (part, needs_all) {
+            (RowCondition::All(inner), true) | (RowCondition::Any(inner), false) => flat.extend(inner),
+            (part, _) if part == RowCondition::constant(!needs_all) => return part,
+            (part, _) => flat.push(part),
+        }
+    }
+
+    let (chosen, mut parts): (Vec<_>, Vec<_>) = flat.into_iter().partition(RowCondition::has_parameter);
+    parts.extend(chosen);
+    match (parts.len(), needs_all) {
+        (1, _) => parts.remove(0),
+        (_, true) => RowCondition::All(parts),
+        (_, false) => RowCondition::Any(parts),
+    }
+}
+
+fn has_value(flag: RowNumber, value: bool) -> RowCondition {
+    compared(if value { Comparison::Gt } else { Comparison::Eq }, flag, RowNumber::Constant(0))
+}
+
+fn compared(order: Comparison, left: RowNumber, right: RowNumber) -> RowCondition {
+    if let (RowNumber::Constant(left), RowNumber::Constant(right)) = (&left, &right) {
+        return RowCondition::constant(order.holds(left.cmp(right)));
+    }
+
+    let mut parameters = Vec::new();
+    for part in left.parts().into_iter().chain(right.parts()) {
+        match part {
+            RowNumber::Value(ValueSource::Input(input)) => parameters.push(StepParameter::Input(*input)),
+            RowNumber::Now => parameters.push(StepParameter::Now),
+            _ => {}
+        }
+    }
+    parameters.dedup();
+    RowCondition::Compare(RowComparison { order, left, right, parameters })
+}

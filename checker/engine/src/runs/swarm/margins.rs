@@ -1,0 +1,104 @@
+//! The distances of a row from the boundaries at which a program behaves differently.
+//!
+//! A *margin* is a number that is 0 at such a boundary. The guard `self.used + input.size <= 100` has the margin `used - 100`,
+//! since inputs count as 0. The assignment `next = (self.next + 1) % 256` has `next + 1 - 256`.
+
+use super::program::{RowProgram, RowTransition, TimedRow};
+use super::terms::{RowCondition, RowNumber, RowScope};
+use selvedge_spec::internal::{add_fields, operands};
+use selvedge_spec::ir::{Arithmetic, FieldId, Root};
+use std::collections::BTreeSet;
+
+pub(super) struct Margins {
+    /// The two numbers whose difference each margin is.
+    sides: Vec<[RowNumber; 2]>,
+    /// The margins below this index occur in the goals.
+    pub(super) of_goals: usize,
+    /// The margins that each transition may change.
+    pub(super) changed_by: Vec<Vec<usize>>,
+}
+
+impl Margins {
+    pub(super) fn of(program: &RowProgram<'_>) -> Self {
+        let mut margins = Self { sides: Vec::new(), of_goals: 0, changed_by: Vec::new() };
+        for transition in &program.transitions {
+            for (goal, condition) in &transition.goals {
+                margins.add_condition(if transition.covers(*goal) { &transition.guard } else { condition });
+            }
+        }
+        margins.of_goals = margins.count();
+        program.transitions.iter().for_each(|transition| margins.add_condition(&transition.guard));
+
+        // A counter on which no condition depends may wrap around unnoticed.
+        let relevant =
+            with_sources(margins.sides.iter().flatten().flat_map(RowNumber::fields).map(FieldId).collect(), program);
+        for transition in &program.transitions {
+            for (set, number) in transition.outcome.sets.iter().zip(&transition.numbers) {
+                if let (true, Some(number)) = (relevant.contains(&set.field), number) {
+                    margins.add_branches(number);
+                }
+            }
+        }
+        margins.changed_by = program.transitions.iter().map(|transition| margins.read_from(transition)).collect();
+        margins
+    }
+
+    pub(super) fn count(&self) -> usize {
+        self.sides.len()
+    }
+
+    pub(super) fn value(&self, margin: usize, timed: &TimedRow) -> i64 {
+        let scope = RowScope::new(&timed.row.fields, &[], timed.now);
+        let [left, right] = &self.sides[margin];
+        let difference = scope.number(left).wrapping_sub(scope.number(right));
+        difference.try_into().unwrap_or(if difference < 0 { -i64::MAX } else { i64::MAX })
+    }
+
+    fn add_condition(&mut self, condition: &RowCondition) {
+        for comparison in condition.comparisons() {
+            self.add([comparison.left.clone(), comparison.right.clone()]);
+            self.add_branches(&comparison.left);
+            self.add_branches(&comparison.right);
+        }
+    }
+
+    /// Adds the boundaries at which a number saturates or wraps around.
+    fn add_branches(&mut self, number: &RowNumber) {
+        for part in number.parts() {
+            if let RowNumber::Computed(Arithmetic::Min | Arithmetic::Max | Arithmetic::Rem, operands) = part {
+                self.add((**operands).clone());
+            }
+        }
+    }
+
+    fn add(&mut self, sides: [RowNumber; 2]) {
+        if sides.iter().any(|side| !side.fields().is_empty()) && !self.sides.contains(&sides) {
+            self.sides.push(sides);
+        }
+    }
+
+    /// Lists the margins that read a field which a transition writes.
+    fn read_from(&self, transition: &RowTransition<'_>) -> Vec<usize> {
+        let written: BTreeSet<_> = transition.written_fields().collect();
+        let is_changed = |margin: &usize| {
+            transition.to.is_none()
+                || self.sides[*margin].iter().flat_map(RowNumber::fields).any(|it| written.contains(&it))
+        };
+        (0..self.count()).filter(is_changed).collect()
+    }
+}
+
+/// Adds the fields from which some fields are computed, transitively.
+fn with_sources(mut fields: BTreeSet<FieldId>, program: &RowProgram<'_>) -> BTreeSet<FieldId> {
+    loop {
+        let count = fields.len();
+        for set in program.transitions.iter().flat_map(|transition| &transition.outcome.sets) {
+            if fields.contains(&set.field) {
+                operands(&set.value).iter().for_each(|operand| add_fields(operand, &Root::Row, &mut fields));
+            }
+        }
+        if fields.len() == count {
+            return fields;
+        }
+    }
+}

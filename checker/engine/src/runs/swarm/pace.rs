@@ -1,0 +1,78 @@
+//! Decides which rollouts go on.
+//!
+//! A rollout is judged after each *leg*, and its legs grow. Say that a leg of 32 steps has brought a [margin](super::margins) from
+//! 65,000 to 64,984. At that pace, the boundary is 130,000 steps away. The rollout goes on if the search can afford these, and
+//! if earlier rollouts towards the same boundary have not used up its share of the work.
+
+/// The rollouts towards one boundary get one in this many parts of the work.
+const SHARE: usize = 10;
+
+/// The same for a boundary of a goal, or one that no rollout has reached.
+const LARGER_SHARE: usize = 4;
+
+/// The same once long rollouts have had most of the work.
+const LEAST_SHARE: usize = 100;
+
+/// The least distance of one rollout from each boundary.
+pub(super) struct RolloutPace {
+    before_leg: Vec<u64>,
+    least: Vec<u64>,
+}
+
+impl RolloutPace {
+    pub(super) fn new(values: &[i64]) -> Self {
+        let least: Vec<_> = values.iter().map(|value| value.unsigned_abs()).collect();
+        Self { before_leg: least.clone(), least }
+    }
+
+    pub(super) fn observe(&mut self, changed: &[usize], values: &[i64]) {
+        for margin in changed.iter().copied() {
+            self.least[margin] = self.least[margin].min(values[margin].unsigned_abs());
+        }
+    }
+
+    /// Lists the margins that would be 0 within `max_steps` at the pace of the current leg, which has had some steps.
+    pub(super) fn approached(&self, steps: usize, max_steps: u64) -> impl Iterator<Item = usize> {
+        (0..self.least.len()).filter(move |margin| {
+            let left = u128::from(self.least[*margin]);
+            let gain = u128::from(self.before_leg[*margin]) - left;
+            gain > 0 && left * steps as u128 <= gain * u128::from(max_steps)
+        })
+    }
+
+    pub(super) fn begin_leg(&mut self) {
+        self.before_leg.clone_from(&self.least);
+    }
+}
+
+/// The work that finished rollouts have spent on the way to each boundary.
+pub(super) struct BoundaryAccounts {
+    spent: Vec<usize>,
+    /// The work of all rollouts that went on for the sake of some boundary.
+    total: usize,
+    is_reached: Vec<bool>,
+    margins_of_goals: usize,
+}
+
+impl BoundaryAccounts {
+    pub(super) fn new(margin_count: usize, margins_of_goals: usize) -> Self {
+        Self { spent: vec![0; margin_count], total: 0, is_reached: vec![false; margin_count], margins_of_goals }
+    }
+
+    /// Returns true if a margin has had less than its share of some work.
+    pub(super) fn has_credit(&self, margin: usize, work: usize) -> bool {
+        let share = if margin < self.margins_of_goals || !self.is_reached[margin] { LARGER_SHARE } else { SHARE };
+        // Short rollouts keep a third of the work, except against a boundary that has had next to nothing.
+        let share = if self.total > work - work / 3 { LEAST_SHARE } else { share };
+        self.spent[margin] <= work / share
+    }
+
+    /// Charges a rollout to the margins for whose sake it took its last leg.
+    pub(super) fn charge(&mut self, margins: &[usize], work: usize, pace: &RolloutPace) {
+        self.total += if margins.is_empty() { 0 } else { work };
+        for margin in margins.iter().copied() {
+            self.spent[margin] += work;
+            self.is_reached[margin] |= pace.least[margin] == 0;
+        }
+    }
+}

@@ -1,0 +1,42 @@
+//! The goals of searches that concern a rule, as conditions that a step can be tested for.
+
+use crate::evidence::PathGoal;
+use crate::rules::premise;
+use crate::rules::row_liveness::RowLiveness;
+use selvedge_spec::ir::{Expr, RuleBody, RuleKind, StepBody, System};
+
+/// The maximum number of paths that are executed for one target. If it is still open then, they were false alarms.
+pub(super) const MAX_HITS: usize = 3;
+
+/// A condition that some path should give a value: that of an open rule, or a premise.
+pub(super) struct RuleTarget<'a> {
+    pub(super) goal: PathGoal,
+    pub(super) condition: Expr,
+    pub(super) sought: bool,
+    /// The steps that the rule is about; `None` if it is about worlds.
+    pub(super) steps: Option<&'a StepBody>,
+    /// The number of steps that have seemed to give the condition its `sought` value.
+    pub(super) hits: usize,
+}
+
+impl<'a> RuleTarget<'a> {
+    pub(super) fn new(system: &'a System, goal: PathGoal) -> Option<Self> {
+        let (PathGoal::Decision(index) | PathGoal::Premise(index)) = goal else { return None };
+        if let Some(rule) = RowLiveness::of(system, index) {
+            return Some(Self { goal, condition: rule.premise_of_some_row(), sought: true, steps: None, hits: 0 });
+        }
+        let rule = &system.rules[index];
+        let (condition, steps) = match &rule.body {
+            RuleBody::World(condition) => (condition, None),
+            RuleBody::Step(body) if !body.reads_basis() => (&body.condition, Some(body)),
+            _ => return None,
+        };
+
+        let is_claimed = rule.kind == RuleKind::Always;
+        Some(if goal == PathGoal::Premise(index) {
+            Self { goal, condition: premise(condition, is_claimed), sought: true, steps, hits: 0 }
+        } else {
+            Self { goal, condition: condition.clone(), sought: !is_claimed, steps, hits: 0 }
+        })
+    }
+}
