@@ -200,6 +200,7 @@ pub(super) const TERMS: &[(&[&str], &str)] = &[
         &["guided search"],
         "A search that prefers the steps which bring it nearer to a violation or an example. It finds long paths.",
     ),
+    (&["swarm"], "Many long runs of one machine, each of which keeps to random priorities among the transitions."),
     (&["solver", "z3"], "The program Z3, which the checker starts for proofs by induction."),
     (&["method"], "The way in which the search covered the worlds, with the assumption that this needs."),
     (&["assumed"], "What the verdict takes for granted, such as delays, derived values and your program's duties."),
