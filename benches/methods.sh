@@ -10,7 +10,7 @@ cd "$(dirname "$0")/.."
 command -v z3 >/dev/null || { echo "error: \`z3\` is not installed (Debian: z3)" >&2; exit 2; }
 
 methods=(
-    'arrangements' 'postponed arrangements' 'random runs' 'guided search' 'swarm' 'longer swarm' 'derived bound'
+    'arrangements' 'postponed arrangements' 'random runs' 'guided search' 'swarm' 'longer guided search' 'derived bound'
     'exhaustive derived bound' 'ranks and hangs' 'search within a bound' 'paths from Z3'
     'induction' 'narrow inference' 'plain inference' 'polyhedral inference' 'wide inference'
 )

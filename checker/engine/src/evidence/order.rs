@@ -17,8 +17,9 @@ pub(crate) enum ProofMethod {
     GuidedSearch,
     /// Long runs of single rows under random policies.
     Swarm,
-    /// The same with ten times the work, and without the rules that have been proved since.
-    LongerSwarm,
+    /// The swarm with ten times the work. If rows are related, it is another guided search, which goes on from the solver's
+    /// paths. Its worlds refute guesses on which the wide inference would waste its budget.
+    LongerSearch,
     /// A rank or a hang for each liveness rule about one row.
     Progress,
     /// Searches with one row and more, and with the values that the analysis derives from the constants.
@@ -63,7 +64,7 @@ impl ProofMethod {
         Self::OneRow,
         // The wide inference needs far longer to give up on a false rule than these to break it.
         Self::PathsForRules,
-        Self::LongerSwarm,
+        Self::LongerSearch,
         Self::WideInference,
         // A rank may need what the inference has proved.
         Self::Progress,
@@ -102,7 +103,7 @@ impl ProofMethod {
             Self::RandomRuns | Self::SkippedSteps => "random runs",
             Self::GuidedSearch => "guided search",
             Self::Swarm => "swarm",
-            Self::LongerSwarm => "longer swarm",
+            Self::LongerSearch => "longer guided search",
             Self::Progress => "ranks and hangs",
             Self::SmallBounds => "derived bound",
             Self::OneRow => "exhaustive derived bound",

@@ -55,8 +55,8 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::Cutoffs => evidence.has_searches,
             ProofMethod::LongCutoffs => !self.postponed.is_empty() && evidence.stop().is_none(),
             ProofMethod::KeptPaths => !evidence.kept.paths.is_empty(),
-            ProofMethod::GuidedSearch => lacks_path,
-            ProofMethod::Swarm | ProofMethod::LongerSwarm => lacks_path && evidence.setting.needs_one_row(),
+            ProofMethod::GuidedSearch | ProofMethod::LongerSearch => lacks_path,
+            ProofMethod::Swarm => lacks_path && evidence.setting.needs_one_row(),
             ProofMethod::RandomRuns => lacks_path || evidence.reason_for_runs.is_some(),
             ProofMethod::Progress => !evidence.open_row_liveness().is_empty(),
             ProofMethod::SmallBounds => lacks_path || evidence.has_open_liveness(),
@@ -82,9 +82,11 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::Cutoffs => self.search_arrangements(is_whole),
             ProofMethod::LongCutoffs => self.cutoffs().search_postponed(),
             ProofMethod::KeptPaths => self.runs().follow_kept_paths(),
-            ProofMethod::GuidedSearch => self.runs().search_guided(),
             ProofMethod::Swarm => self.runs().search_by_swarm(SwarmEffort::Usual),
-            ProofMethod::LongerSwarm => self.runs().search_by_swarm(SwarmEffort::Last),
+            ProofMethod::LongerSearch if self.evidence.setting.needs_one_row() => {
+                self.runs().search_by_swarm(SwarmEffort::Last);
+            }
+            ProofMethod::GuidedSearch | ProofMethod::LongerSearch => self.runs().search_guided(),
             ProofMethod::RandomRuns => self.runs().run_randomly(),
             ProofMethod::SkippedSteps => self.runs().try_skipped_steps(),
             ProofMethod::Progress => self.decide_liveness(),
