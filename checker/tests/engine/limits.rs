@@ -3,7 +3,8 @@
 use super::cli::{run, selvedge};
 use crate::commands::support::SELVEDGE;
 use crate::unbounded::support::expanded;
-use selvedge_tests::{Ran, Scratch};
+use selvedge_tests::OptionalProgram::Z3;
+use selvedge_tests::{Ran, Scratch, need};
 use serde_json::Value;
 use std::io::{BufRead, BufReader};
 use std::os::unix::fs::PermissionsExt;
@@ -78,15 +79,41 @@ fn a_rule_that_takes_for_ever_in_one_world_ends_with_the_time_limit() {
     assert_eq!(std::fs::read_to_string(junit).expect("it is written").matches("<testsuite ").count(), 2);
 }
 
+/// Checks a rule that needs a solver, with a script in its place. Returns the report.
+fn with_scripted_solver(script: &str, fields: usize, options: &[&str]) -> Value {
+    let scratch = Scratch::new("scripted-solver");
+    let solver = scratch.file("solver", format!("#!/bin/sh\n{script}\n"));
+    std::fs::set_permissions(&solver, std::fs::Permissions::from_mode(0o755)).expect("it can run");
+
+    let names: Vec<_> = (0..fields).map(|index| format!("a_field_with_a_long_name_{index}")).collect();
+    let declared: String = names.iter().map(|name| format!("{name}: Int; ")).collect();
+    let sets: String = names.iter().map(|name| format!("{name} = 1, ")).collect();
+    let short =
+        format!("fields {declared}\nmake() => set {{ {sets} }}\nalways r: count(x in E) - count(y in E) != 50;");
+    let file = scratch.file("sum.life", expanded(&short));
+    system(&run(&[&["check", &file, "--solver", &solver, "--format", "json"], options].concat()).out)
+}
+
+/// The answer to the first question, by which the checker recognises Z3.
+const GREETING: &str = "echo sat; echo 'end of answer'";
+
 #[test]
 fn a_solver_that_never_answers_ends_with_the_time_limit() {
-    let scratch = Scratch::new("silent-solver");
-    let solver = scratch.file("solver", "#!/bin/sh\necho sat; echo 'end of answer'; while read -r line; do :; done\n");
-    std::fs::set_permissions(&solver, std::fs::Permissions::from_mode(0o755)).expect("it can run");
-    let file =
-        scratch.file("sum.life", expanded("fields a: Int;\nmake() => set { a = 1 }\nalways r: count(x in E) != 50;"));
-    let system = system(&run(&["check", &file, "--solver", &solver, "--timeout", "2", "--format", "json"]).out);
-    assert_eq!(system["notes"][0], "Induction proved nothing: the time limit was reached.", "{system}");
+    // The second reads nothing, and its question does not fit into a pipe.
+    for (silence, fields) in [("while read -r line; do :; done", 1), ("exec sleep 600", 300)] {
+        let system = with_scripted_solver(&format!("{GREETING}; {silence}"), fields, &["--timeout", "2"]);
+        assert_eq!(system["notes"][0], "Induction proved nothing: the time limit was reached.", "{system}");
+    }
+}
+
+#[test]
+#[ignore = "slow: waits for the time limit of a question"]
+fn a_new_solver_goes_on_after_a_question_that_takes_too_long() {
+    need!(Z3);
+    let first = format!("if mkdir \"$0.ran\" 2>/dev/null; then {GREETING}; exec sleep 600; fi");
+    let system = with_scripted_solver(&format!("{first}; exec '{}' \"$@\"", Z3.path().display()), 1, &[]);
+    assert_eq!(system["verdict"], "holds", "{system}");
+    assert_eq!(system["notes"][0], "Z3 reached its time limit of 30 seconds for one question.", "{system}");
 }
 
 #[test]

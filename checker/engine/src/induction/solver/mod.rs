@@ -1,5 +1,7 @@
 //! Questions to Z3, with their tactics and budgets.
 
+#[cfg(not(target_family = "wasm"))]
+mod clock;
 #[cfg(target_family = "wasm")]
 pub(crate) mod hosted;
 #[cfg(not(target_family = "wasm"))]
@@ -12,6 +14,7 @@ use hosted::HostedSolver as Connection;
 #[cfg(not(target_family = "wasm"))]
 use process::SolverProcess as Connection;
 use selvedge_smt::encoding::{LOGIC, expectation};
+use std::time::Duration;
 
 /// The work that Z3 may spend on a question, in its own units. Unlike a time, it gives the same answer on every machine.
 const MAX_WORK: u32 = 1_000_000;
@@ -19,8 +22,11 @@ const MAX_WORK: u32 = 1_000_000;
 /// The work for a question that uses only triggers.
 const TRIGGER_WORK: u32 = 400_000;
 
-/// The milliseconds after which Z3 gives up on work that it does not count.
-const MAX_MILLISECONDS: u32 = 30_000;
+/// The time after which a question is given up, because Z3 does not count all its work. The connection measures it.
+const MAX_TIME: Duration = Duration::from_secs(30);
+
+/// The answer of a connection to a question that has reached that time. Z3 may have forgotten all earlier commands.
+const TIMEOUT: &str = "timeout";
 
 /// The mebibytes that Z3 gets even under a smaller memory limit. It needs most of them to start.
 const MIN_MEBIBYTES: u64 = 128;
@@ -87,7 +93,7 @@ pub(super) struct SmtSolver<'a> {
     started: Instant,
     /// True if the solver is set up for triggers, and has no assertions.
     is_prepared: bool,
-    /// Set by `ask` once any question has reached the time limit, and never cleared.
+    /// Set once any question has reached the time limit, and never cleared.
     has_timed_out: bool,
 }
 
@@ -107,12 +113,7 @@ impl<'a> SmtSolver<'a> {
     /// Returns the commands that clear the solver, and limit its work for each question. For Z3, 0 means no limit.
     pub(super) fn reset(&self, work: u32) -> String {
         let mebibytes = (self.options.limits.max_bytes() >> 20).clamp(MIN_MEBIBYTES, u32::MAX.into());
-        // Z3 measures the time on a thread, which it cannot start in a browser. There the page does it.
-        let timeout = if cfg!(target_family = "wasm") { u32::MAX } else { MAX_MILLISECONDS };
-        format!(
-            "(reset)\n(set-option :rlimit {work})\n(set-option :timeout {timeout})\n\
-             (set-option :memory_max_size {mebibytes})\n"
-        )
+        format!("(reset)\n(set-option :rlimit {work})\n(set-option :memory_max_size {mebibytes})\n")
     }
 
     /// Returns true if the solver shows that a script cannot be satisfied.
@@ -144,20 +145,11 @@ impl<'a> SmtSolver<'a> {
 
     /// Sends commands that end with a question, and returns its answer.
     pub(super) fn ask(&mut self, commands: &str) -> Result<SolverAnswer, String> {
-        let asked = Instant::now();
         // Z3 skips a command that it cannot read, so any further line makes the answer worthless.
         match self.send(commands)?.join(" ").as_str() {
             "sat" => Ok(SolverAnswer::Sat),
             "unsat" => Ok(SolverAnswer::Unsat),
-            "unknown" => {
-                self.has_timed_out |= asked.elapsed().as_millis() >= MAX_MILLISECONDS.into();
-                Ok(SolverAnswer::Unknown)
-            }
-            // A host that keeps the time for Z3 answers in its place.
-            "timeout" => {
-                self.has_timed_out = true;
-                Ok(SolverAnswer::Unknown)
-            }
+            "unknown" | TIMEOUT => Ok(SolverAnswer::Unknown),
             other => Err(format!("the solver answered `{other}`")),
         }
     }
@@ -176,7 +168,7 @@ impl<'a> SmtSolver<'a> {
 
     /// Fails if Z3 has given up on a question because of the time. A faster machine might have got an answer.
     pub(super) fn check_time(&self) -> Result<(), String> {
-        let seconds = MAX_MILLISECONDS / 1000;
+        let seconds = MAX_TIME.as_secs();
         if self.has_timed_out {
             Err(format!("Z3 reached its time limit of {seconds} seconds for one question"))
         } else {
@@ -203,6 +195,7 @@ impl<'a> SmtSolver<'a> {
     /// Sends commands that have no answer.
     pub(super) fn execute(&mut self, commands: &str) -> Result<(), String> {
         match self.send(commands)?.first() {
+            Some(answer) if answer == TIMEOUT => self.check_time(),
             Some(answer) => Err(format!("the solver answered `{answer}`")),
             None => Ok(()),
         }
@@ -210,7 +203,12 @@ impl<'a> SmtSolver<'a> {
 
     /// Sends commands, and returns the lines that the solver prints for them.
     pub(super) fn send(&mut self, commands: &str) -> Result<Vec<String>, String> {
-        self.connection.send(commands, &|| check_limits(self.options, self.started))
+        let answer = self.connection.send(commands, &|| check_limits(self.options, self.started))?;
+        if answer == [TIMEOUT] {
+            self.has_timed_out = true;
+            self.is_prepared = false;
+        }
+        Ok(answer)
     }
 }
 

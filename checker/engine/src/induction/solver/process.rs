@@ -1,12 +1,14 @@
 //! Z3 as a child process. It obeys the limits of the check, also in the middle of a question.
 
-use super::{CANNOT_RUN, CheckLimits};
+use super::clock::QuestionClock;
+use super::{CANNOT_RUN, CheckLimits, MAX_TIME, TIMEOUT};
 use crate::options::Options;
 use crate::support::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use crate::support::sync::thread;
-use std::io::{BufRead, BufReader, Write};
-use std::path::PathBuf;
+use std::io::{self, BufRead, BufReader, Write};
+use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, Command, Stdio};
+use std::sync::Arc;
 use std::time::Duration;
 
 /// The time between two looks at the limits while Z3 works.
@@ -15,9 +17,13 @@ const PAUSE: Duration = Duration::from_millis(50);
 /// The line that follows each answer.
 const END: &str = "end of answer";
 
+/// An empty pipe takes this many bytes without waiting for its reader, on every system.
+const PIPE_BYTES: usize = 4096;
+
 pub(super) struct SolverProcess {
+    program: PathBuf,
     child: Child,
-    input: ChildStdin,
+    input: Arc<ChildStdin>,
     /// The lines of its output. A thread reads them, because reading a pipe has no time limit.
     output: Receiver<String>,
 }
@@ -25,36 +31,37 @@ pub(super) struct SolverProcess {
 impl SolverProcess {
     pub(super) fn start(options: &Options, check_limits: CheckLimits<'_>) -> Result<Self, String> {
         let program = &options.unbounded.solver.clone().or_else(z3_beside_program).unwrap_or_else(|| "z3".into());
-        let fail = |error: String| {
-            format!(
-                "{CANNOT_RUN} `{}`: {error}. Install Z3 (`apt install z3`, `brew install z3`), or name the program with `--solver`",
-                program.display()
-            )
-        };
+        let mut process = Self::spawn(program)?;
+        if process.send("(check-sat)", check_limits).is_ok_and(|answer| answer == ["sat"]) {
+            Ok(process)
+        } else {
+            check_limits()?;
+            Err(cannot_run(program, "it does not answer like Z3"))
+        }
+    }
+
+    fn spawn(program: &Path) -> Result<Self, String> {
         let spawned =
             Command::new(program).arg("-in").stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
-        let mut child = spawned.map_err(|error| fail(error.to_string()))?;
+        let mut child = spawned.map_err(|error| cannot_run(program, &error.to_string()))?;
         let (input, output) = child.stdin.take().zip(child.stdout.take()).expect("both are pipes");
         let (sender, lines) = channel();
         // The thread ends with the output, which `drop` closes.
         thread::spawn(move || {
             BufReader::new(output).lines().map_while(Result::ok).try_for_each(|line| sender.send(line))
         });
-
-        let mut process = Self { child, input, output: lines };
-        if process.send("(check-sat)", check_limits).is_ok_and(|answer| answer == ["sat"]) {
-            Ok(process)
-        } else {
-            check_limits()?;
-            Err(fail("it does not answer like Z3".to_owned()))
-        }
+        Ok(Self { program: program.to_owned(), child, input: Arc::new(input), output: lines })
     }
 
+    /// Returns the answer to some commands. If they take too long, that is [`TIMEOUT`], and a new process with no
+    /// declarations takes the place of this one.
     pub(super) fn send(&mut self, commands: &str, check_limits: CheckLimits<'_>) -> Result<Vec<String>, String> {
         check_limits()?;
-        let written = self.input.write_all(format!("{commands}\n(echo \"{END}\")\n").as_bytes());
-        written.map_err(|error| format!("the solver ended: {error}"))?;
+        self.write(format!("{commands}\n(echo \"{END}\")\n")).map_err(|error| format!("the solver ended: {error}"))?;
+
         let mut answer = Vec::new();
+        // Most answers come within the first pause, and so need no clock.
+        let mut clock = None;
         loop {
             let line = self.output.recv_timeout(PAUSE);
             // Ctrl-C in a terminal reaches Z3 too, which then gives up or ends. That must not count as its answer.
@@ -62,10 +69,27 @@ impl SolverProcess {
             match line {
                 Ok(line) if line.contains(END) => return Ok(answer),
                 Ok(line) => answer.push(line),
-                Err(RecvTimeoutError::Timeout) => {}
                 Err(RecvTimeoutError::Disconnected) => return Err("the solver ended without an answer".to_owned()),
+                Err(RecvTimeoutError::Timeout) => {
+                    if clock.get_or_insert_with(|| QuestionClock::start(self.child.id())).elapsed() >= MAX_TIME {
+                        *self = Self::spawn(&self.program)?;
+                        return Ok(vec![TIMEOUT.to_owned()]);
+                    }
+                }
             }
         }
+    }
+
+    /// Writes a text without waiting for Z3, which reads no further while it works on a command.
+    fn write(&self, text: String) -> io::Result<()> {
+        if text.len() <= PIPE_BYTES {
+            return (&*self.input).write_all(text.as_bytes());
+        }
+
+        // If this fails, the solver has ended, and so has its output.
+        let input = Arc::clone(&self.input);
+        thread::spawn(move || (&*input).write_all(text.as_bytes()));
+        Ok(())
     }
 }
 
@@ -75,6 +99,11 @@ impl Drop for SolverProcess {
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
+}
+
+fn cannot_run(program: &Path, reason: &str) -> String {
+    let remedy = "Install Z3 (`apt install z3`, `brew install z3`), or name the program with `--solver`";
+    format!("{CANNOT_RUN} `{}`: {reason}. {remedy}", program.display())
 }
 
 /// Returns the Z3 in the folder of the running program. A wheel installs both there, but may link only ours into the `PATH`.
