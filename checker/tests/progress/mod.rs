@@ -99,6 +99,17 @@ fn without_z3_hangs_are_found_and_nothing_counts_as_proved() {
 }
 
 #[test]
+fn a_limit_of_depth_that_may_hide_a_hang_is_named() {
+    let mut options = without_solver();
+    let note = "The limit of depth kept the search for a hang of `ends` to 20 steps.";
+    assert!(!shown(&planned(COPY[0], &options)).contains("limit of depth"));
+
+    options.limits.depth = Some(20);
+    let report = planned(COPY[0], &options);
+    assert!(shown(&report).contains(note), "{}", shown(&report));
+}
+
+#[test]
 fn the_line_of_a_rule_without_a_proof_names_its_values() {
     let report = planned(COPY[0], &without_solver());
     assert!(rule(&report, "ends").detail.contains("size: {"), "{}", shown(&report));

@@ -27,6 +27,7 @@ use crate::rules::RuleId;
 use crate::rules::row_liveness::RowLiveness;
 use crate::simulation::Run;
 use crate::state_graph::Cell;
+use crate::support::numbers::plural;
 use selvedge_spec::interpret::Row;
 use selvedge_spec::ir::{CommandId, Fairness, FieldId, StateId};
 use std::collections::{BTreeMap, BTreeSet};
@@ -120,10 +121,22 @@ impl<'a> RandomRuns<'_, 'a> {
             failed_traps: BTreeMap::new(),
         };
 
-        let Some(hang) = search.run(suspects) else { return false };
+        let Some(hang) = search.run(suspects) else {
+            self.note_limit_of_depth(rule, effort);
+            return false;
+        };
         let id = RuleId::declared(rule.index);
         self.evidence.record_hang(id, &hang);
         self.evidence.has_path(id)
+    }
+
+    /// Says that the user's limit may hide a hang. The rule can still pass within a derived bound.
+    fn note_limit_of_depth(&mut self, rule: RowLiveness<'a>, effort: HangEffort) {
+        if let (Some(depth), HangEffort::Full) = (self.setting.options.limits.depth, effort) {
+            let name = &rule.system.rules[rule.index].name;
+            let steps = plural(depth, "step");
+            self.evidence.note(format!("The limit of depth kept the search for a hang of `{name}` to {steps}."));
+        }
     }
 }
 
