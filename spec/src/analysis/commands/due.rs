@@ -25,6 +25,7 @@ pub(super) fn due(command: &CommandDecl, decl: &DueDecl, local: &LocalScope<'_>)
     local.known = Narrowing::present();
     let condition = decl.condition.as_ref().map_or(Some(Expr::All(Vec::new())), |decl| local.condition(decl));
     local.known.learn(condition.as_ref(), true);
+    local.is_deadline = true;
     let instant = local.number(&decl.instant)?;
     local.agree(decl.instant.location(), instant.unit, Unit::Instant)?;
     let due = Due { instant: instant.expr, condition: condition?, at: decl.at };

@@ -192,7 +192,10 @@ fn is_present(outcome: &Name, changed: &Changed<'_>) -> bool {
     let certain = changed.local.known.is_present(&changed.root);
     if !certain {
         let message = format!("`{outcome}` changes {}, and there may be none", changed.name);
-        let help = "make sure in its guard that it `is some`, or let an outcome before it answer there";
+        let row = changed.name.trim_matches('`');
+        let help = format!(
+            "let an outcome before it answer `when {row} is none`. If that cannot happen, give it the effect `impossible`, which the check proves"
+        );
         changed.local.scope.report(Problem::new(Code::WrongPresence, changed.at, message).help(help));
     }
     certain

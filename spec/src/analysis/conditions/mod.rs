@@ -45,6 +45,8 @@ pub(super) struct LocalScope<'a> {
     elements: Vec<Field>,
     /// The states that `elsewhere` stands for, in a guard.
     pub(super) elsewhere: Option<&'a BTreeSet<StateId>>,
+    /// True in the instant after `due`, whose conditions follow it.
+    pub(super) is_deadline: bool,
     /// Facts from earlier conditions.
     pub(super) known: Narrowing,
 }
@@ -52,9 +54,20 @@ pub(super) struct LocalScope<'a> {
 impl<'a> LocalScope<'a> {
     /// The scope of a rule over worlds: only quantifiers bind rows.
     pub(super) fn world(system: &'a System, scope: &'a GlobalScope<'a>, members: &'a Members) -> Self {
-        let (bound, known) = (Vec::new(), Narrowing::default());
-        let (inputs, row, key_input, step, elsewhere) = (None, None, None, None, None);
-        Self { system, scope, members, inputs, row, key_input, step, bound, elements: Vec::new(), elsewhere, known }
+        Self {
+            system,
+            scope,
+            members,
+            inputs: None,
+            row: None,
+            key_input: None,
+            step: None,
+            bound: Vec::new(),
+            elements: Vec::new(),
+            elsewhere: None,
+            is_deadline: false,
+            known: Narrowing::default(),
+        }
     }
 
     fn report(&self, diagnostic: Problem) {

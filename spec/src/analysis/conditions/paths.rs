@@ -168,7 +168,12 @@ impl<'a> LocalScope<'a> {
             return None;
         }
         let message = format!("`{text}` may be absent here");
-        self.report(Problem::new(Code::MayBeAbsent, at, message).help(format!("put `{text} is some &&` before it")));
+        let help = if self.is_deadline {
+            format!("test `{text} is some` in the `when` that follows the deadline")
+        } else {
+            format!("put `{text} is some &&` before it")
+        };
+        self.report(Problem::new(Code::MayBeAbsent, at, message).help(help));
         None
     }
 
