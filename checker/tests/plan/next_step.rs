@@ -76,6 +76,35 @@ fn a_rule_without_a_proof_gets_a_bound() {
 }
 
 #[test]
+fn commands_that_mix_tenants_are_refused() {
+    need!(Z3);
+    let base = "context board {
+        newtype Tenant(String);
+        supplied tenant: Tenant isolates;
+        record Id { tenant: Tenant, name: String }
+        entity Job { key id: Id; FIELD; at: Timestamp; states initial Open, final Done; move end: Open -> Done; }
+        command Post(id: Id, FIELD) on Job[id] { GUARD
+            made when absent => create, set { other, at = now }; again otherwise => keep; }
+        command End(id: Id) on Job[id] { ended when in Open => move end; again otherwise => keep; }
+        always own: all j in Job: RULE;
+        ITEMS
+    }";
+    for (field, rule) in [
+        ("other: Tenant", "j.other == j.id.tenant"),
+        ("other: Id", "j.other.tenant == j.id.tenant"),
+        ("other: Id?", "j.other is some implies j.other.tenant == j.id.tenant"),
+        // The step that breaks this has one tenant, but its row has two.
+        ("other: Id", "j in Done implies j.other.tenant == j.id.tenant"),
+    ] {
+        let text = base.replace("FIELD", field).replace("RULE", rule);
+        let step = proposed(&with_items(&text.replace("GUARD", ""), &[]), &[]);
+        let [error, command, outcome] = &step[..] else { panic!("{rule}: {step:?}") };
+        assert_eq!(command, "Post");
+        assert_passes(&with_items(&text.replace("GUARD", outcome), &[error]), &[]);
+    }
+}
+
+#[test]
 fn an_outcome_that_cannot_occur_is_allowed() {
     let text = with_items(HOTEL, &[])
         .replace("came when", "ALLOW odd when present && self.room != self.room * 1 => keep; came when");

@@ -1,6 +1,6 @@
 //! The remarks on a whole check.
 
-use super::Evidence;
+use super::{Evidence, RuleEvidence};
 use crate::rules::{RuleId, rules_of};
 use crate::support::numbers::grouped;
 use selvedge_spec::ir::EntityId;
@@ -55,9 +55,10 @@ impl Evidence<'_> {
         }
     }
 
-    pub(super) fn rules_with_overlong_runs(&self) -> Vec<String> {
+    /// Names the rules whose evidence passes a test.
+    pub(super) fn rules_with(&self, is_listed: fn(&RuleEvidence) -> bool) -> Vec<String> {
         let rules = rules_of(self.setting.system).into_iter().zip(&self.rules);
-        rules.filter(|(_, evidence)| evidence.overlong_run.is_some()).map(|(rule, _)| rule.name).collect()
+        rules.filter(|(_, evidence)| is_listed(evidence)).map(|(rule, _)| rule.name).collect()
     }
 
     pub(crate) fn row_limits_in_words(&self) -> Option<String> {

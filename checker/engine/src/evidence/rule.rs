@@ -6,6 +6,7 @@ use crate::report::RuleReport;
 
 /// Everything that is known about a rule, besides the paths of searches and runs.
 #[derive(Clone, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts about the rule")]
 pub(crate) struct RuleEvidence {
     /// The descriptions of the searches, or of the induction. A search that was cut has an obstacle too.
     pub(crate) grounds: Vec<String>,
@@ -22,6 +23,8 @@ pub(crate) struct RuleEvidence {
     pub(crate) rank: Option<Vec<String>>,
     /// The reason why induction did not prove the rule.
     pub(crate) failed_induction: Option<String>,
+    /// True if the step in that reason, or a row before it, has several tenants.
+    pub(crate) fails_with_mixed_tenants: bool,
     /// True if the inference for the rule has reached a budget.
     pub(crate) is_inference_cut: bool,
     /// The length of the shortest run that would decide the rule, but is too long to be executed.

@@ -210,7 +210,8 @@ impl Evidence<'_> {
             report.cells.clone_from(&bounded.cells);
         }
         Omissions::of_mut(&mut report).false_where_skipped.clone_from(&self.false_where_skipped);
-        Omissions::of_mut(&mut report).with_overlong_runs = self.rules_with_overlong_runs();
+        Omissions::of_mut(&mut report).with_overlong_runs = self.rules_with(|rule| rule.overlong_run.is_some());
+        Omissions::of_mut(&mut report).with_mixed_tenants = self.rules_with(|rule| rule.fails_with_mixed_tenants);
         Omissions::of_mut(&mut report).missing_solver.clone_from(&self.missing_solver);
         beyond.notes.extend(self.notes_on_proofs());
         report.unbounded = Some(beyond);

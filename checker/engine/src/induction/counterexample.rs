@@ -11,13 +11,13 @@ use super::proof::FailedClaim;
 use super::session::SmtSession;
 use super::solver::SolverAnswer;
 use crate::report::{FirstRowReport, describe_path_from, first_rows_text, instant_text, skew_text};
-use crate::simulation::tenants::has_several_tenants;
+use crate::simulation::tenants::{has_several_tenants, mixes_tenants};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, PathStep};
 use selvedge_smt::encoding::clock::NOW;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::script::{RowFunction, SmtScript};
 use selvedge_smt::encoding::{between, has_value};
-use selvedge_spec::internal::places::ValueSort;
+use selvedge_spec::internal::places::{PlaceId, ValuePlaces, ValueSort};
 use selvedge_spec::interpret::{self, Input, Row, World, wire};
 use selvedge_spec::ir::{CLOCK_START, EntityId, Type};
 use std::sync::Arc;
@@ -44,6 +44,8 @@ pub(super) struct ShownStep {
     pub(super) text: String,
     /// The integers of the world and of the input.
     pub(super) numbers: Vec<i128>,
+    /// True if the input or a row has several tenants.
+    pub(super) mixes_tenants: bool,
 }
 
 /// Chooses the number of rows of each entity for a small world in which to seek the step of a script.
@@ -83,7 +85,7 @@ impl<'a> Prover<'_, 'a> {
         failure: &FailedClaim<'a>,
         claims: &[InductiveClaim<'a>],
     ) -> Result<ShownStep, String> {
-        let without_world = |text| ShownStep { text, numbers: Vec::new() };
+        let without_world = |text| ShownStep { text, numbers: Vec::new(), mixes_tenants: false };
         let Some(first) = failure.step else { return Ok(without_world(failure.reason.clone())) };
         let claim = &failure.claim;
         let (proved, likely): (Vec<_>, Vec<_>) = claims.iter().chain(&failure.guesses).partition(|it| it.is_proved);
@@ -165,14 +167,21 @@ impl<'a> Prover<'_, 'a> {
             let is_broken = claim.holds_at(system, &world, now) && !claim.holds_at(system, &after, now);
             result.outcome == outcome && (is_broken || !claim.is_approximated(self.setting.places, step))
         });
+        let mixes_tenants = has_several_tenants(self.setting.system, command, &input)
+            || world.all_rows().any(|(entity, row)| mixes_tenants(system, entity, row));
+        let advice = if mixes_tenants {
+            "That mixes tenants, which a server never does, but a direct call can"
+        } else {
+            "If no run reaches that world, add a rule or a lemma that excludes it"
+        };
         let text = match approximates {
             Some(construct) if !is_real => format!(
                 "Z3 could not prove that `{}` keeps the rule: induction does not cover {construct}",
                 self.step_name(step)
             ),
-            _ => self.describe_step(world, step, input, clocks),
+            _ => format!("{}\n{advice}", self.describe_step(world, step, input, clocks)),
         };
-        Some(ShownStep { text, numbers: model.numbers })
+        Some(ShownStep { text, numbers: model.numbers, mixes_tenants })
     }
 
     /// Describes a step. `clocks` are the true time and the one that the command reads.
@@ -184,16 +193,11 @@ impl<'a> Prover<'_, 'a> {
         let at = clocks.map_or_else(String::new, |(now, _)| format!(" at {}", instant_text(now)));
 
         let (now, read) = clocks.unwrap_or((CLOCK_START, CLOCK_START));
-        let advice = if has_several_tenants(self.setting.system, command, &input) {
-            "The inputs mix tenants, which only a direct call can do: add a guard that refuses them"
-        } else {
-            "If no run reaches that world, add a rule or a lemma that excludes it"
-        };
         let act = Action::send(CommandIndex::new(0), Delivery::with_skew(read - now));
         let taken = PathStep { before: Arc::new(world), act, after: None };
         let taken = &describe_path_from(self.setting.declaration, &[(command, input)], &[taken], now)[0];
         format!(
-            "induction fails: {}{} answers `{}`{at} and breaks the rule, in a world with{rows}\n{advice}",
+            "induction fails: {}{} answers `{}`{at} and breaks the rule, in a world with{rows}",
             skew_text(taken),
             taken.command,
             taken.outcome
@@ -258,16 +262,19 @@ fn simplify(
     session.check(&[], QUESTION_WORK).map(drop)
 }
 
-/// Lists wishes, the most important first: one tenant, few rows, small numbers, short lists, and recent instants.
+/// Lists wishes, the most important first: no mixed tenants, a single tenant, few rows, small numbers, short lists, and
+/// recent instants.
 fn simple_values(script: &mut SmtScript<'_>, step: StepId) -> Vec<String> {
     let places = script.places;
     let (command, _) = step;
     let mut rows = Vec::new();
     let mut lists = Vec::new();
     let mut values: Vec<_> = places.commands[command.0].iter().map(|place| (place, script.input(place).1)).collect();
+    let mut unmixed = Vec::from_iter(same_tenants(places, &values));
     for (entity, keys) in script.named.clone().iter().enumerate() {
         for key in keys {
             rows.push(has_value(script.read(EntityId(entity), RowFunction::Exists, key, Moment::Before), false));
+            let start_of_row = values.len();
             for place in places.entities[entity].iter() {
                 values.push((place, script.read(EntityId(entity), RowFunction::At(place), key, Moment::Before)));
                 if script.is_list(place) {
@@ -275,6 +282,7 @@ fn simple_values(script: &mut SmtScript<'_>, step: StepId) -> Vec<String> {
                     lists.push(between(&length, (0, 0)));
                 }
             }
+            unmixed.extend(same_tenants(places, &values[start_of_row..]));
         }
     }
 
@@ -300,5 +308,12 @@ fn simple_values(script: &mut SmtScript<'_>, step: StepId) -> Vec<String> {
             ValueSort::Bool | ValueSort::Enum | ValueSort::Unordered => {}
         }
     }
-    [tenants, rows, small, smaller, lists].concat()
+    [unmixed, tenants, rows, small, smaller, lists].concat()
+}
+
+/// States that the tenants among some terms are equal; `None` if there are fewer than two.
+fn same_tenants(places: &ValuePlaces<'_>, values: &[(PlaceId, String)]) -> Option<String> {
+    let is_tenant = |place: PlaceId| !places.is_record(place) && places.system.is_tenant(&places.all[place].ty);
+    let tenants: Vec<_> = values.iter().filter(|(place, _)| is_tenant(*place)).map(|(_, term)| term.as_str()).collect();
+    if tenants.len() > 1 { Some(format!("(= {})", tenants.join(" "))) } else { None }
 }

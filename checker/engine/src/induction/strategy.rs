@@ -227,6 +227,9 @@ impl<'a> Prover<'_, 'a> {
             let session =
                 session.get_or_insert_with(|| SmtSession::start(self.setting.options, self.setting.started, 0).ok());
             let shown = session.as_mut().and_then(|session| self.counterexample(session, failure, &claims).ok());
+            if let (Some(rule), Some(shown)) = (failure.claim.rule, &shown) {
+                self.evidence.rules[RuleId::declared(rule).0].fails_with_mixed_tenants = shown.mixes_tenants;
+            }
             let reason = match (failure.claim.rule, lemma) {
                 (Some(rule), _) => &mut self.evidence.rules[RuleId::declared(rule).0].failed_induction,
                 (None, Some(lemma)) => &mut self.evidence.kept.invariants[lemma].obstacle,

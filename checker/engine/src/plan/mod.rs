@@ -8,13 +8,14 @@
 //! | `refutation` | applies the cheapest methods to many variants of a declaration |
 //! | `sources` | keeps the report of each method |
 //! | `obligations`, `coverage` | the table of all that the check owes, and what these reports show for each row |
-//! | `verdict`, `next_step` | write the one report that follows from it |
+//! | `verdict`, `next_step`, `mixed_tenants` | write the one report that follows from it, with its advice |
 
 mod budget;
 mod coverage;
 mod derived;
 mod liveness;
 mod methods;
+mod mixed_tenants;
 mod next_step;
 mod obligations;
 mod refutation;

@@ -4,6 +4,7 @@
 //! A *rank* is the ranking function that proves a liveness rule. A *kept* proof is one that the proof file lists.
 
 use super::liveness::KEPT_GROWING;
+use super::mixed_tenants::guard_for_mixed_tenants;
 use crate::limits::{Limits, Stop};
 use crate::options::Options;
 use crate::report::internal::{Omissions, open_rules, proof_path, written_part};
@@ -23,6 +24,7 @@ pub(super) fn add_next_step(report: &mut Report, options: &Options, is_empty_bou
         .or_else(|| raise_capacity(report))
         .or_else(|| shorten_path(report))
         .or_else(|| install_solver(report))
+        .or_else(|| refuse_mixed_tenants(report))
         .or_else(|| do_without_proof(report, options, is_empty_bound_small))
         .or_else(|| give_up_rank(report))
         .or_else(|| allow_outcome(report))
@@ -95,6 +97,25 @@ fn shorten_path(report: &Report) -> Option<String> {
     let open = open_rules(report);
     let rule = Omissions::of(report).with_overlong_runs.iter().find(|rule| open.contains(&rule.as_str()))?;
     Some(format!("check once with smaller limits in the guards, to see the run that decides `{rule}`"))
+}
+
+/// Advises on a rule that a command with several tenants may break. No lemma can help there, and no run sends one.
+fn refuse_mixed_tenants(report: &Report) -> Option<String> {
+    let open = open_rules(report);
+    Omissions::of(report).with_mixed_tenants.iter().find(|rule| open.contains(&rule.as_str()))?;
+
+    let system = report.declaration.system.as_declared();
+    let mut edits = Vec::new();
+    for command in system.commands.iter().filter(|command| command.from.is_none()) {
+        if let Some(guard) = guard_for_mixed_tenants(system, command) {
+            let allow = "#[allow(every_outcome_reached, reason = \"no server sends it\")]";
+            edits.push(format!("in `{}`, `{allow} mixed when {guard} => reject MixedTenants;`", command.name));
+        }
+    }
+    if edits.is_empty() {
+        return None;
+    }
+    Some(format!("declare `error MixedTenants {{}}`, and add a first outcome: {}", edits.join("; ")))
 }
 
 /// Returns a safety rule that has neither a proof nor a counterexample.

@@ -56,6 +56,7 @@ impl PlanRun<'_> {
             all.false_where_skipped.extend(own.false_where_skipped.clone());
             all.with_too_few_values.extend(own.with_too_few_values.clone());
             all.with_overlong_runs.extend(own.with_overlong_runs.clone());
+            all.with_mixed_tenants.extend(own.with_mixed_tenants.clone());
             all.missing_solver = all.missing_solver.or_else(|| own.missing_solver.clone());
         }
 

@@ -1,8 +1,10 @@
-//! The tenants in the inputs of commands.
+//! The tenants in the inputs of commands, and in rows.
 
 use crate::random_values::list_of;
 use selvedge_spec::interpret::{Input, Value};
-use selvedge_spec::ir::{CommandId, System, Type, TypeKind};
+use selvedge_spec::ir::{CommandId, Field, System, Type, TypeKind};
+#[cfg(feature = "solver")]
+use selvedge_spec::{interpret::Row, ir::EntityId};
 use std::collections::BTreeSet;
 
 /// Lets a function change each tenant in a value of a type.
@@ -41,11 +43,23 @@ pub fn share_tenant(system: &System, command: CommandId, input: &mut Input) {
 
 /// Returns true for inputs that no server supplies, because they mix tenants.
 pub(crate) fn has_several_tenants(system: &System, command: CommandId, input: &Input) -> bool {
+    tenants_in(system, system.command(command).inputs.iter().zip(input.0.clone())).len() > 1
+}
+
+/// Returns true for a row that only such inputs can lead to.
+#[cfg(feature = "solver")]
+pub(crate) fn mixes_tenants(system: &System, entity: EntityId, row: &Row) -> bool {
+    let entity = system.entity(entity);
+    let fields = entity.fields.iter().zip(row.fields.iter().cloned());
+    tenants_in(system, fields.chain([(&entity.key, Some(row.key.clone()))])).len() > 1
+}
+
+fn tenants_in<'f>(system: &System, values: impl Iterator<Item = (&'f Field, Option<Value>)>) -> BTreeSet<Value> {
     let mut tenants = BTreeSet::new();
-    for (field, value) in system.command(command).inputs.iter().zip(input.0.clone()) {
+    for (field, value) in values {
         if let Some(mut value) = value {
             edit_tenants(system, &field.ty, &mut value, &mut |tenant| _ = tenants.insert(tenant.clone()));
         }
     }
-    tenants.len() > 1
+    tenants
 }

@@ -17,6 +17,8 @@ pub struct Omissions {
     pub with_kept_proofs: Vec<String>,
     /// The rules that a run would decide which is too long to be executed.
     pub with_overlong_runs: Vec<String>,
+    /// The rules whose induction fails at a step or a row with several tenants.
+    pub with_mixed_tenants: Vec<String>,
     /// The note that there is no solver, if a method has asked for it.
     pub missing_solver: Option<String>,
     /// The thing to do after an incomplete or vacuous check.
