@@ -217,6 +217,14 @@ fn the_extremes_of_runs_prove_rules_and_can_be_kept() {
     ]);
 }
 
+/// They need a third variable, a product over two outcomes, a remainder under a flag, and a count that limits a sum.
+#[test]
+#[ignore = "slow: takes several seconds"]
+fn invariants_that_join_several_commands_can_be_kept() {
+    need!(Z3);
+    assert_invariants_can_be_kept(&["calf_feeder", "rowing_intervals", "loop_pedal", "water_arrears"]);
+}
+
 #[test]
 #[ignore = "slow: needs several rounds of inference"]
 fn nonlinear_invariants_are_valid_rules_for_durations_and_for_wide_numbers() {

@@ -132,6 +132,7 @@ impl SmtScript<'_> {
                 self.are_equal([(left, scope), (right, scope)], *comparison == Comparison::Eq)
             }
             Expr::Compare(comparison, left, right) => {
+                self.note_count_limit(*comparison, left, right);
                 let operator = match comparison {
                     Comparison::Eq => "=",
                     Comparison::Ne => "distinct",

@@ -64,6 +64,8 @@ pub struct SmtScript<'a> {
     /// For each entity, true if a condition or an effect reads its rows. `read` sets it.
     pub is_read: Vec<bool>,
     pub(crate) sums: Vec<EncodedSum>,
+    /// The limits with which the script compares counts, each with the counted entity. They choose instances of a law.
+    pub(crate) count_limits: BTreeSet<(EntityId, i128)>,
     /// Set only during `term_of_unnamed_key`: the entity whose summed row `read` takes from before the step.
     pub(crate) unchanged_rest: Option<EntityId>,
     /// A term that is added to each count and sum over finitely many rows.
@@ -177,6 +179,7 @@ impl<'a> SmtScript<'a> {
             elements: Vec::new(),
             list_queries: Vec::new(),
             element_limits: BTreeSet::new(),
+            count_limits: BTreeSet::new(),
             time: 0,
             ignored: BTreeSet::new(),
             versions: BTreeMap::new(),

@@ -14,7 +14,7 @@ use super::formula::TermScope;
 use super::records::key_sort;
 use super::script::{RowFunction, SmtScript, is_among};
 use super::{INT, and, apply, between, clamped, integer};
-use selvedge_spec::ir::{EntityId, Path, Rows};
+use selvedge_spec::ir::{Comparison, EntityId, Expr, Literal, Path, Rows};
 use std::collections::BTreeMap;
 
 /// The variable for the key in the term of a sum.
@@ -27,6 +27,9 @@ const MIN_ROW_LIMIT: u128 = 1_000_000;
 /// number.
 const MAX_PARTS: usize = 6;
 
+/// The maximum number of limits on the counts of one entity that also limit its sums.
+const MAX_COUNT_LIMITS: usize = 3;
+
 /// For some entities, the most rows with which no sum leaves 64 bits.
 pub type RowLimits = BTreeMap<EntityId, u128>;
 
@@ -36,6 +39,7 @@ pub(crate) struct EncodedSum {
     term: String,
     /// The term for a key that is not named. Sums that agree in it have the same rest.
     other_term: String,
+    is_count: bool,
     /// The index of the first sum with this rest.
     rest: usize,
     /// The maximum number of rows with which the sum fits into 64 bits; `None` for a count, and if these are too few.
@@ -109,13 +113,19 @@ impl SmtScript<'_> {
             self.text += &format!("(define-fun other{index} (({SUMMED} {sort})) Int {other_term})\n");
             self.text += &format!("(declare-const rest{index} Int)\n");
         }
-        self.sums.push(EncodedSum { entity, term, other_term, rest: rest.unwrap_or(index), row_limit });
+        let is_count = path.is_none();
+        self.sums.push(EncodedSum { entity, term, other_term, is_count, rest: rest.unwrap_or(index), row_limit });
         index
     }
 
     /// Returns true if the script has a count or a sum over an entity.
     pub fn sums_over(&self, entity: EntityId) -> bool {
         self.sums.iter().any(|sum| sum.entity == entity)
+    }
+
+    /// Returns true if the script has a sum that is no count.
+    pub fn adds_values(&self) -> bool {
+        self.sums.iter().any(|sum| !sum.is_count)
     }
 
     /// Asserts the laws of single sums and of pairs. No key may be named afterwards.
@@ -156,7 +166,7 @@ impl SmtScript<'_> {
         self.assert_unless(&format!("(and (>= rest{rest} 0) {each})"), entity, &[], &[rest]);
     }
 
-    /// Asserts the laws that few proofs need: of two parts and their whole, and of entities that share a key.
+    /// Asserts the laws that few proofs need: of two parts and their whole, of few terms, and of entities that share a key.
     pub fn relate_sums_further(&mut self) {
         for entity in (0..self.named.len()).map(EntityId) {
             let mut rests = self.rests_of(entity);
@@ -169,6 +179,7 @@ impl SmtScript<'_> {
                     }
                 }
             }
+            self.limit_sums_by_counts(entity, &rests);
         }
 
         // A key without a row adds nothing, so both sums range over all values of the key's type.
@@ -180,6 +191,48 @@ impl SmtScript<'_> {
                     let key = self.new_key(entity);
                     self.assert(&format!("(or (<= sum{one} sum{other}) (> (term{one} {key}) (term{other} {key})))"));
                 }
+            }
+        }
+    }
+
+    /// Notes the number of rows that a comparison of a count with a constant allows, or asks to exceed.
+    pub(super) fn note_count_limit(&mut self, order: Comparison, left: &Expr, right: &Expr) {
+        if let (Expr::Count(rows), Expr::Literal(Literal::Int(constant))) = (left, right) {
+            let excludes_constant = matches!(order, Comparison::Lt | Comparison::Ge);
+            let limit = i128::from(*constant) - i128::from(excludes_constant);
+            if limit > 1 {
+                self.count_limits.insert((rows.entity, limit));
+            }
+        }
+    }
+
+    /// Asserts the pigeonhole principle for the limits of counts: if six bills add up to 1,200, one has at least 200.
+    ///
+    /// That is true if each key with a positive term is counted. At most `limit` terms are then positive, and so the
+    /// rest is at most `limit` times the greatest term.
+    fn limit_sums_by_counts(&mut self, entity: EntityId, rests: &[usize]) {
+        let limits = self.count_limits.iter().filter(|(of, _)| *of == entity).take(MAX_COUNT_LIMITS);
+        // The row of the step is often one of the counted, and is no part of the rest.
+        let limits: Vec<_> = limits.flat_map(|(_, limit)| [*limit, limit - 1]).collect();
+        let (counts, sums): (Vec<usize>, Vec<usize>) = rests.iter().partition(|rest| self.sums[**rest].is_count);
+        if limits.is_empty() || counts.is_empty() {
+            return;
+        }
+
+        for sum in sums {
+            let greatest = self.new_key(entity);
+            let is_in_rest = format!("(not {})", is_among(&greatest, &self.named[entity.0]));
+            for count in &counts {
+                let law_for = |limit: &i128| {
+                    let has_share = format!("(and {is_in_rest} (>= (* {limit} (other{sum} {greatest})) rest{sum}))");
+                    format!("(or (<= rest{sum} 0) (> rest{count} {limit}) {has_share})")
+                };
+                let laws = and(&limits.iter().map(law_for).collect::<Vec<_>>());
+                let key = self.new_key(entity);
+                let is_named = is_among(&key, &self.named[entity.0]);
+                let is_uncounted =
+                    format!("(and (not {is_named}) (> (other{sum} {key}) 0) (= (other{count} {key}) 0))");
+                self.assert(&format!("(or {laws} {is_uncounted})"));
             }
         }
     }

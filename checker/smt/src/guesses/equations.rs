@@ -51,19 +51,22 @@ pub fn guess_for_rows(
     }
 
     for term in own.numbers().filter(|term| is_wanted(&term.expr)) {
-        let values = |scopes: &[Scope<'_>]| -> BTreeSet<_> {
-            scopes.iter().filter_map(|it| it.number(&term.expr).ok()).collect()
-        };
-        let groups: Vec<_> = states.iter().map(|scopes| values(scopes)).collect();
+        let groups: Vec<_> = states.iter().map(|scopes| values_of(&term.expr, scopes)).collect();
         let all = groups.iter().flatten().copied().collect();
         guesses.add([&all].into_iter().chain(&groups).filter_map(|values| congruence(&term.expr, values)));
     }
 }
 
-/// Guesses the equations between the numbers of a row that hold in all of some observations.
+/// Guesses the equations and the congruences of the numbers of a row that hold in all of some observations.
 pub fn of_own_numbers(own: &Vocabulary<'_>, observed: Vec<Scope<'_>>) -> Vec<Expr> {
     let columns: Vec<_> = own.numbers().chain(&own.list_sums).cloned().map(Column::RowValue).collect();
-    equations(own, &columns, &[observed])
+    let congruences = own.numbers().filter_map(|term| congruence(&term.expr, &values_of(&term.expr, &observed)));
+    let congruences = congruences.collect();
+    [equations(own, &columns, &[observed]), congruences].concat()
+}
+
+fn values_of(number: &Expr, observed: &[Scope<'_>]) -> BTreeSet<i64> {
+    observed.iter().filter_map(|scope| scope.number(number).ok()).collect()
 }
 
 /// Lists the tables for a row. The first has its own numbers. Each other adds aggregates, or the numbers of a row that it names.

@@ -1,6 +1,7 @@
 //! Guesses conditions on a row with a product or a remainder that the declaration does not state itself.
 //!
 //! Each `dispense` adds `dose` to `total`, and 1 to `count`. That suggests equations with the product `dose * count`.
+//! So does a `left` that starts at `dose`, and counts down between two steps of `count`.
 //! A rule says `sent % 188 == 0` between packets. That suggests `(sent + room) % 188 == 0` within one.
 //!
 //! The engine proves each guess before relying on it, so a wrong or missing guess can only lose a proof.
@@ -12,57 +13,45 @@ use super::updates::constant_of;
 use selvedge_spec::internal::places::sort_of;
 use selvedge_spec::internal::{add_fields, compute, searched_condition};
 use selvedge_spec::interpret::Scope;
-use selvedge_spec::ir::{Arithmetic, Comparison, Expr, FieldId, Root, ValueExpr};
+use selvedge_spec::ir::{Arithmetic, Comparison, Expr, FieldId, Outcome, Root, ValueExpr};
 use std::collections::BTreeSet;
 
+/// The maximum number of products whose amount and counter come from different outcomes.
+const MAX_PRODUCTS: usize = 24;
+
 impl Vocabulary<'_> {
-    /// Guesses equations with the product of a counter and an amount. `states` has the observed rows of each state.
-    pub fn equations_with_products(&self, states: &[Vec<Scope<'_>>]) -> Vec<Expr> {
+    /// Lists the products of an amount and a counter. Unless `is_wide`, one outcome has to use both.
+    pub fn products(&self, is_wide: bool) -> Vec<Expr> {
+        let commands = self.row.system.commands_on(self.row.entity);
+        let outcomes: Vec<_> = commands.flat_map(|(_, command)| &command.outcomes).collect();
+        let mut pairs: BTreeSet<_> = outcomes.chunks(1).flat_map(counted_amounts).collect();
+        if is_wide {
+            pairs.extend(counted_amounts(&outcomes).into_iter().take(MAX_PRODUCTS));
+        }
+
         let mut products = Vec::new();
-        for (amount, count) in self.counted_amounts() {
+        for (amount, count) in pairs {
             // The proof file could not state an equation that may need more than 128 bits.
             let fits = self.is_narrow(amount) || self.is_narrow(count);
             if fits && let (Some(amount), Some(count)) = (self.counter(amount), self.counter(count)) {
                 products.push(compute(Arithmetic::Mul, amount, count));
             }
         }
+        products
+    }
 
-        let mut found = Vec::new();
-        for product in products {
-            let columns = self.numbers().map(|term| self.as_int(&term.expr)).chain([product.clone()]).collect();
-            let equations = equations_of(self, columns, states).into_iter();
-            found.extend(equations.filter(|equation| equation.contains(|part| *part == product)));
-        }
-        found
+    /// Guesses equations with a product. `states` has the observed rows of each state.
+    pub fn equations_with(&self, product: &Expr, states: &[Vec<Scope<'_>>]) -> Vec<Expr> {
+        let columns = self.numbers().map(|term| self.as_int(&term.expr)).chain([product.clone()]).collect();
+        let mut equations = equations_of(self, columns, states);
+        equations.retain(|equation| equation.contains(|part| part == product));
+        equations
     }
 
     fn is_narrow(&self, field: FieldId) -> bool {
         let system = self.row.system;
         let (_, (low, high)) = sort_of(system, &system.entity(self.row.entity).field(field).ty);
         low.abs().max(high) <= u32::MAX.into()
-    }
-
-    /// Lists each field that an outcome accumulates in another, with each field that counts these steps.
-    fn counted_amounts(&self) -> BTreeSet<(FieldId, FieldId)> {
-        let mut pairs = BTreeSet::new();
-        for outcome in self.row.system.commands_on(self.row.entity).flat_map(|(_, command)| &command.outcomes) {
-            let mut amounts = BTreeSet::new();
-            let mut counts = Vec::new();
-            for set in &outcome.sets {
-                let ValueExpr::Number(value) = &set.value else { continue };
-                let mut read = BTreeSet::new();
-                add_fields(value, &Root::Row, &mut read);
-                if read.remove(&set.field) {
-                    if read.is_empty() && !value.reads_input() { counts.push(set.field) } else { amounts.extend(read) }
-                }
-            }
-
-            amounts.retain(|amount| outcome.sets.iter().all(|set| set.field != *amount));
-            for amount in amounts {
-                pairs.extend(counts.iter().map(|count| (amount, *count)));
-            }
-        }
-        pairs
     }
 
     /// Guesses that the sum or the difference of two numbers is aligned.
@@ -90,4 +79,32 @@ impl Vocabulary<'_> {
         let remainders = moduli.range(2..=MAX_FACTOR).map(|it| compute(Arithmetic::Rem, number.clone(), int(*it)));
         remainders.map(|remainder| compare(Comparison::Eq, &remainder, &int(0))).collect()
     }
+}
+
+/// Pairs each *amount* of some outcomes with each of their *counters*. A counter changes by constants. An amount flows
+/// into a field that changes by steps, and does not change by steps itself.
+fn counted_amounts(outcomes: &[&Outcome]) -> Vec<(FieldId, FieldId)> {
+    let mut stepped = BTreeSet::new();
+    let mut counters = BTreeSet::new();
+    let mut flows = Vec::new();
+    for set in outcomes.iter().flat_map(|outcome| &outcome.sets) {
+        let value = match &set.value {
+            ValueExpr::Number(value) => (**value).clone(),
+            ValueExpr::Path(path) => Expr::Path(path.clone()),
+            _ => continue,
+        };
+        let mut read = BTreeSet::new();
+        add_fields(&value, &Root::Row, &mut read);
+        if read.remove(&set.field) {
+            stepped.insert(set.field);
+            if read.is_empty() && !value.reads_input() {
+                counters.insert(set.field);
+            }
+        }
+        flows.extend(read.into_iter().map(|source| (source, set.field)));
+    }
+
+    flows.retain(|(source, target)| stepped.contains(target) && !stepped.contains(source));
+    let amounts: BTreeSet<_> = flows.into_iter().map(|(source, _)| source).collect();
+    amounts.into_iter().flat_map(|amount| counters.iter().map(move |counter| (amount, *counter))).collect()
 }

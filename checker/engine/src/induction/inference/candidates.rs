@@ -164,13 +164,14 @@ impl<'f, 'a> Candidates<'f, 'a> {
             let table = lazy.table.insert(ClauseTable::new(self.flow.places.system, lazy.space.clone(), &self.reached));
             self.added.iter().for_each(|world| table.observe(world));
             // This does nothing for the later spaces, whose index is that of no entity.
-            self.guess_equations(EntityId(index));
+            self.guess_equations(EntityId(index), None);
         }
         self.spaces[index].table.as_mut().expect("the table was just made")
     }
 
-    /// Adds the equations and limits that the observed rows of an entity satisfy. When an equation is refuted, a longer one may hold.
-    pub(super) fn guess_equations(&mut self, entity: EntityId) {
+    /// Adds the equations and limits that the observed rows of an entity satisfy. When an equation has `failed`, a
+    /// longer one may hold.
+    pub(super) fn guess_equations(&mut self, entity: EntityId, failed: Option<&Expr>) {
         let Some(own) = self.vocabularies.get(entity.0) else { return };
         let Some(LazyTable { table: Some(table), .. }) = self.spaces.get(entity.0) else { return };
 
@@ -181,9 +182,14 @@ impl<'f, 'a> Candidates<'f, 'a> {
 
         // A speculative conclusion is tried only if it excludes a world that the solver has shown.
         let mut speculative: Vec<_> = guesses.list.iter().flat_map(equations::halves).collect();
+        let mut products = own.products(self.is_wide);
+        if table.has_speculative_conclusions() {
+            // The runs may all have had the same amount. The world that has refuted the equation has another.
+            products.retain(|product| failed.is_some_and(|failed| failed.contains(|part| part == product)));
+        }
+        speculative.extend(products.iter().flat_map(|product| own.equations_with(product, &states)).filter(is_wanted));
         if !table.has_speculative_conclusions() {
             speculative.extend(rings::guess(own, &states, &is_wanted));
-            speculative.extend(own.equations_with_products(&states).into_iter().filter(is_wanted));
             if self.is_wide {
                 speculative.extend(super::polyhedra::inequalities(self.flow.places.system, entity));
                 speculative.extend(table.parts().into_iter().flat_map(|part| equations::of_own_numbers(own, part)));

@@ -208,9 +208,9 @@ impl<'f, 'a> Selection<'f, 'a> {
         let is_equation = |part: &Expr| matches!(part, Expr::Compare(Comparison::Eq, ..)) || is_aggregate(part);
         let claim = &self.claims[claim];
         if let Some(entity) = claim.subject()
-            && claim.condition().is_some_and(|condition| condition.contains(is_equation))
+            && let Some(condition) = claim.condition().filter(|condition| condition.contains(is_equation))
         {
-            self.candidates.guess_equations(entity);
+            self.candidates.guess_equations(entity, Some(&condition));
         }
     }
 

@@ -21,11 +21,14 @@ use crate::induction::claims::StepId;
 use crate::induction::counterexample::MAX_SPARE;
 use crate::induction::session::SmtSession;
 use selvedge_smt::encoding::script::SmtScript;
-use selvedge_spec::ir::EntityId;
+use selvedge_spec::ir::{Comparison, EntityId, Expr};
 
 /// The maximum number of guesses with counts or sums that are tried one by one, if no small world tells which one
 /// helps.
 const MAX_BLIND_TRIES: usize = 16;
+
+/// The maximum number of limits of counts that are then tried for the sake of a sum.
+const MAX_COUNT_LIMITS: usize = 3;
 
 /// The result of the attempt to find a proof with the help of small worlds.
 enum GuidedProof {
@@ -167,12 +170,22 @@ impl<'a> Selection<'_, 'a> {
         if let Some(used) = self.core(session, script, &question.always_assumed, &guesses, SumLaws::All)? {
             return Ok(Some(used));
         }
-        for added in extras.into_iter().take(MAX_BLIND_TRIES) {
+
+        // The limit of a count also limits a sum, but only by one of the further laws.
+        let is_limit = |claim: &&usize| self.claims[**claim].condition().is_some_and(|it| it.contains(limits_count));
+        let as_they_are = extras.iter().take(MAX_BLIND_TRIES).map(|claim| (*claim, SumLaws::Basic));
+        let for_sums = extras.iter().filter(is_limit).take(MAX_COUNT_LIMITS).map(|claim| (*claim, SumLaws::All));
+        for (added, laws) in as_they_are.chain(for_sums.filter(|_| script.adds_values())) {
             let extended = [guesses.as_slice(), &[added]].concat();
-            if let Some(used) = self.core(session, script, &question.always_assumed, &extended, SumLaws::Basic)? {
+            if let Some(used) = self.core(session, script, &question.always_assumed, &extended, laws)? {
                 return Ok(Some(used));
             }
         }
         Ok(None)
     }
+}
+
+fn limits_count(condition: &Expr) -> bool {
+    let Expr::Compare(Comparison::Le | Comparison::Lt, count, limit) = condition else { return false };
+    matches!((&**count, &**limit), (Expr::Count(_), Expr::Literal(_)))
 }

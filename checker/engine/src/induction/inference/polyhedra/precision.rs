@@ -134,6 +134,8 @@ pub(super) fn precisions(tuple: &RowTuple<'_>, clauses: &[HornClause]) -> Vec<An
         listed.extend(plain.last().map(|widest| widest.with([partition.with_small_values()])));
     }
 
+    listed.extend(sets_with_partner(tuple, clauses).into_iter().map(|set| AnalysisPrecision::of(tuple, set)));
+
     let mut distinct = Vec::new();
     for precision in listed {
         if !distinct.contains(&precision) {
@@ -156,7 +158,7 @@ pub(super) fn precisions_without_goal(tuple: &RowTuple<'_>, clauses: &[HornClaus
     }
     sets.into_iter()
         .map(|variables| AnalysisPrecision::of(tuple, variables))
-        .filter(|it| it.numbers.len() > 1)
+        .filter(|it| !it.numbers.is_empty())
         .collect()
 }
 
@@ -166,9 +168,7 @@ pub(super) fn precisions_without_goal(tuple: &RowTuple<'_>, clauses: &[HornClaus
 /// each. The last three add the variables of their guards, all variables, and the variables that matter through any
 /// chain of guards.
 fn sets_of_variables(count: usize, clauses: &[HornClause]) -> Vec<BTreeSet<usize>> {
-    let of_goal = clauses.iter().flat_map(HornClause::goal_variables).filter(|it| (1..count).contains(it));
-    let least = with_sources(of_goal.collect(), clauses);
-
+    let least = sources_of_goal(count, clauses);
     let guarded = with_guards(&least, count, clauses);
     let mut widest: BTreeSet<_> = &guarded | &[STATE].into();
     while let wider = with_guards(&widest, count, clauses)
@@ -181,6 +181,32 @@ fn sets_of_variables(count: usize, clauses: &[HornClause]) -> Vec<BTreeSet<usize
     sets.extend((0..count).map(|variable| with_sources(&least | &[variable].into(), clauses)));
     sets.extend([guarded, (0..count).collect(), widest]);
     sets.iter().map(|set| set | &[STATE].into()).collect()
+}
+
+/// Lists sets with the variables of the goal, those of their guards, and one *partner*: a tested number that some clause
+/// steps together with them. If `spent += 250` comes with `credit -= 250`, a guard on `credit` limits `spent`.
+fn sets_with_partner(tuple: &RowTuple<'_>, clauses: &[HornClause]) -> Vec<BTreeSet<usize>> {
+    let count = tuple.variables.len();
+    let least = sources_of_goal(count, clauses);
+    let tested: BTreeSet<_> = clauses.iter().flat_map(|clause| clause.body.variables()).collect();
+
+    let mut partners = BTreeSet::new();
+    for clause in clauses {
+        let steps = clause.assignments().filter(|(variable, value)| value.variables().contains(variable));
+        let stepped: BTreeSet<_> = steps.map(|(variable, _)| variable).collect();
+        if !stepped.is_disjoint(&least) {
+            partners.extend(stepped.intersection(&tested).filter(|variable| tuple.is_number(**variable)));
+        }
+    }
+
+    let guarded = with_guards(&least, count, clauses);
+    partners.difference(&guarded).map(|partner| with_sources(&guarded | &[STATE, *partner].into(), clauses)).collect()
+}
+
+/// Returns the variables of the goal, and those from which they are computed.
+fn sources_of_goal(count: usize, clauses: &[HornClause]) -> BTreeSet<usize> {
+    let of_goal = clauses.iter().flat_map(HornClause::goal_variables).filter(|it| (1..count).contains(it));
+    with_sources(of_goal.collect(), clauses)
 }
 
 /// Adds the variables of the row from which the given variables are computed, transitively.
