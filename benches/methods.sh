@@ -14,25 +14,28 @@ methods=(
     'exhaustive derived bound' 'ranks and hangs' 'search within a bound' 'paths from Z3'
     'induction' 'narrow inference' 'plain inference' 'polyhedral inference' 'wide inference'
 )
+# Z3 can do most of the work of these, but is optional.
+provers_without_solver=('arrangements' 'derived bound')
 count=${1:-1000000}
 program=${SELVEDGE_PROGRAM:-${CARGO_TARGET_DIR:-target}/release/selvedge}
 [[ -v SELVEDGE_PROGRAM ]] || cargo build --quiet --release
 results=${CARGO_TARGET_DIR:-target}/methods/$(sha256sum <"$program" | cut -c1-16)
 
-# score METHOD DESIGN: checks a design without a method, or with all if that is `none`. The result is a line with 1 for the
-# right verdict or else 0, the number of proved rules of a right design, and the user and system time.
+# score METHOD DESIGN: checks a design without a method, or with all if that is `none`. `METHOD, without Z3` also hides the solver.
+# The result is a line with 1 for the right verdict or else 0, the number of proved rules of a right design, and the user and system time.
 score() {
     local TIMEFORMAT='%U %S' file=$results/$1/$2 options=() status=0 is_right=0 proofs=0
     [[ ! -s $file ]] || return 0
     mkdir -p "$(dirname "$file")"
-    [[ $1 == none ]] || options=(--without-method "$1")
+    [[ ${1%,*} == none ]] || options+=(--without-method "${1%,*}")
+    [[ $1 != *', without Z3' ]] || options+=(--solver no-solver)
     {
         time timeout 600 "$program" check --quiet --threads 1 --fail-fast --trace-methods "${options[@]}" \
             "checker/tests/corpus/$2.life" >"$file.report" 2>"$file.methods" || status=$?
     } 2>"$file.time"
 
     if grep -q 'Z3 reached its time limit' "$file.report"; then
-        echo "error: Z3 ran out of time on $2; run this again on an idle machine" >&2
+        echo "error: Z3 ran out of time on $2, so the result depends on the machine" >&2
         return 255
     fi
     case $status:$2 in
@@ -65,14 +68,16 @@ designs_using() {
     done
 }
 
+# row METHOD [, without Z3]
 row() {
-    local users tried design
+    local users tried design suffix=${2:-}
     users=$(designs_using "$1" | wc -l)
     tried=$(designs_using "$1" | awk -v all="$users" -v count="$count" 'int(NR * count / all) > int((NR - 1) * count / all)')
-    score_all "$1" <<<"$tried"
+    score_all "none$suffix" <<<"$tried"
+    score_all "$1$suffix" <<<"$tried"
     for design in $tried; do
-        paste "$results/none/$design" "$results/$1/$design"
-    done | awk -v method="$1" -v users="$users" '
+        paste "$results/none$suffix/$design" "$results/$1$suffix/$design"
+    done | awk -v method="$1$suffix" -v users="$users" '
         { verdicts += $1 - $5; proofs += $2 > $6 ? $2 - $6 : 0; with += $3 + $4; without += $7 + $8 }
         END { printf "| %s | %d | %d | %d | %d | %.0f | %.0f |\n", method, users, NR, verdicts, proofs, with, without }'
 }
@@ -91,6 +96,9 @@ designs | score_all none
     echo '| --- | ---: | ---: | ---: | ---: | ---: | ---: |'
     for method in "${methods[@]}"; do
         row "$method"
+    done
+    for method in "${provers_without_solver[@]}"; do
+        row "$method" ', without Z3'
     done
 } >"$results/published"
 benches/publish.sh methods "benches/methods.sh${1:+ $1}" <"$results/published"
