@@ -2,8 +2,11 @@
 
 use super::{ALARM, HOTEL, PRIVATE, planned, with_items, without_solver};
 use crate::commands::support::{Scratch, run_in};
-use crate::unbounded::support::{is_proved, rule, shown};
+use crate::unbounded::support::{declared, is_proved, rule, shown};
+use selvedge_engine::check::{CheckPlan, Options};
+use selvedge_engine::internal::without_methods;
 use selvedge_engine::verdict::Verdict;
+use selvedge_tests::need;
 
 /// No search of arrangements covers a list, but this one has only seven values.
 const STACK: &str = "machine Stack {
@@ -58,6 +61,75 @@ fn the_demand_for_proofs_loses_no_counterexample_of_another_bound() {
     for options in [&[][..], &["--unbounded"]] {
         let ran = run_in(scratch.directory(), &[&["check", "a.life", "--solver", "./no-solver"], options].concat());
         assert_eq!(ran.exit, 1, "{options:?}: {}", ran.out);
+    }
+}
+
+/// The rule is false only far into the second bound.
+const COUNTER: &str = "context counter {
+    entity C { key id: Int; n: Int; states initial final On; }
+    command Up(id: Int, top: Int) on C[id] {
+        made when absent => create, set { n = 0 };
+        up when self.n < input.top => set { n = self.n + 1 };
+        full otherwise => keep;
+    }
+    always low within near, far: all c in C: c.n <= 400;
+    bound near { C: 1; top: {3}; }
+    bound far { C: 1; top: {500}; }
+}";
+
+#[test]
+fn an_unfinished_bound_is_named_with_and_without_the_demand_for_proofs() {
+    let scratch = Scratch::new("unfinished");
+    scratch.file("a.life", COUNTER);
+    for limit in ["--max-worlds", "--max-depth"] {
+        for demand in [&[][..], &["--unbounded"]] {
+            let arguments = [&["check", "a.life", "--solver", "./no-solver", limit, "50"], demand].concat();
+            let out = run_in(scratch.directory(), &arguments).out;
+            assert!(out.contains("1 bound not finished") && out.contains("`--bound far`"), "{arguments:?}: {out}");
+
+            let out = run_in(scratch.directory(), &[&arguments[..], &["--rule", "low"]].concat()).out;
+            assert!(out.contains(&format!("Next: check again without `{limit}`")), "{arguments:?}: {out}");
+        }
+    }
+}
+
+#[test]
+fn a_proof_that_covers_only_the_first_rows_of_one_bound_says_so() {
+    need!(Z3);
+    // No command arms a gate. From the second start, the rule breaks after more steps than any method takes.
+    let text = "context gate {
+        entity G { key id: Int; is_armed: Bool; n: Int; states initial final On; }
+        command Up(id: Int) on G[id] {
+            made when absent => create, set { is_armed = input.id < 0 && input.id * 2 > 0, n = 0 };
+            #[allow(every_outcome_reached, reason = \"it may need a first row\")]
+            up when self.is_armed && self.n < 90000000 => set { n = self.n + 1 };
+            idle otherwise => keep;
+        }
+        always low: all g in G: g.n <= 5000000;
+        bound empty { G: 1; }
+        bound armed { G: 1; start { G[1] in On { is_armed = ARMED, n = 0 } } }
+    }";
+    let mut options = Options::default();
+    options.unbounded.enabled = true;
+    options.limits.worlds = Some(100);
+    let slow = ["paths from Z3", "guided search", "swarm", "wide inference"].map(String::from);
+    let plan = without_methods(CheckPlan::new(), &slow).expect("the methods exist");
+
+    for is_armed in [true, false] {
+        let report = plan.check_interpreted(&declared(&text.replace("ARMED", &is_armed.to_string())), &options);
+        let text = shown(&report.expect("it can be checked"));
+        assert_eq!(text.contains("Not proved from the first rows of every bound: `low`"), is_armed, "{text}");
+    }
+}
+
+#[test]
+fn a_kept_proof_of_no_rule_is_named() {
+    let scratch = Scratch::new("unknown-proof");
+    scratch.file("a.life", with_items(STACK, &[]));
+    for (entry, is_named) in [("short;", false), ("shrot;", true), ("short; proved: short;", true), (";", true)] {
+        scratch.file("a.proof", format!("proved: {entry}\n"));
+        let out = run_in(scratch.directory(), &["check", "a.life", "--solver", "./no-solver"]).out;
+        assert_eq!(out.contains("a.proof lists"), is_named, "{entry}: {out}");
     }
 }
 

@@ -98,7 +98,13 @@ pub(super) fn table<'r>(main: &'r Report, reports: &'r MethodReports, asked: &[S
 }
 
 fn entry<'r>(report: &'r Report, rule: &str, source: Source) -> Option<MethodResult<'r>> {
-    let result = Cow::Borrowed(find(report, rule)?);
+    let mut result = Cow::Borrowed(find(report, rule)?);
+    // The reason why a further bound is unfinished stands only in its own report, which nobody sees.
+    if let (Source::BoundedSearch, Verdict::Incomplete, Some(reason)) = (source, result.verdict, &report.incomplete)
+        && result.detail.is_empty()
+    {
+        result.to_mut().detail.clone_from(reason);
+    }
     let within = || VerdictScope { extent: Extent::Bound, bound: Some(report.bound.clone()), reason: String::new() };
     Some(MethodResult { result, scope: report.scope(rule).cloned().unwrap_or_else(within), source })
 }

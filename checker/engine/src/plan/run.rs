@@ -118,6 +118,7 @@ impl PlanRun<'_> {
             system.bounds.iter().all(|bound| first_worlds(system, bound) == first_worlds(system, first));
         let is_open = |rule: &RuleInfo| self.plan.selects(&rule.name) && bounds_can_add(&report, rule, has_one_start);
         let open: Vec<_> = rules_of(system).into_iter().filter(is_open).map(|rule| rule.name).collect();
+        self.reports.needs_plain = !open.is_empty();
         if open.is_empty() || self.stop().is_some() {
             return Ok(());
         }

@@ -21,6 +21,8 @@ pub(super) struct MethodReports {
     pub(super) proofs: Vec<Report>,
     /// With `--unbounded`, the check without that option that has followed for the undecided rules.
     pub(super) plain: Option<Report>,
+    /// True if that check is due, also if a limit has prevented it.
+    pub(super) needs_plain: bool,
     /// The *start* of each bound: the index of the first bound that has the same first worlds.
     pub(super) starts: Vec<usize>,
     /// True if `bound b {}` has been searched to its end.

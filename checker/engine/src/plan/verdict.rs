@@ -15,6 +15,7 @@ use crate::report::internal::{Omissions, judged, open_rules, proof_path};
 use crate::report::{Extent, FoundHazard, Report, RuleReport, UnboundedReport, VerdictScope};
 use crate::rules::{Kind, rules_of};
 use crate::verdict::Verdict;
+use selvedge_spec::interpret::first_worlds;
 
 impl PlanRun<'_> {
     /// Reports on the evidence so far; `None` before the first method has ended.
@@ -34,12 +35,17 @@ impl PlanRun<'_> {
         }
         if let Some(plain) = &reports.plain {
             take_coverage_of(plain, &mut report);
+            name_proofs_of_one_start(plain, &mut report);
         }
         self.leave_out_unselected(&mut report);
         if self.is_whole
             && let Ok(file) = ProofFile::of(self.declaration)
         {
             demand_kept_proofs(&file.proved, &mut report);
+        }
+        // An incomplete report has the interruption as its reason.
+        if self.is_whole && self.options.watch.is_interrupted() && report.incomplete.is_none() {
+            note(&mut report, "The check was interrupted.".to_owned());
         }
 
         if !reports.others.is_empty() || !reports.proofs.is_empty() {
@@ -60,7 +66,9 @@ impl PlanRun<'_> {
             all.missing_solver = all.missing_solver.or_else(|| own.missing_solver.clone());
         }
 
-        if self.is_whole && self.reports.chosen.is_some() {
+        if let Some(plain) = &self.reports.plain {
+            all.unfinished_bounds.clone_from(&Omissions::of(plain).unfinished_bounds);
+        } else if self.reports.needs_plain || self.is_whole && self.reports.chosen.is_some() {
             let further = self.declaration.system.bounds[1..].iter().map(|bound| bound.name.text.clone());
             all.unfinished_bounds = further.filter(|name| !self.reports.has_reached_end_of(name)).collect();
         }
@@ -142,9 +150,32 @@ fn states_scope(MethodResult { result, scope, .. }: &MethodResult<'_>) -> bool {
     scope.extent == Extent::Unbounded || result.verdict == Verdict::Holds && is_declared_claim
 }
 
+/// Names the rules that are proved from the first rows of the first bound, but not from those of every bound.
+fn name_proofs_of_one_start(plain: &Report, report: &mut Report) {
+    let is_proved = |report: &Report, name: &str| report.scope(name).is_some_and(|it| it.extent == Extent::Unbounded);
+    let system = report.declaration.system.as_declared();
+    let starts: Vec<_> = system.bounds.iter().map(|bound| first_worlds(system, bound)).collect();
+    if starts.iter().all(|start| *start == starts[0]) {
+        return;
+    }
+
+    let declared = plain.rules.iter().filter(|rule| rule.kind != Kind::Builtin).map(|rule| rule.name.as_str());
+    let names: Vec<_> = declared.filter(|name| is_proved(report, name) && !is_proved(plain, name)).collect();
+    if !names.is_empty() {
+        note(report, format!("Not proved from the first rows of every bound: `{}`.", names.join("`, `")));
+    }
+}
+
 /// Makes the check fail if a rule has lost the proof that the proof file lists for it.
 fn demand_kept_proofs(proved: &[String], report: &mut Report) {
     Omissions::of_mut(report).with_kept_proofs = proved.to_vec();
+    let rules = rules_of(&report.declaration.system);
+    for name in proved.iter().filter(|name| rules.iter().all(|rule| rule.name != **name)) {
+        let path = proof_path(&report.declaration);
+        let text = format!("{} lists `{name}` as proved, but no rule has that name", path.display());
+        note(report, format!("{text}: `--keep-proofs` renews the file."));
+    }
+
     let lost: Vec<_> = open_rules(report).into_iter().filter(|name| proved.iter().any(|it| it == name)).collect();
     if !lost.is_empty() {
         let text = format!(
