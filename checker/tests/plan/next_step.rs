@@ -105,6 +105,37 @@ fn commands_that_mix_tenants_are_refused() {
 }
 
 #[test]
+fn only_the_commands_of_the_service_that_lack_such_a_guard_get_one() {
+    need!(Z3);
+    let base = "context board {
+        newtype Tenant(String);
+        supplied tenant: Tenant isolates;
+        record Id { tenant: Tenant, name: String }
+        entity Job { key id: Id; other: Id; at: Timestamp; states initial final Open; }
+        command Post(id: Id, other: Id) on Job[id] SENDER { GUARD
+            made when absent => create, set { other, at = now }; again otherwise => keep; }
+        command Move(id: Id, other: Id) on Job[id] {
+            moved when present && input.id.tenant == input.other.tenant => set { other };
+            no otherwise => reject MixedTenants; }
+        error MixedTenants {}
+        always own: all j in Job: j.other.tenant == j.id.tenant;
+        ITEMS
+    }";
+    let provider = "outside provider {
+        entity Request { key id: Id; states initial final Sent; }
+        event Came { id: Id, other: Id }
+        command Send(id: Id, other: Id) on Request[id] { sent when absent => create, emit Came; again otherwise => keep; }
+    }";
+    for (sender, items) in [("", ""), ("from Came", provider)] {
+        let text = with_items(&base.replace("SENDER", sender), &[items]);
+        let step = proposed(&text.replace("GUARD", ""), &[]);
+        let [command, outcome] = &step[..] else { panic!("{sender}: {step:?}") };
+        assert_eq!(command, "Post");
+        assert_passes(&text.replace("GUARD", outcome), &[]);
+    }
+}
+
+#[test]
 fn an_outcome_that_cannot_occur_is_allowed() {
     let text = with_items(HOTEL, &[])
         .replace("came when", "ALLOW odd when present && self.room != self.room * 1 => keep; came when");

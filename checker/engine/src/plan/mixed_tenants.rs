@@ -1,34 +1,89 @@
-//! Writes the guard that is true if the inputs of a command have several tenants.
+//! Writes the edits with which a declaration refuses the commands whose inputs have several tenants.
 //!
-//! For `Apply(id: PermitId, household: ref Household)`, that is `input.household.council != input.id.council`.
+//! `Apply(id: PermitId, household: ref Household)` gets a first outcome with the guard
+//! `input.household.council != input.id.council`.
 
-use selvedge_spec::ir::{Command, Field, System, TypeKind};
+use selvedge_spec::ir::{Command, Expr, Field, Path, Root, Step, System, TypeKind};
 
-/// A tenant in the inputs. Those in lists are left out.
-struct TenantInput {
-    path: String,
-    /// The tests under which the path can be read, each followed by `&&`.
+const ERROR: &str = "MixedTenants";
+
+/// No run sends such a command, so no run reaches the outcome.
+const ATTRIBUTE: &str = "#[allow(every_outcome_reached, reason = \"no server sends it\")]";
+
+/// A part of the inputs of a command.
+struct InputPart {
+    steps: Vec<Step>,
+    text: String,
+    /// The tests under which it can be read, each followed by `&&`.
     tests: String,
 }
 
-/// Returns `None` if no input can have another tenant than the key.
-pub(super) fn guard_for_mixed_tenants(system: &System, command: &Command) -> Option<String> {
-    let own = tenants_in(system, &command.inputs[command.key_input], "input", "").into_iter().next()?;
-    let all = command.inputs.iter().flat_map(|input| tenants_in(system, input, "input", ""));
-    let others = all.filter(|other| other.path != own.path);
-    let cases: Vec<_> =
-        others.map(|other| format!("{}{}{} != {}", own.tests, other.tests, other.path, own.path)).collect();
+/// Returns `None` if each command compares its tenants already, apart from those in lists.
+pub(super) fn edits_against_mixed_tenants(system: &System) -> Option<String> {
+    let mut edits = Vec::new();
+    for command in system.commands.iter().filter(|command| takes_foreign_inputs(system, command)) {
+        if let Some(guard) = guard_for(system, command) {
+            edits.push(format!("in `{}`, `{ATTRIBUTE} mixed_tenants when {guard} => reject {ERROR};`", command.name));
+        }
+    }
+    if edits.is_empty() {
+        return None;
+    }
+
+    let has_error = system.errors.iter().any(|error| error.name.text == ERROR);
+    let declaration = if has_error { String::new() } else { format!("declare `error {ERROR} {{}}`, and ") };
+    Some(format!("{declaration}add a first outcome: {}", edits.join("; ")))
+}
+
+/// Returns true for a command of the service that a caller or an outside system sends. A guard in an outside command
+/// would only be an assumption.
+fn takes_foreign_inputs(system: &System, command: &Command) -> bool {
+    let events_of_service = system.boundary.map_or(system.events.len(), |boundary| boundary.events);
+    let event = command.from.as_ref().and_then(|from| from.event);
+    !system.is_outside(command.entity) && event.is_none_or(|event| event.0 >= events_of_service)
+}
+
+/// Compares each tenant with that of the key, or else with the first.
+fn guard_for(system: &System, command: &Command) -> Option<String> {
+    let inputs = InputPart { steps: Vec::new(), text: "input".to_owned(), tests: String::new() };
+    let mut tenants = Vec::new();
+    for (index, field) in command.inputs.iter().enumerate() {
+        tenants.extend(inputs.child(Step::Input(index), field).tenants(system, field));
+    }
+    let of_key = tenants.iter().position(|tenant| tenant.steps[0] == Step::Input(command.key_input));
+    let own = tenants.get(of_key.unwrap_or(0))?;
+
+    let mut cases = Vec::new();
+    for other in tenants.iter().filter(|other| other.steps != own.steps && !compares(command, own, other)) {
+        cases.push(format!("{}{}{} != {}", own.tests, other.tests, other.text, own.text));
+    }
     if cases.is_empty() { None } else { Some(cases.join(" || ")) }
 }
 
-fn tenants_in(system: &System, field: &Field, parent: &str, tests: &str) -> Vec<TenantInput> {
-    let path = format!("{parent}.{}", field.name);
-    let tests = if field.optional { format!("{tests}{path} is some && ") } else { tests.to_owned() };
-    match system.underlying_kind(&field.ty) {
-        _ if system.is_tenant(&field.ty) => vec![TenantInput { path, tests }],
-        Some(TypeKind::Record(parts)) => {
-            parts.iter().flat_map(|part| tenants_in(system, part, &path, &tests)).collect()
+/// Returns true if a guard compares two inputs. A further outcome could then make a written one impossible.
+fn compares(command: &Command, one: &InputPart, other: &InputPart) -> bool {
+    let sides = [one, other].map(|part| Expr::Path(Path { root: Root::Input, steps: part.steps.clone() }));
+    let is_comparison = |part: &Expr| match part {
+        Expr::Compare(_, left, right) => sides.contains(left) && sides.contains(right),
+        _ => false,
+    };
+    command.outcomes.iter().flat_map(|outcome| &outcome.guard).any(|guard| guard.contains(is_comparison))
+}
+
+impl InputPart {
+    fn child(&self, step: Step, field: &Field) -> Self {
+        let text = format!("{}.{}", self.text, field.name);
+        let tests = if field.optional { format!("{}{text} is some && ", self.tests) } else { self.tests.clone() };
+        Self { steps: [&self.steps[..], &[step]].concat(), text, tests }
+    }
+
+    /// Lists the tenants in this part, which `field` declares.
+    fn tenants(self, system: &System, field: &Field) -> Vec<Self> {
+        if system.is_tenant(&field.ty) {
+            return vec![self];
         }
-        _ => Vec::new(),
+        let Some(TypeKind::Record(parts)) = system.underlying_kind(&field.ty) else { return Vec::new() };
+        let parts = parts.iter().enumerate();
+        parts.flat_map(|(index, part)| self.child(Step::Field(index), part).tenants(system, part)).collect()
     }
 }

@@ -4,7 +4,7 @@
 //! A *rank* is the ranking function that proves a liveness rule. A *kept* proof is one that the proof file lists.
 
 use super::liveness::KEPT_GROWING;
-use super::mixed_tenants::guard_for_mixed_tenants;
+use super::mixed_tenants::edits_against_mixed_tenants;
 use crate::limits::{Limits, Stop};
 use crate::options::Options;
 use crate::report::internal::{Omissions, open_rules, proof_path, written_part};
@@ -103,19 +103,7 @@ fn shorten_path(report: &Report) -> Option<String> {
 fn refuse_mixed_tenants(report: &Report) -> Option<String> {
     let open = open_rules(report);
     Omissions::of(report).with_mixed_tenants.iter().find(|rule| open.contains(&rule.as_str()))?;
-
-    let system = report.declaration.system.as_declared();
-    let mut edits = Vec::new();
-    for command in system.commands.iter().filter(|command| command.from.is_none()) {
-        if let Some(guard) = guard_for_mixed_tenants(system, command) {
-            let allow = "#[allow(every_outcome_reached, reason = \"no server sends it\")]";
-            edits.push(format!("in `{}`, `{allow} mixed when {guard} => reject MixedTenants;`", command.name));
-        }
-    }
-    if edits.is_empty() {
-        return None;
-    }
-    Some(format!("declare `error MixedTenants {{}}`, and add a first outcome: {}", edits.join("; ")))
+    edits_against_mixed_tenants(report.declaration.system.as_declared())
 }
 
 /// Returns a safety rule that has neither a proof nor a counterexample.
