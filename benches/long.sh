@@ -20,7 +20,7 @@ all_runs() {
     run proofs 30 'proofs, bounded searches, and ticks of 1 ms' tests checker unbounded::random:: time::random::induction
     run progress 100 'ranks and hangs, and the complete search' tests checker progress::random progress::counters
     run laws 8 'a bound, its order, a proof file or `--unbounded` loses no result of a random declaration' tests checker plan::laws
-    run corpus 60 'the same, and a wider integer, for each decided design of the corpus' tests checker corpus::nothing_that
+    run corpus 80 'the same, and a wider integer, for each decided design of the corpus' tests checker corpus::nothing_that
     run designs 4 'all fixed designs are proved, and their faulty twins refuted' tests checker \
         unbounded::inference::the_rules unbounded::services::the_rules_of_other unbounded::services::each_planted
     run logs 40 '`trace` and brute force' tests checker random::logs::

@@ -119,11 +119,26 @@ fn designs_in(folder: &str, left_out: &[&str]) -> Vec<String> {
     names
 }
 
-/// Lists the names of the right designs, the quick ones first.
-fn right_designs() -> Vec<String> {
-    let mut names = designs_in("right", UNDECIDED_RIGHT);
-    names.sort_by_key(|name| SLOW_RIGHT.contains(&name.as_str()));
+/// Lists the names under which some design is decided, the quick ones first.
+fn decided_designs() -> Vec<String> {
+    let mut names = [designs_in("right", UNDECIDED_RIGHT), designs_in("faulty", UNDECIDED_FAULTY)].concat();
+    names.sort_by_key(|name| {
+        (SLOW_RIGHT.contains(&name.as_str()) || SLOW_FAULTY.contains(&name.as_str()), name.clone())
+    });
+    names.dedup();
     names
+}
+
+/// Reverses the order of the bounds, each of which has a line. Returns `None` if there are fewer than two.
+fn with_reversed_bounds(text: &str) -> Option<String> {
+    let is_bound = |line: &str| line.trim_start().starts_with("bound ");
+    let mut bounds: Vec<_> = text.lines().filter(|line| is_bound(line)).collect();
+    if bounds.len() < 2 {
+        return None;
+    }
+    let lines: Option<Vec<_>> =
+        text.lines().map(|line| if is_bound(line) { bounds.pop() } else { Some(line) }).collect();
+    Some(lines?.join("\n"))
 }
 
 /// Adds a bound whose values the analysis derives.
@@ -151,20 +166,28 @@ fn nothing_that_is_added_to_a_design_loses_a_result() {
     limited.limits.worlds = Some(2_000);
 
     let first = usize::try_from(first_seed()).expect("the seed is small");
-    let designs = right_designs();
+    let designs = decided_designs();
     for name in designs.iter().cycle().skip(first).take(scaled(3).min(designs.len())) {
         println!("{name}");
-        let read = |folder: &str| std::fs::read_to_string(corpus().join(format!("{folder}/{name}.life"))).ok();
-        let text = read("right").expect("it was listed");
-        let (right, proof_file) = with_kept_proofs(&text, &options);
-        if let Some(wider) = widened(&text).map(|wider| planned(&wider, &options)) {
+        let read = |folder: &str, undecided: &[&str]| {
+            let text = std::fs::read_to_string(corpus().join(format!("{folder}/{name}.life"))).ok();
+            if undecided.contains(&name.as_str()) { None } else { text }
+        };
+        let right = read("right", UNDECIDED_RIGHT);
+        if let Some(wider) = right.as_deref().and_then(widened).map(|wider| planned(&wider, &options)) {
             assert_ne!(wider.verdict, Verdict::Incomplete, "{}", shown(&wider));
         }
 
         // The twin gets the proofs of the right design, as after a faulty edit.
-        for plain in [right].into_iter().chain(read("faulty").map(|text| planned(&text, &options))) {
-            assert_laws_of_options(&plain, &proof_file, &options);
-            assert_nothing_lost("a bound", &plain, &planned(&with_empty_bound(&plain.declaration.text), &limited));
+        let (right, proof_file) = right.map(|text| with_kept_proofs(&text, &options)).unzip();
+        let faulty = read("faulty", UNDECIDED_FAULTY).map(|text| planned(&text, &options));
+        for plain in right.into_iter().chain(faulty) {
+            let text = &plain.declaration.text;
+            assert_laws_of_options(&plain, proof_file.as_deref().unwrap_or_default(), &options);
+            assert_nothing_lost("a bound", &plain, &planned(&with_empty_bound(text), &limited));
+            if let Some(reversed) = with_reversed_bounds(text).map(|reversed| planned(&reversed, &options)) {
+                assert_eq!(reversed.verdict, plain.verdict, "{}", shown(&reversed));
+            }
         }
     }
 }
