@@ -2,7 +2,7 @@
 # Measures what each method of the plain check alone decides or saves. It checks checker/tests/corpus, and then once more without
 # each method those designs that got their right verdict with a result of it. Publishes the table in docs/internals/performance.md.
 #
-#   benches/methods.sh [COUNT]      (Debian: z3)   with COUNT, at most that many designs for each method, evenly spaced
+#   benches/methods.sh [COUNT]      (Debian: z3)   with COUNT, only that many evenly spaced designs for a method that has over twice as many
 #
 # The single results stay in target/methods, so a run that was cut off goes on where it ended.
 set -euo pipefail
@@ -72,7 +72,7 @@ designs_using() {
 row() {
     local users tried design suffix=${2:-}
     users=$(designs_using "$1" | wc -l)
-    tried=$(designs_using "$1" | awk -v all="$users" -v count="$count" 'int(NR * count / all) > int((NR - 1) * count / all)')
+    tried=$(designs_using "$1" | awk -v all="$users" -v count="$count" 'all <= 2 * count || int(NR * count / all) > int((NR - 1) * count / all)')
     score_all "none$suffix" <<<"$tried"
     score_all "$1$suffix" <<<"$tried"
     for design in $tried; do
