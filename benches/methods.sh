@@ -14,8 +14,6 @@ methods=(
     'exhaustive derived bound' 'ranks and hangs' 'search within a bound' 'paths from Z3'
     'induction' 'narrow inference' 'plain inference' 'polyhedral inference' 'wide inference'
 )
-# Z3 can do most of the work of these, but is optional.
-provers_without_solver=('arrangements' 'derived bound')
 count=${1:-1000000}
 program=${SELVEDGE_PROGRAM:-${CARGO_TARGET_DIR:-target}/release/selvedge}
 [[ -v SELVEDGE_PROGRAM ]] || cargo build --quiet --release
@@ -97,8 +95,7 @@ designs | score_all none
     for method in "${methods[@]}"; do
         row "$method"
     done
-    for method in "${provers_without_solver[@]}"; do
-        row "$method" ', without Z3'
-    done
+    # Z3 can do most of that method's work, but is optional.
+    row arrangements ', without Z3'
 } >"$results/published"
 benches/publish.sh methods "benches/methods.sh${1:+ $1}" <"$results/published"
