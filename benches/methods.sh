@@ -19,14 +19,13 @@ program=${SELVEDGE_PROGRAM:-${CARGO_TARGET_DIR:-target}/release/selvedge}
 [[ -v SELVEDGE_PROGRAM ]] || cargo build --quiet --release
 results=${CARGO_TARGET_DIR:-target}/methods/$(sha256sum <"$program" | cut -c1-16)
 
-# score METHOD DESIGN: checks a design without a method, or with all if that is `none`. `METHOD, without Z3` also hides the solver.
-# The result is a line with 1 for the right verdict or else 0, the number of proved rules of a right design, and the user and system time.
+# score METHOD DESIGN: checks a design without a method, or with all if that is `none`. The result is a line with 1 for the
+# right verdict or else 0, the number of proved rules of a right design, and the user and system time.
 score() {
     local TIMEFORMAT='%U %S' file=$results/$1/$2 options=() status=0 is_right=0 proofs=0
     [[ ! -s $file ]] || return 0
     mkdir -p "$(dirname "$file")"
-    [[ ${1%,*} == none ]] || options+=(--without-method "${1%,*}")
-    [[ $1 != *', without Z3' ]] || options+=(--solver no-solver)
+    [[ $1 == none ]] || options=(--without-method "$1")
     {
         time timeout 600 "$program" check --quiet --threads 1 --fail-fast --trace-methods "${options[@]}" \
             "checker/tests/corpus/$2.life" >"$file.report" 2>"$file.methods" || status=$?
@@ -66,16 +65,14 @@ designs_using() {
     done
 }
 
-# row METHOD [, without Z3]
 row() {
-    local users tried design suffix=${2:-}
+    local users tried design
     users=$(designs_using "$1" | wc -l)
     tried=$(designs_using "$1" | awk -v all="$users" -v count="$count" 'all <= 2 * count || int(NR * count / all) > int((NR - 1) * count / all)')
-    score_all "none$suffix" <<<"$tried"
-    score_all "$1$suffix" <<<"$tried"
+    score_all "$1" <<<"$tried"
     for design in $tried; do
-        paste "$results/none$suffix/$design" "$results/$1$suffix/$design"
-    done | awk -v method="$1$suffix" -v users="$users" '
+        paste "$results/none/$design" "$results/$1/$design"
+    done | awk -v method="$1" -v users="$users" '
         { verdicts += $1 - $5; proofs += $2 > $6 ? $2 - $6 : 0; with += $3 + $4; without += $7 + $8 }
         END { printf "| %s | %d | %d | %d | %d | %.0f | %.0f |\n", method, users, NR, verdicts, proofs, with, without }'
 }
@@ -95,7 +92,5 @@ designs | score_all none
     for method in "${methods[@]}"; do
         row "$method"
     done
-    # Z3 can do most of that method's work, but is optional.
-    row arrangements ', without Z3'
 } >"$results/published"
 benches/publish.sh methods "benches/methods.sh${1:+ $1}" <"$results/published"
