@@ -2,6 +2,7 @@
 
 /// The right designs that the check leaves incomplete.
 pub(super) const UNDECIDED_RIGHT: &[&str] = &[
+    "boot_image_loader",
     "bresenham_plotter",
     "gif_lzw_codes",
     "hls_playlist",
@@ -166,6 +167,7 @@ pub(super) const SLOW_FAULTY: &[&str] = &[
     "atm_note_dispenser",
     "backup_chains",
     "ble_connection_update",
+    "boot_image_loader",
     "chiller_compressor",
     "coil_winder",
     "cpu_bandwidth",
