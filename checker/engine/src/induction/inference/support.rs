@@ -174,8 +174,9 @@ impl<'a> Selection<'_, 'a> {
         // The limit of a count also limits a sum, but only by one of the further laws.
         let is_limit = |claim: &&usize| self.claims[**claim].condition().is_some_and(|it| it.contains(limits_count));
         let as_they_are = extras.iter().take(MAX_BLIND_TRIES).map(|claim| (*claim, SumLaws::Basic));
-        let for_sums = extras.iter().filter(is_limit).take(MAX_COUNT_LIMITS).map(|claim| (*claim, SumLaws::All));
-        for (added, laws) in as_they_are.chain(for_sums.filter(|_| script.adds_values())) {
+        let count_limits = if script.adds_values() { MAX_COUNT_LIMITS } else { 0 };
+        let for_sums = extras.iter().filter(is_limit).take(count_limits).map(|claim| (*claim, SumLaws::All));
+        for (added, laws) in as_they_are.chain(for_sums) {
             let extended = [guesses.as_slice(), &[added]].concat();
             if let Some(used) = self.core(session, script, &question.always_assumed, &extended, laws)? {
                 return Ok(Some(used));
