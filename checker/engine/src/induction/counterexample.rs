@@ -17,7 +17,7 @@ use selvedge_smt::encoding::clock::NOW;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::script::{RowFunction, SmtScript};
 use selvedge_smt::encoding::{between, has_value};
-use selvedge_spec::internal::places::{PlaceId, ValuePlaces, ValueSort};
+use selvedge_spec::internal::places::ValueSort;
 use selvedge_spec::interpret::{self, Input, Row, World, wire};
 use selvedge_spec::ir::{CLOCK_START, EntityId, Type};
 use std::sync::Arc;
@@ -269,8 +269,8 @@ fn simple_values(script: &mut SmtScript<'_>, step: StepId) -> Vec<String> {
     let (command, _) = step;
     let mut rows = Vec::new();
     let mut lists = Vec::new();
-    let mut values: Vec<_> = places.commands[command.0].iter().map(|place| (place, script.input(place).1)).collect();
-    let mut unmixed = Vec::from_iter(same_tenants(places, &values));
+    let mut values = script.input_values(command);
+    let mut unmixed = Vec::from_iter(script.same_tenants(&values));
     for (entity, keys) in script.named.clone().iter().enumerate() {
         for key in keys {
             rows.push(has_value(script.read(EntityId(entity), RowFunction::Exists, key, Moment::Before), false));
@@ -282,7 +282,7 @@ fn simple_values(script: &mut SmtScript<'_>, step: StepId) -> Vec<String> {
                     lists.push(between(&length, (0, 0)));
                 }
             }
-            unmixed.extend(same_tenants(places, &values[start_of_row..]));
+            unmixed.extend(script.same_tenants(&values[start_of_row..]));
         }
     }
 
@@ -309,11 +309,4 @@ fn simple_values(script: &mut SmtScript<'_>, step: StepId) -> Vec<String> {
         }
     }
     [unmixed, tenants, rows, small, smaller, lists].concat()
-}
-
-/// States that the tenants among some terms are equal; `None` if there are fewer than two.
-fn same_tenants(places: &ValuePlaces<'_>, values: &[(PlaceId, String)]) -> Option<String> {
-    let is_tenant = |place: PlaceId| !places.is_record(place) && places.system.is_tenant(&places.all[place].ty);
-    let tenants: Vec<_> = values.iter().filter(|(place, _)| is_tenant(*place)).map(|(_, term)| term.as_str()).collect();
-    if tenants.len() > 1 { Some(format!("(= {})", tenants.join(" "))) } else { None }
 }

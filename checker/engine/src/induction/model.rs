@@ -86,16 +86,15 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
         Some(world)
     }
 
-    /// Reads the input of a command in the step that has `time` steps before it.
-    pub(super) fn input(&mut self, command: CommandId, time: usize) -> Option<Input> {
+    /// Reads the input of a command in the step that has this index.
+    pub(super) fn input(&mut self, command: CommandId, step: usize) -> Option<Input> {
         let places = self.script.places;
         let inputs = places.commands[command.0];
-        let last = std::mem::replace(&mut self.script.time, time);
         let values = self.values(inputs, &|script, place| {
-            let (has, value) = script.input(place);
-            PlaceTerms { has, value, list: if script.is_list(place) { Some(script.input_list(place)) } else { None } }
+            let (has, value) = script.input_at(place, step);
+            let list = if script.is_list(place) { Some(script.input_list_at(place, step)) } else { None };
+            PlaceTerms { has, value, list }
         });
-        self.script.time = last;
 
         // Further inputs choose rows in the logs of messages.
         let mut input = places.nest(inputs.start, &values?);

@@ -136,7 +136,7 @@ impl<'a> SymbolicPath<'a> {
 
     /// Reads the steps that the solver has chosen.
     pub(super) fn run_in_model(&mut self, session: &mut SmtSession<'_>) -> Option<Run> {
-        let end = self.rounds.iter().flat_map(|round| &round.steps).next_back().map_or(0, |last| last.time + 1);
+        let end = self.rounds.iter().flat_map(|round| &round.steps).next_back().map_or(0, |last| last.index + 1);
         let mut now = self.script.places.system.clock_start;
         let mut model = SolverModel::new(&mut session.solver, &mut self.script);
         let mut run = Run { first: model.index(&self.start)?, steps: Vec::new() };
@@ -144,8 +144,8 @@ impl<'a> SymbolicPath<'a> {
             let mut commands = Vec::new();
             for step in &round.steps {
                 if let Some(answer) = step.answers.iter().find(|answer| model.index(&answer.is_taken) == Some(1)) {
-                    commands.push(RunStep::Command(answer.command, model.input(answer.command, step.time)?));
-                    run.steps.extend(wait_before(step.time, &mut now, &mut model));
+                    commands.push(RunStep::Command(answer.command, model.input(answer.command, step.index)?));
+                    run.steps.extend(wait_before(step.index, &mut now, &mut model));
                     run.steps.extend(commands.last().cloned());
                 }
             }

@@ -12,13 +12,13 @@
 use super::element_exprs::{limit_of_elements, part_of, whole_element, with_element};
 use super::formula::{Moment, TermScope};
 use super::lists::{FIRST, ListTerm};
+use super::position::PathPosition;
 use super::records::key_sort;
 use super::script::{KEY, RowFunction, SmtScript, is_among};
 use super::{INT, and, apply, between, clamped, integer, or};
 use selvedge_spec::internal::places::{PlaceId, ValueSort, sort_of};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Elements, EntityId, Expr, ListEdit, ListQuery, Step, Type, ValueExpr};
-use std::collections::BTreeMap;
 
 /// The maximum number of occurrences of one value in a list that a script with finitely many rows adds up. More would
 /// need a product.
@@ -53,9 +53,8 @@ pub(crate) struct BuiltList {
     scope: TermScope,
     /// The condition under which the outcome answers.
     taken: String,
-    /// The [`SmtScript::time`] and the [`SmtScript::versions`] of its step.
-    time: usize,
-    versions: BTreeMap<(EntityId, RowFunction), usize>,
+    /// The position of the step that builds it.
+    position: PathPosition,
 }
 
 impl SmtScript<'_> {
@@ -103,8 +102,7 @@ impl SmtScript<'_> {
             result,
             scope: scope.clone(),
             taken: self.taken.clone(),
-            time: self.time,
-            versions: self.versions.clone(),
+            position: self.position.clone(),
         };
         (0..self.list_queries.len()).for_each(|function| self.assert_answer(function, &list));
         if self.reads_first_elements {
@@ -133,13 +131,9 @@ impl SmtScript<'_> {
 
     /// Asserts a law of a list, if it has one. In a path, the law reads the inputs and the rows of the step that built the list.
     fn assert_of_step(&mut self, list: &BuiltList, law: impl FnOnce(&mut Self) -> Option<String>) {
-        let time = std::mem::replace(&mut self.time, list.time);
-        let versions = std::mem::replace(&mut self.versions, list.versions.clone());
-        if let Some(law) = self.attempt(law).flatten() {
+        if let Some(law) = self.at_position(list.position.clone(), |script| script.attempt(law).flatten()) {
             self.assert(&format!("(=> {} {law})", list.taken));
         }
-        self.time = time;
-        self.versions = versions;
     }
 
     /// States that `append` keeps the first element unless there was none, and `remove` unless it takes that value.

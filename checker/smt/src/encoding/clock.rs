@@ -65,8 +65,8 @@ impl SmtScript<'_> {
 
     /// Lets any time pass after the current step of a path. Returns the term for the later time.
     pub(crate) fn wait_after_step(&mut self) -> String {
-        let earlier = Self::time_of_step(self.time);
-        let later = Self::time_of_step(self.time + 1);
+        let earlier = Self::time_of_step(self.position.step());
+        let later = Self::time_of_step(self.position.step() + 1);
         if self.clock.is_some() {
             self.text += &format!("(declare-const {later} Int)\n");
             self.assert(&format!("(<= {earlier} {later} {CLOCK_END})"));

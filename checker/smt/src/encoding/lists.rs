@@ -99,13 +99,18 @@ impl SmtScript<'_> {
     }
 
     pub fn input_list(&self, place: PlaceId) -> ListTerm {
-        let name = self.input_name(place, self.time);
+        self.input_list_at(place, self.position.step())
+    }
+
+    /// Returns a list in the input of the step of a path that has this index.
+    pub fn input_list_at(&self, place: PlaceId, step: usize) -> ListTerm {
+        let name = self.input_name(place, step);
         let occurrences = self.occurrences(format!("(|{name} occurrences| {ELEMENT})"));
         ListTerm { length: format!("|{name} length|"), occurrences }
     }
 
     pub(crate) fn declare_input_list(&mut self, place: PlaceId) {
-        let name = self.input_name(place, self.time);
+        let name = self.input_name(place, self.position.step());
         self.text += &format!("(declare-const |{name} length| Int)\n(declare-fun |{name} occurrences| (Int) Int)\n");
         let list = self.input_list(place);
         // The decoder and the interpreter refuse an input with an element outside its type.

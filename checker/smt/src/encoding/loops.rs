@@ -112,15 +112,14 @@ impl<'a> SmtScript<'a> {
         let key = &answer.scope.key;
 
         // The values read the present rows, and the inputs of the step that is repeated.
-        let time = std::mem::replace(&mut self.time, step.time);
+        let position = self.position.with_inputs_of(step.index);
         let mut writes = Vec::new();
         for set in strides {
             let ValueExpr::Number(value) = &set.value else { continue };
             let place = self.places.field(entity, set.field);
-            let after = self.after_rounds(value, rounds, answer);
+            let after = self.at_position(position.clone(), |script| script.after_rounds(value, rounds, answer));
             writes.push((RowFunction::At(place), after));
         }
-        self.time = time;
 
         self.changes.push(EncodedChange {
             answer: (answer.command, answer.outcome),
@@ -177,7 +176,7 @@ impl<'a> SmtScript<'a> {
             equations.push(format!("(= {} {})", answer.is_taken, repeat.is_taken));
             skipped.push(format!("(ite {} {rounds} 0)", answer.is_taken));
             for place in self.places.commands[answer.command.0].iter() {
-                let [(had, old), (has, new)] = [earlier, later].map(|step| self.input_at(place, step.time));
+                let [(had, old), (has, new)] = [earlier, later].map(|step| self.input_at(place, step.index));
                 equations.extend([format!("(= {had} {has})"), format!("(= {old} {new})")]);
             }
         }

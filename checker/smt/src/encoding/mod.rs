@@ -15,6 +15,7 @@ mod list_laws;
 pub mod lists;
 pub mod loops;
 pub mod paths;
+mod position;
 mod products;
 mod record_elements;
 pub mod records;

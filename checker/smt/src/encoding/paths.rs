@@ -4,6 +4,13 @@
 //! `optional_step` adds a step, and `last_step` ends the path. The engine executes each path that the solver finds, so
 //! a restriction or an approximation here cannot cause a false verdict.
 //!
+//! For example, the path `Place?, Pay?, (any)` has two optional steps and a last one. The solver chooses which of the
+//! first two are taken, all inputs, and the outcome of the last. Each step goes through three stages:
+//!
+//! 1. `declare_inputs_in_path` declares its inputs.
+//! 2. `step_with` asserts its guards, and collects its changes.
+//! 3. `advance` turns these changes into the next world, and moves the script's [position](super::position) there.
+//!
 //! A *place* is a key, a field or an input, with records taken apart into their fields. A world is a set of functions
 //! from keys, a few for each place. All terms are SMT-LIB text. As in SMT-LIB, a *constant* is an unknown that the solver
 //! chooses; a known value is a *literal*.
@@ -33,8 +40,8 @@ type KeyTerm = String;
 /// One step of a path, which any of some outcomes can answer.
 #[derive(Clone)]
 pub struct SymbolicStep {
-    /// The index of the step in its path, not a reading of the clock.
-    pub time: usize,
+    /// The number of steps before it.
+    pub index: usize,
     pub answers: Vec<PossibleAnswer>,
     /// The reading of the clock at the next step. The world after this step lasts until then.
     pub until: IntTerm,
@@ -179,31 +186,35 @@ impl<'a> SmtScript<'a> {
                         let has = self.read(entity, RowFunction::Has(place), key, Moment::Before);
                         parts.push(has_value(has, value.is_some()));
                     }
-
-                    let Some(value) = value else { continue };
-                    if places.is_record(place) {
-                        continue;
-                    }
-                    let stored = self.read(entity, RowFunction::At(place), key, Moment::Before);
-                    parts.push(format!("(= {stored} {})", self.literal(&value)));
-                    if self.is_list(place)
-                        && let Value::List(items) = &value
+                    // The fields of a record have places of their own.
+                    if let Some(value) = value
+                        && !places.is_record(place)
                     {
-                        parts.extend(
-                            items.first().map(|first| format!("(= ({FIRST} {stored}) {})", self.literal(first))),
-                        );
-                        let stored = self.stored_list(entity, place, key, Moment::Before);
-                        let given = self.constant_list(&value);
-                        parts.push(format!("(= {} {})", stored.length, given.length));
-                        parts.extend(
-                            self.elements.iter().map(|it| format!("(= {} {})", stored.count(it), given.count(it))),
-                        );
+                        parts.extend(self.stores(entity, key, place, &value));
                     }
                 }
             }
         }
 
         and(&parts)
+    }
+
+    /// Lists the equations which say that a row has a value at a place.
+    fn stores(&mut self, entity: EntityId, key: &str, place: PlaceId, value: &Value) -> Vec<BoolTerm> {
+        let stored = self.read(entity, RowFunction::At(place), key, Moment::Before);
+        let mut equations = vec![format!("(= {stored} {})", self.literal(value))];
+        let (true, Value::List(items)) = (self.is_list(place), value) else { return equations };
+
+        if let Some(first) = items.first() {
+            equations.push(format!("(= ({FIRST} {stored}) {})", self.literal(first)));
+        }
+        let stored = self.stored_list(entity, place, key, Moment::Before);
+        let given = self.constant_list(value);
+        equations.push(format!("(= {} {})", stored.length, given.length));
+        for element in &self.elements {
+            equations.push(format!("(= {} {})", stored.count(element), given.count(element)));
+        }
+        equations
     }
 
     /// Defines the world after the last step of a path, which any outcome can answer.
@@ -243,7 +254,7 @@ impl<'a> SmtScript<'a> {
 
     fn declare_inputs_in_path(&mut self, command: CommandId) -> TermScope {
         // Runs have no skew.
-        let scope = TermScope { clock: Self::time_of_step(self.time), ..self.declare_inputs(command) };
+        let scope = TermScope { clock: Self::time_of_step(self.position.step()), ..self.declare_inputs(command) };
         self.assert_one_tenant(command);
         scope
     }
@@ -256,59 +267,54 @@ impl<'a> SmtScript<'a> {
                 script.assert_answers(answer.outcome, &answer.scope);
             });
         }
-        SymbolicStep { time: self.time, answers, until: self.wait_after_step() }
+        SymbolicStep { index: self.position.step(), answers, until: self.wait_after_step() }
     }
 
     /// Asserts that the inputs of a command have one tenant, as those from the server do.
     pub(crate) fn assert_one_tenant(&mut self, command: CommandId) {
-        let places = self.places;
-        let tenants = places.commands[command.0].iter().filter(|place| places.system.is_tenant(&places.all[*place].ty));
-        let value_of = |place| {
-            let (_is_present, value) = self.input(place);
-            value
-        };
-        let tenants: Vec<_> = tenants.filter(|place| !places.is_record(*place)).map(value_of).collect();
-        if tenants.len() > 1 {
-            self.assert(&format!("(= {})", tenants.join(" ")));
+        if let Some(equation) = self.same_tenants(&self.input_values(command)) {
+            self.assert(&equation);
         }
+    }
+
+    /// Lists the places in the input of a command, each with the term for its value.
+    pub fn input_values(&self, command: CommandId) -> Vec<(PlaceId, IntTerm)> {
+        self.places.commands[command.0].iter().map(|place| (place, self.input(place).1)).collect()
+    }
+
+    /// States that the tenants among some values are equal; `None` if there are fewer than two.
+    pub fn same_tenants(&self, values: &[(PlaceId, IntTerm)]) -> Option<BoolTerm> {
+        let places = self.places;
+        let mut tenants = Vec::new();
+        for (place, term) in values {
+            if !places.is_record(*place) && places.system.is_tenant(&places.all[*place].ty) {
+                tenants.push(term.as_str());
+            }
+        }
+        if tenants.len() > 1 { Some(format!("(= {})", tenants.join(" "))) } else { None }
     }
 
     /// Makes the world after the step the one before the next. Only the functions that it changes get new names.
     pub(crate) fn advance(&mut self) {
-        let tables = self.tables_after_step();
-        self.begin_next_step(&tables);
-    }
+        // Each table reads the old world, so all are made before the position moves.
+        let changed = Vec::from_iter(self.written_functions());
+        let tables: Vec<_> = changed.iter().map(|(entity, function)| self.table_after(*entity, *function)).collect();
 
-    /// Tabulates all changed functions. Each table reads the old world, so none of the functions is renamed yet.
-    fn tables_after_step(&mut self) -> Vec<(EntityId, RowFunction, String)> {
-        let mut tables = Vec::new();
-        for (entity, function) in self.written_functions() {
-            tables.push((entity, function, self.table_after(entity, function)));
-        }
-        tables
-    }
-
-    /// Begins a step without changes, in the world that the tables describe.
-    fn begin_next_step(&mut self, tables: &[(EntityId, RowFunction, String)]) {
-        self.time += 1;
+        self.position.advance(changed.iter().copied());
         self.changes.clear();
-        for (entity, function, table) in tables {
-            let name = self.new_version(*entity, *function);
-            self.define_function(&name, *entity, *function, table);
+        for ((entity, function), table) in changed.iter().copied().zip(tables) {
+            self.define_function(&self.name(entity, function), entity, function, &table);
         }
+
         // An edit keeps the laws of a list, except in a list of records: there the solver chooses the integer that
         // encodes the element, so the laws must constrain that choice.
-        if tables.iter().any(|(_, function, _)| {
-            matches!(function, RowFunction::Length(place) if self.element_sort(*place).0 == ValueSort::Record)
-        }) {
+        if changed.iter().any(|(_, function)| self.is_length_of_records(*function)) {
             self.assert_list_laws();
         }
     }
 
-    /// Gives a function a new name for the current step, which all later reads use.
-    fn new_version(&mut self, entity: EntityId, function: RowFunction) -> String {
-        self.versions.insert((entity, function), self.time);
-        self.name(entity, function)
+    fn is_length_of_records(&self, function: RowFunction) -> bool {
+        matches!(function, RowFunction::Length(place) if self.element_sort(place).0 == ValueSort::Record)
     }
 
     /// Names each value of a function after the step, and returns a term that selects among these.

@@ -12,6 +12,7 @@ use super::built_lists::{BuiltList, ListFunction};
 use super::clock::Months;
 use super::formula::Moment;
 use super::lists::ELEMENT;
+use super::position::{PathPosition, name_in_step};
 use super::records::key_sort;
 use super::step::EncodedChange;
 use super::sums::{EncodedSum, SUMMED};
@@ -21,7 +22,7 @@ use selvedge_spec::internal::places::PlaceId;
 use selvedge_spec::internal::places::{ValuePlaces, ValueSort, number};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Comparison, EntityId, FieldId};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// A function from the keys of an entity.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -99,10 +100,8 @@ pub struct SmtScript<'a> {
     pub(crate) list_queries: Vec<ListFunction>,
     /// The limits of elements that the script has stated before it had a sum of them. A later sum gets a law for each.
     pub(crate) element_limits: BTreeSet<(Comparison, i128)>,
-    /// The number of steps before the current one.
-    pub time: usize,
-    /// Each function that those steps have changed, with the number of steps up to its last change.
-    pub(crate) versions: BTreeMap<(EntityId, RowFunction), usize>,
+    /// Only `advance` moves it on.
+    pub(crate) position: PathPosition,
     /// The fields whose assignments a path leaves out, since nothing that it asks for depends on them.
     pub ignored: BTreeSet<(EntityId, FieldId)>,
     /// The condition under which the outcome that is being encoded answers. `under_condition` and `step_on_row` set
@@ -180,9 +179,8 @@ impl<'a> SmtScript<'a> {
             list_queries: Vec::new(),
             element_limits: BTreeSet::new(),
             count_limits: BTreeSet::new(),
-            time: 0,
+            position: PathPosition::default(),
             ignored: BTreeSet::new(),
-            versions: BTreeMap::new(),
             taken: and(&[]),
             changes: Vec::new(),
             constants: 0,
@@ -313,11 +311,11 @@ impl<'a> SmtScript<'a> {
             RowFunction::Length(place) => format!("{} length", self.places.all[place].name),
             RowFunction::Occurrences(place) => format!("{} occurrences", self.places.all[place].name),
         };
-        at_time(name, self.versions.get(&(entity, function)).copied().unwrap_or(0))
+        name_in_step(name, self.position.version(entity, function))
     }
 
-    pub(crate) fn input_name(&self, place: PlaceId, time: usize) -> String {
-        at_time(format!("input {}", self.places.all[place].name), time)
+    pub(crate) fn input_name(&self, place: PlaceId, step: usize) -> String {
+        name_in_step(format!("input {}", self.places.all[place].name), step)
     }
 
     /// Returns true if the step may change a function.
@@ -356,12 +354,12 @@ impl<'a> SmtScript<'a> {
 
     /// Returns the presence and the value of an input.
     pub fn input(&self, place: PlaceId) -> (String, String) {
-        self.input_at(place, self.time)
+        self.input_at(place, self.position.step())
     }
 
-    /// Returns the presence and the value of an input in the step of a path that has `time` steps before it.
-    pub(crate) fn input_at(&self, place: PlaceId, time: usize) -> (String, String) {
-        let name = self.input_name(place, time);
+    /// Returns the presence and the value of an input in the step of a path that has this index.
+    pub fn input_at(&self, place: PlaceId, step: usize) -> (String, String) {
+        let name = self.input_name(place, step);
         let has = if self.places.all[place].optional { format!("|{name} is some|") } else { and(&[]) };
         (has, format!("|{name}|"))
     }
@@ -372,10 +370,6 @@ impl<'a> SmtScript<'a> {
             self.named[entity.0].push(key.to_owned());
         }
     }
-}
-
-fn at_time(name: String, time: usize) -> String {
-    if time == 0 { name } else { format!("{name} {time}") }
 }
 
 /// States that a key is one of some keys.

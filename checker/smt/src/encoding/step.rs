@@ -316,7 +316,7 @@ impl SmtScript<'_> {
 
         let fails_at = |script: &mut Self, key: &str| {
             let roots = PathRoots::new(Some(body.entity), body.command);
-            let clock = Self::time_of_step(script.time);
+            let clock = Self::time_of_step(script.position.step());
             let scope = TermScope { roots, key: key.to_owned(), clock, ..TermScope::world(Moment::After) };
 
             let mut parts = vec![format!("(let (({KEY} {key})) {})", or(&selects))];

@@ -28,7 +28,7 @@ use selvedge_spec::ir::{Comparison, EntityId, Expr};
 const MAX_BLIND_TRIES: usize = 16;
 
 /// The maximum number of limits of counts that are then tried for the sake of a sum.
-const MAX_COUNT_LIMITS: usize = 3;
+const MAX_TRIES_FOR_SUMS: usize = 3;
 
 /// The result of the attempt to find a proof with the help of small worlds.
 enum GuidedProof {
@@ -174,7 +174,7 @@ impl<'a> Selection<'_, 'a> {
         // The limit of a count also limits a sum, but only by one of the further laws.
         let is_limit = |claim: &&usize| self.claims[**claim].condition().is_some_and(|it| it.contains(limits_count));
         let as_they_are = extras.iter().take(MAX_BLIND_TRIES).map(|claim| (*claim, SumLaws::Basic));
-        let count_limits = if script.adds_values() { MAX_COUNT_LIMITS } else { 0 };
+        let count_limits = if script.adds_values() { MAX_TRIES_FOR_SUMS } else { 0 };
         let for_sums = extras.iter().filter(is_limit).take(count_limits).map(|claim| (*claim, SumLaws::All));
         for (added, laws) in as_they_are.chain(for_sums) {
             let extended = [guesses.as_slice(), &[added]].concat();
