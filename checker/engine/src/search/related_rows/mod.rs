@@ -79,6 +79,10 @@ const MAX_BATCH_STEPS: usize = 1 << 20;
 /// The largest number of worlds. Their numbers have 32 bits, and one batch can find millions.
 const MAX_WORLDS: WorldId = WorldId::MAX / 2;
 
+/// The largest number of times that a search begins, to learn the keys that commands compute. Each beginning derives all
+/// terms anew, and a counter that names rows would bring only one key each time.
+const MAX_ATTEMPTS: usize = 64;
+
 /// Explores a system with related rows. Returns `None` if it does not fit this search.
 pub(super) fn explore(task: &Task) -> Option<Result<Explored, String>> {
     let mut mode = SymmetryMode::Undecided;
@@ -93,13 +97,14 @@ fn with_all_identities<T>(task: &Task, mut search: impl FnMut(&BTreeSet<RowKey>)
         return None;
     }
     let mut keys = named_rows(task);
-    loop {
+    for _ in 0..MAX_ATTEMPTS {
         match search(&keys) {
             Ok(found) => return Some(found),
             Err(Unfit::NewIdentities(more)) => keys.extend(more),
-            Err(Unfit::System | Unfit::Symmetry(_)) => return None,
+            Err(Unfit::System | Unfit::Symmetry(_)) => break,
         }
     }
+    None
 }
 
 /// A search in progress.
