@@ -32,8 +32,8 @@ pub struct Declaration {
     warnings: Arc<[Warning]>,
     /// The parts that a check has left out. Empty unless this copy belongs to a report, whose type cannot gain a field.
     pub(crate) omissions: Omissions,
-    /// The text of the proof file, or the reason why it cannot be read.
-    proof_text: Result<Arc<str>, String>,
+    /// The text of the proof file.
+    proof_text: Result<Arc<str>, proof_file::UnreadableProofs>,
 }
 
 /// The widest line in which a diagnostic shows source text.

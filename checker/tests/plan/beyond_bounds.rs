@@ -196,6 +196,20 @@ fn an_interruption_keeps_the_verdicts_and_the_failing_steps_so_far() {
 }
 
 #[test]
+fn an_interruption_after_the_bounds_is_named() {
+    let options = without_solver();
+    let observer = |state: &PlanProgress<'_>| {
+        if state.report.is_some() {
+            options.watch.interrupt();
+        }
+    };
+    let text = with_items(HOTEL, &[PRIVATE, "bound one { Guest: 1; room: {1}; }"]);
+    let report = CheckPlan::new().observed_by(&observer).check_interpreted(&declared(&text), &options);
+    let text = shown(&report.expect("it can be checked"));
+    assert!(text.contains("1 not proved") && text.contains("The check was interrupted."), "{text}");
+}
+
+#[test]
 fn a_rule_that_is_not_selected_is_never_assumed_without_a_proof() {
     need!(Z3);
     let rules = "always lemma: all a in Alarm: a.rings < 5; never ends: some a in Alarm: a in Off;";

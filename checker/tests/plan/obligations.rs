@@ -119,6 +119,7 @@ fn a_proof_that_covers_only_the_first_rows_of_one_bound_says_so() {
         let report = plan.check_interpreted(&declared(&text.replace("ARMED", &is_armed.to_string())), &options);
         let text = shown(&report.expect("it can be checked"));
         assert_eq!(text.contains("Not proved from the first rows of every bound: `low`"), is_armed, "{text}");
+        assert_eq!(text.lines().next().is_some_and(|line| line.contains("1 not proved")), is_armed, "{text}");
     }
 }
 
@@ -130,6 +131,24 @@ fn a_kept_proof_of_no_rule_is_named() {
         scratch.file("a.proof", format!("proved: {entry}\n"));
         let out = run_in(scratch.directory(), &["check", "a.life", "--solver", "./no-solver"]).out;
         assert_eq!(out.contains("a.proof lists"), is_named, "{entry}: {out}");
+    }
+}
+
+#[test]
+fn a_proof_file_in_another_encoding_still_demands_its_proofs() {
+    let scratch = Scratch::new("encoded-proof");
+    let guarded = HOTEL.replace("came when absent", "came when absent && input.room > 0");
+    let rule = "always paid: sum(g.room for g in Guest) >= 0;";
+    scratch.file("a.life", with_items(&guarded, &[rule, "bound one { room: {0, 1}; }"]));
+
+    for (entry, exit) in [("", 0), ("proved: paid;", 4)] {
+        let latin_1 = [b"// caf\xe9\n", entry.as_bytes()].concat();
+        let utf_16 = format!("\u{feff}{entry}\n").encode_utf16().flat_map(u16::to_le_bytes).collect();
+        for bytes in [latin_1, utf_16] {
+            scratch.file("a.proof", bytes);
+            let ran = run_in(scratch.directory(), &["check", "a.life", "--solver", "./no-solver"]);
+            assert!(ran.exit == exit && ran.out.contains("The proof file is left out"), "{}", ran.text());
+        }
     }
 }
 

@@ -13,7 +13,7 @@
 //! ```
 
 use crate::declaration::Declaration;
-use crate::report::internal::{proof_text, with_proof_text};
+use crate::report::internal::{legible_proof_text, proof_text, with_proof_text};
 
 const HEADER: [&str; 2] = [
     "// Each check proves the entries of this file again. Add your own lemmas as `always name: condition;`.",
@@ -34,7 +34,7 @@ pub(crate) struct ProofFile {
     /// The lemmas and the inferred invariants, each up to its `;`.
     pub(super) claims: Vec<Numbered<String>>,
     /// The names of the rules that had a proof when the file was written.
-    pub(crate) proved: Vec<String>,
+    proved: Vec<String>,
     /// The text after `rank`.
     pub(super) ranks: Vec<Numbered<String>>,
     /// The steps of each path.
@@ -58,6 +58,11 @@ impl ProofFile {
     /// Returns the file of a declaration, which is empty if there is none, or the reason why it cannot be read.
     pub(crate) fn of(declaration: &Declaration) -> Result<Self, String> {
         proof_text(declaration).map(Self::parse)
+    }
+
+    /// Lists the rules that the file of a declaration demands proofs of. A wrong encoding does not cancel that demand.
+    pub(crate) fn proved_rules(declaration: &Declaration) -> Vec<String> {
+        Self::parse(legible_proof_text(declaration)).proved
     }
 
     fn parse(text: &str) -> Self {

@@ -21,7 +21,7 @@ use crate::rules::{Builtin, Kind, RuleInfo, rules_of};
 use crate::support::Instant;
 use crate::verdict::{Exit, Verdict};
 use selvedge_spec::interpret::first_worlds;
-use selvedge_spec::ir::Inbox;
+use selvedge_spec::ir::{Inbox, System};
 
 /// The most worlds of a search within the bound that only adds to the runs as a test of the built-in rules.
 const TESTED_WORLDS: usize = 5_000;
@@ -109,13 +109,13 @@ impl PlanRun<'_> {
     /// demand loses no counterexample and no coverage.
     fn add_plain_check(&mut self) -> Result<(), CommandError> {
         let system = self.declaration.system.as_declared();
-        let (true, Some(first), Some(report)) = (self.is_whole, system.bounds.first(), self.report()) else {
+        if !self.is_whole || system.bounds.is_empty() {
             return Ok(());
-        };
+        }
+        let Some(report) = self.report() else { return Ok(()) };
 
         // A proof assumes the first rows of the first bound.
-        let has_one_start =
-            system.bounds.iter().all(|bound| first_worlds(system, bound) == first_worlds(system, first));
+        let has_one_start = has_one_start(system);
         let is_open = |rule: &RuleInfo| self.plan.selects(&rule.name) && bounds_can_add(&report, rule, has_one_start);
         let open: Vec<_> = rules_of(system).into_iter().filter(is_open).map(|rule| rule.name).collect();
         self.reports.needs_plain = !open.is_empty();
@@ -308,6 +308,11 @@ impl PlanRun<'_> {
         let command = report.declaration.system.commands.iter().find(|it| it.inbox.as_ref().is_some_and(is_full))?;
         Some(command.name.text.clone())
     }
+}
+
+/// Returns true if all bounds have the same first worlds.
+pub(super) fn has_one_start(system: &System) -> bool {
+    system.bounds.windows(2).all(|pair| first_worlds(system, &pair[0]) == first_worlds(system, &pair[1]))
 }
 
 /// Returns `None` if a method finds the declaration too large. The report shows the gap that this leaves.

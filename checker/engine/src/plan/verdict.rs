@@ -7,7 +7,7 @@
 
 use super::coverage::take_coverage_of;
 use super::obligations::{MethodResult, Source, table};
-use super::run::PlanRun;
+use super::run::{PlanRun, has_one_start};
 use super::sources::find;
 use crate::evidence::ProofFile;
 use crate::memory::peak_bytes;
@@ -15,7 +15,6 @@ use crate::report::internal::{Omissions, judged, open_rules, proof_path};
 use crate::report::{Extent, FoundHazard, Report, RuleReport, UnboundedReport, VerdictScope};
 use crate::rules::{Kind, rules_of};
 use crate::verdict::Verdict;
-use selvedge_spec::interpret::first_worlds;
 
 impl PlanRun<'_> {
     /// Reports on the evidence so far; `None` before the first method has ended.
@@ -38,10 +37,8 @@ impl PlanRun<'_> {
             name_proofs_of_one_start(plain, &mut report);
         }
         self.leave_out_unselected(&mut report);
-        if self.is_whole
-            && let Ok(file) = ProofFile::of(self.declaration)
-        {
-            demand_kept_proofs(&file.proved, &mut report);
+        if self.is_whole {
+            demand_kept_proofs(&ProofFile::proved_rules(self.declaration), &mut report);
         }
         // An incomplete report has the interruption as its reason.
         if self.is_whole && self.options.watch.is_interrupted() && report.incomplete.is_none() {
@@ -153,9 +150,7 @@ fn states_scope(MethodResult { result, scope, .. }: &MethodResult<'_>) -> bool {
 /// Names the rules that are proved from the first rows of the first bound, but not from those of every bound.
 fn name_proofs_of_one_start(plain: &Report, report: &mut Report) {
     let is_proved = |report: &Report, name: &str| report.scope(name).is_some_and(|it| it.extent == Extent::Unbounded);
-    let system = report.declaration.system.as_declared();
-    let starts: Vec<_> = system.bounds.iter().map(|bound| first_worlds(system, bound)).collect();
-    if starts.iter().all(|start| *start == starts[0]) {
+    if has_one_start(report.declaration.system.as_declared()) {
         return;
     }
 
@@ -163,6 +158,7 @@ fn name_proofs_of_one_start(plain: &Report, report: &mut Report) {
     let names: Vec<_> = declared.filter(|name| is_proved(report, name) && !is_proved(plain, name)).collect();
     if !names.is_empty() {
         note(report, format!("Not proved from the first rows of every bound: `{}`.", names.join("`, `")));
+        Omissions::of_mut(report).proved_for_one_start = names.len();
     }
 }
 

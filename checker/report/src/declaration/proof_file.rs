@@ -5,8 +5,17 @@ use selvedge_spec::internal::parse_lemma;
 use selvedge_spec::ir::{Expr, System};
 use selvedge_spec::source;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 const EXTENSION: &str = "proof";
+
+/// A proof file that is not a text in UTF-8, or cannot be opened.
+#[derive(Clone, Debug)]
+pub(super) struct UnreadableProofs {
+    reason: String,
+    /// Its ASCII characters, which are the same in the common encodings. UTF-16 adds only zeros to them.
+    ascii: Arc<str>,
+}
 
 /// Returns the path of the proof file, as messages print it.
 #[must_use]
@@ -19,7 +28,13 @@ pub fn proof_path(declaration: &Declaration) -> PathBuf {
 /// # Errors
 /// If the file exists and cannot be read.
 pub fn proof_text(declaration: &Declaration) -> Result<&str, String> {
-    declaration.proof_text.as_deref().map_err(String::clone)
+    declaration.proof_text.as_deref().map_err(|unreadable| unreadable.reason.clone())
+}
+
+/// Returns the text of the proof file, or as much of it as can be made out. That must never be written back.
+#[must_use]
+pub fn legible_proof_text(declaration: &Declaration) -> &str {
+    declaration.proof_text.as_ref().unwrap_or_else(|unreadable| &unreadable.ascii)
 }
 
 /// The same declaration with the proof file that belongs to a declaring file.
@@ -31,11 +46,22 @@ pub fn with_proof_file(declaration: Declaration, declaring_file: &Path) -> Decla
     }
 
     let proof_text = match read_text(&path.to_string_lossy()) {
-        _ if path == declaring_file => Err(format!("`{}` is the declaration itself", path.display())),
+        _ if path == declaring_file => Err(UnreadableProofs {
+            reason: format!("`{}` is the declaration itself", path.display()),
+            ascii: "".into(),
+        }),
         Ok(text) => Ok(text.into()),
-        Err(refusal) => Err(refusal.error.message.trim_start_matches("error: ").to_owned()),
+        Err(refusal) => {
+            let reason = refusal.error.message.trim_start_matches("error: ").to_owned();
+            Err(UnreadableProofs { reason, ascii: ascii_of(&path).into() })
+        }
     };
     Declaration { proof_text, ..declaration }
+}
+
+fn ascii_of(path: &Path) -> String {
+    let bytes = std::fs::read(path).unwrap_or_default();
+    bytes.into_iter().filter(|byte| byte.is_ascii() && *byte != 0).map(char::from).collect()
 }
 
 /// The same declaration with this text as its proof file.

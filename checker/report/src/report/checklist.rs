@@ -67,7 +67,8 @@ impl Report {
         let mut gaps = Vec::from_iter(self.checklist().gaps());
 
         // A missing proof that is needed counts as not examined already.
-        let unproved = self.rules.iter().filter(|rule| self.lacks_proof(rule) && !self.needs_proof(rule)).count();
+        let unproved = self.rules.iter().filter(|rule| self.lacks_proof(rule) && !self.needs_proof(rule)).count()
+            + self.declaration.omissions.proved_for_one_start;
         if unproved > 0 {
             gaps.push(format!("{unproved} not proved"));
         }

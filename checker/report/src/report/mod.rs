@@ -67,7 +67,9 @@ pub mod internal {
     pub use super::text::{Blame, Caption, Cause, captioned_overview, hazard_text, violation_text};
     pub use crate::declaration::derived::{with_bound, with_rules, with_system, without_text};
     pub use crate::declaration::omissions::Omissions;
-    pub use crate::declaration::proof_file::{lemma_parser, proof_path, proof_text, with_proof_file, with_proof_text};
+    pub use crate::declaration::proof_file::{
+        legible_proof_text, lemma_parser, proof_path, proof_text, with_proof_file, with_proof_text,
+    };
     pub use crate::declaration::refusal::examine_text;
     pub use crate::declaration::warnings::{located_warnings, warning_lines};
 }
