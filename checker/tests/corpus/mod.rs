@@ -7,15 +7,18 @@ mod left_out;
 use crate::commands::support::run_in;
 use crate::plan::laws::{assert_laws_of_options, assert_nothing_lost, with_kept_proofs};
 use crate::plan::planned;
-use crate::unbounded::support::{declared, shown};
+use crate::unbounded::support::{declared, is_proved, shown};
 use left_out::{SLOW_FAULTY, SLOW_RIGHT, UNDECIDED_FAULTY, UNDECIDED_RIGHT};
 use selvedge_engine::check::{CheckPlan, Options};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::internal::{proof_file_problems, without_methods};
 use selvedge_engine::report::internal::with_proof_text;
+use selvedge_engine::report::{Report, RuleReport};
+use selvedge_engine::rules::Kind;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::{first_seed, need, scaled};
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 fn corpus() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/corpus")
@@ -98,6 +101,25 @@ fn the_billing_example_passes_without_its_proof_file() {
     assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
 }
 
+/// The induction asks hundreds of questions about this service, and the guided search breaks its rule far sooner.
+#[test]
+#[ignore = "slow: takes several seconds"]
+fn a_long_induction_that_fails_lets_the_runs_go_first_unless_time_is_limited() {
+    need!(Z3);
+    let declaration = declared(&decided_text("faulty", "rentals", &[]).expect("it is there"));
+    let others = ["inference", "paths from Z3", "derived bound", "search within a bound"].map(String::from);
+    let plan = without_methods(CheckPlan::new(), &others).expect("the methods exist");
+    for (time, has_proofs) in [(None, false), (Some(Duration::from_hours(1)), true)] {
+        let mut options = Options::default();
+        options.limits.fail_fast = true;
+        options.limits.time = time;
+        let report = plan.check_interpreted(&declaration, &options).expect("it can be checked");
+        assert_eq!(report.verdict, Verdict::Violated, "{}", shown(&report));
+        let is_proved = |rule: &RuleReport| rule.kind == Kind::Always && is_proved(&report, &rule.name);
+        assert_eq!(report.rules.iter().any(is_proved), has_proofs, "{}", shown(&report));
+    }
+}
+
 /// A question that Z3 gives up on can make a true fact look false. `lz4_block` has dozens of them.
 #[test]
 #[ignore = "slow: takes several seconds"]
@@ -156,39 +178,60 @@ fn widened(text: &str) -> Option<String> {
     if wider == text { None } else { Declaration::parse("wider.life", &wider, false).ok().and(Some(wider)) }
 }
 
+/// `SELVEDGE_DESIGN` names a single design, so that `benches/long.sh corpus` can use all processors and go on after a break.
 #[test]
 #[ignore = "slow: checks each pair nine times"]
 fn nothing_that_is_added_to_a_design_loses_a_result() {
     need!(Z3);
+    let designs = decided_designs();
+    if let Ok(name) = std::env::var("SELVEDGE_DESIGN") {
+        assert!(designs.contains(&name) || UNDECIDED_RIGHT.contains(&name.as_str()), "no design is called `{name}`");
+        return assert_laws_of_design(&name);
+    }
+
+    let first = usize::try_from(first_seed()).expect("the seed is small");
+    designs.iter().cycle().skip(first).take(scaled(3).min(designs.len())).for_each(|name| assert_laws_of_design(name));
+}
+
+/// Returns the text of a design; `None` if the folder lacks it, or the check leaves it undecided.
+fn decided_text(folder: &str, name: &str, undecided: &[&str]) -> Option<String> {
+    let text = std::fs::read_to_string(corpus().join(format!("{folder}/{name}.life"))).ok();
+    if undecided.contains(&name) { None } else { text }
+}
+
+fn assert_laws_of_design(name: &str) {
+    println!("{name}");
     let options = Options { threads: Some(1), ..Options::default() };
+
+    // The twin gets the proofs of the right design, as after a faulty edit.
+    let mut proof_file = String::new();
+    if let Some(text) = decided_text("right", name, UNDECIDED_RIGHT) {
+        let plain;
+        (plain, proof_file) = with_kept_proofs(&text, &options);
+        assert_eq!(plain.verdict, Verdict::Holds, "{}", shown(&plain));
+        assert_laws_of_text(&plain, &proof_file, &options);
+        if let Some(wider) = widened(&text).map(|wider| planned(&wider, &options)) {
+            assert_ne!(wider.verdict, Verdict::Incomplete, "with wider types: {}", shown(&wider));
+        }
+    }
+    if let Some(text) = decided_text("faulty", name, UNDECIDED_FAULTY) {
+        let plain = planned(&text, &options);
+        assert_eq!(plain.verdict, Verdict::Violated, "{}", shown(&plain));
+        assert_laws_of_text(&plain, &proof_file, &options);
+    }
+}
+
+fn assert_laws_of_text(plain: &Report, proof_file: &str, options: &Options) {
+    let text = &plain.declaration.text;
+    assert_laws_of_options(plain, proof_file, options);
+
     // An empty bound need not have an end.
     let mut limited = options.clone();
     limited.limits.worlds = Some(2_000);
+    assert_nothing_lost("a bound", plain, &planned(&with_empty_bound(text), &limited));
 
-    let first = usize::try_from(first_seed()).expect("the seed is small");
-    let designs = decided_designs();
-    for name in designs.iter().cycle().skip(first).take(scaled(3).min(designs.len())) {
-        println!("{name}");
-        let read = |folder: &str, undecided: &[&str]| {
-            let text = std::fs::read_to_string(corpus().join(format!("{folder}/{name}.life"))).ok();
-            if undecided.contains(&name.as_str()) { None } else { text }
-        };
-        let right = read("right", UNDECIDED_RIGHT);
-        if let Some(wider) = right.as_deref().and_then(widened).map(|wider| planned(&wider, &options)) {
-            assert_ne!(wider.verdict, Verdict::Incomplete, "{}", shown(&wider));
-        }
-
-        // The twin gets the proofs of the right design, as after a faulty edit.
-        let (right, proof_file) = right.map(|text| with_kept_proofs(&text, &options)).unzip();
-        let faulty = read("faulty", UNDECIDED_FAULTY).map(|text| planned(&text, &options));
-        for plain in right.into_iter().chain(faulty) {
-            let text = &plain.declaration.text;
-            assert_laws_of_options(&plain, proof_file.as_deref().unwrap_or_default(), &options);
-            assert_nothing_lost("a bound", &plain, &planned(&with_empty_bound(text), &limited));
-            if let Some(reversed) = with_reversed_bounds(text).map(|reversed| planned(&reversed, &options)) {
-                assert_eq!(reversed.verdict, plain.verdict, "{}", shown(&reversed));
-            }
-        }
+    if let Some(reversed) = with_reversed_bounds(text).map(|reversed| planned(&reversed, options)) {
+        assert_eq!(reversed.verdict, plain.verdict, "with reversed bounds: {}", shown(&reversed));
     }
 }
 

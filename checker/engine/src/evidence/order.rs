@@ -26,7 +26,7 @@ pub(crate) enum ProofMethod {
     SmallBounds,
     /// A longer search with one row, if that is a proof.
     OneRow,
-    /// Asks for the worlds in which the induction fails.
+    /// Ends an induction that has let the runs go first, and asks for the worlds in which the induction fails.
     FailingSteps,
     NarrowInference,
     PathsToOutcomes,
@@ -44,15 +44,15 @@ impl ProofMethod {
     /// All methods, the cheapest first.
     const ALL: [Self; 22] = [
         Self::Cutoffs,
-        // It precedes the runs, so that a limit which ends them leaves its proofs.
+        // It precedes the runs, which need not seek violations of what it proves.
         Self::Induction,
         Self::KeptPaths,
         Self::RandomRuns,
         Self::GuidedSearch,
-        Self::Progress,
-        Self::SmallBounds,
         // A limit that ends the inference then leaves something to act on.
         Self::FailingSteps,
+        Self::Progress,
+        Self::SmallBounds,
         // Most guesses about a service have nothing to do with one rule.
         Self::NarrowInference,
         // The worlds of these paths refute the guesses that hold only because no run got there.

@@ -37,12 +37,14 @@ pub(crate) use strategy::SolverTask;
 use crate::evidence::{Evidence, Setting};
 use crate::runs::{RandomRuns, RunCorpus};
 use selvedge_spec::ir::Expr;
-use strategy::InductionState;
+use strategy::{BegunInduction, InductionState};
 
 /// The state that the tasks of the solver share.
 #[derive(Default)]
 pub(crate) struct ProverState<'a> {
     induction: Option<InductionState<'a>>,
+    /// An induction that waits for the runs. At most one of this field and the last is set.
+    postponed: Option<BegunInduction<'a>>,
     /// True if the solver is missing or has failed, or a limit has ended it.
     has_ended: bool,
     /// The conditions about worlds that the inductions have assumed and proved.

@@ -45,6 +45,18 @@ impl<'a> Prover<'_, 'a> {
         claims: &mut Vec<InductiveClaim<'a>>,
         is_goal: &dyn Fn(&InductiveClaim<'a>) -> bool,
     ) -> Result<Vec<FailedClaim<'a>>, String> {
+        self.prove_until(solver, claims, is_goal, usize::MAX)
+    }
+
+    /// Works like [`Self::prove_all`], but gives up if a rule fails after the solver has got more than `questions`. It
+    /// then marks nothing as proved.
+    pub(super) fn prove_until(
+        &mut self,
+        solver: &mut SmtSolver<'_>,
+        claims: &mut Vec<InductiveClaim<'a>>,
+        is_goal: &dyn Fn(&InductiveClaim<'a>) -> bool,
+        questions: usize,
+    ) -> Result<Vec<FailedClaim<'a>>, String> {
         claims.retain(|claim| claim.holds_at_first(self.setting));
         claims.retain(|claim| !claim.condition().as_ref().is_some_and(self.is_forbidden));
 
@@ -70,7 +82,11 @@ impl<'a> Prover<'_, 'a> {
                     if !claims.remove(next).is_about_steps() {
                         proofs.clear();
                     }
+                    let gives_up = failure.claim.rule.is_some() && solver.questions > questions;
                     failures.push(*failure);
+                    if gives_up {
+                        break;
+                    }
                 }
             }
         }

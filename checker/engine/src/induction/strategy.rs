@@ -4,6 +4,9 @@
 //! Each *inference* then guesses invariants, from a narrow, plain or wide range, with which failed rules can be proved.
 //! *Ranks* prove liveness rules from the proved claims. `evidence.kept` has the lemmas and invariants of the proof
 //! file.
+//!
+//! An induction for a service asks hundreds of questions. If a rule fails in such a long one, that rule may be false,
+//! which the runs find out sooner. So the induction is *postponed* until they have tried.
 
 use super::Prover;
 use super::alone::{Inference, ProofTask};
@@ -21,11 +24,16 @@ use selvedge_smt::guesses::candidates::Breadth;
 const PLAIN: [Breadth; 2] = [Breadth::Plain, Breadth::Pairs];
 const WIDE: [Breadth; 2] = [Breadth::Wide, Breadth::Long];
 
+/// The number of questions after which an induction is long. They take about a second.
+const SHORT_INDUCTION: usize = 100;
+
 /// Something that the plan can ask of the solver.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum SolverTask {
-    Induction,
-    /// Asks for the worlds in which the induction fails.
+    Induction {
+        may_be_postponed: bool,
+    },
+    /// Ends a postponed induction, and asks for the worlds in which the induction fails.
     FailingSteps,
     NarrowInference,
     PlainInference,
@@ -35,6 +43,13 @@ pub(crate) enum SolverTask {
     PathsForRules,
     /// Proves the liveness rules about one row, or seeks their hangs.
     Ranks,
+}
+
+/// An induction that has tried the claims which are no rules.
+pub(super) struct BegunInduction<'a> {
+    solver: SmtSolver<'a>,
+    /// The proved ones, and then those that may need a rule.
+    auxiliary: Vec<InductiveClaim<'a>>,
 }
 
 /// An induction that has run, and to which inference can add.
@@ -52,19 +67,20 @@ impl<'a> Prover<'_, 'a> {
             return;
         }
 
+        let is_induction = matches!(task, SolverTask::Induction { .. }) || self.state.postponed.is_some();
         let mut induction = self.state.induction.take();
         if let Err(reason) = self.ask_solver(task, &mut induction) {
             self.state.has_ended = true;
             self.evidence.kept.is_cut_short = true;
             match task {
-                SolverTask::Induction if reason.starts_with(CANNOT_RUN) => {
+                SolverTask::Induction { .. } if reason.starts_with(CANNOT_RUN) => {
                     self.evidence.note_missing_solver(format!("Induction proved nothing: {reason}."));
                 }
                 SolverTask::Ranks if reason.starts_with(CANNOT_RUN) => {
                     self.evidence.note_missing_solver(format!("No liveness rule was proved: {reason}."));
                 }
                 SolverTask::Ranks => self.evidence.note(format!("The proofs of liveness ended early: {reason}.")),
-                SolverTask::Induction => self.evidence.note(format!("Induction proved nothing: {reason}.")),
+                _ if is_induction => self.evidence.note(format!("Induction proved nothing: {reason}.")),
                 _ => self.evidence.note(format!("The search for invariants and paths ended early: {reason}.")),
             }
         }
@@ -75,9 +91,16 @@ impl<'a> Prover<'_, 'a> {
     }
 
     fn ask_solver(&mut self, task: SolverTask, induction: &mut Option<InductionState<'a>>) -> Result<(), String> {
+        if let Some(begun) = self.state.postponed.take() {
+            *induction = Some(self.end_induction(begun)?);
+        }
+
         let any = &|_| true;
         match (task, induction) {
-            (SolverTask::Induction, induction) => *induction = Some(self.start_with_induction()?),
+            (SolverTask::Induction { may_be_postponed: true }, induction) => *induction = self.induce_or_postpone()?,
+            (SolverTask::Induction { may_be_postponed: false }, induction) => {
+                *induction = Some(self.start_with_induction()?)
+            }
             (SolverTask::Ranks, induction) => self.seek_ranks(induction)?,
             (SolverTask::PathsToOutcomes, _) => self.find_paths(Evidence::coverage_goals)?,
             (SolverTask::PathsForRules, _) => self.find_paths(Evidence::rule_goals)?,
@@ -192,20 +215,52 @@ impl<'a> Prover<'_, 'a> {
     }
 
     fn start_with_induction(&mut self) -> Result<InductionState<'a>, String> {
-        let mut solver = SmtSolver::start(self.setting.options, self.setting.started)?;
+        let begun = self.begin_induction()?;
+        self.end_induction(begun)
+    }
 
-        // Each claim that fails makes the others start again. Types, references and facts seldom need a rule, so they go first.
-        let (mut proved, rules): (Vec<_>, Vec<_>) = self.claims().into_iter().partition(|claim| claim.rule.is_none());
-        let again = self.prove_all(&mut solver, &mut proved, &|_| true)?;
-        proved.extend(again.into_iter().map(|failure| failure.claim).chain(rules));
-        for kept in &self.evidence.kept.invariants {
-            proved.push(InductiveClaim::invariant(kept.name.clone(), kept.condition.clone()));
+    /// Runs the induction. Returns `None` if it is postponed.
+    fn induce_or_postpone(&mut self) -> Result<Option<InductionState<'a>>, String> {
+        let mut begun = self.begin_induction()?;
+        let mut claims = self.with_rules_and_kept_claims(&begun.auxiliary);
+        let failures = self.prove_until(&mut begun.solver, &mut claims, &|_| true, SHORT_INDUCTION)?;
+        if claims.iter().all(|claim| claim.is_proved) {
+            return Ok(Some(self.recorded(InductionState { solver: begun.solver, proved: claims, failures })));
         }
+        self.state.postponed = Some(begun);
+        Ok(None)
+    }
 
-        let failures = self.prove_all(&mut solver, &mut proved, &|_| true)?;
+    /// Each claim that fails makes the others start again. Types, references and facts seldom need a rule, so they go first.
+    fn begin_induction(&mut self) -> Result<BegunInduction<'a>, String> {
+        let mut solver = SmtSolver::start(self.setting.options, self.setting.started)?;
+        let mut auxiliary = self.claims();
+        auxiliary.retain(|claim| claim.rule.is_none());
+        let failures = self.prove_all(&mut solver, &mut auxiliary, &|_| true)?;
+        auxiliary.extend(failures.into_iter().map(|failure| failure.claim));
+        Ok(BegunInduction { solver, auxiliary })
+    }
+
+    fn end_induction(&mut self, mut begun: BegunInduction<'a>) -> Result<InductionState<'a>, String> {
+        let mut proved = self.with_rules_and_kept_claims(&begun.auxiliary);
+        let failures = self.prove_all(&mut begun.solver, &mut proved, &|_| true)?;
+        Ok(self.recorded(InductionState { solver: begun.solver, proved, failures }))
+    }
+
+    fn with_rules_and_kept_claims(&self, auxiliary: &[InductiveClaim<'a>]) -> Vec<InductiveClaim<'a>> {
+        let mut claims = auxiliary.to_vec();
+        claims.extend(self.claims().into_iter().filter(|claim| claim.rule.is_some()));
+        for kept in &self.evidence.kept.invariants {
+            claims.push(InductiveClaim::invariant(kept.name.clone(), kept.condition.clone()));
+        }
+        claims
+    }
+
+    /// Notes which claims of the proof file an induction has proved.
+    fn recorded(&mut self, state: InductionState<'a>) -> InductionState<'a> {
         self.evidence.kept.is_examined = true;
-        self.report_kept(&proved);
-        Ok(InductionState { solver, proved, failures })
+        self.report_kept(&state.proved);
+        state
     }
 
     /// Records why each rule and lemma that is still unproved fails. Returns these rules, with the integers of their steps.

@@ -89,13 +89,13 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::GuidedSearch | ProofMethod::LongerSearch => self.runs().search_guided(),
             ProofMethod::RandomRuns => self.runs().run_randomly(),
             ProofMethod::SkippedSteps => self.runs().try_skipped_steps(),
-            ProofMethod::Progress => self.decide_liveness(),
-            _ => self.use_solver(method),
+            ProofMethod::Progress => self.decide_liveness(is_whole),
+            _ => self.use_solver(method, is_whole),
         }
     }
 
-    fn decide_liveness(&mut self) {
-        self.use_solver(ProofMethod::Progress);
+    fn decide_liveness(&mut self, is_whole: bool) {
+        self.use_solver(ProofMethod::Progress, is_whole);
 
         // The search for hangs finds most without the solver's help. It begins at the cells that runs have reached.
         for rule in self.evidence.open_row_liveness() {
@@ -121,9 +121,11 @@ impl<'e, 'a> Methods<'e, 'a> {
     }
 
     #[cfg(feature = "solver")]
-    fn use_solver(&mut self, method: ProofMethod) {
+    fn use_solver(&mut self, method: ProofMethod, is_whole: bool) {
+        // A time limit that ends the runs must leave the proofs.
+        let may_be_postponed = is_whole && self.evidence.setting.options.limits.time.is_none();
         let task = match method {
-            ProofMethod::Induction => SolverTask::Induction,
+            ProofMethod::Induction => SolverTask::Induction { may_be_postponed },
             ProofMethod::FailingSteps => SolverTask::FailingSteps,
             ProofMethod::NarrowInference => SolverTask::NarrowInference,
             ProofMethod::PlainInference => SolverTask::PlainInference,
@@ -138,7 +140,7 @@ impl<'e, 'a> Methods<'e, 'a> {
     }
 
     #[cfg(not(feature = "solver"))]
-    fn use_solver(&mut self, method: ProofMethod) {
+    fn use_solver(&mut self, method: ProofMethod, _is_whole: bool) {
         if method == ProofMethod::FailingSteps {
             let text = "Induction was not tried: enable the feature `solver` of `selvedge-engine`.";
             self.evidence.note_missing_solver(text.to_owned());

@@ -14,6 +14,7 @@ use hosted::HostedSolver as Connection;
 #[cfg(not(target_family = "wasm"))]
 use process::SolverProcess as Connection;
 use selvedge_smt::encoding::{LOGIC, expectation};
+use std::collections::HashSet;
 use std::time::Duration;
 
 /// The work that Z3 may spend on a question, in its own units. Unlike a time, it gives the same answer on every machine.
@@ -31,6 +32,9 @@ const TIMEOUT: &str = "timeout";
 /// The mebibytes that Z3 gets even under a smaller memory limit. It needs most of them to start.
 const MIN_MEBIBYTES: u64 = 128;
 
+/// The bytes of the refuted scripts that a solver remembers.
+const MAX_REMEMBERED_BYTES: usize = 16 << 20;
+
 /// The beginning of the error for a solver that is not installed.
 pub(super) const CANNOT_RUN: &str = "cannot run";
 
@@ -44,7 +48,7 @@ pub(super) enum SolverAnswer {
 }
 
 /// A way in which Z3 instantiates quantifiers.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum Tactic {
     /// Only with terms that occur, and a few times in a row. Z3 then gives up at once on most questions without a proof.
     Triggers,
@@ -95,13 +99,28 @@ pub(super) struct SmtSolver<'a> {
     is_prepared: bool,
     /// Set once any question has reached the time limit, and never cleared.
     has_timed_out: bool,
+    /// The questions for which [`Self::refutes`] has returned true. An induction repeats many of them after it has
+    /// dropped a claim.
+    refuted: HashSet<(Tactic, String)>,
+    remembered_bytes: usize,
+    /// The number of questions that [`Self::refutes`] has sent.
+    pub(super) questions: usize,
 }
 
 impl<'a> SmtSolver<'a> {
     /// Starts the solver for a check that began at `started`.
     pub(super) fn start(options: &'a Options, started: Instant) -> Result<Self, String> {
         let connection = Connection::start(options, &|| check_limits(options, started))?;
-        Ok(Self { connection, options, started, is_prepared: false, has_timed_out: false })
+        Ok(Self {
+            connection,
+            options,
+            started,
+            is_prepared: false,
+            has_timed_out: false,
+            refuted: HashSet::new(),
+            remembered_bytes: 0,
+            questions: 0,
+        })
     }
 
     /// Returns the name and the version of the solver, on which it depends how far a budget of work reaches.
@@ -117,20 +136,37 @@ impl<'a> SmtSolver<'a> {
     }
 
     /// Returns true if the solver shows that a script cannot be satisfied.
+    pub(super) fn refutes(&mut self, script: &str, tactic: Tactic) -> Result<bool, String> {
+        // A script has all its declarations and assumptions, so the same text has the same meaning.
+        let question = (tactic, script.to_owned());
+        if self.refuted.contains(&question) {
+            return Ok(true);
+        }
+
+        self.questions += 1;
+        let is_refuted = self.ask_alone(script, tactic)? == SolverAnswer::Unsat;
+        if is_refuted && self.remembered_bytes < MAX_REMEMBERED_BYTES {
+            self.remembered_bytes += script.len();
+            self.refuted.insert(question);
+        }
+        Ok(is_refuted)
+    }
+
+    /// Asks about a script, without any earlier assertions.
     ///
     /// A reset takes Z3 several times as long as a usual question, so a question with triggers only uses `push` and
     /// `pop`. The exception is a check that writes a certificate: the certificate resets before each question, and must
     /// repeat exactly what the solver has answered.
-    pub(super) fn refutes(&mut self, script: &str, tactic: Tactic) -> Result<bool, String> {
+    fn ask_alone(&mut self, script: &str, tactic: Tactic) -> Result<SolverAnswer, String> {
         if tactic != Tactic::Triggers {
-            return Ok(self.ask_anew(script, tactic)? == SolverAnswer::Unsat);
+            return self.ask_anew(script, tactic);
         }
 
         let preparation = if self.is_prepared { String::new() } else { self.reset(0) + &tactic.settings() + LOGIC };
         self.is_prepared = !self.options.unbounded.certificate;
         let assertions = script.strip_prefix(LOGIC).unwrap_or(script);
         let question = format!("(set-option :rlimit {TRIGGER_WORK})\n(check-sat)\n(set-option :rlimit 0)");
-        Ok(self.ask(&format!("{preparation}(push)\n{assertions}{question}\n(pop)"))? == SolverAnswer::Unsat)
+        self.ask(&format!("{preparation}(push)\n{assertions}{question}\n(pop)"))
     }
 
     /// Resets the solver, and asks whether a script can be satisfied.
