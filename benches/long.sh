@@ -20,7 +20,7 @@ all_runs() {
     run proofs 30 'proofs, bounded searches, and ticks of 1 ms' tests checker unbounded::random:: time::random::induction
     run progress 100 'ranks and hangs, and the complete search' tests checker progress::random progress::counters
     run laws 8 'a bound, its order, a proof file or `--unbounded` loses no result of a random declaration' tests checker plan::laws
-    run corpus 80 'the same, and a wider integer, for each decided design of the corpus' tests checker corpus::nothing_that
+    run corpus 1 'the same, and a wider integer, for each decided design of the corpus' corpus
     run designs 4 'all fixed designs are proved, and their faulty twins refuted' tests checker \
         unbounded::inference::the_rules unbounded::services::the_rules_of_other unbounded::services::each_planted
     run logs 40 '`trace` and brute force' tests checker random::logs::
@@ -45,6 +45,35 @@ tests() {
 
 # The program starts Cargo. Without the variable, rustup would choose the compiler of each dependency by that crate's own files.
 databases() { RUSTC=$(rustc --print sysroot)/bin/rustc "$target/debug/selvedge-sql-testing" compiled "$factor"; }
+
+# Tests each design in a process of its own. One that has passed with the same program and text is left out, so a run that was cut
+# off goes on where it ended.
+corpus() {
+    local program designs passed
+    program=$(cargo test --workspace --test checker --no-run --message-format json |
+        jq --raw-output 'select(.target.name == "checker" and .target.kind == ["test"]) | .executable')
+    designs=$(basename -s .life checker/tests/corpus/*/*.life | sort -u |
+        awk -v percent="$percent" 'percent >= 100 || int(NR * percent / 100) > int((NR - 1) * percent / 100)')
+
+    passed=$target/long/designs/$(sha256sum <"$program" | cut -c1-16)
+    export program passed
+    export -f laws_of_design
+    mkdir -p "$passed"
+    xargs --max-args 1 --max-procs "$(nproc)" bash -c 'laws_of_design "$1"' design <<<"$designs"
+}
+
+laws_of_design() {
+    local stamp output
+    stamp=$passed/$1-$(cat checker/tests/corpus/*/"$1.life" | sha256sum | cut -c1-16)
+    [[ ! -e $stamp ]] || return 0
+    if output=$(SELVEDGE_DESIGN=$1 "$program" --ignored corpus::nothing_that 2>&1) && [[ $output == *' 1 passed'* ]]; then
+        touch "$stamp"
+        echo "$1 has passed in $SECONDS s"
+    else
+        printf '%s\n%s has failed\n' "$output" "$1"
+        return 1
+    fi
+}
 
 kills() {
     local program=$target/debug/selvedge-sql-testing count=$((5 * factor))
