@@ -2,21 +2,21 @@
 //!
 //! `benches/scoreboard.sh` checks all of them, and measures the cost.
 
+mod laws;
 mod left_out;
 
 use crate::commands::support::run_in;
-use crate::plan::laws::{assert_laws_of_options, assert_nothing_lost, with_kept_proofs};
+use crate::plan::laws::with_kept_proofs;
 use crate::plan::planned;
 use crate::unbounded::support::{declared, is_proved, shown};
 use left_out::{SLOW_FAULTY, SLOW_RIGHT, UNDECIDED_FAULTY, UNDECIDED_RIGHT};
 use selvedge_engine::check::{CheckPlan, Options};
-use selvedge_engine::declaration::Declaration;
 use selvedge_engine::internal::{proof_file_problems, without_methods};
+use selvedge_engine::report::RuleReport;
 use selvedge_engine::report::internal::with_proof_text;
-use selvedge_engine::report::{Report, RuleReport};
 use selvedge_engine::rules::Kind;
 use selvedge_engine::verdict::Verdict;
-use selvedge_tests::{first_seed, need, scaled};
+use selvedge_tests::need;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -131,6 +131,12 @@ fn a_rank_is_found_although_many_questions_are_hard() {
     }
 }
 
+/// Returns the text of a design; `None` if the folder lacks it, or the check leaves it undecided.
+fn decided_text(folder: &str, name: &str, undecided: &[&str]) -> Option<String> {
+    let text = std::fs::read_to_string(corpus().join(format!("{folder}/{name}.life"))).ok();
+    if undecided.contains(&name) { None } else { text }
+}
+
 /// Lists the names of the designs in a folder, in alphabetical order.
 fn designs_in(folder: &str, left_out: &[&str]) -> Vec<String> {
     let files = std::fs::read_dir(corpus().join(folder)).expect("the folder is there");
@@ -139,100 +145,6 @@ fn designs_in(folder: &str, left_out: &[&str]) -> Vec<String> {
     let mut names: Vec<_> = stems.filter(|name| !left_out.contains(&name.as_str())).collect();
     names.sort();
     names
-}
-
-/// Lists the names under which some design is decided, the quick ones first.
-fn decided_designs() -> Vec<String> {
-    let mut names = [designs_in("right", UNDECIDED_RIGHT), designs_in("faulty", UNDECIDED_FAULTY)].concat();
-    names.sort_by_key(|name| {
-        (SLOW_RIGHT.contains(&name.as_str()) || SLOW_FAULTY.contains(&name.as_str()), name.clone())
-    });
-    names.dedup();
-    names
-}
-
-/// Reverses the order of the bounds, each of which has a line. Returns `None` if there are fewer than two.
-fn with_reversed_bounds(text: &str) -> Option<String> {
-    let is_bound = |line: &str| line.trim_start().starts_with("bound ");
-    let mut bounds: Vec<_> = text.lines().filter(|line| is_bound(line)).collect();
-    if bounds.len() < 2 {
-        return None;
-    }
-    let lines: Option<Vec<_>> =
-        text.lines().map(|line| if is_bound(line) { bounds.pop() } else { Some(line) }).collect();
-    Some(lines?.join("\n"))
-}
-
-/// Adds a bound whose values the analysis derives.
-fn with_empty_bound(text: &str) -> String {
-    let (body, _) = text.rsplit_once('}').expect("a declaration ends with a brace");
-    format!("{body} bound added {{}} }}")
-}
-
-/// Gives each Rust integer, and each range that ends in a zero, more values. Returns `None` if that is not valid.
-fn widened(text: &str) -> Option<String> {
-    let mut wider = text.replace("u32", "i64").replace("u16", "u32").replace("u8", "u16");
-    for line in text.lines().filter(|line| line.contains("newtype") && line.contains("Int in")) {
-        wider = wider.replace(line, &line.replace("0);", "000);"));
-    }
-    if wider == text { None } else { Declaration::parse("wider.life", &wider, false).ok().and(Some(wider)) }
-}
-
-/// `SELVEDGE_DESIGN` names a single design, so that `benches/long.sh corpus` can use all processors and go on after a break.
-#[test]
-#[ignore = "slow: checks each pair nine times"]
-fn nothing_that_is_added_to_a_design_loses_a_result() {
-    need!(Z3);
-    let designs = decided_designs();
-    if let Ok(name) = std::env::var("SELVEDGE_DESIGN") {
-        assert!(designs.contains(&name) || UNDECIDED_RIGHT.contains(&name.as_str()), "no design is called `{name}`");
-        return assert_laws_of_design(&name);
-    }
-
-    let first = usize::try_from(first_seed()).expect("the seed is small");
-    designs.iter().cycle().skip(first).take(scaled(3).min(designs.len())).for_each(|name| assert_laws_of_design(name));
-}
-
-/// Returns the text of a design; `None` if the folder lacks it, or the check leaves it undecided.
-fn decided_text(folder: &str, name: &str, undecided: &[&str]) -> Option<String> {
-    let text = std::fs::read_to_string(corpus().join(format!("{folder}/{name}.life"))).ok();
-    if undecided.contains(&name) { None } else { text }
-}
-
-fn assert_laws_of_design(name: &str) {
-    println!("{name}");
-    let options = Options { threads: Some(1), ..Options::default() };
-
-    // The twin gets the proofs of the right design, as after a faulty edit.
-    let mut proof_file = String::new();
-    if let Some(text) = decided_text("right", name, UNDECIDED_RIGHT) {
-        let plain;
-        (plain, proof_file) = with_kept_proofs(&text, &options);
-        assert_eq!(plain.verdict, Verdict::Holds, "{}", shown(&plain));
-        assert_laws_of_text(&plain, &proof_file, &options);
-        if let Some(wider) = widened(&text).map(|wider| planned(&wider, &options)) {
-            assert_ne!(wider.verdict, Verdict::Incomplete, "with wider types: {}", shown(&wider));
-        }
-    }
-    if let Some(text) = decided_text("faulty", name, UNDECIDED_FAULTY) {
-        let plain = planned(&text, &options);
-        assert_eq!(plain.verdict, Verdict::Violated, "{}", shown(&plain));
-        assert_laws_of_text(&plain, &proof_file, &options);
-    }
-}
-
-fn assert_laws_of_text(plain: &Report, proof_file: &str, options: &Options) {
-    let text = &plain.declaration.text;
-    assert_laws_of_options(plain, proof_file, options);
-
-    // An empty bound need not have an end.
-    let mut limited = options.clone();
-    limited.limits.worlds = Some(2_000);
-    assert_nothing_lost("a bound", plain, &planned(&with_empty_bound(text), &limited));
-
-    if let Some(reversed) = with_reversed_bounds(text).map(|reversed| planned(&reversed, options)) {
-        assert_eq!(reversed.verdict, plain.verdict, "with reversed bounds: {}", shown(&reversed));
-    }
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! A bound adds evidence, and only a counterexample that keeps the assumptions of one makes its verdict worse.
 
 use super::{ALARM, HOTEL, PRIVATE, assert_rule, planned, with_items, without_solver};
-use crate::unbounded::support::{checked, declared, is_proved, shown};
+use crate::unbounded::support::{checked, declared, is_proved, rule, shown};
 use selvedge_engine::check::{CheckPlan, Options, PlanProgress};
 use selvedge_engine::verdict::Verdict::{Holds, Incomplete, Vacuous, Violated};
 use selvedge_tests::need;
@@ -195,6 +195,21 @@ fn an_interruption_keeps_the_verdicts_and_the_failing_steps_so_far() {
     assert!(is_proved(&report, "few") && shown(&report).contains("rings: 5"), "{}", shown(&report));
 }
 
+/// The limit also ends the search of arrangements, which would have visited every value of the counter.
+#[test]
+fn a_limit_of_worlds_for_a_bound_loses_no_path_of_the_runs() {
+    let text = "machine Meter { n: u8 = 0; states initial final On;
+        tick: On when self.n < 200 => set { n += 1 };
+        wrap: On when self.n == 200 => set { n = 0 };
+        always low: self.n < 150;
+        bound all {} }";
+    let mut options = without_solver();
+    options.limits.worlds = Some(20);
+    let report = planned(text, &options);
+    assert_eq!(rule(&report, "low").verdict, Violated, "{}", shown(&report));
+    assert_eq!(rule(&report, "every_outcome_reached").verdict, Holds, "{}", shown(&report));
+}
+
 #[test]
 fn an_interruption_after_the_bounds_is_named() {
     let options = without_solver();
@@ -203,7 +218,7 @@ fn an_interruption_after_the_bounds_is_named() {
             options.watch.interrupt();
         }
     };
-    let text = with_items(HOTEL, &[PRIVATE, "bound one { Guest: 1; room: {1}; }"]);
+    let text = with_items(HOTEL, &[PRIVATE, ONE]);
     let report = CheckPlan::new().observed_by(&observer).check_interpreted(&declared(&text), &options);
     let text = shown(&report.expect("it can be checked"));
     assert!(text.contains("1 not proved") && text.contains("The check was interrupted."), "{text}");

@@ -19,7 +19,7 @@ pub(crate) fn options() -> Options {
     options
 }
 
-fn refuted(report: &Report) -> BTreeSet<&str> {
+pub(crate) fn refuted(report: &Report) -> BTreeSet<&str> {
     let rules = report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated && rule.path.is_some());
     rules.map(|rule| rule.name.as_str()).collect()
 }
@@ -58,7 +58,7 @@ pub(crate) fn with_kept_proofs(text: &str, options: &Options) -> (Report, String
 }
 
 /// Asserts the laws for `--unbounded` and for a proof file. Returns the report of the former.
-pub(crate) fn assert_laws_of_options(plain: &Report, proof_file: &str, options: &Options) -> Report {
+fn assert_laws_of_options(plain: &Report, proof_file: &str, options: &Options) -> Report {
     let text = &plain.declaration.text;
     if !proof_file.is_empty() {
         let report = CheckPlan::new().check_interpreted(&with_proof_text(declared(text), proof_file), options);

@@ -35,10 +35,11 @@ impl PathGoal {
 
 impl<'a> Evidence<'a> {
     /// Returns true if a path from outside the searches may decide a rule. A search that tries every value and enough
-    /// rows finds the shortest path, so a rule of such a search waits for it, even if a limit has ended it.
+    /// rows finds the shortest path, so a rule of such a search waits for it, even if a limit has ended it. That does
+    /// not apply after declared bounds, since the user's limit was meant for those.
     pub(crate) fn accepts_path(&self, rule: RuleId) -> bool {
         let evidence = &self.rules[rule.0];
-        let waits_for_search = evidence.stop.is_some() && evidence.obstacles.is_empty();
+        let waits_for_search = evidence.stop.is_some() && evidence.obstacles.is_empty() && !self.adds_to_bounds;
         !self.ignores(rule) && !self.has_path(rule) && !waits_for_search
     }
 
