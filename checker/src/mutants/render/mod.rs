@@ -70,10 +70,12 @@ fn why(operator: &str) -> &'static str {
         | "guard-negated"
         | "guard-part-dropped"
         | "connective-exchanged"
+        | "quantifier-exchanged"
         | "comparison-changed"
         | "constant-changed"
         | "state-set-changed"
         | "test-reversed" => "wherever the guards differ, an earlier outcome answers",
+        "outcomes-swapped" => "the same outcome answers with either guard",
         "view-hides-state" | "view-filter" => "the view contains the same rows in every world",
         _ => "the changed part is never executed",
     }
