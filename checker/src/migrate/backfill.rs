@@ -68,7 +68,8 @@ pub(super) fn settled(union: &Union<'_>) -> Option<Expr> {
     of_entities.into_iter().reduce(|first, second| Expr::All(vec![first, second]))
 }
 
-/// The conditions that no split would move a row: an earlier split of its state takes precedence, or it does not apply.
+/// For each split, the condition that it would not move a row: an earlier split of the same state takes precedence, or
+/// the split does not apply.
 fn settled_states(union: &Union<'_>, conversion: &RowConversion) -> Vec<Expr> {
     let renumber = Renumber::new(union).bind(conversion.old);
     let mut parts = Vec::new();
@@ -85,8 +86,16 @@ fn settled_states(union: &Union<'_>, conversion: &RowConversion) -> Vec<Expr> {
     parts
 }
 
-/// The conditions that no default would change a field. If a default is the first that applies to a row, the field is
-/// present. A recomputed field also equals that default, and is absent if none applies.
+/// The conditions that no default would change a field. For a recomputed field with the defaults `0 if big` and
+/// `5 if small`, they are:
+///
+/// ```text
+///        !big   || (field is some && field == 0)
+/// big || !small || (field is some && field == 5)
+/// big || small  || field is none
+/// ```
+///
+/// A field that is filled once only has to be present where a default applies. A required one always is.
 fn settled_field(union: &Union<'_>, conversion: &RowConversion, id: FieldId) -> Vec<Expr> {
     let field = union.new.entity(conversion.new).field(id);
     let is_recomputed = conversion.recomputed.contains(&id);
@@ -96,7 +105,7 @@ fn settled_field(union: &Union<'_>, conversion: &RowConversion, id: FieldId) -> 
     let renumber = Renumber::new(union).bind(conversion.old);
     let path = field_path(&ROW, id);
     let mut parts = Vec::new();
-    let mut earlier = Vec::new();
+    let mut earlier_applies = Vec::new();
     for default in conversion.defaults.iter().filter(|it| it.field == id) {
         let state = default.state.map(|state| Expr::In(ROW, [state].into()));
         let applies =
@@ -109,11 +118,11 @@ fn settled_field(union: &Union<'_>, conversion: &RowConversion, id: FieldId) -> 
             };
             claim.push(compare(Comparison::Eq, Expr::Path(path.clone()), value));
         }
-        parts.push(Expr::Any([&earlier[..], &[not(applies.clone()), Expr::All(claim)]].concat()));
-        earlier.push(applies);
+        parts.push(Expr::Any([&earlier_applies[..], &[not(applies.clone()), Expr::All(claim)]].concat()));
+        earlier_applies.push(applies);
     }
     if is_recomputed {
-        parts.push(Expr::Any([&earlier[..], &[Expr::Is(path, false)]].concat()));
+        parts.push(Expr::Any([&earlier_applies[..], &[Expr::Is(path, false)]].concat()));
     }
     parts
 }
@@ -143,13 +152,14 @@ pub(super) fn guesses(union: &Union<'_>) -> Vec<Expr> {
 /// the conversion as two steps, so it would not be judged on their joint result.
 pub(super) fn reads_converted_columns(union: &Union<'_>, rule: &Rule) -> bool {
     let RuleBody::Step(step) = &rule.body else { return false };
-    let mut reads_states = step.condition.contains(|part| matches!(part, Expr::In(..)));
-    step.condition.visit_paths(&mut |path| reads_states |= path.steps[0] == Step::Slot(Slot::State));
+    // The cone of a rule over steps always has the state of its entity, so only the condition shows whether it is read.
+    let mut names_states = step.condition.contains(|part| matches!(part, Expr::In(..)));
+    step.condition.visit_paths(&mut |path| names_states |= path.steps[0] == Step::Slot(Slot::State));
     let mut cone = Cone::new(union);
     cone.add_rule(rule);
     union.backfilled().any(|conversion| {
         let is_read = |slot| cone.has(conversion.new, slot);
-        reads_states && is_read(Slot::State) && !union.keeps_states(conversion)
-            || conversion.defaults.iter().any(|it| is_read(Slot::Field(it.field)))
+        let reads_converted_state = names_states && is_read(Slot::State) && !union.keeps_states(conversion);
+        reads_converted_state || conversion.defaults.iter().any(|default| is_read(Slot::Field(default.field)))
     })
 }

@@ -12,7 +12,7 @@
 //!
 //! The old command *borrows* the 7: the new rules are checked for the new values, so old rows must be able to have them.
 
-use super::influence::Cone;
+use super::influence::{CommandInput, Cone};
 use super::phases::{OLD, Purpose};
 use super::renumber::Renumber;
 use super::samples::{SampleValues, literal};
@@ -134,18 +134,21 @@ impl<'a> BoundBuilder<'a> {
     fn start(&self, phased: &System) -> Vec<Start> {
         let entity = EntityId(self.union.system.entities.len());
         let phase = FirstRow { entity, key: Literal::Int(1), states: vec![OLD], fields: Vec::new() };
-        let mut old: Vec<Vec<_>> = Vec::new();
+        let mut old_starts: Vec<Vec<_>> = Vec::new();
         for start in self.old_bound().iter().flat_map(|bound| &bound.start) {
-            old.push(start.rows.iter().map(|row| self.renumbered_row(phased, row)).collect());
+            old_starts.push(start.rows.iter().map(|row| self.renumbered_row(phased, row)).collect());
         }
-        if old.is_empty() {
-            old.push(Vec::new());
+        // Without a `start`, the old version begins with no rows.
+        if old_starts.is_empty() {
+            old_starts.push(Vec::new());
         }
 
         let mut starts = Vec::new();
         for added in self.added_rows() {
-            let rows = old.iter().map(|old| old.iter().chain(&added).chain([&phase]).cloned().collect());
-            starts.extend(rows.map(|rows| Start { at: SpanId::default(), rows }));
+            for old_rows in &old_starts {
+                let rows = old_rows.iter().chain(&added).chain([&phase]).cloned().collect();
+                starts.push(Start { at: SpanId::default(), rows });
+            }
         }
         starts
     }
@@ -194,9 +197,10 @@ impl<'a> BoundBuilder<'a> {
             && let Some(bound) = self.old_bound()
             && let Some(old) = self.union.entities.iter().position(|place| place.id == entity)
         {
-            let ty = self.union.old.identity(EntityId(old));
-            keys.extend(bound.keys[old].iter().map(|key| Renumber::new(self.union).literal_of(ty, key)));
+            let old_type = self.union.old.identity(EntityId(old));
+            keys.extend(bound.keys[old].iter().map(|key| Renumber::new(self.union).literal_of(old_type, key)));
         }
+        // A small bound has no declared keys. A declared one lacks them for a removed entity if there is no old bound.
         if keys.is_empty() {
             let rows = if let BoundChoice::Small(rows) = self.choice { rows } else { 2 };
             keys.extend(SampleValues::default().of(system, ty, rows).iter().map(|key| literal(system, ty, key)));
@@ -219,13 +223,12 @@ impl<'a> BoundBuilder<'a> {
         let mut domains = Vec::new();
         let mut sampled = Vec::new();
         for (position, (input, field)) in command.inputs.iter().zip(&declared.inputs).enumerate() {
-            let entity = match input.ty {
+            let keyed_entity = match input.ty {
                 Type::Ref(entity) => Some(entity),
                 _ => (position == command.key_input).then_some(command.entity),
             };
             let given = self.declared_values(index, position, field);
-            let absent = given.map_or(field.optional, |values| values.contains(&None)).then_some(None);
-            domains.push(match (given, entity) {
+            domains.push(match (given, keyed_entity) {
                 (Some(values), None) => {
                     let borrowed = if self.union.is_old(index) { self.borrowed_values(field) } else { None };
                     self.joined_values(index, field, values, borrowed)
@@ -233,9 +236,11 @@ impl<'a> BoundBuilder<'a> {
                 (Some(values), Some(_)) if self.restricts_keys(index, position) => {
                     self.joined_values(index, field, values, None)
                 }
+                // Any other key can name each row of the joined bound, also one that only the other version creates.
                 (_, Some(entity)) => {
+                    let may_be_absent = given.map_or(field.optional, |values| values.contains(&None));
                     let admitted = keys[entity.0].iter().filter(|key| fits(version, &field.ty, key));
-                    admitted.cloned().map(Some).chain(absent).collect()
+                    admitted.cloned().map(Some).chain(may_be_absent.then_some(None)).collect()
                 }
                 (None, None) => {
                     sampled.push(position);
@@ -251,7 +256,7 @@ impl<'a> BoundBuilder<'a> {
     fn sampled_values(&self, command: usize, position: usize, samples: &SampleValues) -> Domain {
         let (version, declared) = self.union.declared(command);
         let Field { ty, optional, .. } = &declared.inputs[position];
-        let is_relevant = self.cone.inputs.contains(&(command, position));
+        let is_relevant = self.cone.inputs.contains(&CommandInput { command, position });
 
         let mut domain = if *optional { vec![None] } else { Vec::new() };
         for value in samples.of(version, ty, if is_relevant { MAX_VALUES } else { 1 }) {

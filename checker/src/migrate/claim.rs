@@ -101,7 +101,8 @@ impl RuleClaim<'_> {
         self.purpose() == Purpose::Safety && !self.has_within()
     }
 
-    /// The reason why a complete search is not enough. A bound that the user has named counts as it is.
+    /// The reason why a complete search is not enough: its bound leaves out a command. That is accepted only if the
+    /// user has named the bound, by `within` or `--bound`.
     pub(super) fn gap_in_bound(
         &self,
         engine: &MigrationEngine<'_>,
@@ -210,9 +211,10 @@ fn doubt_about_violation(
     union: &Union<'_>,
     bound: BoundChoice,
 ) -> Option<String> {
-    // A row that cannot return before the step cannot return after it, unless the step fails or changes its state.
+    // A path for `rows_come_back` can end before the step, at an old row that cannot return to its initial state. That
+    // refutes the claim only if the step surely succeeds and keeps all states, so that the row is stuck after it too.
     let keeps_all_states = union.conversions.iter().all(|it| it.is_proved_legal && union.keeps_states(it));
-    if matches!(claim.subject, ClaimSubject::Resettable) && !keeps_all_states && !has_started(violation) {
+    if matches!(claim.subject, ClaimSubject::Resettable) && !keeps_all_states && !passes_conversion(violation) {
         return Some("an old row cannot return to its initial state, unless the step converts it".to_owned());
     }
 
@@ -241,6 +243,6 @@ fn example_text(words: &str, engine: &MigrationEngine<'_>, rule: &RuleReport) ->
 }
 
 /// Returns true if a counterexample gets past the conversion of the rows.
-fn has_started(rule: &RuleReport) -> bool {
+fn passes_conversion(rule: &RuleReport) -> bool {
     rule.path.iter().flatten().any(|step| step.entity == MIGRATION && step.from == "Converted")
 }

@@ -1,4 +1,6 @@
-//! The step of a migration as changes of rows in the [`Union`].
+//! The *step* of a migration, which converts the stored rows, as changes of rows in the [`Union`].
+//!
+//! A *split* sends the rows of an old state that satisfy a condition to another new state.
 //!
 //! Rows are divided by their state, then by the splits of that state, and then by the default that applies to each field.
 //! For a new field with the defaults `fee=0 if self.total > 50` and `fee=5`, the state `Open` gives two changes:
@@ -8,8 +10,7 @@
 //! each row in Open with !(total > 50)    set fee = 5
 //! ```
 //!
-//! A *split* sends the rows of an old state that satisfy a condition to another new state. A *backfill* converts rows
-//! while the old code runs.
+//! A *backfill* converts rows while the old code runs, so it can meet a row several times.
 
 use super::legal::{all_rows, field_path};
 use super::renumber::Renumber;
@@ -67,7 +68,8 @@ pub(super) enum ConversionPass {
 pub(super) enum SumEncoding {
     Inline,
     /// Induction cannot express a sum inside `also each`. So the step reads an extra field, which nothing else reads or
-    /// writes, and assumes that it equals the sum. Every world has a variant with such fields, so no step is lost.
+    /// writes, and assumes that it equals the sum. The induction allows any values in the extra fields, including the
+    /// right ones, so the assumption excludes no real world.
     ExtraField,
 }
 
@@ -104,15 +106,15 @@ impl<'a> Conversion<'a> {
         let mut changes = Vec::new();
         let states = &self.union.entities[conversion.old.0].states;
         for (index, from) in states.iter().enumerate() {
-            let mut rest = vec![Expr::In(self.row.clone(), [*from].into())];
+            let mut unsplit = vec![Expr::In(self.row.clone(), [*from].into())];
             for split in conversion.splits.iter().filter(|split| split.from.0 == index) {
-                let condition = self.expr(conversion, &split.condition);
-                let selected = [&rest[..], std::slice::from_ref(&condition)].concat();
+                let condition = self.renumbered(conversion, &split.condition);
+                let selected = [&unsplit[..], std::slice::from_ref(&condition)].concat();
                 changes.extend(self.convert(conversion, selected, [*from, split.to])?);
-                rest.push(not(condition));
+                unsplit.push(not(condition));
             }
             let to = conversion.states[index].unwrap_or_else(|| self.illegal_state(conversion, *from));
-            changes.extend(self.convert(conversion, rest, [*from, to])?);
+            changes.extend(self.convert(conversion, unsplit, [*from, to])?);
         }
         Ok(changes)
     }
@@ -140,7 +142,9 @@ impl<'a> Conversion<'a> {
             cases = cases.iter().flat_map(|case| of_field.iter().map(move |more| case.and(more))).collect();
         }
         let effect = if from == to { Effect::Update } else { Effect::Move(self.add_move(conversion.new, from, to)) };
-        let changes = cases.into_iter().filter(|case| from != to || !case.sets.is_empty()).map(|case| RelatedChange {
+        // A case that neither moves nor sets anything needs no change.
+        cases.retain(|case| from != to || !case.sets.is_empty());
+        let changes = cases.into_iter().map(|case| RelatedChange {
             target: Target::Each { entity: conversion.new, condition: Expr::All(case.conditions) },
             effect: effect.clone(),
             sets: case.sets,
@@ -152,6 +156,7 @@ impl<'a> Conversion<'a> {
     }
 
     fn add_move(&mut self, entity: EntityId, from: StateId, to: StateId) -> MoveId {
+        // Any move will do as a template. The last entity is that of the phase, which always has one.
         let mut added = self.system.entities.last().expect("the entity of the phase").moves[0].clone();
         added.from = [from].into();
         added.to = to;
@@ -168,12 +173,8 @@ impl<'a> Conversion<'a> {
         let defaults: Vec<_> = conversion.defaults.iter().filter(applies).collect();
         let mut cases = Vec::new();
         let mut no_earlier_case = Vec::new();
-        // A backfill can have filled a new field earlier.
-        let is_filled_once = conversion.is_backfilled
-            && !conversion.recomputed.contains(&field)
-            && (self.pass == ConversionPass::Repeated || conversion.defaults.iter().any(|it| it.field == field));
         // A field that may have a value already keeps it. The defaults apply only where it is absent.
-        if source.is_some() || is_filled_once {
+        if source.is_some() || self.may_be_backfilled(conversion, field) {
             if defaults.is_empty() || source.is_some_and(|source| !source.optional) {
                 return vec![ConversionCase { conditions: Vec::new(), sets: Vec::new() }];
             }
@@ -182,10 +183,10 @@ impl<'a> Conversion<'a> {
             no_earlier_case.push(is_present(false));
         }
         for default in defaults {
-            let condition = default.condition.as_ref().map(|it| self.expr(conversion, it));
+            let condition = default.condition.as_ref().map(|it| self.renumbered(conversion, it));
             let value = match &default.value {
-                DefaultValue::Constant(_) => constant(self.union, conversion, default),
-                DefaultValue::Computed(value, _) => match self.expr(conversion, value) {
+                DefaultValue::Constant(_) => constant_default(self.union, conversion, default),
+                DefaultValue::Computed(value, _) => match self.renumbered(conversion, value) {
                     Expr::Path(path) => ValueExpr::Path(path),
                     number => ValueExpr::Number(number.into()),
                 },
@@ -194,6 +195,7 @@ impl<'a> Conversion<'a> {
                 conditions: no_earlier_case.iter().cloned().chain(condition.clone()).collect(),
                 sets: set(value),
             });
+            // A default without a condition takes all remaining rows.
             let Some(condition) = condition else { return cases };
             no_earlier_case.push(not(condition));
         }
@@ -201,7 +203,17 @@ impl<'a> Conversion<'a> {
         cases
     }
 
-    fn expr(&mut self, conversion: &RowConversion, expr: &Expr) -> Expr {
+    /// Returns true if a new field may have a value that the conversion must keep. A backfill may have filled the field
+    /// from its defaults, and in a repeated pass new code may have written it. A recomputed field is overwritten.
+    fn may_be_backfilled(&self, conversion: &RowConversion, field: FieldId) -> bool {
+        let has_default = conversion.defaults.iter().any(|default| default.field == field);
+        conversion.is_backfilled
+            && !conversion.recomputed.contains(&field)
+            && (has_default || self.pass == ConversionPass::Repeated)
+    }
+
+    /// Rewrites an expression of a split or a default, which has the ids of the old version, for the converted row.
+    fn renumbered(&mut self, conversion: &RowConversion, expr: &Expr) -> Expr {
         if self.row == Root::Row {
             return Renumber::addressing(self.union, conversion.old).expr(expr);
         }
@@ -242,15 +254,15 @@ impl<'a> Conversion<'a> {
 }
 
 /// The value of a constant default; absent for a computed one.
-pub(super) fn constant(union: &Union<'_>, conversion: &RowConversion, default: &FieldDefault) -> ValueExpr {
+pub(super) fn constant_default(union: &Union<'_>, conversion: &RowConversion, default: &FieldDefault) -> ValueExpr {
     let DefaultValue::Constant(value) = &default.value else { return ValueExpr::Absent };
-    built(Some(literal(union.new, &union.new.entity(conversion.new).field(default.field).ty, value)))
+    assigned_value(Some(literal(union.new, &union.new.entity(conversion.new).field(default.field).ty, value)))
 }
 
 /// A constant as the value of an assignment.
-pub(super) fn built(literal: Option<Literal>) -> ValueExpr {
+pub(super) fn assigned_value(literal: Option<Literal>) -> ValueExpr {
     match literal {
-        Some(Literal::Record(id, fields)) => ValueExpr::Record(id, fields.into_iter().map(built).collect()),
+        Some(Literal::Record(id, fields)) => ValueExpr::Record(id, fields.into_iter().map(assigned_value).collect()),
         other => other.map_or(ValueExpr::Absent, ValueExpr::Literal),
     }
 }

@@ -1,4 +1,7 @@
 //! The text of a counterexample. It describes the commands of the migration itself by what happens in the database.
+//!
+//! Such a command moves the extra row of a [phased system](super::phases) from one phase to the next. For example, the
+//! move from `Old` to `Converted` reads `before.sql changes Order[1] (paid = false)`.
 
 use super::backfill::ROW_COMMAND;
 use super::phases::MIGRATION;
@@ -8,25 +11,36 @@ use selvedge_engine::report::{ChangedRow, RuleReport, StepReport, first_rows_tex
 
 /// Describes the counterexample of a rule: its explanation, and a line for each step.
 pub(super) fn describe(union: &Union<'_>, rule: &RuleReport) -> String {
-    let first: Vec<_> = rule.start.iter().filter(|row| row.entity != MIGRATION).cloned().collect();
+    let first_rows: Vec<_> = rule.start.iter().filter(|row| row.entity != MIGRATION).cloned().collect();
     let mut lines = vec![rule.detail.clone()];
-    if !first.is_empty() {
-        lines.push(format!("  from {}", first_rows_text(&first)));
+    if !first_rows.is_empty() {
+        lines.push(format!("  from {}", first_rows_text(&first_rows)));
     }
 
     let path = rule.path.as_deref().unwrap_or_default();
-    if rule.loop_from.is_none() {
-        let shown: Vec<_> = path.iter().filter(|step| describe_step(union, step).is_some()).cloned().collect();
-        lines.extend(folded(&shown).into_iter().map(|part| match part {
-            PathPart::Step(number, step) => format!("  {number}. {}", describe_step(union, step).unwrap_or_default()),
-            PathPart::Repeats(sentence) => format!("  {sentence}"),
-        }));
-        return lines.join("\n");
-    }
+    lines.extend(match rule.loop_from {
+        None => lines_of_path(union, path),
+        Some(loop_from) => lines_of_loop(union, path, loop_from),
+    });
+    lines.join("\n")
+}
 
+/// Numbers the steps that the user would notice, and folds those that repeat.
+fn lines_of_path(union: &Union<'_>, path: &[StepReport]) -> Vec<String> {
+    let shown: Vec<_> = path.iter().filter(|step| describe_step(union, step).is_some()).cloned().collect();
+    let lines = folded(&shown).into_iter().map(|part| match part {
+        PathPart::Step(number, step) => format!("  {number}. {}", describe_step(union, step).unwrap_or_default()),
+        PathPart::Repeats(sentence) => format!("  {sentence}"),
+    });
+    lines.collect()
+}
+
+/// Describes an endless run, which repeats the steps from the index `loop_from` on. Without any, it stands still.
+fn lines_of_loop(union: &Union<'_>, path: &[StepReport], loop_from: usize) -> Vec<String> {
+    let mut lines = Vec::new();
     let mut number = 0;
     for (index, step) in path.iter().enumerate() {
-        if rule.loop_from == Some(index) {
+        if index == loop_from {
             lines.push("  then again and again:".to_owned());
         }
         if let Some(text) = describe_step(union, step) {
@@ -34,10 +48,10 @@ pub(super) fn describe(union: &Union<'_>, rule: &RuleReport) -> String {
             lines.push(format!("  {number}. {text}"));
         }
     }
-    if rule.loop_from == Some(path.len()) {
+    if loop_from == path.len() {
         lines.push("  then nothing has to happen any more".to_owned());
     }
-    lines.join("\n")
+    lines
 }
 
 /// Describes a step; `None` for a change of the phase that the user would not notice.
@@ -66,15 +80,18 @@ fn describe_step(union: &Union<'_>, step: &StepReport) -> Option<String> {
 
 /// Describes what the conversion changes in a row, if anything.
 fn describe_row(union: &Union<'_>, row: &ChangedRow) -> Option<String> {
-    // Before the step, a state of the union can stand for an old state with another name.
-    let mut places = union.entities.iter().zip(&union.old.entities);
-    let old_state = places.find_map(|(place, old)| {
+    let state = old_state_name(union, row).filter(|old| *old != row.to).map(|old| format!("{old} -> {}", row.to));
+    let fields = row.changes.iter().map(|it| format!("{} = {}", it.field, it.after.as_deref().unwrap_or("none")));
+    let changes: Vec<_> = state.into_iter().chain(fields).collect();
+    if changes.is_empty() { None } else { Some(format!("{}[{}] ({})", row.entity, row.row, changes.join(", "))) }
+}
+
+/// The name that the old version has for the state of a row before its conversion. A report has the name from the
+/// union, which is the new one for a renamed state.
+fn old_state_name<'a>(union: &Union<'a>, row: &ChangedRow) -> Option<&'a str> {
+    union.entities.iter().zip(&union.old.entities).find_map(|(place, old)| {
         let entity = Some(union.system.entity(place.id)).filter(|it| it.name.text == row.entity)?;
         let index = place.states.iter().position(|state| entity.state(*state).name.text == row.from)?;
         Some(old.states[index].name.as_str())
-    });
-    let state = old_state.filter(|old| *old != row.to).map(|old| format!("{old} -> {}", row.to));
-    let fields = row.changes.iter().map(|it| format!("{} = {}", it.field, it.after.as_deref().unwrap_or("none")));
-    let changes = state.into_iter().chain(fields).reduce(|first, second| format!("{first}, {second}"))?;
-    Some(format!("{}[{}] ({changes})", row.entity, row.row))
+    })
 }

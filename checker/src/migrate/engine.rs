@@ -119,7 +119,7 @@ impl<'a> MigrationEngine<'a> {
     }
 
     /// The options for the next method, with the time that is left and at most this many worlds.
-    pub(super) fn options(&self, worlds: Option<usize>) -> Options {
+    pub(super) fn remaining_options(&self, worlds: Option<usize>) -> Options {
         let given = self.options.limits;
         let time = given.time.map(|limit| limit.saturating_sub(self.started.elapsed()));
         let limits = Limits { time, worlds: worlds.into_iter().chain(given.worlds).min(), ..given };
@@ -144,10 +144,10 @@ impl<'a> MigrationEngine<'a> {
         phases: &Phases<'_>,
         rules: Vec<Rule>,
         cone: &Cone<'_>,
-        search: SearchExtent<'_>,
+        extent: SearchExtent<'_>,
     ) -> Result<Declaration, String> {
         let mut system = phases.system(rules)?;
-        let SearchExtent { bound: choice, numbers, .. } = search;
+        let SearchExtent { bound: choice, numbers, .. } = extent;
         let builder = BoundBuilder { union: self.union, choice, purpose: phases.purpose, cone, numbers };
         system.bounds = vec![builder.build(&system)];
         Ok(self.declaration(system))
@@ -158,14 +158,14 @@ impl<'a> MigrationEngine<'a> {
         phases: &Phases<'_>,
         rules: Vec<Rule>,
         cone: &Cone<'_>,
-        search: SearchExtent<'_>,
+        extent: SearchExtent<'_>,
     ) -> Result<Report, String> {
-        self.check(&self.phased(phases, rules, cone, search)?, search.worlds)
+        self.check(&self.phased(phases, rules, cone, extent)?, extent.worlds)
     }
 
     /// Searches a system within its only bound.
     pub(super) fn check(&self, declaration: &Declaration, worlds: Option<usize>) -> Result<Report, String> {
-        let report = check_interpreted(declaration, &self.options(worlds)).map_err(|error| reason(&error))?;
+        let report = check_interpreted(declaration, &self.remaining_options(worlds)).map_err(|error| reason(&error))?;
         // The search does not go on after a command that has no result, so it may have missed worlds.
         match report.rules.iter().find(|rule| rule.name == "one_outcome" && rule.path.is_some()) {
             Some(fault) => Err(format!("a command has no result: {}", counterexample::describe(self.union, fault))),
@@ -174,7 +174,9 @@ impl<'a> MigrationEngine<'a> {
     }
 
     /// Returns a result for each goal, or the reason why Z3 did not answer. It tries more and more lemmas: the rules
-    /// that are not listed as goals, the invariants of the new version, those of the old one, and guesses about both.
+    /// of both versions, the invariants of the new version, those of the old one, and guesses about both.
+    ///
+    /// `is_listed` selects the new rules from which goals were made. These need no lemma.
     pub(super) fn prove(
         &self,
         phases: &Phases<'_>,
@@ -246,8 +248,8 @@ impl<'a> MigrationEngine<'a> {
         inference: Inference,
     ) -> Result<Proofs, String> {
         // The bound only gives the first worlds.
-        let search = SearchExtent { bound: BoundChoice::Small(1), worlds: None, numbers: &[] };
-        let declaration = match self.phased(phases, [goals.to_vec(), lemmas].concat(), &Cone::new(self.union), search) {
+        let extent = SearchExtent { bound: BoundChoice::Small(1), worlds: None, numbers: &[] };
+        let declaration = match self.phased(phases, [goals.to_vec(), lemmas].concat(), &Cone::new(self.union), extent) {
             Ok(declaration) => declaration,
             Err(reason) => return Ok(Proofs::none(goals.len(), reason)),
         };
@@ -258,9 +260,10 @@ impl<'a> MigrationEngine<'a> {
             is_costly: &|it| needs_test(self.union, it),
             ..ProofTask::new(inference)
         };
-        let mut proofs = prove_with_invariants(&declaration, &self.options(None), task)?;
+        let mut proofs = prove_with_invariants(&declaration, &self.remaining_options(None), task)?;
 
-        // A goal can have copies for old commands, and is proved only with all of them.
+        // The goals come first among the rules. Of the others, a copy for an old command has the name of its goal, and
+        // the goal is proved only with all its copies. The rest are lemmas.
         let others = declaration.system.rules[goals.len()..].iter().zip(proofs.rules.split_off(goals.len()));
         for (rule, result) in others {
             if let (Some(goal), Induction::Failed { .. }) = (goal_of(rule), &result) {
@@ -273,7 +276,7 @@ impl<'a> MigrationEngine<'a> {
     /// Proves the rules of a mixed system. The invariants of both versions are its first guesses.
     pub(super) fn prove_with_messages(&self, system: System, task: ProofTask<'_>) -> Result<Proofs, String> {
         let both = [self.known_proofs(), proof_text(self.old).unwrap_or_default()].join("\n");
-        prove_with_invariants(&with_proof_text(self.declaration(system), &both), &self.options(None), task)
+        prove_with_invariants(&with_proof_text(self.declaration(system), &both), &self.remaining_options(None), task)
     }
 
     /// One version by itself, for an induction.
@@ -299,7 +302,7 @@ impl<'a> MigrationEngine<'a> {
         }
 
         let task = ProofTask { is_goal: &is_goal, ..ProofTask::new(Inference::Wide) };
-        let Ok(proofs) = prove_with_invariants(&declaration, &self.options(None), task) else {
+        let Ok(proofs) = prove_with_invariants(&declaration, &self.remaining_options(None), task) else {
             return VersionProofs::default();
         };
         VersionProofs { unproved: unproved(rules, &proofs), invariants: proofs.invariants }
@@ -307,7 +310,7 @@ impl<'a> MigrationEngine<'a> {
 
     /// All wanted invariants of the old version that can be inferred, or the reason why Z3 did not answer.
     pub(super) fn old_invariants(&self, is_wanted: &dyn Fn(&Expr) -> bool) -> Result<Vec<Expr>, String> {
-        all_invariants(&self.alone(CodeVersion::Old), &self.options(None), is_wanted)
+        all_invariants(&self.alone(CodeVersion::Old), &self.remaining_options(None), is_wanted)
     }
 
     /// Checks some rules of the new version as `selvedge check` does, for a new database.
@@ -338,6 +341,6 @@ impl<'a> MigrationEngine<'a> {
             // as lemmas, so these are removed.
             declaration = with_kept_paths_only(with_rules(&declaration, &|rule| rule.end_of_runs().is_some()));
         }
-        plan.check_interpreted(&declaration, &self.options(None)).map_err(|error| reason(&error))
+        plan.check_interpreted(&declaration, &self.remaining_options(None)).map_err(|error| reason(&error))
     }
 }

@@ -15,7 +15,7 @@
 
 use super::analysis::forget_analysis;
 use super::bounds::{BoundBuilder, BoundChoice, empty_bound};
-use super::conversion::built;
+use super::conversion::assigned_value;
 use super::events::{has_single_messages, with_new_events};
 use super::influence::{Cone, changed_commands};
 use super::namesakes::{Namesake, namesake};
@@ -59,6 +59,7 @@ impl<'a> MixedSystem<'a> {
             clock_start: new.clock_start.min(union.old.clock_start),
             ..union.system.clone()
         };
+        // The union makes new fields optional. Here every row counts as filled, so they are as declared.
         for conversion in union.conversions {
             for field in filled_fields(conversion) {
                 system.entities[conversion.new.0].fields[field.0] = new.entity(conversion.new).field(field).clone();
@@ -100,6 +101,8 @@ impl<'a> MixedSystem<'a> {
         if let Some(Namesake { command, outcomes }) = namesake(self.union, rule).ok()?
             && let Some(position) = old_commands.position(|index| *index == command.0)
         {
+            // In this system, only the changed old commands follow the new ones. The rule itself covers an
+            // unchanged one.
             let command = Some(CommandId(self.union.new.commands.len() + position));
             let copies = outcomes.into_iter().map(|it| StepBody { command, outcome: Some(it), ..step.clone() });
             goals.extend(copies.map(|copy| Rule { body: RuleBody::Step(copy), ..rule.clone() }));
@@ -122,7 +125,9 @@ impl<'a> MixedSystem<'a> {
         let bound = Bound { skew: self.union.skews(BoundChoice::Small(1)), start, ..empty_bound(&self.system) };
         let mut system = System { rules, bounds: vec![bound], ..self.system.clone() };
 
-        // Facts are claims, which the induction proves or drops. They need no test where old rows are proved legal.
+        // The facts of the new version's static analysis help the induction, which proves or drops each. The stored
+        // rows need no test for them if the converted rows are proved legal. Facts list the fields by position, so they
+        // fit only an entity without additional old fields.
         let new = self.union.new;
         for conversion in self.union.conversions.iter().filter(|it| it.is_proved_legal && !new.is_outside(it.new)) {
             let declared = new.entity(conversion.new);
@@ -147,7 +152,8 @@ impl<'a> MixedSystem<'a> {
         Ok(System { rules, bounds: vec![self.bound(bound, cone)], ..self.system.clone() }.with_messages())
     }
 
-    /// The bound of a phased system, without the phase and with room for messages.
+    /// The bound of this system for the declared bound at an index. It is that of a [phased system](super::phases),
+    /// without the row of the phase and the unchanged old commands, and with room for messages.
     fn bound(&self, index: usize, cone: &Cone<'_>) -> Bound {
         let union = self.union;
         let declared = &union.new.bounds[index];
@@ -160,10 +166,12 @@ impl<'a> MixedSystem<'a> {
         bound.late.clone_from(&declared.late);
 
         // The bound of a phased system gives a command with a sender no values, so that takes the declared ones.
-        let commands = (0..union.system.commands.len()).filter(|it| !union.is_old(*it) || self.changed.contains(it));
-        let source =
-            |command: usize| if union.new.commands.get(command).is_some_and(has_sender) { declared } else { &bound };
-        bound.inputs = commands.map(|command| source(command).inputs[command].clone()).collect();
+        let mut inputs = Vec::new();
+        for command in (0..union.system.commands.len()).filter(|it| !union.is_old(*it) || self.changed.contains(it)) {
+            let source = if union.new.commands.get(command).is_some_and(has_sender) { declared } else { &bound };
+            inputs.push(source.inputs[command].clone());
+        }
+        bound.inputs = inputs;
 
         bound.messages.clone_from(&declared.messages);
         bound.messages.resize(bound.inputs.len(), 0);
@@ -196,7 +204,7 @@ fn add_placeholders(union: &Union<'_>, entity: EntityId, effect: &Effect, sets: 
         for field in filled_fields(conversion) {
             let declared = union.new.entity(entity).field(field);
             if !declared.optional {
-                let value = built(Some(literal(union.new, &declared.ty, &nth(union.new, &declared.ty, 0))));
+                let value = assigned_value(Some(literal(union.new, &declared.ty, &nth(union.new, &declared.ty, 0))));
                 sets.push(Assignment { field, value, at: SpanId::default() });
             }
         }

@@ -167,10 +167,11 @@ pub(crate) fn judge_observed(
         claims.add_settled(checklist.add(SETTLED));
     }
 
-    let unknown = unknown_values([&old.system, &new.system], &steps.conversions, options.migration.offline);
-    let problems = StepProblems { steps: &steps, of_rust_types: &unknown };
+    let of_rust_types = unknown_values([&old.system, &new.system], &steps.conversions, options.migration.offline);
+    let problems = StepProblems { steps: &steps, of_rust_types: &of_rust_types };
 
-    // Each stage needs those before it, and the problems of the later ones would mostly repeat theirs.
+    // The data, the rows and the overlap are judged in this order, up to the first refutation. Later problems would
+    // mostly repeat the earlier ones.
     checklist.record(data, problems.finding(ProblemKind::Data));
     if checklist.verdict() != Verdict::Violated {
         if let Some(example) = problems.describe(ProblemKind::IllegalRow) {
@@ -180,12 +181,13 @@ pub(crate) fn judge_observed(
         } else if let Some(cause) = problems.describe(ProblemKind::Overflow) {
             checklist.record(rows, undecided(options, cause));
         } else if let Some(cause) = problems.describe(ProblemKind::Undecided) {
+            // The proof about single rows is not enough, so this becomes a claim for the induction, like a rule.
             claims.add_legal_rows(rows, cause);
         } else {
             checklist.record(rows, problems.finding(ProblemKind::IllegalRow));
         }
-        if !unknown.is_empty() {
-            let cause = unknown.iter().map(Problem::to_string).collect::<Vec<_>>().join("\n");
+        if !of_rust_types.is_empty() {
+            let cause = of_rust_types.iter().map(Problem::to_string).collect::<Vec<_>>().join("\n");
             let entry = checklist.add(VALUES);
             checklist.record(entry, undecided(options, cause));
         }

@@ -48,8 +48,9 @@ enum OldBinding {
 
 /// A row of the phased system, as it is before the step.
 enum OldRow {
+    /// A row of an old entity, with the ids of the old version.
     Stored(Root, EntityId),
-    /// The row of the phase, if this condition holds, and else none.
+    /// A row of the entity of the phase. It exists if this condition holds, which says that its key is 1.
     Phase(Expr),
     /// A row of a new entity.
     Missing,
@@ -190,14 +191,17 @@ impl<'a> OldRows<'a> {
     /// Rewrites a conjunction or a disjunction. A part that cannot be expressed does not matter if another decides the
     /// chain, as `x is some` does before a use of a new field.
     fn chain(&self, parts: &[Expr], is_conjunction: bool) -> Option<Expr> {
+        let deciding = constant(!is_conjunction);
+        let neutral = constant(is_conjunction);
         let each: Vec<_> = parts.iter().map(|part| self.expr(part)).collect();
-        if each.contains(&Some(constant(!is_conjunction))) {
-            return Some(constant(!is_conjunction));
+        if each.iter().flatten().any(|part| *part == deciding) {
+            return Some(deciding);
         }
 
         let mut rest = each.into_iter().collect::<Option<Vec<_>>>()?;
-        rest.retain(|part| *part != constant(is_conjunction));
-        // A chain of one part marks a comparison of whole records, so none may arise here.
+        rest.retain(|part| *part != neutral);
+        // The analysis wraps a comparison of whole records in a chain of one part, by which the printer and the storage
+        // recognise it. So such a chain stays, but dropping constants must not make one.
         if rest.len() == 1 && parts.len() > 1 {
             return rest.pop();
         }
@@ -216,6 +220,8 @@ impl<'a> OldRows<'a> {
         Some(implies(premise?, conclusion?))
     }
 
+    /// Rewrites `all` or `any`. The entity of the phase has exactly one row, so the body alone decides. A new entity
+    /// has none, so `all` is true and `any` is false.
     fn quantified(&self, all: bool, entity: EntityId, body: &Expr) -> Option<Expr> {
         if self.is_phase(entity) {
             return self.bind(OldBinding::Phase).expr(body);
@@ -226,6 +232,7 @@ impl<'a> OldRows<'a> {
         Some(if body == constant(all) { body } else { Expr::Quantified { all, entity, body: body.into() } })
     }
 
+    /// Rewrites `expr`, which is a count, a sum or a test of uniqueness over `rows`.
     #[expect(clippy::wildcard_enum_match_arm, reason = "all others are declined")]
     fn aggregate(&self, expr: &Expr, rows: &Rows) -> Option<Expr> {
         let of_no_rows = if matches!(expr, Expr::Unique(..)) { TRUE } else { number(0) };
@@ -255,6 +262,7 @@ impl<'a> OldRows<'a> {
         let (list, ty) = self.stored(&elements.list)?;
         let item = match self.union.old.underlying_type(ty) {
             Type::List(item) | Type::Set(item) => item,
+            // The length of a text has the form of a count over elements.
             Type::String => return Some(Elements::length(list)),
             _ => return None,
         };
@@ -310,29 +318,31 @@ impl<'a> OldRows<'a> {
         path.steps == [Step::Slot(Slot::Key)] && matches!(self.row(&path.root), Some(OldRow::Phase(_)))
     }
 
+    /// The old path and type of a value; `None` also if the old version lacks it.
     fn stored(&self, path: &Path) -> Option<(Path, &'a Type)> {
         if let OldPlace::Stored(path, ty) = self.place(path)? { Some((path, ty)) } else { None }
     }
 
+    /// Translates the root and the first step of a path, and then each step into a record.
     fn place(&self, path: &Path) -> Option<OldPlace<'a>> {
         let old = self.union.old;
-        let (root, first, mut ty) = match (&path.root, path.steps[0]) {
+        let (root, first_step, mut ty) = match (&path.root, path.steps[0]) {
             (Root::Element(depth), step) => (path.root.clone(), step, self.elements[*depth]),
             (root, step) => match (self.row(root)?, step) {
                 (OldRow::Stored(root, entity), Step::Slot(Slot::Key)) => (root, step, old.identity(entity)),
                 (OldRow::Stored(root, entity), Step::Slot(Slot::Field(field))) => {
                     let fields = &self.union.entities[entity.0].fields;
-                    let Some(field) = fields.iter().position(|it| *it == field).map(FieldId) else {
+                    let Some(old_field) = fields.iter().position(|it| *it == field).map(FieldId) else {
                         return Some(OldPlace::Absent);
                     };
-                    (root, Step::Slot(Slot::Field(field)), &old.entity(entity).field(field).ty)
+                    (root, Step::Slot(Slot::Field(old_field)), &old.entity(entity).field(old_field).ty)
                 }
                 (OldRow::Missing, _) => return Some(OldPlace::Absent),
                 _ => return None,
             },
         };
 
-        let mut steps = vec![first];
+        let mut steps = vec![first_step];
         for step in &path.steps[1..] {
             let (Step::Field(index), Type::Named(record)) = (step, old.underlying_type(ty)) else { return None };
             let Some(index) = self.old_member(*record, *index) else { return Some(OldPlace::Absent) };

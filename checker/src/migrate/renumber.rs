@@ -20,13 +20,19 @@ pub(super) struct Renumber<'a> {
     inputs: &'a [Field],
     /// The old type of each element that a condition over a list binds, the outermost first.
     elements: Vec<&'a Type>,
-    /// True if the outermost bound row becomes the addressed one.
-    addresses: bool,
+    /// True if the outermost bound row becomes the addressed one (`self`). The other bound rows then lose one depth.
+    addresses_first_bound: bool,
 }
 
 impl<'a> Renumber<'a> {
     pub(super) fn new(union: &'a Union<'a>) -> Self {
-        Self { union, roots: PathRoots::new(None, None), inputs: &[], elements: Vec::new(), addresses: false }
+        Self {
+            union,
+            roots: PathRoots::new(None, None),
+            inputs: &[],
+            elements: Vec::new(),
+            addresses_first_bound: false,
+        }
     }
 
     /// Binds another row, as a quantifier does.
@@ -36,7 +42,7 @@ impl<'a> Renumber<'a> {
 
     /// The scope of an expression from `--default` or `--rename`, whose row becomes the addressed one of a command.
     pub(super) fn addressing(union: &'a Union<'a>, entity: EntityId) -> Self {
-        Self { addresses: true, ..Self::new(union).bind(entity) }
+        Self { addresses_first_bound: true, ..Self::new(union).bind(entity) }
     }
 
     fn place(&self, entity: EntityId) -> &'a EntityPlace {
@@ -62,10 +68,12 @@ impl<'a> Renumber<'a> {
         }
     }
 
-    /// Arranges the fields of a record as its type in the union has them.
+    /// Arranges the fields of an old record as its type in the union has them. The fields that only the new record has
+    /// get `absent`.
     fn arranged<T: Clone>(&self, id: TypeId, fields: impl ExactSizeIterator<Item = T>, absent: T) -> Vec<T> {
         let count = match self.union.new.types.get(self.type_id(id).0).map(|def| &def.kind) {
             Some(TypeKind::Record(merged)) => merged.len(),
+            // A record that is not merged with a new one keeps its fields.
             _ => fields.len(),
         };
         let mut all = vec![absent; count];
@@ -101,7 +109,7 @@ impl<'a> Renumber<'a> {
         match root {
             Root::Other(lookup) => Root::Other(self.lookup(lookup).into()),
             Root::Key(entity, key) => Root::Key(self.place(*entity).id, self.expr(key).into()),
-            Root::Bound(depth) if self.addresses => depth.checked_sub(1).map_or(Root::Row, Root::Bound),
+            Root::Bound(depth) if self.addresses_first_bound => depth.checked_sub(1).map_or(Root::Row, Root::Bound),
             same => same.clone(),
         }
     }
@@ -111,13 +119,15 @@ impl<'a> Renumber<'a> {
     }
 
     fn path(&self, path: &Path) -> Path {
-        self.follow(path).0
+        self.path_with_type(path).0
     }
 
     /// Rewrites a path, and returns the old type of its value.
-    fn follow(&self, path: &Path) -> (Path, &'a Type) {
+    fn path_with_type(&self, path: &Path) -> (Path, &'a Type) {
         let old = self.union.old;
         let entity = self.roots.entity_of(&path.root);
+        // The step `Element` keeps the type of its root. For any other root, the first step replaces the placeholder
+        // `Json`. Only a state has no type, and nothing follows it.
         let mut ty = if let Root::Element(depth) = path.root { self.elements[depth] } else { &Type::Json };
         let mut steps = path.steps.clone();
         for step in &mut steps {
@@ -180,11 +190,12 @@ impl<'a> Renumber<'a> {
     }
 
     fn elements(&self, elements: &Elements) -> Elements {
-        let (list, ty) = self.follow(&elements.list);
+        let (list, ty) = self.path_with_type(&elements.list);
         let mut inner = self.clone();
         inner.elements.push(match self.union.old.underlying_type(ty) {
             Type::List(item) | Type::Set(item) => item,
-            other => other,
+            // The length of a text has the form of a count over elements, but reads none.
+            text => text,
         });
         let query = elements.summand().map_or(elements.query.clone(), |path| ListQuery::Sum(inner.path(path)));
         Elements { query, list, condition: inner.expr(&elements.condition) }
@@ -207,11 +218,13 @@ impl<'a> Renumber<'a> {
         }
     }
 
+    /// Rewrites the change of a row of an old entity in place.
     fn change(&self, entity: EntityId, effect: &mut Effect, sets: &mut [Assignment], clears: &mut [FieldId]) {
         let place = self.place(entity);
         if let Effect::Move(id) = effect {
             *id = MoveId(place.first_move + id.0);
         } else if effect.creates() {
+            // A plain `Create` would mean the initial state of the new version.
             *effect = Effect::CreateIn(place.states[self.union.old.entity(entity).created_in(effect).0]);
         }
         for set in sets {

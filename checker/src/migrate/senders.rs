@@ -29,9 +29,10 @@ pub(super) fn with_any_inputs(service: &System) -> System {
     system
 }
 
-/// The name of a command with a sender on which something depends.
+/// The name of a command with a sender on which a closed cone depends. Each command that affects the cone has an input
+/// in it, at least its key.
 pub(super) fn sender_in(union: &Union<'_>, cone: &Cone<'_>) -> Option<String> {
-    let mut commands = cone.inputs.iter().map(|(command, _)| union.declared_command(*command));
+    let mut commands = cone.inputs.iter().map(|input| union.declared_command(input.command));
     commands.find(|command| has_sender(command)).map(|command| command.name.to_string())
 }
 

@@ -32,7 +32,7 @@ pub(super) fn spliced_runs(union: &Union<'_>, phased: &RunSystem, paths: [&[Time
     without_prefixes(runs)
 }
 
-/// Drops each run with which another one begins, and puts the short ones first.
+/// Drops each run that is the beginning of another one. The shortest of the remaining runs comes first.
 fn without_prefixes(mut runs: Vec<TimedRun>) -> Vec<TimedRun> {
     runs.sort_by_key(|run| run.commands.len());
     let mut kept: Vec<TimedRun> = Vec::new();
@@ -59,10 +59,11 @@ impl Splicer<'_> {
         let [old, new] = [CodeVersion::Old, CodeVersion::New].map(|executor| self.commands(path, executor));
         let step = vec![Some(self.advance()); ADVANCES];
 
+        // In the first run, the step precedes the whole path.
         let mut orders = vec![[&step[..], &new].concat()];
         for place in self.places(path) {
             orders.push([&old[..place], &step, &new[place..]].concat());
-            // Online, old code also goes on with the rows of new code.
+            // Online, old code also goes on with the rows of new code: it takes over at the changed command.
             let last = place - 1;
             if !self.union.offline && self.is_changed(&path.commands[last]) {
                 orders.push([&step, &new[..last], &old[last..]].concat());
@@ -72,8 +73,8 @@ impl Splicer<'_> {
         commands.map(|commands| TimedRun { first: path.first, commands }).collect()
     }
 
-    /// Lists the positions of the step, each as the number of commands before it. A step that converts no row commutes
-    /// with an unchanged command, so it is placed only after changed commands.
+    /// Lists the places of the step, each as the number of commands before it, the latest first. A step that converts
+    /// no row commutes with an unchanged command, so it is placed only after changed commands.
     fn places(&self, path: &TimedRun) -> Vec<usize> {
         let converts = self.union.conversions.iter().any(|it| !it.defaults.is_empty() || !self.union.keeps_states(it));
         let mut places: Vec<_> = (1..=path.commands.len()).rev().collect();
@@ -101,8 +102,9 @@ impl Splicer<'_> {
             CodeVersion::Old => self.union.old_command_index(namesake.0),
             CodeVersion::New => namesake.0,
         };
-        let id = self.phased.places[in_union]?;
+        let id = self.phased.command_ids[in_union]?;
 
+        // The executing version must accept the input as it is declared there. Then it gets the ids of the union.
         let input = convert_input((self.version, command.id), &command.input, (code, namesake))?;
         let input = convert_input((code, namesake), &input, (&self.phased.system, id))?;
         Some(TimedCommand { at: command.at, id, input })
@@ -110,7 +112,7 @@ impl Splicer<'_> {
 
     /// The command that advances the phase. No time passes for it.
     fn advance(&self) -> TimedCommand {
-        let id = self.phased.places[self.union.system.commands.len()].expect("the migration itself has no sender");
+        let id = self.phased.command_ids[self.union.system.commands.len()].expect("the migration itself has no sender");
         TimedCommand { at: self.phased.system.clock_start, id, input: Input(vec![Some(Value::Int(1))]) }
     }
 }

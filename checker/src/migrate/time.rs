@@ -19,6 +19,7 @@ use selvedge_spec::ir::{
     StepBody, System, Time,
 };
 use selvedge_spec::print::Printer;
+use std::collections::BTreeMap;
 
 /// A bound of each version that has one.
 pub(super) struct VersionBounds<'a> {
@@ -35,6 +36,13 @@ impl<'a> VersionBounds<'a> {
     }
 }
 
+/// A timer of either version, with the ids of the union.
+pub(super) struct UnionTimer {
+    /// The index of its command.
+    pub(super) command: usize,
+    pub(super) due: Due,
+}
+
 /// A timer that a bound gives a `delay`.
 pub(super) struct UnionTimerDelay<'a> {
     version: CodeVersion,
@@ -42,6 +50,13 @@ pub(super) struct UnionTimerDelay<'a> {
     command: usize,
     due: &'a Due,
     delay: i64,
+}
+
+/// What one bound assumes about the time of one command.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct TimeAssumption {
+    delay: Option<i64>,
+    skew: i64,
 }
 
 impl<'a> Union<'a> {
@@ -54,7 +69,8 @@ impl<'a> Union<'a> {
         VersionBounds { old: bound_or_first(self.old, new.map(|bound| bound.name.as_str())), new }
     }
 
-    /// The skew of each actor of the union. A proof names no bound, so without a declared one this is the greatest of all.
+    /// The skew of each actor of the union. A declared bound gives its own. With a small bound, which a proof uses too,
+    /// an actor gets its greatest skew in any bound of its version.
     pub(super) fn skews(&self, choice: BoundChoice) -> Vec<i64> {
         let mut skews = Vec::new();
         let VersionBounds { old, new } = self.assuming_bounds(choice);
@@ -72,7 +88,7 @@ impl<'a> Union<'a> {
     /// The timers that have a `delay`.
     pub(super) fn delays(&self, choice: BoundChoice) -> Vec<UnionTimerDelay<'_>> {
         let bounds = self.assuming_bounds(choice);
-        let delayed = self.timers.iter().filter_map(|(command, due)| {
+        let delayed = self.timers.iter().filter_map(|UnionTimer { command, due }| {
             let (version, id) = self.locate(*command);
             Some(UnionTimerDelay { version, command: *command, due, delay: bounds.of(version)?.delay[id.0]? })
         });
@@ -90,23 +106,25 @@ impl<'a> Union<'a> {
     pub(super) fn timing(&self, index: usize) -> String {
         let (version, command) = self.declared(index);
         let (_, id) = self.locate(index);
-        let is_timed = command.reads_clock() || command.from.is_some();
-        let mut assumed = Vec::new();
-        if is_timed {
-            for bound in &version.bounds {
-                let skew = command.actor.map_or(0, |actor| bound.skew[actor.0]);
-                assumed.push((bound.name.as_str(), (bound.delay[id.0], skew)));
-            }
+        let has_timer = command.due.is_some();
+        if !command.reads_clock() && command.from.is_none() {
+            return format!("{has_timer} untimed");
         }
-        assumed.sort_unstable();
 
-        // A rule can rest on the assumptions that stand together in one bound, so the names matter unless all agree.
-        // Without a bound nothing is assumed.
-        let first = assumed.first().map_or((None, 0), |(_, first)| *first);
-        if is_timed && assumed.iter().all(|(_, other)| *other == first) {
-            assumed = vec![("", first)];
+        let mut by_bound = BTreeMap::new();
+        for bound in &version.bounds {
+            let skew = command.actor.map_or(0, |actor| bound.skew[actor.0]);
+            by_bound.insert(bound.name.as_str(), TimeAssumption { delay: bound.delay[id.0], skew });
         }
-        format!("{} {assumed:?}", command.due.is_some())
+
+        // A rule can rest on the assumptions that stand together in one bound, so the names of the bounds matter unless
+        // all agree. A version without a bound has no limit on delays, and no skew.
+        let first = by_bound.values().next().copied().unwrap_or_default();
+        if by_bound.values().all(|other| *other == first) {
+            format!("{has_timer} {first:?}")
+        } else {
+            format!("{has_timer} {by_bound:?}")
+        }
     }
 }
 
@@ -124,17 +142,19 @@ pub(super) fn punctual(union: &Union<'_>, choice: BoundChoice, version: CodeVers
     Expr::All(conditions.collect())
 }
 
-/// Lets each timer with `due months(anchor, count)` fire from its anchor on, because induction does not cover the
-/// calendar. That only adds worlds. It takes away steps of `not_due`, so it does not suit rules over steps.
+/// Lets each timer with `due months(anchor, count)` fire from its anchor on, or at any time if `count` is negative,
+/// because induction does not cover the calendar.
+///
+/// That only adds worlds. It takes away steps of `not_due`, so it does not suit rules over steps.
 pub(super) fn without_calendar(union: &Union<'_>, system: &mut System) {
-    for (index, due) in &union.timers {
+    for UnionTimer { command, due } in &union.timers {
         let Expr::Time(Time::Months(anchor, count)) = &due.instant else { continue };
         let has_begun = compare(Comparison::Ge, Expr::Time(Time::Now), (**anchor).clone());
         let goes_back = compare(Comparison::Lt, (**count).clone(), Expr::Literal(Literal::Int(0)));
 
         let may_fire =
             vec![Expr::Exists(Root::Row, true), due.condition.clone(), Expr::Any(vec![has_begun, goes_back])];
-        system.commands[*index].outcomes[Due::NOT_DUE.0].guard = Some(Expr::Not(Expr::All(may_fire).into()));
+        system.commands[*command].outcomes[Due::NOT_DUE.0].guard = Some(Expr::Not(Expr::All(may_fire).into()));
     }
 }
 
@@ -195,8 +215,10 @@ pub(super) fn changed_timers(old: &System, new: &System, offline: bool) -> Vec<S
     let lines = names.into_iter().filter_map(|name| {
         let change = match (timer_text(old, name), timer_text(new, name)) {
             (before, after) if before == after => return None,
-            (None, Some((due, _))) => format!("new, `{due}`; it fires for old rows too, at once if they are due"),
-            (Some((before, _)), Some((after, _))) if before != after => {
+            (None, Some(TimerText { due, .. })) => {
+                format!("new, `{due}`; it fires for old rows too, at once if they are due")
+            }
+            (Some(TimerText { due: before, .. }), Some(TimerText { due: after, .. })) if before != after => {
                 format!(
                     "was `{before}` and is `{after}`, for old rows too{}",
                     online("; both fire until the old code stops")
@@ -212,12 +234,20 @@ pub(super) fn changed_timers(old: &System, new: &System, offline: bool) -> Vec<S
     lines.collect()
 }
 
-/// The timer and the declared outcomes of the command with this name, if it has a timer.
-fn timer_text(system: &System, name: &str) -> Option<(String, Vec<String>)> {
+/// A timer in printed form, which is comparable between the versions.
+#[derive(PartialEq, Eq)]
+struct TimerText {
+    due: String,
+    /// The declared outcomes, which follow `not_due`.
+    outcomes: Vec<String>,
+}
+
+/// Prints the command with this name, if it has a timer.
+fn timer_text(system: &System, name: &str) -> Option<TimerText> {
     let command = system.commands.iter().find(|command| command.name.text == name)?;
     let printer = Printer::new(system).in_command(command);
     let outcomes = command.outcomes[1..]
         .iter()
         .map(|it| format!("{} {:?}", printer.guard(it.guard.as_ref()), printer.effects_in_full(it)));
-    Some((printer.due(command.due.as_ref()?), outcomes.collect()))
+    Some(TimerText { due: printer.due(command.due.as_ref()?), outcomes: outcomes.collect() })
 }

@@ -15,9 +15,10 @@
 
 use super::MigrateOptions;
 use super::renumber::Renumber;
+use super::time::UnionTimer;
 use selvedge_spec::internal::{Lengths, TypeOrigin, range};
 use selvedge_spec::ir::{
-    Command, CommandId, Due, Entity, EntityId, Field, FieldId, IntRange, Name, StateId, System, Type, TypeDef, TypeId,
+    Command, CommandId, Entity, EntityId, Field, FieldId, IntRange, Name, StateId, System, Type, TypeDef, TypeId,
     TypeKind,
 };
 use selvedge_sql_schema::{DefaultValue, RowConversion};
@@ -38,8 +39,8 @@ pub(super) struct Union<'a> {
     /// The union. The old commands follow the new ones. So do the actors. It has no events, errors, views, bounds,
     /// rules or timers: a command refers to the events and errors of its own version.
     pub(super) system: System,
-    /// The timers of both versions, each with the index of its command.
-    pub(super) timers: Vec<(usize, Due)>,
+    /// The timers of both versions.
+    pub(super) timers: Vec<UnionTimer>,
     /// The place of each old entity in the union.
     pub(super) entities: Vec<EntityPlace>,
     /// The place of each old type in the union.
@@ -73,6 +74,7 @@ impl<'a> Union<'a> {
         let mut system = System { declared: None, boundary: None, ..new.clone() };
         (system.events, system.errors, system.views, system.bounds, system.rules, system.exemptions) =
             Default::default();
+        // Each old type starts as a copy behind the new types. Merging then points it to a new type instead.
         let copies = (0..old.types.len()).map(|index| TypePlace { id: TypeId(new.types.len() + index), members: None });
         let (timers, entities) = Default::default();
         let mut union =
@@ -90,7 +92,7 @@ impl<'a> Union<'a> {
         }
         union.copy_old_items();
         for (index, command) in union.system.commands.iter_mut().enumerate() {
-            union.timers.extend(command.due.take().map(|due| (index, due)));
+            union.timers.extend(command.due.take().map(|due| UnionTimer { command: index, due }));
         }
         Ok(union)
     }
@@ -129,32 +131,32 @@ impl<'a> Union<'a> {
         Ok(())
     }
 
-    /// Returns a type for the values of an old and a new one. Extends enums and records as needed.
+    /// Returns a type for the values of an old and a new one, which is the new one if that has them all. Extends enums
+    /// and records as needed. `None` if the values are of different kinds, such as numbers and texts.
     fn merge_types(&mut self, old: &Type, new: &Type) -> Option<Type> {
-        let from = self.old;
-        let to = self.new;
-        match (from.underlying_type(old), to.underlying_type(new)) {
-            _ if is_json(from, old) && is_json(to, new) => {}
+        let old_system = self.old;
+        let new_system = self.new;
+        match (old_system.underlying_type(old), new_system.underlying_type(new)) {
+            _ if is_json(old_system, old) && is_json(new_system, new) => {}
             (Type::Int, Type::Int) => {
-                let old = range(from, old);
-                let new = range(to, new);
-                if !new.contains(old.low) || !new.contains(old.high) {
+                if !includes(range(new_system, new), range(old_system, old)) {
                     return Some(Type::Int);
                 }
             }
             (Type::String, Type::String) => {
-                let [old, new] =
-                    [from.text_length(old), to.text_length(new)].map(|it| it.unwrap_or(IntRange::ANY_LENGTH));
-                if !new.contains(old.low) || !new.contains(old.high) {
+                let old_lengths = old_system.text_length(old).unwrap_or(IntRange::ANY_LENGTH);
+                if !includes(new_system.text_length(new).unwrap_or(IntRange::ANY_LENGTH), old_lengths) {
                     return Some(Type::String);
                 }
             }
-            (Type::List(old) | Type::Set(old), Type::List(new)) => {
-                return Some(Type::List(self.merge_types(old, new)?.into()));
+            (Type::List(old_item) | Type::Set(old_item), Type::List(new_item)) => {
+                return Some(Type::List(self.merge_types(old_item, new_item)?.into()));
             }
-            (Type::Set(old), Type::Set(new)) => return Some(Type::Set(self.merge_types(old, new)?.into())),
-            (Type::Named(old), Type::Named(new)) => self.merge_declared(*old, *new)?,
-            (old, new) if old == new => {}
+            (Type::Set(old_item), Type::Set(new_item)) => {
+                return Some(Type::Set(self.merge_types(old_item, new_item)?.into()));
+            }
+            (Type::Named(old_id), Type::Named(new_id)) => self.merge_declared(*old_id, *new_id)?,
+            (old_base, new_base) if old_base == new_base => {}
             _ => return None,
         }
         Some(new.clone())
@@ -169,8 +171,8 @@ impl<'a> Union<'a> {
         self.types[old.0] = TypePlace { id: new, members: Some(Vec::new()) };
         let mut members = Vec::new();
         match (&self.old.type_def(old).kind, self.system.type_def(new).kind.clone()) {
-            (TypeKind::Enum(old), TypeKind::Enum(mut variants)) => {
-                for variant in old {
+            (TypeKind::Enum(old_variants), TypeKind::Enum(mut variants)) => {
+                for variant in old_variants {
                     let known = variants.iter().position(|(name, _)| name.text == variant.0.text);
                     members.push(known.unwrap_or(variants.len()));
                     if known.is_none() {
@@ -179,8 +181,8 @@ impl<'a> Union<'a> {
                 }
                 self.system.types[new.0].kind = TypeKind::Enum(variants);
             }
-            (TypeKind::Record(old), TypeKind::Record(mut fields)) => {
-                for field in old {
+            (TypeKind::Record(old_fields), TypeKind::Record(mut fields)) => {
+                for field in old_fields {
                     let index = fields.iter().position(|it| it.wire == field.wire)?;
                     fields[index].ty = self.merge_types(&field.ty, &fields[index].ty)?;
                     fields[index].optional |= field.optional;
@@ -239,7 +241,7 @@ impl<'a> Union<'a> {
         }
     }
 
-    /// Copies the old types, moves and commands, now that all places are known.
+    /// Copies the old types, moves and commands. All places must be known.
     fn copy_old_items(&mut self) {
         let mut system = self.system.clone();
         let renumber = Renumber::new(self);
@@ -256,12 +258,13 @@ impl<'a> Union<'a> {
 
         for (old, place) in self.old.entities.iter().zip(&self.entities) {
             // Only the columns that the new version lacks still have old type ids. In a removed entity, all do.
-            let new_fields = self.new.entities.get(place.id.0).map(|new| new.fields.len());
+            let new_field_count = self.new.entities.get(place.id.0).map(|new| new.fields.len());
             let entity = &mut system.entities[place.id.0];
-            if new_fields.is_none() {
+            if new_field_count.is_none() {
                 entity.key.ty = renumber.ty(&old.key.ty);
             }
-            for (field, id) in old.fields.iter().zip(&place.fields).filter(|(_, id)| id.0 >= new_fields.unwrap_or(0)) {
+            let first_old_field = new_field_count.unwrap_or(0);
+            for (field, id) in old.fields.iter().zip(&place.fields).filter(|(_, id)| id.0 >= first_old_field) {
                 entity.fields[id.0].ty = renumber.ty(&field.ty);
             }
 
@@ -364,6 +367,10 @@ impl<'a> Union<'a> {
 /// Returns true if the step takes the old state with this name to a new one.
 fn becomes(old: &Entity, conversion: &RowConversion, name: &Name, target: StateId) -> bool {
     old.states.iter().zip(&conversion.states).any(|(state, to)| state.name.text == name.text && *to == Some(target))
+}
+
+fn includes(outer: IntRange, inner: IntRange) -> bool {
+    outer.contains(inner.low) && outer.contains(inner.high)
 }
 
 fn is_json(system: &System, ty: &Type) -> bool {

@@ -1,20 +1,22 @@
 //! Finds the rules that a migration cannot affect, by their [cones](super::influence).
 //!
-//! If both versions have the rule, the step changes no column of the cone, and the old and the new commands do the same
-//! to these columns, then the runs across the migration show in the cone exactly what the old version's runs show.
-//! That is so from any stored rows, so it needs no test of them.
+//! The *cone* of a rule is the columns that it reads, with all that commands read to write them. The *step* converts
+//! the stored rows. For example, a new field `nickname` with a command that sets it cannot affect `balance >= 0`.
+//!
+//! Suppose that both versions have the rule, the step changes no column of the cone, and the old and the new commands
+//! do the same to these columns. Then the runs across the migration show in the cone exactly what the old version's
+//! runs show. That is so from any stored rows, so it needs no test of them.
 //!
 //! Commands do the same if they have the same text within the cone, or if `diff` proves it. A client's command that only
 //! rejects more takes runs away, so it keeps each rule about worlds.
 //!
-//! The *cone* of a rule is the columns that it reads, with all that commands read to write them. The *step* converts
-//! the stored rows.
+//! It is harmless to miss an unaffected rule: the other methods then judge it.
 
-use super::influence::Cone;
+use super::influence::{CommandInput, Cone};
 use super::renumber::Renumber;
 use super::union::Union;
 use crate::diff::{CommandLikeness, covers_bound};
-use selvedge_spec::ir::{EntityId, Field, Rule, RuleBody};
+use selvedge_spec::ir::{EntityId, Rule, RuleBody};
 use selvedge_spec::print::Printer;
 use selvedge_sql_schema::RowConversion;
 
@@ -48,9 +50,10 @@ pub(super) fn is_unaffected(union: &Union<'_>, rule: &Rule, tolerated: Tolerated
         return false;
     }
 
-    let is_cone_unchanged = cone.close();
-    let misses_deadlines = cone.ignores_deadlines && cone.is_timed;
-    is_cone_unchanged && !misses_deadlines
+    let slices = cone.close();
+    // Only the closed cone shows whether the deadlines were rightly ignored.
+    let ignored_deadlines_matter = cone.ignores_deadlines && cone.is_timed;
+    cone.is_unchanged(&slices) && !ignored_deadlines_matter
 }
 
 /// Returns true if an old and a new rule have the same kind, conditions and fairness, whatever their names are.
@@ -75,23 +78,26 @@ fn covers_bounds(union: &Union<'_>, old: &Rule, new: &Rule) -> bool {
         return false;
     }
 
-    new.within.iter().all(|after| {
-        let mut old_bounds = old.within.iter().map(|before| &union.old.bounds[*before]);
-        old_bounds.any(|before| covers_bound((union.old, before), (union.new, &union.new.bounds[*after])))
+    new.within.iter().all(|new_index| {
+        let new_bound = &union.new.bounds[*new_index];
+        let mut old_bounds = old.within.iter().map(|old_index| &union.old.bounds[*old_index]);
+        old_bounds.any(|old_bound| covers_bound((union.old, old_bound), (union.new, new_bound)))
     })
 }
 
-/// Adds the inputs of the old command that a rule reads in the new one, because they need the same values.
+/// A rule about one command reads inputs of the new command. This adds the inputs with those names of the old command,
+/// so that their values are compared. The cone must have only what the rule itself reads.
 fn add_inputs_of_namesake(cone: &mut Cone<'_>, union: &Union<'_>, rule: &Rule) {
     if let RuleBody::Step(step) = &rule.body
         && let Some(new) = step.command.map(|id| union.new.command(id))
-        && let Some(index) = union.old.commands.iter().position(|old| old.name.text == new.name.text)
+        && let Some(old_index) = union.old.commands.iter().position(|old| old.name.text == new.name.text)
     {
-        let is_read =
-            |input: &Field| cone.inputs.iter().any(|(_, index)| new.inputs[*index].name.text == input.name.text);
-        let inputs = union.old.commands[index].inputs.iter().enumerate().filter(|(_, input)| is_read(input));
-        let inputs: Vec<_> = inputs.map(|(input, _)| (union.old_command_index(index), input)).collect();
-        cone.inputs.extend(inputs);
+        let read_names: Vec<_> = cone.inputs.iter().map(|read| new.inputs[read.position].name.as_str()).collect();
+        for (position, input) in union.old.commands[old_index].inputs.iter().enumerate() {
+            if read_names.contains(&input.name.as_str()) {
+                cone.inputs.insert(CommandInput { command: union.old_command_index(old_index), position });
+            }
+        }
     }
 }
 
@@ -119,7 +125,8 @@ pub(super) fn keeps_resettable(union: &Union<'_>) -> bool {
             return false;
         }
     }
-    cone.close()
+    let slices = cone.close();
+    cone.is_unchanged(&slices)
 }
 
 /// Returns true if the old entity was resettable, and each of its states is initial or final exactly if its new one is.

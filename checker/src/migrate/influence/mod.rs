@@ -14,40 +14,51 @@
 #![deny(clippy::wildcard_enum_match_arm)]
 
 mod changes;
+mod describe;
 mod reads;
 
 pub(super) use changes::changed_commands;
 
 use super::inputs::values;
-use super::legal::all_rows;
 use super::renumber::Renumber;
 use super::union::Union;
 use selvedge_spec::internal::PathRoots;
 use selvedge_spec::ir::{
-    Change, Command, CommandId, Effect, Emission, EntityId, Expr, Fairness, FieldId, Outcome, Root, Rule, RuleBody,
-    Slot, Target, ValueExpr,
+    Change, Command, CommandId, Effect, Emission, EntityId, Expr, Fairness, FieldId, Outcome, Rule, RuleBody, Slot,
 };
-use selvedge_spec::print::Printer;
 use selvedge_sql_schema::DefaultValue;
 use std::collections::BTreeSet;
+
+/// One input of a command of the union.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct CommandInput {
+    pub(super) command: usize,
+    pub(super) position: usize,
+}
+
+/// The slices that the commands of each version have in a closed cone.
+#[derive(Default)]
+pub(super) struct VersionSlices {
+    old: BTreeSet<String>,
+    new: BTreeSet<String>,
+}
 
 /// The columns and inputs of the union on which something depends.
 pub(super) struct Cone<'a> {
     union: &'a Union<'a>,
     /// The slot `Key` stands for the existence of a row.
     columns: BTreeSet<(EntityId, Slot)>,
-    /// Pairs of the index of a command and the position of one of its inputs.
-    pub(super) inputs: BTreeSet<(usize, usize)>,
+    pub(super) inputs: BTreeSet<CommandInput>,
     /// The entities of which every step counts, even one that changes no column of the cone.
     watched: BTreeSet<EntityId>,
     /// The inputs of the command that is being described, in the order of reading. `slice` clears the list,
     /// `read_input` extends it, and `input_name` reads it.
-    order: Vec<usize>,
+    reading_order: Vec<usize>,
     /// True once `slice` has met a command with `from` that changes the cone. Messages hold each other back, so all of
     /// them count then.
     has_messages: bool,
-    /// An option of `close`: the names of the commands that are not compared, because the old command is proved to have
-    /// every step of the new one.
+    /// An option of `close`: the names of the commands that are not compared. The old command is proved to have every
+    /// step of the new one, so it *stands in* for that.
     pub(super) stand_ins: BTreeSet<&'a str>,
     /// An option of `close`: slices leave out the instants at which timers are due.
     pub(super) ignores_deadlines: bool,
@@ -57,13 +68,13 @@ pub(super) struct Cone<'a> {
 
 impl<'a> Cone<'a> {
     pub(super) fn new(union: &'a Union<'a>) -> Self {
-        let (columns, inputs, watched, order) = Default::default();
+        let (columns, inputs, watched, reading_order) = Default::default();
         Self {
             union,
             columns,
             inputs,
             watched,
-            order,
+            reading_order,
             has_messages: false,
             stand_ins: BTreeSet::new(),
             ignores_deadlines: false,
@@ -155,17 +166,15 @@ impl<'a> Cone<'a> {
         }
     }
 
-    /// Extends the cone to a fixed point, by all that the commands read to change it. Returns true if the migration leaves
-    /// the cone as it is.
-    pub(super) fn close(&mut self) -> bool {
+    /// Extends the cone to a fixed point, by all that the commands read to change it.
+    pub(super) fn close(&mut self) -> VersionSlices {
         loop {
             let size = (self.columns.len(), self.has_messages);
-            let mut old_slices = BTreeSet::new();
-            let mut new_slices = BTreeSet::new();
+            let mut slices = VersionSlices::default();
             for (index, command) in self.union.system.commands.iter().enumerate() {
                 if !self.stand_ins.contains(command.name.as_str()) {
-                    let slices = if self.union.is_old(index) { &mut old_slices } else { &mut new_slices };
-                    slices.extend(self.slice(index, command));
+                    let of_version = if self.union.is_old(index) { &mut slices.old } else { &mut slices.new };
+                    of_version.extend(self.slice(index, command));
                 } else if self.union.is_old(index) {
                     // A stand-in is not compared. But the proof that it is like the new command rests on what it reads,
                     // so that joins the cone, and the step must keep it.
@@ -173,9 +182,14 @@ impl<'a> Cone<'a> {
                 }
             }
             if size == (self.columns.len(), self.has_messages) {
-                return old_slices == new_slices && self.columns.iter().all(|column| self.is_kept(*column));
+                return slices;
             }
         }
+    }
+
+    /// Returns true if the migration leaves a closed cone as it is. `slices` is the result of `close`.
+    pub(super) fn is_unchanged(&self, slices: &VersionSlices) -> bool {
+        slices.old == slices.new && self.columns.iter().all(|column| self.is_kept(*column))
     }
 
     /// Returns true if the old version has a column, and the step changes none of its values.
@@ -195,16 +209,16 @@ impl<'a> Cone<'a> {
 
         let scope = PathRoots::new(Some(command.entity), Some(CommandId(index)));
         self.add_rows(command.entity);
-        self.order.clear();
+        self.reading_order.clear();
         self.read_input(index, command.key_input);
         let mut parts =
             vec![format!("{} on {:?} {}", command.name, command.entity, self.input_name(index, command.key_input))];
         let mut outcomes = &command.outcomes[..=last];
         if self.ignores_deadlines
-            && let Some((_, due)) = self.union.timers.iter().find(|(timer, _)| *timer == index)
+            && let Some(timer) = self.union.timers.iter().find(|timer| timer.command == index)
         {
-            // This takes the place of the outcome `not_due`.
-            parts.push(self.describe_expr(&due.condition, &scope));
+            // The first outcome, `not_due`, tests the timer's condition and its instant. Only the condition counts.
+            parts.push(self.describe_expr(&timer.due.condition, &scope));
             outcomes = &outcomes[1..];
         }
         for outcome in outcomes {
@@ -221,13 +235,14 @@ impl<'a> Cone<'a> {
         command.reads.iter().for_each(|(input, _)| self.read_input(index, *input));
         self.columns.extend(command.reads.iter().map(|(_, field)| (command.entity, Slot::Field(*field))));
         let (version, declared) = self.union.declared(index);
-        let inputs = declared.inputs.iter().enumerate().filter(|(input, _)| self.inputs.contains(&(index, *input)));
-        inputs
-            .map(|(input, field)| {
-                let name = self.input_name(index, input);
-                format!("{name}: {} {}", values(version, field), self.union.origin(index, input))
-            })
-            .collect()
+        let mut texts = BTreeSet::new();
+        for (position, input) in declared.inputs.iter().enumerate() {
+            if self.inputs.contains(&CommandInput { command: index, position }) {
+                let name = self.input_name(index, position);
+                texts.insert(format!("{name}: {} {:?}", values(version, input), self.union.origin(index, position)));
+            }
+        }
+        texts
     }
 
     /// Adds the texts of an outcome to the parts of a slice: its guard, and the changes that concern the cone.
@@ -239,6 +254,7 @@ impl<'a> Cone<'a> {
             parts.push("rejects".to_owned());
         }
 
+        // `changes` lists the addressed row and then each `also`, but lacks their targets and their events.
         let addressed_row = (None, outcome.own_emissions().collect::<Vec<_>>());
         let other_rows = outcome.also.iter().map(|also| (Some(&also.target), also.emits.iter().collect()));
         let rows = [addressed_row].into_iter().chain(other_rows);
@@ -265,25 +281,7 @@ impl<'a> Cone<'a> {
             && self.union.sends_command(&self.union.declaring_system(command).events[emission.event.0].name)
     }
 
-    /// Describes an event with the fields that some command takes from it.
-    fn describe_emission(&mut self, emission: &Emission, scope: &PathRoots) -> String {
-        let version = self.union.declaring_system(scope.command.0);
-        let event = &version.events[emission.event.0];
-
-        // A message that waits during the step meets the commands of the other version.
-        let mut taken = BTreeSet::new();
-        for receiving in [self.union.old, self.union.new] {
-            for from in receiving.commands.iter().flat_map(|it| &it.from).filter(|it| it.name.text == event.name.text) {
-                let Some(id) = from.event else { continue };
-                taken.extend(from.fields.iter().map(|field| &receiving.events[id.0].fields[*field].wire));
-            }
-        }
-
-        let fields = event.fields.iter().zip(&emission.payload).filter(|(field, _)| taken.contains(&field.wire));
-        let fields = fields.map(|(field, value)| (&field.wire, self.describe_value(value, scope)));
-        format!("emit {} {:?}", event.name, fields.collect::<BTreeSet<_>>())
-    }
-
+    /// Returns true if a change writes a column of the cone, or is one of a watched entity.
     fn is_relevant(&self, change: Change<'_>) -> bool {
         let has = |slot| self.has(change.entity, slot);
         let mut fields = change.sets.iter().map(|set| &set.field).chain(change.clears);
@@ -291,80 +289,5 @@ impl<'a> Cone<'a> {
             || matches!(change.effect, Effect::Create | Effect::CreateIn(_) | Effect::Delete) && has(Slot::Key)
             || matches!(change.effect, Effect::Move(_)) && has(Slot::State)
             || fields.any(|field| has(Slot::Field(*field)))
-    }
-
-    /// Describes the change of the rows of a target, or without one, of the addressed row.
-    fn describe_change(
-        &mut self,
-        change: Change<'_>,
-        target: Option<&Target>,
-        emissions: &[&Emission],
-        outer: &PathRoots,
-    ) -> String {
-        self.add_rows(change.entity);
-        let (scope, rows) = match target {
-            None => (outer.clone(), String::new()),
-            Some(Target::One(lookup)) => {
-                (outer.clone(), self.describe_expr(&Expr::Exists(Root::Other(lookup.clone().into()), true), outer))
-            }
-            Some(Target::Each { entity, condition }) => {
-                (outer.bind(*entity), self.describe_expr(condition, &outer.bind(*entity)))
-            }
-        };
-
-        let effect = match change.effect {
-            Effect::Move(id) => format!("{:?}", self.union.system.entity(change.entity).move_(*id).to),
-            Effect::Create | Effect::CreateIn(_) => {
-                format!("Create {:?}", self.union.system.entity(change.entity).created_in(change.effect))
-            }
-            Effect::Update | Effect::Reject { .. } => "Keep".to_owned(),
-            other @ (Effect::Keep | Effect::Delete) => format!("{other:?}"),
-        };
-
-        let cleared = change.clears.iter().map(|field| (*field, &ValueExpr::Absent));
-        let mut written = BTreeSet::new();
-        for (field, value) in change.sets.iter().map(|set| (set.field, &set.value)).chain(cleared) {
-            if self.columns.contains(&(change.entity, Slot::Field(field))) {
-                written.insert((field, self.describe_value(value, &scope)));
-            }
-        }
-
-        let emitted: Vec<_> = emissions.iter().map(|emission| self.describe_emission(emission, &scope)).collect();
-        format!("{rows} {effect} {written:?} {emitted:?}")
-    }
-
-    fn describe_value(&mut self, value: &ValueExpr, scope: &PathRoots) -> String {
-        let edits: Vec<_> = match value {
-            ValueExpr::Literal(literal) => return self.describe_expr(&Expr::Literal(literal.clone()), scope),
-            ValueExpr::Path(path) => return self.describe_expr(&Expr::Path(path.clone()), scope),
-            ValueExpr::Number(number) => return self.describe_expr(number, scope),
-            ValueExpr::List(_, edits) => edits.iter().map(|(edit, _)| *edit).collect(),
-            ValueExpr::Record(..) | ValueExpr::Absent => Vec::new(),
-        };
-        format!(
-            "{edits:?} {:?}",
-            value.parts().into_iter().map(|part| self.describe_value(part, scope)).collect::<Vec<_>>()
-        )
-    }
-
-    /// Describes an expression, and adds what it reads. It is printed inside a quantifier for each row that the scope binds.
-    fn describe_expr(&mut self, expr: &Expr, scope: &PathRoots) -> String {
-        self.read(expr, scope);
-        let system = &self.union.system;
-        let closed = scope.bound.iter().rev().fold(expr.clone(), |body, entity| all_rows(*entity, body));
-        let mut command = system.commands[scope.command.0].with_only_guard(Expr::All(Vec::new()));
-        for (index, input) in command.inputs.iter_mut().enumerate() {
-            input.name.text = self.input_name(scope.command.0, index);
-        }
-        Printer::new(system).in_command(&command).expr(&closed)
-    }
-
-    /// Names an input by the order of reading, so that renaming it changes no slice. It keeps its declared name if a rule
-    /// over steps can refer to it.
-    fn input_name(&self, command: usize, input: usize) -> String {
-        match self.order.iter().position(|read| *read == input) {
-            Some(rank) if self.watched.is_empty() => rank.to_string(),
-            _ => self.union.system.commands[command].inputs[input].name.text.clone(),
-        }
     }
 }

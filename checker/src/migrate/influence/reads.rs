@@ -1,6 +1,6 @@
 //! Adds the columns and inputs that an expression reads to a cone.
 
-use super::Cone;
+use super::{CommandInput, Cone};
 use selvedge_spec::internal::PathRoots;
 use selvedge_spec::ir::{EntityId, Expr, Path, Root, Step};
 
@@ -40,12 +40,12 @@ impl Cone<'_> {
         }
     }
 
-    pub(super) fn read_input(&mut self, command: usize, input: usize) {
-        self.inputs.insert((command, input));
-        self.order.push(input);
+    pub(super) fn read_input(&mut self, command: usize, position: usize) {
+        self.inputs.insert(CommandInput { command, position });
+        self.reading_order.push(position);
     }
 
-    /// Returns the entity if the root is a row.
+    /// Adds the key that a root looks up, and the existence of its row. Returns the entity if the root is a row.
     fn read_root(&mut self, root: &Root, scope: &PathRoots) -> Option<EntityId> {
         match root {
             Root::Input | Root::Element(_) => return None,

@@ -24,7 +24,7 @@ pub(in crate::migrate) struct RunSystem {
     pub(in crate::migrate) system: System,
     /// The id in `system` of each command of the union, or `None` if it was removed. The next entry is the command that
     /// advances the phase.
-    pub(in crate::migrate) places: Vec<Option<CommandId>>,
+    pub(in crate::migrate) command_ids: Vec<Option<CommandId>>,
 }
 
 /// The commands of the union that take one message of the outbox in the two versions.
@@ -53,13 +53,22 @@ impl Phases<'_> {
         let mut runs = self.without_commands(system, &receivers.iter().filter_map(|it| it.old).collect::<Vec<_>>());
         for Receivers { new, old } in receivers {
             if let Some(old) = old {
-                runs.places[old] = runs.places[new];
+                runs.command_ids[old] = runs.command_ids[new];
             }
         }
         Ok(runs)
     }
 
-    /// Joins two receivers that have got their gates. The new outcomes keep their positions, by which rules name them.
+    /// Joins two receivers that have got their gates. The new outcomes keep their positions, by which rules name them:
+    ///
+    /// ```text
+    /// the gates of the new receiver
+    /// each new outcome    when the new code runs && its guard
+    /// each old outcome    when the phase is Old && its guard
+    /// a rejection         otherwise
+    /// ```
+    ///
+    /// Without an old receiver, one outcome that changes nothing takes the place of the old ones.
     fn merged(&self, system: &System, receivers: &Receivers) -> Command {
         let declared = &self.union.system.commands;
         let mut command = system.commands[receivers.new].clone();
@@ -67,10 +76,11 @@ impl Phases<'_> {
 
         // The last gate would swallow the message whenever the new code does not run. So it gets the same extra
         // condition as the new outcomes, and never answers.
-        let new_outcomes = command.outcomes.split_off(self.gate_count(system, CommandId(receivers.new)) - 1);
+        let last_gate = self.gate_count(system, CommandId(receivers.new)) - 1;
+        let gate_and_new_outcomes = command.outcomes.split_off(last_gate);
         let name = Name { text: "not executed, because the new code does not run yet".to_owned(), at: command.name.at };
-        let idle = Outcome { wire: name.text.clone(), name, guard: None, ..new_outcomes[0].clone() };
-        command.outcomes.extend(new_outcomes.iter().map(|outcome| only_if(self.is_running(), outcome)));
+        let idle = Outcome { wire: name.text.clone(), name, guard: None, ..gate_and_new_outcomes[0].clone() };
+        command.outcomes.extend(gate_and_new_outcomes.iter().map(|outcome| only_if(self.is_running(), outcome)));
 
         let old_outcomes = match receivers.old {
             Some(old) => &system.commands[old].outcomes[self.gate_count(system, CommandId(old))..],
@@ -89,25 +99,25 @@ impl Phases<'_> {
         let builder = BoundBuilder { union, choice: BoundChoice::Small(1), purpose: self.purpose, cone, numbers: &[] };
         let Bound { start, skew, .. } = builder.build(&system);
 
-        let mut places = Vec::new();
+        let mut command_ids = Vec::new();
         for (index, command) in std::mem::take(&mut system.commands).into_iter().enumerate() {
             if removed.contains(&index) {
-                places.push(None);
+                command_ids.push(None);
             } else {
-                places.push(Some(CommandId(system.commands.len())));
+                command_ids.push(Some(CommandId(system.commands.len())));
                 system.commands.push(command);
             }
         }
         system.rules.retain_mut(|rule| match &mut rule.body {
             RuleBody::Step(step) if let Some(command) = step.command => {
-                step.command = places[command.0];
+                step.command = command_ids[command.0];
                 step.command.is_some()
             }
             _ => true,
         });
 
         system.bounds = vec![Bound { skew, start, ..empty_bound(&system) }];
-        RunSystem { system, places }
+        RunSystem { system, command_ids }
     }
 }
 

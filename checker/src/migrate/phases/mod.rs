@@ -25,22 +25,25 @@ mod rules;
 pub(super) use messages::RunSystem;
 pub(super) use rules::always;
 
+use rules::judged_steps;
+
 use super::analysis::forget_analysis;
 use super::backfill;
 use super::bounds::BoundChoice;
 use super::by_hand;
-use super::conversion::{Conversion, ConversionPass, ConversionStep, SumEncoding, constant};
+use super::conversion::{Conversion, ConversionPass, ConversionStep, SumEncoding, constant_default};
 use super::legal::{all_rows, legal_world};
 use super::renumber::Renumber;
 use super::time::{punctual, without_calendar};
 use super::union::{CodeVersion, Union, as_old};
 use selvedge_spec::ir::{
     Assignment, Command, CommandId, Effect, Entity, EntityId, Expr, Literal, Lookup, Move, MoveId, Name, Outcome,
-    OutcomeId, Path, RelatedChange, Root, Rule, RuleBody, Slot, SpanId, State, StateId, Step, System, Target,
+    OutcomeId, Path, RelatedChange, Root, Rule, Slot, SpanId, State, StateId, Step, System, Target,
 };
 use selvedge_spec::{declare_model, source};
 
-/// The entity of the phase and its command. [`Phases::advance`] replaces the guards of the three moves.
+/// The entity of the phase and its command. The guards of the three moves only have to pass the static analysis:
+/// [`Phases::advance`] replaces them. The outcome `closed` is the pattern of all gates.
 const TEMPLATE: &str = "context phases {
     entity Phase {
         key id: Int;
@@ -81,6 +84,15 @@ pub(super) enum Purpose {
     Runs,
     /// An induction. Its commands start only in worlds that satisfy the constraints, as all stored worlds do.
     Induction,
+}
+
+/// The steps that the rules of a phased system judge. The gates depend on that.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum JudgedSteps {
+    None,
+    OfNamedCommands,
+    /// Some rule over steps names no command.
+    OfAllCommands,
 }
 
 /// The builder of a phased system.
@@ -173,23 +185,21 @@ impl<'a> Phases<'a> {
         let mut row_commands = backfill::row_commands(self.union, &mut system, &advance)?;
 
         let closed = advance.outcomes.last().expect("the template has outcomes");
-        let judges_all_commands =
-            rules.iter().any(|it| matches!(&it.body, RuleBody::Step(step) if step.command.is_none()));
-        let has_step_rules = rules.iter().any(|it| matches!(it.body, RuleBody::Step(_)));
-        if self.purpose == Purpose::Induction && !has_step_rules {
+        let judged = judged_steps(&rules);
+        if self.purpose == Purpose::Induction && judged == JudgedSteps::None {
             without_calendar(self.union, &mut system);
         }
         for (index, command) in system.commands.iter_mut().enumerate() {
             if self.union.is_old(index) {
-                self.gate_old(command, closed, judges_all_commands);
+                self.gate_old(command, closed, judged);
             } else {
-                self.gate_new(command, closed, has_step_rules);
+                self.gate_new(command, closed, judged);
             }
         }
         for command in &mut row_commands {
             let is_refused = Expr::Not(self.assuming(self.is_in([OLD]), &[&self.old_legal]).into());
             command.outcomes.insert(0, guarded(closed, is_refused.clone()));
-            if judges_all_commands {
+            if judged == JudgedSteps::OfAllCommands {
                 command.outcomes.insert(0, self.ending_gate(closed, is_refused));
             }
         }
@@ -232,7 +242,7 @@ impl<'a> Phases<'a> {
 
         let added = (0..self.union.new.entities.len()).map(EntityId);
         let added = added.filter(|id| !self.union.has_old_rows(*id));
-        let are_empty = Expr::All(added.map(|id| all_rows(id, Expr::Any(Vec::new()))).collect());
+        let added_are_empty = Expr::All(added.map(|id| all_rows(id, Expr::Any(Vec::new()))).collect());
         let in_phase = |phase| Expr::In(Root::Row, [phase].into());
         let commits = Expr::All(vec![in_phase(CONVERTED), self.new_legal.clone()]);
 
@@ -241,7 +251,7 @@ impl<'a> Phases<'a> {
         };
         // The first worlds have the row of the phase. Once a gate has deleted it, the run must stay ended.
         created.effect = Effect::Keep;
-        converted.guard = Some(self.assuming(in_phase(OLD), &[&self.old_legal, &are_empty, &equations]));
+        converted.guard = Some(self.assuming(in_phase(OLD), &[&self.old_legal, &added_are_empty, &equations]));
         converted.also = changes;
 
         let never = Expr::Any(Vec::new());
@@ -270,9 +280,7 @@ impl<'a> Phases<'a> {
 
     /// Lets an old command execute only while the old code runs. Online, it also gets what the database adds to its writes:
     /// the defaults of new columns, and the triggers of a backfill.
-    ///
-    /// `judges_all_commands` says that some rule judges the steps of every command.
-    fn gate_old(&self, command: &mut Command, closed: &Outcome, judges_all_commands: bool) {
+    fn gate_old(&self, command: &mut Command, closed: &Outcome, judged: JudgedSteps) {
         command.name = as_old(&command.name);
         let mut runs = vec![self.assuming(self.is_in([OLD]), &[&self.old_legal])];
         if !self.union.offline {
@@ -292,27 +300,29 @@ impl<'a> Phases<'a> {
                 if self.union.has_backfill()
                     && outcome.changes(command.entity).any(|it| !matches!(it.effect, Effect::Keep))
                 {
+                    // A write in `Both` leads to `Written`, where the triggers convert it. One in `Old` stays there.
                     let condition = Expr::In(Root::Bound(0), [BOTH].into());
-                    outcome
-                        .also
-                        .push(change(Target::Each { entity: self.phase_row().entity, condition }, Effect::Move(WRITE)));
+                    let phase_in_both = Target::Each { entity: self.phase_row().entity, condition };
+                    outcome.also.push(change(phase_in_both, Effect::Move(WRITE)));
                 }
             }
         }
         let is_refused = Expr::Not(Expr::Any(runs).into());
         command.outcomes.insert(0, guarded(closed, is_refused.clone()));
-        if judges_all_commands && (!self.stays_legal_for_old_code() || self.union.has_backfill()) {
+        // Online, and without `--hold-back` or a backfill, the old code runs wherever steps are judged. So an old
+        // command needs no ending gate then.
+        if judged == JudgedSteps::OfAllCommands && (!self.stays_legal_for_old_code() || self.union.has_backfill()) {
             command.outcomes.insert(0, self.ending_gate(closed, is_refused));
         }
     }
 
     /// Lets a new command execute only while the new code runs.
-    fn gate_new(&self, command: &mut Command, closed: &Outcome, has_step_rules: bool) {
+    fn gate_new(&self, command: &mut Command, closed: &Outcome, judged: JudgedSteps) {
         command.name.text.insert_str(0, "new ");
         command.outcomes.insert(0, guarded(closed, Expr::Not(self.is_running().into())));
         if self.union.has_backfill() {
             // The second gate exists even if it never answers, because `after_gates` counts it.
-            let is_refused = if has_step_rules { self.is_in([WRITTEN]) } else { Expr::Any(Vec::new()) };
+            let is_refused = if judged == JudgedSteps::None { Expr::Any(Vec::new()) } else { self.is_in([WRITTEN]) };
             command.outcomes.insert(0, self.ending_gate(closed, is_refused));
         }
     }
@@ -345,7 +355,7 @@ impl<'a> Phases<'a> {
         let creates = effect.creates();
         for conversion in self.union.conversions.iter().filter(|it| creates && it.new == entity && !it.is_backfilled) {
             for default in &conversion.defaults {
-                let value = constant(self.union, conversion, default);
+                let value = constant_default(self.union, conversion, default);
                 sets.push(Assignment { field: default.field, value, at: SpanId::default() });
             }
         }

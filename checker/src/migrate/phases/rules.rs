@@ -6,7 +6,7 @@
 //!
 //! The new rules apply only from the step on: `always P` becomes `always (the step has happened implies P)`.
 
-use super::{BOTH, CONVERTED, Phases, SWITCHED, WRITTEN};
+use super::{BOTH, CONVERTED, JudgedSteps, Phases, SWITCHED, WRITTEN};
 use crate::migrate::backfill;
 use crate::migrate::legal::{invariant, legal_row};
 use crate::migrate::namesakes::{Namesake, namesake};
@@ -21,11 +21,9 @@ impl Phases<'_> {
             RuleBody::Step(step) => (RuleKind::Always, RuleBody::Step(self.step_rule(step, rule.kind))),
             RuleBody::Run(run) => (rule.kind, RuleBody::Run(self.run_rule(run))),
             _ => {
-                return always(
-                    rule.name.as_str(),
-                    self.has_started(),
-                    invariant(rule).unwrap_or(Expr::Any(Vec::new())),
-                );
+                // A rule that is no invariant becomes false, so that it cannot be established by mistake.
+                let claim = invariant(rule).unwrap_or(Expr::Any(Vec::new()));
+                return always(rule.name.as_str(), self.has_started(), claim);
             }
         };
         Rule { kind, body, within: Vec::new(), ..rule.clone() }
@@ -65,15 +63,20 @@ impl Phases<'_> {
             fair.alternatives.iter_mut().for_each(|(_, outcome)| *outcome = outcome.map(|it| self.after_gates(it)));
         }
 
-        // The migration does not stop halfway.
+        // The migration does not stop halfway. Its command follows those of the union.
         let advance = CommandId(self.union.system.commands.len());
         let advances =
             Fairness { strong: false, command: advance, outcome: None, alternatives: Vec::new(), any_row: false };
         let stops = Fairness { strong: true, outcome: Some(SWITCHED), ..advances.clone() };
         // A timer that stays due fires.
-        let timers = self.union.timers.iter().filter(|(index, _)| !self.union.is_old(*index));
-        phased.fair.extend(timers.map(|(index, _)| Fairness { command: CommandId(*index), ..advances.clone() }));
-        phased.fair.extend([advances].into_iter().chain(self.union.has_backfill().then_some(stops)));
+        let timers = self.union.timers.iter().filter(|timer| !self.union.is_old(timer.command));
+        phased.fair.extend(timers.map(|timer| Fairness { command: CommandId(timer.command), ..advances.clone() }));
+        phased.fair.push(advances);
+        // With a backfill, the triggers after each old command advance the phase too, so that alone need never stop the
+        // old code. Stopping is possible only between the triggers and the next write, so it needs strong fairness.
+        if self.union.has_backfill() {
+            phased.fair.push(stops);
+        }
         phased
     }
 
@@ -111,6 +114,17 @@ impl Phases<'_> {
     }
 }
 
+pub(super) fn judged_steps(rules: &[Rule]) -> JudgedSteps {
+    if rules.iter().any(|rule| matches!(&rule.body, RuleBody::Step(step) if step.command.is_none())) {
+        JudgedSteps::OfAllCommands
+    } else if rules.iter().any(|rule| matches!(rule.body, RuleBody::Step(_))) {
+        JudgedSteps::OfNamedCommands
+    } else {
+        JudgedSteps::None
+    }
+}
+
+/// The rule `always (when implies claim)`.
 pub(in crate::migrate) fn always(name: &str, when: Expr, claim: Expr) -> Rule {
     let name = Name { text: name.to_owned(), at: SpanId::default() };
     let body = RuleBody::World(Expr::Implies(when.into(), claim.into()));

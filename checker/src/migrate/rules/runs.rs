@@ -21,32 +21,35 @@ use std::collections::BTreeMap;
 impl RuleClaims<'_> {
     /// Replays the paths of both versions for the claims that no bounded search reaches, before any proof is tried.
     pub(super) fn replay_known_paths(&mut self, engine: &MigrationEngine<'_>) {
-        let due = self.safety_claims(|claim| claim.finding.is_none() && claim.needs_messages());
-        self.run(engine, &due, RunEffort::First);
+        let selected = self.safety_claims(|claim| claim.finding.is_none() && claim.needs_messages());
+        self.refute_by_runs(engine, &selected, RunEffort::First);
     }
 
     /// Lets the guided search vary those paths, for the claims that are still undecided.
     pub(super) fn search_guided(&mut self, engine: &MigrationEngine<'_>) {
-        let due = self.safety_claims(|claim| {
+        let selected = self.safety_claims(|claim| {
             claim.finding.is_none() && self.sufficient_search(claim).is_none()
                 || is_inherited_despite_changes(claim, engine)
         });
-        self.run(engine, &due, RunEffort::Longest);
+        self.refute_by_runs(engine, &selected, RunEffort::Longest);
     }
 
-    fn safety_claims<'c>(&'c self, is_due: impl Fn(&RuleClaim<'c>) -> bool) -> Vec<usize> {
-        let due = self.all.iter().enumerate().filter(|(_, claim)| claim.claims_safety() && is_due(claim));
-        due.map(|(index, _)| index).collect()
+    /// The indices in `all` of the claims of safety that are wanted.
+    fn safety_claims<'c>(&'c self, is_wanted: impl Fn(&RuleClaim<'c>) -> bool) -> Vec<usize> {
+        let wanted = self.all.iter().enumerate().filter(|(_, claim)| claim.claims_safety() && is_wanted(claim));
+        wanted.map(|(index, _)| index).collect()
     }
 
-    fn run(&mut self, engine: &MigrationEngine<'_>, due: &[usize], effort: RunEffort) {
-        if due.is_empty() || self.is_refused() {
+    /// Refutes those of the claims at the `selected` indices that some run breaks.
+    fn refute_by_runs(&mut self, engine: &MigrationEngine<'_>, selected: &[usize], effort: RunEffort) {
+        if selected.is_empty() || self.is_refused() {
             return;
         }
-        let rules = |phases: &Phases<'_>| due.iter().filter_map(|index| self.all[*index].phased(phases)).collect();
-        let Some(report) = report_of_runs(engine, &rules, effort) else { return };
+        let make_rules =
+            |phases: &Phases<'_>| selected.iter().filter_map(|index| self.all[*index].phased(phases)).collect();
+        let Some(report) = report_of_runs(engine, &make_rules, effort) else { return };
 
-        for index in due {
+        for index in selected {
             let claim = &mut self.all[*index];
             if let Some(rule) = claim.violation(&report) {
                 claim.finding = Some(refuted(&format!("{} in this run", claim.violation_words()), engine, rule));
@@ -66,37 +69,40 @@ fn is_inherited_despite_changes(claim: &RuleClaim<'_>, engine: &MigrationEngine<
 pub(super) fn is_touched(union: &Union<'_>, rule: &Rule) -> bool {
     let mut cone = Cone::new(union);
     cone.add_rule(rule);
-    !cone.close()
+    let slices = cone.close();
+    !cone.is_unchanged(&slices)
 }
 
-/// Executes runs until one of `rules` breaks. Returns `None` if a limit is reached, if the runs might not be real, or
-/// if they cannot be set up.
+/// Executes runs until one of the rules from `make_rules` breaks. Returns `None` if a limit is reached, if the runs
+/// might not be real, or if they cannot be set up.
 pub(super) fn report_of_runs(
     engine: &MigrationEngine<'_>,
-    rules: &dyn Fn(&Phases<'_>) -> Vec<Rule>,
+    make_rules: &dyn Fn(&Phases<'_>) -> Vec<Rule>,
     effort: RunEffort,
 ) -> Option<Report> {
     let with_outside =
         engine.with_outside.filter(|with_outside| has_real_runs(with_outside) && engine.stop().is_none())?;
     let phases = Phases::punctual(with_outside, BoundChoice::Small(1));
-    let rules = rules(&phases);
+    let rules = make_rules(&phases);
     let method = if effort == RunEffort::First { "paths of both versions" } else { "guided search" };
     engine.announce(method, rules.iter().map(|rule| rule.name.as_str()));
 
     let mut phased = phases.for_runs(rules).ok()?;
-    let paths = engine.paths.each_ref().map(|paths| paths.to_outcomes(&engine.options(None)));
+    let paths = engine.paths.each_ref().map(|paths| paths.to_outcomes(&engine.remaining_options(None)));
     let seeds = spliced_runs(with_outside, &phased, paths);
 
-    // A report of runs knows a rule by its name, which the copies for old commands share.
-    let mut names = BTreeMap::new();
+    // A report of runs knows a rule by its name, but a rule about one command shares its name with its copies for the
+    // old command. So the names are numbered for the search, and restored in its report.
+    let mut declared_names = BTreeMap::new();
     for (index, rule) in phased.system.rules.iter_mut().enumerate() {
         let unique = format!("{} {index}", rule.name);
-        names.insert(unique.clone(), std::mem::replace(&mut rule.name.text, unique));
+        declared_names.insert(unique.clone(), std::mem::replace(&mut rule.name.text, unique));
     }
     let mut report =
-        seek_violation_from(&engine.declaration(phased.system), &engine.options(None), &seeds, effort).ok()?;
+        seek_violation_from(&engine.declaration(phased.system), &engine.remaining_options(None), &seeds, effort)
+            .ok()?;
     for rule in &mut report.rules {
-        if let Some(name) = names.remove(&rule.name) {
+        if let Some(name) = declared_names.remove(&rule.name) {
             rule.name = name;
         }
     }
@@ -106,6 +112,6 @@ pub(super) fn report_of_runs(
 /// Returns false if a run could deliver a message later than its `delay`, or give an old command several tenants.
 fn has_real_runs(union: &Union<'_>) -> bool {
     let renumber = Renumber::new(union);
-    let is_known = |old: &Supplied| union.system.is_tenant(&renumber.ty(&old.field.ty));
-    !limits_delays(union) && union.old.tenant().is_none_or(is_known)
+    let is_tenant_of_union = |old: &Supplied| union.system.is_tenant(&renumber.ty(&old.field.ty));
+    !limits_delays(union) && union.old.tenant().is_none_or(is_tenant_of_union)
 }

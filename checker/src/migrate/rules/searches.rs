@@ -82,7 +82,7 @@ impl RuleClaims<'_> {
     fn search(
         &mut self,
         engine: &MigrationEngine<'_>,
-        search: SearchExtent<'_>,
+        extent: SearchExtent<'_>,
         is_due: &dyn Fn(&RuleClaim<'_>) -> bool,
     ) -> Vec<EntryId> {
         let mut completed = Vec::new();
@@ -90,7 +90,7 @@ impl RuleClaims<'_> {
             let open = self.all.iter_mut().filter(|claim| claim.can_be_searched(engine.union));
             let due: Vec<_> = open.filter(|claim| claim.purpose() == purpose && is_due(claim)).collect();
             if !due.is_empty() {
-                completed.extend(search_and_record(engine, search, purpose, due));
+                completed.extend(search_and_record(engine, extent, purpose, due));
             }
         }
         completed
@@ -112,21 +112,21 @@ fn is_further_bound(claim: &RuleClaim<'_>, index: usize) -> bool {
 /// search was complete, and otherwise none.
 fn search_and_record(
     engine: &MigrationEngine<'_>,
-    search: SearchExtent<'_>,
+    extent: SearchExtent<'_>,
     purpose: Purpose,
     due: Vec<&mut RuleClaim<'_>>,
 ) -> Vec<EntryId> {
-    engine.announce(&search.bound.describe(engine.union.new), due.iter().map(|claim| claim.name()));
+    engine.announce(&extent.bound.describe(engine.union.new), due.iter().map(|claim| claim.name()));
     let claims: Vec<_> = due.iter().map(|claim| &**claim).collect();
     let cone = cone_of(engine.union, &claims);
-    let report = search_unless_stopped(engine, &Phases::new(engine.union, purpose), &claims, &cone, search);
+    let report = search_unless_stopped(engine, &Phases::new(engine.union, purpose), &claims, &cone, extent);
 
     // A violation may need a timer that is later than its `delay`. So it counts only if a search without late timers
     // finds one too. Only safety rules get that second search.
-    let has_delays = !engine.union.delays(search.bound).is_empty();
+    let has_delays = !engine.union.delays(extent.bound).is_empty();
     let may_be_late = |claim: &RuleClaim<'_>| has_delays && report.iter().any(|it| claim.violation(it).is_some());
     let punctual = if purpose == Purpose::Safety && claims.iter().any(|claim| may_be_late(claim)) {
-        search_unless_stopped(engine, &Phases::punctual(engine.union, search.bound), &claims, &cone, search)
+        search_unless_stopped(engine, &Phases::punctual(engine.union, extent.bound), &claims, &cone, extent)
     } else {
         Err(NEEDS_DELAY.to_owned())
     };
@@ -139,7 +139,7 @@ fn search_and_record(
         } else {
             report.as_ref().map_err(String::clone)
         };
-        claim.search_failure = deciding.and_then(|report| record_search(claim, report, engine, search.bound)).err();
+        claim.search_failure = deciding.and_then(|report| record_search(claim, report, engine, extent.bound)).err();
     }
     completed
 }
@@ -160,10 +160,10 @@ fn search_unless_stopped(
     phases: &Phases<'_>,
     claims: &[&RuleClaim<'_>],
     cone: &Cone<'_>,
-    search: SearchExtent<'_>,
+    extent: SearchExtent<'_>,
 ) -> Result<Report, String> {
     if let Some(stop) = engine.stop() {
         return Err(stop.reason().to_owned());
     }
-    engine.search(phases, claims.iter().filter_map(|claim| claim.phased(phases)).collect(), cone, search)
+    engine.search(phases, claims.iter().filter_map(|claim| claim.phased(phases)).collect(), cone, extent)
 }
