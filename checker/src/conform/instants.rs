@@ -1,4 +1,5 @@
-//! The instants at which a command is tried: at each point where one of its comparisons turns, and next to it.
+//! The instants at which a command is tried: at each point where one of its comparisons *turns*, which means that its
+//! two sides are equal, and next to that point.
 //!
 //! The guard `now >= self.deadline` turns at the stored deadline. So the command is tried then, a millisecond earlier and
 //! a millisecond later, and also at the *usual* instant, shortly after the latest stored one.
@@ -21,7 +22,7 @@ pub(super) struct TimedStep {
     pub(super) now: i64,
     /// Tells steps at different instants apart: the number of the comparison that turns, and the milliseconds from its
     /// turn (-1, 0 or 1). Empty for the usual instant.
-    pub(super) class: Vec<i64>,
+    pub(super) instant_class: Vec<i64>,
 }
 
 /// Executes a command at each instant that is worth a test vector. `has_time` caches the slow `System::reads_clock`.
@@ -30,7 +31,7 @@ pub(super) fn steps(system: &System, has_time: bool, world: &World, id: CommandI
     if has_time {
         let latest = stored_instants(world).into_iter().rfind(|stored| USABLE.contains(&(stored + PAUSE)));
         let usual = latest.map_or(system.clock_start, |latest| latest + PAUSE);
-        instants[0].0 = usual;
+        instants = vec![(usual, Vec::new())];
 
         for ComparisonTurn { comparison, instant } in Turns::of(system, world, system.command(id), input, usual) {
             instants.extend((-1..=1).map(|side| (instant.saturating_add(side), vec![comparison, side])));
@@ -38,14 +39,15 @@ pub(super) fn steps(system: &System, has_time: bool, world: &World, id: CommandI
         instants.retain(|(now, _)| USABLE.contains(now));
     }
 
-    let executed = instants.into_iter().filter_map(|(now, class)| {
+    let executed = instants.into_iter().filter_map(|(now, instant_class)| {
         let step = interpret::step_at(system, world, id, input, now).ok()?;
-        Some(TimedStep { step, now, class })
+        Some(TimedStep { step, now, instant_class })
     });
     executed.collect()
 }
 
-/// The rows with each instant replaced by its rank. A search continues from one world of each such shape.
+/// The rows with each instant replaced by its rank: 9:00, 9:30 and 17:00 become 0, 1 and 2. A search continues from
+/// only one world of each such shape, because each step can store a new instant.
 pub(super) fn shape(system: &System, world: &World) -> World {
     fn ranked(value: &Value, instants: &BTreeSet<i64>) -> Value {
         match (value, value.millis()) {

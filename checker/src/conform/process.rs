@@ -8,11 +8,11 @@ use std::sync::{Arc, PoisonError};
 use std::time::{Duration, Instant};
 
 /// The greatest length of an answer in bytes.
-const LONGEST: u64 = 1 << 20;
+const LONGEST_ANSWER: u64 = 1 << 20;
 /// The number of bytes kept from the end of its stderr.
 const KEPT_OF_STDERR: usize = 2_000;
 /// The number of answers that may wait to be read.
-const WAITING: usize = 16;
+const WAITING_ANSWERS: usize = 16;
 
 /// A running implementation.
 pub(super) struct Process {
@@ -46,11 +46,11 @@ impl Process {
             // Writing blocks if the process does not read; a missing answer shows that.
             thread::spawn(move || while asked.recv().is_ok_and(|line| stdin.write_all(line.as_bytes()).is_ok()) {});
         }
-        let (answered, answers) = sync_channel(WAITING);
+        let (answered, answers) = sync_channel(WAITING_ANSWERS);
         if let Some(stdout) = child.stdout.take() {
             thread::spawn(move || {
                 let mut stdout = BufReader::new(stdout);
-                while let Some(line) = line(&mut stdout) {
+                while let Some(line) = read_line(&mut stdout) {
                     if answered.send(line).is_err() {
                         break;
                     }
@@ -82,8 +82,8 @@ impl Process {
         let status = self.wait(until);
         let ended = status
             .map_or("it closed its output and is still running".to_owned(), |status| format!("it ended with {status}"));
-        let words = self.stderr.as_ref().map(|words| words.text(until)).unwrap_or_default();
-        if words.is_empty() { ended } else { format!("{ended}; end of its stderr: {words}") }
+        let stderr = self.stderr.as_ref().map(|tail| tail.text(until)).unwrap_or_default();
+        if stderr.is_empty() { ended } else { format!("{ended}; end of its stderr: {stderr}") }
     }
 
     /// Waits until the process has ended or the deadline has passed.
@@ -106,9 +106,10 @@ impl Drop for Process {
     }
 }
 
-fn line(stdout: &mut impl BufRead) -> Option<Vec<u8>> {
+/// Reads up to the end of a line, or up to [`LONGEST_ANSWER`] bytes. `None` if the output has ended.
+fn read_line(stdout: &mut impl BufRead) -> Option<Vec<u8>> {
     let mut line = Vec::new();
-    match stdout.by_ref().take(LONGEST).read_until(b'\n', &mut line) {
+    match stdout.by_ref().take(LONGEST_ANSWER).read_until(b'\n', &mut line) {
         Ok(0) | Err(_) => None,
         Ok(_) => Some(line),
     }
@@ -125,11 +126,11 @@ impl StderrTail {
     /// Reads stderr on a thread of its own.
     fn read(stderr: impl Read + Send + 'static) -> Self {
         let kept = Arc::new(Mutex::new(String::new()));
-        let (heard, closed) = channel();
-        let words = Arc::clone(&kept);
+        let (open_while_reading, closed) = channel();
+        let shared = Arc::clone(&kept);
         thread::spawn(move || {
-            read_all(stderr, &words);
-            drop(heard);
+            keep_tail(stderr, &shared);
+            drop(open_while_reading);
         });
         Self { kept, closed }
     }
@@ -142,14 +143,15 @@ impl StderrTail {
     }
 }
 
-fn read_all(mut stderr: impl Read, kept: &Mutex<String>) {
+/// Reads stderr to its end, and keeps only the last [`KEPT_OF_STDERR`] bytes.
+fn keep_tail(mut stderr: impl Read, kept: &Mutex<String>) {
     let mut bytes = [0; 4096];
     while let Ok(count @ 1..) = stderr.read(&mut bytes) {
-        let mut words = kept.lock().unwrap_or_else(PoisonError::into_inner);
-        words.push_str(&String::from_utf8_lossy(&bytes[..count]));
-        let from = words.len().saturating_sub(KEPT_OF_STDERR);
-        let from = words.ceil_char_boundary(from);
-        words.drain(..from);
+        let mut tail = kept.lock().unwrap_or_else(PoisonError::into_inner);
+        tail.push_str(&String::from_utf8_lossy(&bytes[..count]));
+        let from = tail.len().saturating_sub(KEPT_OF_STDERR);
+        let from = tail.ceil_char_boundary(from);
+        tail.drain(..from);
     }
 }
 

@@ -25,15 +25,15 @@ const MAX_DELIVERIES: usize = 200;
 
 /// Adds a vector for every way in which the guards and changes of a command can be evaluated: within the first bound,
 /// within the other bounds, and within the first bound with more values for each input.
-pub(super) fn find_vectors(system: &System, kept: &mut VectorSet) {
-    let whole = system.as_declared();
-    let Some(first) = whole.bounds.first() else { return from_runs(system, kept) };
+pub(super) fn find_vectors(service: &System, kept: &mut VectorSet) {
+    let whole = service.as_declared();
+    let Some(first) = whole.bounds.first() else { return from_runs(service, kept) };
     // Instants multiply the worlds, but hardly the ways in which a guard is evaluated.
     let max_steps = if kept.has_time { MAX_STEPS / 20 } else { MAX_STEPS };
 
-    explore_bound(system, first, max_steps, kept);
-    whole.bounds[1..].iter().for_each(|bound| explore_bound(system, bound, max_steps / 4, kept));
-    explore_bound(system, &widened(whole, first), max_steps / 4, kept);
+    explore_bound(service, first, max_steps, kept);
+    whole.bounds[1..].iter().for_each(|bound| explore_bound(service, bound, max_steps / 4, kept));
+    explore_bound(service, &widened(whole, first), max_steps / 4, kept);
 }
 
 /// Takes the steps of the runs with which a check without a bound reaches the outcomes.
@@ -65,11 +65,12 @@ fn explore_bound(service: &System, bound: &Bound, max_steps: usize, kept: &mut V
     let mut open = VecDeque::from(interpret::first_worlds(whole, bound));
     let mut visited: BTreeSet<World> = open.iter().map(|world| shape(whole, world)).collect();
 
-    let mut left = max_steps;
+    let mut steps_left = max_steps;
     for turn in 0_usize.. {
         let next = if turn.is_multiple_of(2) { open.pop_front() } else { open.pop_back() };
-        let (Some(world), Some(rest)) = (next, left.checked_sub(commands.len())) else { break };
-        left = rest;
+        // The search ends when no world is open, or too few steps are left to try all commands in one.
+        let (Some(world), Some(rest)) = (next, steps_left.checked_sub(commands.len())) else { break };
+        steps_left = rest;
         let service_rows = rows_of(service, &world);
 
         // The list grows by the deliveries that these steps cause.
@@ -116,15 +117,18 @@ fn rows_of(service: &System, world: &World) -> World {
 /// completely, which this search does not need.
 fn widened(system: &System, bound: &Bound) -> Bound {
     let mut wide = bound.clone();
-    let fields =
+    let all_inputs =
         || system.commands.iter().zip(&bound.inputs).flat_map(|(command, values)| command.inputs.iter().zip(values));
     for (command, inputs) in system.commands.iter().zip(&mut wide.inputs) {
         for (index, (field, values)) in command.inputs.iter().zip(inputs).enumerate() {
             let more: Vec<Option<Literal>> = match &field.ty {
                 _ if index == command.key_input => bound.keys[command.entity.0].iter().cloned().map(Some).collect(),
                 Type::Ref(entity) => bound.keys[entity.0].iter().cloned().map(Some).collect(),
-                ty => fields().filter(|(other, _)| other.ty == *ty).flat_map(|(_, values)| values.clone()).collect(),
+                ty => {
+                    all_inputs().filter(|(other, _)| other.ty == *ty).flat_map(|(_, values)| values.clone()).collect()
+                }
             };
+            // The absent value is left out, because this input may be required.
             for value in more.into_iter().flatten().map(Some) {
                 if !values.contains(&value) {
                     values.push(value);
@@ -155,6 +159,7 @@ struct GuardTrace<'a> {
 }
 
 impl GuardTrace<'_> {
+    /// Records the guards down to that of the answering outcome, and how many rows each of its `also each` changes.
     fn step(&mut self, command: &Command, answering: &Outcome) -> Result<(), EvalError> {
         for outcome in &command.outcomes {
             if let Some(guard) = &outcome.guard {
@@ -177,11 +182,11 @@ impl GuardTrace<'_> {
         Ok(())
     }
 
-    /// Evaluates a condition. Operands that cannot change the result are not read.
+    /// Evaluates a condition, and records its atoms. Operands that cannot change the result are not read.
     fn holds(&mut self, condition: &Expr) -> Result<bool, EvalError> {
         match condition {
-            Expr::All(parts) => self.each(parts, true),
-            Expr::Any(parts) => self.each(parts, false),
+            Expr::All(parts) => self.chain_holds(parts, true),
+            Expr::Any(parts) => self.chain_holds(parts, false),
             Expr::Not(inner) => Ok(!self.holds(inner)?),
             Expr::Implies(premise, conclusion) => Ok(!self.holds(premise)? || self.holds(conclusion)?),
             Expr::Quantified { all, entity, body } => {
@@ -195,7 +200,7 @@ impl GuardTrace<'_> {
                 self.recorded.extend([some_fails, some_holds].map(i64::from));
                 Ok(if *all { !some_fails } else { some_holds })
             }
-            Expr::Compare(comparison, left, right) => self.compared(*comparison, left, right, condition),
+            Expr::Compare(comparison, left, right) => self.comparison_holds(*comparison, left, right, condition),
             _ => {
                 let holds = self.scope.holds(condition)?;
                 self.recorded.push(i64::from(holds));
@@ -204,8 +209,15 @@ impl GuardTrace<'_> {
         }
     }
 
-    /// Records the order of two numbers; for other values, whether the comparison holds.
-    fn compared(&mut self, comparison: Comparison, left: &Expr, right: &Expr, whole: &Expr) -> Result<bool, EvalError> {
+    /// Evaluates `condition`, which compares `left` with `right`. It records the order of two numbers, and for other
+    /// values the result.
+    fn comparison_holds(
+        &mut self,
+        comparison: Comparison,
+        left: &Expr,
+        right: &Expr,
+        condition: &Expr,
+    ) -> Result<bool, EvalError> {
         if let (Ok(left), Ok(right)) = (self.scope.number(left), self.scope.number(right)) {
             let order = left.cmp(&right);
             self.recorded.push(match order {
@@ -215,13 +227,13 @@ impl GuardTrace<'_> {
             });
             return Ok(comparison.holds(order));
         }
-        let holds = self.scope.holds(whole)?;
+        let holds = self.scope.holds(condition)?;
         self.recorded.push(i64::from(holds));
         Ok(holds)
     }
 
     /// Evaluates the parts of a chain as long as they have the wanted value: true for `&&`, and false for `||`.
-    fn each(&mut self, parts: &[Expr], wanted: bool) -> Result<bool, EvalError> {
+    fn chain_holds(&mut self, parts: &[Expr], wanted: bool) -> Result<bool, EvalError> {
         for part in parts {
             if self.holds(part)? != wanted {
                 return Ok(!wanted);

@@ -27,24 +27,25 @@ impl<'a> SingleRowSearch<'a> {
     /// Adds the steps of each entity's rows; returns the commands with too many inputs to try.
     pub(super) fn find_vectors(system: &'a System, kept: &'a mut VectorSet) -> BTreeSet<CommandId> {
         let mut single_row = Self { system, kept, oversized: BTreeSet::new() };
-        (0..system.entities.len()).for_each(|entity| single_row.entity(EntityId(entity)));
+        (0..system.entities.len()).for_each(|entity| single_row.search_entity(EntityId(entity)));
         single_row.oversized
     }
 }
 
 impl SingleRowSearch<'_> {
     /// Searches from row to row, and continues from one row of each class.
-    fn entity(&mut self, entity: EntityId) {
+    fn search_entity(&mut self, entity: EntityId) {
         let system = self.system;
-        let commands = reads(system, entity);
+        let searches = input_searches(system, entity);
         let mut constants = CandidateValues::default();
-        commands.iter().for_each(|(_, reads)| constants.add_all(&reads.constants));
+        searches.iter().for_each(|(_, search)| constants.add_all(&search.constants));
         let key = sample(system, system.identity(entity), &[]);
 
-        let mut seen = BTreeSet::from([row_class(&commands, &constants, None)]);
+        // `None` stands for the world without a row.
+        let mut seen = BTreeSet::from([row_class(&searches, &constants, None)]);
         let mut open: Vec<Option<Row>> = vec![None];
         for row in first_rows(system, entity, &key) {
-            if seen.insert(row_class(&commands, &constants, Some(&row))) {
+            if seen.insert(row_class(&searches, &constants, Some(&row))) {
                 open.push(Some(row));
             }
         }
@@ -55,8 +56,8 @@ impl SingleRowSearch<'_> {
             let mut candidates = constants.clone();
             before.iter().for_each(|row| candidates.add_row(row));
 
-            for (id, reads) in &commands {
-                let Some(inputs) = reads.inputs(&key, &candidates.with_neighbours(1)) else {
+            for (id, search) in &searches {
+                let Some(inputs) = search.inputs(&key, &candidates.with_neighbours(1)) else {
                     self.oversized.insert(*id);
                     continue;
                 };
@@ -65,10 +66,10 @@ impl SingleRowSearch<'_> {
                         let mut after = world.clone();
                         interpret::apply(&mut after, &timed.step);
                         let row_after = after.row(entity, &timed.step.key);
-                        if seen.len() < MAX_ROW_CLASSES && seen.insert(row_class(&commands, &constants, row_after)) {
+                        if seen.len() < MAX_ROW_CLASSES && seen.insert(row_class(&searches, &constants, row_after)) {
                             open.push(row_after.cloned());
                         }
-                        let class = input_class(&input, reads, &candidates);
+                        let class = input_class(&input, search, &candidates);
                         self.kept.keep((*id, &input), &world, timed, class);
                     }
                 }
@@ -84,29 +85,30 @@ fn first_rows(system: &System, entity: EntityId, key: &Value) -> BTreeSet<Row> {
     rows.flat_map(interpret::first_rows).map(|row| Row { key: key.clone(), ..row }).collect()
 }
 
-/// The reads of each command on an entity: by its guards, and by conditions that distinguish the rows it writes.
-fn reads(system: &System, entity: EntityId) -> Vec<(CommandId, InputSearch<'_>)> {
-    let commands: Vec<_> =
-        system.commands_on(entity).map(|(id, command)| (id, reads_with_views(system, command))).collect();
-    let fields: BTreeSet<FieldId> = commands.iter().flat_map(|(_, reads)| reads.fields()).collect();
-    commands.into_iter().map(|(id, reads)| (id, reads.with_writes_to(&fields))).collect()
+/// The search for the inputs of each command on an entity. It also varies an input that is only stored, if a guard of
+/// any of these commands, or the filter of a view, reads the field later.
+fn input_searches(system: &System, entity: EntityId) -> Vec<(CommandId, InputSearch<'_>)> {
+    let searches: Vec<_> =
+        system.commands_on(entity).map(|(id, command)| (id, search_with_views(system, command))).collect();
+    let fields: BTreeSet<FieldId> = searches.iter().flat_map(|(_, search)| search.row_fields()).collect();
+    searches.into_iter().map(|(id, search)| (id, search.with_writes_to(&fields))).collect()
 }
 
-/// The reads of a command's guards, and of the filters of its entity's views.
-fn reads_with_views<'a>(system: &'a System, command: &'a Command) -> InputSearch<'a> {
+/// The search for the inputs of one command, in which the filters of its entity's views count as guards.
+fn search_with_views<'a>(system: &'a System, command: &'a Command) -> InputSearch<'a> {
     let views = system.views.iter().filter(|view| view.entity == command.entity);
     let filters = views.filter_map(|view| view.filter.as_ref());
     filters.fold(InputSearch::new(system, command).with_samples(), InputSearch::with_condition)
 }
 
 /// The class of a row: its state, its present fields, and how the fields that guards read compare with the constants.
-fn row_class(commands: &[(CommandId, InputSearch)], constants: &CandidateValues, row: Option<&Row>) -> Vec<i64> {
+fn row_class(searches: &[(CommandId, InputSearch)], constants: &CandidateValues, row: Option<&Row>) -> Vec<i64> {
     let Some(row) = row else { return Vec::new() };
     let state = constants.relative_position(&Value::Variant(row.state.0));
     let presence = row.fields.iter().map(|field| i64::from(field.is_some()));
-    let read = commands.iter().flat_map(|(_, reads)| reads.row_paths()).flat_map(|path| match path.split_first() {
+    let read = searches.iter().flat_map(|(_, search)| search.row_paths()).flat_map(|path| match path.split_first() {
         Some((Step::Slot(Slot::Field(id)), rest)) => {
-            constants.relative_position_of(value_at(row.fields[id.0].as_ref(), rest))
+            constants.optional_position(value_at(row.fields[id.0].as_ref(), rest))
         }
         _ => Vec::new(),
     });
@@ -114,10 +116,10 @@ fn row_class(commands: &[(CommandId, InputSearch)], constants: &CandidateValues,
 }
 
 /// The class of an input: how it compares with the candidate values.
-fn input_class(input: &Input, reads: &InputSearch, candidates: &CandidateValues) -> Vec<i64> {
-    let input_class = reads.paths().flat_map(|path| candidates.relative_position_of(input_value(input, path)));
+fn input_class(input: &Input, search: &InputSearch, candidates: &CandidateValues) -> Vec<i64> {
+    let positions = search.input_paths().flat_map(|path| candidates.optional_position(input_value(input, path)));
     let presence = input.0.iter().map(|value| i64::from(value.is_some()));
-    input_class.chain(presence).collect()
+    positions.chain(presence).collect()
 }
 
 /// The value at a path into an input.

@@ -139,6 +139,7 @@ pub fn vectors(system: &System) -> Vectors {
         related_rows::find_vectors(system, &mut kept);
     }
     let missing = kept.missing(system, &oversized);
+    // One step can be both vectors of its class, or belong to several classes. It is sent only once.
     let mut seen = BTreeSet::new();
     let all = kept.found.into_values().flat_map(|extremes| [extremes.smallest.vector, extremes.largest.vector]);
     let once =
@@ -146,15 +147,23 @@ pub fn vectors(system: &System) -> Vectors {
     Vectors { all: once.enumerate().map(|(index, vector)| Vector { number: index + 1, ..vector }).collect(), missing }
 }
 
-/// The equivalence class of a step: its command, the state of the row, its outcome, and how its guards were evaluated.
-pub(super) type Class = (CommandId, Option<StateId>, OutcomeId, Vec<i64>);
+/// The equivalence class of a step. Vectors are numbered in the order of their classes.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct StepClass {
+    command: CommandId,
+    /// The state of the addressed row; `None` if there is no row.
+    place: Option<StateId>,
+    outcome: OutcomeId,
+    /// Numbers that tell the steps of one cell apart: how the guards were evaluated, and then the class of the instant.
+    case: Vec<i64>,
+}
 
 /// The vectors found so far.
 #[derive(Debug)]
 pub(super) struct VectorSet {
     /// True if each vector needs an instant.
     pub(super) has_time: bool,
-    found: BTreeMap<Class, ExtremeVectors>,
+    found: BTreeMap<StepClass, ExtremeVectors>,
 }
 
 /// The two vectors that are kept of a class. They may be equal.
@@ -173,16 +182,17 @@ struct SizedVector {
 }
 
 impl VectorSet {
-    /// Keeps a vector if it is the first of its class, or has the fewest or the most fields.
+    /// Keeps a vector if it is the first of its class, or has the fewest or the most fields. `evaluation` tells how
+    /// the guards were evaluated. Its numbers are only compared, so each search has its own way to make them.
     pub(super) fn keep(
         &mut self,
         (command, input): (CommandId, &Input),
         world: &World,
-        TimedStep { step, now, class }: TimedStep,
+        TimedStep { step, now, instant_class }: TimedStep,
         evaluation: Vec<i64>,
     ) {
         let place = world.row(step.entity, &step.key).map(|row| row.state);
-        let class = (command, place, step.outcome, [evaluation, class].concat());
+        let class = StepClass { command, place, outcome: step.outcome, case: [evaluation, instant_class].concat() };
         let now = self.has_time.then_some(now);
         let size = size(world);
         let vector = |step| SizedVector {
@@ -202,8 +212,7 @@ impl VectorSet {
 
     /// The declared cells without a vector.
     fn missing(&self, system: &System, oversized: &BTreeSet<CommandId>) -> Vec<Missing> {
-        let has: BTreeSet<_> =
-            self.found.keys().map(|(command, place, outcome, _)| (*command, *place, *outcome)).collect();
+        let covered: BTreeSet<_> = self.found.keys().map(|class| (class.command, class.place, class.outcome)).collect();
         let mut missing = Vec::new();
         for (index, command) in system.commands.iter().enumerate() {
             let id = CommandId(index);
@@ -211,7 +220,7 @@ impl VectorSet {
             let cells =
                 places.flat_map(|place| command.answers.at(place).iter().map(move |outcome| (id, place, *outcome)));
             let why = if oversized.contains(&id) { "it has too many inputs to try" } else { "no row was found for it" };
-            let unseen = cells.filter(|cell| !has.contains(cell));
+            let unseen = cells.filter(|cell| !covered.contains(cell));
             missing.extend(unseen.map(|(id, place, outcome)| Missing {
                 command: id,
                 words: format!("{}: {why}", cell(system, id, place, outcome)),

@@ -23,27 +23,57 @@ pub(super) fn command<'a>(
     after: &'a Command,
     notes: &mut Notes,
 ) {
-    let mut goal = None;
-    let (breaks, accepts) = match Differences::new(comparison.versions, before, after) {
-        Ok(Differences { breaks, accepts, .. }) => {
-            // A timer or a delivery that accepts more acts in more cases, and no client has asked for that.
-            let (breaks, accepts) =
-                if runs_unasked(after) { (any([breaks, accepts]), FALSE) } else { (breaks, accepts) };
-            goal = Some(breaks.clone());
-
-            let mut ask = |condition| comparison.prover.answer(&ScopedCondition::about_command(before, condition));
-            (ask(breaks), ask(accepts))
+    let conditions = conditions_of_change(comparison.versions, before, after);
+    let proofs = match &conditions {
+        Ok(ChangeConditions { breaks, accepts }) => {
+            let mut ask =
+                |condition: &Expr| comparison.prover.answer(&ScopedCondition::about_command(before, condition.clone()));
+            ChangeProofs { breaks: ask(breaks), accepts: ask(accepts) }
         }
-        Err(gap) => (ProofResult::Unknown(gap.cause()), ProofResult::Unknown(gap.cause())),
+        Err(gap) => {
+            ChangeProofs { breaks: ProofResult::Unknown(gap.cause()), accepts: ProofResult::Unknown(gap.cause()) }
+        }
     };
 
     let Versions { old, new } = comparison.versions;
     let subject = ComparedItem::Command(id_in(old, before), id_in(new, before));
-    settle(comparison, subject, goal.as_ref(), &breaks, &accepts, notes);
-    if matches!(breaks, ProofResult::Never(_)) && !matches!(accepts, ProofResult::Never(_)) && notes.changes.is_empty()
-    {
+    let goal = conditions.as_ref().ok().map(|conditions| &conditions.breaks);
+    settle(comparison, subject, goal, &proofs, notes);
+    if !proofs.may_break() && proofs.may_accept() && notes.changes.is_empty() {
         notes.fits(format!("`{}` may accept what was rejected, although no example was found", before.name), None);
     }
+}
+
+/// The two conditions for the prover.
+struct ChangeConditions {
+    breaks: Expr,
+    accepts: Expr,
+}
+
+/// The prover's answers to the question whether each of the [`ChangeConditions`] can hold.
+struct ChangeProofs {
+    breaks: ProofResult,
+    accepts: ProofResult,
+}
+
+impl ChangeProofs {
+    fn may_break(&self) -> bool {
+        !matches!(self.breaks, ProofResult::Never(_))
+    }
+
+    fn may_accept(&self) -> bool {
+        !matches!(self.accepts, ProofResult::Never(_))
+    }
+}
+
+fn conditions_of_change(versions: Versions<'_>, before: &Command, after: &Command) -> Result<ChangeConditions, Gap> {
+    let Differences { breaks, accepts, .. } = Differences::new(versions, before, after)?;
+    // A timer or a delivery that accepts more acts in more cases, and no client has asked for that.
+    Ok(if runs_unasked(after) {
+        ChangeConditions { breaks: any([breaks, accepts]), accepts: FALSE }
+    } else {
+        ChangeConditions { breaks, accepts }
+    })
 }
 
 /// The id of the command with this one's name, which the system must have.
@@ -64,7 +94,7 @@ pub(super) fn view_rows<'a>(
     };
     // A view rejects nothing, so each difference is breaking.
     let accepts = ProofResult::Never(ProofMeans::NormalForm);
-    settle(comparison, ComparedItem::View(before, after), None, &breaks, &accepts, notes);
+    settle(comparison, ComparedItem::View(before, after), None, &ChangeProofs { breaks, accepts }, notes);
 }
 
 /// States that a row is in only one of two views. Both must take their common columns from the same fields.
@@ -100,19 +130,19 @@ fn normal_filter(versions: Versions<'_>, system: &System, view: &View) -> Result
 }
 
 /// Searches for examples of what the proofs left open, and notes what remains open after that. `goal` is the condition
-/// under which a command breaks clients.
+/// under which a command breaks clients, if the subject is a command and has a translation.
 fn settle<'a>(
     comparison: &VersionComparison<'a>,
     subject: ComparedItem<'a>,
     goal: Option<&Expr>,
-    breaks: &ProofResult,
-    accepts: &ProofResult,
+    proofs: &ChangeProofs,
     notes: &mut Notes,
 ) {
-    if let ProofResult::Never(method) = breaks {
-        notes.grounds = Grounds::Proof(*method);
-        if let ProofResult::Never(other) = accepts {
-            notes.grounds = Grounds::Proof(*method.max(other));
+    let ChangeProofs { breaks, accepts } = proofs;
+    if let ProofResult::Never(means) = breaks {
+        notes.grounds = Grounds::Proof(*means);
+        if let ProofResult::Never(other_means) = accepts {
+            notes.grounds = Grounds::Proof(*means.max(other_means));
             return;
         }
     }
@@ -120,14 +150,14 @@ fn settle<'a>(
         ProofResult::Possible(values) => Some(values.as_slice()),
         ProofResult::Never(_) | ProofResult::Unknown(_) => None,
     });
-    let may_break = !matches!(breaks, ProofResult::Never(_));
     let end_of_search =
-        DifferenceSearch::new(comparison, subject, may_break).run(goal, &hints.collect::<Vec<_>>(), notes);
+        DifferenceSearch::new(comparison, subject, proofs.may_break()).run(goal, &hints.collect::<Vec<_>>(), notes);
     let unproved = match breaks {
         ProofResult::Never(_) => return,
         ProofResult::Possible(_) => "Z3 does not exclude a difference, perhaps only in worlds that no run reaches",
         ProofResult::Unknown(cause) => cause,
     };
-    // A breaking example, if the search has noted one, takes precedence over this cause.
+    // A breaking example, if the search has noted one, takes precedence over this cause. The two texts are equal if
+    // one limit has ended both the proof and the search.
     notes.undecided(if unproved == end_of_search { end_of_search } else { format!("{end_of_search}; {unproved}") });
 }

@@ -1,5 +1,8 @@
 //! Compares what the service derives from declared names and from the form of a view. All names on the wire can stay
 //! while one of these changes.
+//!
+//! Suppose that the server supplies `user`. A field with that declared name hides its row from other users. If the
+//! field is renamed, and keeps its name on the wire, it no longer does.
 
 use super::Versions;
 use super::notes::Notes;
@@ -16,16 +19,16 @@ pub(crate) fn owner_in<'s>(system: &'s System, field: &Field) -> Option<&'s str>
 
 /// Compares the callers who can read a row.
 pub(super) fn owners(Versions { old, new }: Versions<'_>, before: &Entity, after: &Entity, notes: &mut Notes) {
-    let first = owning_columns(old, before);
-    let second = owning_columns(new, after);
+    let old_owners = owning_columns(old, before);
+    let new_owners = owning_columns(new, after);
 
-    for owner @ (column, value) in first.symmetric_difference(&second) {
-        let when = if first.contains(owner) { "no longer" } else { "now" };
+    for owner @ (column, value) in old_owners.symmetric_difference(&new_owners) {
+        let when = if old_owners.contains(owner) { "no longer" } else { "now" };
         notes.breaks(format!("`{}.{column}` {when} hides its row from another `{value}`", before.name), None);
     }
 }
 
-/// The places in a row that must equal a supplied value, each with its name.
+/// The places in a row that must equal a supplied value, each as its path on the wire and the name of that value.
 fn owning_columns<'s>(system: &'s System, entity: &'s Entity) -> BTreeSet<(String, &'s str)> {
     let key = &entity.key;
     let whole = entity.fields.iter().chain([key]).map(|field| (field.wire.clone(), field));
@@ -39,11 +42,14 @@ fn owning_columns<'s>(system: &'s System, entity: &'s Entity) -> BTreeSet<(Strin
 /// Compares the fields from which a command with `from` or `reads` takes its inputs.
 pub(super) fn sources(Versions { old, new }: Versions<'_>, command: &Command, notes: &mut Notes) {
     let name = command.name.as_str();
-    let after = sources_in(new.as_declared(), name);
+    let new_sources = sources_in(new.as_declared(), name);
 
-    for (input, first) in sources_in(old.as_declared(), name) {
-        if let Some(second) = after.get(&input).filter(|second| **second != first) {
-            notes.breaks(format!("`{name}` took `{input}` from `{first}` and now takes it from `{second}`"), None);
+    for (input, old_source) in sources_in(old.as_declared(), name) {
+        if let Some(new_source) = new_sources.get(&input).filter(|new_source| **new_source != old_source) {
+            notes.breaks(
+                format!("`{name}` took `{input}` from `{old_source}` and now takes it from `{new_source}`"),
+                None,
+            );
         }
     }
 }

@@ -1,7 +1,8 @@
 //! Compares bounds, by the JSON of their values.
 //!
 //! Each row of a `start` has one or more *forms*. `Lamp[1] in {Off, On}` has two, and with a second such row there are four
-//! first worlds. Starts are compared row by row, and their worlds are listed only if that fails.
+//! first worlds. Their number grows quickly, so two starts are first compared by the forms of each row. Only a start
+//! that no single other start includes has its worlds listed, because several others may include them together.
 
 use super::Versions;
 use super::notes::Notes;
@@ -80,7 +81,8 @@ pub(crate) fn covers_bound((old, before): (&System, &Bound), (new, after): (&Sys
 /// Everything that a bound allows.
 pub(super) struct BoundExtent {
     starts: Vec<FirstWorlds>,
-    /// The values of each dimension, such as the keys of an entity or an input of a command.
+    /// The values of each dimension, under a name that is the same in both versions: `Order keys` for the keys of an
+    /// entity, or `Pay.amount` for an input.
     values: BTreeMap<String, BTreeSet<String>>,
     /// The greatest delay of each timer and the greatest skew of each actor.
     tolerances: BTreeMap<String, i64>,
@@ -92,16 +94,18 @@ impl BoundExtent {
     pub(super) fn new(versions: Versions<'_>, system: &System, bound: &Bound) -> Self {
         let Bound { keys, inputs, late, start, delay, skew, messages: _, name: _, docs: _, derived: _ } = bound;
 
-        let mut extent = BTreeMap::new();
-        for ((entity, keys), late) in system.entities.iter().zip(keys).zip(late) {
-            let keys = keys.iter().map(|key| value_text(system, &entity.key.ty, Some(key)));
-            extent.insert(format!("{} keys", entity.name), keys.collect());
-            extent.insert(format!("{} late", entity.name), (0..=*late).map(|count| count.to_string()).collect());
+        let mut dimensions = BTreeMap::new();
+        for ((entity, entity_keys), most_late) in system.entities.iter().zip(keys).zip(late) {
+            let key_texts = entity_keys.iter().map(|key| value_text(system, &entity.key.ty, Some(key)));
+            dimensions.insert(format!("{} keys", entity.name), key_texts.collect());
+            // With all smaller counts in the set, a greater limit gives a superset.
+            dimensions
+                .insert(format!("{} late", entity.name), (0..=*most_late).map(|count| count.to_string()).collect());
         }
-        for (command, inputs) in system.commands.iter().zip(inputs) {
-            for (field, values) in command.inputs.iter().zip(inputs) {
-                let values = values.iter().map(|value| value_text(system, &field.ty, value.as_ref()));
-                extent.insert(format!("{}.{}", command.name, field.wire), values.collect());
+        for (command, values_of_inputs) in system.commands.iter().zip(inputs) {
+            for (field, values) in command.inputs.iter().zip(values_of_inputs) {
+                let value_texts = values.iter().map(|value| value_text(system, &field.ty, value.as_ref()));
+                dimensions.insert(format!("{}.{}", command.name, field.wire), value_texts.collect());
             }
         }
 
@@ -117,13 +121,14 @@ impl BoundExtent {
 
         let index = system.bounds.iter().position(|it| it.name.text == bound.name.text);
         let end = index.and_then(|index| system.end_of_runs(index)).map(|end| Printer::new(system).expr(end));
-        Self { starts, end, values: extent, tolerances: delays.chain(skews).collect() }
+        Self { starts, end, values: dimensions, tolerances: delays.chain(skews).collect() }
     }
 
     /// Returns true if this bound allows all that another does, in the dimensions that both have.
     pub(super) fn covers(&self, narrow: &Self) -> bool {
         narrow.values.iter().all(|(name, values)| self.values.get(name).is_none_or(|wide| wide.is_superset(values)))
             && narrow.tolerances.iter().all(|(name, most)| self.tolerances.get(name).is_none_or(|wide| wide >= most))
+            // `until` cuts runs short. Two such conditions are compared only by their text.
             && (self.end.is_none() || self.end == narrow.end)
             && world_outside(&narrow.starts, &self.starts).is_none()
     }

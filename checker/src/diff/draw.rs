@@ -10,6 +10,7 @@ use super::Versions;
 use crate::inputs::CandidateValues;
 use fastrand::Rng;
 use selvedge_engine::internal::{DrawValues, share_tenant};
+use selvedge_engine::unbounded::internal::TimedCommand;
 use selvedge_spec::internal::places::{ValueSort, sort_of};
 use selvedge_spec::internal::values::{doubts, nth};
 use selvedge_spec::internal::{constants_in, outcome_conditions, range};
@@ -53,7 +54,7 @@ pub(super) struct Habits<'a> {
     /// The chance in 16 that a field has the value that it had last.
     reuse_in_16: u8,
     /// The last value of each field, by its name.
-    last: BTreeMap<&'a str, Option<Value>>,
+    last_values: BTreeMap<&'a str, Option<Value>>,
     /// Scratch space for [`DrawValues`]: the element types of the lists that are being drawn.
     open_lists: Vec<&'a Type>,
 }
@@ -68,7 +69,7 @@ impl<'a> Habits<'a> {
     ) -> Self {
         let keys = [1, 1, 2, 2, 3, 4, length / 4, length * 4][random.usize(..8)].max(1);
         let reuse_in_16 = [0, 0, 8, 14, 16][random.usize(..5)];
-        let last = hints.iter().map(|(name, value)| (name.as_str(), Some(value.clone()))).collect();
+        let last_values = hints.iter().map(|(name, value)| (name.as_str(), Some(value.clone()))).collect();
         let resend_in_64 = [0, 0, 48, 63][random.usize(..4)];
         let share = [16, 16, 8, 4][random.usize(..4)];
 
@@ -85,7 +86,7 @@ impl<'a> Habits<'a> {
             hints,
             keys,
             reuse_in_16,
-            last,
+            last_values,
             open_lists: Vec::new(),
         }
     }
@@ -94,19 +95,19 @@ impl<'a> Habits<'a> {
         self.random.u8(..16) < chance
     }
 
-    /// Draws the next command of the walk; `None` if there are no commands. `last` is the command before it, if that
-    /// changed a row.
+    /// Draws the next command of the walk; `None` if there are no commands. `previous` is the command before it, if
+    /// that changed a row.
     pub(super) fn command(
         &mut self,
         system: &'a System,
         bound: Option<&Bound>,
-        last: Option<&(CommandId, Input)>,
+        previous: Option<&TimedCommand>,
         world: &World,
     ) -> Option<(CommandId, Input)> {
-        if let Some(last) = last
+        if let Some(previous) = previous
             && self.random.u8(..64) < self.resend_in_64
         {
-            return Some(last.clone());
+            return Some((previous.id, previous.input.clone()));
         }
         let id = *self.random.choice(&self.commands)?;
         Some((id, self.input(system, bound, id, world)))
@@ -134,11 +135,11 @@ impl<'a> Habits<'a> {
     /// Draws an input for a command that is only tried, and is no step of the walk. It draws its own chance of reusing
     /// values, and its values are not remembered.
     pub(super) fn probe(&mut self, system: &'a System, bound: Option<&Bound>, id: CommandId, world: &World) -> Input {
-        let habits = (self.reuse_in_16, self.last.clone());
+        let saved = (self.reuse_in_16, self.last_values.clone());
         self.reuse_in_16 = [0, 8, 14][self.random.usize(..3)];
         let bound = if bound.is_some() && self.chance_in_16(8) { bound } else { None };
         let input = self.input(system, bound, id, world);
-        (self.reuse_in_16, self.last) = habits;
+        (self.reuse_in_16, self.last_values) = saved;
         input
     }
 
@@ -151,19 +152,24 @@ impl<'a> Habits<'a> {
     fn candidate(&mut self, system: &System, ty: &Type, world: &World) -> Option<Value> {
         let mut near = CandidateValues::default();
         let candidates = match self.random.u8(..8) {
+            // A value at or next to a constant of the declarations.
             0..=2 => self.constants.values(system, ty),
+            // A value of some row, or one next to it.
             3 | 4 => {
                 let rows = world.all_rows().count();
                 near.add_row(world.all_rows().nth(self.random.usize(..rows.max(1)))?.1);
                 near.with_neighbours(self.random.u32(..2)).values(system, ty)
             }
+            // A value that Z3 has suggested.
             5 => self.hints.iter().map(|(_, value)| value.clone()).collect(),
+            // An end of the range of the type, any number in it, or a small number.
             6 => {
                 let IntRange { low, high } = range(system, ty);
                 let any = self.random.i64(low..=high);
                 let small = self.random.i64(0..200);
                 [low, high, any, small, small].map(Value::Int).into()
             }
+            // No candidate, so the caller takes one of the first values of the type.
             _ => Vec::new(),
         };
         self.random.choice(candidates)
@@ -174,14 +180,14 @@ impl<'a> DrawValues<'a> for Habits<'a> {
     fn field(&mut self, system: &'a System, field: &'a Field, world: &World) -> Option<Value> {
         let name = field.name.as_str();
         if self.chance_in_16(self.reuse_in_16)
-            && let Some(last) = self.last.get(name)
+            && let Some(last) = self.last_values.get(name)
             && last.as_ref().map_or(field.optional, |value| is_scalar_of(system, &field.ty, value))
         {
             return last.clone();
         }
         let value =
             if !field.optional || self.chance_in_16(11) { Some(self.value(system, &field.ty, world)) } else { None };
-        self.last.insert(name, value.clone());
+        self.last_values.insert(name, value.clone());
         value
     }
 
@@ -214,6 +220,7 @@ impl<'a> DrawValues<'a> for Habits<'a> {
     }
 }
 
+/// Returns true if a value, which may come from a place of another type, is a legal scalar of this type.
 fn is_scalar_of(system: &System, ty: &Type, value: &Value) -> bool {
     match (system.underlying_type(ty), system.underlying_kind(ty), value) {
         (Type::Int, _, Value::Int(_)) => admits(system, ty, value),

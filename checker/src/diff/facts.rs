@@ -12,14 +12,23 @@ use selvedge_spec::storage::record_fields;
 static NOTHING_KNOWN: Fact = Fact { presence: Presence::Either, value: Known::Any };
 
 /// A field with its fact.
-type FieldFact<'a> = (&'a Field, &'a Fact);
+#[derive(Clone, Copy)]
+struct FieldFact<'a> {
+    field: &'a Field,
+    fact: &'a Fact,
+}
 
+/// Notes each old fact of an entity that the new declaration does not keep. A stronger fact breaks no client.
 pub(super) fn compare(versions: Versions<'_>, before: &Entity, after: &Entity, notes: &mut Notes) {
-    for (state, promised) in before.states.iter().zip(&before.facts) {
-        let index = after.states.iter().position(|other| other.wire == state.wire);
-        let (Some(promised), Some(kept)) = (promised, index.and_then(|it| after.facts[it].as_ref())) else { continue };
+    for (state, old_facts) in before.states.iter().zip(&before.facts) {
+        let namesake = after.states.iter().position(|other| other.wire == state.wire);
+        let new_facts = namesake.and_then(|index| after.facts[index].as_ref());
+        // Otherwise one of the versions has no rows in this state.
+        let (Some(old_facts), Some(new_facts)) = (old_facts, new_facts) else { continue };
 
-        for (field, fact) in weakened(versions, [&before.fields, &after.fields], [&promised.fields, &kept.fields]) {
+        let old = with_facts(&before.fields, &old_facts.fields);
+        let new = with_facts(&after.fields, &new_facts.fields);
+        for FieldFact { field, fact } in weakened(versions, &old, &new) {
             let fact = Printer::new(versions.old).fact(field, fact);
             notes.breaks(
                 format!(
@@ -33,60 +42,59 @@ pub(super) fn compare(versions: Versions<'_>, before: &Entity, after: &Entity, n
 }
 
 /// Lists the old facts that do not follow from the new ones. `wire` reports a field that one version lacks.
-fn weakened<'a>(versions: Versions<'_>, fields: [&'a [Field]; 2], facts: [&'a [Fact]; 2]) -> Vec<FieldFact<'a>> {
-    let old = with_facts(fields[0], facts[0]);
-    let new = with_facts(fields[1], facts[1]);
-
-    let shared = paired(&old, &new, |(field, _)| field.wire.as_str()).into_iter().filter_map(Paired::both);
+fn weakened<'a>(versions: Versions<'_>, old: &[FieldFact<'a>], new: &[FieldFact<'a>]) -> Vec<FieldFact<'a>> {
+    let shared = paired(old, new, |it| it.field.wire.as_str()).into_iter().filter_map(Paired::both);
     shared.filter(|(old, new)| !is_kept(versions, **old, **new)).map(|(old, _)| *old).collect()
 }
 
 /// Pairs each field with its fact. `facts` is empty for a record of which nothing is known.
 fn with_facts<'a>(fields: &'a [Field], facts: &'a [Fact]) -> Vec<FieldFact<'a>> {
-    fields.iter().zip(facts.iter().chain(std::iter::repeat(&NOTHING_KNOWN))).collect()
+    let facts = facts.iter().chain(std::iter::repeat(&NOTHING_KNOWN));
+    fields.iter().zip(facts).map(|(field, fact)| FieldFact { field, fact }).collect()
 }
 
 /// Returns true if the old fact of a field follows from its new fact and type.
-fn is_kept(
-    versions @ Versions { old, new }: Versions<'_>,
-    (before, promised): FieldFact<'_>,
-    (after, fact): FieldFact<'_>,
-) -> bool {
-    let presence = if after.optional { fact.presence } else { Presence::Present };
-    if before.optional && promised.presence != Presence::Either && promised.presence != presence {
+fn is_kept(versions: Versions<'_>, old: FieldFact<'_>, new: FieldFact<'_>) -> bool {
+    let new_presence = if new.field.optional { new.fact.presence } else { Presence::Present };
+    // If a required field becomes optional, `wire` reports that.
+    if old.field.optional && old.fact.presence != Presence::Either && old.fact.presence != new_presence {
         return false;
     }
-    if presence == Presence::Absent {
+    // An absent field has no value that could contradict the old fact.
+    if new_presence == Presence::Absent {
         return true;
     }
 
-    match &promised.value {
+    match &old.fact.value {
         Known::Any => true,
-        Known::Bool(_) => promised.value == fact.value,
+        Known::Bool(_) => old.fact.value == new.fact.value,
         Known::Int(allowed) => {
-            let possible = numbers(new, (after, fact));
+            let possible = possible_numbers(versions.new, new);
             possible.intersection(allowed) == possible
         }
         Known::Enum(_) => {
-            let allowed = variants(old, (before, promised));
-            variants(new, (after, fact)).iter().all(|name| allowed.contains(name))
+            let allowed = possible_variants(versions.old, old);
+            possible_variants(versions.new, new).iter().all(|name| allowed.contains(name))
         }
-        Known::Record(promised) => {
-            let facts = if let Known::Record(facts) = &fact.value { &facts[..] } else { &[] };
-            let fields = [record_fields(old, &before.ty), record_fields(new, &after.ty)];
-            weakened(versions, fields, [promised, facts]).is_empty()
+        Known::Record(old_facts) => {
+            let new_facts = if let Known::Record(facts) = &new.fact.value { &facts[..] } else { &[] };
+            let old_parts = with_facts(record_fields(versions.old, &old.field.ty), old_facts);
+            let new_parts = with_facts(record_fields(versions.new, &new.field.ty), new_facts);
+            weakened(versions, &old_parts, &new_parts).is_empty()
         }
     }
 }
 
-fn numbers(system: &System, (field, fact): FieldFact<'_>) -> IntSet {
+/// The numbers that both the type and the fact of a field allow.
+fn possible_numbers(system: &System, FieldFact { field, fact }: FieldFact<'_>) -> IntSet {
     let range = range(system, &field.ty);
     let of_type =
         IntSet::comparing(Comparison::Ge, range.low).intersection(&IntSet::comparing(Comparison::Le, range.high));
     if let Known::Int(known) = &fact.value { of_type.intersection(known) } else { of_type }
 }
 
-fn variants<'a>(system: &'a System, (field, fact): FieldFact<'a>) -> Vec<&'a str> {
+/// The names of the variants that the fact of a field allows.
+fn possible_variants<'a>(system: &'a System, FieldFact { field, fact }: FieldFact<'a>) -> Vec<&'a str> {
     let Some(TypeKind::Enum(all)) = system.underlying_kind(&field.ty) else { return Vec::new() };
     let is_possible = |index: &usize| !matches!(&fact.value, Known::Enum(known) if !known.contains(index));
     (0..all.len()).filter(is_possible).map(|index| all[index].0.as_str()).collect()

@@ -1,4 +1,7 @@
 //! Executes a command, or reads a view, under both declarations, and describes the difference.
+//!
+//! Ids differ between the versions, so values pass from one to the other as JSON, and results are compared as JSON. The
+//! description names the first part that differs: the outcome, the reply, the addressed row, or the other rows.
 
 use super::Versions;
 use super::timers::runs_unasked;
@@ -111,7 +114,7 @@ pub(super) fn rows_json(system: &System, world: &World) -> Json {
     world.all_rows().map(|(id, row)| with_entity(system, id, wire::encode_row(system, id, row))).collect()
 }
 
-/// The entities and keys of the rows that a step changes.
+/// The entity, the key and the change of each row that a step changes.
 pub(super) fn changed_rows(step: &StepResult) -> impl Iterator<Item = (EntityId, &Value, &RowChange)> {
     let others = step.others.iter().map(|other| (other.entity, &other.key, &other.change));
     std::iter::once((step.entity, &step.key, &step.change)).chain(others).filter(|row| *row.2 != RowChange::Unchanged)
@@ -144,6 +147,7 @@ impl Visible {
         for related in &step.others {
             let entity = system.entity(related.entity);
             match json(related.entity, row_after(world, related.entity, &related.key, &related.change)) {
+                // The step has written what the row had already.
                 row if row == json(related.entity, world.row(related.entity, &related.key)) => {}
                 Json::Null => {
                     let key = wire::encode_value(system, &entity.key.ty, &related.key);
@@ -183,10 +187,10 @@ fn observe_step(
 ) -> Option<ObservedResult> {
     let command = old.command(before);
     let converted = convert_input((old, before), input, (new, after))?;
-    let step = interpret::step_at(old, &worlds.old, before, input, worlds.now).ok()?;
-    let in_old = Visible::new(versions, old, &worlds.old, &step);
-    let in_new = interpret::step_at(new, &worlds.new, after, &converted, worlds.now);
-    let in_new = in_new.map(|step| Visible::new(versions, new, &worlds.new, &step));
+    let old_step = interpret::step_at(old, &worlds.old, before, input, worlds.now).ok()?;
+    let in_old = Visible::new(versions, old, &worlds.old, &old_step);
+    let new_step = interpret::step_at(new, &worlds.new, after, &converted, worlds.now);
+    let in_new = new_step.map(|step| Visible::new(versions, new, &worlds.new, &step));
 
     let outcome = &in_old.reply["outcome"];
     let (breaking, what, old_part, new_part) = match in_new {
@@ -208,11 +212,11 @@ fn observe_step(
         }
         Ok(_) => return None,
     };
-    let row = worlds.old.row(step.entity, &step.key);
-    let place =
-        row.map_or("where absent".to_owned(), |row| format!("in {}", old.entity(step.entity).state(row.state).name));
+    let row = worlds.old.row(old_step.entity, &old_step.key);
+    let place = row
+        .map_or("where absent".to_owned(), |row| format!("in {}", old.entity(old_step.entity).state(row.state).name));
     let witness = json!({
-        "row": row.map(|row| wire::encode_row(old, step.entity, row)),
+        "row": row.map(|row| wire::encode_row(old, old_step.entity, row)),
         "command": wire::encode_command(old, before, input),
         "old": old_part,
         "new": new_part,

@@ -1,8 +1,9 @@
 //! Takes the paths of a check to the comparison: those of the proof file, and those of the guided search.
 //!
-//! Suppose that a share rises from 80 to 85 percent. A random walk hardly gets as far as the settlement, but a check has a
-//! path to each outcome. If that path settles a rent of 1, both shares are 0. So the command gets a further outcome, whose
-//! guard is the condition for a difference, and the guided search seeks that like any other.
+//! Suppose that `Settle`, the last command of a long lifecycle, paid out 80 percent of a rent and now pays 85. A random
+//! walk hardly gets that far, but a check has a path to each outcome. That path may still show no difference: of a rent
+//! of 1, both versions pay 0. So `Settle` gets a further outcome, whose guard is the condition for a difference, and
+//! the guided search seeks that outcome like any other.
 
 use selvedge_engine::check::Options;
 use selvedge_engine::declaration::Declaration;
@@ -29,14 +30,16 @@ impl KnownPaths {
         self.to_outcomes.get_or_init(|| runs_to_outcomes(&self.declaration, options))
     }
 
-    /// Seeks paths whose last command satisfies a condition in the scope of its guards. It returns others too.
+    /// Seeks paths whose last command satisfies a condition in the scope of its guards. The result also has the
+    /// paths to the declared outcomes.
     pub(super) fn to_condition(&self, id: CommandId, condition: &Expr, options: &Options) -> Vec<TimedRun> {
         let mut system = System::clone(&self.declaration.system);
         let command = &mut system.commands[id.0];
         let sought = command.with_only_guard(condition.clone()).outcomes;
         command.outcomes.splice(..0, sought);
 
-        // All of these refer to outcomes by their positions.
+        // The sought outcome comes first, so the ids of the others have grown by one. The answers are renumbered. Rules
+        // and exemptions can have such ids too, but the search does not need them.
         for outcome in command.answers.states.iter_mut().flatten().chain(&mut command.answers.absent) {
             outcome.0 += 1;
         }

@@ -46,10 +46,10 @@ pub(super) fn actor(versions: Versions<'_>, before: &Command, after: &Command, n
         notes.add(change.excludes || (after.actor.is_some() && runs_unasked(after)), what, None);
     }
 
-    let first = sender(before);
-    let second = sender(after);
-    if first != second {
-        notes.breaks(format!("`{}` was sent {first} and is now sent {second}", before.name), None);
+    let old_sender = sender(before);
+    let new_sender = sender(after);
+    if old_sender != new_sender {
+        notes.breaks(format!("`{}` was sent {old_sender} and is now sent {new_sender}", before.name), None);
     }
 }
 
@@ -59,9 +59,9 @@ pub(super) fn outside_rule(Versions { old, new }: Versions<'_>, before: &Rule, n
     match new.rules.iter().find(|after| after.name.text == before.name.text) {
         None => notes.breaks(format!("the rule `{}` is removed", before.name), None),
         Some(after) if RuleWording::new(old, before) == RuleWording::new(new, after) => {
-            for (was, is) in before.within.iter().zip(&after.within) {
-                let bound = &new.bounds[*is];
-                if !covers_bound((new, bound), (old, &old.bounds[*was])) {
+            for (old_index, new_index) in before.within.iter().zip(&after.within) {
+                let bound = &new.bounds[*new_index];
+                if !covers_bound((new, bound), (old, &old.bounds[*old_index])) {
                     notes.breaks(format!("the bound `{}` of the rule `{}` allows less", bound.name, before.name), None);
                 }
             }
@@ -120,8 +120,8 @@ pub(super) fn lifecycle(before: &Entity, after: &Entity, notes: &mut Notes) {
     } = before;
 
     if initial_wire_names(before) != initial_wire_names(after) {
-        let [first, second] = [before, after].map(initial_names);
-        notes.breaks(format!("the initial state of `{name}` was {first} and is now {second}"), None);
+        let [old_names, new_names] = [before, after].map(initial_names);
+        notes.breaks(format!("the initial state of `{name}` was {old_names} and is now {new_names}"), None);
     }
     match (is_resettable, after.is_resettable) {
         (true, false) => notes.breaks(format!("`{name}` is no longer resettable"), None),
@@ -137,12 +137,12 @@ pub(super) fn lifecycle(before: &Entity, after: &Entity, notes: &mut Notes) {
         }
     }
     // A client makes a transition only by a command, and those are compared on their own.
-    let old = transitions(before);
-    let new = transitions(after);
-    for (from, to) in old.difference(&new) {
+    let old_pairs = transitions(before);
+    let new_pairs = transitions(after);
+    for (from, to) in old_pairs.difference(&new_pairs) {
         notes.fits(format!("`{name}` no longer has a move from `{from}` to `{to}`"), None);
     }
-    for (from, to) in new.difference(&old) {
+    for (from, to) in new_pairs.difference(&old_pairs) {
         if from != to && is_end(before, from) {
             notes.breaks(format!("`{name}` can now leave the final state `{from}`, for `{to}`"), None);
         } else {
@@ -155,7 +155,8 @@ fn initial_wire_names(entity: &Entity) -> BTreeSet<&str> {
     entity.initial_states().map(|id| entity.state(id).wire.as_str()).collect()
 }
 
-/// Returns true if clients may rely on a row staying in the state with this wire name.
+/// Returns true if clients may rely on a row staying in the state with this wire name. `final` is not enough for
+/// that: the state may also be one in which rows begin, or a move such as `any -> Cancelled` may leave it.
 fn is_end(entity: &Entity, state: &str) -> bool {
     let is_left = |id| entity.moves.iter().any(|it| it.from.contains(&id) && it.to != id);
     let mut named = entity.state_ids().filter(|id| entity.state(*id).wire == state);

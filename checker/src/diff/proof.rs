@@ -27,7 +27,8 @@ impl ScopedCondition {
         Self { command: ir::Command { outcomes: Vec::new(), ..command.clone() }, condition }
     }
 
-    /// A condition that can read any one row of an entity as `self`.
+    /// A condition that can read any one row of an entity as `self`. The analysis and Z3 answer only questions about
+    /// guards, so this makes up a command whose only input is the key of that row.
     pub(super) fn about_row(old: &System, entity: EntityId, condition: Expr) -> Self {
         let key = old.entity(entity).key.clone();
         let command = ir::Command {
@@ -58,6 +59,7 @@ pub(super) enum ProofMeans {
 }
 
 pub(super) enum ProofResult {
+    /// The condition never holds. This is the most powerful means that the proof needed.
     Never(ProofMeans),
     /// Z3 satisfies the condition with these values of fields, in a world that may be unreachable.
     Possible(Vec<(String, Value)>),
@@ -75,20 +77,24 @@ pub(super) struct ConditionProver<'a> {
 
 impl<'a> ConditionProver<'a> {
     pub(super) fn new(versions: Versions<'a>, deadline: DiffDeadline<'a>) -> Self {
-        let mut systems = vec![versions.old.clone(), with_new_facts(versions)];
-        systems.dedup_by(|first, second| {
-            first.entities.iter().zip(&second.entities).all(|(first, second)| first.facts == second.facts)
-        });
+        let restated = with_new_facts(versions);
+        let has_same_facts =
+            versions.old.entities.iter().zip(&restated.entities).all(|(old, new)| old.facts == new.facts);
+        let mut systems = vec![versions.old.clone()];
+        if !has_same_facts {
+            systems.push(restated);
+        }
         Self { systems, deadline, solver: None }
     }
 
+    /// Tries to prove that a condition holds in no world. It uses the cheapest means that suffices.
     pub(super) fn answer(&mut self, ScopedCondition { command, condition }: &ScopedCondition) -> ProofResult {
         if *condition == FALSE {
             return ProofResult::Never(ProofMeans::NormalForm);
         }
 
         let DiffDeadline { options, started } = self.deadline;
-        let mut method = ProofMeans::Guards;
+        let mut means = ProofMeans::Guards;
         for system in &self.systems {
             let open = open_cases(system, command, condition, self.deadline);
             if let Some(stop) = self.deadline.stop() {
@@ -102,7 +108,7 @@ impl<'a> ConditionProver<'a> {
                 return ProofResult::Unknown("Z3 is not asked about conditions that compute with time".to_owned());
             }
 
-            method = ProofMeans::Solver;
+            means = ProofMeans::Solver;
             let answer = match self.solver.get_or_insert_with(|| ConditionSolver::start(options, started)) {
                 Ok(solver) => solver.satisfiability(system, command, &Expr::Any(open)),
                 Err(cause) => Err(cause.clone()),
@@ -114,7 +120,7 @@ impl<'a> ConditionProver<'a> {
             }
         }
 
-        ProofResult::Never(method)
+        ProofResult::Never(means)
     }
 }
 
@@ -122,6 +128,7 @@ impl<'a> ConditionProver<'a> {
 /// parts that the analysis of guards does not exclude.
 fn open_cases(system: &System, command: &ir::Command, condition: &Expr, deadline: DiffDeadline<'_>) -> Vec<Expr> {
     let entity = system.entity(command.entity);
+    // A state without facts is one in which no row can be. The place `None` stands for an absent row.
     let states = entity.state_ids().filter(|state| entity.facts[state.0].is_some());
     let mut open = Vec::new();
     for place in std::iter::once(None).chain(states.map(Some)) {
@@ -132,6 +139,7 @@ fn open_cases(system: &System, command: &ir::Command, condition: &Expr, deadline
             single => vec![single],
         };
         for guard in alternatives.into_iter().filter(|guard| *guard != FALSE) {
+            // Once a limit is reached, the analysis is skipped and the case stays open.
             if deadline.stop().is_some() || guard_may_hold(system, command, place, &guard) {
                 open.push(Expr::All(vec![is_there.clone(), guard]));
             }
@@ -144,41 +152,45 @@ fn open_cases(system: &System, command: &ir::Command, condition: &Expr, deadline
 fn with_new_facts(versions @ Versions { old, new }: Versions<'_>) -> System {
     let mut system = old.clone();
     for entity in &mut system.entities {
-        let Some(source) = entity_named(new, entity.name.as_str()).map(|id| new.entity(id)) else { continue };
+        let Some(new_entity) = entity_named(new, entity.name.as_str()).map(|id| new.entity(id)) else { continue };
         for (state, facts) in entity.states.iter().zip(&mut entity.facts) {
-            let index = source.states.iter().position(|other| other.wire == state.wire);
-            let known = index.and_then(|index| source.facts[index].as_ref());
-            *facts = known
-                .map(|known| Facts { fields: restated_facts(versions, &entity.fields, &source.fields, &known.fields) });
+            let index = new_entity.states.iter().position(|other| other.wire == state.wire);
+            let new_facts = index.and_then(|index| new_entity.facts[index].as_ref());
+            *facts = new_facts.map(|known| Facts {
+                fields: restated_facts(versions, &entity.fields, &new_entity.fields, &known.fields),
+            });
         }
     }
     system
 }
 
 /// Restates the facts about new fields for the old fields with the same names on the wire.
-fn restated_facts(versions: Versions<'_>, old: &[Field], new: &[Field], facts: &[Fact]) -> Vec<Fact> {
-    old.iter().map(|field| restated_fact(versions, field, new, facts)).collect()
+fn restated_facts(versions: Versions<'_>, old_fields: &[Field], new_fields: &[Field], new_facts: &[Fact]) -> Vec<Fact> {
+    old_fields.iter().map(|old_field| restated_fact(versions, old_field, new_fields, new_facts)).collect()
 }
 
 /// Restates the fact of one old field. What cannot be restated becomes unknown, which only adds worlds.
-fn restated_fact(versions: Versions<'_>, field: &Field, new: &[Field], facts: &[Fact]) -> Fact {
-    let declared = if field.optional { Presence::Either } else { Presence::Present };
-    let Some(index) = new.iter().position(|other| other.wire == field.wire) else {
+fn restated_fact(versions: Versions<'_>, old_field: &Field, new_fields: &[Field], new_facts: &[Fact]) -> Fact {
+    let declared = if old_field.optional { Presence::Either } else { Presence::Present };
+    let Some(position) = new_fields.iter().position(|new_field| new_field.wire == old_field.wire) else {
         return Fact { presence: declared, value: Known::Any };
     };
+    let new_type = &new_fields[position].ty;
+    let new_fact = &new_facts[position];
 
-    let kinds = (versions.old.underlying_kind(&field.ty), versions.new.underlying_kind(&new[index].ty));
-    let is_same_base = versions.old.underlying_type(&field.ty) == versions.new.underlying_type(&new[index].ty);
-    let value = match (&facts[index].value, kinds) {
-        (Known::Enum(known), (Some(TypeKind::Enum(old)), Some(TypeKind::Enum(new)))) => {
-            let is_known = |index: &usize| known.iter().any(|known| new[*known].0.text == old[*index].0.text);
-            Known::Enum((0..old.len()).filter(is_known).collect())
+    let kinds = (versions.old.underlying_kind(&old_field.ty), versions.new.underlying_kind(new_type));
+    let is_same_base = versions.old.underlying_type(&old_field.ty) == versions.new.underlying_type(new_type);
+    let value = match (&new_fact.value, kinds) {
+        (Known::Enum(possible), (Some(TypeKind::Enum(old_variants)), Some(TypeKind::Enum(new_variants)))) => {
+            let is_possible =
+                |old: &usize| possible.iter().any(|new| new_variants[*new].0.text == old_variants[*old].0.text);
+            Known::Enum((0..old_variants.len()).filter(is_possible).collect())
         }
-        (Known::Record(facts), (Some(TypeKind::Record(old)), Some(TypeKind::Record(new)))) => {
-            Known::Record(restated_facts(versions, old, new, facts))
+        (Known::Record(of_parts), (Some(TypeKind::Record(old_parts)), Some(TypeKind::Record(new_parts)))) => {
+            Known::Record(restated_facts(versions, old_parts, new_parts, of_parts))
         }
         (known @ (Known::Bool(_) | Known::Int(_)), _) if is_same_base => known.clone(),
         _ => Known::Any,
     };
-    Fact { presence: if field.optional { facts[index].presence } else { declared }, value }
+    Fact { presence: if old_field.optional { new_fact.presence } else { declared }, value }
 }

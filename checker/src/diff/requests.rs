@@ -24,6 +24,7 @@ pub(super) fn supplied(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
         };
         notes.breaks(what, None);
     }
+    // Without old supplied values, each new one has been reported above.
     for (before, after) in
         paired(&old.commands, &new.commands, |it| it.name.as_str()).into_iter().filter_map(Paired::both)
     {
@@ -38,48 +39,61 @@ pub(super) fn supplied(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
     }
 }
 
-/// Compares the places that the server fills in the inputs that both versions have.
+/// Compares the places that the server fills in the inputs that both versions have. `owner` names the command
+/// or the view in messages.
 fn compare_supplied_parts(
     Versions { old, new }: Versions<'_>,
-    [before, after]: [&[Field]; 2],
+    [old_inputs, new_inputs]: [&[Field]; 2],
     owner: &str,
     notes: &mut Notes,
 ) {
-    for (before, after) in paired(before, after, |it| it.wire.as_str()).into_iter().filter_map(Paired::both) {
+    for (before, after) in paired(old_inputs, new_inputs, |it| it.wire.as_str()).into_iter().filter_map(Paired::both) {
         if supplied_places(old, before) != supplied_places(new, after) {
             notes.breaks(format!("the server supplies other parts of `{}` of {owner}", before.wire), None);
         }
     }
 }
 
-/// Describes each part of an input that the server fills, with the name of the supplied value.
-fn supplied_places(system: &System, input: &Field) -> BTreeSet<String> {
-    let parts = system.supplied_parts(std::slice::from_ref(input)).unwrap_or_default();
-    parts.iter().map(|part| format!("{} {}", part.path.join("."), part.value.field.name)).collect()
+/// A part of an input that the server fills.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct SuppliedPlace {
+    path: String,
+    /// The name of the supplied value.
+    value: String,
 }
 
+fn supplied_places(system: &System, input: &Field) -> BTreeSet<SuppliedPlace> {
+    let parts = system.supplied_parts(std::slice::from_ref(input)).unwrap_or_default();
+    parts
+        .iter()
+        .map(|part| SuppliedPlace { path: part.path.join("."), value: part.value.field.name.text.clone() })
+        .collect()
+}
+
+/// Compares who reads a view, and the order, the filter and the parameters of its pages.
 pub(super) fn query(versions @ Versions { old, new }: Versions<'_>, before: &View, after: &View, notes: &mut Notes) {
     let view = format!("the view `{}`", before.name);
-    if let Some(ActorChange { before, after, excludes }) = ActorChange::of(versions, before.actor, after.actor) {
-        notes.add(excludes, format!("{view} was read by {before} and is now read by {after}"), None);
+    if let Some(actors) = ActorChange::of(versions, before.actor, after.actor) {
+        let what = format!("{view} was read by {} and is now read by {}", actors.before, actors.after);
+        notes.add(actors.excludes, what, None);
     }
-    let (first, second) = match (&before.query, &after.query) {
+    let (old_query, new_query) = match (&before.query, &after.query) {
         (None, None) => return,
         (None, Some(_)) => return notes.breaks(format!("{view} is now read in pages"), None),
         (Some(_), None) => return notes.breaks(format!("{view} is no longer read in pages"), None),
-        (Some(first), Some(second)) => (first, second),
+        (Some(old_query), Some(new_query)) => (old_query, new_query),
     };
 
-    let old_form = WireForm { system: old, view: before, query: first };
-    let new_form = WireForm { system: new, view: after, query: second };
+    let old_form = WireForm { system: old, view: before, query: old_query };
+    let new_form = WireForm { system: new, view: after, query: new_query };
     if old_form.order() != new_form.order() {
         notes.breaks(format!("{view} has another order: `{}`", Printer::new(new).view_order(after).join(", ")), None);
     }
     if old_form.filter_after_index() != new_form.filter_after_index() {
         notes.undecided(format!("{view} has another filter after its index; compare the two conditions"));
     }
-    compare_supplied_parts(versions, [&first.parameters, &second.parameters], &view, notes);
-    for parameter in paired(&first.parameters, &second.parameters, |it| it.wire.as_str()) {
+    compare_supplied_parts(versions, [&old_query.parameters, &new_query.parameters], &view, notes);
+    for parameter in paired(&old_query.parameters, &new_query.parameters, |it| it.wire.as_str()) {
         let name = &parameter.item().wire;
         match parameter {
             Paired::Removed(_) => notes.breaks(format!("{view} no longer has the parameter `{name}`"), None),
@@ -119,7 +133,8 @@ impl WireForm<'_> {
         fields.iter().map(|field| field.wire.as_str()).collect()
     }
 
-    /// The filter after the index as text, with the wire names of all that it reads.
+    /// The part of the filter that is tested for each row which the index has found. The result is its text, and the
+    /// wire names of all that it reads.
     fn filter_after_index(&self) -> Option<(String, Vec<&str>)> {
         let condition = self.query.related.as_ref()?;
         let printer = Printer::new(self.system).on(self.view.entity).with_inputs(&self.query.parameters);

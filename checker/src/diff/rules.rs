@@ -1,4 +1,7 @@
 //! Compares declared rules: their conditions, their fairness assumptions, and the bounds in which they are checked.
+//!
+//! Conditions are compared in normal form, so `never count > 4` is the same promise as `always count < 5`. If two
+//! conditions are not shown to be equivalent, the change counts as breaking, even if the new one is stronger.
 
 use super::bounds::BoundExtent;
 use super::logic::{differ, not};
@@ -37,10 +40,10 @@ pub(super) fn compare<'a>(comparison: &mut VersionComparison<'a>, rule: &Paired<
             None => return notes.breaks(format!("the rule `{name}` is removed"), Some(Printer::new(old).rule(body))),
         },
     };
-    conditions(comparison, rule.item(), after, notes);
-    within(versions, rule.item(), after, notes);
-    if let (RuleBody::Run(first), RuleBody::Run(second)) = (body, &after.body) {
-        fairness(versions, name.as_str(), first, second, notes);
+    compare_conditions(comparison, rule.item(), after, notes);
+    compare_bounds(versions, rule.item(), after, notes);
+    if let (RuleBody::Run(old_body), RuleBody::Run(new_body)) = (body, &after.body) {
+        compare_fairness(versions, name.as_str(), old_body, new_body, notes);
     }
 }
 
@@ -53,25 +56,29 @@ fn successor<'a>(versions: Versions<'a>, before: &Rule) -> Option<&'a Rule> {
 }
 
 /// A rule is a promise by its wording, so a change breaks it unless the two conditions are shown to be equivalent.
-fn conditions(comparison: &mut VersionComparison<'_>, before: &Rule, after: &Rule, notes: &mut Notes) {
+fn compare_conditions(comparison: &mut VersionComparison<'_>, before: &Rule, after: &Rule, notes: &mut Notes) {
     let versions @ Versions { old, new } = comparison.versions;
 
     let mut doubt = String::new();
-    if let (Ok(first), Ok(second)) = (NormalRule::new(versions, old, before), NormalRule::new(versions, new, after)) {
-        if first == second {
+    if let (Ok(old_rule), Ok(new_rule)) =
+        (NormalRule::new(versions, old, before), NormalRule::new(versions, new, after))
+    {
+        if old_rule == new_rule {
             return;
         }
         // The prover handles only conditions about one world. Any other change of the normal form counts as breaking.
-        if let ([was], [is]) = (&first.conditions[..], &second.conditions[..])
-            && first.frame == second.frame
+        if let ([old_condition], [new_condition]) = (&old_rule.conditions[..], &new_rule.conditions[..])
+            && old_rule.kind == new_rule.kind
+            && old_rule.frame == new_rule.frame
             && matches!(before.body, RuleBody::World(_))
             && !old.entities.is_empty()
         {
             // A question needs an addressed row. Any will do: it may be absent, so no world is left out.
-            let question = ScopedCondition::about_row(old, EntityId(0), differ(was.clone(), is.clone()));
+            let question =
+                ScopedCondition::about_row(old, EntityId(0), differ(old_condition.clone(), new_condition.clone()));
             match comparison.prover.answer(&question) {
-                ProofResult::Never(method) => {
-                    notes.grounds = Grounds::Proof(method);
+                ProofResult::Never(means) => {
+                    notes.grounds = Grounds::Proof(means);
                     return;
                 }
                 ProofResult::Unknown(cause) if comparison.deadline.stop().is_some() => {
@@ -95,9 +102,31 @@ fn conditions(comparison: &mut VersionComparison<'_>, before: &Rule, after: &Rul
 /// The normal form of a rule, without its bounds and its fairness assumptions.
 #[derive(PartialEq)]
 struct NormalRule {
-    /// Everything but the conditions, as a text that is only compared.
-    frame: String,
+    /// Its kind, where `never` has become `always`.
+    kind: RuleKind,
+    frame: RuleFrame,
     conditions: Vec<Expr>,
+}
+
+/// A [`RuleBody`] without its conditions. It has names instead of ids, so that those of two versions can be compared.
+#[derive(PartialEq)]
+enum RuleFrame {
+    World,
+    Step {
+        entity: String,
+        by: Option<String>,
+        covers_absent_rows: bool,
+    },
+    /// `has_premise` and `has_triggers`, with an entry for each nested premise, tell the role of each condition.
+    Run {
+        entity: Option<String>,
+        has_premise: bool,
+        has_triggers: Vec<bool>,
+        forever: bool,
+    },
+    EveryOutcome,
+    EveryMove,
+    EveryState,
 }
 
 impl NormalRule {
@@ -108,7 +137,7 @@ impl NormalRule {
         let frame = match &rule.body {
             RuleBody::World(condition) => {
                 conditions.push(condition);
-                "world".to_owned()
+                RuleFrame::World
             }
             RuleBody::Step(body @ StepBody { entity, command, outcome, condition }) => {
                 translator = translator.on(*entity);
@@ -116,28 +145,37 @@ impl NormalRule {
                     translator = translator.in_command(system.command(*command))?;
                 }
                 conditions.push(condition);
-                let by = command.map(|command| step_name(system, (command, *outcome)));
-                format!("step of {} by {by:?} {}", system.entity(*entity).name, body.covers_absent_rows())
+                RuleFrame::Step {
+                    entity: system.entity(*entity).name.text.clone(),
+                    by: command.map(|command| step_name(system, (command, *outcome))),
+                    covers_absent_rows: body.covers_absent_rows(),
+                }
             }
             RuleBody::Run(body @ RunBody { entity, premise, nested, forever, goal: _, fair: _ }) => {
                 translator = entity.iter().fold(translator, |outer, entity| outer.bind(*entity));
                 conditions.extend(body.conditions());
-                let triggers = nested.iter().map(|NestedPremise { trigger, condition: _ }| trigger.is_some());
-                let entity = entity.map(|entity| system.entity(entity).name.as_str());
-                format!("run of {entity:?} {} {:?} {forever}", premise.is_some(), triggers.collect::<Vec<_>>())
+                RuleFrame::Run {
+                    entity: entity.map(|entity| system.entity(entity).name.text.clone()),
+                    has_premise: premise.is_some(),
+                    has_triggers: nested
+                        .iter()
+                        .map(|NestedPremise { trigger, condition: _ }| trigger.is_some())
+                        .collect(),
+                    forever: *forever,
+                }
             }
-            RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {
-                Printer::new(system).rule(&rule.body)
-            }
+            RuleBody::EveryOutcome => RuleFrame::EveryOutcome,
+            RuleBody::EveryMove => RuleFrame::EveryMove,
+            RuleBody::EveryState => RuleFrame::EveryState,
         };
 
         let conditions = conditions.into_iter().map(|condition| translator.condition(condition));
         let conditions = conditions.collect::<Result<Vec<_>, _>>()?;
         // `never P` is the same promise as `always !P`.
         Ok(if rule.kind == RuleKind::Never {
-            Self { frame: format!("always {frame}"), conditions: conditions.into_iter().map(not).collect() }
+            Self { kind: RuleKind::Always, frame, conditions: conditions.into_iter().map(not).collect() }
         } else {
-            Self { frame: format!("{} {frame}", rule.kind.keyword()), conditions }
+            Self { kind: rule.kind, frame, conditions }
         })
     }
 }
@@ -149,7 +187,7 @@ fn step_name(system: &System, (command, outcome): (CommandId, Option<OutcomeId>)
 }
 
 /// Compares the bounds to which a rule is restricted. A rule without `within` claims to hold in any.
-fn within(versions: Versions<'_>, before: &Rule, after: &Rule, notes: &mut Notes) {
+fn compare_bounds(versions: Versions<'_>, before: &Rule, after: &Rule, notes: &mut Notes) {
     let old = extents(versions, versions.old, before);
     let new = extents(versions, versions.new, after);
     let witness = Some(format!("{} -> {}", within_text(versions.old, before), within_text(versions.new, after)));
@@ -177,7 +215,13 @@ fn within_text(system: &System, rule: &Rule) -> String {
 }
 
 /// Compares fairness assumptions. Each assumption excludes runs, so one more weakens the rule.
-fn fairness(Versions { old, new }: Versions<'_>, name: &str, before: &RunBody, after: &RunBody, notes: &mut Notes) {
+fn compare_fairness(
+    Versions { old, new }: Versions<'_>,
+    name: &str,
+    before: &RunBody,
+    after: &RunBody,
+    notes: &mut Notes,
+) {
     let old_assumptions: Vec<_> = before.fair.iter().map(|fair| NormalFairness::new(old, fair)).collect();
     let new_assumptions: Vec<_> = after.fair.iter().map(|fair| NormalFairness::new(new, fair)).collect();
     let witness = Some(format!("{} -> {}", fairness_text(old, before), fairness_text(new, after)));

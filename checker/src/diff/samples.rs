@@ -1,4 +1,7 @@
 //! Sample values that stand for all values of a type, as far as a decoder can tell them apart.
+//!
+//! The samples of the numbers from 1 to 100 are 1 and 100. A decoder that accepts both accepts all between them. A
+//! needless sample is harmless; a missing one could hide a breaking change.
 
 use crate::inputs::sample;
 use selvedge_spec::internal::values::nth;
@@ -8,11 +11,13 @@ use selvedge_spec::ir::{Field, IntRange, Step, System, Type, TypeId, TypeKind};
 use serde_json::json;
 use std::collections::BTreeSet;
 
-/// Sample values of a type. A decoder of any type that refuses some value of this one refuses one of the samples:
+/// Sample values of a type. `limits` are the lengths to which the types of the reader restrict texts.
+///
+/// If the decoder of any type refuses some value of this one, it refuses one of the samples:
 ///
 /// - Decoders accept intervals of integers, so both ends decide.
 /// - The sample string is neither an instant nor the name of a variant.
-/// - A decoder accepts the lengths of one of `limits`, or all. So the lengths next to these decide.
+/// - A decoder accepts texts of any length, or those within one of `limits`. So the lengths just outside these decide.
 /// - Only the decoder of any JSON accepts a fraction.
 /// - Records and lists are decoded part by part, so it is enough to vary one part at a time.
 /// - A record that contains itself is varied only at the top. [`meaning_mismatch`](super::meaning_mismatch) makes sure
@@ -66,7 +71,7 @@ impl Sampler<'_> {
             Type::Set(item) => self.of_type(item, false).into_iter().map(|item| Value::List([item].into())).collect(),
             Type::List(item) => {
                 let items = self.of_type(item, false);
-                // A set refuses this one.
+                // A list with an item twice, which the decoder of a set refuses.
                 let twice = items.first().map(|item| Value::List([item.clone(), item.clone()].into()));
                 items.into_iter().map(|item| Value::List([item].into())).chain(twice).collect()
             }

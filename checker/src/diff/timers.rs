@@ -23,7 +23,7 @@ pub(super) fn unasked(
 ) {
     let name = &command.item().name;
     let (before, after) = match command {
-        // `wire` reports that.
+        // `wire` reports a removed command.
         Paired::Removed(_) => return,
         Paired::Added(command) => return added(versions, command, notes),
         Paired::Both(before, after) => (before, after),
@@ -37,17 +37,19 @@ pub(super) fn unasked(
         (Some(_), None) => notes.breaks(format!("no timer sends `{name}` any more"), None),
         (None, Some(_)) => notes.breaks(format!("a timer now sends `{name}`"), None),
         _ => {
-            let delays = [delay(old, before), delay(new, after)];
-            let [first, second] = delays.map(|it| it.map_or("unlimited".to_owned(), duration));
-            if first != second {
-                let is_later = delays[0].unwrap_or(i64::MAX) < delays[1].unwrap_or(i64::MAX);
-                notes.add(is_later, format!("the delay of `{name}` was {first} and is now {second}"), None);
+            let old_delay = delay(old, before);
+            let new_delay = delay(new, after);
+            let [old_text, new_text] = [old_delay, new_delay].map(|it| it.map_or("unlimited".to_owned(), duration));
+            if old_text != new_text {
+                let is_later = old_delay.unwrap_or(i64::MAX) < new_delay.unwrap_or(i64::MAX);
+                notes.add(is_later, format!("the delay of `{name}` was {old_text} and is now {new_text}"), None);
             }
         }
     }
 }
 
-/// Lists the commands from the same event that a command now precedes, if their order can matter.
+/// Lists the receivers of the same event that ran before a command in the old version, and run after it in the new
+/// one. Only those count that may share a row with it, because otherwise their order cannot matter.
 fn overtaken<'a>(Versions { old, new }: Versions<'a>, command: &Command) -> Vec<&'a Command> {
     let Some(from) = &command.from else { return Vec::new() };
     let name = &command.name.text;

@@ -43,9 +43,7 @@ struct LeaderRun<'a> {
     leader: &'a System,
     first: World,
     /// The commands that changed a row.
-    path: Vec<(CommandId, Input)>,
-    /// The instant of each of them.
-    instants: Vec<i64>,
+    commands: Vec<TimedCommand>,
     /// The instant at which the subject is tried.
     now: i64,
 }
@@ -70,33 +68,34 @@ impl<'a> DifferenceSearch<'a> {
         Self { versions, paths, deadline, subject, may_break, worlds_left, has_example: false }
     }
 
-    /// Notes the differences that it finds, and returns the reason why it ended. `hints` are models of Z3.
+    /// Notes the differences that it finds, and returns the reason why it ended. `goal` is the condition for a breaking
+    /// change. Each of the `hints` has values of fields with which Z3 has satisfied a condition for a difference.
     pub(super) fn run(mut self, goal: Option<&Expr>, hints: &[&[(String, Value)]], notes: &mut Notes) -> String {
         let exhausted = format!("no example was found in {} worlds", grouped(self.worlds_left as u64));
         let constants = constants(self.versions);
-        let leaders = [self.versions.old, self.versions.new].map(|system| (system, first_worlds(system)));
+        let leaders = [self.versions.old, self.versions.new].map(|system| (system, bound_starts(system)));
         let mut random = Rng::with_seed(0);
         let mut walks: u32 = 0;
         while self.worlds_left > 0 && self.deadline.stop().is_none() {
             walks += 1;
-            // Each length gets about the same share of the worlds, up to 2,048 steps.
+            // Every second walk has 8 steps, every fourth 16, and so on up to 2,048. So each length gets about the same
+            // share of the worlds.
             let length = 8 << walks.trailing_zeros().min(8);
             let is_led_by_new = walks > OLD_WALKS && random.u8(..3) == 0;
             let (leader, starts) = &leaders[usize::from(is_led_by_new)];
-            let (bound, worlds) = &starts[random.usize(..starts.len())];
+            let BoundStart { bound, worlds } = &starts[random.usize(..starts.len())];
             let bound = half_the_time(*bound, &mut random);
-            let hints = half_the_time(random.choice(hints), &mut random).copied().unwrap_or_default();
+            let hint = half_the_time(random.choice(hints), &mut random).copied().unwrap_or_default();
             let first = worlds[random.usize(..worlds.len())].clone();
 
             let run = LeaderRun {
                 leader,
                 first,
-                path: Vec::new(),
-                instants: Vec::new(),
+                commands: Vec::new(),
                 now: self.versions.old.clock_start.min(self.versions.new.clock_start),
             };
             self.worlds_left -= 1;
-            self.walk(run, bound, &mut Habits::new(random.fork(), leader, &constants, hints, length), notes);
+            self.walk(run, bound, &mut Habits::new(random.fork(), leader, &constants, hint, length), notes);
             if walks == FIRST_WALKS && self.worlds_left > 0 {
                 self.try_known_paths(goal, notes);
             }
@@ -126,7 +125,7 @@ impl<'a> DifferenceSearch<'a> {
                 worlds.now = run.now;
             }
 
-            let last = if has_changed { run.path.last() } else { None };
+            let last = if has_changed { run.commands.last() } else { None };
             let next = habits.command(leader, bound, last, if is_old { &worlds.old } else { &worlds.new });
             if let Some(input) = self.draw_subject_input(leader, bound, next.as_ref(), &worlds, habits) {
                 self.try_subject(&run, &worlds, &input, notes);
@@ -137,11 +136,10 @@ impl<'a> DifferenceSearch<'a> {
             }
             self.worlds_left -= 1;
 
-            let next = next?;
-            has_changed = self.advance(leader, &mut worlds, &next)?;
+            let (id, input) = next?;
+            has_changed = self.advance(leader, &mut worlds, id, &input)?;
             if has_changed {
-                run.path.push(next);
-                run.instants.push(run.now);
+                run.commands.push(TimedCommand { at: run.now, id, input });
             }
         }
         Some(())
@@ -175,7 +173,8 @@ impl<'a> DifferenceSearch<'a> {
         }
     }
 
-    /// Follows the paths that checks find, until one gives an example. `goal` is the condition for a breaking change.
+    /// Follows the paths that checks find, from up to three sources, until one source has given an example. `goal` is
+    /// the condition for a breaking change.
     fn try_known_paths(&mut self, goal: Option<&Expr>, notes: &mut Notes) {
         let Versions { old, new } = self.versions;
         let [of_old, of_new] = self.paths;
@@ -202,9 +201,10 @@ impl<'a> DifferenceSearch<'a> {
     /// Tries a command wherever a path has it, or a view after each change. `None` if the path ends early.
     fn follow(&mut self, leader: &'a System, path: &TimedRun, notes: &mut Notes) -> Option<()> {
         let Versions { old, new } = self.versions;
-        let (_, starts) = first_worlds(leader).swap_remove(0);
-        let first = starts.into_iter().nth(path.first)?;
-        let mut run = LeaderRun { leader, first, path: Vec::new(), instants: Vec::new(), now: leader.clock_start };
+        // Known paths start in the first bound, or without rows if there is none.
+        let start = bound_starts(leader).swap_remove(0);
+        let first = start.worlds.into_iter().nth(path.first)?;
+        let mut run = LeaderRun { leader, first, commands: Vec::new(), now: leader.clock_start };
         let mut worlds = self.replay(&run)?;
 
         // The commands of outside systems have the last ids. Only their messages reach the service.
@@ -222,10 +222,8 @@ impl<'a> DifferenceSearch<'a> {
                 self.try_subject(&run, &worlds, &probe, notes);
             }
 
-            let command = (*id, input.clone());
-            if self.advance(leader, &mut worlds, &command)? {
-                run.path.push(command);
-                run.instants.push(*at);
+            if self.advance(leader, &mut worlds, *id, input)? {
+                run.commands.push(TimedCommand { at: *at, id: *id, input: input.clone() });
                 if let ComparedItem::View(..) = self.subject {
                     self.try_subject(&run, &worlds, &Input(Vec::new()), notes);
                 }
@@ -253,20 +251,19 @@ impl<'a> DifferenceSearch<'a> {
         std::ptr::eq(system, self.versions.old)
     }
 
-    /// Removes commands from a run as long as the difference stays (delta debugging). `seen` becomes that of the result.
+    /// Removes commands from a run as long as the difference stays (delta debugging). `seen` is updated to match.
     fn shorten<'r>(&self, mut run: LeaderRun<'r>, input: &Input, seen: &mut ObservedResult) -> LeaderRun<'r> {
         // A pass tries to remove one stretch of `width` commands after another. If none can go, the width is halved.
         let mut spent = 0;
-        let mut width = run.path.len();
+        let mut width = run.commands.len();
         while width > 0 {
-            let length = run.path.len();
+            let length = run.commands.len();
             let mut end = length;
             while end > 0 && spent < SHORTENING_STEPS && self.deadline.stop().is_none() {
                 let start = end.saturating_sub(width);
                 let mut shorter = run.clone();
-                shorter.path.drain(start..end);
-                shorter.instants.drain(start..end);
-                spent += shorter.path.len();
+                shorter.commands.drain(start..end);
+                spent += shorter.commands.len();
                 let again =
                     self.replay(&shorter).and_then(|worlds| self.subject.observe(self.versions, &worlds, input));
                 if let Some(again) = again.filter(|again| again.what == seen.what) {
@@ -275,7 +272,7 @@ impl<'a> DifferenceSearch<'a> {
                 }
                 end = start;
             }
-            if run.path.len() == length {
+            if run.commands.len() == length {
                 width /= 2;
             }
         }
@@ -291,10 +288,10 @@ impl<'a> DifferenceSearch<'a> {
         {
             seen.witness["rows"] = rows_json(self.versions.old, &old);
         }
-        let path = run.path.iter().map(|(id, input)| wire::encode_command(run.leader, *id, input));
+        let path = run.commands.iter().map(|command| wire::encode_command(run.leader, command.id, &command.input));
         seen.witness["path"] = path.collect();
         if self.versions.read_clock() {
-            seen.witness["path_at"] = run.instants.iter().copied().map(instant_json).collect();
+            seen.witness["path_at"] = run.commands.iter().map(|command| instant_json(command.at)).collect();
             seen.witness["at"] = instant_json(run.now);
         }
         if run.first.all_rows().next().is_some() {
@@ -314,17 +311,17 @@ impl<'a> DifferenceSearch<'a> {
         for (entity, row) in run.first.all_rows() {
             self.change(run.leader, &mut worlds, (entity, &row.key, &RowChange::Created(row.clone())))?;
         }
-        for (command, instant) in run.path.iter().zip(&run.instants) {
-            worlds.now = *instant;
-            self.advance(run.leader, &mut worlds, command)?;
+        for command in &run.commands {
+            worlds.now = command.at;
+            self.advance(run.leader, &mut worlds, command.id, &command.input)?;
         }
         Some(Worlds { now: run.now, ..worlds })
     }
 
     /// Executes a command of the leader. Returns true if it changed a row, and `None` if the run cannot go on.
-    fn advance(&self, leader: &System, worlds: &mut Worlds, (id, input): &(CommandId, Input)) -> Option<bool> {
+    fn advance(&self, leader: &System, worlds: &mut Worlds, id: CommandId, input: &Input) -> Option<bool> {
         let world = if self.is_old(leader) { &worlds.old } else { &worlds.new };
-        let step = interpret::step_at(leader, world, *id, input, worlds.now).ok()?;
+        let step = interpret::step_at(leader, world, id, input, worlds.now).ok()?;
         let mut has_changed = false;
         for change in changed_rows(&step) {
             self.change(leader, worlds, change)?;
@@ -357,8 +354,18 @@ impl<'a> DifferenceSearch<'a> {
     }
 }
 
-/// Each bound with its first worlds, and the world without rows, in which every store begins.
-fn first_worlds(system: &System) -> Vec<(Option<&Bound>, Vec<World>)> {
-    let bounds = system.bounds.iter().map(|bound| (Some(bound), interpret::first_worlds(system, bound)));
-    bounds.chain([(None, vec![World::empty(system)])]).collect()
+/// Worlds in which a walk can begin.
+struct BoundStart<'a> {
+    /// The bound that declares them; `None` for the world without rows, in which every store begins.
+    bound: Option<&'a Bound>,
+    worlds: Vec<World>,
+}
+
+/// The first worlds of each bound, and then the world without rows.
+fn bound_starts(system: &System) -> Vec<BoundStart<'_>> {
+    let declared = system
+        .bounds
+        .iter()
+        .map(|bound| BoundStart { bound: Some(bound), worlds: interpret::first_worlds(system, bound) });
+    declared.chain([BoundStart { bound: None, worlds: vec![World::empty(system)] }]).collect()
 }

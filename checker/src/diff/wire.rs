@@ -53,9 +53,10 @@ pub(super) fn messages(Versions { old, new }: Versions<'_>, command: &Paired<'_,
     notes.grounds = Grounds::Decoders;
     note_unreadable(notes, &format!("the input of `{name}`"), (old, inputs), (new, &after.inputs));
     note_wider_reader(notes, &format!("the input of `{name}` accepts more"), (old, inputs), (new, &after.inputs));
+    // If a key is built, clients send its parts, and `inputs` has the key instead. So both forms are compared.
     if !(key_parts.is_empty() && after.key_parts.is_empty()) {
-        let requests = [command.item(), after].map(Command::declared_inputs);
-        note_unreadable(notes, &format!("a request for `{name}`"), (old, &requests[0]), (new, &requests[1]));
+        let [old_request, new_request] = [command.item(), after].map(Command::declared_inputs);
+        note_unreadable(notes, &format!("a request for `{name}`"), (old, &old_request), (new, &new_request));
         if key_sources(old, command.item()) != key_sources(new, after) {
             notes.breaks(format!("`{name}` builds its key from other inputs"), None);
         }
@@ -187,18 +188,22 @@ fn note_unreadable_values(
     }
 }
 
-/// Notes the fields of which a reader accepts all values of the writer, and more.
+/// Notes the fields of which a reader accepts all values of the writer, and more. `opening` begins the sentence, which
+/// ends in "values of" and the field.
 fn note_wider_reader(
     notes: &mut Notes,
-    words: &str,
-    (writer, written): (&System, &[Field]),
-    (reader, read): (&System, &[Field]),
+    opening: &str,
+    (writer, written_fields): (&System, &[Field]),
+    (reader, read_fields): (&System, &[Field]),
 ) {
-    for (written, read) in paired(written, read, |field| field.wire.as_str()).into_iter().filter_map(Paired::both) {
+    for (written, read) in
+        paired(written_fields, read_fields, |field| field.wire.as_str()).into_iter().filter_map(Paired::both)
+    {
+        // With the roles exchanged, a refused sample is a value that only the reader has.
         if refused((writer, written), (reader, read)).is_empty()
             && let Some((json, _)) = refused((reader, read), (writer, written)).first()
         {
-            notes.fits(format!("{words} values of `{}`", read.wire), Some(json!({ &read.wire: json }).to_string()));
+            notes.fits(format!("{opening} values of `{}`", read.wire), Some(json!({ &read.wire: json }).to_string()));
         }
     }
 }

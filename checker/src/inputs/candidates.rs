@@ -1,4 +1,6 @@
 //! Candidate values for inputs, collected from constants and rows.
+//!
+//! The guard `input.amount > 100` gives the candidate 100. Its neighbours 99 and 101 lie on both sides of the limit.
 
 use jiff::{SignedDuration, Timestamp};
 use selvedge_spec::internal::values::{simplest, text};
@@ -50,7 +52,8 @@ impl CandidateValues {
         self.texts.extend(other.texts.iter().cloned());
     }
 
-    /// The same set, with this many neighbours on each side of every value.
+    /// The same set, with this many neighbours on each side of every value. Zero and the start of 1970 get neighbours
+    /// too, so there are always some. Texts have no neighbours; they get texts that equal no candidate instead.
     #[must_use]
     pub(crate) fn with_neighbours(&self, count: u32) -> Self {
         let mut wider = self.clone();
@@ -91,28 +94,30 @@ impl CandidateValues {
             Value::Bool(value) => vec![i64::from(*value)],
             Value::Variant(index) => vec![number(*index)],
             Value::Int(value) => {
-                let near = [-1, 0, 1].map(|by| value.checked_add(by).is_some_and(|near| self.numbers.contains(&near)));
-                let below = self.numbers.range(..value).count();
-                [&[number(below)], &near.map(i64::from)[..]].concat()
+                let is_candidate_at = |by: i64| value.checked_add(by).is_some_and(|near| self.numbers.contains(&near));
+                let candidates_below = self.numbers.range(..value).count();
+                std::iter::once(number(candidates_below))
+                    .chain([-1, 0, 1].map(is_candidate_at).map(i64::from))
+                    .collect()
             }
             Value::Timestamp(value) => {
                 vec![number(self.instants.range(..value).count()), i64::from(self.instants.contains(value))]
             }
+            // All texts that are no candidates share the position -1.
             Value::Text(text) => vec![self.texts.iter().position(|other| other == text).map_or(-1, number)],
-            Value::Record(fields) => {
-                fields.iter().flat_map(|field| self.relative_position_of(field.as_ref())).collect()
-            }
+            Value::Record(fields) => fields.iter().flat_map(|field| self.optional_position(field.as_ref())).collect(),
             Value::List(items) => vec![number(items.len().min(LONGEST_LIST))],
             Value::Json(_) => Vec::new(),
         }
     }
 
-    /// The position of an optional value.
-    pub(crate) fn relative_position_of(&self, value: Option<&Value>) -> Vec<i64> {
+    /// The position of an optional value. An absent one has a position of its own.
+    pub(crate) fn optional_position(&self, value: Option<&Value>) -> Vec<i64> {
         value.map_or_else(|| vec![i64::MIN], |value| self.relative_position(value))
     }
 
-    /// The candidates of a type; all of its values if there are few, one if there are no candidates.
+    /// The candidates of a type, or all values of a Boolean or an enum. The result is never empty: a type without
+    /// candidates gets its simplest value.
     pub(crate) fn values(&self, system: &System, ty: &Type) -> Vec<Value> {
         let values: Vec<Value> = match ty {
             Type::Bool => vec![Value::Bool(false), Value::Bool(true)],

@@ -2,6 +2,8 @@
 //!
 //! Most guards only compare. So for an input it is enough to try the constants that it is compared
 //! with, the values of the row, and neighbours of each; where numbers are computed, also their sums and differences.
+//! For `input.amount > 100`, the candidates include 99, 100 and 101. This is a heuristic: a missing candidate can leave
+//! an outcome without an input.
 //!
 //! A *path* is a list of [`Step`]s that selects a part of the input or the row, such as `input.address.zip`.
 
@@ -20,18 +22,19 @@ const MAX_INPUTS: usize = 100_000;
 /// The number of the sample for the empty path, from which those of all other paths are derived.
 const ROOT_SAMPLE: i64 = 3;
 
-/// The search for the inputs of one command. It knows the paths and constants that guards read. Computed values and
-/// added conditions count as guards here.
+/// The search for the inputs of one command. It knows the paths and constants that guards read.
+///
+/// A *guard* here is also a number that an outcome computes, and a condition from [`Self::with_condition`].
 #[derive(Clone, Debug)]
 pub(crate) struct InputSearch<'a> {
     system: &'a System,
     command: &'a Command,
     /// The paths that guards read in the input.
-    paths: Vec<Vec<Step>>,
+    input_paths: Vec<Vec<Step>>,
     /// The paths that guards read in the row.
     row_paths: Vec<Vec<Step>>,
     /// True if inputs that no guard reads get distinct values, so that a test shows where each is written.
-    samples: bool,
+    uses_samples: bool,
     /// The constants in the guards.
     pub(crate) constants: CandidateValues,
     /// True if the command computes numbers.
@@ -40,27 +43,27 @@ pub(crate) struct InputSearch<'a> {
 
 impl<'a> InputSearch<'a> {
     pub(crate) fn new(system: &'a System, command: &'a Command) -> Self {
-        let mut reads = Self {
+        let mut search = Self {
             system,
             command,
-            paths: Vec::new(),
+            input_paths: Vec::new(),
             row_paths: Vec::new(),
-            samples: false,
+            uses_samples: false,
             constants: CandidateValues::default(),
             computes: false,
         };
         for guard in command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref()) {
-            reads.add_reads(guard);
+            search.add_reads(guard);
         }
         for value in command.outcomes.iter().flat_map(Outcome::sources) {
-            reads.add_reads_of_value(value);
+            search.add_reads_of_value(value);
         }
-        reads
+        search
     }
 
     /// Gives distinct values to the inputs that no guard reads. Optional ones are also tried as absent.
     pub(crate) fn with_samples(self) -> Self {
-        Self { samples: true, ..self }
+        Self { uses_samples: true, ..self }
     }
 
     /// Adds the reads of a further condition on the row, such as the filter of a view.
@@ -72,12 +75,13 @@ impl<'a> InputSearch<'a> {
     /// Counts an input as read if it is written to one of these fields, which a condition reads later.
     pub(crate) fn with_writes_to(mut self, fields: &BTreeSet<FieldId>) -> Self {
         let sets = self.command.outcomes.iter().flat_map(|outcome| &outcome.sets);
-        sets.filter(|set| fields.contains(&set.field)).for_each(|set| add_input_paths(&set.value, &mut self.paths));
+        sets.filter(|set| fields.contains(&set.field))
+            .for_each(|set| add_input_paths(&set.value, &mut self.input_paths));
         self
     }
 
-    /// The fields of the row that conditions read.
-    pub(crate) fn fields(&self) -> impl Iterator<Item = FieldId> + '_ {
+    /// The fields of the row that guards read.
+    pub(crate) fn row_fields(&self) -> impl Iterator<Item = FieldId> + '_ {
         self.row_paths.iter().filter_map(|path| match path.first() {
             Some(Step::Slot(Slot::Field(id))) => Some(*id),
             _ => None,
@@ -85,8 +89,8 @@ impl<'a> InputSearch<'a> {
     }
 
     /// The paths that guards read in the input.
-    pub(crate) fn paths(&self) -> impl Iterator<Item = &[Step]> {
-        self.paths.iter().map(Vec::as_slice)
+    pub(crate) fn input_paths(&self) -> impl Iterator<Item = &[Step]> {
+        self.input_paths.iter().map(Vec::as_slice)
     }
 
     /// The paths that guards read in the row.
@@ -94,7 +98,7 @@ impl<'a> InputSearch<'a> {
         self.row_paths.iter().map(Vec::as_slice)
     }
 
-    /// Adds the values that computed numbers read.
+    /// Adds what a written value reads to compute a number or to edit a list. A value that is only copied adds nothing.
     fn add_reads_of_value(&mut self, value: &ValueExpr) {
         match value {
             ValueExpr::Number(number) => self.add_reads(number),
@@ -107,6 +111,7 @@ impl<'a> InputSearch<'a> {
         }
     }
 
+    /// Adds the paths and the constants of a condition or a number.
     fn add_reads(&mut self, condition: &Expr) {
         match condition {
             Expr::Literal(literal) => self.constants.add(&Value::from(literal)),
@@ -134,9 +139,10 @@ impl<'a> InputSearch<'a> {
         }
     }
 
+    /// Adds a path into the input or the addressed row. For a path into a row that is looked up, it adds the key.
     fn add_path(&mut self, path: &Path) {
         match &path.root {
-            Root::Input => self.paths.push(path.steps.clone()),
+            Root::Input => self.input_paths.push(path.steps.clone()),
             Root::Row => self.row_paths.push(path.steps.clone()),
             Root::Other(lookup) => self.add_path(&lookup.key),
             Root::Key(_, key) => self.add_reads(key),
@@ -154,8 +160,8 @@ impl<'a> InputSearch<'a> {
             }
             self.values(&field.ty, field.optional, &[Step::Input(index)], candidates)
         });
-        let rows = product(values.collect::<Option<Vec<_>>>()?)?;
-        Some(rows.into_iter().map(Input).collect())
+        let inputs = product(values.collect::<Option<Vec<_>>>()?)?;
+        Some(inputs.into_iter().map(Input).collect())
     }
 
     /// The values to try at a path of the input, where an inner `None` is an absent value. `None` if there are too many.
@@ -166,9 +172,11 @@ impl<'a> InputSearch<'a> {
         prefix: &[Step],
         candidates: &CandidateValues,
     ) -> Option<Vec<Option<Value>>> {
-        let is_read = self.paths.iter().any(|path| path.starts_with(prefix));
+        let is_read = self.input_paths.iter().any(|path| path.starts_with(prefix));
         let values = match self.record_fields(ty) {
-            _ if !is_read && self.samples => vec![sample(self.system, ty, prefix)],
+            // No guard depends on this value, so one is enough.
+            _ if !is_read && self.uses_samples => vec![sample(self.system, ty, prefix)],
+            // The absent value, which is added below, will do.
             _ if !is_read && optional => Vec::new(),
             _ if !is_read => vec![values::simplest(self.system, ty)],
             Some(fields) => {
@@ -229,17 +237,17 @@ fn product(lists: Vec<Vec<Option<Value>>>) -> Option<Vec<Vec<Option<Value>>>> {
     if count > MAX_INPUTS {
         return None;
     }
-    let mut rows = vec![Vec::with_capacity(lists.len())];
+    let mut combinations = vec![Vec::with_capacity(lists.len())];
     for list in lists {
         if let [value] = &list[..] {
             // Most inputs have a single value, which multiplies nothing.
-            rows.iter_mut().for_each(|row| row.push(value.clone()));
+            combinations.iter_mut().for_each(|combination| combination.push(value.clone()));
             continue;
         }
-        rows = rows
+        combinations = combinations
             .iter()
-            .flat_map(|row| list.iter().map(|value| [&row[..], std::slice::from_ref(value)].concat()))
+            .flat_map(|combination| list.iter().map(|value| [&combination[..], std::slice::from_ref(value)].concat()))
             .collect();
     }
-    Some(rows)
+    Some(combinations)
 }

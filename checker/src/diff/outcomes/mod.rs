@@ -21,6 +21,7 @@ use super::logic::{FALSE, TRUE, all, any, not};
 use super::observe::entity_named;
 use super::translate::{Gap, Translator, Types};
 use super::type_likeness::Likeness;
+use results::results_differ;
 use selvedge_spec::ir::{
     Assignment, Change, Command, Effect, Emission, EntityId, Expr, Field, FieldId, ListEdit, Lookup, Outcome, Path,
     Payload, RelatedChange, StateId, System, Target, TypeKind, ValueExpr,
@@ -39,36 +40,41 @@ pub(super) struct Differences {
 
 impl Differences {
     pub(super) fn new(versions: Versions<'_>, before: &Command, after: &Command) -> Result<Self, Gap> {
-        let old = normal_forms(versions, versions.old, before)?;
-        let new = normal_forms(versions, versions.new, after)?;
+        let old_outcomes = normal_forms(versions, versions.old, before)?;
+        let new_outcomes = normal_forms(versions, versions.new, after)?;
 
         let mut accepts = Vec::new();
         let mut breaks = Vec::new();
-        for outcome in &old {
-            let namesake = new.iter().find(|it| it.wire == outcome.wire);
-            let differs = match (&outcome.result, namesake.and_then(|it| it.result.as_ref())) {
-                (Some(old_result), Some(new_result)) => old_result.differs(new_result, versions.old),
+        let mut changes_success = Vec::new();
+        for old in &old_outcomes {
+            let namesake = new_outcomes.iter().find(|new| new.wire == old.wire);
+            let result_differs = match (&old.result, namesake.and_then(|new| new.result.as_ref())) {
+                (Some(old_result), Some(new_result)) => results_differ(versions.old, old_result, new_result),
                 _ => TRUE,
             };
-            if namesake.is_some_and(|it| it.answers == outcome.answers) {
-                breaks.push(all([outcome.answers.clone(), differs]));
-                continue;
-            }
 
-            // Where this outcome answered, the new command does the same, accepts what was rejected, or breaks clients.
-            let is_same = all([namesake.map_or(FALSE, |it| it.answers.clone()), not(differs)]);
-            let accepting = new.iter().filter(|it| outcome.rejects && !it.rejects && it.wire != outcome.wire);
-            let is_accepted = any(accepting.map(|it| it.answers.clone()));
-            accepts.push(all([outcome.answers.clone(), is_accepted.clone()]));
-            breaks.push(all([outcome.answers.clone(), not(is_same), not(is_accepted)]));
+            let breaks_here = if namesake.is_some_and(|new| new.answers == old.answers) {
+                // The namesake answers in the same cases, so only its result can differ.
+                all([old.answers.clone(), result_differs])
+            } else {
+                // Where `old` answered, the new command does the same, accepts what was rejected, or breaks clients.
+                let is_same = all([namesake.map_or(FALSE, |new| new.answers.clone()), not(result_differs)]);
+                let accepting = new_outcomes.iter().filter(|new| old.rejects && !new.rejects && new.wire != old.wire);
+                let is_accepted = any(accepting.map(|new| new.answers.clone()));
+                accepts.push(all([old.answers.clone(), is_accepted.clone()]));
+                all([old.answers.clone(), not(is_same), not(is_accepted)])
+            };
+            if !old.rejects {
+                changes_success.push(breaks_here.clone());
+            }
+            breaks.push(breaks_here);
         }
 
-        let of_successes = old.iter().zip(&breaks).filter(|(it, _)| !it.rejects);
-        let changes_success = any(of_successes.map(|(_, condition)| condition.clone()));
-        Ok(Self { accepts: any(accepts), breaks: any(breaks), changes_success })
+        Ok(Self { accepts: any(accepts), breaks: any(breaks), changes_success: any(changes_success) })
     }
 }
 
+/// An outcome of either version, with the ids of the old declaration.
 struct NormalOutcome<'a> {
     wire: &'a str,
     rejects: bool,
@@ -102,9 +108,16 @@ fn normal_forms<'a>(
 /// All that an outcome does, with the ids of the old declaration.
 struct NormalResult<'a> {
     addressed: RowResult<'a>,
-    /// Empty unless the outcome rejects.
-    error: Vec<NormalPayload<'a>>,
-    others: Vec<(Target, RowResult<'a>)>,
+    /// The error, if the outcome rejects.
+    error: Option<NormalPayload<'a>>,
+    /// The changes of other rows, sorted by [`ChangeOrder`].
+    related: Vec<RelatedResult<'a>>,
+}
+
+/// An `also` clause: the rows that it selects, and what it does to each.
+struct RelatedResult<'a> {
+    target: Target,
+    row: RowResult<'a>,
 }
 
 /// The sort key of a change of other rows.
@@ -138,7 +151,7 @@ enum Existence {
     Deleted,
 }
 
-/// An event or an error of the old declaration, with a term for each of its fields.
+/// An event or an error of the old declaration, with a value for each of its fields.
 struct NormalPayload<'a> {
     declared: &'a Payload,
     values: Vec<WrittenValue>,
@@ -164,24 +177,28 @@ impl<'a> Translator<'a> {
         let Outcome { effect, sets, clears, also, emits, more_emits, guard: _, wire: _, name: _, docs: _, guard_at: _ } =
             outcome;
         let addressed = self.row_result(Change { entity, effect, sets, clears }, emits.iter().chain(more_emits))?;
-        let mut error = Vec::new();
-        if let Effect::Reject { error: id, payload } = effect {
-            error.push(self.message(&self.versions.old.errors, &self.source.errors[id.0], payload)?);
-        }
-        let mut others = also.iter().map(|also| self.related(also)).collect::<Result<Vec<_>, _>>()?;
+        let error = match effect {
+            Effect::Reject { error: id, payload } => {
+                Some(self.payload(&self.versions.old.errors, &self.source.errors[id.0], payload)?)
+            }
+            _ => None,
+        };
+        let mut related = also.iter().map(|also| self.related(also)).collect::<Result<Vec<_>, _>>()?;
         // All values are read before the step, so the order of changes shows only in the order of their events.
-        others.sort_by_cached_key(|(target, row)| match target {
+        related.sort_by_cached_key(|RelatedResult { target, row }| match target {
             _ if !row.events.is_empty() => ChangeOrder::AsDeclared,
             Target::One(lookup) => ChangeOrder::ByTarget(row.entity, TargetOrder::One(lookup.clone())),
             Target::Each { condition, .. } => ChangeOrder::ByTarget(row.entity, TargetOrder::Each(condition.clone())),
         });
-        Ok(NormalResult { addressed, error, others })
+        Ok(NormalResult { addressed, error, related })
     }
 
-    fn related(&self, also: &RelatedChange) -> Result<(Target, RowResult<'a>), Gap> {
+    fn related(&self, also: &RelatedChange) -> Result<RelatedResult<'a>, Gap> {
         let RelatedChange { target, emits, effect: _, sets: _, clears: _, at: _ } = also;
         Ok(match target {
-            Target::One(lookup) => (Target::One(self.lookup(lookup)?), self.row_result(also.change(), emits)?),
+            Target::One(lookup) => {
+                RelatedResult { target: Target::One(self.lookup(lookup)?), row: self.row_result(also.change(), emits)? }
+            }
             Target::Each { entity, condition } => {
                 let inner = self.bind(*entity);
                 let old = self.entity(*entity)?;
@@ -191,7 +208,7 @@ impl<'a> Translator<'a> {
                     self.require(keys, Likeness::Layout)?;
                 }
                 let target = Target::Each { entity: old, condition: inner.condition(condition)? };
-                (target, inner.row_result(also.change(), emits)?)
+                RelatedResult { target, row: inner.row_result(also.change(), emits)? }
             }
         })
     }
@@ -212,49 +229,57 @@ impl<'a> Translator<'a> {
         };
         let state = state.map(|state| self.state(id, state)).transpose()?;
 
-        let in_new = entity_named(new, source.name.as_str()).map_or(&[][..], |id| &new.entity(id).fields);
+        let new_fields = entity_named(new, source.name.as_str()).map_or(&[][..], |id| &new.entity(id).fields);
         let cleared = clears.iter().map(|field| (*field, &ValueExpr::Absent));
         let mut fields = BTreeMap::new();
         for (field, value) in cleared.chain(sets.iter().map(|Assignment { field, value, at: _ }| (*field, value))) {
             let field = source.field(field);
             let is_same = |other: &Field| other.wire == field.wire;
+            // Only the fields that both declarations store are compared.
             if let Some(index) = old.entity(entity).fields.iter().position(is_same)
-                && in_new.iter().any(is_same)
+                && new_fields.iter().any(is_same)
             {
                 let types = Types { old: &old.entity(entity).fields[index].ty, source: &field.ty };
-                fields.insert(FieldId(index), self.term(value, types)?);
+                fields.insert(FieldId(index), self.written_value(value, types)?);
             }
         }
 
         let mut events = Vec::new();
         for Emission { event, payload } in emits {
-            events.push(self.message(&old.events, &self.source.events[event.0], payload)?);
+            events.push(self.payload(&old.events, &self.source.events[event.0], payload)?);
         }
         Ok(RowResult { entity, existence, state, fields, events })
     }
 
-    fn message(
+    /// Translates an event or an error of the source to its namesake among `old_payloads`.
+    fn payload(
         &self,
-        known: &'a [Payload],
+        old_payloads: &'a [Payload],
         source: &'a Payload,
         values: &[ValueExpr],
     ) -> Result<NormalPayload<'a>, Gap> {
-        let old = known.iter().find(|old| old.name.text == source.name.text);
+        let old = old_payloads.iter().find(|old| old.name.text == source.name.text);
         let old = old.ok_or_else(|| Gap::Unknown(format!("`{}`", source.name)))?;
-        Ok(NormalPayload { declared: old, values: self.terms(&old.fields, &source.fields, values)? })
+        Ok(NormalPayload { declared: old, values: self.written_values(&old.fields, &source.fields, values)? })
     }
 
-    /// Translates the values of the source's fields to one term for each old field.
-    fn terms(&self, old: &'a [Field], source: &'a [Field], values: &[ValueExpr]) -> Result<Vec<WrittenValue>, Gap> {
-        let terms = old.iter().map(|field| match source.iter().position(|other| other.wire == field.wire) {
-            Some(index) => self.term(&values[index], Types { old: &field.ty, source: &source[index].ty }),
+    /// Translates the values of the source's fields to one value for each old field.
+    fn written_values(
+        &self,
+        old: &'a [Field],
+        source: &'a [Field],
+        values: &[ValueExpr],
+    ) -> Result<Vec<WrittenValue>, Gap> {
+        let written = old.iter().map(|field| match source.iter().position(|other| other.wire == field.wire) {
+            Some(index) => self.written_value(&values[index], Types { old: &field.ty, source: &source[index].ty }),
             None => Ok(WrittenValue::Absent),
         });
-        terms.collect()
+        written.collect()
     }
 
     /// Translates a value that is written to a place with these types.
-    fn term(&self, value: &ValueExpr, types: Types<'a>) -> Result<WrittenValue, Gap> {
+    fn written_value(&self, value: &ValueExpr, types: Types<'a>) -> Result<WrittenValue, Gap> {
+        // The types of a built record are compared field by field below, and an absent value fits any type.
         if !matches!(value, ValueExpr::Record(..) | ValueExpr::Absent) {
             self.require(types, Likeness::Meaning)?;
         }
@@ -271,15 +296,15 @@ impl<'a> Translator<'a> {
             ValueExpr::Record(id, values) => {
                 match (self.versions.old.underlying_kind(types.old), &self.source.type_def(*id).kind) {
                     (Some(TypeKind::Record(old)), TypeKind::Record(source)) => {
-                        WrittenValue::Record(self.terms(old, source, values)?)
+                        WrittenValue::Record(self.written_values(old, source, values)?)
                     }
                     _ => return Err(self.other_type(types.source)),
                 }
             }
             ValueExpr::List(list, edits) => {
                 let item = self.item_types(types)?;
-                let edits = edits.iter().map(|(edit, element)| Ok((*edit, self.term(element, item)?)));
-                WrittenValue::List(Box::new(self.term(list, types)?), edits.collect::<Result<_, Gap>>()?)
+                let edits = edits.iter().map(|(edit, element)| Ok((*edit, self.written_value(element, item)?)));
+                WrittenValue::List(Box::new(self.written_value(list, types)?), edits.collect::<Result<_, Gap>>()?)
             }
         })
     }

@@ -4,105 +4,117 @@
 //! wherever `self.count != 0`.
 //!
 //! The condition is `TRUE` if two results cannot be compared. That can only prevent a proof that they are equal.
+//!
+//! `old` and `new` are what the two versions do in the same step. Both have the ids of the old declaration, `system`.
 
-use super::{Existence, NormalPayload, NormalResult, RowResult, WrittenValue};
+use super::{Existence, NormalPayload, NormalResult, RelatedResult, RowResult, WrittenValue};
 use crate::diff::logic::{FALSE, TRUE, all, any, compare, constant, differ, not, some_row};
 use selvedge_spec::ir::{Comparison, Expr, Field, Path, Root, Slot, Step, System, Target, Type, TypeKind};
 
-impl NormalResult<'_> {
-    pub(super) fn differs(&self, other: &Self, old: &System) -> Expr {
-        let mut parts = vec![
-            self.addressed.differs(&other.addressed, &Root::Row, old),
-            messages_differ(&self.error, &other.error, old),
-            constant(self.others.len() != other.others.len()),
-        ];
-        for ((first, before), (second, after)) in self.others.iter().zip(&other.others) {
-            parts.push(match (first, second) {
-                _ if before.entity != after.entity => TRUE,
-                (Target::One(first), Target::One(second)) => {
-                    let keys =
-                        [first, second].map(|lookup| WrittenValue::Read { path: lookup.key.clone(), optional: false });
-                    let row = Root::Other(Box::new(first.clone()));
-                    any([keys[0].differs(&keys[1], old.identity(before.entity), old), before.differs(after, &row, old)])
-                }
-                (Target::Each { condition: first, .. }, Target::Each { condition: second, .. }) => {
-                    let changed = all([first.clone(), before.differs(after, &Root::Bound(0), old)]);
-                    some_row(before.entity, any([differ(first.clone(), second.clone()), changed]))
-                }
-                _ => TRUE,
-            });
+/// States that two outcomes differ in the addressed row, in their errors, or in the other rows that they change.
+pub(super) fn results_differ(system: &System, old: &NormalResult<'_>, new: &NormalResult<'_>) -> Expr {
+    let mut parts = vec![
+        rows_differ(system, &Root::Row, &old.addressed, &new.addressed),
+        payloads_differ(system, old.error.as_slice(), new.error.as_slice()),
+        constant(old.related.len() != new.related.len()),
+    ];
+    // Both lists are sorted in the same way, so equal changes have equal positions.
+    parts.extend(old.related.iter().zip(&new.related).map(|(old, new)| related_changes_differ(system, old, new)));
+    any(parts)
+}
+
+/// States that two `also` clauses change different rows, or change a row differently.
+fn related_changes_differ(system: &System, old: &RelatedResult<'_>, new: &RelatedResult<'_>) -> Expr {
+    let entity = old.row.entity;
+    if entity != new.row.entity {
+        return TRUE;
+    }
+    match (&old.target, &new.target) {
+        // Either the keys differ, or both name the row that the old key names.
+        (Target::One(old_lookup), Target::One(new_lookup)) => {
+            let [old_key, new_key] =
+                [old_lookup, new_lookup].map(|lookup| WrittenValue::Read { path: lookup.key.clone(), optional: false });
+            any([
+                values_differ(system, system.identity(entity), &old_key, &new_key),
+                rows_differ(system, &Root::Other(Box::new(old_lookup.clone())), &old.row, &new.row),
+            ])
         }
-        any(parts)
+        // Some row is selected by only one of them, or by both and changed differently.
+        (Target::Each { condition: old_selects, .. }, Target::Each { condition: new_selects, .. }) => {
+            let changed = all([old_selects.clone(), rows_differ(system, &Root::Bound(0), &old.row, &new.row)]);
+            some_row(entity, any([differ(old_selects.clone(), new_selects.clone()), changed]))
+        }
+        // A key is not compared with a condition.
+        (Target::One(_), Target::Each { .. }) | (Target::Each { .. }, Target::One(_)) => TRUE,
     }
 }
 
-impl RowResult<'_> {
-    /// States that two changes of one row leave it different, or emit different events.
-    fn differs(&self, other: &Self, row: &Root, old: &System) -> Expr {
-        if self.existence != other.existence {
-            return TRUE;
-        }
-        let state = match (self.state, other.state) {
-            (Some(state), None) | (None, Some(state)) => not(Expr::In(row.clone(), [state].into())),
-            (one, other) => constant(one != other),
+/// States that two changes of one row leave it different, or emit different events.
+fn rows_differ(system: &System, row: &Root, old: &RowResult<'_>, new: &RowResult<'_>) -> Expr {
+    if old.existence != new.existence {
+        return TRUE;
+    }
+    let state_differs = match (old.state, new.state) {
+        // Only one of them sets the state. That makes no difference if the row has it already.
+        (Some(state), None) | (None, Some(state)) => not(Expr::In(row.clone(), [state].into())),
+        _ => constant(old.state != new.state),
+    };
+    let field_differs = old.fields.keys().chain(new.fields.keys()).map(|id| {
+        let field = system.entity(old.entity).field(*id);
+        let unwritten = match old.existence {
+            Existence::Unchanged => WrittenValue::Read {
+                path: Path { root: row.clone(), steps: vec![Step::Slot(Slot::Field(*id))] },
+                optional: field.optional,
+            },
+            Existence::Created | Existence::Deleted => WrittenValue::Absent,
         };
-        let fields = self.fields.keys().chain(other.fields.keys()).map(|id| {
-            let field = old.entity(self.entity).field(*id);
-            let unwritten = match self.existence {
-                Existence::Unchanged => WrittenValue::Read {
-                    path: Path { root: row.clone(), steps: vec![Step::Slot(Slot::Field(*id))] },
-                    optional: field.optional,
-                },
-                Existence::Created | Existence::Deleted => WrittenValue::Absent,
-            };
-            let [one, other] = [self, other].map(|result| result.fields.get(id).unwrap_or(&unwritten));
-            one.differs(other, &field.ty, old)
-        });
-        any(fields.chain([state, messages_differ(&self.events, &other.events, old)]))
-    }
+        let [old_value, new_value] = [old, new].map(|result| result.fields.get(id).unwrap_or(&unwritten));
+        values_differ(system, &field.ty, old_value, new_value)
+    });
+    any(field_differs.chain([state_differs, payloads_differ(system, &old.events, &new.events)]))
 }
 
-fn messages_differ(before: &[NormalPayload<'_>], after: &[NormalPayload<'_>], old: &System) -> Expr {
-    let of_pairs = before.iter().zip(after).map(|(was, is)| {
-        if was.declared.name.text == is.declared.name.text {
-            fields_differ(&was.declared.fields, &was.values, &is.values, old)
+/// States that two lists of events, or of errors, differ in their length or at some position.
+fn payloads_differ(system: &System, old: &[NormalPayload<'_>], new: &[NormalPayload<'_>]) -> Expr {
+    let at_positions = old.iter().zip(new).map(|(old, new)| {
+        if old.declared.name.text == new.declared.name.text {
+            fields_differ(system, &old.declared.fields, &old.values, &new.values)
         } else {
             TRUE
         }
     });
-    any(of_pairs.chain([constant(before.len() != after.len())]))
+    any(at_positions.chain([constant(old.len() != new.len())]))
 }
 
-fn fields_differ(fields: &[Field], before: &[WrittenValue], after: &[WrittenValue], old: &System) -> Expr {
-    let values = before.iter().zip(after);
-    any(fields.iter().zip(values).map(|(field, (was, is))| was.differs(is, &field.ty, old)))
+/// States that the two values of some field differ.
+fn fields_differ(system: &System, fields: &[Field], old: &[WrittenValue], new: &[WrittenValue]) -> Expr {
+    let values = old.iter().zip(new);
+    any(fields.iter().zip(values).map(|(field, (old, new))| values_differ(system, &field.ty, old, new)))
+}
+
+/// States that two values of a type may differ. It is true wherever no condition can compare them.
+fn values_differ(system: &System, ty: &Type, old: &WrittenValue, new: &WrittenValue) -> Expr {
+    if old == new {
+        return FALSE;
+    }
+    let content_differs = match (system.underlying_kind(ty), system.underlying_type(ty)) {
+        (Some(TypeKind::Record(fields)), _) => fields_differ(system, fields, &old.parts(fields), &new.parts(fields)),
+        // Conditions cannot compare these.
+        (Some(TypeKind::External(_)), _) | (_, Type::Json | Type::List(_) | Type::Set(_)) => TRUE,
+        _ => match old.scalar().zip(new.scalar()) {
+            Some((old, new)) if old.is_condition() || new.is_condition() => differ(old, new),
+            Some((old, new)) => compare(Comparison::Ne, old, new),
+            None => TRUE,
+        },
+    };
+    any([differ(old.is_present(), new.is_present()), all([old.is_present(), new.is_present(), content_differs])])
 }
 
 impl WrittenValue {
-    /// States that two values of a type may differ. It is true wherever no condition can compare them.
-    fn differs(&self, other: &Self, ty: &Type, old: &System) -> Expr {
-        if self == other {
-            return FALSE;
-        }
-        let values = match (old.underlying_kind(ty), old.underlying_type(ty)) {
-            (Some(TypeKind::Record(fields)), _) => {
-                fields_differ(fields, &self.parts(fields), &other.parts(fields), old)
-            }
-            // Conditions cannot compare these.
-            (Some(TypeKind::External(_)), _) | (_, Type::Json | Type::List(_) | Type::Set(_)) => TRUE,
-            _ => match self.scalar().zip(other.scalar()) {
-                Some((one, other)) if one.is_condition() || other.is_condition() => differ(one, other),
-                Some((one, other)) => compare(Comparison::Ne, one, other),
-                None => TRUE,
-            },
-        };
-        any([differ(self.is_present(), other.is_present()), all([self.is_present(), other.is_present(), values])])
-    }
-
     fn is_present(&self) -> Expr {
         match self {
             Self::Read { path, optional: true } => Expr::Is(path.clone(), true),
-            other => constant(*other != Self::Absent),
+            _ => constant(*self != Self::Absent),
         }
     }
 
@@ -114,17 +126,6 @@ impl WrittenValue {
         }
     }
 
-    fn of_key_field(field: Option<&Expr>) -> Self {
-        match field {
-            None => Self::Absent,
-            Some(Expr::Path(path)) => Self::Read { path: path.clone(), optional: false },
-            Some(Expr::Record(_, fields)) => {
-                Self::Record(fields.iter().map(|field| Self::of_key_field(field.as_ref())).collect())
-            }
-            Some(value) => Self::Value(value.clone()),
-        }
-    }
-
     /// The fields of a record that is present.
     fn parts(&self, fields: &[Field]) -> Vec<Self> {
         fields.iter().enumerate().map(|(index, field)| self.part(index, field)).collect()
@@ -133,12 +134,26 @@ impl WrittenValue {
     fn part(&self, index: usize, field: &Field) -> Self {
         match self {
             Self::Record(parts) => parts[index].clone(),
+            // A path cannot go on into a key that is built in place, so the field is taken from its expression. In
+            // `PersonId { tenant = input.tenant, name = input.user }`, the field `name` is `input.user`.
             Self::Read { path, .. } if let Some(parts) = path.built_key() => Self::of_key_field(parts[index].as_ref()),
             Self::Read { path: Path { root, steps }, .. } => Self::Read {
                 path: Path { root: root.clone(), steps: [steps, &[Step::Field(index)][..]].concat() },
                 optional: field.optional,
             },
             Self::Absent | Self::Value(_) | Self::List(..) => self.clone(),
+        }
+    }
+
+    /// The value of a field of a built key, from its expression. `None` is an absent field.
+    fn of_key_field(field: Option<&Expr>) -> Self {
+        match field {
+            None => Self::Absent,
+            Some(Expr::Path(path)) => Self::Read { path: path.clone(), optional: false },
+            Some(Expr::Record(_, fields)) => {
+                Self::Record(fields.iter().map(|field| Self::of_key_field(field.as_ref())).collect())
+            }
+            Some(value) => Self::Value(value.clone()),
         }
     }
 }

@@ -50,6 +50,7 @@ pub(super) struct Types<'a> {
 pub(super) struct TranslatedPath<'a> {
     pub(super) path: Path,
     pub(super) types: Types<'a>,
+    /// True if the old declaration lets the value at its end be absent.
     pub(super) optional: bool,
 }
 
@@ -71,6 +72,7 @@ impl<'a> Translator<'a> {
         Self { versions, source, roots: PathRoots::new(None, None), command: None, elements: Vec::new() }
     }
 
+    /// Brings a row of an entity of the source into scope, as `self`.
     pub(super) fn on(self, entity: EntityId) -> Self {
         Self { roots: PathRoots { entity, ..self.roots }, ..self }
     }
@@ -79,16 +81,18 @@ impl<'a> Translator<'a> {
     pub(super) fn in_command(self, command: &'a Command) -> Result<Self, Gap> {
         let entity = self.entity(command.entity)?;
         let key = |command: &'a Command| &command.inputs[command.key_input];
-        let old = self.versions.old.commands.iter().find(|old| old.name.text == command.name.text);
-        let old = old.filter(|old| old.entity == entity && key(old).wire == key(command).wire);
-        let old = old.ok_or_else(|| Gap::Unknown(format!("the row that `{}` addresses", command.name)))?;
+        let namesake = self.versions.old.commands.iter().find(|old| old.name.text == command.name.text);
+        let on_same_row = namesake.filter(|old| old.entity == entity && key(old).wire == key(command).wire);
+        let old = on_same_row.ok_or_else(|| Gap::Unknown(format!("the row that `{}` addresses", command.name)))?;
         Ok(Self { command: Some((old, command)), ..self })
     }
 
+    /// Brings the row of a further quantifier into scope.
     pub(super) fn bind(&self, entity: EntityId) -> Self {
         Self { roots: self.roots.bind(entity), ..self.clone() }
     }
 
+    /// Translates the id of an entity of the source.
     pub(super) fn entity(&self, id: EntityId) -> Result<EntityId, Gap> {
         let name = &self.source.entity(id).name;
         super::observe::entity_named(self.versions.old, name.as_str())
@@ -109,7 +113,7 @@ impl<'a> Translator<'a> {
             Expr::All(parts) => all(each(parts)?),
             Expr::Any(parts) => any(each(parts)?),
             Expr::Implies(premise, conclusion) => any([not(self.condition(premise)?), self.condition(conclusion)?]),
-            Expr::Is(path, some) => match self.place(path) {
+            Expr::Is(path, some) => match self.path(path) {
                 Ok(TranslatedPath { path, optional: true, .. }) => has_value(Expr::Is(path, true), *some),
                 Ok(_) => constant(*some),
                 Err(Gap::NotSent) => constant(!some),
@@ -141,6 +145,7 @@ impl<'a> Translator<'a> {
             // A record occurs only as a key, and `Self::key` translates that, because it knows the old type.
             Expr::Record(id, _) => return Err(self.other_type(&Type::Named(*id))),
             Expr::Time(time) => {
+                // `map_operands` cannot fail, so a gap is set aside. `FALSE` fills its place, and is never returned.
                 let mut gap = None;
                 let time = time.map_operands(|part| {
                     self.operand(part).unwrap_or_else(|found| {
@@ -171,9 +176,9 @@ impl<'a> Translator<'a> {
         Ok(match (left, right) {
             (Expr::Literal(_), Expr::Path(_)) => self.comparison(comparison.mirrored(), right, left)?,
             (Expr::Path(path), Expr::Literal(literal)) => {
-                let place = self.value_at(path)?;
-                match self.literal(literal, place.types.old) {
-                    Ok(literal) => compare(comparison, Expr::Path(place.path), Expr::Literal(literal)),
+                let translated = self.value_at(path)?;
+                match self.literal(literal, translated.types.old) {
+                    Ok(literal) => compare(comparison, Expr::Path(translated.path), Expr::Literal(literal)),
                     // No old value equals a variant that the old enum lacks.
                     Err(_) => constant(comparison == Comparison::Ne),
                 }
@@ -189,6 +194,7 @@ impl<'a> Translator<'a> {
 
     fn over_elements(&self, Elements { query, list, condition }: &Elements) -> Result<Expr, Gap> {
         let list = self.value_at(list)?;
+        // The length of a text is written as a count of its elements, but a text has no type of items.
         if [self.versions.old.underlying_type(list.types.old), self.source.underlying_type(list.types.source)]
             == [&Type::String; 2]
         {
@@ -278,24 +284,26 @@ impl<'a> Translator<'a> {
 
     /// Translates a path whose value is compared with, or written to, a place of an old type.
     pub(super) fn value_for(&self, path: &Path, old: &Type) -> Result<TranslatedPath<'a>, Gap> {
-        let place = self.value_at(path)?;
+        let translated = self.value_at(path)?;
         let system = self.versions.old;
-        let is_alike = are_alike((system, place.types.old), (system, old), Likeness::Layout);
-        if is_alike { Ok(place) } else { Err(self.other_type(place.types.source)) }
+        let is_alike = are_alike((system, translated.types.old), (system, old), Likeness::Layout);
+        if is_alike { Ok(translated) } else { Err(self.other_type(translated.types.source)) }
     }
 
     /// Translates a path whose value is read.
     fn value_at(&self, path: &Path) -> Result<TranslatedPath<'a>, Gap> {
-        let place = self.place(path)?;
-        self.require(place.types, Likeness::Meaning)?;
-        Ok(place)
+        let translated = self.path(path)?;
+        self.require(translated.types, Likeness::Meaning)?;
+        Ok(translated)
     }
 
+    /// Fails unless the two types agree to this degree.
     pub(super) fn require(&self, types: Types<'_>, likeness: Likeness) -> Result<(), Gap> {
         let is_alike = are_alike((self.versions.old, types.old), (self.source, types.source), likeness);
         if is_alike { Ok(()) } else { Err(self.other_type(types.source)) }
     }
 
+    /// The gap for a type of the source that differs from the old type at its place.
     pub(super) fn other_type(&self, ty: &Type) -> Gap {
         Gap::Unknown(format!("the type `{}`", selvedge_spec::print::Printer::new(self.source).ty(ty)))
     }

@@ -1,65 +1,91 @@
 //! Translates a path, such as `input.address.city`, from the ids of its declaration (the *source*) to those of the old
-//! declaration. Each field becomes the old field with the same name on the wire.
+//! declaration. Each field becomes the old field with the same name on the wire. If `city` was the first field of an
+//! address and is the second in the source, the last step changes from `Field(1)` to `Field(0)`.
 
 use super::{Gap, TranslatedPath, Translator, Types};
 use selvedge_spec::ir::{Command, EntityId, Field, FieldId, Path, Root, Slot, Step, Type, TypeKind};
 
-impl<'a> Translator<'a> {
-    pub(super) fn place(&self, Path { root, steps }: &Path) -> Result<TranslatedPath<'a>, Gap> {
-        let (root, entity) = self.root(root)?;
-        let types = match root {
-            Root::Element(depth) => self.elements[depth],
-            // A placeholder, which the first step replaces.
-            _ => Types { old: &Type::Json, source: &Type::Json },
-        };
-        let mut place = TranslatedPath { path: Path { root, steps: Vec::new() }, types, optional: false };
-        for step in steps {
-            if *step == Step::Element {
-                place.path.steps.push(Step::Element);
-                continue;
-            }
+/// The field that a step chooses in the source, and the old fields among which its namesake must be.
+struct FieldChoice<'a> {
+    source: &'a Field,
+    old_fields: &'a [Field],
+}
 
-            let (old_fields, field) = self.fields_at(*step, entity, place.types)?;
-            let Some(index) = old_fields.iter().position(|old| old.wire == field.wire) else {
-                return Err(self.gap_at(steps[0], field));
+/// A step with the ids of the old declaration, and the value to which it leads.
+struct TranslatedStep<'a> {
+    step: Step,
+    types: Types<'a>,
+    optional: bool,
+}
+
+impl<'a> Translator<'a> {
+    /// Translates a path. The two types at its end may differ; [`Self::value_at`] also compares them.
+    pub(super) fn path(&self, Path { root, steps }: &Path) -> Result<TranslatedPath<'a>, Gap> {
+        let (root, entity) = self.root(root)?;
+        let first_step = steps[0];
+        let translate = |step: Step, FieldChoice { source, old_fields }: FieldChoice<'a>| {
+            let Some(index) = old_fields.iter().position(|old| old.wire == source.wire) else {
+                return Err(self.gap_at(first_step, source));
             };
-            place.path.steps.push(with_index(*step, index));
-            place.types = Types { old: &old_fields[index].ty, source: &field.ty };
-            place.optional = old_fields[index].optional;
+            let types = Types { old: &old_fields[index].ty, source: &source.ty };
+            Ok(TranslatedStep { step: with_index(step, index), types, optional: old_fields[index].optional })
+        };
+
+        let mut last = match root {
+            // The first step chooses no field here. It stands for the bound element itself.
+            Root::Element(depth) => TranslatedStep { step: first_step, types: self.elements[depth], optional: false },
+            _ => translate(first_step, self.choice_at_root(first_step, entity)?)?,
+        };
+        let mut path = Path { root, steps: vec![last.step] };
+        for step in &steps[1..] {
+            last = translate(*step, self.choice_in_record(*step, last.types)?)?;
+            path.steps.push(last.step);
         }
+
         // The key of the addressed row is the input that addresses it.
-        if let (Root::Row, Step::Slot(Slot::Key), Some((command, _))) = (&place.path.root, steps[0], self.command) {
-            place.path.root = Root::Input;
-            place.path.steps[0] = Step::Input(command.key_input);
+        if let (Root::Row, Step::Slot(Slot::Key), Some((old_command, _))) = (&path.root, first_step, self.command) {
+            path.root = Root::Input;
+            path.steps[0] = Step::Input(old_command.key_input);
         }
-        Ok(place)
+        Ok(TranslatedPath { path, types: last.types, optional: last.optional })
     }
 
-    /// Returns the old fields among which a step chooses, and the field that it chooses in the source. `entity` is that
-    /// of the path's root, and `outer` are the types of the value before the step.
-    fn fields_at(&self, step: Step, entity: EntityId, outer: Types<'a>) -> Result<(&'a [Field], &'a Field), Gap> {
-        let old = self.versions.old;
-        let records = (old.underlying_kind(outer.old), self.source.underlying_kind(outer.source));
-        match (step, self.command, records) {
-            (Step::Input(index), Some((old, source)), _) => Ok((&old.inputs, &source.inputs[index])),
-            (Step::Slot(Slot::Key), ..) => {
-                Ok((std::slice::from_ref(&old.entity(self.entity(entity)?).key), &self.source.entity(entity).key))
+    /// The choice of a path's first step: an input, or the key or a field of a row of the source's `entity`.
+    fn choice_at_root(&self, step: Step, entity: EntityId) -> Result<FieldChoice<'a>, Gap> {
+        let old_system = self.versions.old;
+        match step {
+            Step::Input(index) if let Some((old_command, source_command)) = self.command => {
+                Ok(FieldChoice { source: &source_command.inputs[index], old_fields: &old_command.inputs })
             }
-            (Step::Slot(Slot::Field(id)), ..) => {
-                Ok((&old.entity(self.entity(entity)?).fields, self.source.entity(entity).field(id)))
+            Step::Slot(Slot::Key) => {
+                let old_key = &old_system.entity(self.entity(entity)?).key;
+                Ok(FieldChoice { source: &self.source.entity(entity).key, old_fields: std::slice::from_ref(old_key) })
             }
-            (Step::Field(index), _, (Some(TypeKind::Record(old)), Some(TypeKind::Record(source)))) => {
-                Ok((old, &source[index]))
+            Step::Slot(Slot::Field(id)) => {
+                let old_fields = &old_system.entity(self.entity(entity)?).fields;
+                Ok(FieldChoice { source: self.source.entity(entity).field(id), old_fields })
             }
-            _ => Err(self.other_type(outer.source)),
+            // No other step chooses a field that is in scope, so there is no declared type that the gap could name.
+            _ => Err(self.other_type(&Type::Json)),
         }
+    }
+
+    /// The choice of a later step. The value before it, which has the types `record`, must be a record in both.
+    fn choice_in_record(&self, step: Step, record: Types<'a>) -> Result<FieldChoice<'a>, Gap> {
+        if let Step::Field(index) = step
+            && let Some(TypeKind::Record(old_fields)) = self.versions.old.underlying_kind(record.old)
+            && let Some(TypeKind::Record(source_fields)) = self.source.underlying_kind(record.source)
+        {
+            return Ok(FieldChoice { source: &source_fields[index], old_fields });
+        }
+        Err(self.other_type(record.source))
     }
 
     /// Returns the reason why a path has no translation, if the old declaration lacks this field of it.
-    fn gap_at(&self, first: Step, field: &Field) -> Gap {
-        match (self.command, first) {
-            (Some((_, command)), Step::Input(input)) if field.optional => {
-                if self.is_filled_in(command, input, field) {
+    fn gap_at(&self, first_step: Step, field: &Field) -> Gap {
+        match (self.command, first_step) {
+            (Some((_, source_command)), Step::Input(input)) if field.optional => {
+                if self.is_filled_in(source_command, input, field) {
                     Gap::Unknown(format!("a value that the service fills in for `{}`", field.wire))
                 } else {
                     Gap::NotSent
