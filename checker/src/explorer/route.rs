@@ -7,6 +7,7 @@ use super::response::Response;
 use super::session::{LinkError, PathPosition, WebSession};
 use crate::replay::saved_from;
 use selvedge_engine::report::THEME;
+use selvedge_engine::state_graph::Action;
 use selvedge_spec::ir::RuleKind;
 
 /// Answers a request.
@@ -26,7 +27,7 @@ pub(super) fn route(session: &WebSession, request: &PageRequest) -> Response {
         })
     } else if let Some(named) = request.path.strip_prefix("/saved/") {
         respond_at(session, named, |position| {
-            let (start, steps) = position.saved(session.system());
+            let (start, steps) = position.start_and_steps(session.system());
             Response::file("path.json", saved_from(&session.declaration, &session.bound, &start, steps))
         })
     } else {
@@ -35,38 +36,25 @@ pub(super) fn route(session: &WebSession, request: &PageRequest) -> Response {
 }
 
 fn respond_at(session: &WebSession, named: &str, shown: impl FnOnce(&PathPosition) -> Response) -> Response {
-    match session.path(named).and_then(|path| session.position(path)) {
+    match session.parse_path(named).and_then(|path| session.position(path)) {
         Ok(position) => shown(&position),
         Err(LinkError::Stale(steps)) => Response::page("410 Gone", page::stale(session, &steps)),
         Err(LinkError::NoPath(why)) => Response::page("404 Not Found", page::no_path(session, &why)),
     }
 }
 
+/// Answers `/search`. The query names a violated `rule`, a `hazard`, or a condition `q`.
 fn search(session: &WebSession, query: &str) -> Response {
     // The page of a search links back to the world in which it started.
-    let from = field(query, "at").and_then(|named| session.path(&named).ok()).unwrap_or_default();
+    let from = field(query, "at").and_then(|named| session.parse_path(&named).ok()).unwrap_or_default();
     if let Some(name) = field(query, "rule") {
-        let found = session.reported_path(&name).and_then(|(rule, path)| Some((rule, session.position(path).ok()?)));
-        return match found {
-            Some((rule, position)) => Response::page("200 OK", page::reported(session, rule, &position)),
-            None => Response::page("404 Not Found", page::no_path(session, "The check has no path for this rule.")),
-        };
+        return reported_page(session, &name).unwrap_or_else(|| {
+            Response::page("404 Not Found", page::no_path(session, "The check has no path for this rule."))
+        });
     }
     if let Some(name) = field(query, "hazard") {
-        let rules = &session.system().rules;
-        let index = rules.iter().position(|rule| rule.kind == RuleKind::Hazard && rule.name.text == name);
-        // The check is much faster than the session's own search, and has usually ended.
-        if let Some((rule, path)) = index.and_then(|_| session.reported_path(&name))
-            && let Ok(position) = session.position(path)
-        {
-            return Response::page("200 OK", page::reported(session, rule, &position));
-        }
-        return match index.and_then(|index| Some((&rules[index], session.exploration.nearest_example(index)?))) {
-            Some((rule, found)) => {
-                Response::page("200 OK", page::found(session, &from, SearchTarget::Hazard(rule), &found))
-            }
-            None => Response::page("404 Not Found", page::no_path(session, "No hazard has this name.")),
-        };
+        return hazard_page(session, &from, &name)
+            .unwrap_or_else(|| Response::page("404 Not Found", page::no_path(session, "No hazard has this name.")));
     }
     let Some(condition) = field(query, "q").filter(|condition| !condition.trim().is_empty()) else {
         return Response::page("200 OK", page::search_help(session, &from));
@@ -77,6 +65,25 @@ fn search(session: &WebSession, query: &str) -> Response {
             Response::page("400 Bad Request", page::wrong_condition(session, &from, &condition, &problems))
         }
     }
+}
+
+/// The page at the end of the path that the check has found for a rule or a hazard, if it has one.
+fn reported_page(session: &WebSession, name: &str) -> Option<Response> {
+    let (rule, path) = session.reported_path(name)?;
+    let position = session.position(path).ok()?;
+    Some(Response::page("200 OK", page::reported(session, rule, &position)))
+}
+
+/// The page with the result of a search for the hazard of this name, if there is such a hazard.
+fn hazard_page(session: &WebSession, from: &[Action], name: &str) -> Option<Response> {
+    let rules = &session.system().rules;
+    let index = rules.iter().position(|rule| rule.kind == RuleKind::Hazard && rule.name.text == name)?;
+    // The check is much faster than the session's own search, and has usually ended.
+    if let Some(response) = reported_page(session, name) {
+        return Some(response);
+    }
+    let found = session.exploration.nearest_example(index)?;
+    Some(Response::page("200 OK", page::found(session, from, SearchTarget::Hazard(&rules[index]), &found)))
 }
 
 /// The response to a request that is refused before routing.

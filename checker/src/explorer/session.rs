@@ -49,8 +49,14 @@ pub(super) struct PathPosition {
     pub(super) previews: Vec<StepPreview>,
     /// The descriptions of these steps.
     pub(super) steps: Vec<StepReport>,
-    /// The results of all possible next steps; empty if the path ended early.
-    pub(super) offered: Vec<(StepReport, StepPreview)>,
+    /// All possible next steps; empty if the path ended early or has the greatest length.
+    pub(super) offered: Vec<OfferedStep>,
+}
+
+/// A possible next step: its description, and the result of trying it.
+pub(super) struct OfferedStep {
+    pub(super) report: StepReport,
+    pub(super) preview: StepPreview,
 }
 
 impl PathPosition {
@@ -67,12 +73,18 @@ impl PathPosition {
         self.here().ok()?.rows.as_ref().ok()
     }
 
-    /// The rows of the first world, and the steps from there. The choice of a first world is no step.
-    pub(super) fn saved(&self, system: &System) -> (Vec<FirstRowReport>, &[StepReport]) {
-        let is_chosen = self.path.first().is_some_and(|act| act.way == Delivery::Start);
-        let first = if is_chosen { self.previews[0].rows_after() } else { self.first.rows.as_ref().ok() };
-        let start = first.map_or_else(Vec::new, |rows| FirstRowReport::all(system, rows));
-        (start, &self.steps[usize::from(is_chosen).min(self.steps.len())..])
+    /// The path as a saved file has it: the rows of the first world, and the steps from there.
+    ///
+    /// If a bound has several first worlds, a path begins with a step that chooses one. The file has the chosen rows
+    /// instead of that step.
+    pub(super) fn start_and_steps(&self, system: &System) -> (Vec<FirstRowReport>, &[StepReport]) {
+        let begins_with_choice = self.path.first().is_some_and(|act| act.way == Delivery::Start);
+        let (first_rows, steps) = if begins_with_choice {
+            (self.previews[0].rows_after(), self.steps.get(1..).unwrap_or_default())
+        } else {
+            (self.first.rows.as_ref().ok(), self.steps.as_slice())
+        };
+        (first_rows.map_or_else(Vec::new, |rows| FirstRowReport::all(system, rows)), steps)
     }
 
     /// The rows before the last step.
@@ -95,25 +107,25 @@ impl WebSession {
         bound: Option<&str>,
         start_session: impl FnOnce(&SessionInput) -> Result<Box<dyn DynSession>, String>,
     ) -> Result<Self, CommandError> {
-        let (index, found) = declaration.bound(bound)?;
-        let count = interpret::command_count(&declaration.system, found);
+        let (index, chosen) = declaration.bound(bound)?;
+        let count = interpret::command_count(&declaration.system, chosen);
         if count > MAX_COMMANDS {
-            let message = format!("the bound `{}` has {count} commands, more than the {MAX_COMMANDS}", found.name);
+            let message = format!("the bound `{}` has {count} commands, more than the {MAX_COMMANDS}", chosen.name);
             return Err(CommandError::usage(format!("{message} that a page can show: choose another with `--bound`")));
         }
 
-        let first = interpret::first_worlds(&declaration.system, found);
+        let first = interpret::first_worlds(&declaration.system, chosen);
         if first.len() as u128 > MAX_COMMANDS {
-            let message = format!("the bound `{}` has {} first worlds, more than the", found.name, first.len());
+            let message = format!("the bound `{}` has {} first worlds, more than the", chosen.name, first.len());
             let limit = format!("{MAX_COMMANDS} that a page can show: choose another with `--bound`");
             return Err(CommandError::usage(format!("{message} {limit}")));
         }
 
         let input = SessionInput {
             system: Arc::clone(&declaration.system),
-            commands: interpret::commands(&declaration.system, found).collect(),
-            late: found.late.as_slice().into(),
-            first: if found.start.is_empty() { [].into() } else { first.into() },
+            commands: interpret::commands(&declaration.system, chosen).collect(),
+            late: chosen.late.as_slice().into(),
+            first: if chosen.start.is_empty() { [].into() } else { first.into() },
             bound: Some(index),
         };
         let exploration = start_session(&input).map_err(|fault| CommandError {
@@ -121,7 +133,7 @@ impl WebSession {
             exit: selvedge_engine::verdict::Exit::Violated,
         })?;
 
-        let bound = found.name.text.clone();
+        let bound = chosen.name.text.clone();
         let fingerprint = fingerprint(&declaration, &bound);
         let rules = rules_of(&declaration.system);
         Ok(Self { rules, bound, input, exploration, report: OnceLock::new(), fingerprint, declaration })
@@ -147,7 +159,7 @@ impl WebSession {
     }
 
     /// The path that a link names, given without `/w/`.
-    pub(super) fn path(&self, named: &str) -> Result<Vec<Action>, LinkError> {
+    pub(super) fn parse_path(&self, named: &str) -> Result<Vec<Action>, LinkError> {
         let (fingerprint, steps) = named.split_once('/').unwrap_or((named, ""));
         let is_fingerprint =
             fingerprint.len() == self.fingerprint.len() && fingerprint.bytes().all(|b| b.is_ascii_hexdigit());
@@ -168,44 +180,30 @@ impl WebSession {
         Ok(path)
     }
 
-    /// Parses a step: `7` executes command 7, `7i` issues it, `7l0` delivers it from the first position among the
-    /// commands in flight, and `7s` starts in the first world with this number. `0w60000` waits a minute, and `7k-3`
-    /// executes the command with a clock that is 3 ms behind.
+    /// Parses the step at this index of a path, and checks that the bound has its command or first world.
     fn parse_step(&self, index: usize, step: &str) -> Result<Action, LinkError> {
         let invalid = |why: String| Err(LinkError::NoPath(format!("Its step {} is {why}.", index + 1)));
-        let (number, way) = match step.split_once(['i', 'l', 's', 'w', 'k']) {
-            None => (step, Some(Delivery::AtOnce)),
-            Some((number, "")) if step.ends_with('s') => (number, Some(Delivery::Start)),
-            Some((number, "")) => (number, Some(Delivery::Issued)),
-            Some((_, time)) if step.contains('w') => ("0", time.parse().ok().map(Delivery::Wait)),
-            Some((number, ahead)) if step.contains('k') => (number, ahead.parse().ok().map(Delivery::Skewed)),
-            Some((number, position)) => (number, position.parse().ok().map(Delivery::Late)),
-        };
-        let (Ok(command), Some(way)) = (number.parse::<u32>(), way) else {
+        let Some(act) = step_named(step) else {
             return invalid(format!("`{step}`, which is not the number of a command"));
         };
-        let act = Action { command, way };
-        let is_start = way == Delivery::Start;
-        let count = if is_start { self.input.first.len() } else { self.input.commands.len() };
-        // The parsing above is lenient, and takes `7w` for `7i`. Only the spelling that `step_name` writes is valid.
-        if step_name(act) != step {
-            invalid(format!("`{step}`, which is not the number of a command"))
-        } else if command as usize >= count {
-            let what = if is_start { "first world" } else { "command" };
-            invalid(format!(
-                "{what} {command}, and this bound has {count} {what}s, from 0 to {}",
-                count.saturating_sub(1)
-            ))
-        } else {
-            Ok(act)
+
+        let (what, count) = match act.way {
+            Delivery::Start => ("first world", self.input.first.len()),
+            _ => ("command", self.input.commands.len()),
+        };
+        if act.command as usize >= count {
+            let last = count.saturating_sub(1);
+            return invalid(format!("{what} {}, and this bound has {count} {what}s, from 0 to {last}", act.command));
         }
+        Ok(act)
     }
 
     /// Executes a path and computes the possible next steps.
     pub(super) fn position(&self, path: Vec<Action>) -> Result<PathPosition, LinkError> {
         let (first, previews) = self.exploration.along(&path);
-        let breaks_off = previews.last().is_some_and(|preview| preview.answered.is_err());
-        if previews.len() < path.len() && !breaks_off {
+        // A step that fails ends the path and is shown. A step that is impossible has no preview, and spoils the link.
+        let last_step_failed = previews.last().is_some_and(|preview| preview.answered.is_err());
+        if previews.len() < path.len() && !last_step_failed {
             let why = match path[previews.len()].way {
                 Delivery::Wait(_) | Delivery::Skewed(_) => "breaks what the bound assumes about time",
                 _ => "delivers a command that is not in flight",
@@ -226,8 +224,9 @@ impl WebSession {
             && position.path.len() < MAX_STEPS
         {
             let offered = self.exploration.offered(&position.path).into_iter();
-            position.offered =
-                offered.filter_map(|preview| Some((self.describe_step(rows, &preview, now)?, preview))).collect();
+            position.offered = offered
+                .filter_map(|preview| Some(OfferedStep { report: self.describe_step(rows, &preview, now)?, preview }))
+                .collect();
         }
         Ok(position)
     }
@@ -237,28 +236,23 @@ impl WebSession {
         describe_path_from(&self.declaration, &self.input.commands, &[path_step], now).pop()
     }
 
-    /// Searches for the nearest world that satisfies a condition.
+    /// Searches for the nearest world that satisfies a condition. The name of a state stands for "some row is in it".
     pub(super) fn search(
         &self,
         condition: &str,
     ) -> Result<selvedge_engine::interactive::SearchResult, Vec<selvedge_spec::Diagnostic>> {
         let text = &self.declaration.text;
         // A Rust file has the declaration in its `lifecycle!`; any other text is the declaration itself.
-        let lexed = source::tokens(text).map(|tokens| vec![tokens]);
-        let declarations = match source::lifecycles(text) {
-            Ok(found) if !found.is_empty() => Ok(found),
-            _ => lexed,
-        };
-        let declaration = declarations.ok().and_then(|mut found| found.pop()).unwrap_or_default();
-        let condition = selvedge_spec::parse_search_condition(
-            declaration,
-            self.in_state(condition).as_deref().unwrap_or(condition),
-        )?;
+        let in_macro = source::lifecycles(text).ok().and_then(|mut found| found.pop());
+        let tokens = in_macro.or_else(|| source::tokens(text).ok()).unwrap_or_default();
+
+        let expanded = self.condition_for_state(condition);
+        let condition = selvedge_spec::parse_search_condition(tokens, expanded.as_deref().unwrap_or(condition))?;
         Ok(self.exploration.nearest(&condition))
     }
 
     /// The condition that some row is in a state, if the text is the name of one.
-    fn in_state(&self, text: &str) -> Option<String> {
+    fn condition_for_state(&self, text: &str) -> Option<String> {
         let conditions = self.system().entities.iter().filter_map(|entity| {
             let state = entity.states.iter().find(|state| state.name.text.eq_ignore_ascii_case(text.trim()))?;
             Some(format!("(some row in r#{}: row in r#{})", entity.name, state.name))
@@ -281,6 +275,15 @@ fn fingerprint(declaration: &Declaration, bound: &str) -> String {
 }
 
 /// A step as a link names it.
+///
+/// | name | step |
+/// | --- | --- |
+/// | `7` | executes command 7 |
+/// | `7i` | issues it |
+/// | `7l0` | delivers it from the first position among the commands in flight |
+/// | `7k-3` | executes it with a clock that is 3 ms behind |
+/// | `7s` | starts in first world 7 |
+/// | `0w60000` | waits a minute |
 fn step_name(act: Action) -> String {
     match act.way {
         Delivery::AtOnce => act.command.to_string(),
@@ -291,4 +294,22 @@ fn step_name(act: Action) -> String {
         Delivery::Skewed(ahead) => format!("{}k{ahead}", act.command),
         Delivery::Late(position) => format!("{}l{position}", act.command),
     }
+}
+
+/// The step with this name. Only the spelling that [`step_name`] writes is valid.
+fn step_named(name: &str) -> Option<Action> {
+    let (number, kind) = name.split_at(name.find(['i', 'l', 's', 'w', 'k']).unwrap_or(name.len()));
+    let way = match kind.split_at_checked(1) {
+        None => Delivery::AtOnce,
+        Some(("i", "")) => Delivery::Issued,
+        Some(("s", "")) => Delivery::Start,
+        Some(("l", position)) => Delivery::Late(position.parse().ok()?),
+        Some(("w", time)) => Delivery::Wait(time.parse().ok()?),
+        Some(("k", ahead)) => Delivery::Skewed(ahead.parse().ok()?),
+        Some(_) => return None,
+    };
+    let act = Action { command: number.parse().ok()?, way };
+
+    // This refuses other spellings of a step, such as `+7`, `07` and `7w5`.
+    (step_name(act) == name).then_some(act)
 }

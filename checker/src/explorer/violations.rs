@@ -21,6 +21,7 @@ impl WebSession {
     pub(super) fn reported_path(&self, name: &str) -> Option<(&RuleReport, Vec<Action>)> {
         let rule = self.report.get()?.rules.iter().find(|rule| rule.name == name)?;
         let mut path = Vec::new();
+        // With several first worlds, a path of the session begins with the choice of one.
         if self.input.first.len() > 1 {
             let is_start = |world| FirstRowReport::all(self.system(), world) == rule.start;
             let command = u32::try_from(self.input.first.iter().position(is_start)?).ok()?;
@@ -32,16 +33,21 @@ impl WebSession {
         Some((rule, path))
     }
 
-    /// The action that continues a path with a reported step.
+    /// The action that continues a path with a reported step. A report has the command as JSON and not its index, so
+    /// the step is sought among those that are offered at the end of the path.
     fn action(&self, path: &[Action], step: &StepReport) -> Option<Action> {
         if let Some(millis) = step.passes_ms {
             return Some(Action::wait(millis));
         }
         let offered = self.position(path.to_vec()).ok()?.offered;
-        let mut same = offered.iter().filter(|(own, _)| own.wire == step.wire && own.late == step.late);
+        let mut same_command =
+            offered.iter().filter(|offer| offer.report.wire == step.wire && offer.report.late == step.late);
         match step.skew_ms {
-            Some(ahead) => same.next().map(|(_, preview)| Action { way: Delivery::Skewed(ahead), ..preview.act }),
-            None => same.find(|(own, _)| own.outcome == step.outcome).map(|(_, preview)| preview.act),
+            // Not every skew is offered, so an offer supplies just the command.
+            Some(ahead) => {
+                same_command.next().map(|offer| Action { way: Delivery::Skewed(ahead), ..offer.preview.act })
+            }
+            None => same_command.find(|offer| offer.report.outcome == step.outcome).map(|offer| offer.preview.act),
         }
     }
 }

@@ -95,6 +95,7 @@ impl Template {
     #[must_use]
     pub fn files_from(&self, name: &str, source: &Source, is_nested: bool) -> Vec<(PathBuf, String)> {
         let library = name.replace('-', "_");
+        // The files of the service are copies of an example that compiles, so they have the real name of its library.
         let placeholder = if self.is_service() { EXAMPLE_LIBRARY } else { "{crate}" };
         let rename = |text: &str| {
             imports::renamed(text, placeholder, &library).replace(placeholder, &library).replace("{package}", name)

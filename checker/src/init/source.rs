@@ -3,7 +3,7 @@
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 
-/// The directory in which this program was compiled, up to the repository.
+/// The root of the repository in which this program was compiled.
 const BUILT_IN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 
 /// The place from which a new crate takes the crates of Selvedge.
@@ -34,14 +34,19 @@ impl Source {
         })
     }
 
-    /// The source of this program: the clone in which it was built, the repository from which cargo installed it, or else
-    /// the registry.
+    /// The source of this program. It is the first of these that exists:
+    ///
+    /// 1. the repository from which cargo installed the program into the directory in which it lies,
+    /// 2. the clone in which it was built,
+    /// 3. the repository from which cargo installed it into cargo's home, the default root,
+    /// 4. the registry.
     #[must_use]
     pub fn of_this_program() -> Self {
         let home = cargo_home();
-        let built_by_cargo = home.as_ref().is_some_and(|home| Path::new(BUILT_IN).starts_with(home));
-        let clone = if built_by_cargo { None } else { clone_at(Path::new(BUILT_IN)) };
-        // `cargo install --root ROOT` writes `ROOT/bin/selvedge`. The default root is cargo's home.
+        // A checkout in cargo's home belongs to its cache, and is no clone to depend on.
+        let is_built_in_cache = home.as_ref().is_some_and(|home| Path::new(BUILT_IN).starts_with(home));
+        let clone = if is_built_in_cache { None } else { clone_at(Path::new(BUILT_IN)) };
+        // `cargo install --root ROOT` writes `ROOT/bin/selvedge`.
         let beside_program = || installed_in(std::env::current_exe().ok()?.parent()?.parent()?);
         let source = beside_program().or(clone).or_else(|| installed_in(&home?));
         source.unwrap_or_else(|| Self::Registry(env!("CARGO_PKG_VERSION").to_owned()))

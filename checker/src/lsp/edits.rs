@@ -8,13 +8,13 @@ use serde_json::{Value, json};
 /// A quick fix for each diagnostic that touches the range and has one.
 pub(super) fn quick_fixes(document: &Document, uri: &str, range: Range) -> Vec<Value> {
     let mut actions = Vec::new();
-    for (declared, problem) in document.problems().filter(|(_, problem)| !problem.fix.is_empty()) {
-        let diagnostic = document.published(declared, problem, uri);
+    for (analysis, problem) in document.problems().filter(|(_, problem)| !problem.fix.is_empty()) {
+        let diagnostic = document.published(analysis, problem, uri);
         if diagnostic.range.end < range.start || range.end < diagnostic.range.start {
             continue;
         }
 
-        let edits = problem.fix.iter().map(|edit| replacement(document, edit.bytes(&declared.spans), edit.text()));
+        let edits = problem.fix.iter().map(|edit| replacement(document, edit.bytes(&analysis.spans), edit.text()));
         actions.push(json!({
             "title": problem.help.as_ref().unwrap_or(&problem.message),
             "kind": "quickfix",

@@ -9,26 +9,27 @@ use selvedge_spec::ir::{Name, TypeKind};
 /// The items of all declarations, in the order of the text.
 pub(super) fn outline(document: &Document) -> Vec<DocumentSymbol> {
     let mut items: Vec<_> =
-        document.analyses().flat_map(|declared| OutlineBuilder { document, declared }.items()).collect();
+        document.analyses().flat_map(|analysis| OutlineBuilder { document, analysis }.items()).collect();
     items.sort_by_key(|item| item.range.start);
     items
 }
 
 struct OutlineBuilder<'a> {
     document: &'a Document,
-    declared: &'a Analysis,
+    analysis: &'a Analysis,
 }
 
 impl OutlineBuilder<'_> {
     fn items(&self) -> Vec<DocumentSymbol> {
-        let Some(system) = &self.declared.system else { return Vec::new() };
+        let Some(system) = &self.analysis.system else { return Vec::new() };
         let mut items = Vec::new();
         let mut add = |name, keyword, kind, members| items.push(self.symbol(name, keyword, kind, members));
 
-        // The other names are those of a `let`.
-        for (name, ..) in self.declared.uses.constants.iter().filter(|it| it.0.text.starts_with(char::is_uppercase)) {
+        // `constants` also has the names of each `let`, which do not begin with a capital letter.
+        for (name, ..) in self.analysis.uses.constants.iter().filter(|it| it.0.text.starts_with(char::is_uppercase)) {
             add(name, "const", SymbolKind::CONSTANT, Vec::new());
         }
+        // The language adds the built-in types and the enum of an entity's states, so they are not in the text.
         for def in system.types.iter().filter(|def| !def.is_built_in() && def.states_of.is_none()) {
             let (keyword, kind) = match def.kind {
                 TypeKind::Newtype(..) => ("newtype", SymbolKind::TYPE_PARAMETER),
@@ -72,7 +73,7 @@ impl OutlineBuilder<'_> {
 
     /// A symbol that reaches from its name to that of its last member.
     fn symbol(&self, name: &Name, keyword: &str, kind: SymbolKind, mut members: Vec<DocumentSymbol>) -> DocumentSymbol {
-        let name_range = self.document.range(self.declared, name.at);
+        let name_range = self.document.range(self.analysis, name.at);
         members.sort_by_key(|member| member.range.start);
         let end = members.last().map_or(name_range.end, |last| last.range.end.max(name_range.end));
 

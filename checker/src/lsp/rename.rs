@@ -1,4 +1,7 @@
 //! Renames a declared item, unless that would change the meaning of the declaration.
+//!
+//! The edits are first tried on a copy of the document, which is analysed again and compared with the original. Some
+//! meaning depends on equal names: in `set { total }`, one name refers to both a field and an input.
 
 use super::document::{Document, NameOccurrence};
 use super::protocol::{Position, Range, TextEdit};
@@ -10,7 +13,7 @@ use super::protocol::{Position, Range, TextEdit};
 pub(super) fn rename(document: &Document, position: Position, to: &str) -> Result<Vec<TextEdit>, String> {
     let names = document.names();
     let name = names.iter().find(|name| name.is_at(position)).ok_or("there is no declared name here")?;
-    let [(target, _)] = name.declared.as_slice() else {
+    let [target] = name.targets.as_slice() else {
         return Err("this name refers to a field and to an input: write `field = input.name` first".to_owned());
     };
     if !is_name(to) {
@@ -20,37 +23,40 @@ pub(super) fn rename(document: &Document, position: Position, to: &str) -> Resul
         return Err(format!("fix the errors first: {error}"));
     }
 
-    let places: Vec<&NameOccurrence> =
-        names.iter().filter(|name| name.declared.iter().any(|(range, _)| range == target)).collect();
-    if places.iter().any(|name| name.declared.len() > 1) {
+    let places: Vec<&NameOccurrence> = names.iter().filter(|other| other.refers_to(target.range)).collect();
+    if places.iter().any(|place| place.targets.len() > 1) {
         return Err(
             "elsewhere this name refers to a field and to an input: write `field = input.name` there first".to_owned()
         );
     }
 
     let mut edits = Vec::new();
-    for name in places {
-        let suffix = kept_suffix(text_at(document, &name.range), text_at(document, target));
-        edits.push(TextEdit { range: name.range, new_text: format!("{to}{suffix}") });
+    for place in places {
+        let suffix = kept_suffix(text_at(document, &place.range), text_at(document, &target.range));
+        edits.push(TextEdit { range: place.range, new_text: format!("{to}{suffix}") });
     }
-    // A name in a constant is resolved wherever the constant is used.
+    // A name in a constant is resolved wherever the constant is used, so its edit can occur several times.
     edits.sort_by_key(|edit| edit.range.start);
     edits.dedup();
+
     let renamed = Document::new(applied(document, &edits), document.is_rust);
-    match renamed.first_error() {
-        Some(error) => Err(format!("renaming to `{to}` causes an error: {error}")),
-        // A field that is set by its name may now be set from another value, although no name in the text changed its
-        // reference.
-        None if shape(&names) != shape(&renamed.names()) || !document.sources().eq(renamed.sources()) => {
-            Err(format!("renaming to `{to}` would change what a name refers to"))
-        }
-        // An input is supplied because it has the name of a supplied value. With another, any client could choose it.
-        None if !supplied(document).eq(supplied(&renamed)) => Err(format!(
+    if let Some(error) = renamed.first_error() {
+        return Err(format!("renaming to `{to}` causes an error: {error}"));
+    }
+    // Equal references are not enough: a field that is filled by its name can get another value without any name in the
+    // text for it. So the value expressions are compared too.
+    if reference_graph(&names) != reference_graph(&renamed.names()) || !document.sources().eq(renamed.sources()) {
+        return Err(format!("renaming to `{to}` would change what a name refers to"));
+    }
+    // The server supplies an input because it has the name of a `supplied` value. Under another name, any client could
+    // choose it.
+    if !supplied(document).eq(supplied(&renamed)) {
+        return Err(format!(
             "renaming to `{to}` would change which inputs the server supplies: rename the `supplied` value and all inputs \
              of its name together, by hand"
-        )),
-        None => Ok(edits),
+        ));
     }
+    Ok(edits)
 }
 
 fn text_at<'d>(document: &'d Document, range: &Range) -> &'d str {
@@ -64,7 +70,7 @@ fn kept_suffix(used: &str, declared: &str) -> &'static str {
 
 /// For each input of a command and each parameter of a view, true if the server supplies it.
 fn supplied(document: &Document) -> impl Iterator<Item = bool> {
-    document.analyses().filter_map(|declared| declared.system.as_ref()).flat_map(|system| {
+    document.analyses().filter_map(|analysis| analysis.system.as_ref()).flat_map(|system| {
         let inputs = system.commands.iter().flat_map(|command| command.declared_inputs().to_vec());
         let parameters = system.views.iter().flat_map(|view| &view.query).flat_map(|query| query.parameters.clone());
         inputs.chain(parameters).map(|input| system.supplier(&input).is_some())
@@ -91,9 +97,9 @@ fn applied(document: &Document, edits: &[TextEdit]) -> String {
 
 /// For each name, in the order of the text, the indices of the names that it refers to. This does not depend on their
 /// spelling.
-fn shape(names: &[NameOccurrence]) -> Vec<Vec<usize>> {
+fn reference_graph(names: &[NameOccurrence]) -> Vec<Vec<usize>> {
     let mut names = Vec::from_iter(names);
     names.sort_by_key(|name| (name.range.start, name.range.end));
-    let place = |range: &Range| names.partition_point(|name| name.range.start < range.start);
-    names.iter().map(|name| name.declared.iter().map(|(range, _)| place(range)).collect()).collect()
+    let index_of = |range: &Range| names.partition_point(|name| name.range.start < range.start);
+    names.iter().map(|name| name.targets.iter().map(|target| index_of(&target.range)).collect()).collect()
 }

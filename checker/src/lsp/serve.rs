@@ -42,6 +42,7 @@ pub(crate) fn run() -> Result<bool, TransportError> {
     session(messages, &|message| Ok(message.write(&mut io::stdout())?))
 }
 
+/// Answers messages until `exit` or the end of the input. Returns false only for an `exit` without `shutdown`.
 fn session(
     messages: impl Iterator<Item = io::Result<Message>>,
     send: &dyn Fn(Message) -> Result<(), TransportError>,
@@ -197,7 +198,7 @@ impl LanguageServer<'_> {
     fn hover(&self, params: &Value) -> Result<Value, RequestError> {
         let (_, document) = self.document(params)?;
         let Some(name) = document.name_at(position(params)?) else { return Ok(Value::Null) };
-        let pages: Vec<String> = name.declared.iter().map(|(_, definition)| definition.page()).collect();
+        let pages: Vec<String> = name.targets.iter().map(|target| target.definition.page()).collect();
         let mut formats = self.client["hover"]["contentFormat"].as_array().into_iter().flatten();
         let kind = if formats.any(|format| format == "markdown") { "markdown" } else { "plaintext" };
         Ok(json!({ "contents": { "kind": kind, "value": pages.join("\n\n---\n\n") }, "range": name.range }))
@@ -206,7 +207,7 @@ impl LanguageServer<'_> {
     fn definition(&self, params: &Value) -> Result<Value, RequestError> {
         let (uri, document) = self.document(params)?;
         let Some(name) = document.name_at(position(params)?) else { return Ok(Value::Null) };
-        Ok(name.declared.iter().map(|(range, _)| json!(Location { uri, range: *range })).collect())
+        Ok(name.targets.iter().map(|target| json!(Location { uri, range: target.range })).collect())
     }
 
     fn references(&self, params: &Value) -> Result<Value, RequestError> {

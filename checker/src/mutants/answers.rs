@@ -3,19 +3,20 @@
 use super::sources::{Destination, filled_payload, wrong_values};
 use super::subject::InterpreterFault;
 use super::{Mutant, OutcomeRef, outcomes_of};
-use selvedge_spec::ir::{Effect, Emission, ErrorId, EventId, System, ValueExpr};
+use selvedge_spec::ir::{Effect, Emission, ErrorId, EventId, Outcome, System, ValueExpr};
 
-/// Every fault of this family.
+/// Every fault of this family. An outcome without an event gets only the first event whose fields it can fill, and an
+/// accepting outcome only the first such error.
 pub(super) fn mutants(system: &System) -> Vec<Mutant> {
     let mut mutants = Vec::new();
     for outcome_ref in outcomes_of(system) {
         match &outcome_ref.outcome.emits {
             Some(emission) => mutants.extend(event_mutants(system, &outcome_ref, emission)),
-            None => mutants.extend(added(system, &outcome_ref)),
+            None => mutants.extend(emitting(system, &outcome_ref, "event-added").into_iter().take(1)),
         }
         match &outcome_ref.outcome.effect {
             Effect::Reject { error, payload } => mutants.extend(error_mutants(system, &outcome_ref, *error, payload)),
-            _ => mutants.extend(rejecting(system, &outcome_ref, None).into_iter().take(1)),
+            _ => mutants.extend(rejecting(system, &outcome_ref, "success-to-error").into_iter().take(1)),
         }
     }
     mutants
@@ -24,11 +25,7 @@ pub(super) fn mutants(system: &System) -> Vec<Mutant> {
 fn event_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, emission: &Emission) -> Vec<Mutant> {
     let name = outcome_ref.name();
     let mut mutants = vec![outcome_ref.mutant("event-dropped", &name, |outcome| outcome.emits = None)];
-    mutants.extend(
-        emitting(system, outcome_ref, "event-exchanged")
-            .into_iter()
-            .filter_map(|(event, mutant)| (event != emission.event).then_some(mutant)),
-    );
+    mutants.extend(emitting(system, outcome_ref, "event-exchanged"));
     for (index, more) in outcome_ref.outcome.more_emits.iter().enumerate() {
         let place = format!("{name}/{}", system.events[more.event.0].name);
         mutants.push(outcome_ref.mutant("event-dropped", &place, move |outcome| {
@@ -38,11 +35,11 @@ fn event_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, emission: &Emiss
     mutants.push(Mutant::planted("event-repeated", &name, InterpreterFault::EventRepeated(outcome_ref.id)));
     let fields = &system.events[emission.event.0].fields;
     for (index, (source, field)) in emission.payload.iter().zip(fields).enumerate() {
-        for (words, source) in wrong_values(system, outcome_ref, source, &Destination::from(field)) {
+        for (words, wrong) in wrong_values(system, outcome_ref, source, &Destination::from(field)) {
             let place = format!("{name}/{}{words}", field.name);
             mutants.push(outcome_ref.mutant("event-source", &place, move |outcome| {
                 if let Some(emission) = &mut outcome.emits {
-                    emission.payload[index] = source.clone();
+                    emission.payload[index] = wrong.clone();
                 }
             }));
         }
@@ -50,19 +47,16 @@ fn event_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, emission: &Emiss
     mutants
 }
 
-/// The outcome emits an event although none is declared: the first that it can fill.
-fn added(system: &System, outcome_ref: &OutcomeRef<'_>) -> Option<Mutant> {
-    emitting(system, outcome_ref, "event-added").into_iter().next().map(|(_, mutant)| mutant)
-}
-
-/// The outcome emits another event; one mutant for each event that it can fill.
-fn emitting(system: &System, outcome_ref: &OutcomeRef<'_>, operator: &'static str) -> Vec<(EventId, Mutant)> {
-    let events = system.events.iter().enumerate();
+/// One mutant for each event that the outcome emits instead of its first one, or instead of none. Events whose fields
+/// the outcome cannot fill are left out.
+fn emitting(system: &System, outcome_ref: &OutcomeRef<'_>, operator: &'static str) -> Vec<Mutant> {
+    let declared = outcome_ref.outcome.emits.as_ref().map(|emission| emission.event);
+    let events = system.events.iter().enumerate().filter(|(index, _)| declared != Some(EventId(*index)));
     let mutants = events.filter_map(|(index, event)| {
         let emission = Emission { event: EventId(index), payload: filled_payload(system, outcome_ref, event)? };
         let place = format!("{}/{}", outcome_ref.name(), event.name);
-        let change = move |outcome: &mut selvedge_spec::ir::Outcome| outcome.emits = Some(emission.clone());
-        Some((EventId(index), outcome_ref.mutant(operator, &place, change)))
+        let change = move |outcome: &mut Outcome| outcome.emits = Some(emission.clone());
+        Some(outcome_ref.mutant(operator, &place, change))
     });
     mutants.collect()
 }
@@ -70,13 +64,13 @@ fn emitting(system: &System, outcome_ref: &OutcomeRef<'_>, operator: &'static st
 fn error_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, error: ErrorId, payload: &[ValueExpr]) -> Vec<Mutant> {
     let name = outcome_ref.name();
     let mut mutants = vec![outcome_ref.mutant("error-to-success", &name, |outcome| outcome.effect = Effect::Keep)];
-    mutants.extend(rejecting(system, outcome_ref, Some(error)));
+    mutants.extend(rejecting(system, outcome_ref, "error-exchanged"));
     for (index, (source, field)) in payload.iter().zip(&system.errors[error.0].fields).enumerate() {
-        for (words, source) in wrong_values(system, outcome_ref, source, &Destination::from(field)) {
+        for (words, wrong) in wrong_values(system, outcome_ref, source, &Destination::from(field)) {
             let place = format!("{name}/{}{words}", field.name);
             mutants.push(outcome_ref.mutant("error-source", &place, move |outcome| {
                 if let Effect::Reject { payload, .. } = &mut outcome.effect {
-                    payload[index] = source.clone();
+                    payload[index] = wrong.clone();
                 }
             }));
         }
@@ -84,9 +78,13 @@ fn error_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, error: ErrorId, 
     mutants
 }
 
-/// The outcome reports another error; one mutant for each error that it can fill.
-fn rejecting(system: &System, outcome_ref: &OutcomeRef<'_>, declared: Option<ErrorId>) -> Vec<Mutant> {
-    let operator = if declared.is_some() { "error-exchanged" } else { "success-to-error" };
+/// One mutant for each error that the outcome reports instead of its own, or instead of success. Errors whose fields
+/// the outcome cannot fill are left out.
+fn rejecting(system: &System, outcome_ref: &OutcomeRef<'_>, operator: &'static str) -> Vec<Mutant> {
+    let declared = match &outcome_ref.outcome.effect {
+        Effect::Reject { error, .. } => Some(*error),
+        _ => None,
+    };
     let errors = system.errors.iter().enumerate().filter(|(index, _)| declared != Some(ErrorId(*index)));
     let mutants = errors.filter_map(|(index, error)| {
         let effect = Effect::Reject { error: ErrorId(index), payload: filled_payload(system, outcome_ref, error)? };

@@ -1,9 +1,12 @@
 //! The bounds within which mutants are checked: the given one and two derived from it.
 //!
-//! A small bound hides faults: if `exit_code` is only 0 or 1, `<= 0` is equivalent to `== 0`. So a mutant that survives
-//! the given bound is checked again with more values: the neighbours of each constant that a guard compares an input
-//! with, every variant, and a value wherever the bound has only `none`. Mutants that affect other rows are checked with
-//! two identities, whatever the bound says.
+//! A small bound hides faults: if `exit_code` is only 0 or 1, `<= 0` is equivalent to `== 0`. So there are two more:
+//!
+//! - The *sharpened* bound has more values: the neighbours of each constant that a guard compares an input with, every
+//!   variant, and a value wherever the given bound has only `none`. A mutant that shows no difference in the given
+//!   bound is checked again in this one.
+//! - The *widened* bound has two identities where the given one has one. Mutants that affect other rows are checked in
+//!   it, because they need a second row to show.
 
 use super::sources::constants;
 use selvedge_engine::declaration::{CommandError, Declaration};
@@ -15,7 +18,7 @@ use selvedge_spec::interpret::{self, Input, World};
 use selvedge_spec::ir::{Bound, Command, CommandId, Expr, Field, Inbox, Literal, Root, Step, System, Type, TypeKind};
 use std::sync::Arc;
 
-/// The number of worlds that are kept for comparisons, however many commands the bound has.
+/// The lowest limit on the worlds that [`Bounds::explore`] keeps, however many commands the bound has.
 const MIN_WORLDS: usize = 2_000_000;
 
 /// A declaration with one of its bounds and the commands of that bound.
@@ -33,7 +36,8 @@ pub(super) struct SurveyBound {
 }
 
 impl SurveyBound {
-    /// `bound` is a bound of the declaration, or derived from one as it is declared.
+    /// Adds `bound` to a copy of the declaration, unless that has a bound of its name. The bound must fit the
+    /// declaration as written, without the hidden rows of messages; they are added here.
     pub(super) fn new(declared: &System, bound: Bound) -> Result<Self, CommandError> {
         let name = bound.name.text.clone();
         let mut system = declared.as_declared().clone();
@@ -74,9 +78,9 @@ impl SurveyBound {
         }
     }
 
-    /// The declaration with the bound added.
-    pub(super) fn declaration(&self, text: &Declaration) -> Declaration {
-        let mut declaration = text.clone();
+    /// A copy of `original` whose system contains this bound.
+    pub(super) fn declaration(&self, original: &Declaration) -> Declaration {
+        let mut declaration = original.clone();
         declaration.system = Arc::clone(&self.system);
         declaration
     }
@@ -98,27 +102,28 @@ pub(super) struct Bounds {
 impl Bounds {
     /// Derives the bounds from the given one.
     pub(super) fn derive(system: &System, bound: &Bound) -> Result<Self, CommandError> {
+        // `SurveyBound::new` needs the bound as it is written.
         let system = system.as_declared();
         let bound = system.bounds.iter().find(|declared| declared.name.text == bound.name.text).unwrap_or(bound);
 
         // A derived bound that is too large is left out; the given one must not be.
-        let within = |bound: Option<Bound>| bound.and_then(|bound| SurveyBound::new(system, bound).ok());
+        let unless_too_large = |derived: Bound| SurveyBound::new(system, derived).ok();
         Ok(Self {
             given: SurveyBound::new(system, bound.clone())?,
-            sharpened: within(sharpened(system, bound)),
-            widened: within(widened(system, bound)),
+            sharpened: sharpened(system, bound).and_then(unless_too_large),
+            widened: widened(system, bound).and_then(unless_too_large),
             left_out: Vec::new(),
         })
     }
 
-    /// Leaves out the derived bounds for which `sound` is false.
+    /// Leaves out the derived bounds in which the unchanged declaration violates a rule, according to `rules_hold`.
     pub(super) fn leave_out(
         &mut self,
-        sound: impl Fn(&SurveyBound) -> Result<bool, CommandError>,
+        rules_hold: impl Fn(&SurveyBound) -> Result<bool, CommandError>,
     ) -> Result<(), CommandError> {
         for derived in [&mut self.sharpened, &mut self.widened] {
             if let Some(within) = derived
-                && !sound(within)?
+                && !rules_hold(within)?
             {
                 self.left_out.push(within.name.clone());
                 *derived = None;
@@ -156,20 +161,21 @@ impl Bounds {
     }
 }
 
-/// A copy of the bound without commands in flight: they have the same effects as commands that execute at once.
-fn derived(bound: &Bound, how: &str) -> Bound {
+/// The start of a derived bound: a copy with `suffix` after its name. It has no commands in flight, because they have
+/// the same effects as commands that execute at once.
+fn renamed_copy(bound: &Bound, suffix: &str) -> Bound {
     let mut copy = bound.clone();
-    copy.name.text = format!("{}, {how}", bound.name);
+    copy.name.text = format!("{}, {suffix}", bound.name);
     copy.late.fill(0);
     copy
 }
 
 /// The bound with a second key for each entity that has only one; `None` if that adds nothing.
 fn widened(system: &System, bound: &Bound) -> Option<Bound> {
-    let mut wide = derived(bound, "widened");
+    let mut wide = renamed_copy(bound, "widened");
     for keys in &mut wide.keys {
         if let [only] = &keys[..] {
-            keys.extend(another(system, only));
+            keys.extend(another_key(system, only));
         }
     }
     // A command that could address the only row can address the second one as well.
@@ -179,20 +185,21 @@ fn widened(system: &System, bound: &Bound) -> Option<Bound> {
             domains[command.key_input] = wide.keys[entity].iter().cloned().map(Some).collect();
         }
     }
+    // Twice the rows can send twice the messages.
     wide.messages.iter_mut().for_each(|room| *room *= 2);
     (wide.keys != bound.keys).then_some(wide)
 }
 
 /// An identity other than this one.
-fn another(system: &System, key: &Literal) -> Option<Literal> {
+fn another_key(system: &System, key: &Literal) -> Option<Literal> {
     match key {
         Literal::Int(value) => value.checked_add(1).map(Literal::Int),
         Literal::Text(text) => Some(Literal::Text(format!("{text}-2"))),
-        Literal::Newtype(id, base) => another(system, base).map(|base| made_up(system, *id, base)),
+        Literal::Newtype(id, base) => another_key(system, base).map(|base| made_up(system, *id, base)),
         // The first field that has another value distinguishes two records.
         Literal::Record(id, fields) => fields.iter().enumerate().find_map(|(index, field)| {
             let mut fields = fields.clone();
-            fields[index] = Some(another(system, field.as_ref()?)?);
+            fields[index] = Some(another_key(system, field.as_ref()?)?);
             Some(Literal::Record(*id, fields))
         }),
         Literal::Bool(_) | Literal::Timestamp(_) | Literal::Variant(..) | Literal::List(_) | Literal::Json(_) => None,
@@ -201,7 +208,7 @@ fn another(system: &System, key: &Literal) -> Option<Literal> {
 
 /// The bound with more values for the inputs; `None` if there are none to add.
 fn sharpened(system: &System, bound: &Bound) -> Option<Bound> {
-    let mut sharp = derived(bound, "sharpened");
+    let mut sharp = renamed_copy(bound, "sharpened");
     // Faults across rows use the widened bound, so one key is enough here. With messages all keys stay, because a
     // message needs its key in the bound.
     if system.commands.iter().all(|command| command.from.is_none()) {
@@ -209,6 +216,7 @@ fn sharpened(system: &System, bound: &Bound) -> Option<Bound> {
     }
     for (command, inputs) in system.commands.iter().zip(&mut sharp.inputs) {
         for (index, (field, values)) in command.inputs.iter().zip(inputs).enumerate() {
+            // The inputs of a command with `from` come from its message.
             if index != command.key_input && command.from.is_none() {
                 let added = further_values(system, command, index, field, values);
                 values.extend(added);
@@ -218,7 +226,8 @@ fn sharpened(system: &System, bound: &Bound) -> Option<Bound> {
     (sharp.inputs != bound.inputs).then_some(sharp)
 }
 
-/// Additional values for an input.
+/// The values that the sharpened bound adds to the `values` of an input. `field` is the input, and `index` its
+/// position.
 fn further_values(
     system: &System,
     command: &Command,

@@ -59,60 +59,71 @@ pub(super) fn compare(
     }
 }
 
-/// Compares a mutant without a state of its own in the known worlds of the system, level by level.
+/// Compares a mutant without a state of its own in the known worlds of the system, level by level. A level has the
+/// worlds at one depth, and a command is an index into the commands of the bound.
 ///
-/// A *deciding step* is the first in which a command reads some combination of data. A later step that reads the same
-/// has the same result, so it shows no new difference. A *suspected* command may read anything, and is tried everywhere.
+/// Executing every command in every world would be slow, so `suspects` selects the steps:
+///
+/// - If a command reads only what its declaration says, only its *deciding steps* are tried: the first with each
+///   combination of the data that it reads. A later step that reads the same has the same result.
+/// - A *suspected* command may read anything, so it is tried in every world. Only these steps count towards
+///   `max_steps`.
 fn compare_in_worlds(
     within: &SurveyBound,
     reachable: &ReachableRows,
     mutant: &MutatedSystem,
     suspects: &Suspects<'_>,
-    mut max_steps: usize,
+    max_steps: usize,
     watch: &Watch,
 ) -> ComparisonResult {
     let systems = SystemPair { sound: MutatedSystem::sound(within), mutant };
     let pair_at = |id| WorldPair::with_rows(reachable.rows(id));
 
-    let (deciding, suspected) = match suspects {
+    let (deciding_steps, suspected_id) = match suspects {
         Suspects::Declared(system) => (Some(reachable.deciding_steps(system)), None),
-        Suspects::Command(command) => (None, Some(*command)),
+        Suspects::Command(id) => (None, Some(*id)),
     };
-    let mut deciding = deciding.into_iter().flatten().peekable();
-    let suspected = (0..within.commands.len()).filter(|index| Some(within.commands[*index].0) == suspected);
-    let suspected: BTreeSet<usize> = suspected.collect();
+    let mut deciding_steps = deciding_steps.into_iter().flatten().peekable();
+    let suspected: BTreeSet<usize> =
+        (0..within.commands.len()).filter(|command| Some(within.commands[*command].0) == suspected_id).collect();
     let has_other_views = !mutant.has_views_of(&systems.sound);
 
     let mut found = DifferingPlaces::default();
+    let mut steps_left = max_steps;
     let mut depth = 0;
     for level in reachable.levels() {
         let worlds = || level.clone().take_while(|_| !watch.is_interrupted());
         if has_other_views {
             found.worlds.extend(worlds().filter(|id| !systems.are_observed_equal(&pair_at(*id))));
         }
-        // Steps that differ were found in the level before and lead to this one, so `depth` fits them too.
+        // Differing steps are noticed here, one round after they were found. They lead to this level, so they show at
+        // the same `depth` as its differing views.
         if !found.is_empty() {
             break;
         }
 
         // No earlier level has a difference, so a command that differs in this one does so in a deciding step.
-        let mut commands = suspected.clone();
-        while let Some((id, command)) = deciding.next_if(|(id, _)| *id < level.end && !watch.is_interrupted()) {
-            if !commands.contains(&command) && systems.step_differs(&pair_at(id), command) {
-                commands.insert(command);
+        let mut to_try = suspected.clone();
+        while let Some((id, command)) = deciding_steps.next_if(|(id, _)| *id < level.end && !watch.is_interrupted()) {
+            if !to_try.contains(&command) && systems.step_differs(&pair_at(id), command) {
+                to_try.insert(command);
             }
         }
 
-        let Some(left) = max_steps.checked_sub(level.len() * suspected.len()) else {
+        let suspected_steps = level.len() * suspected.len();
+        if suspected_steps > steps_left {
             return ComparisonResult::Unfinished;
-        };
-        // A rule may break at only some of the steps that differ, so all those of this level are collected.
-        for id in worlds().take_while(|_| !commands.is_empty()) {
-            let pair = pair_at(id);
-            let differing = commands.iter().filter(|command| systems.step_differs(&pair, **command));
-            found.steps.extend(differing.map(|command| (id, *command)));
         }
-        max_steps = left;
+        steps_left -= suspected_steps;
+
+        // A rule may break at only some of the steps that differ, so all those of this level are collected.
+        if !to_try.is_empty() {
+            for id in worlds() {
+                let pair = pair_at(id);
+                let differing = to_try.iter().filter(|command| systems.step_differs(&pair, **command));
+                found.steps.extend(differing.map(|command| (id, *command)));
+            }
+        }
         depth += 1;
     }
 

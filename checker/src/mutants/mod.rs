@@ -8,6 +8,9 @@
 //! declaration -> mutants (a file for each family) -> compare (equivalent?) -> runner (which rule finds it?) -> render
 //! ```
 //!
+//! A mutant is named `operator:place`. The operator is the kind of fault, and the place says where it is: in
+//! `set-dropped:Pay.paid/total`, the outcome `paid` of the command `Pay` does not write the field `total`.
+//!
 //! Most faults are changes of the declaration that the interpreter then executes (`FaultKind::Declaration`). Faults
 //! that a declaration cannot express, such as a stale view, are changes of the interpreter (`FaultKind::Interpreter`).
 
@@ -67,10 +70,12 @@ pub struct Mutant {
 }
 
 impl Mutant {
+    /// A mutant whose fault is a change of the declaration.
     fn declared(operator: &'static str, place: &str, change: impl Fn(&mut System) + Send + Sync + 'static) -> Self {
         Self { operator, id: format!("{operator}:{place}"), seed: FaultKind::Declaration(Box::new(change)) }
     }
 
+    /// A mutant whose fault is planted in the interpreter.
     fn planted(operator: &'static str, place: &str, fault: InterpreterFault) -> Self {
         Self { operator, id: format!("{operator}:{place}"), seed: FaultKind::Interpreter(fault) }
     }
@@ -146,8 +151,7 @@ pub fn mutants_of(system: &System) -> Vec<Mutant> {
         planted::mutants(system),
     ];
     let mut mutants: Vec<Mutant> = families.into_iter().flatten().collect();
-    let place = |mutant: &Mutant| OPERATORS.iter().position(|(name, _)| *name == mutant.operator);
-    mutants.sort_by_key(place);
+    mutants.sort_by_key(|mutant| OPERATORS.iter().position(|(name, _)| *name == mutant.operator));
     number_duplicates(&mut mutants);
     mutants
 }

@@ -9,13 +9,11 @@ use std::collections::BTreeSet;
 pub(super) fn mutants(system: &System) -> Vec<Mutant> {
     let mut mutants = Vec::new();
     for (index, entity) in system.entities.iter().enumerate() {
-        // A `create` that names its state ignores the initial state. `effect_mutants` changes those.
-        let creates = |change: Change<'_>| change.entity.0 == index && matches!(change.effect, Effect::Create);
-        if !system.creates_rows(EntityId(index)) || system.changes().any(creates) {
-            mutants.extend(initial(index, entity));
+        if needs_initial_mutants(system, EntityId(index)) {
+            mutants.extend(initial_mutants(index, entity));
         }
-        for (number, mv) in entity.moves.iter().enumerate() {
-            mutants.extend(move_mutants(index, entity, (number, mv)));
+        for (move_index, mv) in entity.moves.iter().enumerate() {
+            mutants.extend(move_mutants(index, entity, move_index, mv));
         }
     }
     for outcome_ref in outcomes_of(system) {
@@ -24,14 +22,21 @@ pub(super) fn mutants(system: &System) -> Vec<Mutant> {
     mutants
 }
 
-fn initial(index: usize, entity: &Entity) -> impl Iterator<Item = Mutant> + '_ {
+/// Returns false if the entity is only ever created in a named state (`CreateIn`). Such an effect ignores the initial
+/// state, and `effect_mutants` changes it instead.
+fn needs_initial_mutants(system: &System, entity: EntityId) -> bool {
+    let uses_initial = |change: Change<'_>| change.entity == entity && matches!(change.effect, Effect::Create);
+    !system.creates_rows(entity) || system.changes().any(uses_initial)
+}
+
+fn initial_mutants(index: usize, entity: &Entity) -> impl Iterator<Item = Mutant> + '_ {
     entity.state_ids().filter(|state| *state != entity.initial).map(move |state| {
         let place = format!("{}/{}", entity.name, entity.state(state).name);
         Mutant::declared("initial-changed", &place, move |system| system.entities[index].initial = state)
     })
 }
 
-fn move_mutants(entity_index: usize, entity: &Entity, (move_index, mv): (usize, &Move)) -> Vec<Mutant> {
+fn move_mutants(entity_index: usize, entity: &Entity, move_index: usize, mv: &Move) -> Vec<Mutant> {
     let with_ends = |operator, place: &str, to: StateId, from: BTreeSet<StateId>| {
         Mutant::declared(operator, place, move |system| {
             let mv = &mut system.entities[entity_index].moves[move_index];
@@ -59,15 +64,15 @@ fn move_mutants(entity_index: usize, entity: &Entity, (move_index, mv): (usize, 
 
 fn effect_mutants(entity: &Entity, outcome_ref: &OutcomeRef<'_>) -> Vec<Mutant> {
     let name = outcome_ref.name();
-    let keep = |operator| outcome_ref.mutant(operator, &name, |outcome| outcome.effect = Effect::Keep);
+    let effect_dropped = || outcome_ref.mutant("effect-dropped", &name, |outcome| outcome.effect = Effect::Keep);
     match &outcome_ref.outcome.effect {
-        Effect::Create | Effect::Update | Effect::Delete => vec![keep("effect-dropped")],
+        Effect::Create | Effect::Update | Effect::Delete => vec![effect_dropped()],
         Effect::CreateIn(declared) => {
             let others = entity.state_ids().filter(|state| state != declared).map(|state| {
                 let place = format!("{name}/{}", entity.state(state).name);
                 outcome_ref.mutant("initial-changed", &place, move |outcome| outcome.effect = Effect::CreateIn(state))
             });
-            others.chain([keep("effect-dropped")]).collect()
+            others.chain([effect_dropped()]).collect()
         }
         // Without a row there is nothing to delete.
         Effect::Keep | Effect::Reject { .. } if outcome_ref.is_absent_only() => Vec::new(),
@@ -78,7 +83,7 @@ fn effect_mutants(entity: &Entity, outcome_ref: &OutcomeRef<'_>) -> Vec<Mutant> 
             if mv.from.iter().any(|from| *from != mv.to) {
                 mutants.push(Mutant::planted("state-kept", &name, InterpreterFault::StateKept(outcome_ref.id)));
             }
-            mutants.push(keep("effect-dropped"));
+            mutants.push(effect_dropped());
             mutants
         }
         Effect::Reject { .. } => {

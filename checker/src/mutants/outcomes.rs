@@ -18,8 +18,7 @@ pub(super) fn mutants(system: &System) -> Vec<Mutant> {
                 let outcomes = &mut system.commands[command.0].outcomes;
                 let guard = outcomes[first.0].guard.take();
                 outcomes[first.0].guard = std::mem::replace(&mut outcomes[second].guard, guard);
-                // If the second outcome was `otherwise`, the first now has no guard, and would hide all later outcomes.
-                evaluate_last(outcomes, first.0);
+                spell_out_otherwise(outcomes, first.0);
             }));
         }
         mutants.extend(evaluated_after_the_next(&outcome_ref));
@@ -27,14 +26,16 @@ pub(super) fn mutants(system: &System) -> Vec<Mutant> {
     mutants
 }
 
-/// If the outcome at `index` has no guard, gives it the guard that no later outcome answers.
-fn evaluate_last(outcomes: &mut [Outcome], index: usize) {
+/// If a swap has moved `otherwise` up to `index`, where it would hide all later outcomes, replaces it by the guard that
+/// none of them answers.
+///
+/// For the guards `a`, `b`, `otherwise`, a swap of the first and the last gives `!a && !b`, `b`, `a`. The negations are
+/// listed from the last outcome upwards, because `b` was written below `a` and may rely on `a` being false.
+fn spell_out_otherwise(outcomes: &mut [Outcome], index: usize) {
     if outcomes[index].guard.is_none() {
-        let later = outcomes[index + 1..].iter().filter_map(|outcome| outcome.guard.clone());
-        // The last outcome has the guard that stood before the others, and they may rely on its being false. So the
-        // order is reversed.
-        let later: Vec<Expr> = later.map(not).rev().collect();
-        outcomes[index].guard = Some(Expr::All(later));
+        let later_guards = outcomes[index + 1..].iter().filter_map(|outcome| outcome.guard.clone());
+        let negations: Vec<Expr> = later_guards.map(not).rev().collect();
+        outcomes[index].guard = Some(Expr::All(negations));
     }
 }
 
@@ -44,7 +45,7 @@ fn evaluated_after_the_next(outcome_ref: &OutcomeRef<'_>) -> Option<Mutant> {
     let (_, id) = outcome_ref.id;
     let next = outcome_ref.command.outcomes.get(id.0 + 1)?;
     let place = format!("{}.{}/{}", outcome_ref.command.name, next.name, outcome_ref.outcome.name);
-    let next = next.guard.clone().unwrap_or(Expr::Literal(Literal::Bool(true)));
-    let both = Expr::All(vec![not(next), guard]);
+    let next_guard = next.guard.clone().unwrap_or(Expr::Literal(Literal::Bool(true)));
+    let both = Expr::All(vec![not(next_guard), guard]);
     Some(outcome_ref.mutant("order-swapped", &place, move |outcome| outcome.guard = Some(both.clone())))
 }

@@ -2,6 +2,9 @@
 //!
 //! A survey compares each mutant with the unchanged declaration, which kills whatever differs. A mistake in the
 //! declaration has nothing to be compared with, so here the changed declaration is checked alone.
+//!
+//! If a mutant lets a refunded order be shipped, the comparison always kills it. Here it is *found* only if a declared
+//! rule forbids that, and *missed* otherwise.
 
 use super::threads::for_each_mutant;
 use super::{FaultKind, Mutant, MutantResult, Survey, SurveyWatch, mutants_of};
@@ -67,11 +70,14 @@ impl DesignCheck {
         let mut check = Self { plan, rules };
 
         // The unchanged declaration may break a rule beyond the bound of the survey. Such a rule would seem to find
-        // every fault, so it is dropped.
-        while let broken @ [_, ..] = &check.plan.refuted(declaration, &check.rules)?[..] {
+        // every fault, so it is dropped. `refuted` stops at the first method that breaks any rule, hence the loop.
+        loop {
+            let broken = check.plan.refuted(declaration, &check.rules)?;
+            if broken.is_empty() {
+                return Ok(check);
+            }
             check.rules.retain(|rule| !broken.contains(rule));
         }
-        Ok(check)
     }
 
     fn scope(&self, declaration: &Declaration) -> String {

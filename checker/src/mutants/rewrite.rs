@@ -33,18 +33,20 @@ impl GuardRewrite {
     }
 }
 
-/// Every condition that differs from `condition` in one part, without duplicates. The condition reads a row of
-/// `entity`, and one of `bound`.
+/// Every condition that differs from `condition` in one part, without duplicates.
+///
+/// `entity` is that of the row which the command addresses or the view shows. A condition that selects the rows of an
+/// `also` reads these too, and `selected` is their entity.
 pub(super) fn rewrites(
     system: &System,
     entity: EntityId,
-    bound: Option<EntityId>,
+    selected: Option<EntityId>,
     condition: &Expr,
 ) -> Vec<GuardRewrite> {
-    let scope = ConditionScope { system, roots: PathRoots::new(Some(entity), None).bind(bound) };
+    let scope = ConditionScope { system, roots: PathRoots::new(Some(entity), None).bind(selected) };
     let mut all = vec![GuardRewrite::new("guard-negated", String::new(), not(condition.clone()))];
     all.push(GuardRewrite::new("guard-never", String::new(), Expr::Literal(Literal::Bool(false))));
-    all.extend(scope.within(condition));
+    all.extend(scope.rewrites_anywhere(condition));
     let mut distinct: Vec<GuardRewrite> = Vec::new();
     for rewrite in all {
         if rewrite.changed != *condition && distinct.iter().all(|known| known.changed != rewrite.changed) {
@@ -61,16 +63,18 @@ struct ConditionScope<'a> {
 }
 
 impl ConditionScope<'_> {
-    fn within(&self, condition: &Expr) -> Vec<GuardRewrite> {
-        [self.here(condition), self.below(condition)].concat()
+    /// Rewrites of a condition itself, and of the conditions inside it.
+    fn rewrites_anywhere(&self, condition: &Expr) -> Vec<GuardRewrite> {
+        [self.rewrites_at_top(condition), self.rewrites_inside(condition)].concat()
     }
 
     /// Rewrites of the conditions inside an expression.
-    fn below(&self, expr: &Expr) -> Vec<GuardRewrite> {
+    fn rewrites_inside(&self, expr: &Expr) -> Vec<GuardRewrite> {
         let mut all = Vec::new();
         expr.for_each_child(|child, role| {
             let scope = Self { system: self.system, roots: self.roots.bind(role.bound) };
-            let rewrites = if role.is_condition { scope.within(child) } else { scope.below(child) };
+            let rewrites =
+                if role.is_condition { scope.rewrites_anywhere(child) } else { scope.rewrites_inside(child) };
             for rewrite in rewrites {
                 all.push(GuardRewrite { changed: with_child(expr, child, &rewrite.changed), ..rewrite });
             }
@@ -79,18 +83,18 @@ impl ConditionScope<'_> {
     }
 
     /// Rewrites of the outermost operator.
-    fn here(&self, condition: &Expr) -> Vec<GuardRewrite> {
+    fn rewrites_at_top(&self, condition: &Expr) -> Vec<GuardRewrite> {
         match condition {
             Expr::Compare(comparison, left, right) => {
                 let mut all = comparisons(*comparison, left, right);
-                for (words, changed) in self.constants(right) {
+                for (words, changed) in self.wrong_operands(right) {
                     all.push(GuardRewrite::new(
                         "constant-changed",
                         words,
                         Expr::Compare(*comparison, left.clone(), Box::new(changed)),
                     ));
                 }
-                for (words, changed) in self.constants(left) {
+                for (words, changed) in self.wrong_operands(left) {
                     all.push(GuardRewrite::new(
                         "constant-changed",
                         words,
@@ -114,10 +118,11 @@ impl ConditionScope<'_> {
             Expr::Exists(root, exists) => {
                 vec![GuardRewrite::new("test-reversed", "row".to_owned(), Expr::Exists(root.clone(), !exists))]
             }
-            Expr::Quantified { all, entity, body } => {
-                let changed = Expr::Quantified { all: !all, entity: *entity, body: body.clone() };
+            Expr::Quantified { all: is_universal, entity, body } => {
+                let changed = Expr::Quantified { all: !is_universal, entity: *entity, body: body.clone() };
                 vec![GuardRewrite::new("quantifier-exchanged", String::new(), changed)]
             }
+            // One of these three is the original, which `rewrites` drops.
             Expr::Elements(over) => [("all", ListQuery::All), ("some", ListQuery::Some), ("first", ListQuery::First)]
                 .map(|(word, query)| {
                     GuardRewrite::new(
@@ -134,10 +139,10 @@ impl ConditionScope<'_> {
         }
     }
 
-    /// Other constants in place of a constant.
-    fn constants(&self, side: &Expr) -> Vec<(String, Expr)> {
+    /// Wrong versions of one side of a comparison, each with its words. Only a constant or a computed number has any.
+    fn wrong_operands(&self, side: &Expr) -> Vec<(String, Expr)> {
         match side {
-            Expr::Literal(Literal::Int(_)) | Expr::Arithmetic(..) => numbers(side),
+            Expr::Literal(Literal::Int(_)) | Expr::Arithmetic(..) => wrong_numbers(side),
             Expr::Literal(Literal::Bool(value)) => vec![((!value).to_string(), Expr::Literal(Literal::Bool(!value)))],
             Expr::Literal(Literal::Variant(ty, index)) => match &self.system.type_def(*ty).kind {
                 TypeKind::Enum(variants) => {
@@ -153,41 +158,20 @@ impl ConditionScope<'_> {
     }
 }
 
-/// Computed numbers that differ from `number` in one operator, one constant or the order of one difference.
-pub(super) fn numbers(number: &Expr) -> Vec<(String, Expr)> {
-    use Arithmetic::{Add, Div, Max, Min, Mul, Rem, Sub};
+/// Computed numbers that differ from `number` in one operator, one constant or the order of one difference. Each comes
+/// with the words for the name of its mutant: `total - 5` gives `total + 5` with `-:+`, and `total - 6` with `6`.
+pub(super) fn wrong_numbers(number: &Expr) -> Vec<(String, Expr)> {
     match number {
-        Expr::Arithmetic(operator, left, right) => {
-            let with = |operator, left: &Expr, right: &Expr| compute(operator, left.clone(), right.clone());
-            let replacement = match operator {
-                Add => Sub,
-                Sub | Mul => Add,
-                Div => Rem,
-                Rem => Div,
-                Min => Max,
-                Max => Min,
-            };
-            let mut all =
-                vec![(format!("{}:{}", operator.symbol(), replacement.symbol()), with(replacement, left, right))];
-            if *operator == Sub {
-                all.push(("exchanged".to_owned(), with(Sub, right, left)));
-            }
-            all.extend(numbers(left).into_iter().map(|(words, left)| (words, with(*operator, &left, right))));
-            // A divisor must stay positive, so the `max` around it is not changed.
-            if matches!((operator, &**right), (Div | Rem, Expr::Arithmetic(..))) {
-                return all;
-            }
-            let right = numbers(right).into_iter().filter(|(_, right)| *right != Expr::Literal(Literal::Int(0)));
-            all.extend(right.map(|(words, right)| (words, with(*operator, left, &right))));
-            all
-        }
+        Expr::Arithmetic(operator, left, right) => wrong_arithmetic(*operator, left, right),
         condition if condition.is_condition() => vec![("negated".to_owned(), not(condition.clone()))],
-        Expr::Convert(ty, inner) => {
-            numbers(inner).into_iter().map(|(words, inner)| (words, Expr::Convert(*ty, Box::new(inner)))).collect()
-        }
-        Expr::Time(Time::Instant(inner)) => {
-            numbers(inner).into_iter().map(|(words, inner)| (words, Expr::Time(Time::Instant(inner.into())))).collect()
-        }
+        Expr::Convert(ty, inner) => wrong_numbers(inner)
+            .into_iter()
+            .map(|(words, inner)| (words, Expr::Convert(*ty, Box::new(inner))))
+            .collect(),
+        Expr::Time(Time::Instant(inner)) => wrong_numbers(inner)
+            .into_iter()
+            .map(|(words, inner)| (words, Expr::Time(Time::Instant(inner.into()))))
+            .collect(),
         // In a computation, only a duration has a type.
         Expr::Literal(Literal::Newtype(ty, base)) if let Literal::Int(millis) = **base => {
             let typed = |millis| Expr::Literal(Literal::Newtype(*ty, Literal::Int(millis).into()));
@@ -199,6 +183,39 @@ pub(super) fn numbers(number: &Expr) -> Vec<(String, Expr)> {
         }
         _ => Vec::new(),
     }
+}
+
+/// The part of [`wrong_numbers`] for `left operator right`.
+fn wrong_arithmetic(operator: Arithmetic, left: &Expr, right: &Expr) -> Vec<(String, Expr)> {
+    use Arithmetic::{Add, Div, Max, Min, Mul, Rem, Sub};
+    let replacement = match operator {
+        Add => Sub,
+        Sub | Mul => Add,
+        Div => Rem,
+        Rem => Div,
+        Min => Max,
+        Max => Min,
+    };
+    let replaced = compute(replacement, left.clone(), right.clone());
+    let mut all = vec![(format!("{}:{}", operator.symbol(), replacement.symbol()), replaced)];
+    if operator == Sub {
+        all.push(("exchanged".to_owned(), compute(Sub, right.clone(), left.clone())));
+    }
+    for (words, wrong_left) in wrong_numbers(left) {
+        all.push((words, compute(operator, wrong_left, right.clone())));
+    }
+
+    // A divisor must stay positive. The analysis writes a computed one as `max(divisor, 1)`, which is left alone.
+    if matches!((operator, right), (Div | Rem, Expr::Arithmetic(..))) {
+        return all;
+    }
+    for (words, wrong_right) in wrong_numbers(right) {
+        // No right operand becomes 0, so a constant divisor does not either.
+        if wrong_right != Expr::Literal(Literal::Int(0)) {
+            all.push((words, compute(operator, left.clone(), wrong_right)));
+        }
+    }
+    all
 }
 
 /// Replaces one child of an expression. It is found by its address, because two children can be equal.

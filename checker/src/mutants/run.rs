@@ -68,7 +68,8 @@ pub fn run_watched(
         return Err(CommandError { message: format!("error: {message}: see `selvedge check`"), exit: Exit::Violated });
     }
     bounds.leave_out(|within| holds(declaration, within, threads, observer.watch))?;
-    // If rows are independent, most of the worlds of a bound may be those of one row, which share no cache keys.
+    // Exploring in advance pays if a command reads the same data in many worlds, because it is compared in only one of
+    // them. With independent rows, most worlds may be those of a single row, and then few of them repeat that data.
     if declaration.system.relates_rows() {
         bounds.explore(MAX_STEPS, threads, observer.watch);
     }

@@ -37,13 +37,14 @@ pub(super) fn holds(
     watch: &Arc<Watch>,
 ) -> Result<bool, CommandError> {
     let declaration = within.declaration(declaration);
-    let mut options = CheckOptions { threads: Some(threads), ..options(within, EngineChoice::Exact, None, watch) };
+    let mut options =
+        CheckOptions { threads: Some(threads), ..check_options(within, EngineChoice::Exact, None, watch) };
     options.limits.fail_fast = !declaration.system.uses_time();
     let report = check_interpreted(&declaration, &options)?;
     Ok(report.verdict != Verdict::Violated)
 }
 
-fn options(within: &SurveyBound, engine: EngineChoice, depth: Option<u32>, watch: &Arc<Watch>) -> CheckOptions {
+fn check_options(within: &SurveyBound, engine: EngineChoice, depth: Option<u32>, watch: &Arc<Watch>) -> CheckOptions {
     let watch = Arc::clone(watch);
     let limits = Limits { depth, ..Limits::default() };
     CheckOptions {
@@ -65,6 +66,7 @@ pub(super) struct MutantRunner<'a> {
 }
 
 impl MutantRunner<'_> {
+    /// Checks a mutant in each of its bounds. The first bound in which it differs from the system decides.
     pub(super) fn check(&self, bounds: &Bounds, mutant: &Mutant) -> Result<MutantResult, CommandError> {
         if self.declaration.system.uses_time() {
             return self.check_with_zones(bounds, mutant);
@@ -77,9 +79,9 @@ impl MutantRunner<'_> {
                 ComparisonResult::Equal(worlds) => proofs.push(Proof { bound, worlds }),
                 ComparisonResult::Unfinished => last_unfinished = bound,
                 ComparisonResult::Differs(depth, differences) => {
-                    return match self.killed_at(within, mutant, depth, &differences) {
+                    return match self.killed_at_first_difference(within, mutant, depth, &differences) {
                         Some(killed) => Ok(killed),
-                        None => self.check_rules(within, mutant, depth),
+                        None => self.search_for_violation(within, mutant, depth),
                     };
                 }
             }
@@ -87,7 +89,7 @@ impl MutantRunner<'_> {
         // One finished comparison is enough, because `Equivalent` lists the bounds for which it holds.
         Ok(if proofs.is_empty() {
             MutantResult::Undecided { bound: last_unfinished }
-        } else if bounds.given.leaves_out_commands() && !self.has_equal_commands(mutant) {
+        } else if bounds.given.leaves_out_commands() && !self.is_proved_equivalent(mutant) {
             // The fault may lie in a command that was never sent.
             MutantResult::Undecided { bound: bounds.given.name.clone() }
         } else {
@@ -103,7 +105,7 @@ impl MutantRunner<'_> {
         for within in bounds.for_mutant(mutant.crosses_rows()) {
             bound.clone_from(&within.name);
             let declaration = within.declaration(self.declaration);
-            let options = options(within, engine, None, self.watch);
+            let options = check_options(within, engine, None, self.watch);
             let report = check_subject(&declaration, &options, |_, _| Ok(MutatedSystem::new(within, mutant)))?;
             if let Some(result) = self.killed_or_survived(&report, &bound) {
                 return Ok(result);
@@ -112,14 +114,16 @@ impl MutantRunner<'_> {
         Ok(MutantResult::Unnoticed { bound })
     }
 
+    /// Executes a mutant in random runs, and tries to prove it equivalent if they show no difference.
     pub(super) fn check_without_bound(&self, mutant: &Mutant) -> Result<MutantResult, CommandError> {
         let result = self.check_in_runs(Some(mutant))?;
-        let is_equivalent = matches!(result, MutantResult::Unnoticed { .. }) && self.has_equal_commands(mutant);
+        let is_equivalent = matches!(result, MutantResult::Unnoticed { .. }) && self.is_proved_equivalent(mutant);
         Ok(if is_equivalent { MutantResult::Equivalent(Vec::new()) } else { result })
     }
 
-    /// Returns true if a mutant changes no view, and each of its commands is proved to have the declared results.
-    fn has_equal_commands(&self, mutant: &Mutant) -> bool {
+    /// Returns true if a mutant is proved equivalent without a bound: it changes no view, and each of its commands has
+    /// the declared results. A wrong `false` is harmless, because the mutant then stays undecided.
+    fn is_proved_equivalent(&self, mutant: &Mutant) -> bool {
         let FaultKind::Declaration(change) = &mutant.seed else { return false };
         if mutant.operator.starts_with("view-") {
             return false;
@@ -135,7 +139,7 @@ impl MutantRunner<'_> {
 
     /// Executes a mutant, or the unchanged system, in random runs.
     pub(super) fn check_in_runs(&self, mutant: Option<&Mutant>) -> Result<MutantResult, CommandError> {
-        let subject = self.without_bound(mutant);
+        let subject = self.subject_for_runs(mutant);
         // A mutant that changes commands gets its long runs later, from `check_in_shared_runs`.
         let effort = if subject.changed_commands().is_empty() { RunEffort::Longest } else { RunEffort::First };
 
@@ -145,7 +149,9 @@ impl MutantRunner<'_> {
         Ok(self.killed_or_survived(&report, NO_BOUND).unwrap_or(MutantResult::Unnoticed { bound: NO_BOUND.to_owned() }))
     }
 
-    /// Gives many further runs to the mutants of commands that no rule has killed.
+    /// Gives many further runs to the mutants that no rule has killed, and updates their `results`, which are in the
+    /// order of `mutants`. The runs are drawn once for all, and a mutant executes only those that its changed commands
+    /// affect.
     pub(super) fn check_in_shared_runs(
         &self,
         mutants: &[Mutant],
@@ -157,17 +163,19 @@ impl MutantRunner<'_> {
             return Ok(());
         }
 
-        let subjects: Vec<_> = open.iter().map(|(mutant, _)| self.without_bound(Some(mutant))).collect();
+        let subjects: Vec<_> = open.iter().map(|(mutant, _)| self.subject_for_runs(Some(mutant))).collect();
         let makers: Vec<_> = subjects.iter().map(MutatedSystem::for_runs).collect();
         let mut changed = Vec::new();
         for (subject, make) in subjects.iter().zip(&makers) {
             changed.push(ChangedCommands { system: &subject.system, commands: subject.changed_commands(), make });
         }
 
-        let mut is_caught = |index: usize, report: &Report| {
+        // Returns true if the mutant is killed, so that it needs no more runs.
+        let mut record_result = |index: usize, report: &Report| {
             let Some(result) = self.killed_or_survived(report, NO_BOUND) else { return false };
+            let is_killed = matches!(result, MutantResult::Killed { .. });
             *open[index].1 = result;
-            matches!(open[index].1, MutantResult::Killed { .. })
+            is_killed
         };
         let options = Options { watch: Arc::clone(self.watch), ..Options::default() };
         seek_violations_together(
@@ -175,12 +183,12 @@ impl MutantRunner<'_> {
             &options,
             &changed,
             &|rule| !self.without.contains(rule),
-            &mut is_caught,
+            &mut record_result,
         )
     }
 
-    /// A mutant, or the unchanged system, for runs.
-    fn without_bound(&self, mutant: Option<&Mutant>) -> MutatedSystem {
+    /// A mutant, or the unchanged system. It has no commands yet: each run supplies its own.
+    fn subject_for_runs(&self, mutant: Option<&Mutant>) -> MutatedSystem {
         let system = &self.declaration.system;
         let sound = MutatedSystem::for_commands(system.declared.as_ref().unwrap_or(system), [].into());
         match mutant {
@@ -191,7 +199,7 @@ impl MutantRunner<'_> {
 
     /// Returns `Killed` if a rule is violated, `Survived` if only ignored rules have a counterexample, and else `None`.
     fn killed_or_survived(&self, report: &Report, bound: &str) -> Option<MutantResult> {
-        self.killed_in(report, bound).or_else(|| {
+        self.killed_in_report(report, bound).or_else(|| {
             let violated = report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated);
             let length = violated.filter_map(|rule| rule.path.as_ref().map(Vec::len)).min()?;
             Some(MutantResult::Survived { bound: bound.to_owned(), shows_after: length.try_into().unwrap_or(u32::MAX) })
@@ -200,7 +208,7 @@ impl MutantRunner<'_> {
 
     /// Evaluates the rules where the first difference shows, which kills nearly all mutants. No counterexample is
     /// shorter, because the mutant behaves like the system until then.
-    fn killed_at(
+    fn killed_at_first_difference(
         &self,
         within: &SurveyBound,
         mutant: &Mutant,
@@ -216,21 +224,26 @@ impl MutantRunner<'_> {
         Some(MutantResult::Killed { rules, path_length: Some(depth as usize), bound: within.name.clone() })
     }
 
-    /// Checks a mutant that differs: first up to the depth of the first difference, and then completely.
-    fn check_rules(&self, within: &SurveyBound, mutant: &Mutant, depth: u32) -> Result<MutantResult, CommandError> {
+    /// Seeks a violated rule for a mutant that first differs at `depth`: up to that depth, and then in the whole bound.
+    fn search_for_violation(
+        &self,
+        within: &SurveyBound,
+        mutant: &Mutant,
+        depth: u32,
+    ) -> Result<MutantResult, CommandError> {
         let bound = within.name.clone();
         let declaration = within.declaration(self.declaration);
-        let check = |engine, depth| {
-            let options = options(within, engine, depth, self.watch);
+        let check = |engine, max_depth| {
+            let options = check_options(within, engine, max_depth, self.watch);
             check_subject(&declaration, &options, |_, _| Ok(MutatedSystem::new(within, mutant)))
         };
 
-        if let Some(killed) = self.killed_in(&check(EngineChoice::Walk, Some(depth))?, &bound) {
+        if let Some(killed) = self.killed_in_report(&check(EngineChoice::Walk, Some(depth))?, &bound) {
             return Ok(killed);
         }
 
         let report = check(EngineChoice::Exact, None)?;
-        Ok(if let Some(killed) = self.killed_in(&report, &bound) {
+        Ok(if let Some(killed) = self.killed_in_report(&report, &bound) {
             killed
         } else if report.incomplete.is_none() {
             MutantResult::Survived { bound, shows_after: depth }
@@ -241,7 +254,7 @@ impl MutantRunner<'_> {
 
     /// Returns `Killed` with the rules that have the shortest counterexample. Violated rules without a path count only
     /// if no rule has one.
-    fn killed_in(&self, report: &Report, bound: &str) -> Option<MutantResult> {
+    fn killed_in_report(&self, report: &Report, bound: &str) -> Option<MutantResult> {
         let rules = report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated);
         let rules: Vec<&RuleReport> = rules.filter(|rule| !self.without.contains(&rule.name)).collect();
         let length = |rule: &RuleReport| rule.path.as_ref().map(Vec::len);

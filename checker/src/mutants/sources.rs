@@ -44,21 +44,24 @@ pub(super) fn wrong_values(
         return all;
     }
 
+    // Each edit of a list gets a wrong element, or is dropped.
     if let (ValueExpr::List(list, edits), Type::List(ty) | Type::Set(ty)) = (source, target.ty) {
         let mut all = Vec::new();
         for (index, (edit, element)) in edits.iter().enumerate() {
-            let others = wrong_values(system, outcome_ref, element, &Destination { ty, optional: false });
-            let others = others.into_iter().map(|(words, other)| (words, Some((*edit, other))));
-            for (words, replacement) in others.chain([("-dropped".to_owned(), None)]) {
-                let edits = [&edits[..index], replacement.as_slice(), &edits[index + 1..]].concat();
-                all.push((format!(".{}{words}", edit.name()), ValueExpr::List(list.clone(), edits)));
+            for (words, wrong) in wrong_values(system, outcome_ref, element, &Destination { ty, optional: false }) {
+                let mut changed = edits.clone();
+                changed[index] = (*edit, wrong);
+                all.push((format!(".{}{words}", edit.name()), ValueExpr::List(list.clone(), changed)));
             }
+            let mut fewer = edits.clone();
+            fewer.remove(index);
+            all.push((format!(".{}-dropped", edit.name()), ValueExpr::List(list.clone(), fewer)));
         }
         return all;
     }
 
     if let ValueExpr::Number(number) = source {
-        let wrong = rewrite::numbers(number).into_iter();
+        let wrong = rewrite::wrong_numbers(number).into_iter();
         return wrong.map(|(words, number)| (format!("={words}"), ValueExpr::Number(Box::new(number)))).collect();
     }
 
@@ -99,7 +102,7 @@ fn has_row(outcome_ref: &OutcomeRef<'_>) -> bool {
     !outcome_ref.outcome.effect.creates() && outcome_ref.outcome.guard != Some(Expr::Exists(Root::Row, false))
 }
 
-/// Wrong constants of a type.
+/// A few constants of a type: every variant, both ends of a range, or one value that a declaration is unlikely to have.
 pub(super) fn constants(system: &System, ty: &Type) -> Vec<Literal> {
     match ty {
         Type::Bool => vec![Literal::Bool(false), Literal::Bool(true)],

@@ -44,7 +44,7 @@ impl InterpreterFault {
 
 /// The steps in which a mutant without a state of its own may differ from the system.
 pub(super) enum Suspects<'a> {
-    /// Any step, but its result depends only on the data that this declaration lets the command read.
+    /// Any step, but its result depends only on the data that the command reads in this declaration, the mutant's own.
     Declared(&'a System),
     /// The steps of this command, which may depend on any row.
     Command(CommandId),
@@ -92,7 +92,7 @@ pub(crate) struct MutatedSystem {
 }
 
 impl MutatedSystem {
-    /// The unchanged system.
+    /// The unchanged system, which is called *sound* because it has no fault.
     pub(super) fn sound(within: &SurveyBound) -> Self {
         Self::for_commands(&within.system, Arc::clone(&within.commands))
     }
@@ -162,10 +162,11 @@ impl MutatedSystem {
         MutantWorld { rows, memory: FaultMemory::Nothing }
     }
 
-    /// Returns false if the fault can never show a deleted row again. Forgetting it spares many pairs of worlds.
-    fn may_show(&self, entity: EntityId, row: &Row) -> bool {
+    /// Returns true if the fault has to remember this deleted row. Forgetting the others spares many pairs of worlds.
+    fn must_remember(&self, entity: EntityId, row: &Row) -> bool {
+        // The other fault that remembers rows is `ViewKeepsDeleted`. It keeps them all.
         let Some(InterpreterFault::DeletionRemembered(remembered)) = self.fault else { return true };
-        // A created row lacks only optional fields.
+        // An old value shows only in a field that the created row leaves absent, and such a field is optional.
         let mut fields = self.system.entity(entity).fields.iter().zip(&row.fields);
         remembered == entity && fields.any(|(field, value)| field.optional && value.is_some())
     }
@@ -184,21 +185,21 @@ impl MutatedSystem {
         input
     }
 
-    /// The step and the reply, including faults that confuse identities.
-    fn answered(
+    /// Computes the step and its reply. A fault that confuses identities takes one of them from another row.
+    fn step_and_reply(
         &self,
         rows: &World,
         command: CommandId,
         input: &Input,
         now: i64,
     ) -> Result<(StepResult, Reply), Fault> {
-        let acted = match self.fault {
+        let executed_input = match self.fault {
             Some(InterpreterFault::IdentitySkipped(id)) if id == command => {
                 self.redirected(rows, command, input, |_| true)
             }
             _ => input.clone(),
         };
-        let step = self.interpreted(rows, command, &acted, now)?;
+        let step = self.interpreted(rows, command, &executed_input, now)?;
         let reply = match self.fault {
             Some(InterpreterFault::AnswerForAnother(id)) if id == command => {
                 let other = self.redirected(rows, command, input, |row| row.key != step.key);
@@ -210,7 +211,7 @@ impl MutatedSystem {
     }
 
     /// Executes the part of a step that has no fault: the commands of outside systems, and the hidden rows that hold
-    /// messages.
+    /// messages. It writes their changes to `rows`.
     fn step_environment(
         &self,
         rows: &mut World,
@@ -232,6 +233,7 @@ impl MutatedSystem {
             return Ok(EnvironmentStep::Finished(Reply::from_step(id, &step)));
         }
 
+        // Only the changes of hidden rows are kept. Those of the service's rows are the mutant's to make.
         step.change = RowChange::Unchanged;
         step.others.retain(|other| self.whole.is_hidden(other.entity));
         interpret::apply(rows, &step);
@@ -272,8 +274,8 @@ impl MutatedSystem {
         }
     }
 
-    /// The state of the fault after a step; this may also add an event to the reply.
-    fn remember(&self, previous: &MutantWorld, step: &StepResult, reply: &mut Reply) -> FaultMemory {
+    /// Returns the memory of the fault after a step. `EventRepeated` gives its event up by moving it into `reply`.
+    fn advance_memory(&self, previous: &MutantWorld, step: &StepResult, reply: &mut Reply) -> FaultMemory {
         match self.fault {
             Some(InterpreterFault::ViewLate(_)) => FaultMemory::Before(previous.rows.clone()),
             Some(InterpreterFault::ViewKeepsDeleted(_) | InterpreterFault::DeletionRemembered(_)) => {
@@ -282,7 +284,7 @@ impl MutatedSystem {
                     _ => World::empty(&self.whole),
                 };
                 match (&step.change, previous.rows.row(step.entity, &step.key)) {
-                    (RowChange::Deleted, Some(row)) if self.may_show(step.entity, row) => {
+                    (RowChange::Deleted, Some(row)) if self.must_remember(step.entity, row) => {
                         deleted.put(step.entity, row.clone());
                     }
                     (RowChange::Created(_) | RowChange::Deleted, _) => deleted.remove(step.entity, &step.key),
@@ -302,14 +304,14 @@ impl MutatedSystem {
         }
     }
 
-    /// The rows of a view.
-    fn shown(&self, world: &MutantWorld, index: usize, now: i64) -> Result<ViewRows, Fault> {
-        let both;
+    /// The rows of the view with this index.
+    fn view_rows(&self, world: &MutantWorld, index: usize, now: i64) -> Result<ViewRows, Fault> {
+        let with_deleted;
         let rows = match (self.fault, &world.memory) {
             (Some(InterpreterFault::ViewLate(late)), FaultMemory::Before(before)) if late == index => before,
             (Some(InterpreterFault::ViewKeepsDeleted(keeping)), FaultMemory::Deleted(deleted)) if keeping == index => {
-                both = World::merge(&self.whole, [deleted, &world.rows]);
-                &both
+                with_deleted = World::merge(&self.whole, [deleted, &world.rows]);
+                &with_deleted
             }
             _ => &world.rows,
         };
@@ -335,18 +337,18 @@ impl Subject for MutatedSystem {
         self.step_at(world, command, CLOCK_START)
     }
 
-    fn step_at(&self, world: &MutantWorld, command: usize, now: i64) -> Result<(MutantWorld, Reply), Fault> {
-        let (command, input) = &self.commands[command];
+    fn step_at(&self, world: &MutantWorld, index: usize, now: i64) -> Result<(MutantWorld, Reply), Fault> {
+        let (command, input) = &self.commands[index];
         let mut rows = world.rows.clone();
         if let EnvironmentStep::Finished(reply) = self.step_environment(&mut rows, *command, input, now)? {
             return Ok((MutantWorld { rows, memory: world.memory.clone() }, reply));
         }
 
         let input = interpret::declared_input(self.whole.command(*command), &world.rows, input);
-        let (step, mut reply) = self.answered(&world.rows, *command, &input, now)?;
+        let (step, mut reply) = self.step_and_reply(&world.rows, *command, &input, now)?;
         interpret::apply(&mut rows, &step);
         self.apply_fault(world, *command, &step, &mut rows);
-        let memory = self.remember(world, &step, &mut reply);
+        let memory = self.advance_memory(world, &step, &mut reply);
         Ok((MutantWorld { rows, memory }, reply))
     }
 
@@ -356,7 +358,7 @@ impl Subject for MutatedSystem {
 
     fn observe_at(&self, world: &MutantWorld, now: i64) -> Result<Observed, Fault> {
         let views =
-            (0..self.system.views.len()).map(|index| self.shown(world, index, now)).collect::<Result<_, _>>()?;
+            (0..self.system.views.len()).map(|index| self.view_rows(world, index, now)).collect::<Result<_, _>>()?;
         Ok(Observed { rows: world.rows.clone(), views })
     }
 

@@ -1,7 +1,7 @@
 //! The top of a world's page: violations, and the lifecycle of each entity, with the present states and the possible moves.
 
 use super::super::html::Html;
-use super::super::session::{PathPosition, WebSession};
+use super::super::session::{OfferedStep, PathPosition, WebSession};
 use selvedge_engine::state_graph::Delivery;
 use selvedge_engine::support::numbers::plural;
 use selvedge_spec::docgen::{AnyState, Diagram, DiagramMarks, Edge, NodeKind};
@@ -32,9 +32,11 @@ fn drawings(session: &WebSession, position: &PathPosition, world: &World) -> Htm
     let system = session.system();
     let mut html = Html::default();
     let marked = marked_diagrams(session, position, world);
-    let last =
-        position.steps.last().and_then(|step| system.entities.iter().position(|own| own.name.text == step.entity));
-    let open = last.or_else(|| marked.iter().position(|(_, marks)| !marks.links.is_empty())).unwrap_or(0);
+    let last_entity = position
+        .steps
+        .last()
+        .and_then(|step| system.entities.iter().position(|entity| entity.name.text == step.entity));
+    let open = last_entity.or_else(|| marked.iter().position(|(_, marks)| !marks.links.is_empty())).unwrap_or(0);
     for (index, (entity, (diagram, marks))) in system.entities.iter().zip(&marked).enumerate() {
         let states: Vec<&str> = marks.current.iter().map(|state| entity.states[*state].name.as_str()).collect();
         let states = if states.is_empty() { "no rows".to_owned() } else { format!("now {}", states.join(", ")) };
@@ -47,7 +49,7 @@ fn drawings(session: &WebSession, position: &PathPosition, world: &World) -> Htm
 }
 
 /// The label of the edge that an outcome of a machine takes, unless it rejects.
-fn machine_edge(system: &System, command: &Command, outcome: OutcomeId) -> Option<String> {
+fn machine_label(system: &System, command: &Command, outcome: OutcomeId) -> Option<String> {
     if command.outcome(outcome).is_rejection() { None } else { Some(transition_label(system, command, outcome)) }
 }
 
@@ -62,7 +64,8 @@ fn marked_diagrams(session: &WebSession, position: &PathPosition, world: &World)
     let now = position.here().map_or(system.clock_start, |here| here.now);
 
     // The interpreter executes each offered command again, to learn the move of every row that it changes.
-    for (report, preview) in position.offered.iter().filter(|(_, preview)| preview.act.way == Delivery::AtOnce) {
+    let at_once = position.offered.iter().filter(|offer| offer.preview.act.way == Delivery::AtOnce);
+    for OfferedStep { report, preview } in at_once {
         let (command, input) = &session.input.commands[preview.act.command as usize];
         let Ok(step) = interpret::step_at(system, world, *command, input, now) else { continue };
         let addressed =
@@ -71,14 +74,14 @@ fn marked_diagrams(session: &WebSession, position: &PathPosition, world: &World)
         for (entity, key, change, taken) in std::iter::once(addressed).chain(others) {
             // The rows that hold messages have no diagram.
             let Some((diagram, marks)) = all.get_mut(entity.0) else { continue };
-            let state = world.row(entity, key).map(|row| row.state.0);
-            let name = if is_machine(system) {
-                machine_edge(system, system.command(*command), step.outcome)
+            let state_before = world.row(entity, key).map(|row| row.state.0);
+            let label = if is_machine(system) {
+                machine_label(system, system.command(*command), step.outcome)
             } else {
                 taken.map(|id| system.entity(entity).move_(id).wire.clone())
             };
             if let Some(edge) =
-                diagram.edges.iter().position(|edge| takes_edge(diagram, edge, state, change, name.as_deref()))
+                diagram.edges.iter().position(|edge| takes_edge(diagram, edge, state_before, change, label.as_deref()))
             {
                 let link = || (session.link(&[&position.path[..], &[preview.act]].concat()), report.command.clone());
                 marks.links.entry(edge).or_insert_with(link);
@@ -93,6 +96,7 @@ fn takes_edge(diagram: &Diagram, edge: &Edge, state: Option<usize>, change: &Row
     // The node of a state has the index of that state.
     match (diagram.nodes[edge.from].kind, diagram.nodes[edge.to].kind) {
         (NodeKind::Start, _) => matches!(change, RowChange::Created(row) if row.state.0 == edge.to),
+        // Any other edge must start at the state of the row, or at the node that stands for all states.
         (from, _) if from != NodeKind::AnyState && state != Some(edge.from) => false,
         (_, NodeKind::End) => *change == RowChange::Deleted,
         _ => edge.step.as_deref() == label,

@@ -1,6 +1,6 @@
 //! The section with the status of each rule in this world and on the last step.
 //!
-//! The `lights` of a world or a step have one status for each rule. A rule about steps has the status `Elsewhere` in a
+//! A world and a step each have `lights`: one status for each rule. A rule about steps has the status `Elsewhere` in a
 //! world, and a rule about worlds has it on a step.
 
 use super::super::html::Html;
@@ -13,16 +13,15 @@ use selvedge_engine::support::numbers::plural;
 pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
     let mut section = Html::default();
     section.raw("<section id=\"rules\"><h2>Rules in this world</h2>");
-    let lights = statuses(session, position);
-    let declared = |(rule, _): &&(&RuleInfo, LocalStatus)| rule.kind != Kind::Builtin;
+    let (builtin, declared): (Vec<_>, Vec<_>) =
+        statuses(session, position).into_iter().partition(|(rule, _)| rule.kind == Kind::Builtin);
     let (not_exercised, exercised): (Vec<_>, Vec<_>) =
-        lights.iter().filter(declared).partition(|(_, local)| local.status == RuleStatus::NotExercised);
+        declared.into_iter().partition(|(_, local)| local.status == RuleStatus::NotExercised);
     section.add(&list(&exercised));
     if !not_exercised.is_empty() {
         section.raw("<details><summary>").text(&plural(not_exercised.len(), "rule"));
         section.raw(" with nothing to say here</summary>").add(&list(&not_exercised)).raw("</details>");
     }
-    let builtin: Vec<&(&RuleInfo, LocalStatus)> = lights.iter().filter(|status| !declared(status)).collect();
     let broken = builtin.iter().any(|(_, local)| matches!(local.status, RuleStatus::Broken(_)));
     section.raw(if broken { "<details open>" } else { "<details>" }).raw("<summary>Built-in rules: ");
     section.text(&count_statuses(builtin.iter().map(|(_, local)| &local.status))).raw("</summary>");
@@ -95,7 +94,7 @@ fn local_status(position: &PathPosition, index: usize) -> Option<LocalStatus> {
     }
 }
 
-fn list(rules: &[&(&RuleInfo, LocalStatus)]) -> Html {
+fn list(rules: &[(&RuleInfo, LocalStatus)]) -> Html {
     let mut list = Html::default();
     list.raw("<ul class=\"lights\">");
     for (rule, local) in rules {
@@ -137,11 +136,11 @@ fn word(kind: Kind, status: &RuleStatus) -> Html {
 }
 
 /// `12 hold, none violated, 4 not exercised`
-fn count_statuses<'l>(lights: impl Iterator<Item = &'l RuleStatus>) -> String {
+fn count_statuses<'l>(statuses: impl Iterator<Item = &'l RuleStatus>) -> String {
     let mut hold = 0;
     let mut broken = 0;
     let mut idle = 0;
-    for status in lights {
+    for status in statuses {
         match status {
             RuleStatus::Holds => hold += 1,
             RuleStatus::Broken(_) => broken += 1,
@@ -154,8 +153,8 @@ fn count_statuses<'l>(lights: impl Iterator<Item = &'l RuleStatus>) -> String {
     format!("{hold} {verb}, {broken}, {idle} not exercised")
 }
 
-/// The status of the rules on an offered step and in the world after it: the names of violated and
-/// newly reached ones.
+/// Names the rules that an offered step violates or newly reaches. `step` has the lights of the step, and `after` those
+/// of the world after it, if there is one.
 pub(super) fn verdicts(
     session: &WebSession,
     position: &PathPosition,
@@ -164,7 +163,7 @@ pub(super) fn verdicts(
 ) -> Html {
     let lights = step.iter().enumerate().chain(after.into_iter().flatten().enumerate());
     let mut html = Html::default();
-    let here = position.here().map_or(&[][..], |view| &view.lights);
+    let before = position.here().map_or(&[][..], |view| &view.lights);
 
     for (index, status) in lights {
         let rule = &session.rules[index];
@@ -176,7 +175,8 @@ pub(super) fn verdicts(
                 }
                 html.raw("</span>");
             }
-            RuleStatus::Reached if here.get(index) == Some(&RuleStatus::Reached) => {}
+            // It is reached before the step already.
+            RuleStatus::Reached if before.get(index) == Some(&RuleStatus::Reached) => {}
             RuleStatus::Reached if rule.kind == Kind::Hazard => {
                 html.raw("<span class=\"change warn\"><span class=\"word\">⚠ leads to hazard</span> ");
                 html.text(&rule.name).raw("</span>");
