@@ -53,12 +53,14 @@ impl Guess<'_> {
                     .count()
             };
             let marked = column.count(|value| value == mark);
+            // A mark that is a state, or always comes with a change of state, names a step and not a deletion.
             let always_moves = marked_moves > 0 && marked_moves == marked;
             if self.reading.state(entity, mark).is_some() || always_moves {
                 continue;
             }
 
             if marked > 0 {
+                // Any `--deletion` settles the doubt, so a value that no line has says that there are no deletions.
                 let [yes, no] = [mark, "never"].map(|mark| for_shell(&deletion_argument(column, mark)));
                 self.doubt.get_or_insert(format!(
                     "some lines may be deletions: add `--deletion {yes}`, or else `--deletion {no}`"

@@ -29,8 +29,8 @@ const KEY_WORDS: [&str; 9] = ["id", "key", "case", "pk", "no", "number", "ref", 
 const SCOPES: [&str; 3] = ["namespace", "tenant", "tenantid"];
 
 impl<'a> Guess<'a> {
-    /// Proposes the options for a log of commands by name.
-    pub(super) fn activities(&mut self, column: &'a LogColumn) {
+    /// Proposes the options for a log in which `column` has the name of a command, and other columns have its inputs.
+    pub(super) fn guess_log_of_commands(&mut self, column: &'a LogColumn) {
         let reading = self.reading;
         if !column.is_called("command") {
             self.propose_column("command", &column.name);
@@ -40,9 +40,10 @@ impl<'a> Guess<'a> {
         let commands: Vec<_> = column.values().filter_map(|value| reading.command(value)).collect();
         let Some(first) = commands.first().copied().or(reading.system.commands.first()) else { return };
         let key = &first.inputs[first.key_input];
+        // The other inputs of the logged commands. Those with the same name share a column.
         let mut inputs: Vec<&Field> = Vec::new();
         for input in commands.iter().flat_map(|command| &command.inputs) {
-            if inputs.iter().chain([&key]).all(|known| known.wire != input.wire) {
+            if inputs.iter().chain([&key]).all(|listed| listed.wire != input.wire) {
                 inputs.push(input);
             }
         }
@@ -53,18 +54,20 @@ impl<'a> Guess<'a> {
         self.guess_values(entity, column, &names, &|value| reading.command(value).is_some());
     }
 
-    /// Finds the columns of the object at a path.
+    /// Finds the columns of a key and of some fields in the object at a path, and proposes those that are not known.
     pub(super) fn guess_fields(&mut self, entity: &Entity, key: &Field, fields: &[&Field], path: &str) {
-        let known: Vec<_> = fields.iter().map(|field| self.take_known(field, path)).collect();
-        self.key = self.key_columns(entity, key, path);
+        // The known columns are taken first, so that none of them is mistaken for the key.
+        let known_columns: Vec<_> = fields.iter().map(|field| self.take_known(field, path)).collect();
+        self.key = self.guess_key(entity, key, path);
         self.key.clone().iter().for_each(|column| self.take(column));
         if ImpliedKey::of(self.reading).is_some() {
-            self.one_machine(key);
+            self.guess_if_one_machine(key);
         }
 
         let system = self.reading.system;
-        for (field, known) in fields.iter().zip(known) {
-            // The status of a resource also has parts that are derived for its readers.
+        for (field, known) in fields.iter().zip(known_columns) {
+            // The status of a resource also has parts that are derived for its readers. No outcome sets those, so the
+            // field is read as absent.
             if self.is_watch() && field.optional && !self.is_written(field) {
                 self.propose_column(field.name.as_str(), "");
                 continue;
@@ -78,7 +81,7 @@ impl<'a> Guess<'a> {
     }
 
     /// Decides whether the log of a machine has no key, or one that the reader has not found.
-    fn one_machine(&mut self, key: &Field) {
+    fn guess_if_one_machine(&mut self, key: &Field) {
         let is_settled = self.reading.mapping.names_column_of(key);
         let unassigned = if is_settled {
             None
@@ -97,16 +100,17 @@ impl<'a> Guess<'a> {
             column.name.escape_debug(),
             column_option(name, &column.name)
         );
-        let has_no_key = has_added_key(self.reading.system);
-        if has_no_key && !column.mostly(|text| text.parse::<i64>().is_ok()) {
+        let declares_no_key = has_added_key(self.reading.system);
+        if declares_no_key && !column.mostly(|text| text.parse::<i64>().is_ok()) {
             question += &format!("; a key of text needs `key {name}: String;` in the machine");
             self.questions.push(question.clone());
-        } else if has_no_key && column.is_called("id") && !column.repeats() {
+        } else if declares_no_key && column.is_called("id") && !column.repeats() {
             // The column may only number the lines.
             self.questions.push(question.clone());
         }
+        // The check has read all lines as those of one machine, so a mixture of several may be what is unexplained.
         if self.coverage.is_keyless {
-            self.withdraw(question);
+            self.doubt_unexplained_lines(question);
         }
     }
 
@@ -169,7 +173,7 @@ impl<'a> Guess<'a> {
     }
 
     /// Finds the columns that together make up the key, and proposes them unless they are known.
-    fn key_columns(&mut self, entity: &Entity, key: &Field, path: &str) -> Vec<&'a LogColumn> {
+    fn guess_key(&mut self, entity: &Entity, key: &Field, path: &str) -> Vec<&'a LogColumn> {
         let name = key.name.as_str();
         let system = self.reading.system;
         if !record_fields(system, &key.ty).is_empty() {
@@ -182,7 +186,8 @@ impl<'a> Guess<'a> {
         let known = self.take_known(key, path);
         let mut columns = Vec::new();
         if self.is_watch() {
-            columns.extend(["object.metadata.namespace", "object.metadata.name"].iter().filter_map(|it| self.find(it)));
+            columns.extend(self.find("object.metadata.namespace"));
+            columns.extend(self.find("object.metadata.name"));
             if let Some(uid) = self.find("object.metadata.uid") {
                 self.propose_column("uid", &uid.name);
             }
@@ -238,6 +243,7 @@ impl<'a> Guess<'a> {
         known: Option<&'a LogColumn>,
         path: &str,
     ) -> Option<&'a LogColumn> {
+        // A column that repeats does not number the lines, and one that the `table` item names is meant.
         if known.is_some_and(|column| column.repeats() || table::column(key).is_some()) {
             return known;
         }
@@ -248,6 +254,8 @@ impl<'a> Guess<'a> {
             .copied()
             .filter(|column| column.name.starts_with(path) && !column.has_word(&EARLIER))
             .collect();
+
+        // The `id` of an object that is named after the entity is likelier than any other.
         if let Some(nested) = nested_key(entity, key, &near) {
             if let Some(known) = known {
                 let option = column_option(name, within(path, known));
@@ -261,6 +269,7 @@ impl<'a> Guess<'a> {
         let likeliest = ranked.min_by_key(|(rank, column)| (!column.repeats(), *rank)).map(|(_, column)| column);
 
         let chosen = match (known, likeliest) {
+            // `known` does not repeat, as the `id` of a history table does not.
             (Some(known), Some(likeliest)) if likeliest.repeats() => {
                 let option = column_option(name, within(path, known));
                 self.doubt = Some(format!(
@@ -270,6 +279,7 @@ impl<'a> Guess<'a> {
                 ));
                 likeliest
             }
+            // Neither repeats. The log needs options anyway, and a plain `id` is the weakest name for a key.
             (Some(known), Some(likeliest)) if known.is_called("id") && !self.is_readable => likeliest,
             _ => known.or(likeliest)?,
         };
@@ -300,7 +310,7 @@ impl<'a> Guess<'a> {
         self.all.iter().any(|column| column.path() == path && column.has_word(&STATE_NAMES))
     }
 
-    /// Finds a column for each field of a key that is a record.
+    /// Finds a column for each field of a key that is a record. Returns none at all if one is missing.
     fn key_parts(&mut self, key: &Field, path: &str) -> Vec<&'a LogColumn> {
         let system = self.reading.system;
         let stored = table::stored_parts(system, key);

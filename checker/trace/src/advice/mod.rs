@@ -14,10 +14,15 @@
 //! | `order` | the time, and its direction |
 //! | `sequence` | the need to sort, and the order of ties |
 //!
-//! A [`Guess`] has four kinds of results. *Options* are proposed. Any *question* withdraws all options. *Notes* are
-//! only shown. A *doubt* keeps the check from establishing anything. The order of the guesses matters: each takes
-//! columns away from the later ones, and *steps*, the pairs of consecutive lines of one row, need the key and the
-//! direction of the log.
+//! A [`Guess`] has four kinds of results:
+//!
+//! - *Options* are proposed.
+//! - Any *question* withdraws all options.
+//! - *Notes* are only shown.
+//! - A *doubt* keeps the check from establishing anything.
+//!
+//! The order of the guesses matters. Each takes columns away from the later ones. And many look at *steps*, the pairs
+//! of consecutive lines of one row, which are known only after the key and the direction of the log.
 
 mod deletions;
 mod fields;
@@ -38,6 +43,7 @@ use crate::read::reading::Reading;
 use crate::read::spelling::{for_shell, is_same_name};
 use crate::read::table;
 use sample::{LinePair, LogColumn};
+use selvedge_spec::ir::Entity;
 use std::collections::BTreeMap;
 
 /// The number of values of a column that a report shows.
@@ -58,19 +64,19 @@ pub(crate) fn advise(
     let is_readable = traced.read > 0 && traced.unreadable.is_empty();
     let (format, columns) = sample.columns(reading);
     let mut guess = Guess::new(reading, &columns, options, coverage, is_readable);
-    guess.run();
+    guess.guess_all();
 
     // Unrelated lines blur all other guesses.
     let related: Vec<_>;
     if let Some(RelatedLines { condition, is_selected }) = guess.selection.take() {
         related = columns.iter().map(|column| column.only(&is_selected)).collect();
         guess = Guess::new(reading, &related, options, coverage, is_readable);
-        guess.run();
+        guess.guess_all();
         guess.propose("--where", &condition);
     }
 
     guess.settle_questions(traced);
-    let may_be_misread = (guess.is_read_backwards || guess.is_misread) && guess.doubt.is_some();
+    let may_be_misread = (guess.is_read_backwards || guess.doubts_unexplained_lines) && guess.doubt.is_some();
     if may_be_misread && traced.broken.is_empty() {
         traced.withdraw_unexplained();
     }
@@ -91,8 +97,8 @@ pub(crate) fn advise(
 #[derive(Clone, Copy)]
 struct CandidateColumn<'a> {
     column: &'a LogColumn,
-    /// The number of lines in which it has a declared name.
-    fitting: usize,
+    /// The number of lines in which its value is a declared state, or a declared command.
+    fitting_lines: usize,
 }
 
 /// The lines that are about the declared rows, in a log that has others too.
@@ -109,10 +115,12 @@ struct RelatedLines {
 #[expect(clippy::struct_excessive_bools, reason = "they are independent facts about a log")]
 struct Guess<'a> {
     reading: Reading<'a>,
+    /// The options with which the log was checked.
     given: TraceOptions,
     coverage: &'a LogCoverage,
-    /// True if every line was read. Then no field is missed.
+    /// True if some line was valid, and none unreadable. Then no line lacks a required field.
     is_readable: bool,
+    /// All columns of the sample.
     all: &'a [LogColumn],
     /// The columns that have no meaning yet.
     unassigned: Vec<&'a LogColumn>,
@@ -125,7 +133,7 @@ struct Guess<'a> {
     /// True if the newest line comes first, and no option says so.
     is_read_backwards: bool,
     /// True if the doubt also concerns every unexplained line.
-    is_misread: bool,
+    doubts_unexplained_lines: bool,
     /// True if the log has no key, and needs none.
     is_one_machine: bool,
     /// Set by `values` if the log has unrelated lines. `advise` then guesses again without them.
@@ -155,7 +163,7 @@ impl<'a> Guess<'a> {
             instants: Vec::new(),
             is_newest_first: reading.mapping.is_newest_first,
             is_read_backwards: false,
-            is_misread: false,
+            doubts_unexplained_lines: false,
             is_one_machine: false,
             selection: None,
             options: Vec::new(),
@@ -181,51 +189,68 @@ impl<'a> Guess<'a> {
     }
 
     /// Decides whether the log has rows or commands, and makes the guesses for that.
-    fn run(&mut self) {
-        let reading @ Reading { system, mapping, .. } = self.reading;
-        let entities = system
-            .entities
-            .iter()
-            .filter(|entity| mapping.entity.as_ref().is_none_or(|name| entity.name.text == *name));
-        // `max_by_key` takes the last of equals, so `rev` prefers the first.
-        let rows = entities.rev().filter_map(|entity| {
-            let names = [table::state_column(entity).as_slice(), &STATE_NAMES].concat();
-            Some((self.best("state", &names, |value| reading.state(entity, value).is_some())?, entity))
-        });
-        let rows = rows.max_by_key(|(states, _)| states.fitting);
-        let commands = self.best("command", &COMMAND_NAMES, |value| reading.command(value).is_some());
+    fn guess_all(&mut self) {
+        let reading = self.reading;
+        let states = self.best_state_column();
+        let commands = self.best_column("command", &COMMAND_NAMES, |value| reading.command(value).is_some());
 
-        // With replies, a state is that of an event or an error.
         let has_replies = self.all.iter().any(is_within_command_or_reply);
-        match (rows, commands) {
+        match (states, commands) {
+            // A state in a log with replies is that of an event or an error, and does not make it a log of rows.
             _ if has_replies && self.is_readable => {}
-            (Some((states, entity)), _) if commands.is_none_or(|commands| commands.fitting <= states.fitting) => {
-                self.rows(entity, states.column);
+            (Some((states, entity)), _)
+                if commands.is_none_or(|commands| commands.fitting_lines <= states.fitting_lines) =>
+            {
+                self.guess_log_of_rows(entity, states.column);
             }
             // More lines have commands than states, but the log is readable as it is.
-            (Some((states, _)), _) if self.is_readable && states.fitting > 0 => {}
-            (rows, Some(commands)) => {
-                if !self.is_readable && rows.is_some_and(|(states, _)| states.column.is_called("state")) {
+            (Some((states, _)), _) if self.is_readable && states.fitting_lines > 0 => {}
+            (states, Some(commands)) => {
+                // The reader takes a line with a key and a `state` for a row, even if it has a command too.
+                if !self.is_readable && states.is_some_and(|(states, _)| states.column.is_called("state")) {
                     self.propose_column("state", "");
                 }
-                self.activities(commands.column);
-                self.results();
+                self.guess_log_of_commands(commands.column);
+                self.guess_results();
                 self.guess_order();
             }
             _ => self.guess_order(),
         }
     }
 
+    /// The column that has the states of one entity in the most lines, with that entity.
+    fn best_state_column(&self) -> Option<(CandidateColumn<'a>, &'a Entity)> {
+        let reading @ Reading { system, mapping, .. } = self.reading;
+        let entities = system
+            .entities
+            .iter()
+            .filter(|entity| mapping.entity.as_ref().is_none_or(|name| entity.name.text == *name));
+
+        // `max_by_key` takes the last of equals, so `rev` prefers the first.
+        let candidates = entities.rev().filter_map(|entity| {
+            let names = [table::state_column(entity).as_slice(), &STATE_NAMES].concat();
+            Some((self.best_column("state", &names, |value| reading.state(entity, value).is_some())?, entity))
+        });
+        candidates.max_by_key(|(states, _)| states.fitting_lines)
+    }
+
     /// The column that the user has named, or else the one with the most fitting lines, or else one with a usual name.
-    fn best(&self, name: &str, usual: &[&str], fits: impl Fn(&str) -> bool) -> Option<CandidateColumn<'a>> {
+    fn best_column(
+        &self,
+        name: &str,
+        usual_names: &[&str],
+        fits: impl Fn(&str) -> bool,
+    ) -> Option<CandidateColumn<'a>> {
         if self.reading.mapping.denies_column(name) {
             return None;
         }
 
-        let rank = |column: &LogColumn| usual.iter().rev().position(|usual| column.is_called(usual));
+        // The likeliest name has the highest rank.
+        let rank = |column: &LogColumn| usual_names.iter().rev().position(|usual| column.is_called(usual));
         let best = self.all.iter().rev().max_by_key(|column| (column.count(&fits), rank(column)));
-        let best = best.filter(|column| column.count(&fits) > 0 || rank(column).is_some());
-        self.named(name).pop().or(best).map(|column| CandidateColumn { column, fitting: column.count(&fits) })
+        let plausible = best.filter(|column| column.count(&fits) > 0 || rank(column).is_some());
+        let column = self.named(name).pop().or(plausible)?;
+        Some(CandidateColumn { column, fitting_lines: column.count(&fits) })
     }
 
     fn find(&self, name: &str) -> Option<&'a LogColumn> {
@@ -260,11 +285,12 @@ impl<'a> Guess<'a> {
         self.find("type").is_some() && self.find("object.metadata.name").is_some()
     }
 
-    /// The pairs of consecutive lines of each row.
+    /// The pairs of consecutive lines of each row. There are none while a needed key is unknown.
     fn steps(&self) -> Vec<LinePair> {
         let entity = self.find("entity");
         let mut last_line_by_key = BTreeMap::new();
         let mut steps = Vec::new();
+        // All columns have the same lines.
         let any_column = if self.is_one_machine { self.all.first() } else { self.key.first().copied() };
         for line in any_column.map_or(0..0, LogColumn::lines) {
             let Some(key) = self.key.iter().chain(&entity).map(|part| part.at(line)).collect::<Option<Vec<_>>>() else {
@@ -281,12 +307,14 @@ impl<'a> Guess<'a> {
         steps
     }
 
-    /// Raises a doubt that takes back the unexplained lines.
-    fn withdraw(&mut self, doubt: String) {
-        self.is_misread = true;
+    /// Raises a doubt that also concerns the unexplained lines. `advise` takes them back, unless the check has found
+    /// a broken rule or a hazard.
+    fn doubt_unexplained_lines(&mut self, doubt: String) {
+        self.doubts_unexplained_lines = true;
         self.doubt.get_or_insert(doubt);
     }
 
+    /// Proposes `--column`, unless the user has given it for this name. An empty `column` says that there is none.
     fn propose_column(&mut self, name: &str, column: &str) {
         if self.reading.mapping.column(name).is_none() {
             self.propose("--column", &format!("{name}={column}"));

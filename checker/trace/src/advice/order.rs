@@ -48,41 +48,57 @@ impl Trend {
     }
 }
 
+/// The column that is presumed to have the time of a line.
+#[derive(Clone, Copy)]
+pub(super) struct TimeColumn<'a> {
+    pub(super) column: &'a LogColumn,
+    /// True if the check has taken it for `at`. Otherwise it is only proposed.
+    pub(super) is_read_already: bool,
+}
+
 impl<'a> Guess<'a> {
     /// Guesses the column of `at`, the form of its instants, the direction of the log, and the need to sort.
     pub(super) fn guess_order(&mut self) {
         let mapping = self.reading.mapping;
         let steps = self.steps();
-        // The column that the reader takes for `at` already.
-        let read = match mapping.column("at") {
-            Some(_) => self.named("at").pop(),
-            None => self.unassigned.iter().copied().find(|column| column.is_called("at")),
-        };
-        let time = if read.is_some() || mapping.column("at").is_some() { read } else { self.guess_time(&steps) };
-        self.instants.extend(time);
-        self.read_instants();
+        let time = self.time_column(&steps);
+        self.instants.extend(time.map(|time| time.column));
+        self.guess_form_of_instants();
         // The user has said that lines are out of order, so falling times show nothing.
         if self.given.reordered > 0 {
             return;
         }
 
         if !mapping.is_newest_first && !mapping.sorts {
-            self.direction(time, read.is_some(), &steps);
+            self.guess_direction(time, &steps);
         }
         if let Some(time) = time {
-            self.sequence(time, read.is_some());
+            self.guess_sequence(time);
         }
     }
 
-    /// Finds out whether the newest line comes first. `is_read` is true if the check has taken `time` for `at`.
-    fn direction(&mut self, time: Option<&LogColumn>, is_read: bool, steps: &[LinePair]) {
+    /// The column that the reader takes for `at`. Proposes one if there is none, unless the user has given the option.
+    fn time_column(&mut self, steps: &[LinePair]) -> Option<TimeColumn<'a>> {
+        if self.reading.mapping.column("at").is_some() {
+            return self.named("at").pop().map(|column| TimeColumn { column, is_read_already: true });
+        }
+        if let Some(column) = self.unassigned.iter().copied().find(|column| column.is_called("at")) {
+            return Some(TimeColumn { column, is_read_already: true });
+        }
+        self.guess_time(steps).map(|column| TimeColumn { column, is_read_already: false })
+    }
+
+    /// Finds out whether the newest line comes first, and raises a doubt if the time goes back within a row.
+    fn guess_direction(&mut self, time: Option<TimeColumn<'a>>, steps: &[LinePair]) {
         // In a long log, the first lines may all be of different rows.
         let lines = self.all.first().map_or(0..0, LogColumn::lines);
         let neighbours: Vec<_> = lines.skip(1).map(|line| LinePair { older: line - 1, newer: line }).collect();
         let pairs = if steps.is_empty() { &neighbours[..] } else { steps };
-        let of_time = time.map(|column| self.trend(column, pairs)).unwrap_or_default();
-        self.is_newest_first = match of_time {
+        let trend = time.map(|time| self.trend(time.column, pairs)).unwrap_or_default();
+        self.is_newest_first = match trend {
+            // There is no time, or it never changes.
             Trend { rises: 0, falls: 0 } => self.has_falling_serial(&neighbours),
+            // Lines of different rows are weaker evidence, so no pair may disagree.
             Trend { rises, .. } if steps.is_empty() => rises == 0,
             Trend { rises, falls } => falls > rises,
         };
@@ -91,16 +107,17 @@ impl<'a> Guess<'a> {
         }
 
         if let Some(time) = time
-            && of_time.falls > 0
+            && trend.falls > 0
             && !steps.is_empty()
         {
-            self.is_read_backwards = of_time.rises == 0;
-            let name = time.name.escape_debug();
+            self.is_read_backwards = trend.rises == 0;
+            let name = time.column.name.escape_debug();
             if self.is_read_backwards {
                 self.doubt = Some(format!(
                     "by `{name}` the newest line comes first: add `--newest-first`, or `--column at=` if that is not the time of a line"
                 ));
-            } else if !is_read {
+            } else if !time.is_read_already {
+                // The check itself reports an `at` that goes back, but it has not seen this column.
                 self.doubt = Some(format!(
                     "`{name}` goes back within a row: sort the log, or add `--column at=` if that is not the time of a line"
                 ));
@@ -120,43 +137,49 @@ impl<'a> Guess<'a> {
 
     /// Proposes a column for `at`, or asks if the candidates disagree on the order of the lines.
     fn guess_time(&mut self, steps: &[LinePair]) -> Option<&'a LogColumn> {
-        let mut found = self.unassigned.clone();
-        found.retain(|column| !column.has_word(&EARLIER) && column.mostly(may_be_instant));
+        let mut candidates = self.unassigned.clone();
+        candidates.retain(|column| !column.has_word(&EARLIER) && column.mostly(may_be_instant));
 
-        let likely = self.likely_times(&found, steps);
+        // A declaration that reads `now` needs a time, so for it an unlikely column is better than none.
+        let likely = self.likely_times(&candidates, steps);
         if !likely.is_empty() {
-            found = likely;
+            candidates = likely;
         } else if !self.reading.reads_clock {
-            self.question_unlikely_times(&found, steps);
+            self.question_unlikely_times(&candidates, steps);
             return None;
         }
 
-        let first = *found.iter().find(|column| column.has_word(&CHANGE_WORDS)).or(found.first())?;
-        if found.iter().any(|other| self.trend(other, steps).falls != self.trend(first, steps).falls) {
-            self.ask("at", &found);
+        let chosen = *candidates.iter().find(|column| column.has_word(&CHANGE_WORDS)).or(candidates.first())?;
+        if candidates.iter().any(|other| self.trend(other, steps).falls != self.trend(chosen, steps).falls) {
+            self.ask("at", &candidates);
             return None;
         }
-        self.propose_column("at", &first.name);
-        if self.trend(first, steps) == Trend::default()
+        self.propose_column("at", &chosen.name);
+
+        // A date such as `03/04/2026` has two readings, so it adds nothing to a trend. It may go back all the same.
+        if self.trend(chosen, steps) == Trend::default()
             && self.reading.mapping.date_order.is_none()
-            && goes_back_in_some_date_order(first, steps)
+            && goes_back_in_some_date_order(chosen, steps)
             && self.is_readable
         {
-            self.withdraw(format!("the dates in `{}` {}", first.name.escape_debug(), dates::AMBIGUOUS));
+            self.doubt_unexplained_lines(format!("the dates in `{}` {}", chosen.name.escape_debug(), dates::AMBIGUOUS));
         }
-        Some(first)
+        Some(chosen)
     }
 
-    /// The columns that probably have the time of a line, among those that were `found` to have instants.
-    fn likely_times(&self, found: &[&'a LogColumn], steps: &[LinePair]) -> Vec<&'a LogColumn> {
-        // The name rules out a due date. The time of a row's creation is the same in all its lines.
+    /// The columns that probably have the time of a line, among `candidates`, which have instants.
+    fn likely_times(&self, candidates: &[&'a LogColumn], steps: &[LinePair]) -> Vec<&'a LogColumn> {
+        // The name rules out a column such as `due_at`.
         let mut likely: Vec<_> =
-            found.iter().copied().filter(|column| suggests_line_time(column) && !self.is_watch()).collect();
+            candidates.iter().copied().filter(|column| suggests_line_time(column) && !self.is_watch()).collect();
         if likely.iter().any(|column| varies(column, steps)) {
+            // The time of a row's creation is the same in all its lines.
             likely.retain(|column| varies(column, steps));
         } else {
             // All changes of each row may have one instant, unless another column says otherwise.
-            likely.retain(|column| column.has_word(&CHANGE_WORDS) && !found.iter().any(|other| varies(other, steps)));
+            likely.retain(|column| {
+                column.has_word(&CHANGE_WORDS) && !candidates.iter().any(|other| varies(other, steps))
+            });
         }
 
         // A date would leave open an order that a time settles.
@@ -168,8 +191,8 @@ impl<'a> Guess<'a> {
 
     /// Points out a column of instants that goes back, and one whose dates cannot be read. The declaration needs no
     /// time, so only these matter: they may show that the lines are out of order.
-    fn question_unlikely_times(&mut self, found: &[&LogColumn], steps: &[LinePair]) {
-        if let Some(column) = found.iter().find(|column| !self.is_watch() && self.trend(column, steps).falls > 0) {
+    fn question_unlikely_times(&mut self, candidates: &[&LogColumn], steps: &[LinePair]) {
+        if let Some(column) = candidates.iter().find(|column| !self.is_watch() && self.trend(column, steps).falls > 0) {
             let option = column_option("at", &column.name);
             self.is_read_backwards = self.trend(column, steps).rises == 0 && self.given.reordered == 0;
             self.questions.push(format!(
@@ -210,7 +233,7 @@ impl<'a> Guess<'a> {
     }
 
     /// Proposes the options without which some instants are ambiguous.
-    fn read_instants(&mut self) {
+    fn guess_form_of_instants(&mut self) {
         let mapping = self.reading.mapping;
         let order = date_order(&self.instants);
         if mapping.date_order.is_none()
@@ -219,6 +242,7 @@ impl<'a> Guess<'a> {
             self.propose("--date-order", if order == DateOrder::Mdy { "mdy" } else { "dmy" });
         }
 
+        // Without an order, an ambiguous date would be no instant, and its need for a zone would go unnoticed.
         let order = order.or(Some(DateOrder::Dmy));
         if mapping.zone.is_none()
             && self.instants.iter().any(|column| column.count(|text| self.needs_zone(text, order)) > 0)
@@ -270,6 +294,7 @@ fn is_neutral(word: &str) -> bool {
     TIME_WORDS.contains(&word) || STATE_NAMES.contains(&word) || word == "change"
 }
 
+/// Returns true for a date without a time, even if it has two readings.
 fn is_date(text: &str) -> bool {
     dates::date(text, None) != Ok(None)
 }
@@ -288,6 +313,7 @@ fn may_be_instant(text: &str) -> bool {
     instant(text, Some(DateOrder::Dmy)).is_some() || instant(text, Some(DateOrder::Mdy)).is_some()
 }
 
+/// Reads an instant or a date as nanoseconds since 1970. A text without a zone counts as UTC, and a date as its end.
 fn instant(text: &str, order: Option<DateOrder>) -> Option<i128> {
     if !text.contains(|character: char| character.is_ascii_digit()) {
         return None;

@@ -23,7 +23,7 @@ const NO: [&str; 5] = ["false", "f", "no", "n", "0"];
 
 impl Guess<'_> {
     /// Proposes the options that tell the commands which took place from the others.
-    pub(super) fn results(&mut self) {
+    pub(super) fn guess_results(&mut self) {
         let coverage = self.coverage;
         if coverage.without_reply < coverage.commands || !coverage.has_exported_lines {
             return;

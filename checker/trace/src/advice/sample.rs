@@ -1,4 +1,7 @@
 //! The first lines of a log, as columns.
+//!
+//! A log of any format has columns. For example, the line `{"id": 1, "row": {"state": "Paid"}}` has a cell in each of
+//! the columns `id` and `row.state`.
 
 use crate::findings::advice::LogFormat;
 use crate::read::csv::{Header, SEPARATORS};
@@ -33,6 +36,7 @@ impl Sample {
         }
     }
 
+    /// Recognises the format of the lines, and splits them into columns.
     pub(super) fn columns(&self, reading: Reading) -> (LogFormat, Vec<LogColumn>) {
         if self.lines.first().is_some_and(|line| line.starts_with("<?xml") || line.starts_with("<log")) {
             let is_xes = self.contains("xes.version") || self.contains("<trace");
@@ -63,8 +67,10 @@ impl Sample {
     }
 
     /// Takes a line for a header if it has as many cells as most records after it. Returns those records too.
+    /// If several separators fit, the one that gives the most columns wins.
     fn table_at<'r>(&self, reading: Reading<'r>, index: usize) -> Option<(Header<'r>, Vec<String>)> {
         let line = &self.lines[index];
+        // These characters suggest JSON or logfmt.
         if line.contains(['{', '=']) {
             return None;
         }
@@ -80,7 +86,7 @@ impl Sample {
             found.retain(|record| !record.is_empty());
 
             let names = header.columns.iter().filter(|name| !name.is_empty()).count();
-            let fitting = found.iter().filter(|line| header.members(line).is_ok()).count();
+            let fitting = found.iter().filter(|record| header.members(record).is_ok()).count();
             let has_enough_names = names > 1 || (index == 0 && self.has_one_column());
             let most_records_fit = fitting * 2 > found.len();
             (has_enough_names && most_records_fit).then_some((header, found))
@@ -112,6 +118,7 @@ fn columns_of(reading: Reading, lines: &[Members]) -> Vec<LogColumn> {
     columns.into_iter().map(|(name, cells)| LogColumn::new(name, cells)).collect()
 }
 
+/// Calls `visit` with the name of the column and the value of each cell, also within nested objects.
 fn visit_cells(members: &Members, prefix: &str, depth: usize, visit: &mut dyn FnMut(String, Option<String>)) {
     for (key, member) in &members.0 {
         let name = format!("{prefix}{key}");
@@ -154,6 +161,7 @@ impl LogColumn {
         Self { name, cells, counts }
     }
 
+    /// The same column without some lines. `is_kept` has an entry for each line.
     pub(super) fn only(&self, is_kept: &[bool]) -> Self {
         Self::new(
             self.name.clone(),
@@ -192,6 +200,7 @@ impl LogColumn {
         !self.counts.is_empty() && self.count(has) * 2 >= self.count(|_| true)
     }
 
+    /// Returns true if some value is in several lines.
     pub(super) fn repeats(&self) -> bool {
         self.counts.iter().any(|(_, count)| *count > 1)
     }

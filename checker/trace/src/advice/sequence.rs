@@ -4,20 +4,19 @@
 //! log probably has their true order, and the exchange may hide a fault. It gets `--ties ordered`.
 //!
 //! A *tie* is a run of lines with one instant, a *step* a pair of consecutive lines of one row, and a *serial* a column
-//! such as `rev` that orders lines more finely than their time. A *doubt* keeps the check from establishing anything,
-//! and `withdraw` also takes back the unexplained lines.
+//! such as `rev` that orders lines more finely than their time. A *doubt* keeps the check from establishing anything.
 
-use super::order::{SERIALS, Trend};
+use super::order::{SERIALS, TimeColumn, Trend};
 use super::sample::{LinePair, LogColumn};
 use super::{Guess, column_option};
 use std::collections::BTreeSet;
 
 impl<'a> Guess<'a> {
-    /// Proposes `--ties` or `--sort`. `is_read` is true if the check has taken `time` for `at`.
-    pub(super) fn sequence(&mut self, time: &LogColumn, is_read: bool) {
+    /// Proposes `--ties` or `--sort`, and doubts the unexplained lines if another order may explain them.
+    pub(super) fn guess_sequence(&mut self, TimeColumn { column: time, is_read_already }: TimeColumn<'a>) {
         let mapping = self.reading.mapping;
         let steps = self.steps();
-        let serial = self.finer_order(time);
+        let serial = self.find_serial(time);
 
         if self.coverage.assumptions.reordered.count > 0
             && mapping.ties.is_none()
@@ -39,10 +38,12 @@ impl<'a> Guess<'a> {
         }
 
         if self.coverage.deviates_only_unsorted {
-            self.withdraw("the rows that do not fit have their lines out of order: add `--sort`".to_owned());
-        } else if !is_read && mapping.ties.is_none() && self.deviates_only_where_time_stalls(time, &steps) {
+            self.doubt_unexplained_lines(
+                "the rows that do not fit have their lines out of order: add `--sort`".to_owned(),
+            );
+        } else if !is_read_already && mapping.ties.is_none() && self.deviates_only_where_time_stalls(time, &steps) {
             let option = column_option("at", &time.name);
-            self.withdraw(format!(
+            self.doubt_unexplained_lines(format!(
                 "the lines that do not fit may have another order: add {option}, or `--column at=` if that is not the time of a line"
             ));
         }
@@ -73,7 +74,7 @@ impl<'a> Guess<'a> {
     }
 
     /// Finds a column that numbers the lines, or has their time of day.
-    fn finer_order(&self, time: &LogColumn) -> Option<&'a LogColumn> {
+    fn find_serial(&self, time: &LogColumn) -> Option<&'a LogColumn> {
         self.all.iter().find(|column| {
             let is_free = !self.is_part_of_key(column) && column.name != time.name;
             let is_order = column.is_called_any(&SERIALS) || column.mostly(|text| text.contains(':'));
@@ -86,11 +87,12 @@ impl<'a> Guess<'a> {
         let instants = self.instants_of(time);
         let stalled =
             steps.iter().filter(|step| instants[step.newer].is_some() && instants[step.older] >= instants[step.newer]);
-        let keys: BTreeSet<_> = stalled.map(|step| self.key_at(step.older)).collect();
+        let stalled_keys: BTreeSet<_> = stalled.map(|step| self.key_at(step.older)).collect();
 
+        // The lines of one machine have no key to compare.
         let deviating = &self.coverage.deviating_keys;
-        let is_covered = self.is_one_machine || deviating.iter().all(|key| keys.contains(key));
-        self.coverage.has_exported_lines && !deviating.is_empty() && !keys.is_empty() && is_covered
+        let all_stall = self.is_one_machine || deviating.iter().all(|key| stalled_keys.contains(key));
+        self.coverage.has_exported_lines && !deviating.is_empty() && !stalled_keys.is_empty() && all_stall
     }
 
     /// The key in a line, with `/` between its columns.

@@ -41,10 +41,37 @@ struct StateCandidate<'a> {
 }
 
 impl<'a> Guess<'a> {
-    /// Proposes the options for a log of rows. `best` is some column with states.
-    pub(super) fn rows(&mut self, entity: &Entity, best: &'a LogColumn) {
-        let reading @ Reading { system, mapping, .. } = self.reading;
-        let has_entity_column = mapping.column("entity").is_some() || self.all.iter().any(|it| it.is_called("entity"));
+    /// Proposes the options for a log of rows. `fallback` is taken for the state unless a better column is found.
+    pub(super) fn guess_log_of_rows(&mut self, entity: &Entity, fallback: &'a LogColumn) {
+        let reading = self.reading;
+        self.guess_entity(entity);
+
+        let StateColumns { before, after: state } = self.guess_sides(entity, fallback);
+        if let Some(before) = before {
+            self.take(before);
+        }
+        let row_path = self.guess_row_columns(entity, state);
+        self.guess_order();
+        if let Some(before) = before
+            && reading.mapping.before.is_none()
+        {
+            self.propose_before(entity, before, state, row_path);
+        }
+        self.guess_deletions(entity, state);
+
+        let names: Vec<_> = entity.states.iter().map(|declared| declared.name.as_str()).collect();
+        self.guess_values(entity, state, &names, &|value| reading.state(entity, value).is_some());
+
+        if self.is_watch() {
+            self.guess_steps_hidden_by_watch(entity, state);
+        }
+    }
+
+    /// Proposes `--entity` if nothing else tells the entities apart. If a column does, no field is taken for the key.
+    fn guess_entity(&mut self, entity: &Entity) {
+        let Reading { system, mapping, .. } = self.reading;
+        let has_entity_column =
+            mapping.column("entity").is_some() || self.all.iter().any(|column| column.is_called("entity"));
         let has_entity = mapping.entity.is_some() || has_entity_column;
         if system.entities.len() > 1 && !has_entity {
             self.propose("--entity", entity.name.as_str());
@@ -55,34 +82,20 @@ impl<'a> Guess<'a> {
             let fields = system.entities.iter().flat_map(|entity| &entity.fields);
             self.unassigned.retain(|column| !fields.clone().any(|field| is_field(column.own_name(), field)));
         }
+    }
 
-        let StateColumns { before, after: state } = self.guess_sides(entity, best);
-        if let Some(before) = before {
-            self.take(before);
-        }
-        let path = self.place_row(entity, state);
-        self.guess_order();
-        if let Some(before) = before
-            && mapping.before.is_none()
-        {
-            let is_row = !path.is_empty() && !before.path().is_empty() && state.is_called(before.own_name());
-            self.propose("--before", if is_row { before.path().trim_end_matches('.') } else { &before.name });
+    /// Proposes `--before`, and raises a doubt if that column contradicts the earlier lines.
+    fn propose_before(&mut self, entity: &Entity, before: &LogColumn, after: &LogColumn, row_path: &str) {
+        // With `old.status` and `new.status`, the object `old` is the whole earlier row.
+        let is_in_row = !row_path.is_empty() && !before.path().is_empty() && after.is_called(before.own_name());
+        self.propose("--before", if is_in_row { before.path().trim_end_matches('.') } else { &before.name });
 
-            if self.has_broken_chain(entity, before, state) && mapping.column("state").is_none() {
-                let option = column_option("state", state.own_name());
-                let name = before.name.escape_debug();
-                self.doubt.get_or_insert(format!(
-                    "`{name}` contradicts an earlier line; if it is not the state before a change, add {option}"
-                ));
-            }
-        }
-        self.guess_deletions(entity, state);
-
-        let states: Vec<_> = entity.states.iter().map(|state| state.name.as_str()).collect();
-        self.guess_values(entity, state, &states, &|value| reading.state(entity, value).is_some());
-
-        if self.is_watch() {
-            self.watch(entity, state);
+        if self.has_broken_chain(entity, before, after) && self.reading.mapping.column("state").is_none() {
+            let option = column_option("state", after.own_name());
+            let name = before.name.escape_debug();
+            self.doubt.get_or_insert(format!(
+                "`{name}` contradicts an earlier line; if it is not the state before a change, add {option}"
+            ));
         }
     }
 
@@ -104,7 +117,7 @@ impl<'a> Guess<'a> {
     }
 
     /// Looks for the steps that a watch cannot show.
-    fn watch(&mut self, entity: &Entity, state: &LogColumn) {
+    fn guess_steps_hidden_by_watch(&mut self, entity: &Entity, state: &LogColumn) {
         // A controller that takes up a new spec records that and its result in one write.
         if self.given.coalesced.is_none() && self.changes_generation_with_state(entity, state) {
             self.propose("--coalesced", "2");
@@ -124,7 +137,7 @@ impl<'a> Guess<'a> {
     fn begins_midway(&self, entity: &Entity, state: &LogColumn) -> bool {
         let Some(kind) = self.find("type") else { return false };
         let added = kind.lines().take_while(|line| kind.at(*line) == Some("ADDED"));
-        added.filter_map(|line| self.state_at(entity, state, line)).any(|state| !entity.is_initial(state))
+        added.filter_map(|line| self.state_at(entity, state, line)).any(|id| !entity.is_initial(id))
     }
 
     /// Returns true if one event of a watch changes both the state and a declared `observedGeneration`.
@@ -171,7 +184,8 @@ impl<'a> Guess<'a> {
 
     /// Returns the column that the reader takes for the state, or else `fallback`.
     fn state_candidate(&self, entity: &Entity, fallback: &'a LogColumn) -> StateCandidate<'a> {
-        let by_default = || self.columns_of_states(entity).into_iter().find(|it| self.is_read_as_state(entity, it));
+        let by_default =
+            || self.columns_of_states(entity).into_iter().find(|column| self.is_read_as_state(entity, column));
         let read = self.named("state").pop().or_else(by_default);
         StateCandidate { column: read.unwrap_or(fallback), is_read_already: read.is_some() }
     }
@@ -195,8 +209,8 @@ impl<'a> Guess<'a> {
         let has_some_state = |column: &LogColumn| column.count(|value| self.is_state(entity, value)) > 0;
         self.all
             .iter()
-            .filter(|it| !is_key_or_field(entity, it) && chosen.differs_from(it) && !it.counts.is_empty())
-            .filter(|it| is_counterpart(chosen, it) || (is_obscure && has_some_state(it)))
+            .filter(|rival| !is_key_or_field(entity, rival) && chosen.differs_from(rival) && !rival.counts.is_empty())
+            .filter(|rival| is_counterpart(chosen, rival) || (is_obscure && has_some_state(rival)))
             .collect()
     }
 
@@ -228,9 +242,10 @@ impl<'a> Guess<'a> {
 
         // Steps need the key and the direction. They are guessed on a copy, whose proposals are dropped.
         let mut trial = self.clone();
-        trial.place_row(entity, chosen);
+        trial.guess_row_columns(entity, chosen);
         trial.guess_order();
         let steps = trial.steps();
+        // Most steps must support this order, and few the opposite one.
         orders.into_iter().find(|[before, after]| {
             chained_steps(&steps, before, after) * 2 > steps.len()
                 && chained_steps(&steps, after, before) * 2 < steps.len()
@@ -246,8 +261,9 @@ impl<'a> Guess<'a> {
     }
 
     /// Proposes the columns of a row. Returns the path of its object.
-    fn place_row(&mut self, entity: &Entity, state: &'a LogColumn) -> &'a str {
-        // Within the object of the row, a column has its own name. Else it has its path in the line.
+    fn guess_row_columns(&mut self, entity: &Entity, state: &'a LogColumn) -> &'a str {
+        // The object around the state is taken for the row if it has a key too. Otherwise the whole line is the row,
+        // and `--column` names the state by its path.
         let mut path = state.path();
         if !self.is_row_path(path) {
             let has_key = self

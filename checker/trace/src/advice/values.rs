@@ -21,7 +21,8 @@ const KINDS: [&str; 4] = ["type", "kind", "event", "topic"];
 const MAX_LISTED: usize = 10;
 
 impl Guess<'_> {
-    /// Looks at the values of the column with the states or the commands, whose declared names are `names`.
+    /// Looks at the values of the column with the states or the commands, whose declared names are `names`. Proposes
+    /// `--value`, sets `selection` if the log has unrelated lines, and lists the values that remain undeclared.
     pub(super) fn guess_values(
         &mut self,
         entity: &Entity,
@@ -43,9 +44,10 @@ impl Guess<'_> {
             }
         }
 
+        // Even a readable log can have unrelated lines, such as those of another table with the same states.
         let is_in_every_line = column.count(|_| true) == column.lines().len();
         if self.reading.mapping.conditions.is_empty() && (!self.is_readable || is_in_every_line) {
-            self.selection = self.related_lines(entity, column, is_known);
+            self.selection = self.guess_related_lines(entity, column, is_known);
         }
         if undeclared.is_empty() {
             return;
@@ -65,8 +67,9 @@ impl Guess<'_> {
     /// Finds a condition that leaves out only lines about something else. Returns it with the lines that it selects.
     ///
     /// It looks for a column such as `table` or `type`. Its *subjects* are its values in the lines that have a row, and
-    /// exactly one of them must name the entity or its state.
-    fn related_lines(
+    /// exactly one of them must name the entity or its state. If the lines of another subject may be about the same
+    /// rows, it asks the user and returns `None`.
+    fn guess_related_lines(
         &mut self,
         entity: &Entity,
         state: &LogColumn,
@@ -78,8 +81,8 @@ impl Guess<'_> {
 
         let entity_name = words(entity.name.as_str()).concat();
         for column in self.unassigned.iter().filter(|column| column.counts.len() > 1) {
-            let is_part = column.has_word(&PARTS);
-            if !is_part && !column.has_word(&KINDS) {
+            let names_part = column.has_word(&PARTS);
+            if !names_part && !column.has_word(&KINDS) {
                 continue;
             }
             let with_row = state.lines().filter(|line| state.at(*line).is_some_and(is_known) && self.has_key_at(*line));
@@ -92,7 +95,7 @@ impl Guess<'_> {
             // Lines of another `type` with a declared state may be about the same rows. Those of another `table` may be
             // so only if its name suggests it.
             let mut rivals = subjects.into_iter().filter(|rival| *rival != subject);
-            if let Some(rival) = rivals.find(|rival| !is_part || mentions_entity_or_state(rival, &entity_name)) {
+            if let Some(rival) = rivals.find(|rival| !names_part || mentions_entity_or_state(rival, &entity_name)) {
                 let [likely, possible] = [subject, rival]
                     .map(|value| for_shell(&format!("{}={value}", column.name).replace(char::is_control, " ")));
                 self.questions.push(format!(
@@ -126,8 +129,8 @@ impl Guess<'_> {
     }
 }
 
-/// A name without the words that say whose it is, and in one spelling of English: `ORDER_CANCELLED` is `canceled`. A
-/// name that is only similar can mean the opposite.
+/// A name without the words that say whose it is, and in one spelling of English: `ORDER_CANCELLED` is `canceled`.
+/// Stems must be equal, because a name that is only similar can mean the opposite, as `unpaid` does.
 fn stem(entity: &Entity, name: &str) -> String {
     let entity_words = words(entity.name.as_str());
     let rest =

@@ -1,9 +1,10 @@
 //! Lists what the check of a log has to establish, and records a finding for each entry.
 //!
-//! The order of the cases matters. A refutation stands even if the log was not read to its end, so it comes first.
-//! An entry is established last, and only through [`WholeLog`].
-//!
 //! An entry is *left out* if such a log cannot show it, and *not examined* if something kept the check from deciding it.
+//! For example, an `eventually` rule is left out. After an interruption, a rule that no line broke is not examined.
+//!
+//! The order of the cases in each `match` matters. A refutation stands even if the log was not read to its end, so it
+//! comes first. An entry is established last, and only through [`WholeLog`].
 
 use super::Traced;
 use super::evidence::WholeLog;
@@ -34,6 +35,7 @@ pub(crate) struct LogCoverage {
     pub(crate) is_keyless: bool,
     /// True unless the lines have the form in which a service writes them.
     pub(crate) has_exported_lines: bool,
+    /// The keys of the rows that are unexplained or break a rule.
     pub(crate) deviating_keys: Vec<String>,
     /// True if sorting the lines may change some finding.
     pub(crate) needs_sorting: bool,
@@ -43,11 +45,13 @@ pub(crate) struct LogCoverage {
     pub(crate) unselected: u64,
     /// True if a `row` or `deleted` line may stand for a step.
     pub(crate) has_steps_without_command: bool,
+    /// True if the last step lacks the lines of some rows that it changed.
     pub(crate) ends_within_step: bool,
     /// The number of the first line that has no record.
     pub(crate) first_ordinary: Option<u64>,
     /// The number of lines with a state before their change.
     pub(crate) changes: u64,
+    /// True if `--before` gives an initial state to a row that no line has created.
     pub(crate) lacks_creations: bool,
     /// The reason why the log was not read to its end.
     pub(crate) stop: Option<String>,
@@ -78,7 +82,7 @@ pub(crate) struct Claims<'a> {
     system: &'a System,
     options: TraceOptions,
     list: Checklist,
-    lines: EntryId,
+    lines_entry: EntryId,
     /// The rules with their positions in the declaration.
     rules: Vec<(usize, EntryId)>,
 }
@@ -86,7 +90,7 @@ pub(crate) struct Claims<'a> {
 impl<'a> Claims<'a> {
     pub(crate) fn new(system: &'a System, options: TraceOptions) -> Self {
         let mut list = Checklist::default();
-        let lines = list.add("the lines");
+        let lines_entry = list.add("the lines");
 
         let rules = system.rules.iter().enumerate().filter(|(_, rule)| is_demand(rule));
         let rules = rules.map(|(id, rule)| (id, list.add(format!("rule `{}`", rule.name)))).collect();
@@ -94,9 +98,10 @@ impl<'a> Claims<'a> {
             let entry = list.add(format!("rule `{}`", rule.name));
             list.record(entry, left_out("a log of the service shows nothing outside it"));
         }
-        Self { system, options, list, lines, rules }
+        Self { system, options, list, lines_entry, rules }
     }
 
+    /// Records a finding for each entry. It also adds the entries for delays, messages, and what the log leaves out.
     pub(crate) fn conclude(
         mut self,
         traced: &Traced,
@@ -106,7 +111,7 @@ impl<'a> Claims<'a> {
         messages: &Messages,
     ) -> Checklist {
         let whole = WholeLog::of(traced, coverage);
-        self.list.record(self.lines, lines(traced, coverage, &whole));
+        self.list.record(self.lines_entry, finding_for_lines(traced, coverage, &whole));
         for (id, entry) in std::mem::take(&mut self.rules) {
             let rule = &self.system.rules[id];
             let finding = match (RuleSubject::of(rule), standings.get(id), &whole) {
@@ -119,7 +124,7 @@ impl<'a> Claims<'a> {
                     Finding::NotExamined { cause: doubt.words(line) }
                 }
                 (.., Err(finding)) => finding.clone(),
-                (Some(subject), standing, Ok(log)) => self.unbroken(*log, subject, standing, traced, coverage),
+                (Some(subject), standing, Ok(log)) => self.finding_for_rule(*log, subject, standing, traced, coverage),
             };
             self.list.record(entry, finding);
         }
@@ -129,7 +134,7 @@ impl<'a> Claims<'a> {
             let finding = match (&messages.misdelivery, &whole) {
                 (Some(words), _) => Finding::Refuted { example: words.clone() },
                 (_, Err(finding)) => finding.clone(),
-                (_, Ok(log)) => self.in_order(*log, coverage, messages),
+                (_, Ok(log)) => self.finding_for_order(*log, coverage, messages),
             };
             let entry = self.list.add("the order of the messages");
             self.list.record(entry, finding);
@@ -157,7 +162,7 @@ impl<'a> Claims<'a> {
             let finding = match (timeline.overdue.get(&id).or(messages.overdue.get(&id)), whole) {
                 (Some(words), _) => Finding::Refuted { example: words.clone() },
                 (_, Err(finding)) => finding.clone(),
-                (_, Ok(log)) => self.in_time(*log, id, traced, coverage, timeline, messages),
+                (_, Ok(log)) => self.finding_for_delay(*log, id, traced, coverage, timeline, messages),
             };
             let entry = self.list.add(format!("the delay of `{}`", command.name));
             self.list.record(entry, finding);
@@ -205,7 +210,7 @@ impl<'a> Claims<'a> {
     }
 
     /// The finding for the messages of the outbox, if no delivery was found out of turn.
-    fn in_order(&self, log: WholeLog, coverage: &LogCoverage, messages: &Messages) -> Finding {
+    fn finding_for_order(&self, log: WholeLog, coverage: &LogCoverage, messages: &Messages) -> Finding {
         if !self.options.is_complete() || self.options.midway {
             return left_out("the log may lack steps, or have them in another order");
         }
@@ -220,7 +225,7 @@ impl<'a> Claims<'a> {
     }
 
     /// The finding for a command none of whose timers or messages was found overdue.
-    fn in_time(
+    fn finding_for_delay(
         &self,
         log: WholeLog,
         id: CommandId,
@@ -242,27 +247,29 @@ impl<'a> Claims<'a> {
         let command = self.system.command(id);
         let has_row_lines = coverage.commands < traced.read;
         let outcomes = self.system.commands.iter().flat_map(|command| &command.outcomes);
-        let has_also = outcomes.flat_map(|outcome| &outcome.also).any(|also| also.entity() == command.entity);
+        let is_changed_by_also = outcomes.flat_map(|outcome| &outcome.also).any(|also| also.entity() == command.entity);
         let has_unknown_rows =
             self.options.midway || timeline.unknown.is_some() || has_first_rows(self.system, command.entity);
         // A command with `from` is sent by a message. Any other is a timer.
-        let gap = match &command.from {
+        let cause_to_leave_out = match &command.from {
             Some(from) if from.event.is_none() => Some("a log does not show when another system emits an event".into()),
             Some(_) if self.options.midway => Some("messages from before the log may hold others back".into()),
             Some(_) if has_row_lines => Some("`row` lines show no messages".into()),
             Some(_) => messages.gap(id),
             None if has_row_lines => Some("`row` lines show only the timers that are still overdue at them".into()),
-            None if has_also || has_unknown_rows => Some("evaluated only for known rows that a line addresses".into()),
+            None if is_changed_by_also || has_unknown_rows => {
+                Some("evaluated only for known rows that a line addresses".into())
+            }
             None => None,
         };
-        match gap {
+        match cause_to_leave_out {
             Some(cause) => Finding::LeftOut { cause },
             None => log.establishes("until the last line"),
         }
     }
 
     /// The finding for a rule that no line breaks.
-    fn unbroken(
+    fn finding_for_rule(
         &self,
         log: WholeLog,
         subject: RuleSubject,
@@ -276,22 +283,23 @@ impl<'a> Claims<'a> {
             return gap.finding();
         }
 
-        let lines = if traced.unexplained.is_none() && traced.unreadable.is_empty() { "" } else { "explained " };
+        let explained = if traced.unexplained.is_none() && traced.unreadable.is_empty() { "" } else { "explained " };
         let parts = if matches!(subject, RuleSubject::Step(_)) { "steps" } else { "rows" };
         let is_reordered = self.options.reordered > 0 || coverage.assumptions.reordered.count > 0;
         let order = if is_reordered { ", in an order that explains them" } else { "" };
-        log.establishes(&format!("for the {parts} that the {lines}lines show{order}"))
+        log.establishes(&format!("for the {parts} that the {explained}lines show{order}"))
     }
 }
 
 /// The finding for the entry about the lines.
-fn lines(traced: &Traced, coverage: &LogCoverage, whole: &Result<WholeLog, Finding>) -> Finding {
+fn finding_for_lines(traced: &Traced, coverage: &LogCoverage, whole: &Result<WholeLog, Finding>) -> Finding {
     if let Some((line, _)) = &traced.unexplained {
         return Finding::Refuted { example: format!("line {line} is unexplained") };
     }
 
     match whole {
         Err(finding @ Finding::NotExamined { .. }) => finding.clone(),
+        // Any other error of `whole` calls the log vacuous. The next three cases say more exactly what is wrong.
         _ if traced.lines == 0 => Finding::Vacuous { cause: "the log is empty".to_owned() },
         _ if traced.read == 0 => Finding::NotExamined { cause: why_no_line_is_valid(traced, coverage) },
         _ if !traced.unreadable.is_empty() => {

@@ -80,6 +80,7 @@ pub(crate) struct FindingKind {
     /// The change of state, if no outcome makes it.
     #[serde(skip)]
     pub(crate) undeclared: Option<StateChange>,
+    /// The line that was counted last.
     #[serde(skip)]
     last_line: u64,
 }
@@ -121,12 +122,20 @@ impl LogSummary {
     }
 }
 
+/// What the findings of one kind have in common.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct KindId {
+    class: FindingClass,
+    entity: Option<EntityId>,
+    words: String,
+}
+
 /// A summary under construction.
 pub(crate) struct Counter<'a> {
     system: &'a System,
     pub(crate) summary: LogSummary,
-    /// The position of each kind.
-    positions: BTreeMap<(FindingClass, Option<EntityId>, String), usize>,
+    /// The position of each kind in `summary.kinds`.
+    positions: BTreeMap<KindId, usize>,
     unchecked_kinds: usize,
     /// The rows that exist or have deviated.
     rows: Set<RowId>,
@@ -149,7 +158,7 @@ impl<'a> Counter<'a> {
     }
 
     /// Counts a row, unless it is counted already.
-    pub(crate) fn row(&mut self, row: RowId) {
+    pub(crate) fn count_row(&mut self, row: RowId) {
         self.summary.rows += u64::from(self.rows.insert(row));
     }
 
@@ -179,29 +188,29 @@ impl<'a> Counter<'a> {
                     Some(nearest) => format!("{}; closest outcome: {nearest}", why.found),
                     None => why.found.clone(),
                 };
-                let entry =
-                    self.entry(*line, FindingClass::Unexplained, Some(&deviation.row), deviation.kind.clone(), detail);
+                let report =
+                    self.report(*line, FindingClass::Unexplained, Some(&deviation.row), deviation.kind.clone(), detail);
 
                 let kind =
-                    self.count(FindingReport { fields: deviation.fields.clone(), ..entry }, Some(&deviation.row));
+                    self.count(FindingReport { fields: deviation.fields.clone(), ..report }, Some(&deviation.row));
                 kind.undeclared = deviation.undeclared;
             }
             LogFinding::OffendingRows { line, rule, rows } => {
                 for row in rows {
-                    let entry = self.entry(*line, FindingClass::BrokenRule, Some(row), breaks(rule), breaks(rule));
-                    self.count(entry, Some(row));
+                    let report = self.report(*line, FindingClass::BrokenRule, Some(row), breaks(rule), breaks(rule));
+                    self.count(report, Some(row));
                 }
             }
             // A rule about each row is counted by `OffendingRows`. A rule over several rows has only this finding.
             LogFinding::Broken(Broken { line, rule, is_hazard: false }) => {
                 if self.summary.kinds.iter().all(|kind| kind.example.kind != breaks(rule)) {
                     let words = format!("first line that {}", breaks(rule));
-                    self.count(self.entry(*line, FindingClass::BrokenRule, None, words.clone(), words), None);
+                    self.count(self.report(*line, FindingClass::BrokenRule, None, words.clone(), words), None);
                 }
             }
             LogFinding::Unchecked(line, problem) => {
                 let kind = self.unchecked_kind(problem);
-                self.count(self.entry(*line, FindingClass::Unchecked, None, kind, problem.clone()), None);
+                self.count(self.report(*line, FindingClass::Unchecked, None, kind, problem.clone()), None);
             }
             LogFinding::Broken(_)
             | LogFinding::Overdue(_)
@@ -215,7 +224,8 @@ impl<'a> Counter<'a> {
     fn unchecked_kind(&mut self, problem: &str) -> String {
         // Each undeclared state is a kind of its own, even if it is a number.
         let mut kind = if problem.contains(UNDECLARED_STATE) { problem.to_owned() } else { without_numbers(problem) };
-        if !self.positions.contains_key(&(FindingClass::Unchecked, None, kind.clone())) {
+        let id = KindId { class: FindingClass::Unchecked, entity: None, words: kind.clone() };
+        if !self.positions.contains_key(&id) {
             self.unchecked_kinds += 1;
             if self.unchecked_kinds > MAX_UNCHECKED_KINDS {
                 "other problems".clone_into(&mut kind);
@@ -224,7 +234,7 @@ impl<'a> Counter<'a> {
         kind
     }
 
-    fn entry(
+    fn report(
         &self,
         line: u64,
         finding: FindingClass,
@@ -245,27 +255,27 @@ impl<'a> Counter<'a> {
     }
 
     /// Adds a finding to its kind, and returns the kind. A line and a row count once for each kind, and once in all.
-    fn count(&mut self, entry: FindingReport, row: Option<&RowId>) -> &mut FindingKind {
+    fn count(&mut self, report: FindingReport, row: Option<&RowId>) -> &mut FindingKind {
         let kinds = &mut self.summary.kinds;
-        let name = (entry.finding, row.map(|(entity, _)| *entity), entry.kind.clone());
-        let position = *self.positions.entry(name).or_insert_with(|| {
-            kinds.push(FindingKind { lines: 0, rows: 0, example: entry.clone(), undeclared: None, last_line: 0 });
+        let id = KindId { class: report.finding, entity: row.map(|(entity, _)| *entity), words: report.kind.clone() };
+        let position = *self.positions.entry(id).or_insert_with(|| {
+            kinds.push(FindingKind { lines: 0, rows: 0, example: report.clone(), undeclared: None, last_line: 0 });
             kinds.len() - 1
         });
 
         // The findings of a line come one after another.
         let kind = &mut kinds[position];
-        if kind.last_line != entry.line {
-            kind.last_line = entry.line;
+        if kind.last_line != report.line {
+            kind.last_line = report.line;
             kind.lines += 1;
         }
-        if entry.finding != FindingClass::Unchecked && self.last_deviating_line != entry.line {
-            self.last_deviating_line = entry.line;
+        if report.finding != FindingClass::Unchecked && self.last_deviating_line != report.line {
+            self.last_deviating_line = report.line;
             self.summary.deviating_lines += 1;
         }
 
         if let Some(row) = row {
-            self.row(row.clone());
+            self.count_row(row.clone());
             let kinds_of_row = self.deviating.entry(row.clone()).or_default();
             if kinds_of_row.is_empty() {
                 self.summary.deviating_rows += 1;
@@ -277,12 +287,13 @@ impl<'a> Counter<'a> {
         }
 
         if let Some(findings) = &mut self.summary.findings {
-            findings.push(entry);
+            findings.push(report);
         }
         &mut self.summary.kinds[position]
     }
 
-    /// Completes the summary. `parts` have the rows after the last line, each row in one of them.
+    /// Completes the summary. `parts` have the rows after the last line: one part has all of them, or each row is in
+    /// one of several.
     pub(crate) fn finish(self, parts: &[&Knowledge], moves: &Moves) -> LogSummary {
         let mut summary = self.summary;
         sort_by_key(&mut summary.kinds, |kind| (std::cmp::Reverse((kind.rows, kind.lines)), kind.example.line));
@@ -309,7 +320,7 @@ fn state_totals(entity: &Entity, id: EntityId, parts: &[&Knowledge]) -> Vec<Stat
     totals
 }
 
-/// Counts the rows of an entity whose last state the log leaves open.
+/// Counts the rows of an entity whose last state the log leaves open. `rows` are those that lines show or address.
 fn count_unknown(id: EntityId, parts: &[&Knowledge], rows: &Set<RowId>) -> usize {
     match parts {
         [all] if all.knows(id) => 0,

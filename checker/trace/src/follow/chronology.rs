@@ -1,5 +1,8 @@
 //! Finds lines whose timestamp goes back. Rows that nothing relates each have their own order, so a log may be sorted
 //! by row.
+//!
+//! For example, a log has order 1 at 10:00 and 12:00, and then order 2 at 11:00. If nothing relates the orders, no
+//! timestamp goes back. If a rule reads both, the third line is reported.
 
 use crate::line::{LogLine, RowId, RowScope};
 use jiff::Timestamp;
@@ -17,7 +20,7 @@ struct TiedInstant {
 struct RecentLine {
     number: u64,
     /// The rows within whose lines the time must not go back.
-    row: RowScope,
+    scope: RowScope,
     instant: TiedInstant,
 }
 
@@ -32,10 +35,11 @@ pub(crate) struct Chronology<'a> {
     /// The latest instant of the lines that are no longer recent: for each row, or for all rows if they are related.
     latest: Map<RowScope, TiedInstant>,
     /// The number of the current tie.
-    tie: u64,
-    /// The rows of an export whose time goes back, or whose lines of one instant have other instants between them.
+    current_tie: u64,
+    /// The scopes that need sorting: their time goes back, or their lines of one instant are in several ties. Only
+    /// lines that [may tie](LogLine::may_tie) count, such as those of an exported table.
     unsorted: Set<RowScope>,
-    /// True if the time of such a row goes back.
+    /// True if the time has gone back at a line that may tie.
     pub(crate) goes_back: bool,
 }
 
@@ -47,7 +51,7 @@ impl<'a> Chronology<'a> {
             reordered,
             recent: VecDeque::new(),
             latest: Map::default(),
-            tie: 0,
+            current_tie: 0,
             unsorted: Set::default(),
             goes_back: false,
         }
@@ -57,19 +61,24 @@ impl<'a> Chronology<'a> {
     pub(crate) fn add(&mut self, line: &LogLine) -> Option<String> {
         let at = line.at?;
         let row = if self.are_rows_related { None } else { line.record.row(self.system) };
-        let row = row.map_or(RowScope::All, |(entity, key)| RowScope::Row((entity, key.clone())));
+        let scope = row.map_or(RowScope::All, |(entity, key)| RowScope::Row((entity, key.clone())));
 
         self.settle_before(line.number);
 
-        let latest = self.latest.get(&row).copied();
-        let is_earlier = latest.is_some_and(|latest| at < latest.at);
-        let is_apart_from_its_tie = latest.is_some_and(|latest| at == latest.at && latest.tie != self.tie);
+        let previous = self.latest.get(&scope).copied();
+        let is_earlier = previous.is_some_and(|previous| at < previous.at);
+        let is_apart_from_its_tie =
+            previous.is_some_and(|previous| at == previous.at && previous.tie != self.current_tie);
         if line.may_tie && (is_earlier || is_apart_from_its_tie) {
-            self.unsorted.insert(row.clone());
+            self.unsorted.insert(scope.clone());
         }
-        self.recent.push_back(RecentLine { number: line.number, row, instant: TiedInstant { at, tie: self.tie } });
+        let instant = TiedInstant { at, tie: self.current_tie };
+        self.recent.push_back(RecentLine { number: line.number, scope, instant });
+        if !is_earlier {
+            return None;
+        }
 
-        let latest = latest.filter(|latest| at < latest.at)?.at;
+        let latest = previous?.at;
         self.goes_back |= line.may_tie;
         let whose = if self.are_rows_related { "line, and the rows depend on each other" } else { "line of its row" };
         if line.span > 0 {
@@ -81,13 +90,13 @@ impl<'a> Chronology<'a> {
     /// Moves the recent lines into `latest` that are more than `reordered` lines away from the line of this number.
     fn settle_before(&mut self, number: u64) {
         while let Some(settled) = self.recent.pop_front_if(|recent| number.abs_diff(recent.number) > self.reordered) {
-            let latest = self.latest.entry(settled.row).or_insert(settled.instant);
+            let latest = self.latest.entry(settled.scope).or_insert(settled.instant);
             *latest = settled.instant.max(*latest);
         }
     }
 
     pub(crate) fn end_tie(&mut self) {
-        self.tie += 1;
+        self.current_tie += 1;
     }
 
     /// Returns true if sorting the log may change the findings for a row.
@@ -97,8 +106,8 @@ impl<'a> Chronology<'a> {
 
     /// Forgets a row that no longer exists.
     pub(crate) fn forget(&mut self, row: RowId) {
-        let row = RowScope::Row(row);
-        self.recent.retain(|recent| recent.row != row);
-        self.latest.remove(&row);
+        let scope = RowScope::Row(row);
+        self.recent.retain(|recent| recent.scope != scope);
+        self.latest.remove(&scope);
     }
 }

@@ -18,8 +18,8 @@ use crate::line::{Exchange, ObservedRow, Window};
 use selvedge_engine::support::fast_map::Set;
 use selvedge_spec::interpret::{EvalError, Row, StepResult, Value, step_by_at};
 use selvedge_spec::ir::{
-    Change, Command, Effect, EntityId, Expr, Outcome, OutcomeId, Path, RelatedChange, Root, Step, System, Target,
-    ValueExpr,
+    Change, Command, CommandId, Effect, EntityId, Expr, Outcome, OutcomeId, Path, RelatedChange, Root, Step, System,
+    Target, ValueExpr,
 };
 use std::cell::Cell;
 
@@ -31,16 +31,23 @@ pub(crate) struct Explainer<'a> {
     pub(crate) system: &'a System,
     /// For each entity, the causes that can change a row of it.
     causes: Vec<Vec<ChangeCause<'a>>>,
-    /// For each command, true if it reads or changes rows that it does not address.
-    pub(crate) relates: Vec<bool>,
-    /// For each command, true if its guards use indexes and it changes only the addressed row.
-    pub(crate) is_indexed: Vec<bool>,
-    /// For each command, true if it reads `now`.
-    pub(crate) reads_clock: Vec<bool>,
+    /// The traits of each command.
+    traits: Vec<CommandTraits>,
     /// True if some step changes several rows.
     pub(crate) has_also: bool,
     /// The instants of the steps that lead to the current line. The tracker sets them before it asks about a line.
     pub(crate) window: Cell<Window>,
+}
+
+/// The facts about a command that decide whether the interpreter can execute it, and whether that is fastest.
+#[derive(Clone, Copy)]
+pub(crate) struct CommandTraits {
+    /// True if it reads or changes rows that it does not address.
+    pub(crate) relates_rows: bool,
+    /// True if its guards use indexes and it changes only the addressed row.
+    pub(crate) is_indexed: bool,
+    /// True if it reads `now`.
+    pub(crate) reads_clock: bool,
 }
 
 /// An outcome with one of its changes.
@@ -60,9 +67,7 @@ impl<'a> Explainer<'a> {
         let causes = causes_by_entity(system);
         let has_also = causes.iter().flatten().any(|cause| cause.also.is_some());
 
-        let mut relates = Vec::new();
-        let mut is_indexed = Vec::new();
-        let mut reads_clock = Vec::new();
+        let mut traits = Vec::new();
         for command in &system.commands {
             let mut index_count = 0;
             for guard in command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref()) {
@@ -70,16 +75,22 @@ impl<'a> Explainer<'a> {
             }
             let changes_one_row = command.outcomes.iter().all(|outcome| outcome.also.is_empty());
 
-            relates.push(command.outcomes.iter().any(Outcome::relates_rows));
-            is_indexed.push(index_count > 0 && changes_one_row);
-            reads_clock.push(command.reads_clock());
+            traits.push(CommandTraits {
+                relates_rows: command.outcomes.iter().any(Outcome::relates_rows),
+                is_indexed: index_count > 0 && changes_one_row,
+                reads_clock: command.reads_clock(),
+            });
         }
-        Self { system, causes, relates, is_indexed, reads_clock, has_also, window: Cell::default() }
+        Self { system, causes, traits, has_also, window: Cell::default() }
+    }
+
+    pub(crate) fn traits(&self, command: CommandId) -> CommandTraits {
+        self.traits[command.0]
     }
 
     /// Returns true if some command reads or changes rows that it does not address.
     pub(crate) fn relates_rows(&self) -> bool {
-        self.relates.contains(&true)
+        self.traits.iter().any(|traits| traits.relates_rows)
     }
 
     pub(crate) fn causes(&self, entity: EntityId) -> &[ChangeCause<'a>] {
@@ -111,7 +122,7 @@ impl<'a> Explainer<'a> {
                 continue;
             }
 
-            // The state and the other fields fit, so only the guards and the fields that are set remain.
+            // The state and the unset fields fit, so only the guards and the fields that the change sets remain.
             let input = cause.input(&mut Variables::new(self.system), (&seen.key).into(), after);
             let step = TermEvaluator::new(self.system, others, &input, before.into()).during(self.window.get());
             let condition = step.answers(cause.command, cause.id).and(|| step.sets(cause.change, after));
@@ -180,13 +191,14 @@ impl<'a> Explainer<'a> {
 
     /// The rows that a creation can leave, with any input and at any instant up to `last`.
     pub(crate) fn created(&self, entity: EntityId, key: &Value, last: i64) -> Vec<Possibility> {
-        let window = self.window.replace(Window { last, ..Window::default() });
+        // `successors` reads the window of the line, but the creation may have been at any time before that line.
+        let window_of_line = self.window.replace(Window { last, ..Window::default() });
         let mut variables = Variables::new(self.system);
         let absent = Possibility::certain(None);
 
         let rows = self.causes(entity).iter().flat_map(|cause| self.successors(&mut variables, cause, 1, key, &absent));
         let rows = rows.filter(|after| after.row.is_some()).collect();
-        self.window.set(window);
+        self.window.set(window_of_line);
         rows
     }
 
@@ -303,8 +315,10 @@ fn causes_by_entity(system: &System) -> Vec<Vec<ChangeCause<'_>>> {
     causes
 }
 
-/// Returns a row unless its condition is unsatisfiable. The normal form lets the search recognise a row that it has
-/// visited, but it drops conditions, so only a row that is known to be possible gets it.
+/// Returns a row unless its condition is unsatisfiable.
+///
+/// The row is normalised, so that the search recognises one that it has visited. Normalising drops the conditions that
+/// do not concern the row, which is right only if they are satisfiable. So an undecided row stays as it is.
 fn unless_refuted(solver: &mut Solver, row: Possibility) -> Option<Possibility> {
     match solver.solve(&row.condition) {
         Satisfiable::No => None,

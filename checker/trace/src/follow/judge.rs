@@ -1,6 +1,9 @@
 //! Evaluates the declared rules along a log. A rule is broken only if no unknown value could save it, and kept only if
 //! none could break it.
 //!
+//! For example, a rule says that no two bookings have the same seat. Two known bookings of seat 4 break it, whatever
+//! the other rows are. If the known seats differ and further bookings may exist, its value is unknown.
+//!
 //! The judge only returns [`RuleFailure`]s. They hold for one explanation of the log, so `track` and `order` decide
 //! what follows from them.
 //!
@@ -68,7 +71,9 @@ pub(crate) struct Watched<'a> {
     /// The value of the condition that breaks it.
     breaking_value: bool,
     reads: Reads,
+    /// The positions of the indexes for its aggregates.
     indexes: Range<usize>,
+    /// The number of rows that it may still read.
     budget: Cell<usize>,
     /// True while a budget that ran out fills up again.
     is_paused: Cell<bool>,
@@ -124,8 +129,7 @@ impl<'a> RuleFailure<'a> {
         Self { rule, is_broken: false, row: None }
     }
 
-    /// The same failure, of this row.
-    fn of(self, entity: EntityId, row: RowRef) -> Self {
+    fn with_row(self, entity: EntityId, row: RowRef) -> Self {
         Self { row: row.key().map(|key| (entity, key)), ..self }
     }
 }
@@ -243,23 +247,27 @@ impl<'a> Judge<'a> {
         Some(RuleFailure { rule, is_broken, row: None })
     }
 
+    /// The instants at which the rows may have been as the current line shows them.
+    fn shown_window(&self) -> Window {
+        self.window.get().end(self.span.get())
+    }
+
     /// Evaluates the rules about each row alone.
     pub(crate) fn row(&'a self, line: u64, entity: EntityId, row: RowRef, failures: &mut Failures<'a>) {
         if row.is_absent() {
             return;
         }
-        let outside =
-            TermEvaluator::new(self.system, None, &[], RowRef::Unknown).during(self.window.get().end(self.span.get()));
+        let outside = TermEvaluator::new(self.system, None, &[], RowRef::Unknown).during(self.shown_window());
         for rule in &self.rules {
-            match rule.subject {
-                RuleSubject::Row(quantified, _) if quantified == entity && row.state().is_none() => {
-                    failures.push(RuleFailure::unknown(rule));
-                }
-                RuleSubject::Row(quantified, body) if quantified == entity => {
-                    let failure = self.evaluate(rule, line, &outside.with_bound(row), body);
-                    failures.extend(failure.map(|failure| failure.of(entity, row)));
-                }
-                _ => {}
+            let RuleSubject::Row(quantified, body) = rule.subject else { continue };
+            if quantified != entity {
+                continue;
+            }
+            if row.is_unknown() {
+                failures.push(RuleFailure::unknown(rule));
+            } else {
+                let failure = self.evaluate(rule, line, &outside.with_bound(row), body);
+                failures.extend(failure.map(|failure| failure.with_row(entity, row)));
             }
         }
     }
@@ -279,7 +287,7 @@ impl<'a> Judge<'a> {
             {
                 let outside = TermEvaluator::new(self.system, None, &[], RowRef::Unknown).during(Window::at(instant));
                 let failure = self.evaluate(rule, line, &outside.with_bound(RowRef::Known(row)), body);
-                failures.extend(failure.map(|failure| failure.of(entity, RowRef::Known(row))));
+                failures.extend(failure.map(|failure| failure.with_row(entity, RowRef::Known(row))));
             }
         }
     }
@@ -323,17 +331,18 @@ impl<'a> Judge<'a> {
                 continue;
             }
 
-            let step = TermEvaluator::new(self.system, Some(knowledge), &input, before).with_after(after);
-            let step = step.during(self.window.get());
+            let evaluator = TermEvaluator::new(self.system, Some(knowledge), &input, before)
+                .with_after(after)
+                .during(self.window.get());
             let row = if after.is_absent() { before } else { after };
-            failures.extend(self.evaluate(rule, line, &step, &body.condition).map(|failure| failure.of(entity, row)));
+            let failure = self.evaluate(rule, line, &evaluator, &body.condition);
+            failures.extend(failure.map(|failure| failure.with_row(entity, row)));
         }
     }
 
     /// Evaluates the rules over several rows.
     pub(crate) fn world(&'a self, line: u64, knowledge: &Knowledge, failures: &mut Failures<'a>) {
-        let world = TermEvaluator::new(self.system, Some(knowledge), &[], RowRef::Unknown)
-            .during(self.window.get().end(self.span.get()));
+        let world = TermEvaluator::new(self.system, Some(knowledge), &[], RowRef::Unknown).during(self.shown_window());
         for rule in &self.rules {
             if let RuleSubject::World(body) = rule.subject {
                 failures.extend(self.evaluate(rule, line, &world, body));

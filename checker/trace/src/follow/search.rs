@@ -1,9 +1,10 @@
 //! Feeds the lines of a log to its possible explanations: to those of each row, or to those of all rows together.
 //!
-//! In a log that is in order, all rows share one [`Histories`], under [`RowScope::All`]. With `--reordered`, each
-//! independent row has its own partition, so that the orders of different rows do not multiply.
+//! Rows are *independent* if nothing relates them. The lines are divided into *partitions*, each with its own
+//! [`Histories`]. A log that is in order has one partition, [`RowScope::All`]. With `--reordered`, each independent row
+//! has its own, so that the orders of different rows do not multiply.
 //!
-//! A *tie* is a run of lines with one instant. That of an independent row is searched apart for the same reason.
+//! A *tie* is a run of lines with one instant. The tie of an independent row is searched apart for the same reason.
 //! For example, two lines with one instant give row 7 the prices 1 and 2, so either may be its last. The row is then
 //! *lent*: it has histories of its own, and the shared tracker forgets it. Once a later line shows its price, those
 //! histories agree again, and the row is *taken back*.
@@ -31,8 +32,9 @@ pub(crate) struct Search<'a> {
     lent: BTreeMap<RowId, Histories<'a>>,
     histories: BTreeMap<RowScope, Histories<'a>>,
     waiting: VecDeque<WaitingLine>,
-    /// The moves of the rows that no longer have histories.
+    /// The changes of state in the partitions that were dropped, because their row no longer exists.
     past_moves: Moves,
+    /// The assumptions of the dropped partitions.
     past_assumptions: Assumptions,
     /// The findings since the reader last emptied this list. The reader adds its own too.
     pub(crate) findings: Vec<LogFinding>,
@@ -52,14 +54,15 @@ impl<'a> Search<'a> {
         }
     }
 
+    /// Hands a line to the histories of its row if that is lent, and else to those of its partition.
     pub(crate) fn add(&mut self, line: &Rc<LogLine>) {
         let setup = self.setup;
         self.note_command(line);
         if !self.lent.is_empty() {
             match line.row_id(setup.system) {
-                Some(row) if let Some(mut of_row) = self.lent.remove(&row) => {
-                    of_row.add_to_row(line, &mut self.findings);
-                    return self.keep(row, of_row);
+                Some(row) if let Some(mut row_histories) = self.lent.remove(&row) => {
+                    row_histories.add_to_row(line, &mut self.findings);
+                    return self.lend_or_take_back(row, row_histories);
                 }
                 Some(_) => {}
                 // An unreadable line may have changed any row, including the lent ones.
@@ -93,9 +96,9 @@ impl<'a> Search<'a> {
 
         match lines[0].row_id(self.setup.system) {
             Some(row) if self.row_setup.is_none() => {
-                let mut of_row = self.lent.remove(&row).unwrap_or_else(|| shared.of_row(&row));
-                of_row.add_tie(lines, None, &mut self.findings);
-                self.keep(row, of_row);
+                let mut row_histories = self.lent.remove(&row).unwrap_or_else(|| shared.of_row(&row));
+                row_histories.add_tie(lines, None, &mut self.findings);
+                self.lend_or_take_back(row, row_histories);
             }
             _ => shared.add_tie(lines, self.row_setup, &mut self.findings),
         }
@@ -114,21 +117,21 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Keeps the histories of a row apart for as long as they disagree.
-    fn keep(&mut self, row: RowId, of_row: Histories<'a>) {
+    /// Takes a row back if its histories agree, and else keeps them apart.
+    fn lend_or_take_back(&mut self, row: RowId, row_histories: Histories<'a>) {
         let Some(shared) = self.histories.get_mut(&RowScope::All) else { return };
-        if of_row.certain().is_some() {
-            shared.take_back(&row, of_row);
+        if row_histories.certain().is_some() {
+            shared.take_back(&row, row_histories);
         } else {
-            shared.only().lend(&row, of_row.first());
-            self.lent.insert(row, of_row);
+            shared.only().lend(&row, row_histories.first());
+            self.lent.insert(row, row_histories);
         }
     }
 
     fn take_back_all(&mut self) {
         let Some(shared) = self.histories.get_mut(&RowScope::All) else { return };
-        for (row, of_row) in std::mem::take(&mut self.lent) {
-            shared.take_back(&row, of_row);
+        for (row, row_histories) in std::mem::take(&mut self.lent) {
+            shared.take_back(&row, row_histories);
         }
     }
 
@@ -163,8 +166,9 @@ impl<'a> Search<'a> {
         self.take_back_all();
     }
 
-    /// Evaluates the rules over several rows on the last contents that a search of each row has found. Those do not
-    /// depend on how the lines of different rows interleave, so this works for any number of rows.
+    /// Evaluates the rules over several rows on the last contents that a search of each row has found. This is the
+    /// fallback for a search that had too many orders to try: the last contents do not depend on how the lines of
+    /// different rows interleave, so it works for any number of rows.
     pub(crate) fn judge_last_rows(&self, of_each_row: &Self, line: u64) {
         if of_each_row.setup.has_lost_line.get() {
             return;
@@ -200,7 +204,7 @@ impl<'a> Search<'a> {
         (parts, moves)
     }
 
-    /// The assumptions of those explanations.
+    /// The assumptions of the explanations that follow the log most closely.
     pub(crate) fn assumptions(&self) -> Assumptions {
         let mut sum = self.past_assumptions;
         self.histories.values().for_each(|histories| sum.merge(histories.first().assumptions));

@@ -1,5 +1,9 @@
-//! The instants of a log: the window in which the step of each line read the clock, and the timers that are overdue.
+//! Gives each line its *window*, the instants at which its step may have read the clock, and finds overdue timers.
 //! For each line, the reader calls `place`, then `before` with the old rows, and then `after` with the new rows.
+//!
+//! A timestamp is inexact in three ways. The clock of an actor may be wrong by its *skew*. A line may be written after
+//! its step, by up to its *lag*. A date without a time stands for a whole day, whose length is the *span* of the line
+//! and counts as a part of its lag.
 //!
 //! All instants are milliseconds. The *limit* of a timer is the last instant at which the bounds allow it to fire.
 //! Clocks can be wrong, so a timer is overdue only if its limit is before the earliest true instant of a line.
@@ -74,15 +78,15 @@ pub(crate) struct Timeline<'a> {
     system: &'a System,
     /// True if a command or a rule reads `now`.
     reads_clock: bool,
-    /// The greatest instant of a line.
-    latest: Option<i64>,
+    /// The greatest instant that a line has shown.
+    greatest_shown: Option<i64>,
     /// The greatest error of a timestamp: the skew of any actor, and the lag of a line.
     clock_error: i64,
     /// The longest day of a line that has only a date. It is a part of `clock_error`.
-    span: i64,
-    /// The instant of the last line of each row that exists.
-    seen: BTreeMap<(EntityId, Value), i64>,
-    /// The commands whose delay is watched, with its limit.
+    longest_span: i64,
+    /// For each row that exists, the instant of its last line. For a date, that is the start of the day.
+    last_seen: BTreeMap<(EntityId, Value), i64>,
+    /// The commands whose delay is watched, each with the time by which it may be late.
     watched: BTreeMap<CommandId, Tolerance>,
     timers: BTreeMap<RowTimer, TimerDeadline>,
     /// The same timers by their limits, until `before` has found the limit passed.
@@ -101,10 +105,10 @@ impl<'a> Timeline<'a> {
         Self {
             system,
             reads_clock: system.commands.iter().any(Command::reads_clock) || system.rules.iter().any(Rule::uses_time),
-            latest: None,
+            greatest_shown: None,
             clock_error: system.bounds.iter().flat_map(|bound| &bound.skew).copied().max().unwrap_or(0) + lag,
-            span: 0,
-            seen: BTreeMap::new(),
+            longest_span: 0,
+            last_seen: BTreeMap::new(),
             watched: commands.filter_map(|id| Some((id, Tolerance::of(system, id)?))).collect(),
             timers: BTreeMap::new(),
             by_limit: BTreeSet::new(),
@@ -118,15 +122,15 @@ impl<'a> Timeline<'a> {
         !self.watched.is_empty()
     }
 
-    /// Gives a line its window. Returns false if it needs an instant and has none.
+    /// Sets the `window` and `waited_until` of a line. Returns false if it needs an instant and has none.
     pub(crate) fn place(&mut self, line: &mut LogLine) -> bool {
         if !self.reads_clock {
             return true;
         }
         let Some(now) = millis(line) else { return false };
-        if line.span > self.span {
-            self.clock_error += line.span - self.span;
-            self.span = line.span;
+        if line.span > self.longest_span {
+            self.clock_error += line.span - self.longest_span;
+            self.longest_span = line.span;
         }
 
         if matches!(&line.record, LogRecord::Command(exchange) if !exchange.is_uncertain) {
@@ -134,7 +138,7 @@ impl<'a> Timeline<'a> {
             line.waited_until = earliest.filter(|earliest| self.is_after_all_steps(*earliest));
         }
 
-        self.latest = self.latest.max(Some(now));
+        self.greatest_shown = self.greatest_shown.max(Some(now));
         line.window = self.next_window(line, now);
         true
     }
@@ -148,9 +152,13 @@ impl<'a> Timeline<'a> {
             }
             LogRecord::Row(seen) => {
                 let row = (seen.entity, seen.key.clone());
-                let previous =
-                    if seen.row.is_some() { self.seen.insert(row, now - line.span) } else { self.seen.remove(&row) };
-                // The steps came after the previous line of the row.
+                let previous = if seen.row.is_some() {
+                    self.last_seen.insert(row, now - line.span)
+                } else {
+                    self.last_seen.remove(&row)
+                };
+                // The steps came after those of the row's previous line, which may have lagged too. `previous` allows
+                // for the span already, so only the rest of the lag is subtracted.
                 let first = match previous {
                     Some(previous) if previous <= now => previous - (line.lag - line.span),
                     _ => Window::default().first,
@@ -164,20 +172,21 @@ impl<'a> Timeline<'a> {
     /// Returns true if the steps of all lines so far came before this instant of the next line. With clocks that are
     /// wrong, a step may have been later than its line says.
     fn is_after_all_steps(&self, instant: i64) -> bool {
-        self.clock_error == 0 || self.latest.is_some_and(|latest| latest + self.clock_error <= instant)
+        self.clock_error == 0 || self.greatest_shown.is_some_and(|latest| latest + self.clock_error <= instant)
     }
 
     /// The instant of the latest line, if no clock can be wrong.
     pub(crate) fn last_true_instant(&self) -> Option<i64> {
-        if self.clock_error == 0 { self.latest } else { None }
+        if self.clock_error == 0 { self.greatest_shown } else { None }
     }
 
     /// All instants up to that of the latest line.
     pub(crate) fn until_latest(&self) -> Window {
-        self.latest.map_or_else(Window::default, |last| Window { last, ..Window::default() })
+        self.greatest_shown.map_or_else(Window::default, |last| Window { last, ..Window::default() })
     }
 
-    /// Finds the timers that have not fired in time before a command. A log of commands shows every step.
+    /// Finds the timers that have not fired in time before a command. Only a log of commands shows every step, so
+    /// only there does the lack of a line prove that a timer has not fired.
     pub(crate) fn before(&mut self, line: &LogLine, rows: Option<&Knowledge>) -> Vec<String> {
         let mut found = Vec::new();
         let LogRecord::Command(_) = line.record else { return found };
@@ -187,13 +196,13 @@ impl<'a> Timeline<'a> {
             let Some((_, timer)) = self.by_limit.pop_first() else { break };
             // An `also` may have changed the row.
             self.update(&timer, line.number, now, rows);
-            found.extend(self.report(&timer, line.number, now));
+            found.extend(self.report_if_overdue(&timer, line.number, now));
         }
         found
     }
 
-    /// Takes the timers of a line's row. A row that is only observed may have changed long before its next line, so its
-    /// timer is overdue only if a line shows that it is still there.
+    /// Updates the timers of a line's row, and describes those that are overdue. A row that is only observed may have
+    /// changed long before its next line, so its timer is overdue only if a line shows that it is still pending.
     pub(crate) fn after(&mut self, line: &LogLine, rows: Option<&Knowledge>) -> Vec<String> {
         let mut found = Vec::new();
         let Some(now) = LineInstant::of(self.system, line) else { return found };
@@ -208,7 +217,7 @@ impl<'a> Timeline<'a> {
                 self.remove(timer);
             }
             self.update(timer, line.number, now, rows);
-            found.extend(self.report(timer, line.number, now));
+            found.extend(self.report_if_overdue(timer, line.number, now));
         }
         found
     }
@@ -219,7 +228,7 @@ impl<'a> Timeline<'a> {
         }
     }
 
-    /// Computes a timer from its row. The delay of a deadline in the past counts from the line that shows it.
+    /// Computes a timer from its row. If a line sets a timer that is due already, its delay counts from that line.
     fn update(&mut self, timer: &RowTimer, line: u64, now: LineInstant, rows: Option<&Knowledge>) {
         let (command, key) = timer;
         let entity = self.system.command(*command).entity;
@@ -239,7 +248,7 @@ impl<'a> Timeline<'a> {
     }
 
     /// Describes a timer that is overdue, if it is the first of its command.
-    fn report(&mut self, timer: &RowTimer, line: u64, now: LineInstant) -> Option<String> {
+    fn report_if_overdue(&mut self, timer: &RowTimer, line: u64, now: LineInstant) -> Option<String> {
         let (id, key) = timer;
         let TimerDeadline { due, limit } = self.timers.get(timer)?;
         let is_in_time = now.earliest <= *limit;

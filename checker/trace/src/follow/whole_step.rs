@@ -39,16 +39,15 @@ pub(crate) fn search(explainer: &Explainer, knowledge: &Knowledge, shown: &[Obse
     let causes = explainer.leading(before.into(), first);
     for cause in causes.filter(|cause| cause.explains_unset_fields(before, after)) {
         solver.is_strict = cause.is_determined_by(knowledge);
-        for AddressedRow { key, content: addressed } in
-            addressed_rows(explainer, knowledge, &mut variables, cause, shown)
-        {
+        let candidates = addressed_rows(explainer, knowledge, &mut variables, cause, shown);
+        for AddressedRow { key, content: addressed } in candidates {
             let input = cause.input(&mut variables, key.clone(), after);
             let evaluator =
                 TermEvaluator::new(system, Some(knowledge), &input, addressed.row()).during(explainer.window.get());
             let step = AssumedStep { knowledge, shown, cause, evaluator, key: key.value(), addressed: &addressed };
 
             let addressed_is_settled = step.addressed_is_settled();
-            // Such a step can only be partial, and one of those is found already.
+            // If the addressed row needs a line, the step can only be partial. A second partial step adds nothing.
             if found.partial == Satisfiable::Yes && addressed_is_settled.is(false) {
                 continue;
             }
@@ -101,6 +100,7 @@ fn addressed_rows(
     let id = cause.command.entity;
     let world = &knowledge.world;
     if cause.also.is_none() {
+        // The cause changes the addressed row, and it is a cause of the first line.
         return vec![AddressedRow::known(knowledge, id, &shown[0].key)];
     }
 
@@ -170,6 +170,7 @@ impl AssumedStep<'_> {
         let command = self.cause.command;
         match &self.key {
             Some(key) => self.is_settled(command.entity, key),
+            // All rows are known and none has the key, so the row was absent. It needs a line unless it stays so.
             None if self.knowledge.knows(command.entity) => {
                 self.evaluator.leaves(own_change(command, self.cause.outcome()), self.addressed.row(), None)
             }
@@ -192,6 +193,7 @@ impl AssumedStep<'_> {
                 return Term::any(is_shown.chain([self.for_unlisted_rows(entity, false)]));
             }
         }
+        // The clause may select any row that exists.
         let rows = self.knowledge.world.rows(entity);
         Term::all(rows.map(|row| self.is_settled(entity, &row.key)).chain([self.for_unlisted_rows(entity, true)]))
     }

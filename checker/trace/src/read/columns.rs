@@ -20,7 +20,7 @@ use std::cell::RefCell;
 const MAX_SPELLINGS: usize = 64;
 
 /// Returns true if the cells of a column can have a meaning, or raise a doubt.
-pub(crate) fn is_read(Reading { system, mapping, .. }: Reading, column: &str) -> bool {
+pub(crate) fn is_relevant(Reading { system, mapping, .. }: Reading, column: &str) -> bool {
     is_line_key(column)
         || ["state", "outcome"].into_iter().chain(RESULTS).chain(WRAPPERS).any(|name| is_same_name(name, column))
         || mapping.mentions(column)
@@ -53,29 +53,33 @@ fn is_other_key(entity: &Entity, column: &str) -> bool {
     is_same_name(column, &format!("{}{}", entity.name, entity.key.name))
 }
 
-/// The positions of the parts of a bare row. This is only a short cut: for any unusual header or cell it gives up, and the
-/// general reader reads the line or says what is wrong.
+/// The positions of the parts of a row among the cells of a line. This is only a short cut: for any unusual header or
+/// cell it gives up, and the general reader, in `parse`, reads the line or says what is wrong.
 pub(crate) struct RowColumns<'a> {
     reading: Reading<'a>,
     entity: EntityId,
     key: usize,
     state: usize,
+    /// One entry for each field of the entity: `None` if it has no column.
     fields: Vec<Option<usize>>,
     at: Option<usize>,
+    /// The texts that were read as states so far.
     spellings: RefCell<Vec<(String, StateId)>>,
 }
 
 impl<'a> RowColumns<'a> {
-    /// Takes the names from the cells of any line.
+    /// Finds the positions from the names of the cells in any line. Returns `None` if the header is unusual.
     pub(crate) fn of(reading: Reading<'a>, line: &Members) -> Option<Self> {
         let Reading { system, mapping, .. } = reading;
         let id = reading.entity(None).ok()?;
         let entity = system.entity(id);
+        // `--column` may name a path within a cell, or join several cells. Neither has one position.
         if mapping.columns.iter().any(|pair| !pair.text.is_empty() && line.get(&pair.text).is_none()) {
             return None;
         }
 
-        // Each cell is replaced by its position. After the general reader's renaming, each name then has its column.
+        // The content of each cell is replaced by its position, and the cells are renamed as the general reader would.
+        // The content under a declared name then says where that part is.
         let numbered = line.0.iter().enumerate();
         let numbered =
             numbered.map(|(index, (name, _))| (name.clone(), Member::Cell(index.to_string().into(), Quotes::None)));
@@ -96,20 +100,20 @@ impl<'a> RowColumns<'a> {
     }
 
     /// The record of a line, and its instant.
-    pub(crate) fn decode(&self, line: &Members, notes: &mut PassedOver) -> Option<(LogRecord, Option<LineTime>)> {
+    pub(crate) fn decode(&self, line: &Members, passed_over: &mut PassedOver) -> Option<(LogRecord, Option<LineTime>)> {
         let entity = self.reading.system.entity(self.entity);
-        let state = self.state(&line.at_position(self.state).text(), notes)?;
-        let key = self.value(&entity.key, line.at_position(self.key), notes)?;
+        let state = self.state(&line.at_position(self.state).text(), passed_over)?;
+        let key = self.value(&entity.key, line.at_position(self.key), passed_over)?;
 
         let mut fields = Vec::with_capacity(self.fields.len());
         for (field, position) in entity.fields.iter().zip(&self.fields) {
             fields.push(match position.map(|position| line.at_position(position)) {
                 None if field.optional => None,
                 Some(Member::Cell(text, Quotes::None)) if field.optional && text.is_empty() => {
-                    notes.nulls = true;
+                    passed_over.nulls = true;
                     None
                 }
-                member => Some(self.value(field, member?, notes)?),
+                member => Some(self.value(field, member?, passed_over)?),
             });
         }
 
@@ -118,7 +122,7 @@ impl<'a> RowColumns<'a> {
         Some((LogRecord::Row(ObservedRow { entity: self.entity, key, row, uid: None }), at))
     }
 
-    fn state(&self, text: &str, notes: &mut PassedOver) -> Option<StateId> {
+    fn state(&self, text: &str, passed_over: &mut PassedOver) -> Option<StateId> {
         let mut spellings = self.spellings.borrow_mut();
         if let Some((_, state)) = spellings.iter().find(|(known, _)| known == text) {
             return Some(*state);
@@ -129,14 +133,15 @@ impl<'a> RowColumns<'a> {
 
         let entity = self.reading.system.entity(self.entity);
         let state = StateId(self.reading.state(entity, text)?);
-        notes.state(self.reading, entity, Some(&mut text.trim().into()));
+        // This call only notes an unusual spelling. Once is enough, so a remembered text skips it.
+        passed_over.convert_state(self.reading, entity, Some(&mut text.trim().into()));
         if spellings.len() < MAX_SPELLINGS {
             spellings.push((text.to_owned(), state));
         }
         Some(state)
     }
 
-    fn value(&self, field: &Field, cell: &Member, notes: &mut PassedOver) -> Option<Value> {
+    fn value(&self, field: &Field, cell: &Member, passed_over: &mut PassedOver) -> Option<Value> {
         let system = self.reading.system;
         if cell.is_null() {
             return None;
@@ -146,7 +151,7 @@ impl<'a> RowColumns<'a> {
         }
 
         let mut json = cell.json(system, Some(field)).ok().filter(|json| !json.is_null())?;
-        notes.field(self.reading, field, &mut json).ok()?;
+        passed_over.convert_field(self.reading, field, &mut json).ok()?;
         wire::decode_value(system, &field.ty, &json).ok()
     }
 }

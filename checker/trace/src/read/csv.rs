@@ -3,7 +3,7 @@
 //! The crate `csv` does not say whether a cell had quotes, which is how databases tell the empty text from an absent
 //! value. And it lets a quote that is not closed take in the rest of the file.
 
-use super::columns::is_read;
+use super::columns::is_relevant;
 use super::keyless::ImpliedKey;
 use super::members::{Member, Members, Quotes};
 use super::reading::Reading;
@@ -26,7 +26,7 @@ pub(crate) struct Header<'r> {
     has_commands: bool,
 }
 
-/// The quotes of the cell at this position are wrong.
+/// A fault in the quotes of a cell, with the position of that cell.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Misquoted {
     /// The quote is not closed in this line.
@@ -42,13 +42,14 @@ impl<'r> Header<'r> {
         let line = line.trim_end_matches(['\r', '\n']);
         let mut columns = Vec::new();
         let count =
-            cells(line, separator, true, |_| true, |_, cell| columns.push(cell.text().trim().to_owned())).ok()?;
+            visit_cells(line, separator, true, |_| true, |_, cell| columns.push(cell.text().trim().to_owned())).ok()?;
 
         let is_padded = line.split(separator).skip(1).all(|name| name.starts_with(' '));
-        let is_name = !line.is_empty()
+        let is_one_name = !line.is_empty()
             && line.chars().all(|character| character.is_alphabetic() || matches!(character, '_' | '"'));
-        let is_header = (count > 1 || (is_name && ImpliedKey::of(reading).is_some()))
-            && columns.iter().all(|name| !name.contains("\":"));
+        let has_enough_names = count > 1 || (is_one_name && ImpliedKey::of(reading).is_some());
+        let is_json = columns.iter().any(|name| name.contains("\":"));
+        let is_header = has_enough_names && !is_json;
         is_header.then_some(Self {
             reading,
             separator,
@@ -66,13 +67,14 @@ impl<'r> Header<'r> {
         let line = String::from_utf8_lossy(line);
 
         for header in SEPARATORS.into_iter().filter_map(|separator| Self::split(reading, &line, separator)) {
+            // Renaming works on a line, so the names become a line of empty cells.
             let names = header.columns.iter().map(|name| (name.into(), Member::Cell("".into(), Quotes::None)));
             let mut names = Members(names.collect());
             mapping.rename_in_line(system, &mut names);
 
             if header.describes_records(&names, is_first) {
                 let has_commands = names.get("command").is_some();
-                let is_read = header.columns.iter().map(|name| is_read(reading, name)).collect();
+                let is_read = header.columns.iter().map(|name| is_relevant(reading, name)).collect();
                 return Some(Self { is_read, has_commands, ..header });
             }
         }
@@ -85,11 +87,12 @@ impl<'r> Header<'r> {
         let has_state = system.entities.iter().any(|entity| table::state(entity, names).is_some());
         let has_record = has_state || names.get("command").is_some() || mapping.column("row").is_some();
 
-        let mut inputs = system.commands.iter().map(|command| &command.inputs[command.key_input]);
+        let mut key_inputs = system.commands.iter().map(|command| &command.inputs[command.key_input]);
         let has_key = system.entities.iter().any(|entity| table::has(system, &entity.key, names))
-            || inputs.any(|input| names.0.iter().any(|(name, _)| is_field(name, input)));
+            || key_inputs.any(|input| names.0.iter().any(|(name, _)| is_field(name, input)));
         let has_only_names = self.columns.iter().all(|name| !name.contains(['{', ':', '=']));
         let needs_no_key = self.columns.len() > 1 && ImpliedKey::of(self.reading).is_some();
+        // Without a key, a line of other output could pass for a header, so more must speak for it.
         has_record && (has_key || ((is_first || needs_no_key) && has_only_names))
     }
 
@@ -98,7 +101,7 @@ impl<'r> Header<'r> {
     }
 
     pub(crate) fn count_cells(&self, line: &str) -> Result<usize, Misquoted> {
-        cells(line.trim_end_matches(['\r', '\n']), self.separator, self.is_padded, |_| false, |_, _| {})
+        visit_cells(line.trim_end_matches(['\r', '\n']), self.separator, self.is_padded, |_| false, |_, _| {})
     }
 
     /// Returns true if a line has all cells, and a state or a command among them. It is then no part of a quoted text.
@@ -129,17 +132,17 @@ impl<'r> Header<'r> {
 
         let takes_all = self.has_commands && line.contains('{');
         let mut members = Vec::new();
-        let mut is_header = true;
+        let mut equals_header = true;
         let is_wanted = |index: usize| self.is_read.get(index).is_some_and(|is_read| *is_read || takes_all);
-        let count = cells(line, self.separator, self.is_padded, is_wanted, |index, cell| {
+        let count = visit_cells(line, self.separator, self.is_padded, is_wanted, |index, cell| {
             let name = &self.columns[index];
-            is_header = is_header && cell.text().trim_matches(['\u{feff}', ' ']) == name;
+            equals_header = equals_header && cell.text().trim_matches(['\u{feff}', ' ']) == name;
             members.push((Cow::from(name), cell));
         });
 
         match count {
             Ok(count) if count == self.columns.len() => {
-                let repeats_header = is_header && !members.is_empty();
+                let repeats_header = equals_header && !members.is_empty();
                 Ok(if repeats_header { None } else { Some(Members(members)) })
             }
             Ok(count) => Err(format!("it has {count} cells, and the header has {}", self.columns.len())),
@@ -151,7 +154,7 @@ impl<'r> Header<'r> {
 
 /// Passes the wanted cells of a line to a function, and counts all. A quote opens a cell only at its start. Such a cell
 /// may have separators and line ends, and `""` for a quote.
-fn cells<'l>(
+fn visit_cells<'l>(
     line: &'l str,
     separator: char,
     is_padded: bool,

@@ -59,7 +59,7 @@ impl From<String> for Problem {
 /// The record of a line, or `None` for an ordinary one.
 pub(crate) type LineRecord = Result<Option<LogLine>, Problem>;
 
-/// The findings of `--deletion` and `--before` in a line.
+/// What the columns that `--deletion` and `--before` name say in a line.
 struct ChangeMarks<'m> {
     is_deletion: bool,
     before: Option<Member<'m>>,
@@ -123,7 +123,7 @@ impl<'a> LineReader<'a> {
         if !self.selection.selects(&members)? {
             return Ok(None);
         }
-        let marks = self.marks(&mut members);
+        let marks = self.take_marks(&mut members);
 
         if self.has_bare_rows
             && !marks.is_deletion
@@ -143,7 +143,8 @@ impl<'a> LineReader<'a> {
         self.decode(number, members, shape, Form::Csv, &marks)
     }
 
-    fn marks<'m>(&self, members: &mut Members<'m>) -> ChangeMarks<'m> {
+    /// Reads the marks of a line, and removes the column of `--before` unless it is nested.
+    fn take_marks<'m>(&self, members: &mut Members<'m>) -> ChangeMarks<'m> {
         let mapping = self.reading.mapping;
         let is_deletion = mapping.marks_deletion(members);
         let before =
@@ -167,18 +168,19 @@ impl<'a> LineReader<'a> {
         Ok(Some(line))
     }
 
-    /// Reads a text inside this number of wrappers. `outer` has their members that the user has named with `--column`.
-    fn read_within<'m>(&mut self, number: u64, text: &'m str, wrappers: usize, outer: &Members<'m>) -> LineRecord
+    /// Reads a text that stands inside `depth` wrappers. `outer` has the `at`, `uid` and `entity` beside them, as far
+    /// as the user has named these with `--column`.
+    fn read_within<'m>(&mut self, number: u64, text: &'m str, depth: usize, outer: &Members<'m>) -> LineRecord
     where
         'a: 'm,
     {
         let Reading { system, mapping, .. } = self.reading;
-        let split = if wrappers <= MAX_WRAPPERS { split(self.reading, text, wrappers)? } else { None };
-        let Some((mut members, form)) = split else { return ordinary(self.reading, text) };
-        if wrappers == 0 && !self.selection.selects(&members)? {
+        let parts = if depth <= MAX_WRAPPERS { split(self.reading, text, depth)? } else { None };
+        let Some((mut members, form)) = parts else { return ordinary(self.reading, text) };
+        if depth == 0 && !self.selection.selects(&members)? {
             return Ok(None);
         }
-        let marks = self.marks(&mut members);
+        let marks = self.take_marks(&mut members);
 
         // In logfmt, `at` is often the level.
         if form == Form::Logfmt && members.get("at").is_some_and(|at| at.text().chars().all(char::is_alphabetic)) {
@@ -191,7 +193,7 @@ impl<'a> LineReader<'a> {
         if let Some(shape) = self.shape_with_key(&mut members, form, &marks)? {
             return self.decode(number, members, shape, form, &marks);
         }
-        if let Some(line) = self.read_wrapped(number, &members, wrappers)? {
+        if let Some(line) = self.read_wrapped(number, &members, depth)? {
             return self.with_before(line, &marks);
         }
 
@@ -267,6 +269,7 @@ impl<'a> LineReader<'a> {
         if !table::has(system, &entity.key, members) {
             return false;
         }
+        // The line is a row even if its state is undeclared, so that the decoder reports it.
         if form == Form::Csv || (form == Form::Json && members.get("state").is_some()) {
             return true;
         }
@@ -317,13 +320,14 @@ impl<'a> LineReader<'a> {
         !self.has_keyed_records || self.reading.mapping.column("row").is_some()
     }
 
+    /// Makes a line of a record: rounds its computed instants, and decides whether it may be part of a tie.
     pub(crate) fn line(&self, number: u64, mut record: LogRecord, at: Option<LineTime>) -> LogLine {
         let mapping = self.reading.mapping;
         self.computed.round(&mut record);
         let Some(LineTime { last, span }) = at else { return LogLine::new(number, record) };
 
-        // The events of replies are followed in the order of the log.
         let may_tie = match &record {
+            // The events of replies are followed in the order of the log.
             LogRecord::Command(exchange) if exchange.reply.is_some() => false,
             LogRecord::Unreadable(None) => false,
             _ => mapping.ties.map_or_else(|| self.is_export(), |ties| ties == Ties::Unordered),
@@ -341,7 +345,7 @@ impl<'a> LineReader<'a> {
     }
 
     /// Reads the one record among the values of wrappers.
-    fn read_wrapped(&mut self, number: u64, members: &Members, wrappers: usize) -> LineRecord {
+    fn read_wrapped(&mut self, number: u64, members: &Members, depth: usize) -> LineRecord {
         let mapping = self.reading.mapping;
         let about = members.0.iter().filter(|(key, _)| ABOUT_RECORD.iter().any(|name| is_same_name(key, name)));
         let (named, unnamed): (Vec<_>, Vec<_>) = about.cloned().partition(|(key, _)| mapping.column(key).is_some());
@@ -350,7 +354,7 @@ impl<'a> LineReader<'a> {
         let mut found = None;
         for (key, member) in members.0.iter().filter(|(key, _)| WRAPPERS.contains(&&**key)) {
             let text = content(key, member)?;
-            let Some(line) = self.read_within(number, &text, wrappers + 1, &named)? else { continue };
+            let Some(line) = self.read_within(number, &text, depth + 1, &named)? else { continue };
             if found.is_some() {
                 return Err("it has several records".to_owned().into());
             }
@@ -359,7 +363,7 @@ impl<'a> LineReader<'a> {
 
         // A logger may use these keys for its own purposes, so they are listed and not read.
         if found.is_some() {
-            unnamed.iter().for_each(|(key, _)| self.passed_over.key(key));
+            unnamed.iter().for_each(|(key, _)| self.passed_over.note_key(key));
         }
         Ok(found)
     }

@@ -16,8 +16,9 @@ pub(crate) struct ImpliedKey<'a> {
     field: &'a Field,
     /// The value that every line gets, as JSON.
     json: &'static str,
-    /// True if the author has declared the key. Outside CSV, a line without it is then some other message.
-    is_expected: bool,
+    /// True if the machine declares a key, and no `--column KEY=` says that the log lacks it. Outside CSV, a line
+    /// without the key is then some other message.
+    is_declared: bool,
 }
 
 impl<'a> ImpliedKey<'a> {
@@ -35,15 +36,17 @@ impl<'a> ImpliedKey<'a> {
             Type::String => "\"0\"",
             _ => return None,
         };
-        Some(Self { reading, field, json, is_expected: !is_waived && !has_added_key(system) })
+        Some(Self { reading, field, json, is_declared: !is_waived && !has_added_key(system) })
     }
 
     /// Adds the key to a line that has a record without one, and returns true then.
     pub(crate) fn supply(&self, members: &mut Members, form: Form, follows_keyless_lines: bool) -> bool {
         let reading @ Reading { system, .. } = self.reading;
-        if (self.is_expected && form != Form::Csv) || table::has(system, self.field, members) {
+        if (self.is_declared && form != Form::Csv) || table::has(system, self.field, members) {
             return false;
         }
+
+        // A record under `row` or `command` gets the key inside that object.
         for (name, member) in &mut members.0 {
             if matches!(&**name, "row" | "command")
                 && let Some(object) = member.object()

@@ -1,7 +1,7 @@
 //! Brings JSON as other languages write it into the strict wire format, and notes what it passes over.
 //!
-//! The methods of [`PassedOver`] follow the declared types and rewrite the JSON in place. The strict decoder runs
-//! afterwards, so they may leave a value that they do not recognise. They never choose between two readings.
+//! The `convert_` methods of [`PassedOver`] follow the declared types and rewrite the JSON in place. The strict decoder
+//! runs afterwards, so they may leave a value that they do not recognise. They never choose between two readings.
 //!
 //! For example, with an integer `id` and an optional `note`:
 //!
@@ -17,7 +17,7 @@ use serde::Serialize;
 use serde_json::{Map, Value as Json};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The greatest number of keys or columns that the text names.
+/// The greatest number of keys or columns that a report or a message lists.
 pub(crate) const MAX_NAMED: usize = 20;
 
 /// The greatest number of unknown keys, and of other spellings, that are remembered.
@@ -78,106 +78,108 @@ impl PassedOver {
         *self == Self::default()
     }
 
-    pub(crate) fn key(&mut self, key: &str) {
+    pub(crate) fn note_key(&mut self, key: &str) {
         if self.keys.len() < MAX_KEYS && !self.keys.contains(key) {
             self.keys.insert(key.chars().take(LONGEST_KEY).collect());
         }
     }
 
-    pub(crate) fn spelling(&mut self, found: &str, declared: &str) {
+    pub(crate) fn note_spelling(&mut self, found: &str, declared: &str) {
         if self.spellings.len() < MAX_KEYS && !self.spellings.contains_key(found) {
             self.spellings.insert(found.chars().take(LONGEST_KEY).collect(), declared.to_owned());
         }
     }
 
     pub(crate) fn add(&mut self, other: &Self) {
-        other.keys.iter().for_each(|key| self.key(key));
-        other.spellings.iter().for_each(|(found, declared)| self.spelling(found, declared));
+        other.keys.iter().for_each(|key| self.note_key(key));
+        other.spellings.iter().for_each(|(found, declared)| self.note_spelling(found, declared));
         self.forms.extend(&other.forms);
         self.nulls |= other.nulls;
         self.floats |= other.floats;
     }
 
-    pub(crate) fn row(&mut self, reading: Reading, entity: &Entity, json: &mut Json) -> Converted {
-        self.object(reading, &entity.fields.iter().chain([&entity.key]), Some("state"), json)?;
-        self.state(reading, entity, json.get_mut("state"));
+    pub(crate) fn convert_row(&mut self, reading: Reading, entity: &Entity, json: &mut Json) -> Converted {
+        self.convert_object(reading, &entity.fields.iter().chain([&entity.key]), Some("state"), json)?;
+        self.convert_state(reading, entity, json.get_mut("state"));
         Ok(())
     }
 
-    pub(crate) fn state(&mut self, reading: Reading, entity: &Entity, json: Option<&mut Json>) {
-        self.name(reading, json, &entity.states.iter().map(|state| state.wire.as_str()), stored_states(entity));
+    pub(crate) fn convert_state(&mut self, reading: Reading, entity: &Entity, json: Option<&mut Json>) {
+        self.convert_name(reading, json, &entity.states.iter().map(|state| state.wire.as_str()), stored_states(entity));
     }
 
-    pub(crate) fn command(&mut self, reading: Reading, json: &mut Json) -> Converted {
+    pub(crate) fn convert_command(&mut self, reading: Reading, json: &mut Json) -> Converted {
         let commands = reading.system.commands.iter().map(|command| (command.name.as_str(), &command.inputs[..]));
-        self.named(reading, &commands, json)
+        self.convert_tagged(reading, &commands, json)
     }
 
-    pub(crate) fn reply(&mut self, reading: Reading, json: &mut Json) -> Converted {
+    pub(crate) fn convert_reply(&mut self, reading: Reading, json: &mut Json) -> Converted {
         let Json::Object(object) = json else { return Ok(()) };
         let optional = ["event", "error"].into_iter().chain(reading.system.has_more_events().then_some("more_events"));
-        self.keys(object, &["command", "outcome"].map(Key::required).into_iter().chain(optional.map(Key::optional)))?;
+        let known = ["command", "outcome"].map(Key::required).into_iter().chain(optional.map(Key::optional));
+        self.convert_keys(object, &known)?;
 
         let commands = reading.system.commands.iter().map(|command| command.name.as_str());
-        self.name(reading, object.get_mut("command"), &commands, &[]);
+        self.convert_name(reading, object.get_mut("command"), &commands, &[]);
         if let Some(command) = reading.system.commands.iter().find(|command| json["command"] == command.name.as_str()) {
             let outcomes = command.outcomes.iter().map(|outcome| outcome.wire.as_str());
-            self.name(reading, json.get_mut("outcome"), &outcomes, &[]);
+            self.convert_name(reading, json.get_mut("outcome"), &outcomes, &[]);
         }
 
-        self.payload(reading, &reading.system.events, json.get_mut("event"))?;
-        self.payload(reading, &reading.system.errors, json.get_mut("error"))?;
+        self.convert_payload(reading, &reading.system.events, json.get_mut("event"))?;
+        self.convert_payload(reading, &reading.system.errors, json.get_mut("error"))?;
         let more = json.get_mut("more_events").and_then(Json::as_array_mut).into_iter().flatten();
-        more.filter_map(Json::as_object_mut).try_for_each(|more| self.row_event(reading, more))
+        more.filter_map(Json::as_object_mut).try_for_each(|more| self.convert_row_event(reading, more))
     }
 
     /// An element of `more_events`.
-    fn row_event(&mut self, reading: Reading, object: &mut Map<String, Json>) -> Converted {
-        self.keys(object, &[Key::required("event"), Key::optional("row")].into_iter())?;
-        self.payload(reading, &reading.system.events, object.get_mut("event"))?;
+    fn convert_row_event(&mut self, reading: Reading, object: &mut Map<String, Json>) -> Converted {
+        self.convert_keys(object, &[Key::required("event"), Key::optional("row")].into_iter())?;
+        self.convert_payload(reading, &reading.system.events, object.get_mut("event"))?;
         let Some(row) = object.get_mut("row") else { return Ok(()) };
         for entity in &reading.system.entities {
             if let Some(key) = row.get_mut(entity.name.as_str()) {
-                self.value(reading, &entity.key.ty, key)?;
+                self.convert_value(reading, &entity.key.ty, key)?;
             }
         }
         Ok(())
     }
 
-    fn payload(&mut self, reading: Reading, all: &[Payload], json: Option<&mut Json>) -> Converted {
+    fn convert_payload(&mut self, reading: Reading, all: &[Payload], json: Option<&mut Json>) -> Converted {
         let all = all.iter().map(|payload| (payload.name.as_str(), &payload.fields[..]));
-        json.map_or(Ok(()), |json| self.named(reading, &all, json))
+        json.map_or(Ok(()), |json| self.convert_tagged(reading, &all, json))
     }
 
-    pub(crate) fn field(&mut self, reading: Reading, field: &Field, json: &mut Json) -> Converted {
+    pub(crate) fn convert_field(&mut self, reading: Reading, field: &Field, json: &mut Json) -> Converted {
         if let Some(column) = &field.column {
-            self.stored(reading, &field.ty, column, json)?;
+            self.convert_stored(reading, &field.ty, column, json)?;
         }
-        self.value(reading, &field.ty, json)
+        self.convert_value(reading, &field.ty, json)
     }
 
     /// Converts a value that is written as a column of a table stores it.
-    fn stored(&mut self, reading: Reading, ty: &Type, column: &ColumnMapping, json: &mut Json) -> Converted {
+    fn convert_stored(&mut self, reading: Reading, ty: &Type, column: &ColumnMapping, json: &mut Json) -> Converted {
         match reading.system.underlying_kind(ty) {
             Some(TypeKind::Enum(variants)) => {
-                self.name(reading, Some(json), &variants.iter().map(|(name, _)| name.as_str()), &column.spellings);
+                let names = variants.iter().map(|(name, _)| name.as_str());
+                self.convert_name(reading, Some(json), &names, &column.spellings);
             }
             Some(TypeKind::Record(fields)) => {
                 for (field, part) in fields.iter().zip(&column.parts) {
                     if let Some(json) = json.get_mut(&field.wire) {
-                        self.stored(reading, &field.ty, part, json)?;
+                        self.convert_stored(reading, &field.ty, part, json)?;
                     }
                 }
             }
             _ if matches!(column.sql_type, Some(SqlType::Timestamp(_))) => {
-                self.value(reading.in_utc(), ty, json)?;
+                self.convert_value(reading.in_utc(), ty, json)?;
             }
             _ => {}
         }
         Ok(())
     }
 
-    fn value(&mut self, reading: Reading, ty: &Type, json: &mut Json) -> Converted {
+    fn convert_value(&mut self, reading: Reading, ty: &Type, json: &mut Json) -> Converted {
         match ty {
             Type::Bool if json.is_number() || json.is_string() => {
                 let text = text_of(json);
@@ -211,19 +213,20 @@ impl PassedOver {
                         None => parsed(reading.system, text)?,
                     };
                 }
-                return json.as_array_mut().into_iter().flatten().try_for_each(|item| self.value(reading, ty, item));
+                let mut items = json.as_array_mut().into_iter().flatten();
+                return items.try_for_each(|item| self.convert_value(reading, ty, item));
             }
-            Type::Ref(entity) => return self.value(reading, reading.system.identity(*entity), json),
+            Type::Ref(entity) => return self.convert_value(reading, reading.system.identity(*entity), json),
             Type::Named(id) => match &reading.system.type_def(*id).kind {
-                TypeKind::Newtype(base, _) => return self.value(reading, base, json),
+                TypeKind::Newtype(base, _) => return self.convert_value(reading, base, json),
                 TypeKind::Record(fields) => {
                     if let Json::String(text) = json {
                         *json = parsed(reading.system, text)?;
                     }
-                    return self.object(reading, &fields.iter(), None, json);
+                    return self.convert_object(reading, &fields.iter(), None, json);
                 }
                 TypeKind::Enum(variants) => {
-                    self.name(reading, Some(json), &variants.iter().map(|(name, _)| name.as_str()), &[]);
+                    self.convert_name(reading, Some(json), &variants.iter().map(|(name, _)| name.as_str()), &[]);
                 }
                 TypeKind::External(_) => {}
             },
@@ -234,7 +237,7 @@ impl PassedOver {
     }
 
     /// Gives a name its declared spelling, if only one fits. Any other name stays, for the error message.
-    fn name<'n>(
+    fn convert_name<'n>(
         &mut self,
         reading: Reading,
         json: Option<&mut Json>,
@@ -250,15 +253,16 @@ impl PassedOver {
             return;
         }
 
-        // The declaration and the user know their own spellings.
+        // A spelling that comes from the `table` item, or a different name from `--value`, is not worth a note.
         if is_same_name(&found, name) && !stored.iter().any(|spelling| *spelling == found) {
-            self.spelling(&found, name);
+            self.note_spelling(&found, name);
         }
         *json = name.into();
     }
 
-    /// An object whose key names a command, an event or an error. Without a known name it stays, for the error message.
-    fn named<'a>(
+    /// Converts an object such as `{"Pay": {"id": 7}}`, whose key names a command, an event or an error. `items` are
+    /// the declared names with their fields. Without a known name the object stays, for the error message.
+    fn convert_tagged<'a>(
         &mut self,
         reading: Reading,
         items: &(impl Iterator<Item = (&'a str, &'a [Field])> + Clone),
@@ -276,42 +280,43 @@ impl PassedOver {
         if !items.clone().any(|(name, _)| object.keys().any(|key| is_same_name(key, name))) {
             return Ok(());
         }
-        self.keys(object, &items.clone().map(|(name, _)| Key::required(name)))?;
+        self.convert_keys(object, &items.clone().map(|(name, _)| Key::required(name)))?;
         self.nulls |= object.values().any(Json::is_null);
         object.retain(|_, value| !value.is_null());
         for (name, fields) in items.clone() {
             if let Some(value) = object.get_mut(name) {
-                self.object(reading, &fields.iter(), None, value)?;
+                self.convert_object(reading, &fields.iter(), None, value)?;
             }
         }
         Ok(())
     }
 
-    /// An object with these fields. `kept` is a further key that it may have.
-    fn object<'a>(
+    /// Converts an object with these fields. `extra_key` is a further key that it may have: `state` in a row.
+    fn convert_object<'a>(
         &mut self,
         reading: Reading,
         fields: &(impl Iterator<Item = &'a Field> + Clone),
-        kept: Option<&'a str>,
+        extra_key: Option<&'a str>,
         json: &mut Json,
     ) -> Converted {
         let Json::Object(object) = json else { return Ok(()) };
-        self.keys(object, &fields.clone().map(Key::of).chain(kept.map(Key::required)))?;
+        self.convert_keys(object, &fields.clone().map(Key::of).chain(extra_key.map(Key::required)))?;
         for field in fields.clone() {
             let Some(value) = object.get_mut(&field.wire) else { continue };
-            self.field(reading, field, value).map_err(|problem| format!("{}: {problem}", field.wire))?;
+            self.convert_field(reading, field, value).map_err(|problem| format!("{}: {problem}", field.wire))?;
         }
         Ok(())
     }
 
     /// Gives the keys of an object their declared spelling, and removes unknown keys and absent values.
-    fn keys<'a>(
+    fn convert_keys<'a>(
         &mut self,
         object: &mut Map<String, Json>,
         known: &(impl Iterator<Item = Key<'a>> + Clone),
     ) -> Converted {
         let undeclared: Vec<_> =
             object.keys().filter(|found| known.clone().all(|key| key.wire != *found)).cloned().collect();
+        // The removed keys that had a value. One of them may be a slip.
         let mut unknown = Vec::new();
         for found in undeclared {
             let value = object.remove(&found).unwrap_or_default();
@@ -323,10 +328,10 @@ impl PassedOver {
                     if *object.entry(wire).or_insert_with(|| value.clone()) != value {
                         return Err(format!("the key `{wire}` occurs again as `{found}`, with another value"));
                     }
-                    self.spelling(&found, wire);
+                    self.note_spelling(&found, wire);
                 }
                 _ => {
-                    self.key(&found);
+                    self.note_key(&found);
                     if !value.is_null() {
                         unknown.push(found);
                     }
@@ -363,6 +368,7 @@ pub(crate) fn first_of(items: impl ExactSizeIterator<Item = String>) -> String {
     let first = items.take(MAX_NAMED).collect::<Vec<_>>().join(", ");
     match count {
         ..=MAX_NAMED => first,
+        // No more than these are remembered.
         MAX_KEYS => format!("{first} and at least {} more", count - MAX_NAMED),
         _ => format!("{first} and {} more", count - MAX_NAMED),
     }

@@ -1,4 +1,7 @@
 //! The user's options for reading a log: which column is what, what its values mean, and which lines count.
+//!
+//! For example, with `--column state=status --value Paid=P`, the line `id=7 status=P` is read as `id=7 state=Paid`.
+//! In each [`Pair`] of these two options, the `name` is the declaration's, and the `text` is the log's.
 
 use super::members::{Member, Members};
 use super::selection::Condition;
@@ -92,7 +95,7 @@ impl Mapping {
         let parts = record_parts(system);
         let columns = column_names(system, &parts);
         for (index, pair) in self.columns.iter().enumerate() {
-            find(&columns, pair, "--column", "key, field or input")?;
+            resolve_name(&columns, pair, "--column", "key, field or input")?;
             if self.columns[..index].iter().any(|earlier| is_same_name(&earlier.name, &pair.name)) {
                 return Err(format!("`--column` names `{}` twice: leave one out", pair.name));
             }
@@ -101,7 +104,7 @@ impl Mapping {
         let names = value_names(system);
         let mut values = Vec::new();
         for pair in &self.values {
-            let wires = find(&names, pair, "--value", "state, variant, command, outcome or entity")?;
+            let wires = resolve_name(&names, pair, "--value", "state, variant, command, outcome or entity")?;
             values.extend(wires.into_iter().map(|wire| Pair { name: wire.to_owned(), text: pair.text.clone() }));
         }
         self.values = values;
@@ -157,7 +160,8 @@ impl Mapping {
     /// Returns true if an option reads a column, or a part of it.
     pub(crate) fn mentions(&self, column: &str) -> bool {
         let named = self.columns.iter().map(|pair| &pair.text).chain(&self.before);
-        let tested = self.conditions.iter().map(|it| &it.column).chain(self.deletions.iter().map(|pair| &pair.name));
+        let selecting = self.conditions.iter().map(|condition| &condition.column);
+        let tested = selecting.chain(self.deletions.iter().map(|pair| &pair.name));
         let paths = named.chain(tested).flat_map(|text| text.split('+').chain([text.as_str()]));
         paths.flat_map(|path| path.split('.').take(1).chain([path])).any(|name| is_same_name(name, column))
     }
@@ -190,18 +194,20 @@ impl Mapping {
         }
         let pairs = self.columns.iter().filter(|pair| !is_within_row || !is_line_key(&pair.name));
 
-        let found = pairs.clone().filter(|pair| !pair.text.is_empty());
-        let found = found.filter_map(|pair| Some((Cow::Borrowed(&*pair.name), members.joined(&pair.text)?)));
-        let found: Vec<(Cow<str>, Member)> = found.collect();
-        let mut known = self.found.borrow_mut();
-        for (name, _) in &found {
-            if !known.contains(&**name) {
-                known.insert(name.to_string());
+        let with_column = pairs.clone().filter(|pair| !pair.text.is_empty());
+        let renamed: Vec<(Cow<str>, Member)> =
+            with_column.filter_map(|pair| Some((Cow::Borrowed(&*pair.name), members.joined(&pair.text)?))).collect();
+
+        // `missing_columns` reports the names that never get here.
+        let mut found = self.found.borrow_mut();
+        for (name, _) in &renamed {
+            if !found.contains(&**name) {
+                found.insert(name.to_string());
             }
         }
 
         members.0.retain(|(key, _)| !pairs.clone().any(|pair| replaces(system, pair, key)));
-        members.0.extend(found);
+        members.0.extend(renamed);
     }
 }
 
@@ -279,8 +285,13 @@ fn wire_spellings<'n>(names: &[AcceptedName<'n>], wanted: &str) -> Vec<&'n str> 
     fitting.map(|name| name.wire).collect()
 }
 
-/// The spellings on the wire of the name in an argument.
-fn find<'n>(names: &[AcceptedName<'n>], pair: &Pair, option: &str, kinds: &str) -> Result<Vec<&'n str>, String> {
+/// The spellings on the wire of the name in an argument. `option` and `kinds` are words for the error, if it has none.
+fn resolve_name<'n>(
+    names: &[AcceptedName<'n>],
+    pair: &Pair,
+    option: &str,
+    kinds: &str,
+) -> Result<Vec<&'n str>, String> {
     let wires = wire_spellings(names, &pair.name);
     if !wires.is_empty() {
         return Ok(wires);

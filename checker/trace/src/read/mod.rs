@@ -1,9 +1,14 @@
 //! Turns the bytes of a log into lines: commands with their replies, observed rows, and deletions.
 //!
-//! ```text
-//! tail, gzip -> records -> members (keys and values, from JSON, logfmt or csv)
-//!            -> mapping, table, columns, keyless (which is what) -> selection, forms, envelope -> plain, parse, lenient
-//! ```
+//! | stage | modules |
+//! |---|---|
+//! | get the bytes, and split them into lines | `tail`, `gzip`, `records` |
+//! | split a line into keys and values | `members`, `forms`, `csv` |
+//! | decide which key is what, and which lines count | `mapping`, `table`, `keyless`, `selection` |
+//! | find the command or the row in a line | `envelope` |
+//! | decode it, or say what is wrong | `parse`, `lenient`, `unread`, `problems` |
+//!
+//! `plain` and `columns` are short cuts for the most common lines.
 //!
 //! `reading`, `spelling`, `dates`, `zone` and `precision` recognise names, instants and integers as other programs write them.
 

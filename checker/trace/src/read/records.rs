@@ -1,5 +1,7 @@
 //! Splits a log into records: its lines, or the elements of JSON arrays.
 //!
+//! A *record* is here a piece of bytes that is not decoded yet.
+//!
 //! The caller numbers the records by counting them. So a record over several lines, such as an indented object or a
 //! quoted cell, is followed by one empty record for each further line. The elements of an array count one each.
 
@@ -56,6 +58,7 @@ pub(crate) fn read(
     }
 }
 
+/// Calls `each` with the elements of the arrays at the start of a log, and then with its lines.
 fn split(mut log: &mut dyn BufRead, header_of: ReadHeader, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
     let mut start = beginning(log)?;
     // The first two visible characters tell an array from a line such as `[info] started`.
@@ -94,10 +97,10 @@ fn beginning(mut log: &mut dyn BufRead) -> io::Result<Lookahead> {
     Ok(Lookahead { bytes: start, visible })
 }
 
+/// Calls `each` with every record of a log that is no array. From a header on, it reads the log as CSV.
 fn lines(mut log: impl BufRead, header_of: ReadHeader, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
     let mut bytes = Vec::new();
-    // The number of lines that were tried as a header.
-    let mut titles = 0;
+    let mut tried_as_header = 0;
 
     loop {
         bytes.clear();
@@ -106,20 +109,20 @@ fn lines(mut log: impl BufRead, header_of: ReadHeader, each: &mut dyn FnMut(&[u8
             return Ok(());
         }
 
-        if titles == 0
-            && let Some((_, format)) = FORMATS.iter().find(|(start, _)| bytes.starts_with(start))
-        {
+        let is_first = tried_as_header == 0;
+        if is_first && let Some((_, format)) = FORMATS.iter().find(|(start, _)| bytes.starts_with(start)) {
             return Err(io::Error::other(format!("it is {format}")));
         }
 
-        if titles < MAX_TITLE_LINES && !bytes.trim_ascii().is_empty() {
-            let header = header_of(&bytes, titles == 0);
-            let is_whole_file = titles == 0 && end != RecordEnd::Whole && bytes.ends_with(b"\r");
+        if tried_as_header < MAX_TITLE_LINES && !bytes.trim_ascii().is_empty() {
+            let header = header_of(&bytes, is_first);
+            // If the lines end with CR alone, the whole file is read as one line.
+            let is_whole_file = is_first && end != RecordEnd::Whole && bytes.ends_with(b"\r");
             if (header.is_some() || is_whole_file) && bytes.trim_ascii().contains(&b'\r') {
                 return Err(io::Error::other(r"its lines end with CR alone; pipe it through `tr '\r' '\n'`"));
             }
 
-            titles += 1;
+            tried_as_header += 1;
             if let Some(header) = header {
                 each(&bytes, RecordEnd::Header);
                 return table(&mut log, &header, each);
@@ -181,6 +184,7 @@ pub(crate) fn table(log: &mut impl BufRead, header: &Header, each: &mut dyn FnMu
             return Ok(());
         }
 
+        // A quoted cell may continue in further lines.
         let mut further = 0;
         if bytes.contains(&b'"') {
             further = quoted_lines(log, header, &bytes, &mut ahead)?;
@@ -197,28 +201,30 @@ pub(crate) fn table(log: &mut impl BufRead, header: &Header, each: &mut dyn FnMu
 /// Counts the further lines over which quoted cells continue a line. That is 0 unless they make one whole record, so a
 /// stray quote harms only its own line.
 fn quoted_lines(log: &mut impl BufRead, header: &Header, first: &[u8], ahead: &mut LinesAhead) -> io::Result<usize> {
-    let Err(Misquoted::Open(mut cells)) = header.count_cells(&String::from_utf8_lossy(first)) else { return Ok(0) };
+    let Err(Misquoted::Open(mut closed_cells)) = header.count_cells(&String::from_utf8_lossy(first)) else {
+        return Ok(0);
+    };
     let mut length = first.len();
-    let mut count = 0;
+    let mut further = 0;
 
-    while cells < header.columns.len() {
-        if count == ahead.len() {
+    while closed_cells < header.columns.len() {
+        if further == ahead.len() {
             let mut line = Vec::new();
             let end = next_line(log, &mut line)?;
             ahead.push_back((line, end));
         }
-        let (bytes, _) = &ahead[count];
+        let (bytes, _) = &ahead[further];
         let line = String::from_utf8_lossy(bytes);
         length += line.len();
-        count += 1;
+        further += 1;
         if line.is_empty() || length > LONGEST || header.is_record(&line) {
             break;
         }
 
         // The line begins inside the open cell, so it is read with a quote before it.
         match header.count_cells(&format!("\"{line}")) {
-            Err(Misquoted::Open(more)) => cells += more,
-            Ok(more) if cells + more == header.columns.len() => return Ok(count),
+            Err(Misquoted::Open(more)) => closed_cells += more,
+            Ok(more) if closed_cells + more == header.columns.len() => return Ok(further),
             Ok(_) | Err(Misquoted::Partly(_)) => break,
         }
     }

@@ -17,6 +17,7 @@ pub struct Condition {
     pub(crate) column: String,
     /// `None` stands for any value.
     text: Option<String>,
+    /// True for `!=`.
     excludes: bool,
 }
 
@@ -68,12 +69,15 @@ impl<'a> LineSelection<'a> {
     }
 
     /// Returns true if a line has one of the wanted values in each column that has some, and no excluded one.
-    /// Fails if only the spelling of a value would leave it out.
+    /// Fails if only the spelling of a value would leave it out. It also notes which conditions match, and counts the
+    /// line if it is left out.
     pub(crate) fn selects(&mut self, members: &Members) -> Result<bool, String> {
         let mut is_selected = true;
+        // A condition that the line misses only by its spelling, with the line's text.
         let mut misspelt = None;
         for (condition, usage) in self.conditions.iter().zip(&mut self.usage) {
             let Some(member) = members.at_path(&condition.column) else {
+                // A line without the column passes only `!=`.
                 is_selected &= condition.excludes;
                 continue;
             };
@@ -94,6 +98,7 @@ impl<'a> LineSelection<'a> {
             if condition.excludes || wanted.clone().any(|other| other.matches(&member)) {
                 continue;
             }
+            // `-1` is not another spelling of `1`.
             let is_word = text.contains(char::is_alphabetic);
             match wanted.find(|other| is_word && other.text.as_ref().is_some_and(|value| is_same_name(value, &text))) {
                 Some(near) => misspelt = Some((near, text)),

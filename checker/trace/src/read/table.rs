@@ -30,6 +30,7 @@ pub(crate) fn has(system: &System, field: &Field, members: &Members) -> bool {
 }
 
 /// Gives the columns of a row their declared names, except where `is_named` says that `--column` is given.
+/// For example, if the table stores the state in `status`, the member `status` becomes `state`.
 pub(crate) fn rename<'a>(entity: &'a Entity, members: &mut Members<'a>, is_named: impl Fn(&str) -> bool) {
     if entity.table.is_none() {
         return;
@@ -39,7 +40,8 @@ pub(crate) fn rename<'a>(entity: &'a Entity, members: &mut Members<'a>, is_named
 
     let mut found: Vec<(Cow<str>, Member)> = Vec::new();
     for (name, column) in pairs.chain(state_column(entity).map(|column| ("state", column))) {
-        // If the line has both names, and the column is that of a field too, it is in the wire format.
+        // The table may store the field `a` in a column `b`, while `b` is a field too. A line that has `a` itself is
+        // then in the wire format, and its `b` is that other field.
         let is_wire = members.get(name).is_some() && fields().any(|field| is_field(column, field));
         if !is_wire && !is_named(name) {
             found.extend(members.take(column).map(|member| (name.into(), member)));
@@ -55,7 +57,8 @@ pub(crate) fn rename<'a>(entity: &'a Entity, members: &mut Members<'a>, is_named
 pub(crate) fn take_record(system: &System, field: &Field, members: &mut Members) -> Result<Option<Json>, String> {
     let Some(columns) = part_columns(system, field, members) else { return Ok(None) };
     let cells: Vec<_> = columns.iter().filter_map(|(part, name)| Some((*part, members.take(name)?))).collect();
-    if columns.iter().all(|(_, name)| name.contains('.')) {
+    let is_flat_export = columns.iter().all(|(_, name)| name.contains('.'));
+    if is_flat_export {
         // These columns replace a column with the declared name, such as the own `id` of a history table.
         members.0.retain(|(key, _)| !is_field(key, field));
     }

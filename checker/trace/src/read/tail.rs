@@ -1,4 +1,7 @@
 //! Reads a file that is still growing, across its rotations.
+//!
+//! A rotation renames `app.log.1` to `app.log.2` and `app.log` to `app.log.1`, and starts a new `app.log`. The *age* of
+//! a file is the number at the end of its name, or 0 without one.
 
 use selvedge_engine::progress::Watch;
 use std::fs::{self, File, Metadata};
@@ -24,17 +27,18 @@ impl Follower {
     fn successor(&self) -> io::Result<Option<File>> {
         let current = identity(&self.file.metadata()?);
         let files = self.files_by_age();
-        let age = match files.iter().position(|file| *file == Some(current)) {
+        let next_age = match files.iter().position(|file| *file == Some(current)) {
             Some(0) => return Ok(None),
             Some(age) => age - 1,
+            // The open file was deleted, or has got another kind of name.
             None => 0,
         };
-        let next = match File::open(self.name(age)) {
+        let next = match File::open(self.name(next_age)) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
             next => next?,
         };
 
-        // After another rotation, the name may have been that of another file.
+        // If a rotation came in between, the wrong file may have been opened. The next call tries again.
         let is_unchanged = self.files_by_age() == files;
         Ok(is_unchanged.then_some(next))
     }
@@ -44,6 +48,7 @@ impl Follower {
         if age == 0 { self.path.clone() } else { self.path.with_added_extension(age.to_string()) }
     }
 
+    /// The identity of the file of each age.
     fn files_by_age(&self) -> Vec<Option<FileIdentity>> {
         let identity_at = |age| fs::metadata(self.name(age)).ok().map(|metadata| identity(&metadata));
         // A rotation renames one file after the other, so one name can be missing.
@@ -64,6 +69,7 @@ impl Read for Follower {
             }
             match successor {
                 Some(next) => self.file = next,
+                // The file was truncated, as by a rotation that copies it.
                 None if self.file.metadata()?.len() < self.file.stream_position()? => self.file.rewind()?,
                 None if is_last => return Ok(0),
                 None => std::thread::sleep(PAUSE),

@@ -1,8 +1,10 @@
 //! Reads a log to its end, hands its lines to the searches, and collects their findings.
 //!
-//! `record` decodes a line and adds it, `settle` explains the lines that can no longer be too early, and `finish` does
-//! what needs the whole log. An unreadable line is added too, so that the searches forget what it may have changed.
+//! A line passes through three modules: `input` puts the oldest first, `decode` reads it, and `sequence` hands it to
+//! the searches. Then `settle` explains the lines that can no longer be too early, and `finish` does what needs the
+//! whole log.
 
+mod decode;
 mod doubts;
 mod input;
 mod sequence;
@@ -24,13 +26,11 @@ use crate::follow::track::{SearchPurpose, TraceSetup};
 use crate::line::{ClaimedBefore, LogLine, LogRecord, RowId, RowScope};
 use crate::options::TraceOptions;
 use crate::read::csv::Header;
-use crate::read::envelope::{LineReader, LineRecord, Problem};
+use crate::read::envelope::LineReader;
 use crate::read::mapping::Mapping;
 use crate::read::reading::Reading;
-use crate::read::records::{LONGEST, RecordEnd};
 use selvedge_engine::progress::Watch;
-use selvedge_spec::ir::{Effect, System};
-use std::borrow::Cow;
+use selvedge_spec::ir::System;
 use std::collections::{BTreeSet, VecDeque};
 use std::io::{self, BufRead, BufReader, Read};
 
@@ -90,6 +90,7 @@ pub(crate) fn trace_live(
         if is_split { setup(&no_plans, SearchPurpose::EachRow) } else { setup(&plans, SearchPurpose::Everything) };
     let for_rules =
         if is_split && judge.relating().next().is_some() { Some(setup(&plans, SearchPurpose::ForRules)) } else { None };
+    // If rows are related, the lines of a tie are also tried row by row, as if no row knew of the others.
     let row_setup = TraceSetup::new(&explainer, &judge, &no_plans, 0..0, options, SearchPurpose::EachRow);
     let reads_other_rows = explainer.relates_rows() || judge.relating().next().is_some();
 
@@ -108,8 +109,8 @@ pub(crate) fn trace_live(
         timeline,
         messages: Messages::new(system, options.is_complete() && !options.midway),
         coverage: LogCoverage::default(),
-        tally: Counter::new(system, keeps_findings),
-        deleted: VecDeque::new(),
+        counter: Counter::new(system, keeps_findings),
+        absences: VecDeque::new(),
         tie: Vec::new(),
         unsorted: Vec::new(),
         unplaced: BTreeSet::new(),
@@ -126,20 +127,21 @@ fn conclude(mut reader: LogReader, claims: Claims, reading: Reading) -> Traced {
     let judge = reader.setup.judge;
     let options = reader.setup.options;
     reader.complete_coverage();
-    let LogReader { mut traced, coverage, search, mut lines, header, sample, timeline, messages, tally, .. } = reader;
-    let (rows, moves) = search.totals();
-    traced.summary = tally.finish(&rows, &moves);
+    let LogReader { mut traced, coverage, search, mut lines, header, sample, timeline, messages, counter, .. } = reader;
+    let (last_rows, moves) = search.totals();
+    traced.summary = counter.finish(&last_rows, &moves);
     if traced.read > 0 {
-        header.iter().flat_map(Header::unread_columns).for_each(|column| lines.passed_over.key(column));
+        header.iter().flat_map(Header::unread_columns).for_each(|column| lines.passed_over.note_key(column));
     }
     traced.summary.notes = lines.selection.idle_conditions();
     traced.summary.notes.extend(coverage.notes(system));
-    let is_export = header.is_some()
+    // A service writes the wire format. The columns of any other source may have been misread.
+    let may_need_options = header.is_some()
         || (traced.read > 0 && lines.is_export())
         || lines.has_bare_rows
         || lines.is_keyless
         || !mapping.columns.is_empty();
-    if is_export || traced.is_of_another_system() || !traced.unreadable.is_empty() {
+    if may_need_options || traced.is_of_another_system() || !traced.unreadable.is_empty() {
         advise(&sample, reading, options, &coverage, &mut traced);
     }
 
@@ -147,6 +149,12 @@ fn conclude(mut reader: LogReader, claims: Claims, reading: Reading) -> Traced {
     let skipped_world_rules = judge.rules.iter().any(|rule| judge.standings.get(rule.id).was_skipped);
     let has_overdue_message = !messages.overdue.is_empty();
     Traced { has_overdue_message, skipped_world_rules, checklist, passed_over: lines.passed_over, ..traced }
+}
+
+/// A row that a line has left absent.
+struct Absence {
+    line: u64,
+    row: RowId,
 }
 
 /// The state of a check.
@@ -163,9 +171,9 @@ struct LogReader<'a> {
     timeline: Timeline<'a>,
     messages: Messages<'a>,
     coverage: LogCoverage,
-    tally: Counter<'a>,
-    /// The lines that leave their row absent, until their findings are counted.
-    deleted: VecDeque<(u64, RowId)>,
+    counter: Counter<'a>,
+    /// The rows that are forgotten as soon as the findings of their lines are counted.
+    absences: VecDeque<Absence>,
     /// The last lines, if they have one instant and may have happened in any order.
     tie: Vec<LogLine>,
     /// The lines that wait for `--sort`.
@@ -176,94 +184,8 @@ struct LogReader<'a> {
 }
 
 impl LogReader<'_> {
-    /// Decodes a record and hands it on, or notes that it is ordinary or unreadable.
-    fn record(&mut self, number: u64, bytes: &[u8], end: RecordEnd) {
-        let found = match end {
-            RecordEnd::TooLong => Some(Err(format!("it is longer than {LONGEST} bytes").into())),
-            _ => self.read(number, bytes),
-        };
-        let Some(found) = found else { return };
-        self.traced.lines += 1;
-
-        let found = match found {
-            Ok(Some(line)) => self.refuse_count(line).map(Some),
-            other => other,
-        };
-        match found {
-            Ok(Some(line)) => self.enqueue(line),
-            Ok(None) => {
-                self.traced.ordinary += 1;
-                self.coverage.first_ordinary.get_or_insert(number);
-            }
-            Err(Problem { words, row, at }) => {
-                let cut = if end == RecordEnd::Cut { "the log ends in the middle of a line: " } else { "" };
-                self.search.findings.push(LogFinding::Unchecked(number, format!("{cut}{words}")));
-
-                // A line without its end may have lost the end of its key.
-                let row = if end == RecordEnd::Cut { None } else { row };
-                let hides_all = row.is_none() || !self.setup.loses_only_its_row();
-                self.tally.summary.lines_that_hide_all_rows += u64::from(hides_all && end != RecordEnd::Cut);
-                self.enqueue(self.lines.line(number, LogRecord::Unreadable(row), at));
-            }
-        }
-    }
-
-    /// Reads a line. Returns `None` for one that only shapes a table, and counts as empty.
-    fn read(&mut self, number: u64, bytes: &[u8]) -> Option<LineRecord> {
-        // The strict conversion is ten times as fast.
-        let text = str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Cow::Borrowed);
-        let system = self.setup.system;
-        let found = match &self.header {
-            Some(header) => match header.members(&text).transpose()? {
-                Ok(cells) => self.lines.read_cells(number, cells),
-                Err(words) => {
-                    // Without its quotes, a line may still show its row. Then all others stay known.
-                    let plain = text.replace('"', "");
-                    let cells = header.members(&plain).ok().flatten();
-                    Err(Problem {
-                        words,
-                        row: cells.and_then(|cells| row_of(system, self.lines.read_cells(number, cells))),
-                        at: None,
-                    })
-                }
-            },
-            None => self.lines.read(number, &text),
-        };
-        if matches!(text, Cow::Borrowed(_)) {
-            return Some(found);
-        }
-
-        let row = row_of(system, found);
-        Some(Err(Problem {
-            words: "it is not UTF-8: convert the log, for example with `iconv`".to_owned(),
-            row,
-            at: None,
-        }))
-    }
-
-    /// Refuses a line such as `{"msg": "done", "deleted": 3}` if row 3 may exist and no command can delete it.
-    /// The number is then more likely a count than a key.
-    fn refuse_count(&mut self, line: LogLine) -> Result<LogLine, Problem> {
-        let system = self.setup.system;
-        if !line.may_be_count {
-            return Ok(line);
-        }
-        let Some((entity, key)) = line.record.row(system) else { return Ok(line) };
-
-        // The held lines are checked first, so that the rows are up to date.
-        self.end_tie();
-        let is_deletable =
-            system.changes().any(|change| change.entity == entity && matches!(change.effect, Effect::Delete));
-        if is_deletable || self.search.certain().is_none_or(|rows| rows.is_absent(entity, key)) {
-            return Ok(line);
-        }
-
-        let words = "no command deletes such a row: if `deleted` is a count, add `--column deleted=`; if it is a key, `--column deleted=deleted`";
-        Err(Problem { words: words.to_owned(), row: Some((entity, key.clone())), at: None })
-    }
-
     /// Adds a valid line to the totals, and checks that its timestamp does not go back.
-    fn count(&mut self, line: &LogLine) {
+    fn count_line(&mut self, line: &LogLine) {
         self.traced.read += 1;
         self.coverage.changes +=
             u64::from(matches!(line.before, Some(ClaimedBefore::State(_) | ClaimedBefore::Row(_))));
@@ -291,9 +213,9 @@ impl LogReader<'_> {
         coverage.lacks_creations = self.setup.lacks_creations.get();
         coverage.is_keyless = self.lines.is_keyless;
         coverage.has_exported_lines = self.lines.is_export();
-        coverage.deviating_keys = self.tally.deviating_keys();
+        coverage.deviating_keys = self.counter.deviating_keys();
 
-        let unsorted = self.tally.deviating_rows().filter(|row| self.chronology.is_unsorted(row)).count();
+        let unsorted = self.counter.deviating_rows().filter(|row| self.chronology.is_unsorted(row)).count();
         coverage.needs_sorting = self.chronology.goes_back || unsorted > 0;
         coverage.deviates_only_unsorted = unsorted > 0 && unsorted == coverage.deviating_keys.len();
     }
@@ -310,9 +232,9 @@ impl LogReader<'_> {
         };
 
         if is_absent {
-            self.deleted.push_back((line.number, (entity, key.clone())));
+            self.absences.push_back(Absence { line: line.number, row: (entity, key.clone()) });
         } else {
-            self.tally.row((entity, key.clone()));
+            self.counter.count_row((entity, key.clone()));
         }
     }
 
@@ -322,7 +244,8 @@ impl LogReader<'_> {
         self.search.settle(last);
         if let Some(search) = &mut self.for_rules {
             search.settle(last);
-            // The other search judges the lines. But an order in which a line does not fit proves nothing about rules.
+            // The main search reports on the lines. Here it only matters that a line was not decided, which leaves the
+            // rules over several rows in doubt.
             for finding in search.findings.drain(..) {
                 let LogFinding::Unchecked(line, _) = finding else { continue };
                 judge.relating().for_each(|rule| judge.standings.mark_doubted(rule.id, line, Doubt::TooManyOrders));
@@ -335,12 +258,12 @@ impl LogReader<'_> {
                 finding = LogFinding::Unchecked(*line, format!("not decided: {doubt}"));
             }
             notify(&finding);
-            self.tally.add(&finding);
+            self.counter.add(&finding);
             self.traced.add(finding);
         }
 
-        while let Some((_, row)) = self.deleted.pop_front_if(|(number, _)| *number <= last) {
-            self.tally.forget(&row);
+        while let Some(Absence { row, .. }) = self.absences.pop_front_if(|absence| absence.line <= last) {
+            self.counter.forget(&row);
             // In an export, an older line of the row may still follow.
             if self.tie.is_empty() {
                 self.chronology.forget(row);
@@ -378,12 +301,5 @@ impl LogReader<'_> {
             }
         }
         self.settle(last, notify);
-    }
-}
-
-fn row_of(system: &System, found: LineRecord) -> Option<RowId> {
-    match found {
-        Ok(line) => line?.row_id(system),
-        Err(problem) => problem.row,
     }
 }

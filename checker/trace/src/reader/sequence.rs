@@ -18,13 +18,14 @@ impl LogReader<'_> {
         if self.mapping.sorts {
             self.unsorted.push(line);
         } else {
-            self.take(line);
+            self.take_in_order(line);
         }
     }
 
     /// Takes the lines that `--sort` has kept. A line without a comparable time is reported, and counts as unreadable.
     pub(super) fn take_sorted(&mut self, watch: &Watch, notify: &mut dyn FnMut(&LogFinding)) {
         let mut lines = std::mem::take(&mut self.unsorted);
+        // Dates alone can be sorted, but not among times of day.
         let has_times = lines.iter().any(|line| line.at.is_some() && line.span == 0);
         for line in lines.iter_mut().filter(|line| line.at.is_none() || (has_times && line.span > 0)) {
             let row = line.row_id(self.setup.system);
@@ -43,12 +44,13 @@ impl LogReader<'_> {
 
         sort_by_key(&mut lines, |line| (line.at.is_none(), line.at));
         for line in lines.into_iter().take_while(|_| !watch.is_interrupted()) {
-            self.take(line);
+            self.take_in_order(line);
             self.settle(u64::MAX, notify);
         }
     }
 
-    fn take(&mut self, mut line: LogLine) {
+    /// Takes the line that comes next in time. Holds it if it may be part of a tie, and else hands it to the searches.
+    fn take_in_order(&mut self, mut line: LogLine) {
         // `--reordered` has its own search of orders.
         line.may_tie &= self.setup.options.reordered == 0;
         if self.tie.last().is_some_and(|last| !last.ties_with(&line)) {
@@ -56,7 +58,7 @@ impl LogReader<'_> {
         }
 
         if !matches!(line.record, LogRecord::Unreadable(_)) {
-            self.count(&line);
+            self.count_line(&line);
             if !self.timeline.place(&mut line) {
                 let problem = "it has no `at`, and the declaration reads `now`".to_owned();
                 self.search.findings.push(LogFinding::Unchecked(line.number, problem));
@@ -65,37 +67,37 @@ impl LogReader<'_> {
         if line.may_tie {
             self.tie.push(line);
         } else {
-            self.add(&[Rc::new(line)]);
+            self.add_to_searches(&[Rc::new(line)]);
         }
     }
 
-    /// Adds the lines that are held. Those of independent rows are a tie for each row.
+    /// Hands the lines that are held to the searches. If rows are independent, each row gets a tie of its own.
     pub(super) fn end_tie(&mut self) {
         self.chronology.end_tie();
         if self.tie.len() <= 1 {
             if let Some(line) = self.tie.pop() {
-                self.add(&[Rc::new(line)]);
+                self.add_to_searches(&[Rc::new(line)]);
             }
             return;
         }
 
         let mut lines = std::mem::take(&mut self.tie);
-        let rows = positions_by_row(self.setup.system, lines.iter());
-        for positions in &rows {
+        let by_row = positions_by_row(self.setup.system, lines.iter());
+        for positions in &by_row {
             share_window(&mut lines, positions);
         }
 
         let lines: Vec<_> = lines.into_iter().map(Rc::new).collect();
         if self.search.relates_rows() {
-            return self.add(&lines);
+            return self.add_to_searches(&lines);
         }
-        for positions in rows {
-            self.add(&positions.iter().map(|position| Rc::clone(&lines[*position])).collect::<Vec<_>>());
+        for positions in by_row {
+            self.add_to_searches(&positions.iter().map(|position| Rc::clone(&lines[*position])).collect::<Vec<_>>());
         }
     }
 
     /// Hands a line or a tie to the searches. Delays are checked on the rows before it, and updated from those after it.
-    fn add(&mut self, lines: &[Rc<LogLine>]) {
+    fn add_to_searches(&mut self, lines: &[Rc<LogLine>]) {
         let mut overdue = self.timeline.before(&lines[0], self.search.certain());
         overdue.extend(self.messages.before(&lines[0]));
         match lines {

@@ -51,37 +51,19 @@ pub fn html(traced: &Traced, system: &System, log: &str) -> String {
 fn lifecycle(out: &mut String, system: &System, id: EntityId, totals: &EntityTotals, summary: &LogSummary) {
     let mut diagram = Diagram::new(system, id, AnyState::Each);
     let mut marks = DiagramMarks::default();
+    let arrows = counted_arrows(&mut diagram, &mut marks, totals, summary);
+    let max_count = arrows.iter().map(|arrow| arrow.count).max().unwrap_or(0);
 
-    let mut edges = take_merged_edges(&mut diagram);
-    let mut counts = vec![0; edges.len()];
-    for total in &totals.moves {
-        let kind = summary.kinds.iter().position(|kind| kind.undeclared == Some(total.change));
-        let from = node(&mut diagram, total.change.from, NodeKind::Start);
-        let to = node(&mut diagram, total.change.to, NodeKind::End);
-
-        if let Some(declared) = edges.iter().position(|edge| (edge.from, edge.to) == (from, to)) {
-            counts[declared] = total.count;
-        } else {
-            let name = if kind.is_some() { "undeclared" } else { "several steps" };
-            if let Some(kind) = kind {
-                let link = (format!("#kind-{kind}"), summary.kinds[kind].example.kind.clone());
-                marks.links.insert(edges.len(), link);
-            }
-            edges.push(Edge { from, to, step: Some(name.to_owned()), takers: Vec::new() });
-            counts.push(total.count);
+    for CountedArrow { mut edge, count } in arrows {
+        // Only changes of state are counted.
+        if edge.from != edge.to {
+            edge.step = edge.step.take().map(|name| format!("{name} × {}", grouped(count)));
         }
-    }
-
-    let max_count = counts.iter().copied().max().unwrap_or(0);
-
-    // Only changes of state are counted.
-    for (edge, count) in edges.iter_mut().zip(counts).filter(|(edge, _)| edge.from != edge.to) {
-        edge.step = edge.step.take().map(|name| format!("{name} × {}", grouped(count)));
+        diagram.edges.push(edge);
     }
     for (node, total) in diagram.nodes.iter_mut().zip(&totals.states) {
         node.name = format!("{} · {}", total.state, grouped(total.rows));
     }
-    diagram.edges = edges;
 
     let unknown = if totals.unknown == 0 {
         String::new()
@@ -94,6 +76,43 @@ fn lifecycle(out: &mut String, system: &System, id: EntityId, totals: &EntityTot
         xml(&totals.entity),
         figure(&diagram.figure(&format!("e{}", id.0), &marks), max_count)
     );
+}
+
+/// An arrow, with the number of times that a row took it.
+struct CountedArrow {
+    edge: Edge,
+    count: u64,
+}
+
+/// Takes the arrows out of a diagram, and adds one for each move of the log that has none. If such a move is a
+/// deviation, `marks` gets a link from its arrow to its kind.
+fn counted_arrows(
+    diagram: &mut Diagram,
+    marks: &mut DiagramMarks,
+    totals: &EntityTotals,
+    summary: &LogSummary,
+) -> Vec<CountedArrow> {
+    let mut arrows: Vec<_> =
+        take_merged_edges(diagram).into_iter().map(|edge| CountedArrow { edge, count: 0 }).collect();
+    for total in &totals.moves {
+        let from = find_or_add_node(diagram, total.change.from, NodeKind::Start);
+        let to = find_or_add_node(diagram, total.change.to, NodeKind::End);
+        if let Some(declared) = arrows.iter_mut().find(|arrow| (arrow.edge.from, arrow.edge.to) == (from, to)) {
+            declared.count = total.count;
+            continue;
+        }
+
+        // A move that is neither declared nor a deviation stands for steps that no line shows.
+        let deviation = summary.kinds.iter().position(|kind| kind.undeclared == Some(total.change));
+        let name = if deviation.is_some() { "undeclared" } else { "several steps" };
+        if let Some(position) = deviation {
+            let link = (format!("#kind-{position}"), summary.kinds[position].example.kind.clone());
+            marks.links.insert(arrows.len(), link);
+        }
+        let edge = Edge { from, to, step: Some(name.to_owned()), takers: Vec::new() };
+        arrows.push(CountedArrow { edge, count: total.count });
+    }
+    arrows
 }
 
 /// Takes the arrows out of a diagram. A log of rows cannot tell two moves between the same states apart, so they share one.
@@ -122,7 +141,8 @@ fn figure(drawings: &str, max_count: u64) -> String {
     let mut out = format!("<div class=\"{class}\" style=\"--across: {width}px\">{}", parts.next().unwrap_or_default());
 
     for edge in parts {
-        // From 1 to 6 pixels. With the square root, a rare arrow still differs from one that no row took.
+        // An arrow that no row took is half a pixel wide, and any other from 1 to 6 pixels: the root of 2,500 is 50
+        // tenths. With the square root, rare arrows still differ from each other.
         let tenths = match number_after(edge, " × ") {
             Some(0) => 5,
             count => 10 + (count.unwrap_or(0).saturating_mul(2_500) / max_count.max(1)).isqrt(),
@@ -143,7 +163,7 @@ fn number_after(text: &str, mark: &str) -> Option<u64> {
 }
 
 /// The node of a state, or that of an absent row, which is added if the diagram lacks it.
-fn node(diagram: &mut Diagram, state: Option<StateId>, absent: NodeKind) -> usize {
+fn find_or_add_node(diagram: &mut Diagram, state: Option<StateId>, absent: NodeKind) -> usize {
     let found = state.map(|state| state.0).or_else(|| diagram.nodes.iter().position(|node| node.kind == absent));
     found.unwrap_or_else(|| {
         diagram.nodes.push(Node { kind: absent, name: String::new(), docs: String::new() });
@@ -151,6 +171,7 @@ fn node(diagram: &mut Diagram, state: Option<StateId>, absent: NodeKind) -> usiz
     })
 }
 
+/// Writes a section with the first finding of each kind. The id of an item is the target of the links from arrows.
 fn kinds<'a>(
     out: &mut String,
     title: &str,

@@ -91,31 +91,29 @@ fn totals(summary: &LogSummary) -> Option<String> {
 /// Lists the kinds of deviations, if there is more to say than the first line and the broken rules do.
 /// Returns true if it has written the table.
 fn deviations(out: &mut String, summary: &LogSummary) -> bool {
-    let is_plain = summary.deviating_rows <= 1
+    let adds_nothing = summary.deviating_rows <= 1
         && summary.deviations().filter(|kind| kind.rows > 0).map(|kind| kind.lines).sum::<u64>() <= 1;
-    if is_plain {
+    if adds_nothing {
         return false;
     }
     let Some(totals) = totals(summary) else { return false };
 
-    let mut table = vec![["rows", "lines", "first"].map(str::to_owned)];
-    let mut words = vec!["kind".to_owned()];
+    let mut table = vec![["rows", "lines", "first", "kind"].map(str::to_owned)];
     for kind in summary.deviations().take(MAX_DEVIATIONS) {
         let FindingReport { line, entity, key, .. } = &kind.example;
-        let row = entity
+        let first_row = entity
             .as_ref()
             .zip(key.as_ref())
             .map_or_else(String::new, |(entity, key)| format!(", {entity} {}", abridged(&key.to_string(), 40)));
         let rows = if kind.rows == 0 { String::new() } else { grouped(kind.rows) };
-        table.push([rows, grouped(kind.lines), format!("line {line}{row}")]);
-        words.push(kind.example.kind.clone());
+        table.push([rows, grouped(kind.lines), format!("line {line}{first_row}"), kind.example.kind.clone()]);
     }
 
     let _ = writeln!(out, "  {totals}:");
-    let [rows_width, lines_width, example_width] =
-        [0, 1, 2].map(|column| table.iter().map(|row| row[column].chars().count()).max().unwrap_or(0));
-    for ([rows, lines, example], words) in table.iter().zip(words) {
-        let _ = writeln!(out, "    {rows:>rows_width$}  {lines:>lines_width$}  {example:example_width$}  {words}");
+    let [rows_width, lines_width, first_width] =
+        [0, 1, 2].map(|column| table.iter().map(|cells| cells[column].chars().count()).max().unwrap_or(0));
+    for [rows, lines, first, kind] in &table {
+        let _ = writeln!(out, "    {rows:>rows_width$}  {lines:>lines_width$}  {first:first_width$}  {kind}");
     }
     more_kinds(out, summary.deviations().skip(MAX_DEVIATIONS).count());
     true
@@ -148,8 +146,8 @@ fn more_kinds(out: &mut String, count: usize) {
 }
 
 /// Lists the options that probably fit a log, and perhaps its columns.
-fn proposal(out: &mut String, advice: &Advice, has_columns: bool) {
-    if has_columns && !advice.columns.is_empty() {
+fn proposal(out: &mut String, advice: &Advice, lists_columns: bool) {
+    if lists_columns && !advice.columns.is_empty() {
         let shown = |text: &str| abridged(&text.escape_debug().to_string(), 40);
         let columns = &advice.columns[..advice.columns.len().min(MAX_NAMED)];
         let width = columns.iter().map(|column| shown(&column.name).chars().count()).max().unwrap_or(0);
@@ -229,6 +227,7 @@ fn open_entries(out: &mut String, list: &Checklist) {
             None => groups.push((&entry.finding, vec![&entry.subject])),
         }
     }
+    // The findings that bear on the verdict come first.
     sort_by_key(&mut groups, |(finding, _)| finding.verdict().is_none());
     for (finding, subjects) in groups {
         let label = match finding {

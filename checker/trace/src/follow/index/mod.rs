@@ -98,6 +98,14 @@ pub(crate) struct IndexGroup {
     pub(crate) keys: BTreeSet<Value>,
 }
 
+/// The place of a row, with the sources from which it was computed.
+#[derive(Clone)]
+struct Placement {
+    place: IndexPlace,
+    sources: Box<[IndexSource]>,
+}
+
+/// The rows of one entity, grouped as an [`IndexPlan`] says.
 #[derive(Clone, Default)]
 pub(crate) struct Index {
     pub(crate) groups: BTreeMap<IndexKey, IndexGroup>,
@@ -105,10 +113,12 @@ pub(crate) struct Index {
     pub(crate) unknown: i64,
     /// The number of rows that are not the first of their group.
     pub(crate) duplicates: i64,
-    /// The place of each row with its sources. Rows that are outside and have read nothing are left out.
-    places: BTreeMap<Value, (IndexPlace, Box<[IndexSource]>)>,
-    /// Each source with the key of a row that has read it. `None` serves only as the start of a range.
+    /// The placement of each row. Rows that are outside and have read nothing are left out.
+    places: BTreeMap<Value, Placement>,
+    /// Each source with the key of a *reader*: a row whose place was computed from it. The key is always `Some`. As
+    /// `None` sorts first, a range from `(source, None)` finds all readers of a source.
     readers: BTreeSet<(IndexSource, Option<Value>)>,
+    /// The keys of the rows whose place has to be computed again.
     stale: BTreeSet<Value>,
     /// True if the index is no longer maintained.
     is_dropped: bool,
@@ -118,8 +128,8 @@ impl Index {
     /// Marks the readers of a range of sources as stale. The range begins at `first`, and ends at the first source for
     /// which `is_changed` is false.
     fn invalidate(&mut self, first: IndexSource, is_changed: impl Fn(&IndexSource) -> bool) {
-        let first = (first, None);
-        while let Some(reader @ (source, _)) = self.readers.range(&first..).next()
+        let start = (first, None);
+        while let Some(reader @ (source, _)) = self.readers.range(&start..).next()
             && is_changed(source)
         {
             let reader = reader.clone();
@@ -139,14 +149,14 @@ impl Index {
         self.invalidate(first, |source| matches!(source, IndexSource::Group(index, _) if *index == position));
     }
 
-    /// Adds a row to its place or takes it from there: `sign` is [`ENTER`] or [`LEAVE`]. Returns true if that changes
-    /// the summary of its group.
-    fn tally(&mut self, summary: Summary, key: &Value, place: &IndexPlace, sign: i64) -> bool {
+    /// Adds a row to its place or takes it from there: `sign` is [`ENTER`] or [`LEAVE`]. Returns the key of its group,
+    /// if that changes the summary of the group.
+    fn tally<'p>(&mut self, summary: Summary, key: &Value, place: &'p IndexPlace, sign: i64) -> Option<&'p IndexKey> {
         let IndexPlace::In(group_key, amount) = place else {
             if *place == IndexPlace::Unknown {
                 self.unknown += sign;
             }
-            return false;
+            return None;
         };
 
         let group = self.groups.entry(group_key.clone()).or_default();
@@ -166,11 +176,13 @@ impl Index {
             self.duplicates += sign;
         }
 
-        match summary {
+        let is_changed = match summary {
             Summary::Any => had_rows != has_rows,
+            // Its readers depend on no single group, but on the `OverallFacts`.
             Summary::Unique(_) => false,
             Summary::Count | Summary::Sum(_) | Summary::Keys => true,
-        }
+        };
+        is_changed.then_some(group_key)
     }
 
     fn overall(&self, summary: Summary) -> OverallFacts {
@@ -250,41 +262,36 @@ impl<'a> Indexes<'a> {
     pub(crate) fn put(&mut self, position: usize, key: &Value, place: IndexPlace, sources: Box<[IndexSource]>) {
         let summary = self.plans.all[position].summary;
         let (index, later) = self.all[position..].split_first_mut().expect("the position is that of an index");
-        let overall = index.overall(summary);
-        let (old, old_sources) = index.places.remove(key).unwrap_or((IndexPlace::Outside, Box::default()));
+        let old_overall = index.overall(summary);
+        let Placement { place: old_place, sources: old_sources } =
+            index.places.remove(key).unwrap_or(Placement { place: IndexPlace::Outside, sources: Box::default() });
         index.stale.remove(key);
         for source in old_sources {
             index.readers.remove(&(source, Some(key.clone())));
         }
         index.readers.extend(sources.iter().map(|source| (source.clone(), Some(key.clone()))));
 
-        // Readers of keys read the rows too, so they notice a change that leaves the row in its group.
-        let moves = old != place || matches!(summary, Summary::Keys);
-        let mut changed = [None, None];
-        if moves {
-            let leaving_changes_group = index.tally(summary, key, &old, LEAVE);
-            let entering_changes_group = index.tally(summary, key, &place, ENTER);
-            if leaving_changes_group && let IndexPlace::In(group, _) = &old {
-                changed[0] = Some(group);
-            }
-            if entering_changes_group && let IndexPlace::In(group, _) = &place {
-                changed[1] = Some(group);
-            }
-        }
-        let is_all_changed = overall != index.overall(summary);
+        // With `Summary::Keys`, a reader goes on to read the rows of the group. So it has to notice even a change that
+        // leaves the row in its place.
+        let changed_groups = if old_place != place || matches!(summary, Summary::Keys) {
+            [index.tally(summary, key, &old_place, LEAVE), index.tally(summary, key, &place, ENTER)]
+        } else {
+            [None, None]
+        };
+        let is_overall_changed = old_overall != index.overall(summary);
 
         let enclosing = later.iter_mut().zip(&self.plans.all[position + 1..]);
         for (outer, _) in enclosing.filter(|(_, plan)| plan.inner.contains(&position)) {
-            for group in changed.iter().flatten() {
-                outer.invalidate_readers_of(&IndexSource::Group(position, (*group).clone()));
+            for group in changed_groups.into_iter().flatten() {
+                outer.invalidate_readers_of(&IndexSource::Group(position, group.clone()));
             }
-            if is_all_changed {
+            if is_overall_changed {
                 outer.invalidate_readers_of_index(position);
             }
         }
 
         if place != IndexPlace::Outside || !sources.is_empty() {
-            index.places.insert(key.clone(), (place, sources));
+            index.places.insert(key.clone(), Placement { place, sources });
         }
     }
 }

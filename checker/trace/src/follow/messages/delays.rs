@@ -1,8 +1,8 @@
 //! Watches the delays of *owed* messages: those whose row has no earlier message that still waits.
 //! A *delivery* is one command that a message sends, and its *limit* is the last instant that its `delay` allows.
 //!
-//! A watched delivery is in `by_limit` under the limit for its `owed_since`. So `unwatch` must come before
-//! its removal from `waiting`. To *excuse* a delivery is to stop watching it, and to note the reason for the report.
+//! To remove a delivery from `by_limit`, `unwatch` computes its limit again from its entry in `waiting`. So it must be
+//! called while that entry exists. To *excuse* a delivery is to stop watching it, noting the reason for the report.
 //!
 //! A rejected attempt is rolled back, and may have no line. So a delivery that may have been rejected is excused: it
 //! may have been tried in time.
@@ -58,7 +58,8 @@ impl Messages<'_> {
             waiting.owed_since = Some(now.latest);
             let Some(tolerance) = self.watched.get(&delivery.command) else { continue };
 
-            // The rows at the lines tell whether a command rejects only if it runs alone and does not read the clock.
+            // `after` tests at each line whether the command would reject. That covers the time between two lines only
+            // if the command does not read the clock, and the whole message only if that sends no other command.
             let is_predictable = deliveries.len() == 1 && !system.command(delivery.command).reads_clock();
             if has_rejection && (!is_predictable || self.rejectable.len() == MAX_REJECTABLE) {
                 self.excuses.entry(delivery.command).or_insert(Excuse::Rejectable);
@@ -72,7 +73,9 @@ impl Messages<'_> {
     }
 
     /// Returns true if a command accepts its message late, while the only other command of the event still rejects it.
-    /// The rejections excuse nothing then, because this system does not run the two in one transaction.
+    ///
+    /// The two should run in one transaction, so that a rejection by one delays the other and excuses it. But here one
+    /// is accepted without the other. So the logged program runs them apart, and the rejections were no reason to wait.
     pub(super) fn is_late_alone(&self, delivery: &MessageDelivery, now: LineInstant, rows: Option<&Knowledge>) -> bool {
         let Some(Waiting { origin, owed_since: Some(since) }) = self.waiting.get(delivery) else { return false };
         let is_late =

@@ -26,11 +26,11 @@ impl Messages<'_> {
             return Some(format!("{name} accepts a message that does not wait: it came twice, or was never emitted"));
         };
 
-        let earlier = self.queues.get(&origin)?.range(..position).find_map(|queued| match queued {
+        let overtaken = self.queues.get(&origin)?.range(..position).find_map(|queued| match queued {
             Queued::Shown(deliveries) => deliveries.first(),
             Queued::Hidden => None,
         });
-        let earlier = self.name(earlier?)?;
+        let earlier = self.name(overtaken?)?;
         Some(format!("{} comes before {earlier}, whose message the same row has emitted earlier", self.name(delivery)?))
     }
 
@@ -123,9 +123,10 @@ impl Messages<'_> {
         let Queued::Shown(deliveries) = std::mem::replace(&mut queue[position], Queued::Hidden) else { return };
 
         for later in queue.range(position..) {
-            let Queued::Shown(later) = later else { continue };
-            self.excuses.extend(later.iter().map(|delivery| (delivery.command, Excuse::HeldBack)));
+            let Queued::Shown(held_back) = later else { continue };
+            self.excuses.extend(held_back.iter().map(|other| (other.command, Excuse::HeldBack)));
         }
+        // Only delays depend on the place of a hidden message.
         if self.watched.is_empty() {
             queue.remove(position);
             if queue.is_empty() {
@@ -170,7 +171,7 @@ impl Messages<'_> {
         self.owe_first(&origin, now);
     }
 
-    /// The row of a waiting delivery, and the position of its message in the queue.
+    /// The queue of a waiting delivery, and the position of its message there.
     fn place_of(&self, delivery: &MessageDelivery) -> Option<(Origin, usize)> {
         let origin = &self.waiting.get(delivery)?.origin;
         let position = self.queues.get(origin)?.iter().position(|queued| queued.shows(delivery))?;

@@ -11,12 +11,13 @@
 //! third. Only that one has explained line 1, so the other two are dropped.
 
 mod permutations;
+mod report;
 mod ties;
 
 use super::LogFinding;
 use super::knowledge::Knowledge;
 use super::standing::Doubt;
-use super::track::{Acceptance, FirstBreach, LineResult, SearchPurpose, TraceSetup, Tracker};
+use super::track::{FirstBreach, LineResult, SearchPurpose, TraceSetup, Tracker};
 use crate::line::LogLine;
 use selvedge_core::internal::sort_by_key;
 use selvedge_spec::ir::System;
@@ -31,13 +32,15 @@ const MAX_REORDERED: usize = MAX_HISTORIES / 2;
 /// The greatest number of histories that a search of orders hands on to the next line.
 const MAX_KEPT: usize = MAX_HISTORIES / 4;
 
-/// The greatest number of histories that a command of unknown effect doubles.
+/// A command of unknown effect doubles the histories: it was executed or not. With more histories than this, each
+/// keeps both cases among the possible contents of its rows instead.
 const MAX_DOUBLED: usize = 16;
 
 /// The greatest number of related rows with which more than one order is tried.
 const MAX_ROWS: usize = 1_000;
 
 /// Replaces [`MAX_ROWS`] if only rules relate the rows. Their lines fit in any order, which gives more histories.
+/// It is also the greatest number of rows with which all orders of a tie are searched.
 const MAX_INDEPENDENT_ROWS: usize = 100;
 
 /// One way to explain the log so far.
@@ -138,7 +141,7 @@ impl<'a> Histories<'a> {
     /// Adds a line of a log in which no line is too early.
     pub(crate) fn add_in_order(&mut self, line: &LogLine, findings: &mut Vec<LogFinding>) {
         if !self.try_line(line) {
-            self.accept(line, self.doubt(), findings);
+            self.report_and_accept(line, self.doubt(), findings);
         }
         self.report_common(findings);
     }
@@ -175,7 +178,8 @@ impl<'a> Histories<'a> {
         self.all.iter_mut().for_each(|history| history.waiting.push(Rc::clone(line)));
     }
 
-    /// Explains the line of this number, which is the oldest that waits, after any of the other waiting lines.
+    /// Explains the oldest waiting line, which has this number. Other waiting lines may be explained before it.
+    /// Keeps the histories in which that succeeds, and reports the line if there are none.
     pub(crate) fn explain(&mut self, number: u64, findings: &mut Vec<LogFinding>) {
         let rows = self.all[0].tracker.knowledge.size();
         let is_for_rules = self.setup.purpose == SearchPurpose::ForRules;
@@ -197,7 +201,7 @@ impl<'a> Histories<'a> {
             for history in &mut self.all {
                 history.waiting.remove(0);
             }
-            self.accept(&line, self.doubt(), findings);
+            self.report_and_accept(&line, self.doubt(), findings);
         }
         self.report_common(findings);
     }
@@ -221,15 +225,17 @@ impl<'a> Histories<'a> {
         sort_by_key(&mut self.all, |history| {
             (!history.has_explained(number), std::cmp::Reverse(history.waiting.len()))
         });
+        // Only histories that have explained the line count against the limit, because `explain` drops the others.
         if self.all.get(MAX_KEPT).is_some_and(|history| history.has_explained(number)) {
             self.is_cut = true;
             self.all.truncate(MAX_KEPT);
         }
     }
 
-    /// Adds the histories that explain one more line than those at the indexes `open`, in which `count` lines wait.
-    /// The indexes stay valid, because `insert` only merges or appends.
+    /// Adds the histories that explain one more line than those at the indexes `open`. In each of those, `count` lines
+    /// wait. The indexes stay valid, because `insert` only merges or appends.
     fn advance(&mut self, open: &[usize], count: usize, may_branch: bool) {
+        // Every history tries its oldest line first, so that a limit drops the orders that differ from the log.
         for position in 0..count {
             for &index in open {
                 let is_full = self.all.len() == MAX_HISTORIES;
@@ -255,7 +261,8 @@ impl<'a> Histories<'a> {
         }
     }
 
-    /// Adds a history, or merges it with an equal one.
+    /// Adds a history, or merges it with one that has the same rows and waiting lines. Either may be the true one, so
+    /// the result assumes as little as the better of them, and breaks only the rules that both break.
     fn insert(&mut self, history: History<'a>) {
         if let Some(History { tracker, .. }) = self.all.iter_mut().find(|other| other.is_same(&history)) {
             if history.tracker.rank() < tracker.rank() {
@@ -269,78 +276,6 @@ impl<'a> Histories<'a> {
             self.all.push(history);
         } else {
             self.is_cut = true;
-        }
-    }
-
-    /// Reports a line that no history explains, and continues with the one that came closest.
-    fn accept(&mut self, line: &LogLine, doubt: Option<Doubt>, findings: &mut Vec<LogFinding>) {
-        sort_by_key(&mut self.all, |history| (history.tracker.is_within_step(), history.waiting.len()));
-        self.all.truncate(1);
-        let tracker = &mut self.all[0].tracker;
-        tracker.start_machine(line);
-        let why = tracker.why(line);
-        // The histories that were dropped may have kept these rules.
-        for breach in tracker.breaches.values_mut() {
-            breach.doubt.get_or_insert(Doubt::OneOfSeveral);
-        }
-
-        if tracker.accept(line) == Acceptance::Gap {
-            findings.push(LogFinding::Gap);
-            return;
-        }
-        findings.extend(match doubt {
-            None => why.map(|why| LogFinding::Unexplained(line.number, Box::new(why))),
-            Some(doubt) => Some(LogFinding::Unchecked(line.number, format!("not decided: {}", why_undecided(doubt)))),
-        });
-    }
-
-    /// Reports the findings on which all histories agree.
-    fn report_common(&mut self, findings: &mut Vec<LogFinding>) {
-        self.report_undecided(findings);
-        self.report_breaches(findings);
-    }
-
-    /// Reports the first line that the solver could not decide, if every history has such a line.
-    fn report_undecided(&mut self, findings: &mut Vec<LogFinding>) {
-        // The minimum is `None` if any history has no such line.
-        if let Some(line) = self.all.iter().map(|history| history.tracker.undecided).min().flatten() {
-            let words = "not decided: no explanation was found, but there are too many inputs and steps to try all";
-            findings.push(LogFinding::Unchecked(line, words.to_owned()));
-            self.all.iter_mut().for_each(|history| history.tracker.undecided = None);
-        }
-    }
-
-    /// Reports the rules that every history breaks, and removes those breaches from the histories.
-    fn report_breaches(&mut self, findings: &mut Vec<LogFinding>) {
-        if self.all[0].tracker.breaches.is_empty() {
-            return;
-        }
-
-        let judge = self.setup.judge;
-        for rule in &judge.rules {
-            let breaches = self.all.iter().map(|history| history.tracker.breaches.get(&rule.id).cloned());
-            let Some(breaches) = breaches.collect::<Option<Vec<_>>>() else { continue };
-            for history in &mut self.all {
-                history.tracker.breaches.remove(&rule.id);
-            }
-
-            let doubt_of_search = if rule.is_hazard { None } else { self.doubt() };
-            let doubt = breaches.iter().find_map(|breach| breach.doubt).or(doubt_of_search);
-            let line = breaches.iter().map(|breach| breach.line).max().unwrap_or_default();
-            match doubt {
-                Some(doubt) => judge.standings.mark_doubted(rule.id, line, doubt),
-                None => judge.standings.mark_broken(rule.id, line),
-            }
-
-            if doubt.is_none() && rule.is_counted() {
-                let is_common = |row: &&_| breaches.iter().all(|breach| breach.rows.contains(*row));
-                let rows = breaches[0].rows.iter().filter(is_common).cloned().collect();
-                findings.push(LogFinding::OffendingRows {
-                    line,
-                    rule: self.setup.system.rules[rule.id].name.text.clone(),
-                    rows,
-                });
-            }
         }
     }
 }
@@ -380,15 +315,4 @@ impl History<'_> {
 /// Returns true unless the timestamps forbid a waiting line to come before the earlier ones.
 fn may_come_first(system: &System, waiting: &[Rc<LogLine>], position: usize) -> bool {
     !waiting[..position].iter().any(|earlier| waiting[position].is_clearly_after(earlier, system))
-}
-
-/// Says why a line that no history explains may be right all the same.
-fn why_undecided(doubt: Doubt) -> &'static str {
-    match doubt {
-        Doubt::UnreadableLine => "only a line that could not be read can explain it",
-        Doubt::TooManyTies => {
-            "lines with equal instants have too many orders to try; if the log has their true order, add `--ties ordered`"
-        }
-        _ => "too many orders of the lines before it are possible; lower `--reordered`",
-    }
 }

@@ -1,7 +1,8 @@
 //! Explains a *tie*: lines with one instant, which may have happened in any order.
 //!
 //! All orders are searched if that is affordable. Otherwise one likely order is followed. If it fits, it is an
-//! explanation like any other. If it does not, only a row whose lines fit no order whatever the other rows are is accused.
+//! explanation like any other. If a line does not fit, the order may be at fault. So that line is unexplained only if
+//! its row is *refuted*: the lines of that row fit no order, whatever the other rows are.
 //!
 //! For example, an export has only dates, and lists a parcel as `Shipped` and then as `Packed` on one day. The search
 //! finds that the reverse order fits, and notes the reordering. If no order fitted all lines, it would take the longest
@@ -28,7 +29,7 @@ struct RowOrders {
     /// The rows whose lines fit no order.
     refuted: BTreeSet<RowId>,
     /// The rows whose steps may depend on the order.
-    searched: BTreeSet<RowId>,
+    order_dependent: BTreeSet<RowId>,
     /// True if different orders may leave different rows.
     may_leave_other_rows: bool,
 }
@@ -52,6 +53,8 @@ impl<'a> Histories<'a> {
             }
             let found =
                 Permutations::search(self.setup, self.all.iter().map(|history| history.tracker.clone()), &lines);
+            // A cut search that has found no order proves nothing. One that has found some leaves all rows in doubt,
+            // which a search of each row with `row_setup` may avoid.
             if found.is_cut && (found.complete.is_empty() || row_setup.is_some()) {
                 return self.follow_likely_order(lines, row_setup, findings);
             }
@@ -67,11 +70,12 @@ impl<'a> Histories<'a> {
                     .filter(|position| !positions.contains(position))
                     .map(|position| lines[position])
                     .collect();
-                self.accept(lines.remove(0), self.doubt(), findings);
+                self.report_and_accept(lines.remove(0), self.doubt(), findings);
             } else {
                 for Permutation { tracker, .. } in found.complete {
                     self.insert(History { tracker, waiting: Vec::new() });
                 }
+                // `insert` sets `is_cut` if it has no room for an order.
                 self.has_untried_ties |= self.is_cut;
                 lines.clear();
             }
@@ -88,7 +92,7 @@ impl<'a> Histories<'a> {
     ) {
         let logged_order: Vec<_> = lines.iter().map(|line| line.number).collect();
         let has_only_rows = lines.iter().all(|line| matches!(line.record, LogRecord::Row(_)));
-        // With `also`, a command changes rows that its line does not name.
+        // With `also`, a command changes rows that its line does not name, so no row can be searched alone.
         let row_setup = if has_only_rows || self.setup.loses_only_its_row() { row_setup } else { None };
         let mut orders = self.order_each_row(&mut lines, row_setup);
 
@@ -99,20 +103,30 @@ impl<'a> Histories<'a> {
                 continue;
             }
             let row = line.row_id(self.setup.system);
-            let is_refuted = row.as_ref().is_some_and(|row| {
-                if orders.searched.contains(row) {
-                    return orders.refuted.contains(row);
-                }
-                self.search_row(row, &[line], row_setup).is_some_and(|found| found.complete.is_empty())
-            });
-            // The line is taken after the others of its row, which may not be its place.
-            orders.may_leave_other_rows |= !is_refuted && row.is_some_and(|row| orders.searched.contains(&row));
-            self.accept(line, if is_refuted { self.doubt() } else { Some(Doubt::TooManyTies) }, findings);
+            let is_refuted = row.as_ref().is_some_and(|row| self.is_refuted(row, line, &orders, row_setup));
+            // The line is accepted after the others of its row. If it really came before them, the row may differ.
+            orders.may_leave_other_rows |= !is_refuted && row.is_some_and(|row| orders.order_dependent.contains(&row));
+            self.report_and_accept(line, if is_refuted { self.doubt() } else { Some(Doubt::TooManyTies) }, findings);
         }
 
         self.doubt_breaches(&orders, has_only_rows);
         self.report_common(findings);
         self.has_untried_ties |= orders.may_leave_other_rows || self.is_within_step();
+    }
+
+    /// Returns true if the lines of a row fit no order, whatever the other rows are. `line` is one that did not fit.
+    fn is_refuted(
+        &self,
+        row: &RowId,
+        line: &LogLine,
+        orders: &RowOrders,
+        row_setup: Option<&'a TraceSetup<'a>>,
+    ) -> bool {
+        if orders.order_dependent.contains(row) {
+            return orders.refuted.contains(row);
+        }
+        // The row has only this line, so `order_each_row` has not searched it.
+        self.search_row(row, &[line], row_setup).is_some_and(|found| found.complete.is_empty())
     }
 
     /// Applies and removes the lines that fit, in several passes. Notes a reordering if all fit, but not as logged.
@@ -141,7 +155,7 @@ impl<'a> Histories<'a> {
                 continue;
             }
 
-            orders.searched.insert(row.clone());
+            orders.order_dependent.insert(row.clone());
             let Some(found) = self.search_row(&row, &row_lines, row_setup) else {
                 orders.may_leave_other_rows = true;
                 continue;
@@ -154,8 +168,9 @@ impl<'a> Histories<'a> {
             let (entity, key) = &row;
             orders.may_leave_other_rows |= !best.tracker.knowledge.knows_row(*entity, key)
                 || found.complete.iter().any(|other| !other.tracker.has_same_rows(&best.tracker));
-            for (position, index) in positions.iter().zip(&best.positions) {
-                lines[*position] = row_lines[*index];
+            // The row keeps its positions in the tie, and its lines fill them in the best order.
+            for (in_tie, in_row) in positions.iter().zip(&best.positions) {
+                lines[*in_tie] = row_lines[*in_row];
             }
         }
         orders
@@ -177,9 +192,9 @@ impl<'a> Histories<'a> {
     fn doubt_breaches(&mut self, orders: &RowOrders, has_only_rows: bool) {
         for rule in &self.setup.judge.rules {
             for breach in self.all.iter_mut().filter_map(|history| history.tracker.breaches.get_mut(&rule.id)) {
-                // Another order gives a searched row other steps. But the contents that its lines show stay the same.
+                // Another order may give a row other steps. But the contents that its lines show stay the same.
                 if !matches!(rule.subject, RuleSubject::Row(..)) {
-                    breach.rows.retain(|row| !orders.searched.contains(row));
+                    breach.rows.retain(|row| !orders.order_dependent.contains(row));
                 }
                 if rule.relates || !has_only_rows || breach.rows.is_empty() {
                     breach.doubt.get_or_insert(Doubt::TooManyTies);

@@ -32,6 +32,7 @@ pub(crate) struct TermEvaluator<'a> {
     input: &'a [Term],
     /// `self` in a command, `before` in a rule.
     row: RowRef<'a>,
+    /// `after` in a rule.
     after: RowRef<'a>,
     /// The row of the innermost quantifier.
     bound: Option<QuantifiedRow<'a>>,
@@ -39,7 +40,7 @@ pub(crate) struct TermEvaluator<'a> {
     elements: &'a [&'a Value],
     /// The row that `also E[key]` changes.
     target: Option<(&'a Lookup, RowRef<'a>)>,
-    /// Rows that the meter refuses are unknown.
+    /// Limits and records the reads of other rows. An aggregate that exceeds the limit is unknown.
     meter: Option<&'a Meter>,
     /// Without a clock, `now` is unknown.
     clock: Option<StepClock>,
@@ -170,8 +171,8 @@ impl<'a> TermEvaluator<'a> {
             return None;
         }
 
-        let mut places = entity.state_ids().map(Some).chain([None]);
-        let state = places.find(|to| Self::leads(self.system, change, before.state(), *to))?;
+        let mut states_or_absent = entity.state_ids().map(Some).chain([None]);
+        let state = states_or_absent.find(|to| Self::leads(self.system, change, before.state(), *to))?;
         let fields = (0..entity.fields.len()).map(|index| self.written(change, before, FieldId(index)));
         let row = state.map(|state| SymbolicRow { key: key.clone(), state, fields: fields.collect() });
         Some(Possibility { row, condition })
@@ -246,7 +247,7 @@ impl<'a> TermEvaluator<'a> {
             Expr::Literal(literal) => (&Value::from(literal)).into(),
             Expr::Path(path) => self.path(path),
             Expr::Compare(comparison, left, right) => self.term(left).compare(*comparison, &self.term(right)),
-            Expr::Is(path, some) if let Some(value) = self.known(path) => Term::Bool(value.is_some() == *some),
+            Expr::Is(path, some) if let Some(value) = self.known_value(path) => Term::Bool(value.is_some() == *some),
             Expr::Is(path, true) => self.path(path).equals(&Term::Absent).negated(),
             Expr::Is(path, false) => self.path(path).equals(&Term::Absent),
             Expr::In(root, states) => {
@@ -290,8 +291,8 @@ impl<'a> TermEvaluator<'a> {
         self.clock.map_or(Term::Unknown, |StepClock { window, step }| window.now(step))
     }
 
-    /// The value at a path in a known row, without copies of the records around it.
-    fn known(&self, path: &Path) -> Option<&'a Option<Value>> {
+    /// The value at a path, if that leads into a field of a known row. This shortcut copies no record on the way.
+    fn known_value(&self, path: &Path) -> Option<&'a Option<Value>> {
         let [Step::Slot(Slot::Field(id)), rest @ ..] = &path.steps[..] else { return None };
         let RowRef::Known(row) = self.row_in_scope(&path.root) else { return None };
         rest.iter().try_fold(&row.fields[id.0], |value, step| match (value, step) {
@@ -311,7 +312,7 @@ impl<'a> TermEvaluator<'a> {
     }
 
     pub(crate) fn path(&self, path: &Path) -> Term {
-        if let Some(value) = self.known(path) {
+        if let Some(value) = self.known_value(path) {
             return value.into();
         }
         let first = match (&path.root, path.steps.first()) {
@@ -327,33 +328,35 @@ impl<'a> TermEvaluator<'a> {
         })
     }
 
-    /// Reads the row at which a path starts. A key with variables gives one case for each row.
-    fn read(&self, root: &Root, read: impl Fn(RowRef) -> Term) -> Term {
-        let row = match (root, self.target, self.others) {
-            (Root::Other(lookup), Some((target, row)), _) if **lookup == *target => row,
-            (Root::Other(lookup), _, Some(others)) => match self.path(&lookup.key) {
-                key if key.is_constant() => match key.value() {
-                    Some(key) => {
-                        self.record(|| IndexSource::Row(lookup.entity, key.clone()));
-                        others.row(lookup.entity, &key)
-                    }
-                    None => RowRef::Absent,
-                },
-                key if key != Term::Unknown && others.knows(lookup.entity) => {
-                    self.record(|| IndexSource::AllRows(lookup.entity));
-                    return read_by_cases(&key, others.rows(lookup.entity), read);
-                }
-                _ => RowRef::Unknown,
-            },
-            _ => self.row_in_scope(root),
-        };
-        if row.is_unknown() { Term::Unknown } else { read(row) }
+    /// Applies `term_of` to the row at which a path starts. A key with variables gives one case for each row.
+    fn read(&self, root: &Root, term_of: impl Fn(RowRef) -> Term) -> Term {
+        let unless_unknown = |row: RowRef| if row.is_unknown() { Term::Unknown } else { term_of(row) };
+        let Root::Other(lookup) = root else { return unless_unknown(self.row_in_scope(root)) };
+        if let Some((target, row)) = self.target
+            && **lookup == *target
+        {
+            return unless_unknown(row);
+        }
+
+        let Some(others) = self.others else { return Term::Unknown };
+        let key = self.path(&lookup.key);
+        if key.is_constant() {
+            let Some(value) = key.value() else { return term_of(RowRef::Absent) };
+            self.record(|| IndexSource::Row(lookup.entity, value.clone()));
+            return unless_unknown(others.row(lookup.entity, &value));
+        }
+
+        if key == Term::Unknown || !others.knows(lookup.entity) {
+            return Term::Unknown;
+        }
+        self.record(|| IndexSource::AllRows(lookup.entity));
+        read_by_cases(&key, others.rows(lookup.entity), term_of)
     }
 }
 
 /// Reads the row with a symbolic key: there is a case for each of `rows`, and one in which none has the key.
-fn read_by_cases<'r>(key: &Term, rows: impl Iterator<Item = RowRef<'r>>, read: impl Fn(RowRef) -> Term) -> Term {
-    let cases: Vec<_> = rows.map(|row| (key.equals(&row.slot(Slot::Key)), read(row))).collect();
+fn read_by_cases<'r>(key: &Term, rows: impl Iterator<Item = RowRef<'r>>, term_of: impl Fn(RowRef) -> Term) -> Term {
+    let cases: Vec<_> = rows.map(|row| (key.equals(&row.slot(Slot::Key)), term_of(row))).collect();
     let is_absent = Term::all(cases.iter().map(|(has_key, _)| has_key.clone().negated()));
-    Term::cases(cases.into_iter().chain([(is_absent, read(RowRef::Absent))]))
+    Term::cases(cases.into_iter().chain([(is_absent, term_of(RowRef::Absent))]))
 }

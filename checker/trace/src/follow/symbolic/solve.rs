@@ -73,8 +73,8 @@ impl Solver {
 
         let mut variables = Vec::new();
         condition.add_variables(&mut variables);
-        let finite = variables.iter().find(|variable| is_finite(**variable));
-        let Some(&variable) = finite.or(variables.first()) else {
+        let with_few_values = variables.iter().find(|variable| has_few_values(**variable));
+        let Some(&variable) = with_few_values.or(variables.first()) else {
             // Without variables, only unknown parts keep the condition from being a constant.
             return if self.is_strict { Satisfiable::Undecided } else { Satisfiable::Yes };
         };
@@ -84,7 +84,7 @@ impl Solver {
         let (dependent, rest) = condition.split(&mut connected);
         match self.solve(&Term::all(rest)) {
             Satisfiable::No => Satisfiable::No,
-            rest => rest.min(self.try_values(&Term::all(dependent), variable, &connected)),
+            of_rest => of_rest.min(self.try_values(&Term::all(dependent), variable, &connected)),
         }
     }
 
@@ -105,11 +105,11 @@ impl Solver {
     /// Solves a condition for each value of `variable`, which is one of its `variables`.
     fn try_values(&mut self, condition: &Term, variable: Variable, variables: &[Variable]) -> Satisfiable {
         // Comparisons alone, whose period is 1, allow any number of variables. Remainders allow only one.
-        let period = period(condition).filter(|period| *period == 1 || variables.len() == 1);
-        let is_complete = is_finite(variable) || period.is_some();
-        if !is_complete {
+        let period = period_of(condition).filter(|period| *period == 1 || variables.len() == 1);
+        let are_values_complete = has_few_values(variable) || period.is_some();
+        if !are_values_complete {
             // The conjuncts without arithmetic may be unsatisfiable alone, and then the whole condition is.
-            let compared = condition.conjuncts().iter().filter(|part| self::period(part) == Some(1));
+            let compared = condition.conjuncts().iter().filter(|part| period_of(part) == Some(1));
             if self.solve(&Term::all(compared.cloned())) == Satisfiable::No {
                 return Satisfiable::No;
             }
@@ -117,19 +117,22 @@ impl Solver {
 
         // All variables may need distinct values between the same two constants, and a remainder needs a whole period.
         let reach = variables.len() as i128 * period.unwrap_or(1);
-        let values = values(condition, variable, reach, !is_complete);
+        let values = values_to_try(condition, variable, reach, !are_values_complete);
+
+        // Each value that is tried costs one reading of the condition.
         let size = condition.size();
-        let mut tried = 0;
         let affordable = BUDGET / size;
-        let is_complete = is_complete && values.len() <= affordable;
+        let can_refute = are_values_complete && values.len() <= affordable;
+        let mut tried = 0;
         let candidates = values.into_iter().take(affordable).inspect(|_| tried += 1);
         let found = self.solve_any(candidates.map(|value| condition.bind(&[(variable, value)])));
         self.spent += tried * size;
-        if is_complete { found } else { found.max(Satisfiable::Undecided) }
+        if can_refute { found } else { found.max(Satisfiable::Undecided) }
     }
 }
 
-fn is_finite(variable: Variable) -> bool {
+/// Returns true if a variable has so few values that all are tried.
+fn has_few_values(variable: Variable) -> bool {
     match variable.domain {
         VariableDomain::Bool | VariableDomain::Enum(_) => true,
         VariableDomain::Int(low, high) => low.abs_diff(high) < SMALL_RANGE,
@@ -139,7 +142,9 @@ fn is_finite(variable: Variable) -> bool {
 
 /// The distance after which a condition repeats between two of its constants: 1 if it only compares variables, a
 /// multiple of the divisors if it also compares their remainders with constants. `None` for other arithmetic.
-fn period(condition: &Term) -> Option<i128> {
+///
+/// For example, `x > 10 && x % 3 == 1` has the period 3: if none of 11, 12 and 13 satisfies it, no greater number does.
+fn period_of(condition: &Term) -> Option<i128> {
     let mut period = Some(1);
     condition.visit(&mut |part| {
         let Term::Node(Operator::Compare(_), sides) = part else { return };
@@ -190,7 +195,7 @@ fn has_variable_operand(number: &Term) -> bool {
 
 /// The values to try: the constants of the condition, and `reach` neighbours on each side. With `combines`, the sums
 /// and differences of two integers count as constants.
-fn values(condition: &Term, variable: Variable, reach: i128, combines: bool) -> Vec<Term> {
+fn values_to_try(condition: &Term, variable: Variable, reach: i128, combines: bool) -> Vec<Term> {
     let mut numbers = BTreeSet::from([0]);
     let mut instants = BTreeSet::from([0]);
     let mut opaque = BTreeSet::from([Value::text("")]);
@@ -208,7 +213,7 @@ fn values(condition: &Term, variable: Variable, reach: i128, combines: bool) -> 
     match variable.domain {
         VariableDomain::Bool => vec![Term::Bool(false), Term::Bool(true)],
         VariableDomain::Enum(count) => (0..count).map(|index| Term::Constant(Value::Variant(index))).collect(),
-        VariableDomain::Int(low, high) if is_finite(variable) => {
+        VariableDomain::Int(low, high) if has_few_values(variable) => {
             (low..=high).map(|number| Term::Int(number.into())).collect()
         }
         VariableDomain::Int(low, high) => {
@@ -240,12 +245,14 @@ fn sums_and_differences(numbers: &BTreeSet<i128>) -> BTreeSet<i128> {
 
 /// The constants and all integers within `reach` of them, in the order in which they are tried.
 fn around(constants: &BTreeSet<i128>, reach: i128) -> impl Iterator<Item = i128> {
-    let near = constants.iter().flat_map(|constant| constant.saturating_sub(reach)..=constant.saturating_add(reach));
-    let near: BTreeSet<i128> = near.filter(|near| !constants.contains(near)).collect();
-    // A new key differs from all constants, so a few neighbours come before them.
-    let mut near = near.into_iter();
-    let first: Vec<i128> = near.by_ref().take(EARLY_NEIGHBOURS).collect();
-    first.into_iter().chain(constants.iter().copied()).chain(near)
+    let in_reach =
+        constants.iter().flat_map(|constant| constant.saturating_sub(reach)..=constant.saturating_add(reach));
+    let neighbours: BTreeSet<i128> = in_reach.filter(|number| !constants.contains(number)).collect();
+    // The key of a new row has to differ from all keys in use, which are constants. With many rows, trying those first
+    // would exhaust the budget.
+    let mut neighbours = neighbours.into_iter();
+    let early: Vec<i128> = neighbours.by_ref().take(EARLY_NEIGHBOURS).collect();
+    early.into_iter().chain(constants.iter().copied()).chain(neighbours)
 }
 
 #[cfg(test)]

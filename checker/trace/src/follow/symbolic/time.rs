@@ -32,8 +32,10 @@ impl Term {
     pub(super) fn time(operator: TimeOperator, operands: Vec<Self>) -> Self {
         use TimeOperator::{Instant, Millis, Months, Next};
         match (operator, &operands[..]) {
-            _ if operands.iter().any(|it| matches!(it, Self::Unknown | Self::Absent)) => Self::Unknown,
-            (Millis, [Self::Constant(instant)]) => instant.millis().map_or(Self::Unknown, |it| Self::Int(it.into())),
+            _ if operands.iter().any(|operand| matches!(operand, Self::Unknown | Self::Absent)) => Self::Unknown,
+            (Millis, [Self::Constant(instant)]) => {
+                instant.millis().map_or(Self::Unknown, |millis| Self::Int(millis.into()))
+            }
             (Millis, [Self::Node(Operator::Time(Instant), number)]) => number[0].clone(),
             (Millis, [Self::Node(Operator::Cases, cases)]) => Self::cases(
                 each_case(cases).map(|[condition, value]| (condition.clone(), Self::time(Millis, vec![value.clone()]))),
@@ -49,14 +51,19 @@ impl Term {
 
     /// Compares the instant that is nearest to this number with another instant.
     pub(super) fn compare_as_instant(&self, comparison: Comparison, other: &Self) -> Self {
-        let other = Self::time(TimeOperator::Millis, vec![other.clone()]);
-        // A number beyond the range of instants stands for its end. That matters only in a comparison with the end.
-        let clamped = match other {
-            Self::Int(limit) if limit == LAST.into() => Self::compute(Arithmetic::Min, self.clone(), other.clone()),
-            Self::Int(limit) if limit == FIRST.into() => Self::compute(Arithmetic::Max, self.clone(), other.clone()),
+        let other_millis = Self::time(TimeOperator::Millis, vec![other.clone()]);
+        // A number after the last instant stands for that instant, and likewise for the first. With any instant in
+        // between, the number compares the same either way, so it is clamped only for a comparison with those two.
+        let clamped = match other_millis {
+            Self::Int(limit) if limit == LAST.into() => {
+                Self::compute(Arithmetic::Min, self.clone(), other_millis.clone())
+            }
+            Self::Int(limit) if limit == FIRST.into() => {
+                Self::compute(Arithmetic::Max, self.clone(), other_millis.clone())
+            }
             _ => self.clone(),
         };
-        clamped.compare(comparison, &other)
+        clamped.compare(comparison, &other_millis)
     }
 
     /// The condition that this instant, rounded up, is at most a number of milliseconds.

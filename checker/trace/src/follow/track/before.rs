@@ -20,7 +20,7 @@ impl Tracker<'_> {
         }
     }
 
-    /// Returns the state that the earlier lines have left and that which a line claims, if the rows differ.
+    /// Returns both states if a line claims another old row than the earlier lines have left.
     pub(super) fn broken_chain(&self, seen: &ObservedRow, before: &ClaimedBefore) -> Option<BrokenChain> {
         // Steps without a line may have changed the row in between.
         if self.setup.max_steps(self.line) > 1 {
@@ -29,7 +29,8 @@ impl Tracker<'_> {
 
         let known = self.last_shown(seen);
         let Some((state, row)) = claimed(before) else {
-            // A feed may lack old rows altogether. In a column of old states, an empty one stands for a creation.
+            // The column is empty. Some sources never fill it, so that claims nothing. But once the log has shown old
+            // states, it claims a creation, which contradicts a row that exists in another state.
             let moves = known.state().zip(seen.row.as_ref()).is_some_and(|(state, row)| state != row.state);
             let is_broken = moves && self.shows_old_states;
             return is_broken.then_some(BrokenChain { left: known.state(), claimed: None });
@@ -37,7 +38,7 @@ impl Tracker<'_> {
 
         let agrees = match (known, row) {
             (RowRef::Unknown, _) => true,
-            // Many tables record changes, but no creations.
+            // Many tables record changes, but no creations. The first change of a row then begins in an initial state.
             (RowRef::Absent, _) => !self.shows_creations && self.setup.system.entity(seen.entity).is_initial(state),
             (RowRef::Known(known), Some(row)) => known == row,
             _ => known.state() == Some(state),
@@ -45,16 +46,20 @@ impl Tracker<'_> {
         if agrees { None } else { Some(BrokenChain { left: known.state(), claimed: Some(state) }) }
     }
 
+    /// Notes whether the log shows old states and creations, which `broken_chain` needs for later lines.
+    pub(super) fn note_kind_of_claim(&mut self, seen: &ObservedRow, before: &ClaimedBefore) {
+        match before {
+            ClaimedBefore::Empty => self.shows_creations |= self.knowledge.is_absent(seen.entity, &seen.key),
+            ClaimedBefore::State(_) => self.shows_old_states = true,
+            ClaimedBefore::Row(_) => {}
+        }
+    }
+
     /// Gives a row that no line has shown the content that its first line claims for it before the change.
-    /// Also notes whether the log shows old states and creations, which `broken_chain` needs for later lines.
-    pub(super) fn begin_with(&mut self, seen: &ObservedRow, before: &ClaimedBefore) {
+    pub(super) fn adopt_claim(&mut self, seen: &ObservedRow, before: &ClaimedBefore) {
         let system = self.setup.system;
         let ObservedRow { entity, key, .. } = seen;
-        self.shows_old_states |= matches!(before, ClaimedBefore::State(_));
-        let Some((state, row)) = claimed(before) else {
-            self.shows_creations |= self.knowledge.is_absent(*entity, key);
-            return;
-        };
+        let Some((state, row)) = claimed(before) else { return };
         match self.last_shown(seen) {
             RowRef::Absent if system.entity(*entity).is_initial(state) => self.setup.lacks_creations.set(true),
             RowRef::Unknown => {}
@@ -64,9 +69,9 @@ impl Tracker<'_> {
         if let Some(row) = row.filter(|row| row.key == *key) {
             return self.knowledge.put(*entity, key, Some(row.clone()));
         }
-        let possible =
-            anything(system, *entity, key).iter().filter(|it| it.row().state() == Some(state)).cloned().collect();
-        self.knowledge.put_one_of(system, *entity, key, possible);
+        let any_content = anything(system, *entity, key);
+        let in_claimed_state = any_content.iter().filter(|content| content.row().state() == Some(state));
+        self.knowledge.put_one_of(system, *entity, key, in_claimed_state.cloned().collect());
 
         // The old fields are unknown, so the rules over this step cannot be evaluated.
         if !self.knowledge.knows_row(*entity, key) {

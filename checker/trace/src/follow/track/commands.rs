@@ -3,12 +3,13 @@
 //! The symbolic check lists the [`Execution`]s: each possible content of the addressed row, with each outcome that may
 //! give the logged reply on it. Afterwards the row is one of those that they leave.
 //!
-//! A command of unknown effect either *branches* into two trackers, of which one has executed it, or is *optional*:
-//! one tracker keeps the old contents among the possibilities. If a line is unexplained, its command changes no row.
-//!
 //! For example, an order is `Open` or `Paid`, and the line says that `Ship` has shipped it. If only a paid order gives
 //! that reply, there is one execution, and the order is `Shipped`. Without the reply, the rejection of the open order is
 //! a second execution, and the order is `Open` or `Shipped`.
+//!
+//! A command of unknown effect was sent, and may or may not have been executed. Either the tracker *branches* into two,
+//! of which one has executed it, or the command is *optional*: one tracker keeps the old contents of the rows among
+//! their possibilities.
 
 mod also;
 
@@ -40,7 +41,17 @@ impl Execution<'_> {
     }
 }
 
-/// A row of a step of the interpreter.
+/// All ways in which a command may have been answered.
+struct Executions<'p> {
+    /// The possible contents of the addressed row before the command.
+    before: &'p [Possibility],
+    /// The executions that the solver has not refuted.
+    all: Vec<Execution<'p>>,
+    /// The solver's answer to whether any of them is possible.
+    answer: Satisfiable,
+}
+
+/// A row that the interpreter has addressed or changed, with its old content.
 struct InterpretedRow<'e> {
     entity: EntityId,
     key: Value,
@@ -57,25 +68,26 @@ struct OtherRow {
 
 impl<'a> Tracker<'a> {
     /// Checks a command and its reply, and applies it if it is explained.
-    pub(super) fn exchange(&mut self, exchange: &Exchange, may_branch: bool) -> LineResult<'a> {
+    pub(super) fn check_command(&mut self, exchange: &Exchange, may_branch: bool) -> LineResult<'a> {
         // A command begins a new step, so the rows that waited for the end of a step are stored.
         if !self.sighted.is_empty() {
-            self.store_lines();
+            self.store_waiting_lines();
             self.judge_observed();
         }
         // Time has passed since the last line, which alone can break a rule.
-        self.judge_before(exchange);
+        self.judge_idle_before(exchange);
 
         let system = self.setup.system;
         let branches = exchange.is_uncertain && may_branch && self.needs_branches();
         let without_effect = if branches { Some(Box::new(self.clone())) } else { None };
         let is_optional = exchange.is_uncertain && !branches;
 
-        // Breaches are recorded during the check, and depend on the transactions after this line.
-        let transactions = self.transactions.clone();
+        // Breaches are recorded during the check, and depend on the transactions after this line. So the line is added
+        // first, and taken back if it is unexplained.
+        let old_transactions = self.transactions.clone();
         self.transactions.add(system, exchange);
         if !self.check_reply(exchange, is_optional) {
-            self.transactions = transactions;
+            self.transactions = old_transactions;
             return LineResult::Unexplained;
         }
         without_effect.map_or(LineResult::Explained, LineResult::Ambiguous)
@@ -85,24 +97,24 @@ impl<'a> Tracker<'a> {
     fn check_reply(&mut self, exchange: &Exchange, is_optional: bool) -> bool {
         let setup = self.setup;
         let system = setup.system;
-        let knows_now =
-            setup.explainer.window.get().exact().is_some() || !setup.explainer.reads_clock[exchange.command.0];
+        let traits = setup.explainer.traits(exchange.command);
+        let knows_now = setup.explainer.window.get().exact().is_some() || !traits.reads_clock;
         let can_interpret = self.knows_all_for(exchange) && knows_now && !is_optional;
-        // The interpreter has no indexes, so it comes second where they can answer.
-        if can_interpret && !setup.explainer.is_indexed[exchange.command.0] {
+        // The interpreter has no indexes. Where they can answer, it is only the fallback for an uncertain result.
+        if can_interpret && !traits.is_indexed {
             return self.interpret(exchange);
         }
 
         let before = self.knowledge.possibilities(system, exchange.entity, exchange.key(system));
-        let (best, executions) = self.executions(exchange, exchange.reply.as_ref(), &before);
-        if can_interpret && !executions.iter().all(Execution::is_certain) {
+        let executions = self.executions(exchange, exchange.reply.as_ref(), &before);
+        if can_interpret && !executions.all.iter().all(Execution::is_certain) {
             return self.interpret(exchange);
         }
 
-        if !executions.is_empty() && executions.iter().all(|execution| execution.outcome.is_rejection()) {
+        if !executions.all.is_empty() && executions.all.iter().all(|execution| execution.outcome.is_rejection()) {
             self.note_rejection(exchange);
         }
-        self.apply_executions(exchange, best, &executions, &before, is_optional)
+        self.apply_executions(exchange, &executions, is_optional)
     }
 
     /// Returns true if a command of unknown effect needs a tracker for each case. The possibilities of single rows
@@ -130,7 +142,7 @@ impl<'a> Tracker<'a> {
             self.note_rejection(exchange);
         }
 
-        self.apply(step, exchange);
+        self.apply_interpreted(step, exchange);
         true
     }
 
@@ -147,12 +159,13 @@ impl<'a> Tracker<'a> {
 
     /// Returns true if all rows that a command can read or change are known.
     pub(super) fn knows_all_for(&self, exchange: &Exchange) -> bool {
-        if self.setup.explainer.relates[exchange.command.0] {
+        if self.setup.explainer.traits(exchange.command).relates_rows {
             return !self.setup.ignores_others && self.knowledge.knows_all();
         }
         self.knowledge.knows_row(exchange.entity, exchange.key(self.setup.system))
     }
 
+    /// Applies the command of an unexplained line.
     pub(super) fn accept_exchange(&mut self, exchange: &Exchange) -> Acceptance {
         self.transactions.add(self.setup.system, exchange);
         self.assume_exchange(exchange)
@@ -162,24 +175,29 @@ impl<'a> Tracker<'a> {
     fn assume_exchange(&mut self, exchange: &Exchange) -> Acceptance {
         let system = self.setup.system;
         let key = exchange.key(system);
-        let before = anything(system, exchange.entity, key);
-        if self.setup.options.gaps && self.execute(exchange, exchange.reply.as_ref(), &before, false) {
-            return Acceptance::Gap;
+        let any_content = anything(system, exchange.entity, key);
+        if self.setup.options.gaps {
+            let with_logged_reply = self.executions(exchange, exchange.reply.as_ref(), &any_content);
+            if self.apply_executions(exchange, &with_logged_reply, false) {
+                return Acceptance::Gap;
+            }
         }
-        // Any outcome may have changed other rows.
-        self.execute(exchange, None, &before, true);
+
+        // Nothing says what the command has done. Any outcome may have changed other rows, or none: it is optional.
+        let with_any_reply = self.executions(exchange, None, &any_content);
+        self.apply_executions(exchange, &with_any_reply, true);
         self.knowledge.forget(system, exchange.entity, key);
         Acceptance::Forced
     }
 
     /// Applies a step of the interpreter, and evaluates the rules on it.
-    fn apply(&mut self, step: StepResult, exchange: &Exchange) {
+    fn apply_interpreted(&mut self, step: StepResult, exchange: &Exchange) {
         let command = Some(AnsweredCommand { id: exchange.command, outcome: step.outcome, input: &exchange.input });
         if step.change == RowChange::Unchanged && step.others.is_empty() {
             let mut failures = self.judge_world();
             let row = self.knowledge.row(step.entity, &step.key);
-            let step = JudgedStep { entity: step.entity, before: row, after: row, command };
-            self.setup.judge.step(self.line, &self.knowledge, step, &mut failures);
+            let judged = JudgedStep { entity: step.entity, before: row, after: row, command };
+            self.setup.judge.step(self.line, &self.knowledge, judged, &mut failures);
             return self.record(failures, LineKind::Command);
         }
         for related in &step.others {
@@ -199,9 +217,9 @@ impl<'a> Tracker<'a> {
         let mut failures = self.judge_world();
         for InterpretedRow { entity, key, before, command } in changed {
             let after = self.knowledge.row(entity, &key);
-            let step = JudgedStep { entity, before: before.as_ref().into(), after, command };
+            let judged = JudgedStep { entity, before: before.as_ref().into(), after, command };
             judge.row(self.line, entity, after, &mut failures);
-            judge.step(self.line, &self.knowledge, step, &mut failures);
+            judge.step(self.line, &self.knowledge, judged, &mut failures);
         }
         self.record(failures, LineKind::Command);
     }
@@ -217,25 +235,8 @@ impl<'a> Tracker<'a> {
         before
     }
 
-    /// Executes a command on each possible content of its row. Returns false if none gives the reply.
-    fn execute(
-        &mut self,
-        exchange: &Exchange,
-        reply: Option<&Reply>,
-        before: &[Possibility],
-        is_optional: bool,
-    ) -> bool {
-        let (best, executions) = self.executions(exchange, reply, before);
-        self.apply_executions(exchange, best, &executions, before, is_optional)
-    }
-
-    /// The ways in which a command gives the reply on these contents of its row, and the best answer of the solver.
-    fn executions<'p>(
-        &self,
-        exchange: &Exchange,
-        reply: Option<&Reply>,
-        before: &'p [Possibility],
-    ) -> (Satisfiable, Vec<Execution<'p>>)
+    /// The ways in which a command gives the reply on these contents of its row. Without a reply, any outcome may.
+    fn executions<'p>(&self, exchange: &Exchange, reply: Option<&Reply>, before: &'p [Possibility]) -> Executions<'p>
     where
         'a: 'p,
     {
@@ -248,8 +249,8 @@ impl<'a> Tracker<'a> {
         let mut best = Satisfiable::No;
         let mut executions = Vec::new();
         for possibility in before {
-            let before = possibility.row();
-            let step = self.evaluator(&input, before);
+            let row = possibility.row();
+            let step = self.evaluator(&input, row);
             for id in command.outcome_ids().filter(|id| reply.is_none_or(|reply| reply.outcome == *id)) {
                 let outcome = command.outcome(id);
                 if exchange.has_succeeded && is_refusal(command, id) {
@@ -263,37 +264,31 @@ impl<'a> Tracker<'a> {
                 let answer = solver.solve(&condition);
                 if answer != Satisfiable::No {
                     best = best.max(answer);
-                    let after = step.apply(own_change(command, outcome), &key.into(), before, condition);
-                    executions.extend(after.map(|after| Execution { before, id, outcome, after }));
+                    let after = step.apply(own_change(command, outcome), &key.into(), row, condition);
+                    executions.extend(after.map(|after| Execution { before: row, id, outcome, after }));
                 }
             }
         }
-        (best, executions)
+        Executions { before, all: executions, answer: best }
     }
 
     /// Records that one of these executions took place, or none if that is optional. Returns false if there is none.
-    fn apply_executions(
-        &mut self,
-        exchange: &Exchange,
-        best: Satisfiable,
-        executions: &[Execution],
-        before: &[Possibility],
-        is_optional: bool,
-    ) -> bool {
-        if !self.assume(best) {
+    fn apply_executions(&mut self, exchange: &Exchange, executions: &Executions, is_optional: bool) -> bool {
+        if !self.assume(executions.answer) {
             return false;
         }
 
         let system = self.setup.system;
         let input: Vec<Term> = exchange.input.0.iter().map(Term::from).collect();
-        let changed = self.change_others(&input, executions, is_optional);
-        let unchanged = if is_optional { before } else { &[] };
-        let after = unchanged.iter().chain(executions.iter().map(|execution| &execution.after)).cloned().collect();
+        let changed = self.change_others(&input, &executions.all, is_optional);
+        let unchanged = if is_optional { executions.before } else { &[] };
+        let after = unchanged.iter().chain(executions.all.iter().map(|execution| &execution.after)).cloned().collect();
         self.knowledge.put_one_of(system, exchange.entity, exchange.key(system), after);
 
-        // A certain command is optional only in `assume_exchange`, whose executions are no evidence for rules.
-        if exchange.is_uncertain || !is_optional {
-            self.judge_executions(exchange, executions, &changed, is_optional);
+        // `assume_exchange` makes even a command of known effect optional. Its executions then prove no breach.
+        let is_assumed = is_optional && !exchange.is_uncertain;
+        if !is_assumed {
+            self.judge_executions(exchange, &executions.all, &changed, is_optional);
         }
         true
     }
@@ -314,13 +309,13 @@ impl<'a> Tracker<'a> {
             judge.row(self.line, *entity, after, &mut failures);
             for possibility in before.iter() {
                 // Unless the row has visibly changed, the command may not have selected it.
-                let is_step = before.len() == 1
+                let has_visibly_changed = before.len() == 1
                     && matches!(after, RowRef::Known(row) if possibility.constant().is_some_and(|old| old != *row));
                 let mut step_failures = Vec::new();
                 let step = JudgedStep { entity: *entity, before: possibility.row(), after, command: None };
                 judge.step(self.line, &self.knowledge, step, &mut step_failures);
                 for failure in step_failures {
-                    failures.push(RuleFailure { is_broken: failure.is_broken && is_step, ..failure });
+                    failures.push(RuleFailure { is_broken: failure.is_broken && has_visibly_changed, ..failure });
                 }
             }
         }

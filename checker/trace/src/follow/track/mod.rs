@@ -55,7 +55,7 @@ pub(crate) enum LineResult<'a> {
 /// An observation of a row whose content was not known.
 #[derive(Clone, PartialEq, Eq)]
 struct FirstSighting {
-    /// The number of lines checked up to this one. `None` with `--reordered`, where the lines are not in order.
+    /// The value of [`Tracker::checked_lines`] at its line. `None` with `--reordered`, where the order is unknown.
     position: Option<u64>,
     seen: ObservedRow,
 }
@@ -75,7 +75,8 @@ pub(crate) struct Tracker<'a> {
     pub(crate) knowledge: Knowledge<'a>,
     /// The lines of a step that changes further rows. `knowledge` is the world before that step.
     shown: Vec<ObservedRow>,
-    /// First observations since the last step. They may belong to the next step, so they are unknown before it.
+    /// The lines since the last step that show a row whose content was not known. Such a line may show the result of
+    /// the step that is under way, so its row stays unknown in `knowledge` until that step ends.
     sighted: BTreeMap<(EntityId, Value), FirstSighting>,
     transactions: Transactions,
     /// An instant until which the rows were as they are before the current line. `check_line` sets it.
@@ -86,7 +87,7 @@ pub(crate) struct Tracker<'a> {
     /// The number of the current line. `check_line` and `accept` set it first.
     pub(crate) line: u64,
     /// The number of lines that were checked.
-    position: u64,
+    checked_lines: u64,
     /// True if a line with `New`, or with an empty `--before`, has created a row.
     shows_creations: bool,
     /// True once a line has had a state in the column of `--before`.
@@ -110,7 +111,7 @@ impl<'a> Tracker<'a> {
             assumptions: Assumptions::default(),
             tied_rows: BTreeMap::new(),
             line: 0,
-            position: 0,
+            checked_lines: 0,
             shows_creations: false,
             shows_old_states: false,
             breaches: BTreeMap::new(),
@@ -145,7 +146,7 @@ impl<'a> Tracker<'a> {
     /// Checks a line, and updates the rows if it is explained. With `may_branch`, a command of unknown effect is ambiguous.
     pub(crate) fn check_line(&mut self, line: &LogLine, may_branch: bool) -> LineResult<'a> {
         self.line = line.number;
-        self.position += 1;
+        self.checked_lines += 1;
         self.set_clock(line);
         if self.setup.reads_one_row
             && let Some((entity, key)) = line.record.row(self.setup.system)
@@ -165,7 +166,7 @@ impl<'a> Tracker<'a> {
             }
             // The lines of one step are consecutive, so no command can come between them.
             LogRecord::Command(_) if self.is_within_step() => LineResult::Unexplained,
-            LogRecord::Command(exchange) => self.exchange(exchange, may_branch),
+            LogRecord::Command(exchange) => self.check_command(exchange, may_branch),
         }
     }
 
@@ -174,12 +175,14 @@ impl<'a> Tracker<'a> {
             if self.broken_chain(seen, before).is_some() {
                 return LineResult::Unexplained;
             }
-            self.begin_with(seen, before);
+            self.note_kind_of_claim(seen, before);
+            self.adopt_claim(seen, before);
         }
 
         let result = self.observe(seen);
         if line.shares_window && !matches!(result, LineResult::Unexplained) {
-            // As in `timeline`, a deleted row leaves no instant behind.
+            // The row's next line in this tie shows steps after this one. But `timeline` forgets the instant of a
+            // deleted row, so the window after a deletion has no start here either.
             let unlimited = Window { last: line.window.last, ..Window::default() };
             let window = if seen.row.is_some() { line.window.end(line.lag) } else { unlimited };
             self.tied_rows.insert((seen.entity, seen.key.clone()), window);
@@ -230,7 +233,7 @@ impl<'a> Tracker<'a> {
     pub(crate) fn accept(&mut self, line: &LogLine) -> Acceptance {
         self.line = line.number;
         self.set_clock(line);
-        self.store_lines();
+        self.store_waiting_lines();
         match &line.record {
             LogRecord::Row(seen) => self.accept_row(seen),
             LogRecord::Command(exchange) => self.accept_exchange(exchange),
@@ -246,7 +249,8 @@ impl<'a> Tracker<'a> {
         if self.setup.ignores_others { None } else { Some(&self.knowledge) }
     }
 
-    /// Returns true unless the solver has refuted the line. An undecided line is noted for the report.
+    /// Gives a line the benefit of the doubt: returns true unless the solver has refuted it. An undecided line is noted
+    /// for the report.
     fn assume(&mut self, answer: Satisfiable) -> bool {
         // With `--gaps`, even a refuted line would be accepted, so an undecided one needs no report.
         if answer == Satisfiable::Undecided && !self.setup.options.gaps {
@@ -261,7 +265,7 @@ impl<'a> Tracker<'a> {
     }
 
     /// Stores the observations that have waited for the end of a step.
-    fn store_lines(&mut self) {
+    fn store_waiting_lines(&mut self) {
         while let Some(seen) = self.shown.pop() {
             self.store(seen);
         }

@@ -45,13 +45,13 @@ impl<'a> Tracker<'a> {
         let max_steps = setup.max_steps(self.line);
         let is_grouped = setup.explainer.has_also && max_steps == 1 && !setup.ignores_others;
         if is_grouped {
-            let id = (entity, key.clone());
-            let earlier = self.sighted.get(&id);
-            // The line repeats one that waits already.
-            if earlier.is_some_and(|earlier| earlier.seen == *seen) || self.shown.contains(seen) {
+            let row_id = (entity, key.clone());
+            let repeats_waiting_line =
+                self.sighted.get(&row_id).is_some_and(|earlier| earlier.seen == *seen) || self.shown.contains(seen);
+            if repeats_waiting_line {
                 return LineResult::Explained;
             }
-            if let Some(earlier) = self.sighted.remove(&id) {
+            if let Some(earlier) = self.sighted.remove(&row_id) {
                 self.store_sightings_up_to(earlier);
             }
         }
@@ -60,6 +60,7 @@ impl<'a> Tracker<'a> {
         let is_known = self.knowledge.knows_row(entity, key) && incarnation != Incarnation::New;
         let before = self.knowledge.world.row(entity, key);
         let is_unchanged = is_known && before == seen.row.as_ref();
+        // A changed row begins a step or continues one. Within a step, even an unchanged row has to fit that step.
         if is_grouped && is_known && (!is_unchanged || self.is_within_step()) {
             return self.continue_step(seen);
         }
@@ -73,14 +74,14 @@ impl<'a> Tracker<'a> {
         };
 
         // Only rules over steps need a copy of the old row.
-        let before = if is_step && setup.judge.has_step_rules(entity) { before.cloned() } else { None };
+        let old_row = if is_step && setup.judge.has_step_rules(entity) { before.cloned() } else { None };
         if !self.assume(answer) {
             return LineResult::Unexplained;
         }
 
         self.judge_row(seen);
         if is_grouped && !is_known {
-            let position = if setup.options.reordered == 0 { Some(self.position) } else { None };
+            let position = if setup.options.reordered == 0 { Some(self.checked_lines) } else { None };
             self.sighted.insert((entity, key.clone()), FirstSighting { position, seen: seen.clone() });
             return LineResult::Explained;
         }
@@ -89,7 +90,7 @@ impl<'a> Tracker<'a> {
         let mut failures = self.judge_world();
         if is_step {
             let step =
-                JudgedStep { entity, before: before.as_ref().into(), after: seen.row.as_ref().into(), command: None };
+                JudgedStep { entity, before: old_row.as_ref().into(), after: seen.row.as_ref().into(), command: None };
             setup.judge.step(self.line, &self.knowledge, step, &mut failures);
         }
         self.record(failures, LineKind::Row);
@@ -107,7 +108,8 @@ impl<'a> Tracker<'a> {
         let setup = self.setup;
         let answer = setup.explainer.one_step(self.others(), before, seen);
 
-        // For a row alone, only a path finds the `also` of a command on another row.
+        // `one_step` tries only commands that address the row. If the `also` of a command on another row may have
+        // changed it, even a single step needs the search for paths.
         let must_be_one_step = max_steps == 1 && !setup.options.gaps && !setup.explainer.has_also;
         if must_be_one_step || answer == Satisfiable::Yes {
             return RowExplanation { answer, is_step: true };
@@ -115,8 +117,8 @@ impl<'a> Tracker<'a> {
         RowExplanation { answer: self.search_paths(seen, max_steps, incarnation), is_step: false }
     }
 
-    /// Stores a sighting whose row has another line now, and all sightings before it. A step has one line for a row, so
-    /// the current step began after them.
+    /// Stores a sighting whose row has got a second line, and all sightings before it. A step has only one line for
+    /// each row, so the current step began after them. With `--reordered` they have no order, so only `last` is stored.
     fn store_sightings_up_to(&mut self, last: FirstSighting) {
         let earlier: Vec<_> = self.sighted.extract_if(.., |_, sighting| sighting.position < last.position).collect();
         for (_, sighting) in earlier {
@@ -192,7 +194,7 @@ impl<'a> Tracker<'a> {
             }
         }
 
-        self.store_lines();
+        self.store_waiting_lines();
         let mut failures = self.judge_world();
         for (entity, before, after) in &changes {
             let step = JudgedStep {

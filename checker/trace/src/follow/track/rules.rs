@@ -54,7 +54,7 @@ impl<'a> Tracker<'a> {
     }
 
     /// Evaluates the rules that read `now` on the rows as they are before a command, at its instant.
-    pub(super) fn judge_before(&mut self, exchange: &Exchange) {
+    pub(super) fn judge_idle_before(&mut self, exchange: &Exchange) {
         let judge = self.setup.judge;
         let Some(instant) = self.waited_until else { return };
         if !judge.reads_clock() {
@@ -95,8 +95,8 @@ impl<'a> Tracker<'a> {
         self.record_idle(failures);
     }
 
-    /// Records only the broken rules. A rule about rows that reads `now` is never reported as established, so an unknown
-    /// value would not change its finding.
+    /// Records the failures of idle rows, but only the broken rules. The report never says that a log has kept a rule
+    /// about rows that reads `now`, so an unknown value would not change it.
     fn record_idle(&mut self, mut failures: Failures) {
         failures.retain(|failure| failure.is_broken);
         self.record(failures, LineKind::Command);
@@ -129,6 +129,7 @@ impl<'a> Tracker<'a> {
             (LineKind::UncertainCommand, _) => return Some(Doubt::UnknownEffect),
             // The lines of two transactions can alternate.
             (_, RuleSubject::World(_)) if self.transactions.is_any_open() => return Some(Doubt::OpenTransaction),
+            // The line shows the whole row, so the system has had it, whichever lines are missing.
             (LineKind::Row, RuleSubject::Row(..)) => false,
             // A command shows its own step, unless a missing line has changed the row before it.
             (LineKind::Command, _) if !rule.relates => options.gaps,
@@ -152,19 +153,20 @@ impl<'a> Tracker<'a> {
             self.setup.judge.standings.mark_unknown(rule.id, self.line);
             return;
         }
+        // Nobody sees the rows within a transaction, and its other commands may still repair the rule.
         if self.transactions.is_within() && matches!(rule.subject, RuleSubject::World(_)) {
             self.transactions.defer_breach(rule.id, self.line);
             return;
         }
 
-        let breach = || Breach { line: self.line, doubt, rows: BTreeSet::new() };
-        let first = self.breaches.entry(rule.id).or_insert_with(breach);
+        let new_breach = || Breach { line: self.line, doubt, rows: BTreeSet::new() };
+        let recorded = self.breaches.entry(rule.id).or_insert_with(new_breach);
         if doubt.is_none() {
             // A certain breach replaces an earlier one that is in doubt.
-            if first.doubt.is_some() {
-                *first = breach();
+            if recorded.doubt.is_some() {
+                *recorded = new_breach();
             }
-            first.rows.extend(row);
+            recorded.rows.extend(row);
         }
 
         if !rule.is_hazard {
@@ -177,20 +179,26 @@ impl<'a> Tracker<'a> {
         // The deferred breaches are not needed: `finish_step` evaluates the rules on the same rows again.
         self.transactions.leave();
 
-        // The last lines may be part of a step whose other lines are missing. A rule that reads those is in doubt.
-        let latest = self.sighted.values().map(|sighting| sighting.position).max();
-        let sighted =
-            self.sighted.values().filter(|sighting| Some(sighting.position) == latest).map(|sighting| &sighting.seen);
-        let missing: Vec<Change> = self.shown.iter().chain(sighted).flat_map(|seen| self.other_changes(seen)).collect();
+        let missing = self.possibly_missing_changes();
         for failure in self.finish_step() {
             let rule = failure.rule;
-            let is_early = missing.iter().any(|change| rule.may_notice(*change));
-            let doubt = self.doubt(rule, LineKind::Row).or(is_early.then_some(Doubt::UnfinishedStep));
+            let may_be_repaired = missing.iter().any(|change| rule.may_notice(*change));
+            let doubt = self.doubt(rule, LineKind::Row).or(may_be_repaired.then_some(Doubt::UnfinishedStep));
             self.record_one(failure, doubt);
         }
     }
 
-    /// The changes of other rows in all steps that can leave this row. The log may end before their lines.
+    /// The changes whose lines may be missing, because the log ends within a step. The lines that may belong to that
+    /// step are those in `shown`, and the last sighting. With `--reordered`, any sighting may be the last.
+    fn possibly_missing_changes(&self) -> Vec<Change<'a>> {
+        let last_position = self.sighted.values().map(|sighting| sighting.position).max();
+        let last_sightings = self.sighted.values().filter(|sighting| Some(sighting.position) == last_position);
+        let lines_of_step = self.shown.iter().chain(last_sightings.map(|sighting| &sighting.seen));
+        lines_of_step.flat_map(|seen| self.other_changes(seen)).collect()
+    }
+
+    /// The changes of other rows in all steps that can leave this row. An `also each` that leaves it is among them,
+    /// because it may change further rows.
     fn other_changes(&self, seen: &ObservedRow) -> Vec<Change<'a>> {
         let system = self.setup.system;
 

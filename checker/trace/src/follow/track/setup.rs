@@ -99,10 +99,12 @@ impl<'a> TraceSetup<'a> {
     pub(crate) fn max_steps(&self, line: u64) -> u32 {
         let precedes_commands = match self.first_command.get() {
             None => true,
-            // Lines that are taken in order may have falling numbers.
+            // Without `--reordered`, each line is checked as it comes, so this one comes after the command. Its number
+            // may still be smaller, as with `--sort`.
             Some(first) => self.options.reordered > 0 && line < first,
         };
-        // From the first command on, each step has its own line, and a row only confirms the result.
+        // The default is 1 for a log of rows. From the first command on it is 0: each step has its own line, and a row
+        // only confirms the result.
         self.options.coalesced.unwrap_or(u32::from(precedes_commands))
     }
 }

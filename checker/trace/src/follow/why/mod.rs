@@ -2,6 +2,9 @@
 //!
 //! The search has refuted the line already; nothing here explains it after all. `rows` describes observed rows, and
 //! `replies` describes commands. The summary groups deviations by their `kind`, so that text has no key or value.
+//!
+//! For example, for order 7, `found` may be "it was Open and is now Shipped: no step leads there". Its `kind` is then
+//! "Open -> Shipped, which is not declared".
 
 mod replies;
 mod rows;
@@ -89,7 +92,7 @@ impl Deviation {
 }
 
 /// Describes a timer that becomes due only after the current line.
-fn early(explainer: &Explainer, command: &Command, row: Option<&Row>) -> Option<String> {
+fn early_timer(explainer: &Explainer, command: &Command, row: Option<&Row>) -> Option<String> {
     let id = explainer.system.commands.iter().position(|declared| declared.name.text == command.name.text)?;
     let due = interpret::due_at(explainer.system, CommandId(id), row?).ok()??;
     let gap = due - explainer.window.get().last;
@@ -104,15 +107,17 @@ fn state_name(system: &System, entity: EntityId, state: Option<StateId>) -> Stri
     state.map_or("absent".to_owned(), |state| system.entity(entity).state(state).name.text.clone())
 }
 
-/// `Open or Shut`
+/// The states that a row may have, in words such as `Open or Shut`.
 fn possible_states(system: &System, knowledge: &Knowledge, entity: EntityId, key: &Value) -> String {
     let states: BTreeSet<_> =
         knowledge.possibilities(system, entity, key).iter().map(|possibility| possibility.row().state()).collect();
     states.into_iter().map(|state| state_name(system, entity, state)).collect::<Vec<_>>().join(" or ")
 }
 
-/// The state to which a change leads, if it is possible.
-fn left_by(system: &System, change: Change, before: Option<StateId>) -> Option<String> {
-    let mut places = system.entity(change.entity).state_ids().map(Some).chain([None]);
-    places.find(|to| TermEvaluator::leads(system, change, before, *to)).map(|to| state_name(system, change.entity, to))
+/// The name of the state to which a change leads. `None` if the change is impossible in the state `before`.
+fn state_name_after(system: &System, change: Change, before: Option<StateId>) -> Option<String> {
+    let mut states_or_absent = system.entity(change.entity).state_ids().map(Some).chain([None]);
+    states_or_absent
+        .find(|to| TermEvaluator::leads(system, change, before, *to))
+        .map(|to| state_name(system, change.entity, to))
 }

@@ -1,6 +1,9 @@
 //! Describes a command that the declaration answers differently.
+//!
+//! How much can be said depends on the log. A line without a reply, or one whose rows are not all known, is only
+//! described. Otherwise the interpreter gives the required reply, and the two are compared.
 
-use super::{Deviation, Instead, early, left_by, possible_states};
+use super::{Deviation, Instead, early_timer, possible_states, state_name_after};
 use crate::follow::explain::{Explainer, own_change};
 use crate::follow::knowledge::Knowledge;
 use crate::follow::timeline::instant;
@@ -23,51 +26,53 @@ pub(crate) fn other_reply(
     let key = exchange.key(system);
     let name = &command.name;
     let was = possible_states(system, knowledge, command.entity, key);
-    let deviation =
-        |kind: &str, found| Deviation::new(system, command.entity, key, format!("`{name}` on {was}{kind}"), found);
+    let new_deviation = |end_of_kind: &str, words| {
+        Deviation::new(system, command.entity, key, format!("`{name}` on {was}{end_of_kind}"), words)
+    };
 
-    let Some(found) = &exchange.reply else {
+    let Some(logged) = &exchange.reply else {
         if exchange.has_succeeded && command.due.is_some() {
-            let found = format!("`{name}` is not due, or is rejected, on a row that was {was}");
-            return deviation(", which is not due or is rejected", found);
+            let words = format!("`{name}` is not due, or is rejected, on a row that was {was}");
+            return new_deviation(", which is not due or is rejected", words);
         }
         if exchange.has_succeeded {
-            return deviation(
-                ", which the declaration rejects",
-                format!("the declaration rejects `{name}` on a row that was {was}"),
-            );
+            let words = format!("the declaration rejects `{name}` on a row that was {was}");
+            return new_deviation(", which the declaration rejects", words);
         }
-        return deviation(", which has no outcome", format!("no outcome of `{name}` answers on a row that was {was}"));
+        let words = format!("no outcome of `{name}` answers on a row that was {was}");
+        return new_deviation(", which has no outcome", words);
     };
 
-    let reply = wire::encode_reply(system, found);
-    let logged = &command.outcome(found.outcome).wire;
-    let step = if is_known { explainer.interpret(knowledge, exchange).ok() } else { None };
-    let Some(step) = step else {
-        let words = format!("it was {was}, and no row that fits the earlier lines gives the reply {reply}");
-        return deviation(&format!(" answers `{logged}`"), words);
+    let logged_reply = wire::encode_reply(system, logged);
+    let logged_name = &command.outcome(logged.outcome).wire;
+    let required = if is_known { explainer.interpret(knowledge, exchange).ok() } else { None };
+    let Some(required) = required else {
+        let words = format!("it was {was}, and no row that fits the earlier lines gives the reply {logged_reply}");
+        return new_deviation(&format!(" answers `{logged_name}`"), words);
     };
 
-    let outcome = command.outcome(step.outcome);
-    let mut deviation = if found.outcome == step.outcome {
-        let declared = wire::encode_reply(system, &Reply::from_step(exchange.command, &step));
-        let words = format!("the reply is {reply}, but the declaration requires {declared}");
-        deviation(&format!(" answers `{logged}` with another event or error"), words)
+    let required_outcome = command.outcome(required.outcome);
+    let mut deviation = if logged.outcome == required.outcome {
+        let required_reply = wire::encode_reply(system, &Reply::from_step(exchange.command, &required));
+        let words = format!("the reply is {logged_reply}, but the declaration requires {required_reply}");
+        new_deviation(&format!(" answers `{logged_name}` with another event or error"), words)
     } else {
-        let declared = &outcome.wire;
+        let required_name = &required_outcome.wire;
         let words = format!(
-            "the outcome of `{name}` on a row that was {was} is `{logged}`, but the declaration requires `{declared}`"
+            "the outcome of `{name}` on a row that was {was} is `{logged_name}`, but the declaration requires \
+             `{required_name}`"
         );
-        deviation(&format!(" answers `{logged}` instead of `{declared}`"), words)
+        new_deviation(&format!(" answers `{logged_name}` instead of `{required_name}`"), words)
     };
 
     let why = &mut deviation.why;
-    if let Some(early) = early(explainer, command, knowledge.world.row(command.entity, key)) {
-        let _ = write!(why.found, ": {early}");
+    if let Some(words) = early_timer(explainer, command, knowledge.world.row(command.entity, key)) {
+        let _ = write!(why.found, ": {words}");
     }
-    why.nearest = false_guard(explainer, knowledge, exchange, found.outcome);
-    let to = left_by(system, own_change(command, outcome), knowledge.row(command.entity, key).state());
-    why.instead.extend(to.map(|to| Instead { to, by: vec![format!("{name}.{}", outcome.name)] }));
+    why.nearest = false_guard(explainer, knowledge, exchange, logged.outcome);
+    let from = knowledge.row(command.entity, key).state();
+    let to = state_name_after(system, own_change(command, required_outcome), from);
+    why.instead.extend(to.map(|to| Instead { to, by: vec![format!("{name}.{}", required_outcome.name)] }));
     deviation
 }
 

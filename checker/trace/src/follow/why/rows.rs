@@ -1,6 +1,9 @@
 //! Describes an observed row that no step explains, and finds the outcome that comes closest.
+//!
+//! For example, an order goes from `Open` to `Paid`, and its `total` changes too. An outcome `Pay.paid` makes that move
+//! but does not set `total`. It is the closest, with the [`Mismatch`] "it leaves `total` 5, but the log has 7".
 
-use super::{Deviation, Instead, early, left_by, possible_states, state_name};
+use super::{Deviation, Instead, early_timer, possible_states, state_name, state_name_after};
 use crate::follow::explain::{ChangeCause, Explainer};
 use crate::follow::knowledge::{Knowledge, StateChange};
 use crate::follow::symbolic::{Satisfiable, Solver, TermEvaluator, Variables};
@@ -28,8 +31,8 @@ pub(crate) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &Obser
     }
 
     let was = possible_states(system, knowledge, entity, key);
-    let is_new = seen.uid.as_ref().zip(knowledge.uid(entity, key)).is_some_and(|(new, old)| new != old);
-    let uid = if is_new { ", with another `uid`" } else { "" };
+    let has_new_uid = seen.uid.as_ref().zip(knowledge.uid(entity, key)).is_some_and(|(new, old)| new != old);
+    let uid = if has_new_uid { ", with another `uid`" } else { "" };
     let steps = match max_steps {
         0 => "no command of the log leads there".to_owned(),
         1 => "no step leads there".to_owned(),
@@ -42,7 +45,7 @@ pub(crate) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &Obser
     }
 
     let before = knowledge.row(entity, key);
-    deviation.why.instead = instead(explainer, entity, before.state());
+    deviation.why.instead = possible_next_states(explainer, entity, before.state());
     let has_cause = explainer.leading(before, seen).next().is_some();
     if !has_cause && before.state() != state {
         deviation.kind.push_str(", which is not declared");
@@ -118,7 +121,7 @@ fn is_slightly_earlier(system: &System, field: &Field, old: Option<&Value>, new:
     is_instant && (1..=USUAL_LAG).contains(&(old - new))
 }
 
-/// The reason for a change that begins elsewhere than the one before it has ended.
+/// The reason for a line whose column of `--before` contradicts the row that the earlier lines have left.
 pub(crate) fn other_start(system: &System, seen: &ObservedRow, chain: BrokenChain) -> Deviation {
     let left = state_name(system, seen.entity, chain.left);
     let claimed = state_name(system, seen.entity, chain.claimed);
@@ -171,16 +174,8 @@ fn mismatch(explainer: &Explainer, knowledge: &Knowledge, cause: &ChangeCause, s
     let system = explainer.system;
     let before = knowledge.world.row(seen.entity, &seen.key);
     let after = seen.row.as_ref();
-    let differing: Vec<_> = cause.unexplained_fields(before, after).collect();
-    if !differing.is_empty() {
-        let mut sentences = Vec::new();
-        for &index in &differing {
-            let field = &system.entity(seen.entity).fields[index];
-            let kept = value_text(system, field, cause.unset_value(before, index));
-            let shown = value_text(system, field, after.and_then(|row| row.fields[index].as_ref()));
-            sentences.push(format!("it leaves `{}` {kept}, but the log has {shown}", field.name));
-        }
-        return Some(Mismatch { fields: differing, words: sentences.join("; ") });
+    if let Some(mismatch) = unset_fields_mismatch(system, cause, before, seen) {
+        return Some(mismatch);
     }
     if cause.also.is_some() {
         return None;
@@ -190,6 +185,7 @@ fn mismatch(explainer: &Explainer, knowledge: &Knowledge, cause: &ChangeCause, s
     let step = TermEvaluator::new(system, Some(knowledge), &input, before.into()).during(explainer.window.get());
     let writes = step.leaves(cause.change, before.into(), after);
     let mut solver = Solver::default();
+    // The outcomes that answer for some input with which the cause would write the observed values.
     let mut answering = Vec::new();
     for id in cause.command.outcome_ids() {
         let condition = writes.clone().and(|| step.answers(cause.command, id));
@@ -198,8 +194,8 @@ fn mismatch(explainer: &Explainer, knowledge: &Knowledge, cause: &ChangeCause, s
         }
     }
 
-    if let Some(early) = early(explainer, cause.command, before) {
-        return Some(Mismatch { fields: Vec::new(), words: early });
+    if let Some(words) = early_timer(explainer, cause.command, before) {
+        return Some(Mismatch { fields: Vec::new(), words });
     }
     if answering.contains(&cause.id) {
         return None;
@@ -212,6 +208,42 @@ fn mismatch(explainer: &Explainer, knowledge: &Knowledge, cause: &ChangeCause, s
         return Some(Mismatch { fields: Vec::new(), words });
     }
 
+    set_fields_mismatch(system, &mut solver, &step, cause, seen)
+}
+
+/// Describes the fields that a cause does not set, and that the line shows with another value than it leaves.
+fn unset_fields_mismatch(
+    system: &System,
+    cause: &ChangeCause,
+    before: Option<&Row>,
+    seen: &ObservedRow,
+) -> Option<Mismatch> {
+    let after = seen.row.as_ref();
+    let fields: Vec<_> = cause.unexplained_fields(before, after).collect();
+    if fields.is_empty() {
+        return None;
+    }
+
+    let mut sentences = Vec::new();
+    for &index in &fields {
+        let field = &system.entity(seen.entity).fields[index];
+        let kept = value_text(system, field, cause.unset_value(before, index));
+        let shown = value_text(system, field, after.and_then(|row| row.fields[index].as_ref()));
+        sentences.push(format!("it leaves `{}` {kept}, but the log has {shown}", field.name));
+    }
+    Some(Mismatch { fields, words: sentences.join("; ") })
+}
+
+/// Describes the fields that a cause sets, and to which no input gives their observed value. If each value is possible
+/// alone, no field is named.
+fn set_fields_mismatch(
+    system: &System,
+    solver: &mut Solver,
+    step: &TermEvaluator,
+    cause: &ChangeCause,
+    seen: &ObservedRow,
+) -> Option<Mismatch> {
+    let after = seen.row.as_ref();
     let mut fields = Vec::new();
     let mut values = Vec::new();
     for set in cause.change.sets {
@@ -222,17 +254,17 @@ fn mismatch(explainer: &Explainer, knowledge: &Knowledge, cause: &ChangeCause, s
             values.push(format!("`{}` {}", field.name, value_text(system, field, after?.fields[set.field.0].as_ref())));
         }
     }
-    let values =
+    let impossible =
         if values.is_empty() { "writes these values".to_owned() } else { format!("leaves {}", values.join(", ")) };
-    Some(Mismatch { fields, words: format!("no input {values}") })
+    Some(Mismatch { fields, words: format!("no input {impossible}") })
 }
 
 /// The possible next states of a row.
-fn instead(explainer: &Explainer, entity: EntityId, before: Option<StateId>) -> Vec<Instead> {
+fn possible_next_states(explainer: &Explainer, entity: EntityId, before: Option<StateId>) -> Vec<Instead> {
     let mut ways: Vec<Instead> = Vec::new();
     let answers = |cause: &&ChangeCause| cause.also.is_some() || cause.command.answers.at(before).contains(&cause.id);
     for cause in explainer.causes(entity).iter().filter(answers) {
-        let Some(to) = left_by(explainer.system, cause.change, before) else { continue };
+        let Some(to) = state_name_after(explainer.system, cause.change, before) else { continue };
         match ways.iter_mut().find(|way| way.to == to) {
             Some(way) => way.by.push(outcome_name(cause)),
             None => ways.push(Instead { to, by: vec![outcome_name(cause)] }),

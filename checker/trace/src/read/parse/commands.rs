@@ -29,7 +29,7 @@ impl Decoder<'_> {
     }
 
     pub(super) fn command_of_json(&mut self, mut json: Json) -> Result<(CommandId, Input), String> {
-        let converted = self.passed_over.command(self.reading, &mut json);
+        let converted = self.passed_over.convert_command(self.reading, &mut json);
         let command = converted
             .and_then(|()| wire::decode_command(self.reading.system, &json).map_err(|error| with_value(&error, &json)));
 
@@ -56,7 +56,7 @@ impl Decoder<'_> {
         }
 
         let reply = parsed(system, text).and_then(|mut json| {
-            self.passed_over.reply(self.reading, &mut json)?;
+            self.passed_over.convert_reply(self.reading, &mut json)?;
             wire::decode_reply(system, &json).map_err(|error| with_value(&error, &json))
         });
         reply.map_err(|problem| self.with_unknown_keys(&not_a("reply", &system.name, problem)))

@@ -101,6 +101,7 @@ impl<'a> Decoder<'a> {
         match shape {
             RecordShape::Keyed => self.separate_from(members, |_| false),
             RecordShape::BareRow | RecordShape::Deletion => {
+                // If `entity` names none, it may be a field of the default entity.
                 let named = self.reading.entity(members.get("entity").map(Member::text).as_deref());
                 let entity = system.entity(named.or_else(|problem| self.reading.entity(None).map_err(|_| problem))?);
                 self.separate_from(members, |key| {
@@ -115,11 +116,11 @@ impl<'a> Decoder<'a> {
         }
     }
 
+    /// Puts each member into `parts` or `rest`. A key for which `is_declared` holds is a field, and goes into `rest`.
     fn separate_from(&mut self, members: Members<'a>, is_declared: impl Fn(&str) -> bool) -> Result<(), String> {
         for (key, member) in members.0 {
-            let position = LINE_KEYS.iter().position(|line_key| *line_key == key);
-            let position = position.or_else(|| LINE_KEYS.iter().position(|line_key| is_same_name(line_key, &key)));
-            let position = match position {
+            let exact = LINE_KEYS.iter().position(|line_key| *line_key == key);
+            let position = match exact.or_else(|| LINE_KEYS.iter().position(|line_key| is_same_name(line_key, &key))) {
                 Some(position) if !is_declared(&key) => position,
                 _ => {
                     self.rest.0.push((key, member));
@@ -131,7 +132,7 @@ impl<'a> Decoder<'a> {
                 return Err(not_a("line", "a log", format!("it has `{}` twice", LINE_KEYS[position])));
             }
             if key != LINE_KEYS[position] {
-                self.passed_over.spelling(&key, LINE_KEYS[position]);
+                self.passed_over.note_spelling(&key, LINE_KEYS[position]);
             }
         }
         Ok(())
@@ -152,7 +153,7 @@ impl<'a> Decoder<'a> {
     fn take_object(&mut self, key: &str) -> Option<std::borrow::Cow<'a, str>> {
         let object = self.take_part(key)?.object();
         if object.is_none() {
-            self.passed_over.key(key);
+            self.passed_over.note_key(key);
         }
         object
     }
@@ -178,7 +179,7 @@ impl<'a> Decoder<'a> {
         for (key, _) in &self.rest.0 {
             let is_part_of_row = row.is_some() && self.reading.mapping.column(key).is_some();
             if !is_part_of_row {
-                self.passed_over.key(key);
+                self.passed_over.note_key(key);
             }
         }
 
@@ -194,10 +195,10 @@ impl<'a> Decoder<'a> {
                 unread::refuse_later_state(system.entity(entity), row.state, &self.rest)?;
                 self.observation(entity, row.key.clone(), Some(row))
             }
-            (None, None, Some(key), None) => {
+            (None, None, Some(deleted), None) => {
                 let entity = self.entity()?;
                 let declared = system.entity(entity);
-                let key = key.json(system, Some(&declared.key)).and_then(|key| self.value(&declared.key, key));
+                let key = deleted.json(system, Some(&declared.key)).and_then(|json| self.value(&declared.key, json));
                 let key = key.map_err(|problem| format!("it is not an identity of {}: {problem}", declared.name))?;
                 self.observation(entity, key, None)
             }
@@ -206,6 +207,7 @@ impl<'a> Decoder<'a> {
     }
 
     fn bare_row(&mut self) -> Result<LogRecord, String> {
+        // To pass over these two keys could hide a deletion or an outcome.
         for key in ["deleted", "reply"] {
             let is_mark = self.reading.mapping.deletions.iter().any(|mark| is_same_name(&mark.name, key));
             if self.take_part(key).is_some() && !is_mark {
@@ -216,7 +218,7 @@ impl<'a> Decoder<'a> {
         }
         for key in ["command", "row", "effect"] {
             if self.take(key).is_some() {
-                self.passed_over.key(key);
+                self.passed_over.note_key(key);
             }
         }
 
@@ -232,6 +234,7 @@ impl<'a> Decoder<'a> {
         let mut members = self.rest.clone();
 
         let Some(command) = self.reading.command(&name) else {
+            // With only one entity, even an unknown command shows which row it is about.
             if let [entity] = &system.entities[..] {
                 table::rename(entity, &mut members, |name| self.reading.mapping.column(name).is_some());
                 self.note_row(EntityId(0), &entity.key, &members);
@@ -245,14 +248,15 @@ impl<'a> Decoder<'a> {
         self.note_row(command.entity, &command.inputs[command.key_input], &members);
 
         let inputs: Vec<_> = command.inputs.iter().collect();
-        let input = self.object(members, &inputs).map_err(|problem| self.not_a_command(&problem))?;
-        let (id, input) = self.command_of_json(Json::Object(Map::from_iter([(command.name.text.clone(), input)])))?;
+        let object = self.object(members, &inputs).map_err(|problem| self.not_a_command(&problem))?;
+        let (id, input) = self.command_of_json(Json::Object(Map::from_iter([(command.name.text.clone(), object)])))?;
         let reply = self.take_part("reply");
         self.exchange(id, input, reply)
     }
 
     fn observation(&mut self, entity: EntityId, key: Value, row: Option<Row>) -> Result<LogRecord, String> {
         self.row = Some((entity, key.clone()));
+        // Only a command may have an `effect`.
         self.take_effect(false)?;
         let uid = self.take_text("uid")?.map(|uid| Rc::from(&*uid));
         Ok(LogRecord::Row(ObservedRow { entity, key, row, uid }))
@@ -300,11 +304,11 @@ impl<'a> Decoder<'a> {
         };
 
         self.passed_over.keys.remove(&key);
-        self.passed_over.spelling(&key, "reply");
+        self.passed_over.note_spelling(&key, "reply");
         self.reply(&text).map(Some).map_err(|problem| format!("`{key}`: {problem}"))
     }
 
-    /// Decodes a part in the wire format, in one pass.
+    /// Decodes a part in the wire format, in one pass. Returns `None` if it needs the lenient way.
     fn strictly<T>(&self, text: &str, decode: impl FnOnce(&mut JsonText) -> Result<T, WireError>) -> Option<T> {
         if !self.reading.mapping.keeps_wire_format() {
             return None;
@@ -341,7 +345,7 @@ impl<'a> Decoder<'a> {
     }
 
     fn value(&mut self, field: &Field, mut json: Json) -> Result<Value, String> {
-        self.passed_over.field(self.reading, field, &mut json)?;
+        self.passed_over.convert_field(self.reading, field, &mut json)?;
         wire::decode_value(self.reading.system, &field.ty, &json).map_err(|error| error.to_string())
     }
 
@@ -351,6 +355,7 @@ impl<'a> Decoder<'a> {
         let mut candidates = members.0.iter().filter(|(name, _)| is_field(name, key));
 
         let json = match (table::take_record(system, key, &mut members.clone()), candidates.next(), candidates.next()) {
+            // The key is a record, with a column for each of its fields.
             (Ok(Some(record)), ..) => Some(record),
             (_, Some((_, member)), None) => member.json(system, Some(key)).ok(),
             _ => None,

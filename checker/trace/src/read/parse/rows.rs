@@ -49,7 +49,7 @@ impl<'a> Decoder<'a> {
 
         let fields: Vec<_> = entity.fields.iter().chain([&entity.key]).collect();
         let row = self.object(members.clone(), &fields).and_then(|mut json| {
-            self.passed_over.row(self.reading, entity, &mut json)?;
+            self.passed_over.convert_row(self.reading, entity, &mut json)?;
             wire::decode_row(system, id, &json).map_err(|error| with_value(&error, &json))
         });
         let row = row.map_err(|problem| self.with_unknown_keys(&not_a("row", &entity.name, problem)));

@@ -110,18 +110,20 @@ impl<'a> TermEvaluator<'a> {
         {
             return Term::Unknown;
         }
-        let selected = rows.map(|row| {
+        // For each row, the value of the aggregate's condition, and an evaluator in which the row is bound.
+        let evaluated = rows.map(|row| {
             let inner = self.with_bound(row);
             let holds = if row.state().is_some() { inner.holds(aggregate.condition) } else { Term::Unknown };
             (holds, inner)
         });
         match expr {
-            Expr::Quantified { all, .. } => Term::chain(*all, selected.map(|(holds, _)| holds)),
+            Expr::Quantified { all, .. } => Term::chain(*all, evaluated.map(|(holds, _)| holds)),
             Expr::Unique(path, _) => {
-                unique(selected.filter(|(holds, _)| !holds.is(false)).map(|(holds, row)| (holds, row.path(path))))
+                unique(evaluated.filter(|(holds, _)| !holds.is(false)).map(|(holds, inner)| (holds, inner.path(path))))
             }
-            _ => Term::sum(selected.map(|(holds, row)| {
-                let amount = aggregate.value.map_or(Term::Int(1), |path| row.path(path));
+            // A count is a sum of ones.
+            _ => Term::sum(evaluated.map(|(holds, inner)| {
+                let amount = aggregate.value.map_or(Term::Int(1), |path| inner.path(path));
                 match (holds, amount) {
                     (Term::Unknown, _) | (Term::Bool(true), Term::Unknown) => self.unknown_summand(aggregate),
                     (holds, amount) => holds.choose(amount, Term::Int(0)),

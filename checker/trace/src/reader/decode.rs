@@ -1,0 +1,115 @@
+//! Decodes each record of a log, and passes it on as a line.
+//!
+//! An unreadable line is passed on too, so that the searches forget what it may have changed. For example, after
+//! `{"row": {"id": 7, "state": "Nonsense"}}`, row 7 is unknown. All rows are if the key is unreadable too, or if a
+//! command can change further rows.
+
+use super::LogReader;
+use crate::follow::LogFinding;
+use crate::line::{LogLine, LogRecord, RowId};
+use crate::read::envelope::{LineRecord, Problem};
+use crate::read::records::{LONGEST, RecordEnd};
+use selvedge_spec::ir::{Effect, System};
+use std::borrow::Cow;
+
+impl LogReader<'_> {
+    /// Decodes a record and hands it on, or notes that it is ordinary or unreadable.
+    pub(super) fn take_record(&mut self, number: u64, bytes: &[u8], end: RecordEnd) {
+        let decoded = match end {
+            RecordEnd::TooLong => Some(Err(format!("it is longer than {LONGEST} bytes").into())),
+            _ => self.decode(number, bytes),
+        };
+        let Some(decoded) = decoded else { return };
+        self.traced.lines += 1;
+
+        match decoded {
+            Ok(Some(line)) => match self.refuse_count(line) {
+                Ok(line) => self.enqueue(line),
+                Err(problem) => self.take_unreadable(number, problem, end),
+            },
+            Ok(None) => {
+                self.traced.ordinary += 1;
+                self.coverage.first_ordinary.get_or_insert(number);
+            }
+            Err(problem) => self.take_unreadable(number, problem, end),
+        }
+    }
+
+    /// Reports an unreadable line, and hands it on with the row that it is about.
+    fn take_unreadable(&mut self, number: u64, Problem { words, row, at }: Problem, end: RecordEnd) {
+        let is_cut = end == RecordEnd::Cut;
+        let prefix = if is_cut { "the log ends in the middle of a line: " } else { "" };
+        self.search.findings.push(LogFinding::Unchecked(number, format!("{prefix}{words}")));
+
+        // A line without its end may have lost the end of its key.
+        let row = if is_cut { None } else { row };
+        let hides_all = row.is_none() || !self.setup.loses_only_its_row();
+        // The count is for a warning about the lines that follow, and a cut line is the last of the file.
+        self.counter.summary.lines_that_hide_all_rows += u64::from(hides_all && !is_cut);
+        self.enqueue(self.lines.line(number, LogRecord::Unreadable(row), at));
+    }
+
+    /// Decodes a line. Returns `None` for one that only shapes a table, and counts as empty.
+    fn decode(&mut self, number: u64, bytes: &[u8]) -> Option<LineRecord> {
+        // The strict conversion is ten times as fast.
+        let text = str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Cow::Borrowed);
+        let system = self.setup.system;
+        let decoded = match &self.header {
+            Some(header) => match header.members(&text).transpose()? {
+                Ok(cells) => self.lines.read_cells(number, cells),
+                Err(words) => {
+                    // Without its quotes, a line may still show its row. Then all others stay known.
+                    let plain = text.replace('"', "");
+                    let cells = header.members(&plain).ok().flatten();
+                    Err(Problem {
+                        words,
+                        row: cells.and_then(|cells| row_of(system, self.lines.read_cells(number, cells))),
+                        at: None,
+                    })
+                }
+            },
+            None => self.lines.read(number, &text),
+        };
+        let is_utf8 = matches!(text, Cow::Borrowed(_));
+        if is_utf8 {
+            return Some(decoded);
+        }
+
+        // The line was decoded only to learn its row.
+        let row = row_of(system, decoded);
+        Some(Err(Problem {
+            words: "it is not UTF-8: convert the log, for example with `iconv`".to_owned(),
+            row,
+            at: None,
+        }))
+    }
+
+    /// Refuses a line such as `{"msg": "done", "deleted": 3}` if row 3 may exist and no command can delete it.
+    /// The number is then more likely a count than a key.
+    fn refuse_count(&mut self, line: LogLine) -> Result<LogLine, Problem> {
+        let system = self.setup.system;
+        if !line.may_be_count {
+            return Ok(line);
+        }
+        let Some((entity, key)) = line.record.row(system) else { return Ok(line) };
+
+        // The held lines are checked first, so that the rows are up to date.
+        self.end_tie();
+        let is_deletable =
+            system.changes().any(|change| change.entity == entity && matches!(change.effect, Effect::Delete));
+        if is_deletable || self.search.certain().is_none_or(|rows| rows.is_absent(entity, key)) {
+            return Ok(line);
+        }
+
+        let words = "no command deletes such a row: if `deleted` is a count, add `--column deleted=`; if it is a key, `--column deleted=deleted`";
+        Err(Problem { words: words.to_owned(), row: Some((entity, key.clone())), at: None })
+    }
+}
+
+/// The row that a line is about, whether or not it is valid.
+fn row_of(system: &System, decoded: LineRecord) -> Option<RowId> {
+    match decoded {
+        Ok(line) => line?.row_id(system),
+        Err(problem) => problem.row,
+    }
+}
