@@ -6,6 +6,8 @@
 //!
 //! Each law must be true of all real lists. A missing law leaves the solver more choices, and can only lose a proof.
 //! Lists and questions turn up in any order, so each new one gets the laws for all known ones of the other kind.
+//!
+//! Below, `function` is the index of a question, and an *answer* is its value for one list.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
@@ -15,7 +17,7 @@ use super::lists::{FIRST, ListTerm};
 use super::position::PathPosition;
 use super::records::key_sort;
 use super::script::{KEY, RowFunction, SmtScript, is_among};
-use super::{INT, and, apply, between, clamped, integer, or};
+use super::{INT, TRUE, and, apply, between, clamped, integer, or};
 use selvedge_spec::internal::places::{PlaceId, ValueSort, sort_of};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Elements, EntityId, Expr, ListEdit, ListQuery, Step, Type, ValueExpr};
@@ -120,7 +122,7 @@ impl SmtScript<'_> {
         format!("({FIRST} {list})")
     }
 
-    /// Returns that term only if the script has said something about first elements.
+    /// Returns the term for the first element of a list, unless the script has said nothing about first elements.
     pub fn known_first_element(&self, list: &str) -> Option<String> {
         if self.reads_first_elements { Some(format!("({FIRST} {list})")) } else { None }
     }
@@ -193,6 +195,7 @@ impl SmtScript<'_> {
         let index = self.list_queries.len();
         let empty = self.literal(&Value::List([].into()));
         self.text += &format!("(declare-fun query{index} (Int) Int)\n");
+        // For the empty list, `all` is true, which is 1. Every other answer is false or 0.
         self.assert(&format!("(= (query{index} {empty}) {})", u8::from(elements.query == ListQuery::All)));
         self.list_queries.push(function);
 
@@ -239,41 +242,48 @@ impl SmtScript<'_> {
         and(&[if_empty, self.law_of_sum(function, list, answer)])
     }
 
-    /// States the laws of a sum of elements. A script with finitely many rows gets the value of the sum instead.
+    /// States what is known of a function that adds up whole elements; `true` for any other function.
+    fn law_of_sum(&self, function: usize, list: &ListTerm, sum: &str) -> String {
+        let ListFunction { element, query, condition } = &self.list_queries[function];
+        let adds_elements = matches!(query, ListQuery::Sum(summand) if summand.steps == [Step::Element]);
+        let is_unfiltered = *condition == Expr::All(Vec::new());
+        if adds_elements && !self.is_finite {
+            self.bounds_of_sum(element.as_ref(), is_unfiltered, list, sum)
+        } else if adds_elements && is_unfiltered {
+            self.value_of_finite_sum(list, sum)
+        } else {
+            TRUE.to_owned()
+        }
+    }
+
+    /// States the laws of a sum over a list of any length.
     ///
     /// - The sum is negative, or less than one of its terms, only if a term is negative.
     /// - It is beyond a limit times the length only if a term is beyond that limit.
     /// - The sum of a single term is that term.
-    fn law_of_sum(&self, function: usize, list: &ListTerm, sum: &str) -> String {
-        let ListFunction { element, query, condition } = &self.list_queries[function];
-        if !matches!(query, ListQuery::Sum(summand) if summand.steps == [Step::Element]) {
-            return and(&[]);
+    fn bounds_of_sum(&self, element: Option<&Type>, is_unfiltered: bool, list: &ListTerm, sum: &str) -> String {
+        let has_any = list.contains("any");
+        let has_negative = format!("(exists ((any Int)) (and (< any 0) {has_any}))");
+        let mut parts = vec![format!("(or (>= {sum} 0) {has_negative})")];
+        if let Some(limit) = element.and_then(|element| self.small_limit(element)) {
+            let has_greater = format!("(exists ((any Int)) (and (> any {limit}) {has_any}))");
+            parts.push(format!("(or (<= {sum} (* {limit} {})) {has_greater})", list.length));
         }
-        let is_whole = *condition == Expr::All(Vec::new());
-        if !self.is_finite {
-            let has_any = format!("(> {} 0)", list.count("any"));
-            let has_negative = format!("(exists ((any Int)) (and (< any 0) {has_any}))");
-            let mut parts = vec![format!("(or (>= {sum} 0) {has_negative})")];
-            if let Some(limit) = element.as_ref().and_then(|element| self.small_limit(element)) {
-                let has_greater = format!("(exists ((any Int)) (and (> any {limit}) {has_any}))");
-                parts.push(format!("(or (<= {sum} (* {limit} {})) {has_greater})", list.length));
+        if is_unfiltered {
+            for (order, limit) in &self.element_limits {
+                let order = order.symbol();
+                let total = clamped(&format!("(* {limit} {})", list.length), INT);
+                let has_beyond = format!("(exists ((any Int)) (and (not ({order} any {limit})) {has_any}))");
+                parts.push(format!("(or ({order} {sum} {total}) {has_beyond})"));
             }
-            if is_whole {
-                for (order, limit) in &self.element_limits {
-                    let order = order.symbol();
-                    let total = clamped(&format!("(* {limit} {})", list.length), INT);
-                    let has_beyond = format!("(exists ((any Int)) (and (not ({order} any {limit})) {has_any}))");
-                    parts.push(format!("(or ({order} {sum} {total}) {has_beyond})"));
-                }
-                parts.push(format!("(or (forall ((any Int)) (=> {has_any} (<= any {sum}))) {has_negative})"));
-                parts.push(format!("(=> (= {} 1) (forall ((any Int)) (=> {has_any} (= any {sum}))))", list.length));
-            }
-            return and(&parts);
+            parts.push(format!("(or (forall ((any Int)) (=> {has_any} (<= any {sum}))) {has_negative})"));
+            parts.push(format!("(=> (= {} 1) (forall ((any Int)) (=> {has_any} (= any {sum}))))", list.length));
         }
-        if !is_whole {
-            return and(&[]);
-        }
+        and(&parts)
+    }
 
+    /// States the sum of a list that has only named elements, and that none of them occurs too often to be added up.
+    fn value_of_finite_sum(&self, list: &ListTerm, sum: &str) -> String {
         let mut parts = Vec::new();
         let mut terms = Vec::new();
         for element in &self.elements {
@@ -297,7 +307,7 @@ impl SmtScript<'_> {
     }
 
     /// States what `all e in list: e >= 32` implies, if the script has the sum of such a list: it is at least 32 times the length.
-    /// The same goes for the other orders, and for a false `some`.
+    /// The same goes for the other orders, and for a false `some`. Without such a sum, it notes the limit for a later one.
     pub(super) fn limit_of_sum(&mut self, elements: &Elements, value: bool, scope: &TermScope) -> Option<String> {
         if !scope.elements.is_empty() || self.is_finite {
             return None;

@@ -88,8 +88,8 @@ impl SmtScript<'_> {
             self.condition(&due.condition, true, after),
             format!(
                 "(<= {} {})",
-                nearest(&self.operand(&due.instant, after)),
-                nearest(&self.operand(&due.instant, before))
+                within_timestamps(&self.operand(&due.instant, after)),
+                within_timestamps(&self.operand(&due.instant, before))
             ),
         ]))
     }
@@ -99,24 +99,28 @@ impl SmtScript<'_> {
         match time {
             Time::Now => now.clone(),
             // Division rounds down, so this rounds up.
-            Time::Millis(stored) => nearest(&format!("(- (div (- {}) {MILLISECOND}))", self.operand(stored, scope))),
+            Time::Millis(stored) => {
+                within_timestamps(&format!("(- (div (- {}) {MILLISECOND}))", self.operand(stored, scope)))
+            }
             Time::Instant(millis) => {
-                let mut stored = format!("(* {MILLISECOND} {})", nearest(&self.operand(millis, scope)));
+                let mut stored = format!("(* {MILLISECOND} {})", within_timestamps(&self.operand(millis, scope)));
+                // A stored `max` is at least each `Timestamp` among its operands, also where rounding up has no room.
                 for operand in timestamps_of_max(millis) {
                     stored = format!("(let ((a {stored}) (b {})) (ite (< a b) b a))", self.operand(operand, scope));
                 }
                 stored
             }
             Time::Months(anchor, count) => {
-                let anchor = nearest(&self.operand(anchor, scope));
+                let anchor = within_timestamps(&self.operand(anchor, scope));
                 let count = self.operand(count, scope);
-                nearest(&self.add_months(&anchor, &count))
+                within_timestamps(&self.add_months(&anchor, &count))
             }
             Time::Next(anchor, period) => {
-                let anchor = nearest(&self.operand(anchor, scope));
+                let anchor = within_timestamps(&self.operand(anchor, scope));
                 let period = self.operand(period, scope);
+                // The first of `a`, `a + b`, ... that is later than `now`.
                 let next = format!("(ite (< {now} a) a (+ (- {now} (mod (- {now} a) b)) b))");
-                nearest(&format!("(let ((a {anchor}) (b {period})) {next})"))
+                within_timestamps(&format!("(let ((a {anchor}) (b {period})) {next})"))
             }
         }
     }
@@ -150,7 +154,7 @@ impl SmtScript<'_> {
 }
 
 /// Returns the nearest instant within the range of `Timestamp`.
-fn nearest(millis: &str) -> String {
+fn within_timestamps(millis: &str) -> String {
     let end = |beyond| Value::instant(beyond).millis().expect("an instant has milliseconds").into();
     clamped(millis, (end(i128::MIN), end(i128::MAX)))
 }

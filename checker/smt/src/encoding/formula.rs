@@ -14,7 +14,7 @@ use super::clock::NOW;
 use super::record_elements::field_of;
 use super::records::key_sort;
 use super::script::{RowFunction, SmtScript, is_among};
-use super::{and, has_value, or};
+use super::{TRUE, and, has_value, or};
 use selvedge_spec::internal::{Aggregate, PathRoots};
 use selvedge_spec::ir::{Arithmetic, Comparison, EntityId, Expr, Path, Root, Step};
 
@@ -40,6 +40,19 @@ impl Quantifier {
     /// Returns the quantifier with which to state that a claim about all rows has a value.
     pub(crate) fn of_universal(value: bool) -> Self {
         if value { Self::All } else { Self::Some }
+    }
+}
+
+/// The terms for the value at a place, which may be absent.
+pub struct PlaceTerms {
+    pub(crate) is_present: String,
+    /// It is arbitrary if the value is absent.
+    pub(crate) value: String,
+}
+
+impl PlaceTerms {
+    pub(crate) fn present(value: String) -> Self {
+        Self { is_present: TRUE.to_owned(), value }
     }
 }
 
@@ -80,7 +93,7 @@ impl SmtScript<'_> {
     /// negated.
     #[expect(clippy::wildcard_enum_match_arm, reason = "all others end in the full match of `operand`")]
     pub fn condition(&mut self, condition: &Expr, value: bool, scope: &TermScope) -> String {
-        let combine = |both, parts: &[String]| if both { and(parts) } else { or(parts) };
+        let combine = |needs_all, parts: &[String]| if needs_all { and(parts) } else { or(parts) };
         match condition {
             Expr::Not(inner) => self.condition(inner, !value, scope),
             Expr::All(parts) | Expr::Any(parts) => {
@@ -101,6 +114,7 @@ impl SmtScript<'_> {
                     script.condition(body, value, &scope.bind(*entity, key))
                 })
             }
+            // Any two rows are the same row, or one of them is not selected, or their values differ.
             Expr::Unique(path, rows) => {
                 self.quantify(rows.entity, Quantifier::of_universal(value), scope.moment, &|script, one| {
                     script.quantify(rows.entity, Quantifier::of_universal(value), scope.moment, &|script, other| {
@@ -140,7 +154,7 @@ impl SmtScript<'_> {
                 };
                 format!("({operator} {} {})", self.operand(left, scope), self.operand(right, scope))
             }
-            Expr::Is(path, some) => has_value(self.path(path, 0, scope).0, *some),
+            Expr::Is(path, some) => has_value(self.path(path, 0, scope).is_present, *some),
             Expr::Exists(root, exists) => has_value(self.at_root(root, RowFunction::Exists, scope), *exists),
             Expr::In(root, states) => {
                 let states: Vec<_> = states.iter().map(|state| state.0.to_string()).collect();
@@ -270,33 +284,35 @@ impl SmtScript<'_> {
 
     /// Returns the term for the value at the end of a path. It is arbitrary if the value is absent.
     pub(crate) fn value_at(&mut self, path: &Path, scope: &TermScope) -> String {
-        let (_, value) = self.path(path, 0, scope);
-        value
+        self.path(path, 0, scope).value
     }
 
     /// Returns the presence and the value at the end of a path. If that is a record, a positive `offset` selects one of
     /// the places within it.
-    pub fn path(&mut self, path: &Path, offset: usize, scope: &TermScope) -> (String, String) {
+    pub fn path(&mut self, path: &Path, offset: usize, scope: &TermScope) -> PlaceTerms {
         if let Root::Element(depth) = path.root {
             let element = &scope.elements[depth];
             let value =
                 if let [_, Step::Field(index)] = path.steps[..] { field_of(element, index) } else { element.clone() };
-            return (and(&[]), value);
+            return PlaceTerms::present(value);
         }
         match (&path.root, self.places.of_path(path, &scope.roots).map(|place| place.plus(offset))) {
             (Root::Key(entity, key), Some(place)) if path.built_key().is_some() => {
                 self.in_built_key(self.places.key(*entity), key, place, scope)
             }
-            (Root::Key(_, key), _) => (and(&[]), self.operand(key, scope)),
+            (Root::Key(_, key), _) => PlaceTerms::present(self.operand(key, scope)),
             // The state of a row has no place.
-            (root, None) => (and(&[]), self.at_root(root, RowFunction::State, scope)),
-            (Root::Input, Some(place)) => self.input(place),
+            (root, None) => PlaceTerms::present(self.at_root(root, RowFunction::State, scope)),
+            (Root::Input, Some(place)) => {
+                let (is_present, value) = self.input(place);
+                PlaceTerms { is_present, value }
+            }
             (root, Some(place)) => {
                 let (entity, key, moment) = self.row(root, scope);
-                (
-                    self.read(entity, RowFunction::Has(place), &key, moment),
-                    self.read(entity, RowFunction::At(place), &key, moment),
-                )
+                PlaceTerms {
+                    is_present: self.read(entity, RowFunction::Has(place), &key, moment),
+                    value: self.read(entity, RowFunction::At(place), &key, moment),
+                }
             }
         }
     }

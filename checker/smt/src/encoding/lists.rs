@@ -32,7 +32,7 @@ pub const ELEMENT: &str = "element";
 /// The function from the number of a list to its first element.
 pub(super) const FIRST: &str = "first_element";
 
-/// The names of what the encoding leaves out.
+/// The names of what the encoding leaves out, for [`SmtScript::approximated`].
 const FIELDS: &str = "the fields of elements of a list";
 const ORDER: &str = "the order of a list";
 
@@ -166,6 +166,7 @@ impl SmtScript<'_> {
                 ValueExpr::Number(number) => self.operand(number, scope),
                 ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::Absent => self.any_for_each_row(place),
             };
+            // With finitely many rows, lists hold only named elements. Records and nested lists are exempt.
             let is_solvers_choice = sort == ValueSort::Record || matches!(element, ValueExpr::List(..));
             if self.is_finite && !self.has_bound_variable() && !is_solvers_choice {
                 self.assert_if_taken(&is_among(&value, &self.elements));
@@ -189,7 +190,8 @@ impl SmtScript<'_> {
         format!("({name} {KEY})")
     }
 
-    /// Returns any integer for a question about a list that has no encoding.
+    /// Returns an integer of the solver's choice for a question about a list that has no encoding. If the question reads
+    /// only the elements, that is a function of the list, and this may assert its laws.
     fn any_value(&mut self, elements: &Elements, construct: &'static str, scope: &TermScope) -> String {
         if !scope.elements.is_empty() || !reads_only_elements(elements) {
             self.approximate(construct, scope);
@@ -229,7 +231,8 @@ impl SmtScript<'_> {
             return and(&parts);
         }
 
-        // Both encodings admit the real answer, so their conjunction does.
+        // The fields of elements have two encodings: a free answer, and for flat records the occurrences. Both admit the
+        // real answer, so their conjunction does.
         let is_flat = self.flat_record_of(elements, scope).is_some();
         let mut parts = Vec::new();
         if !is_flat || scope.elements.is_empty() && reads_only_elements(elements) {
@@ -274,7 +277,7 @@ impl SmtScript<'_> {
         }
     }
 
-    /// States that the condition on elements has a value for one of them.
+    /// States that the condition on elements has a value for `element`.
     fn for_element(&mut self, elements: &Elements, element: &str, value: bool, scope: &TermScope) -> String {
         let mut inner = scope.clone();
         inner.elements.push(element.to_owned());
@@ -334,7 +337,7 @@ impl SmtScript<'_> {
         format!("(ite (<= {low} {any} {high}) {any} {low})")
     }
 
-    /// Names the values that the lists of a script with finitely many rows can contain.
+    /// Names further values that the lists of a script with finitely many rows can contain, until there are `count`.
     pub(crate) fn name_elements(&mut self, count: usize) {
         while self.has_lists && self.elements.len() < count {
             let element = self.constant();

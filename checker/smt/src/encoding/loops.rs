@@ -24,31 +24,33 @@ enum Recurrence {
     Stride,
     /// The last round decides the value.
     Overwrite,
+    /// It depends on the earlier rounds in another way, such as `self.size * 2`. Such rounds cannot be skipped.
     Other,
 }
 
 impl Recurrence {
     fn of(set: &Assignment) -> Self {
-        let own = &own_field(set);
+        let field = &assigned_field(set);
         match &set.value {
-            ValueExpr::Number(value) if has_stride(value, own) => Self::Stride,
-            ValueExpr::Number(value) if value.contains(|part| computes_from(part, own)) => Self::Other,
+            ValueExpr::Number(value) if has_stride(value, field) => Self::Stride,
+            ValueExpr::Number(value) if value.contains(|part| computes_from(part, field)) => Self::Other,
             ValueExpr::List(base, _) if matches!(**base, ValueExpr::Path(_)) => Self::Other,
             _ => Self::Overwrite,
         }
     }
 }
 
-fn own_field(set: &Assignment) -> Expr {
+fn assigned_field(set: &Assignment) -> Expr {
     Expr::Path(Path { root: Root::Row, steps: vec![Step::Slot(Slot::Field(set.field))] })
 }
 
-fn has_stride(value: &Expr, own: &Expr) -> bool {
+/// Returns true for `field + amount` and `field - amount`, also as the first operand of `min`, `max` or `%`.
+fn has_stride(value: &Expr, field: &Expr) -> bool {
     match value {
-        Expr::Convert(_, inner) => has_stride(inner, own),
-        Expr::Arithmetic(operation, left, right) if !right.contains(|part| part == own) => match operation {
-            Arithmetic::Add | Arithmetic::Sub => without_conversions(left) == own,
-            Arithmetic::Min | Arithmetic::Max | Arithmetic::Rem => has_stride(left, own),
+        Expr::Convert(_, inner) => has_stride(inner, field),
+        Expr::Arithmetic(operation, left, right) if !right.contains(|part| part == field) => match operation {
+            Arithmetic::Add | Arithmetic::Sub => without_conversions(left) == field,
+            Arithmetic::Min | Arithmetic::Max | Arithmetic::Rem => has_stride(left, field),
             Arithmetic::Mul | Arithmetic::Div => false,
         },
         _ => false,
@@ -59,17 +61,20 @@ fn without_conversions(value: &Expr) -> &Expr {
     if let Expr::Convert(_, inner) = value { without_conversions(inner) } else { value }
 }
 
-fn computes_from(part: &Expr, own: &Expr) -> bool {
+/// Returns true if an operation makes a new value from a field. `min` and `max` only select one of their operands, so
+/// repeating them changes nothing.
+fn computes_from(part: &Expr, field: &Expr) -> bool {
     let selects = matches!(part, Expr::Arithmetic(Arithmetic::Min | Arithmetic::Max, ..));
-    matches!(part, Expr::Arithmetic(..) | Expr::Not(_)) && !selects && part.contains(|inner| inner == own)
+    matches!(part, Expr::Arithmetic(..) | Expr::Not(_)) && !selects && part.contains(|inner| inner == field)
 }
 
 /// Returns the extreme value that a comparison with a constant allows: 99 for `value < 100`.
 fn limit_of(value: &Expr, condition: &Expr) -> Option<i128> {
     let Expr::Compare(order, limited, limit) = condition else { return None };
-    let (true, Expr::Literal(limit)) = (without_conversions(limited) == without_conversions(value), &**limit) else {
+    let Expr::Literal(limit) = &**limit else { return None };
+    if without_conversions(limited) != without_conversions(value) {
         return None;
-    };
+    }
     Some(number(&limit.into())? - i128::from(*order == Comparison::Lt) + i128::from(*order == Comparison::Gt))
 }
 
@@ -106,6 +111,7 @@ impl<'a> SmtScript<'a> {
         rounds
     }
 
+    /// Adds a step to the path that does the work of `rounds` repeats of `step` on the fields with a stride.
     fn add_strides(&mut self, step: &SymbolicStep, strides: &[&Assignment], rounds: &str) {
         let answer = step.only_answer();
         let entity = self.places.system.command(answer.command).entity;

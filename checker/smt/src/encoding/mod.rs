@@ -29,12 +29,15 @@ mod wrapping;
 /// The first line of every script. Z3 accepts it once after each reset.
 pub const LOGIC: &str = "(set-logic ALL)\n";
 
+pub(crate) const TRUE: &str = "true";
+pub(crate) const FALSE: &str = "false";
+
 pub fn and(parts: &[String]) -> String {
-    apply("and", "true", parts)
+    apply("and", TRUE, parts)
 }
 
 pub fn or(parts: &[String]) -> String {
-    apply("or", "false", parts)
+    apply("or", FALSE, parts)
 }
 
 /// Applies an associative operator with this neutral element.

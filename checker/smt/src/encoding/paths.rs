@@ -297,7 +297,7 @@ impl<'a> SmtScript<'a> {
     /// Makes the world after the step the one before the next. Only the functions that it changes get new names.
     pub(crate) fn advance(&mut self) {
         // Each table reads the old world, so all are made before the position moves.
-        let changed = Vec::from_iter(self.written_functions());
+        let changed = self.written_functions();
         let tables: Vec<_> = changed.iter().map(|(entity, function)| self.table_after(*entity, *function)).collect();
 
         self.position.advance(changed.iter().copied());

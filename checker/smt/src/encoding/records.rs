@@ -7,10 +7,13 @@
 //!
 //! A *place* is a key, a field or an input, with records taken apart into their fields. A *built key* is a record that
 //! a condition writes out in order to look up a row.
+//!
+//! For example, a key with the fields `room` and `day`, of which `day` is optional, has three components. Room 7 on day
+//! 20 is `(tuple3 7 1 20)`. Room 7 without a day is `(tuple3 7 0 0)`, if the days begin at 0.
 
-use super::formula::TermScope;
+use super::formula::{PlaceTerms, TermScope};
 use super::script::{RowFunction, SmtScript};
-use super::{and, has_value, integer, or};
+use super::{FALSE, TRUE, and, has_value, integer};
 use selvedge_spec::internal::places::PlaceId;
 use selvedge_spec::internal::places::ValuePlaces;
 use selvedge_spec::interpret::Value;
@@ -62,7 +65,7 @@ impl SmtScript<'_> {
         self.key_from(entity, &components)
     }
 
-    /// Builds a key from its components.
+    /// Builds a key from its components. [`written_component`] takes this text apart again.
     pub(crate) fn key_from(&self, entity: EntityId, components: &[String]) -> String {
         match components {
             [only] if !self.places.is_record(self.places.key(entity)) => only.clone(),
@@ -82,36 +85,47 @@ impl SmtScript<'_> {
         self.key_from(entity, &components)
     }
 
-    /// Returns the presence and the value at the place `wanted`, within a part of a built key whose place is `whole`.
+    /// Returns the terms for the place `wanted` of a built key. `part` is the piece of that key which stands at
+    /// `part_place`, and contains `wanted`.
+    ///
+    /// To find `day` in `{ room: 7, slot: { day: input.day } }`, `part` is first the whole key, then
+    /// `{ day: input.day }`, and then `input.day`. In `{ room: 7, slot: input.slot }`, the search ends at `input.slot`,
+    /// and reads `day` within that record.
     pub(crate) fn in_built_key(
         &mut self,
-        whole: PlaceId,
+        part_place: PlaceId,
         part: &Expr,
         wanted: PlaceId,
         scope: &TermScope,
-    ) -> (String, String) {
+    ) -> PlaceTerms {
         let places = self.places;
         match part {
             Expr::Record(_, fields) => {
                 for (index, field) in fields.iter().enumerate() {
-                    let place = places.record_field(whole, index);
-                    if places.with_fields(place).contains(wanted) {
-                        return match field {
-                            Some(field) => self.in_built_key(place, field, wanted, scope),
-                            None => (or(&[]), if_absent(places, RowFunction::At(wanted))),
+                    let field_place = places.record_field(part_place, index);
+                    if places.with_fields(field_place).contains(wanted) {
+                        let Some(field) = field else {
+                            let value = if_absent(places, RowFunction::At(wanted));
+                            return PlaceTerms { is_present: FALSE.to_owned(), value };
                         };
+                        return self.in_built_key(field_place, field, wanted, scope);
                     }
                 }
                 // The record itself is wanted. Its value is never compared, only those of its fields.
-                (and(&[]), integer(0))
+                PlaceTerms::present(integer(0))
             }
-            Expr::Path(path) if places.is_record(whole) && self.record_at(path, scope).is_none() => {
-                (and(&[]), self.refuse("lists of keys that are records"))
+            Expr::Path(path) => {
+                if places.is_record(part_place) && self.record_at(path, scope).is_none() {
+                    // The record is an element of a list, so its fields have no places.
+                    PlaceTerms::present(self.refuse("lists of keys that are records"))
+                } else if wanted == part_place {
+                    // The static analysis has proved that the path leads to a value.
+                    PlaceTerms::present(self.value_at(path, scope))
+                } else {
+                    self.path(path, wanted.offset_from(part_place), scope)
+                }
             }
-            Expr::Path(path) if wanted != whole => self.path(path, wanted.offset_from(whole), scope),
-            // The static analysis has proved that the path leads to a value.
-            Expr::Path(path) => (and(&[]), self.value_at(path, scope)),
-            value => (and(&[]), self.operand(value, scope)),
+            value => PlaceTerms::present(self.operand(value, scope)),
         }
     }
 
@@ -144,7 +158,7 @@ impl SmtScript<'_> {
             return Some(key.to_owned());
         }
 
-        let part = written_part(key, index)
+        let part = written_component(key, index)
             .map_or_else(|| format!("(part{index}of{} {key})", components.len()), str::to_owned);
         Some(if matches!(function, RowFunction::Has(_)) { format!("(= {part} 1)") } else { part })
     }
@@ -164,6 +178,7 @@ impl SmtScript<'_> {
         self.places.of_path(path, &scope.roots).filter(|place| self.places.is_record(*place))
     }
 
+    /// Lists the terms for the components of the value at the end of a path.
     fn components_at(&mut self, path: &Path, scope: &TermScope) -> Vec<String> {
         let places = self.places;
         let Some(whole) = self.record_at(path, scope) else {
@@ -177,14 +192,15 @@ impl SmtScript<'_> {
             // A value is present only if the records around it are.
             let enclosing = std::iter::successors(Some(place), |inner| places.all[*inner].parent);
             let enclosing = enclosing.take_while(|inner| *inner != whole);
-            let tests: Vec<_> = enclosing.map(|inner| self.path(path, inner.offset_from(whole), scope).0).collect();
+            let tests: Vec<_> =
+                enclosing.map(|inner| self.path(path, inner.offset_from(whole), scope).is_present).collect();
             let is_present = and(&tests);
 
             let value = match function {
                 RowFunction::Has(_) => "1".to_owned(),
-                _ => self.path(path, place.offset_from(whole), scope).1,
+                _ => self.path(path, place.offset_from(whole), scope).value,
             };
-            if is_present == and(&[]) {
+            if is_present == TRUE {
                 components.push(value);
             } else {
                 components.push(format!("(ite {is_present} {value} {})", if_absent(places, function)));
@@ -194,8 +210,12 @@ impl SmtScript<'_> {
     }
 }
 
-/// Returns a component of a key that is written as a tuple. One key then has one text, and is named only once.
-fn written_part(key: &str, index: usize) -> Option<&str> {
+/// Cuts a component out of the text that [`SmtScript::key_from`] has written: component 1 of `(tuple2 c1 (+ c2 1))` is
+/// `(+ c2 1)`. Returns `None` for any other term, such as a variable.
+///
+/// A selector would mean the same. But named keys are compared by their texts, so a key that is taken apart and built
+/// again would be named twice.
+fn written_component(key: &str, index: usize) -> Option<&str> {
     let mut depth = 0;
     let mut is_quoted = false;
     let separates = |letter| {
@@ -207,5 +227,6 @@ fn written_part(key: &str, index: usize) -> Option<&str> {
         }
         letter == ' ' && depth == 0 && !is_quoted
     };
-    key.strip_prefix("(tuple")?.strip_suffix(')')?.split(separates).nth(index + 1)
+    let (_width, components) = key.strip_prefix("(tuple")?.strip_suffix(')')?.split_once(' ')?;
+    components.split(separates).nth(index)
 }

@@ -5,7 +5,7 @@
 
 use super::formula::{Moment, TermScope};
 use super::script::{KEY, RowFunction, SmtScript};
-use super::{and, or};
+use super::{TRUE, and, or};
 use selvedge_spec::internal::{PathRoots, sends_message};
 use selvedge_spec::ir::{Command, CommandId, Effect, EntityId, Expr, OutcomeId, System};
 
@@ -16,11 +16,11 @@ const END_OF_TIME: &str = "10000000000000000000000000000000000000000000000000000
 pub struct RowStep {
     pub entity: EntityId,
     pub key: String,
-    /// The integer that is the index of the outcome, or -1.
+    /// The solver's choice: an index into `answers`, or -1 for no step.
     choice: String,
     answers: Vec<(CommandId, OutcomeId)>,
-    /// A formula that is true if the step changes the row, and if it may count as an execution of a fair command or a timer
-    /// for the row.
+    /// A formula that is true in two cases: the step changes the row, or it may count as an execution of a fair command
+    /// or a timer for the row.
     pub has_effect: String,
 }
 
@@ -80,7 +80,7 @@ impl SmtScript<'_> {
                 answers.push((CommandId(index), outcome));
             }
         }
-        self.taken = and(&[]);
+        TRUE.clone_into(&mut self.taken);
         self.assert(&format!("(< (- 2) {choice} {})", answers.len()));
         self.define_world_after();
 

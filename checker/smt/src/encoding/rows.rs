@@ -2,7 +2,7 @@
 
 use super::formula::{Moment, Quantifier};
 use super::script::{RowFunction, SmtScript, is_among};
-use super::{and, between, has_value, or};
+use super::{TRUE, and, between, has_value, or};
 use selvedge_spec::internal::places::PlaceId;
 use selvedge_spec::ir::{EntityId, Fact, FieldId, Known, Presence};
 
@@ -76,20 +76,21 @@ impl SmtScript<'_> {
         let mut cases = Vec::new();
         for (index, facts) in self.places.system.entity(entity).facts.iter().enumerate() {
             if let Some(facts) = facts {
-                cases.push(and(&[format!("(= {state} {index})"), self.fields(row, first, &facts.fields)]));
+                cases.push(and(&[format!("(= {state} {index})"), self.facts_of_fields(row, first, &facts.fields)]));
             }
         }
         or(&cases)
     }
 
-    fn fields(&mut self, row: RowTerm<'_>, first: PlaceId, facts: &[Fact]) -> String {
+    /// States a fact for each field of a row or a record. `first` is the place of its first field.
+    fn facts_of_fields(&mut self, row: RowTerm<'_>, first: PlaceId, facts: &[Fact]) -> String {
         let mut parts = Vec::new();
         for (index, fact) in facts.iter().enumerate() {
             let place = self.places.sibling(first, index);
             let has = self.of_row(row, RowFunction::Has(place));
             let value = self.of_row(row, RowFunction::At(place));
             let known = match &fact.value {
-                Known::Any => and(&[]),
+                Known::Any => TRUE.to_owned(),
                 Known::Bool(known) => format!("(= {value} {})", u8::from(*known)),
                 Known::Int(set) => or(&set
                     .ranges
@@ -97,7 +98,7 @@ impl SmtScript<'_> {
                     .map(|&(low, high)| between(&value, (low.into(), high.into())))
                     .collect::<Vec<_>>()),
                 Known::Enum(variants) => is_among(&value, &variants.iter().map(usize::to_string).collect::<Vec<_>>()),
-                Known::Record(fields) => self.fields(row, place.plus(1), fields),
+                Known::Record(fields) => self.facts_of_fields(row, place.plus(1), fields),
             };
             parts.push(match fact.presence {
                 Presence::Absent => has_value(has, false),

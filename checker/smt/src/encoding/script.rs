@@ -16,7 +16,7 @@ use super::position::{PathPosition, name_in_step};
 use super::records::key_sort;
 use super::step::EncodedChange;
 use super::sums::{EncodedSum, SUMMED};
-use super::{and, between, integer, or};
+use super::{TRUE, and, between, integer, or};
 use selvedge_spec::internal::has_list_operations;
 use selvedge_spec::internal::places::PlaceId;
 use selvedge_spec::internal::places::{ValuePlaces, ValueSort, number};
@@ -69,11 +69,11 @@ pub struct SmtScript<'a> {
     pub(crate) count_limits: BTreeSet<(EntityId, i128)>,
     /// Set only during `term_of_unnamed_key`: the entity whose summed row `read` takes from before the step.
     pub(crate) unchanged_rest: Option<EntityId>,
-    /// A term that is added to each count and sum over finitely many rows.
+    /// Set by `with_crowd`: the term that stands for the unseen rows. It is added to each count and sum.
     pub(crate) crowd: Option<String>,
     pub(crate) months: Months,
     pub(crate) built_lists: Vec<BuiltList>,
-    /// True if it has the laws for the first elements of these lists.
+    /// True if the script has the laws for the first elements of `built_lists`.
     pub(crate) reads_first_elements: bool,
     /// The number of variables in scope.
     pub depth: usize,
@@ -127,12 +127,13 @@ impl<'a> SmtScript<'a> {
         self
     }
 
-    /// Declares such a world with few rows, for a question whose answer only suggests something.
+    /// Declares a world with few rows that have their types, for a question whose answer only suggests something.
     pub fn for_example(places: &'a ValuePlaces<'a>, rows: &[usize]) -> Self {
         Self { months: Months::Longest, ..Self::new(places, Some(rows)) }
     }
 
-    /// Declares a world with few rows, whose counts, sums and lengths include any number of unseen rows and elements. Its models are no real worlds.
+    /// Declares a world with few rows and a *crowd*: any number of unseen rows and elements, which show only in counts,
+    /// sums and lengths. Its models are no real worlds.
     pub fn with_crowd(places: &'a ValuePlaces<'a>, rows: &[usize]) -> Self {
         let mut script = Self::without_laws(places, Some(rows));
         let crowd = script.constant();
@@ -181,7 +182,7 @@ impl<'a> SmtScript<'a> {
             count_limits: BTreeSet::new(),
             position: PathPosition::default(),
             ignored: BTreeSet::new(),
-            taken: and(&[]),
+            taken: TRUE.to_owned(),
             changes: Vec::new(),
             constants: 0,
         };
@@ -240,7 +241,7 @@ impl<'a> SmtScript<'a> {
     pub(crate) fn typed(&self, place: PlaceId, term: &str) -> String {
         let place = &self.places.all[place];
         if matches!(place.sort, ValueSort::Unordered | ValueSort::Record) {
-            and(&[])
+            TRUE.to_owned()
         } else {
             between(term, place.range)
         }
@@ -331,6 +332,7 @@ impl<'a> SmtScript<'a> {
         }
 
         self.is_read[entity.0] = true;
+        // The rows in the rest of a sum may be known to stay as they are: see `term_of_unnamed_key`.
         let is_unchanged = self.unchanged_rest == Some(entity) && key == SUMMED;
         let name = self.name(entity, function);
         let element =
@@ -338,7 +340,7 @@ impl<'a> SmtScript<'a> {
         match function {
             // The fields of a record have places of their own.
             RowFunction::At(place) if self.places.is_record(place) => integer(1),
-            RowFunction::Has(place) if !self.places.all[place].optional => and(&[]),
+            RowFunction::Has(place) if !self.places.all[place].optional => TRUE.to_owned(),
             _ if moment == Moment::Issued => format!("(|{name}{ISSUED}| {key}{element})"),
             _ if moment == Moment::After && !is_unchanged && self.is_written(entity, function) => {
                 self.reads_changes = true;
@@ -360,7 +362,7 @@ impl<'a> SmtScript<'a> {
     /// Returns the presence and the value of an input in the step of a path that has this index.
     pub fn input_at(&self, place: PlaceId, step: usize) -> (String, String) {
         let name = self.input_name(place, step);
-        let has = if self.places.all[place].optional { format!("|{name} is some|") } else { and(&[]) };
+        let has = if self.places.all[place].optional { format!("|{name} is some|") } else { TRUE.to_owned() };
         (has, format!("|{name}|"))
     }
 
@@ -376,7 +378,7 @@ impl<'a> SmtScript<'a> {
 pub fn is_among(key: &str, keys: &[String]) -> String {
     // This case would be much of the text of a script with finitely many rows, and Z3 reads slowly.
     if keys.iter().any(|other| other == key) {
-        return and(&[]);
+        return TRUE.to_owned();
     }
     or(&keys.iter().map(|other| format!("(= {key} {other})")).collect::<Vec<_>>())
 }

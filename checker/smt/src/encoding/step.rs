@@ -5,11 +5,11 @@
 //! `paid_after(key) = if key == k { 1 } else { paid(key) }`. Proofs rely on this encoding, so it must admit every real
 //! step.
 
-use super::formula::{Moment, Quantifier, TermScope};
+use super::formula::{Moment, PlaceTerms, Quantifier, TermScope};
 use super::lists::ELEMENT;
 use super::records::key_sort;
 use super::script::{KEY, RowFunction, SmtScript, is_among};
-use super::{and, or};
+use super::{FALSE, TRUE, and, or};
 use selvedge_spec::internal::PathRoots;
 use selvedge_spec::internal::places::PlaceId;
 use selvedge_spec::ir::{
@@ -89,7 +89,8 @@ impl SmtScript<'_> {
         }
     }
 
-    /// Names the only key that a condition `... && x.key == path` can select. `also ... when` is translated to that.
+    /// Names and returns the only key that a condition `... && x.key == path` can select. `also ... when` is translated
+    /// to an `also each` with such a condition.
     fn selected_key(&mut self, entity: EntityId, condition: &Expr, scope: &TermScope) -> Option<String> {
         let Expr::All(parts) = condition else { return None };
         let (Comparison::Eq, [Expr::Path(own), Expr::Path(other)]) = parts.last()?.as_comparison()? else {
@@ -134,15 +135,16 @@ impl SmtScript<'_> {
     pub(super) fn under_condition(&mut self, is_taken: &str, encode: impl FnOnce(&mut Self)) {
         is_taken.clone_into(&mut self.taken);
         encode(self);
-        "true".clone_into(&mut self.taken);
+        TRUE.clone_into(&mut self.taken);
     }
 
     /// Asserts a formula under the condition that the current outcome answers.
     pub(crate) fn assert_if_taken(&mut self, formula: &str) {
-        let is_only = self.taken == and(&[]);
-        self.assert(&if is_only { formula.to_owned() } else { format!("(=> {} {formula})", self.taken) });
+        let is_always_taken = self.taken == TRUE;
+        self.assert(&if is_always_taken { formula.to_owned() } else { format!("(=> {} {formula})", self.taken) });
     }
 
+    /// Records a change of the row with a key. In a finite script, that key has to be a named one.
     fn change_one(&mut self, answer: (CommandId, OutcomeId), change: Change<'_>, key: &str, scope: &TermScope) {
         self.name_key(change.entity, key);
         if self.is_finite {
@@ -151,6 +153,7 @@ impl SmtScript<'_> {
         self.change(answer, change, format!("(= {KEY} {key})"), Some(key.to_owned()), scope);
     }
 
+    /// Records a change of the rows that satisfy `selects`. [`EncodedChange`] explains that and `only_key`.
     fn change(
         &mut self,
         answer: (CommandId, OutcomeId),
@@ -166,13 +169,16 @@ impl SmtScript<'_> {
         match change.effect {
             Effect::Create | Effect::CreateIn(_) => {
                 writes.extend([
-                    (RowFunction::Exists, and(&[])),
+                    (RowFunction::Exists, TRUE.to_owned()),
                     (RowFunction::State, declared.created_in(change.effect).0.to_string()),
                 ]);
-                writes.extend(places.entities[entity.0].iter().map(|place| (RowFunction::Has(place), or(&[]))));
+                // A new row has no optional value, unless an assignment below overrides this.
+                for place in places.entities[entity.0].iter() {
+                    writes.push((RowFunction::Has(place), FALSE.to_owned()));
+                }
             }
             Effect::Move(id) => writes.push((RowFunction::State, declared.move_(*id).to.0.to_string())),
-            Effect::Delete => writes.push((RowFunction::Exists, or(&[]))),
+            Effect::Delete => writes.push((RowFunction::Exists, FALSE.to_owned())),
             Effect::Update | Effect::Keep | Effect::Reject { .. } => {}
         }
         for field in change.clears {
@@ -191,6 +197,7 @@ impl SmtScript<'_> {
         sets.iter().filter(|set| !self.ignored.contains(&(entity, set.field))).collect()
     }
 
+    /// Adds to `writes` the new value of each function that an assignment to a place changes.
     fn write(
         &mut self,
         place: PlaceId,
@@ -219,8 +226,9 @@ impl SmtScript<'_> {
             ValueExpr::Number(number) => writes.push((RowFunction::At(place), self.operand(number, scope))),
             ValueExpr::Path(path) => {
                 for inner in self.places.with_fields(place).iter() {
-                    let (has, value) = self.path(path, inner.offset_from(place), scope);
-                    writes.extend([(RowFunction::Has(inner), has), (RowFunction::At(inner), value)]);
+                    let PlaceTerms { is_present, value } = self.path(path, inner.offset_from(place), scope);
+                    writes.extend([(RowFunction::Has(inner), is_present), (RowFunction::At(inner), value)]);
+                    // A list at `place` itself has been written above.
                     if inner != place && self.is_list(inner) {
                         let list = self.list_at(path, inner.offset_from(place), scope);
                         writes.push((RowFunction::Length(inner), list.length));
@@ -290,7 +298,8 @@ impl SmtScript<'_> {
         }
     }
 
-    /// States that the step breaks a rule over steps; `None` if the rule does not apply to the step.
+    /// States that the step breaks a rule over steps; `None` if the rule does not apply to the step. If the script has
+    /// a basis, this also asserts what is known of it.
     pub fn breaks(&mut self, rule: &Rule, outcome: OutcomeId, scope: &TermScope) -> Option<String> {
         let RuleBody::Step(body) = &rule.body else { return None };
         if body.command.is_some_and(|only| only != scope.roots.command)

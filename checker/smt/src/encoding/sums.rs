@@ -23,8 +23,8 @@ pub(crate) const SUMMED: &str = "k0";
 /// The smallest limit on rows that a proof may assume. A real table could exceed a lower one unnoticed.
 const MIN_ROW_LIMIT: u128 = 1_000_000;
 
-/// The maximum number of rests of one entity that get the law of parts. Its instances grow with the cube of their
-/// number.
+/// The maximum number of rests of one entity that are compared in threes, as two parts and their whole. These
+/// comparisons grow with the cube of their number.
 const MAX_PARTS: usize = 6;
 
 /// The maximum number of limits on the counts of one entity that also limit its sums.
@@ -36,11 +36,12 @@ pub type RowLimits = BTreeMap<EntityId, u128>;
 #[derive(Clone)]
 pub(crate) struct EncodedSum {
     entity: EntityId,
+    /// What the key [`SUMMED`] adds to the sum.
     term: String,
     /// The term for a key that is not named. Sums that agree in it have the same rest.
     other_term: String,
     is_count: bool,
-    /// The index of the first sum with this rest.
+    /// The index of the first sum with this rest. The rest is named after it.
     rest: usize,
     /// The maximum number of rows with which the sum fits into 64 bits; `None` for a count, and if these are too few.
     row_limit: Option<u128>,
@@ -64,6 +65,7 @@ impl SmtScript<'_> {
             format!("sum{}", self.declare_sum(path, rows, scope, row_limit))
         };
 
+        // A sum stops at the ends of `Int`. A count never gets there, and neither do a few rows with small terms.
         let fits = path.is_none() || self.is_finite && row_limit.is_some();
         if fits { exact } else { clamped(&exact, INT) }
     }
@@ -134,6 +136,7 @@ impl SmtScript<'_> {
         for (index, EncodedSum { entity, rest, .. }) in self.sums.clone().into_iter().enumerate() {
             self.define_sum(index, entity, rest);
             self.limit_lengths(index, entity);
+            // The first sum with this rest has asserted its laws.
             if rest != index {
                 continue;
             }
@@ -166,28 +169,37 @@ impl SmtScript<'_> {
         self.assert_unless(&format!("(and (>= rest{rest} 0) {each})"), entity, &[], &[rest]);
     }
 
-    /// Asserts the laws that few proofs need: of two parts and their whole, of few terms, and of entities that share a key.
+    /// Asserts the laws that few proofs need.
     pub fn relate_sums_further(&mut self) {
         for entity in (0..self.named.len()).map(EntityId) {
             let mut rests = self.rests_of(entity);
             rests.truncate(MAX_PARTS);
-            for (position, one) in rests.iter().enumerate() {
-                for other in &rests[..position] {
-                    for whole in rests.iter().filter(|whole| *whole != one && *whole != other) {
-                        self.compare_rests(entity, &[*one, *other], &[*whole]);
-                        self.compare_rests(entity, &[*whole], &[*one, *other]);
-                    }
-                }
-            }
+            self.compare_parts_with_wholes(entity, &rests);
             self.limit_sums_by_counts(entity, &rests);
         }
+        self.compare_sums_across_entities();
+    }
 
-        // A key without a row adds nothing, so both sums range over all values of the key's type.
+    /// Asserts that two rests add up to a third, unless the terms of some key do not.
+    fn compare_parts_with_wholes(&mut self, entity: EntityId, rests: &[usize]) {
+        for (position, one) in rests.iter().enumerate() {
+            for other in &rests[..position] {
+                for whole in rests.iter().filter(|whole| *whole != one && *whole != other) {
+                    self.compare_rests(entity, &[*one, *other], &[*whole]);
+                    self.compare_rests(entity, &[*whole], &[*one, *other]);
+                }
+            }
+        }
+    }
+
+    /// Asserts that a sum exceeds one over another entity with the same type of key only if the term of some key does.
+    /// A key without a row adds nothing, so both sums range over all values of that type.
+    fn compare_sums_across_entities(&mut self) {
         let system = self.places.system;
-        let entities: Vec<_> = self.sums.iter().map(|sum| sum.entity).enumerate().collect();
-        for &(one, entity) in &entities {
-            for &(other, second) in &entities {
-                if entity != second && system.identity(entity) == system.identity(second) {
+        let entities: Vec<_> = self.sums.iter().map(|sum| sum.entity).collect();
+        for (one, &entity) in entities.iter().enumerate() {
+            for (other, &other_entity) in entities.iter().enumerate() {
+                if entity != other_entity && system.identity(entity) == system.identity(other_entity) {
                     let key = self.new_key(entity);
                     self.assert(&format!("(or (<= sum{one} sum{other}) (> (term{one} {key}) (term{other} {key})))"));
                 }
@@ -250,7 +262,8 @@ impl SmtScript<'_> {
         limits
     }
 
-    /// Names a key for a summed entity if it is named for another that the term reads, and that has the same type of key.
+    /// Shares named keys between entities with the same type of key. If a sum over orders tests whether an invoice
+    /// exists, then each named key of an invoice becomes a named key of an order too.
     fn name_shared_keys(&mut self) {
         let system = self.places.system;
         for (entity, keys) in self.named.clone().iter().enumerate() {
@@ -264,13 +277,15 @@ impl SmtScript<'_> {
         }
     }
 
+    /// Lists the different rests of the sums over an entity, each by the index of its first sum.
     fn rests_of(&self, entity: EntityId) -> Vec<usize> {
         (0..self.sums.len())
             .filter(|index| self.sums[*index].entity == entity && self.sums[*index].rest == *index)
             .collect()
     }
 
-    /// Asserts that some rests together exceed others only if the terms of one key do.
+    /// Asserts that the rests `low` together are at most the rests `high`, unless the terms of some key are not. An empty
+    /// list adds up to 0.
     fn compare_rests(&mut self, entity: EntityId, low: &[usize], high: &[usize]) {
         let [left, right] = [low, high].map(|rests| total(rests, &|rest| format!("rest{rest}")));
         self.assert_unless(&format!("(<= {left} {right})"), entity, low, high);

@@ -62,6 +62,7 @@ impl ClauseSpace {
         spaces
     }
 
+    /// Returns the space over one row of the entity of `own`. `all` has the vocabulary of each entity.
     fn of_row(flow: &ValueFlow<'_>, own: &Vocabulary<'_>, all: &[Vocabulary<'_>], breadth: Breadth) -> Self {
         let entities = vec![own.row.entity];
         let roots = roots_within(&entities);
@@ -75,15 +76,16 @@ impl ClauseSpace {
             conclusions.retain(|guess| flow.suggests(guess, &roots));
         }
 
-        // A row lies before, at or after a counter of the row that it names.
+        // A row lies before, at or after a counter of the row that it names: a conclusion `Log[a.log].next < a.id` gives
+        // three premises. The narrow and the plain breadth do that only for the key of the row.
         let mut premises = own.premises(breadth);
         for guess in conclusions.iter().filter(|guess| flow.suggests(guess, &roots)) {
-            if let Expr::Compare(Comparison::Lt, left, right) = guess
-                && let (Expr::Path(Path { root: Root::Other(_), .. }), Expr::Path(own)) = (&**left, &**right)
-                && (own.steps[0] == Step::Slot(Slot::Key) || !matches!(breadth, Breadth::Narrow | Breadth::Plain))
+            if let Expr::Compare(Comparison::Lt, counter, position) = guess
+                && let (Expr::Path(Path { root: Root::Other(_), .. }), Expr::Path(path)) = (&**counter, &**position)
+                && (path.steps[0] == Step::Slot(Slot::Key) || !matches!(breadth, Breadth::Narrow | Breadth::Plain))
             {
                 for order in [Comparison::Eq, Comparison::Lt, Comparison::Gt] {
-                    add_new(&mut premises, compare(order, left, right));
+                    add_new(&mut premises, compare(order, counter, position));
                 }
             }
         }
@@ -184,21 +186,24 @@ fn comparisons_between(flow: &ValueFlow<'_>, entities: &[EntityId], depths: [usi
     let is_one_entity = entities[depths[0]] == entities[depths[1]];
 
     let mut found = Vec::new();
-    for (one, field) in &left {
-        for (other, second) in right.iter().filter(|(_, other)| system.are_interchangeable(&field.ty, &other.ty)) {
-            let is_reference = [field, second].iter().any(|it| matches!(it.ty, Type::Ref(_)));
+    for (left_path, left_field) in &left {
+        let alike = right.iter().filter(|(_, field)| system.are_interchangeable(&left_field.ty, &field.ty));
+        for (right_path, right_field) in alike {
+            let is_reference = [left_field, right_field].iter().any(|field| matches!(field.ty, Type::Ref(_)));
             let has_order =
-                matches!(sort_of(system, &field.ty).0, ValueSort::Int | ValueSort::Instant) && !is_reference;
-            let are_keys = is_one_entity && [one, other].iter().all(|path| path.steps == [Step::Slot(Slot::Key)]);
+                matches!(sort_of(system, &left_field.ty).0, ValueSort::Int | ValueSort::Instant) && !is_reference;
+            let are_keys =
+                is_one_entity && [left_path, right_path].iter().all(|path| path.steps == [Step::Slot(Slot::Key)]);
             let orders = match (are_keys, has_order) {
-                _ if system.is_tenant(&field.ty) && !is_one_entity => &[][..],
+                _ if system.is_tenant(&left_field.ty) && !is_one_entity => &[][..],
+                // The rows of a clause are different, so their keys are never equal.
                 (true, true) => &[Comparison::Lt, Comparison::Gt],
                 (true, false) => &[],
                 (false, true) => &COMPARISONS,
                 (false, false) => &EQUALITIES,
             };
-            let comparisons =
-                orders.iter().map(|order| compare(*order, &Expr::Path(one.clone()), &Expr::Path(other.clone())));
+            let [left_value, right_value] = [left_path, right_path].map(|path| Expr::Path(path.clone()));
+            let comparisons = orders.iter().map(|order| compare(*order, &left_value, &right_value));
             found.extend(comparisons.filter(|comparison| flow.suggests(comparison, &roots)));
         }
     }
@@ -249,10 +254,10 @@ impl Vocabulary<'_> {
             return premises;
         }
 
-        flags_of(self.row.system, self.row.entity, &ROW)
-            .concat()
-            .into_iter()
-            .for_each(|flag| add_new(&mut premises, flag));
+        // Unlike `self.flags()`, these include the presence of optional fields.
+        for flag in flags_of(self.row.system, self.row.entity, &ROW).concat() {
+            add_new(&mut premises, flag);
+        }
         for link in &self.links {
             let states = self.row.system.entity(link.entity).state_ids();
             premises.extend(states.map(|state| Expr::In(lookup(link.entity, &link.key), [state].into())));

@@ -6,7 +6,8 @@
 //! Unlike the guesses of this folder, these conditions are trusted. They may be false although the command is enabled,
 //! which only costs proofs, so an outcome or an assignment that they cannot express is left out.
 //!
-//! A *witness* is an expression over the row that is tried as the value of an input.
+//! A *witness* is an expression over the row that is tried as the value of an input. Throughout, `index` is the position
+//! of that input in its command. `all([])` is true, and `any([])` is false.
 
 use super::terms::{add_new, column, compare, element, int, over, sought_element};
 use selvedge_spec::internal::places::{ValueSort, sort_of};
@@ -95,41 +96,47 @@ fn witnessed(system: &System, command: &Command, id: OutcomeId) -> Vec<Expr> {
 
     // Replace one input after the other. At the end, a case whose guards still read an input is dropped, and so is each
     // change that does.
-    let whole = all([answers.clone(), any(changes.clone())]);
+    let is_enabled = all([answers.clone(), any(changes.clone())]);
     let mut cases = vec![WitnessCase { answers: answers.clone(), changes }];
-    for (index, input) in command.inputs.iter().enumerate().filter(|(index, _)| reads_input(&whole, *index)) {
-        let is_key = index == command.key_input;
-        let witnesses = if is_key {
+    for (index, input) in command.inputs.iter().enumerate().filter(|(index, _)| reads_input(&is_enabled, *index)) {
+        let witnesses = if index == command.key_input {
             vec![Expr::Path(column(Root::Row, Slot::Key))]
         } else {
-            witnesses(system, command, index, &whole, computes_with(&answers, index))
+            witnesses(system, command, index, &is_enabled, computes_with(&answers, index))
         };
-        let mut longer = Vec::new();
-        for list in lists_with_input(system, command, index, &answers) {
-            let has_element = compare(Comparison::Gt, &Elements::length(list.clone()).into(), &int(0));
-            for case in &cases {
-                longer.push(case.replaced(has_element.clone(), |part| with_first_element(part, index, &list)));
-            }
-        }
-        longer.retain(|case| !reads_input(&case.answers, index));
-        if witnesses.is_empty() && longer.is_empty() {
+        let mut replaced = cases_for_lists(&cases, index, lists_with_input(system, command, index, &answers));
+        // Nothing can replace this input. The cases remain useful if only some of their changes read it.
+        if witnesses.is_empty() && replaced.is_empty() {
             continue;
         }
 
         for witness in witnesses.iter().take((MAX_WITNESSES / cases.len()).max(2)) {
             for case in &cases {
-                longer
-                    .push(case.replaced(is_admitted(system, input, witness), |part| with_input(part, index, witness)));
+                let is_legal = is_admitted(system, input, witness);
+                replaced.push(case.replaced(is_legal, |part| with_input(part, index, witness)));
             }
         }
-        longer.truncate(MAX_WITNESSES);
-        cases = longer;
+        replaced.truncate(MAX_WITNESSES);
+        cases = replaced;
     }
 
     let complete = cases.into_iter().filter(|case| !case.answers.reads_input());
     complete
         .map(|WitnessCase { answers, changes }| all([answers, any(changes.into_iter().filter(|it| !it.reads_input()))]))
         .collect()
+}
+
+/// Replaces an input by the first element of each list, in each case. Drops the results whose guards still read it.
+fn cases_for_lists(cases: &[WitnessCase], index: usize, lists: BTreeSet<Path>) -> Vec<WitnessCase> {
+    let mut replaced = Vec::new();
+    for list in lists {
+        let has_element = compare(Comparison::Gt, &Elements::length(list.clone()).into(), &int(0));
+        for case in cases {
+            replaced.push(case.replaced(has_element.clone(), |part| with_first_element(part, index, &list)));
+        }
+    }
+    replaced.retain(|case| !reads_input(&case.answers, index));
+    replaced
 }
 
 /// Returns true if each comparison with `now` keeps one value from some time on.
@@ -197,6 +204,7 @@ fn is_empty_list(value: &ValueExpr) -> bool {
     }
 }
 
+/// Returns the condition that a single edit changes a list; `None` for several edits, which may undo each other.
 fn edit_changes(list: &Path, edits: &[(ListEdit, ValueExpr)]) -> Option<Expr> {
     let [(edit, value)] = edits else { return None };
     let contains = || {
@@ -234,15 +242,15 @@ fn witnesses(system: &System, command: &Command, index: usize, condition: &Expr,
     match sort_of(system, &input.ty) {
         (ValueSort::Bool | ValueSort::Enum, (low, high)) => (low..=high).filter_map(constant).collect(),
         (ValueSort::Int, (low, high)) => {
-            let mut all: Vec<_> = [1, 0, low, high].into_iter().filter_map(constant).collect();
-            operands.iter().for_each(|operand| add_new(&mut all, operand.clone()));
+            let mut values: Vec<_> = [1, 0, low, high].into_iter().filter_map(constant).collect();
+            operands.iter().for_each(|operand| add_new(&mut values, operand.clone()));
             for offset in [int(1)].iter().chain(if is_computed_with { &operands[..] } else { &[] }) {
                 for operand in operands.iter().filter(|operand| *operand != offset) {
-                    add_new(&mut all, compute(Arithmetic::Sub, operand.clone(), offset.clone()));
-                    add_new(&mut all, compute(Arithmetic::Add, operand.clone(), offset.clone()));
+                    add_new(&mut values, compute(Arithmetic::Sub, operand.clone(), offset.clone()));
+                    add_new(&mut values, compute(Arithmetic::Add, operand.clone(), offset.clone()));
                 }
             }
-            all
+            values
         }
         _ if *system.underlying_type(&input.ty) == Type::String && !measures_input(condition, index) => operands,
         _ => Vec::new(),
@@ -324,7 +332,7 @@ fn is_always_present(system: &System, command: &Command, operand: &Expr) -> bool
     is_present
 }
 
-/// States that the type of an input has a value.
+/// States that a value is within the type of an input.
 fn is_admitted(system: &System, input: &Field, value: &Expr) -> Expr {
     let (ValueSort::Int, (low, high)) = sort_of(system, &input.ty) else { return all([]) };
     let limits = [(Comparison::Ge, low), (Comparison::Le, high)];

@@ -20,6 +20,9 @@ use std::collections::BTreeSet;
 /// The maximum number of numbers among which one search looks for equations.
 const MAX_COLUMNS: usize = 48;
 
+/// The number of tables of one entity at which no further aggregates are split by a flag.
+const MAX_TABLES: usize = 48;
+
 /// The maximum number of terms of an equation. Longer ones are mostly accidents of too few observations.
 const MAX_TERMS: usize = 8;
 
@@ -52,8 +55,8 @@ pub fn guess_for_rows(
 
     for term in own.numbers().filter(|term| is_wanted(&term.expr)) {
         let groups: Vec<_> = states.iter().map(|scopes| values_of(&term.expr, scopes)).collect();
-        let all = groups.iter().flatten().copied().collect();
-        guesses.add([&all].into_iter().chain(&groups).filter_map(|values| congruence(&term.expr, values)));
+        let in_any_state = groups.iter().flatten().copied().collect();
+        guesses.add([&in_any_state].into_iter().chain(&groups).filter_map(|values| congruence(&term.expr, values)));
     }
 }
 
@@ -72,46 +75,60 @@ fn values_of(number: &Expr, observed: &[Scope<'_>]) -> BTreeSet<i64> {
 /// Lists the tables for a row. The first has its own numbers. Each other adds aggregates, or the numbers of a row that it names.
 fn tables_for_rows(own: &Vocabulary<'_>, all: &[Vocabulary<'_>]) -> Vec<Vec<Column>> {
     let system = own.row.system;
-    let terms: Vec<_> = own.numbers().chain(&own.list_sums).cloned().map(Column::RowValue).collect();
+    let own_columns: Vec<_> = own.numbers().chain(&own.list_sums).cloned().map(Column::RowValue).collect();
     let referrers = own.referrers(all);
-    let mut declared = Vec::new();
-    for condition in &own.restated.conditions {
-        outermost_aggregates(condition, &mut declared);
-    }
-    let declared = declared.into_iter().filter_map(|number| {
-        let Expr::Sum(path, rows) = &number else { return Some(Column::RowValue(RowValue::count(number))) };
-        let summands = terms_of(system, rows.entity, &Root::Bound(1), false);
-        let summand = summands.into_iter().find(|term| term.path() == Some(path))?;
-        Some(Column::RowValue(RowValue { expr: number, ..summand }))
-    });
+
     // An equation expresses a column by earlier ones, so their order decides which of the equivalent forms it takes.
-    let mut tables = vec![terms.clone()];
-    tables.push([by_state(&referrers), terms.clone()].concat());
-    tables.push(terms.iter().cloned().chain(declared).collect());
+    let mut tables = vec![own_columns.clone()];
+    tables.push([by_state(&referrers), own_columns.clone()].concat());
+    tables.push([own_columns.clone(), declared_aggregates(own)].concat());
     for link in &own.links {
         let linked = terms_of(system, link.entity, &lookup(link.entity, &link.key), false);
-        let is_alike = |term: &RowValue| term.is_number() && own.numbers().any(|own| own.ty == term.ty);
+        let is_alike = |term: &RowValue| term.is_number() && own.numbers().any(|number| number.ty == term.ty);
         let columns: Vec<_> = linked.into_iter().filter(is_alike).map(Column::RowValue).collect();
         if columns.len() > 1 {
-            tables.push([columns, terms.clone()].concat());
+            tables.push([columns, own_columns.clone()].concat());
         }
     }
-    // Split the aggregates by the values of one Boolean, enum or optional field of the counted rows.
+    // Each chunk has the count and the sums over the same rows.
     for counted in referrers.chunk_by(|one, other| (one.entity, &one.conditions) == (other.entity, &other.conditions)) {
         for flag in flags_of(system, counted[0].entity, &Root::Bound(1)) {
-            let kinds = flag.iter().flat_map(|value| {
-                counted.iter().map(|it| Aggregate {
-                    conditions: [&it.conditions[..], std::slice::from_ref(value)].concat(),
-                    ..it.clone()
-                })
-            });
-            if tables.len() < MAX_COLUMNS {
-                tables.push([by_state(&kinds.collect::<Vec<_>>()), terms.clone()].concat());
+            if tables.len() < MAX_TABLES {
+                tables.push([by_state(&by_flag(counted, &flag)), own_columns.clone()].concat());
             }
         }
     }
 
     tables
+}
+
+/// Lists the counts and sums that the declaration's own conditions on the row compare.
+fn declared_aggregates(own: &Vocabulary<'_>) -> Vec<Column> {
+    let mut aggregates = Vec::new();
+    for condition in &own.restated.conditions {
+        outermost_aggregates(condition, &mut aggregates);
+    }
+    let typed = |number: Expr| {
+        let Expr::Sum(path, rows) = &number else { return Some(RowValue::count(number)) };
+        // A sum has the type of its summand.
+        let summands = terms_of(own.row.system, rows.entity, &Root::Bound(1), false);
+        let summand = summands.into_iter().find(|term| term.path() == Some(path))?;
+        Some(RowValue { expr: number, ..summand })
+    };
+    aggregates.into_iter().filter_map(typed).map(Column::RowValue).collect()
+}
+
+/// Splits each aggregate by the values of one Boolean, enum or optional field. `flag` has a condition for each value.
+fn by_flag(aggregates: &[Aggregate], flag: &[Expr]) -> Vec<Aggregate> {
+    let mut parts = Vec::new();
+    for condition in flag {
+        for aggregate in aggregates {
+            let mut part = aggregate.clone();
+            part.conditions.push(condition.clone());
+            parts.push(part);
+        }
+    }
+    parts
 }
 
 /// Guesses equations between some numbers of the type `Int`.
@@ -188,6 +205,7 @@ fn equations(vocabulary: &Vocabulary<'_>, columns: &[Column], groups: &[Vec<Scop
     };
     let groups: Vec<Vec<Vec<Option<i128>>>> = groups.iter().map(|group| group.iter().map(observe).collect()).collect();
     let mut found = null_space(groups.concat());
+    // A group adds nothing with an equation for a column that all observations determine.
     let solved: Vec<_> = found.iter().map(|factors| last_column(factors)).collect();
     if groups.len() > 1 {
         for group in &groups {
@@ -244,6 +262,7 @@ fn equation(vocabulary: &Vocabulary<'_>, columns: &[Column], factors: &[i128]) -
     let mut parts: Vec<(i64, Column)> = Vec::new();
     for (factor, column) in factors[1..].iter().zip(columns).rev().filter(|(factor, _)| **factor != 0) {
         let factor = i64::try_from(factor * sign).ok().filter(|it| (-MAX_FACTOR..=MAX_FACTOR).contains(it))?;
+        // Aggregates with the same factor that differ only in their states become one term.
         if !parts.iter_mut().any(|(known, part)| *known == factor && part.absorb(column)) {
             parts.push((factor, column.clone()));
         }
@@ -253,14 +272,15 @@ fn equation(vocabulary: &Vocabulary<'_>, columns: &[Column], factors: &[i128]) -
         return None;
     }
     let constant = i64::try_from(factors[0] * sign).ok()?;
+    // `one == other` needs no conversion if one of them is a count, which can be compared with every number.
     let is_plain = terms.len() == 2 && constant == 0 && terms[0].0 == 1 && terms[1].0 == -1;
     let needs_no_conversion = terms.iter().all(|(_, term)| term.ty == terms[0].1.ty)
         || is_plain && terms.iter().any(|(_, term)| term.ty.is_none());
-    let side = |sign: i64| {
-        let numbers = terms.iter().filter(|(factor, _)| factor.signum() == sign).map(|(factor, term)| {
+    let side = |side_sign: i64| {
+        let numbers = terms.iter().filter(|(factor, _)| factor.signum() == side_sign).map(|(factor, term)| {
             times(factor.abs(), if needs_no_conversion { term.expr.clone() } else { vocabulary.as_int(&term.expr) })
         });
-        let constant = if constant.signum() == sign { constant.checked_abs().map(int) } else { None };
+        let constant = if constant.signum() == side_sign { constant.checked_abs().map(int) } else { None };
         numbers.chain(constant).reduce(|sum, number| compute(Arithmetic::Add, sum, number)).unwrap_or(int(0))
     };
     Some(compare(Comparison::Eq, &side(1), &side(-1)))

@@ -49,12 +49,12 @@ impl<'a> ValueFlow<'a> {
             }
         }
 
-        (0..system.commands.len()).for_each(|command| flow.command(CommandId(command)));
+        (0..system.commands.len()).for_each(|command| flow.add_command(CommandId(command)));
         for rule in &system.rules {
-            searched_condition(rule).into_iter().for_each(|condition| flow.expr(condition, &roots_of(rule)));
+            searched_condition(rule).into_iter().for_each(|condition| flow.add_expr(condition, &roots_of(rule)));
         }
 
-        // Until now these sets had arbitrary members of their classes.
+        // The classes are final, so each member in these sets can give way to the first place of its class.
         flow.ordered = flow.ordered.iter().map(|place| flow.class(*place)).collect();
         flow.pinned = flow.pinned.iter().map(|place| flow.class(*place)).collect();
         flow
@@ -73,7 +73,8 @@ impl<'a> ValueFlow<'a> {
         place
     }
 
-    /// Returns false for a comparison of two stored values of different classes, or by an order that nothing reads.
+    /// Returns true unless a condition compares two stored values in a way that the declaration never does: they are of
+    /// different classes, or it tests the order of a class that is not `ordered`.
     pub fn suggests(&self, condition: &Expr, roots: &PathRoots) -> bool {
         let Expr::Compare(order, left, right) = condition else { return true };
         let [Some(left), Some(right)] = [left, right].map(|side| self.place_of(side, roots)) else { return true };
@@ -112,60 +113,61 @@ impl<'a> ValueFlow<'a> {
         }
     }
 
-    fn command(&mut self, id: CommandId) {
+    fn add_command(&mut self, id: CommandId) {
         let command = self.places.system.command(id);
         let roots = PathRoots::new(Some(command.entity), Some(id));
         self.join(self.places.input(id, command.key_input), self.places.key(command.entity));
 
         for outcome in &command.outcomes {
-            outcome.guard.iter().for_each(|guard| self.expr(guard, &roots));
-            self.assignments(command.entity, &outcome.sets, &roots);
+            outcome.guard.iter().for_each(|guard| self.add_expr(guard, &roots));
+            self.add_assignments(command.entity, &outcome.sets, &roots);
             for also in &outcome.also {
                 match &also.target {
-                    Target::One(row) => self.lookup(row, &roots),
-                    Target::Each { entity, condition } => self.expr(condition, &roots.bind(*entity)),
+                    Target::One(row) => self.add_lookup(row, &roots),
+                    Target::Each { entity, condition } => self.add_expr(condition, &roots.bind(*entity)),
                 }
                 let bound = bound_by(&also.target);
-                self.assignments(also.entity(), &also.sets, &roots.bind(bound));
+                self.add_assignments(also.entity(), &also.sets, &roots.bind(bound));
             }
         }
     }
 
-    fn assignments(&mut self, entity: EntityId, sets: &[Assignment], roots: &PathRoots) {
-        sets.iter().for_each(|set| self.store(self.places.field(entity, set.field), &set.value, roots));
+    fn add_assignments(&mut self, entity: EntityId, sets: &[Assignment], roots: &PathRoots) {
+        sets.iter().for_each(|set| self.add_store(self.places.field(entity, set.field), &set.value, roots));
     }
 
-    fn store(&mut self, place: PlaceId, value: &ValueExpr, roots: &PathRoots) {
+    fn add_store(&mut self, place: PlaceId, value: &ValueExpr, roots: &PathRoots) {
         let source = match value {
             ValueExpr::Path(path) => Expr::Path(path.clone()),
             ValueExpr::Number(number) => (**number).clone(),
             ValueExpr::Record(_, fields) => {
                 let fields = fields.iter().enumerate();
                 return fields
-                    .for_each(|(index, field)| self.store(self.places.record_field(place, index), field, roots));
+                    .for_each(|(index, field)| self.add_store(self.places.record_field(place, index), field, roots));
             }
             ValueExpr::Literal(literal) => Expr::Literal(literal.clone()),
             ValueExpr::Absent | ValueExpr::List(..) => return,
         };
-        self.expr(&source, roots);
+        self.add_expr(&source, roots);
+        // A computed Boolean has nothing to do with the values that it compares.
         if !source.is_condition() || matches!(source, Expr::Path(_)) {
             self.join_operands(&mut Some(place), &source, roots);
         }
     }
 
-    fn lookup(&mut self, row: &Lookup, roots: &PathRoots) {
+    fn add_lookup(&mut self, row: &Lookup, roots: &PathRoots) {
         let key = Expr::Path(row.key.clone());
         self.join_operands(&mut Some(self.places.key(row.entity)), &key, roots);
-        self.expr(&key, roots);
+        self.add_expr(&key, roots);
     }
 
-    fn expr(&mut self, expr: &Expr, roots: &PathRoots) {
+    fn add_expr(&mut self, expr: &Expr, roots: &PathRoots) {
         match expr {
             Expr::Compare(..) | Expr::Arithmetic(..) => {
-                let mut first = None;
-                self.join_operands(&mut first, expr, roots);
+                let mut anchor = None;
+                self.join_operands(&mut anchor, expr, roots);
                 if !matches!(expr, Expr::Compare(Comparison::Eq | Comparison::Ne, ..)) {
-                    self.ordered.extend(first);
+                    self.ordered.extend(anchor);
                     self.note_limit(expr, roots);
                 }
             }
@@ -173,14 +175,14 @@ impl<'a> ValueFlow<'a> {
             | Expr::Is(Path { root, .. }, _)
             | Expr::In(root, _)
             | Expr::Exists(root, _) => match root {
-                Root::Other(row) => return self.lookup(row, roots),
+                Root::Other(row) => return self.add_lookup(row, roots),
                 Root::Key(entity, key) => self.join_operands(&mut Some(self.places.key(*entity)), key, roots),
                 _ => {}
             },
             Expr::Elements(elements) => self.note_limits_of_elements(elements, roots),
             _ => {}
         }
-        expr.for_each_child(|child, role| self.expr(child, &roots.bind(role.bound)));
+        expr.for_each_child(|child, role| self.add_expr(child, &roots.bind(role.bound)));
     }
 
     fn note_limit(&mut self, comparison: &Expr, roots: &PathRoots) {
@@ -201,26 +203,26 @@ impl<'a> ValueFlow<'a> {
         });
     }
 
-    /// Joins the classes of the operands of an expression with the class of `first`. If `first` is `None`, it becomes
-    /// the place of the first operand.
-    fn join_operands(&mut self, first: &mut Option<PlaceId>, expr: &Expr, roots: &PathRoots) {
+    /// Joins the class of each operand of an expression with that of `anchor`. If `anchor` is `None`, the first operand
+    /// with a place becomes it. If the expression has a constant, a count or a list, this also pins that class.
+    fn join_operands(&mut self, anchor: &mut Option<PlaceId>, expr: &Expr, roots: &PathRoots) {
         if let Some(place) = self.place_of(expr, roots) {
-            let first = *first.get_or_insert(place);
+            let partner = *anchor.get_or_insert(place);
             // A count of months is no instant.
-            if self.places.all[first].sort == self.places.all[place].sort {
-                self.join(first, place);
+            if self.places.all[partner].sort == self.places.all[place].sort {
+                self.join(partner, place);
             }
-        } else if let (Expr::Record(_, fields), Some(record)) = (expr, *first) {
+        } else if let (Expr::Record(_, fields), Some(record)) = (expr, *anchor) {
             for (index, field) in fields.iter().enumerate() {
                 field.iter().for_each(|field| {
                     self.join_operands(&mut Some(self.places.record_field(record, index)), field, roots);
                 });
             }
         } else if matches!(expr, Expr::Compare(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(_)) {
-            expr.for_each_child(|child, _| self.join_operands(first, child, roots));
+            expr.for_each_child(|child, _| self.join_operands(anchor, child, roots));
         }
         if expr.contains(|part| matches!(part, Expr::Literal(_) | Expr::Count(_) | Expr::Elements(_))) {
-            self.pinned.extend(*first);
+            self.pinned.extend(*anchor);
         }
     }
 }

@@ -19,7 +19,8 @@ impl Vocabulary<'_> {
         }
     }
 
-    /// Lists the orders of a number and the limits of its type. A guard limits an input, and the value is then copied on.
+    /// Compares a number with each constant that limits some value of its type in the declaration. A guard often limits
+    /// an input, whose value is then copied on.
     pub(super) fn limits_of(&self, term: &RowValue) -> Vec<Expr> {
         let (low, high) = term.range;
         let mut orders = Vec::new();
@@ -31,17 +32,15 @@ impl Vocabulary<'_> {
         orders
     }
 
-    /// Guesses that two numbers together are at most a third.
+    /// Guesses that two numbers together are at most a third. They must have one type, unless one is a count.
     pub(super) fn guess_total(&self, one: &RowValue, other: &RowValue, guesses: &mut Guesses) {
         if guesses.is_full() || one.ty.is_some() && other.ty.is_some() && one.ty != other.ty {
             return;
         }
+        let operand = |term: &RowValue| if one.ty == other.ty { term.expr.clone() } else { self.as_int(&term.expr) };
         let is_limit = |it: &&RowValue| ![one, other].contains(it) && it.ty == other.ty;
-        guesses.add(self.numbers().filter(is_limit).map(|limit| {
-            let [one, other, limit] =
-                [one, other, limit].map(|it| if one.ty == other.ty { it.expr.clone() } else { self.as_int(&it.expr) });
-            compare(Comparison::Le, &compute(Arithmetic::Add, one, other), &limit)
-        }));
+        let total = compute(Arithmetic::Add, operand(one), operand(other));
+        guesses.add(self.numbers().filter(is_limit).map(|limit| compare(Comparison::Le, &total, &operand(limit))));
     }
 
     /// Guesses that two numbers of one type together stay within it, or within one of its limits. One often grows as the

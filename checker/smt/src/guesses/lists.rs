@@ -14,7 +14,7 @@ use selvedge_spec::ir::{
 };
 
 impl Vocabulary<'_> {
-    /// Guesses that a list of a row contains a value of this row, or lacks it.
+    /// Guesses that each list of the row at `root` contains a value of this row, or lacks it.
     pub(super) fn guess_members(&self, entity: EntityId, root: &Root, guesses: &mut Guesses) {
         let system = self.row.system;
         for (list, item) in lists_of(system, entity, root) {
@@ -34,9 +34,10 @@ impl Vocabulary<'_> {
         let lists = lists_of(system, entity, &ROW);
         let each = Expr::Path(element(0));
         for (list, item) in &lists {
-            let equals = compare(Comparison::Eq, &Expr::Path(element(1)), &each);
-            let mut conditions = vec![compare(Comparison::Le, &over(ListQuery::Count, list, equals), &int(1))];
-            for (other, _) in lists.iter().filter(|other| other.0 != *list && other.1 == *item) {
+            let is_same = compare(Comparison::Eq, &Expr::Path(element(1)), &each);
+            let occurs_once = compare(Comparison::Le, &over(ListQuery::Count, list, is_same), &int(1));
+            let mut conditions = vec![occurs_once];
+            for (other, _) in lists.iter().filter(|(other, other_item)| other != list && other_item == item) {
                 conditions.extend([contains(other, 1, &each), not(contains(other, 1, &each))]);
                 // One element may be on its way from list to list, and wait in a field meanwhile.
                 for field in self.terms.iter().filter(|term| term.ty.as_ref() == Some(item)) {
@@ -51,28 +52,36 @@ impl Vocabulary<'_> {
                 // Most numbers begin at 0, so a list of their earlier values does too.
                 guesses.add((number.range.0 == 0).then_some(contains(list, 0, &int(0))));
             }
-            if let Type::Ref(target) = item {
-                let row = lookup(*target, &element(0));
-                conditions.push(Expr::Exists(row.clone(), true));
-                conditions.extend(system.entity(*target).state_ids().map(|it| not(Expr::In(row.clone(), [it].into()))));
-                for (path, field) in fields_of(system, *target, &row) {
-                    if field.ty == Type::Ref(entity) && path.steps.len() == 1 {
-                        let mut parts = vec![Expr::Exists(row.clone(), true)];
-                        if field.optional {
-                            parts.push(Expr::Is(path.clone(), true));
-                        }
-                        parts.push(compare(Comparison::Eq, &Expr::Path(path), &Expr::Path(column(ROW, Slot::Key))));
-                        conditions.push(conjunction(parts));
-                    }
-                }
-            } else {
-                // The service cannot have a `ref` to a row of an outside system.
-                let declared = (0..system.as_declared().entities.len()).map(EntityId);
-                let targets = declared.filter(|it| system.is_outside(*it) && system.identity(*it) == *item);
-                conditions.extend(targets.map(|target| Expr::Exists(lookup(target, &element(0)), true)));
-            }
+            conditions.extend(self.conditions_on_named_row(item));
             guesses.add(conditions.into_iter().map(|condition| over(ListQuery::All, list, condition)));
         }
+    }
+
+    /// Lists conditions on the row that an element of this type names: it exists, it is not in some state, or it names
+    /// this row in turn.
+    fn conditions_on_named_row(&self, item: &Type) -> Vec<Expr> {
+        let BoundRow { system, entity, .. } = self.row;
+        let Type::Ref(target) = item else {
+            // The service cannot have a `ref` to a row of an outside system, so a plain key may name one.
+            let declared = (0..system.as_declared().entities.len()).map(EntityId);
+            let targets = declared.filter(|it| system.is_outside(*it) && system.identity(*it) == item);
+            return targets.map(|target| Expr::Exists(lookup(target, &element(0)), true)).collect();
+        };
+
+        let row = lookup(*target, &element(0));
+        let mut conditions = vec![Expr::Exists(row.clone(), true)];
+        conditions.extend(system.entity(*target).state_ids().map(|state| not(Expr::In(row.clone(), [state].into()))));
+        for (path, field) in fields_of(system, *target, &row) {
+            if field.ty == Type::Ref(entity) && path.steps.len() == 1 {
+                let mut parts = vec![Expr::Exists(row.clone(), true)];
+                if field.optional {
+                    parts.push(Expr::Is(path.clone(), true));
+                }
+                parts.push(compare(Comparison::Eq, &Expr::Path(path), &Expr::Path(column(ROW, Slot::Key))));
+                conditions.push(conjunction(parts));
+            }
+        }
+        conditions
     }
 
     /// Guesses that the head of a queue is a number of the row, or the difference of two: the batch in flight is what has been

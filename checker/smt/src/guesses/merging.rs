@@ -52,6 +52,7 @@ fn join_linked_states(system: &System, candidates: &[&Candidate]) -> Vec<Candida
             joined.push((*candidate).clone());
             continue;
         };
+        // The first candidate about a linked row takes the cases of all.
         let Some(cases) = excluded.remove(&(&candidate.rows, root)) else { continue };
         let condition = excluding(system, root, entity, &cases);
         joined.push(Candidate { rows: candidate.rows.clone(), condition });
@@ -109,12 +110,13 @@ fn implies(one: &Candidate, other: &Candidate) -> bool {
     if !one.rows.as_ref().zip(other.rows.as_ref()).is_some_and(|(one, other)| covers(one, other)) {
         return false;
     }
-    let is_within = |other: Comparison| {
-        [Ordering::Less, Ordering::Equal, Ordering::Greater].into_iter().all(|it| !order.holds(it) || other.holds(it))
+    let is_within = |weaker: Comparison| {
+        [Ordering::Less, Ordering::Equal, Ordering::Greater].into_iter().all(|it| !order.holds(it) || weaker.holds(it))
     };
     let constant = |side: &Expr| if let Expr::Literal(literal) = side { number(&literal.into()) } else { None };
     match (constant(right), constant(other_right)) {
         (Some(limit), Some(other_limit)) if left == other_left => {
+            // A comparison changes its value only at its limit, so the numbers next to both limits decide.
             let mut values = [limit, other_limit].into_iter().flat_map(|limit| limit - 1..=limit + 1);
             values.all(|it| !order.holds(it.cmp(&limit)) || other_order.holds(it.cmp(&other_limit)))
         }
@@ -123,6 +125,7 @@ fn implies(one: &Candidate, other: &Candidate) -> bool {
     }
 }
 
+/// Returns true if the rows `one` plainly include the rows `other`.
 fn covers(one: &CandidateRows, other: &CandidateRows) -> bool {
     one.entity == other.entity
         && one.states.is_superset(&other.states)

@@ -38,6 +38,7 @@ pub fn spaces_for_worlds(condition: &Expr, command: &Command, outcome: OutcomeId
     for read in claim.iter().flat_map(roots_in).collect::<BTreeSet<_>>() {
         for change in step.changes.iter().filter(|change| rows.entity_of(&read) == Some(change.entity)) {
             let mut before = change.before(&claim, &read);
+            // A row that the claim looks up is the changed one only if their keys are equal.
             if let Root::Other(lookup) = &read {
                 before.push(compare(Comparison::Eq, &Expr::Path(lookup.key.clone()), &Expr::Path(change.key.clone())));
             }
@@ -85,7 +86,7 @@ impl SharedRows {
     fn atoms(&mut self, condition: &Expr, value: bool, bound: &[Root]) -> Vec<Expr> {
         match condition {
             _ if let Some((order, [left, right])) = condition.as_comparison() => {
-                vec![outside(&compare(order, &left, &right), bound)]
+                vec![out_of_quantifiers(&compare(order, &left, &right), bound)]
             }
             Expr::Not(inner) => self.atoms(inner, !value, bound),
             Expr::All(parts) | Expr::Any(parts) => parts.iter().flat_map(|it| self.atoms(it, value, bound)).collect(),
@@ -96,7 +97,7 @@ impl SharedRows {
                 let inner = [bound, &[self.add(*entity)]].concat();
                 self.atoms(body, value, &inner)
             }
-            _ => vec![outside(condition, bound)],
+            _ => vec![out_of_quantifiers(condition, bound)],
         }
     }
 
@@ -108,7 +109,7 @@ impl SharedRows {
             let is_state = matches!(atom, Expr::In(Root::Bound(_), _) | Expr::Exists(Root::Bound(_), _));
             let read = rows_of(std::slice::from_ref(atom));
             if !is_state && !read.is_empty() && read.is_subset(rows) {
-                let atom = inside(atom, rows);
+                let atom = into_quantifiers(atom, rows);
                 add_new(&mut premises, negated(atom.clone()));
                 add_new(&mut premises, atom);
             }
@@ -168,6 +169,7 @@ impl StepAtoms {
             });
         }
 
+        // Each row that the step looks up by an input becomes a shared row, unless the step creates it.
         let mut keys = Substitution::default();
         for root in [addressed.clone()].into_iter().chain(guards.iter().flat_map(roots_in)) {
             if let Root::Other(row) = &root
@@ -191,6 +193,7 @@ impl StepAtoms {
         [rows_of(&claim), rows_of(&atoms)].iter().filter_map(|chosen| rows.space(&atoms, chosen)).collect()
     }
 
+    /// Rewrites atoms so that they read shared rows instead of `self` and of the rows that inputs name.
     fn with_shared_rows(&self, rows: &SharedRows, atoms: &[Expr]) -> Vec<Expr> {
         let keyed = atoms.iter().filter_map(|atom| self.keys.apply(&renamed(atom, &Root::Row, &self.addressed)));
         keyed.map(|atom| with_roots(&atom, &mut |root| rows.simplify(root))).collect()
@@ -211,7 +214,8 @@ impl RowChange {
     fn new(change: &Change<'_>, key: Path, bound: &[Root]) -> Self {
         let mut values = vec![(Slot::Key, Some(Expr::Path(key.clone())))];
         for set in change.sets {
-            values.push((Slot::Field(set.field), movable_value(&set.value).map(|value| outside(&value, bound))));
+            let value = movable_value(&set.value).map(|value| out_of_quantifiers(&value, bound));
+            values.push((Slot::Field(set.field), value));
         }
         values.extend(change.clears.iter().map(|field| (Slot::Field(*field), None)));
         Self { entity: change.entity, row: lookup(change.entity, &key), key, creates: change.effect.creates(), values }
@@ -256,6 +260,7 @@ fn compared_inputs(guards: &[Expr]) -> Substitution {
     inputs
 }
 
+/// Replaces inputs. Drops the atoms that still read one, and those that then compare a value with itself.
 fn without_inputs(atoms: &[Expr], inputs: &Substitution) -> Vec<Expr> {
     let mut atoms: Vec<_> = atoms.iter().filter_map(|atom| inputs.apply(atom)).collect();
     atoms.retain(|atom| !atom.reads_input() && !matches!(atom, Expr::Compare(_, left, right) if left == right));
@@ -270,8 +275,9 @@ fn renamed(expr: &Expr, old: &Root, new: &Root) -> Expr {
     })
 }
 
-/// Moves an expression out of the quantifiers for which some shared rows stand.
-fn outside(expr: &Expr, bound: &[Root]) -> Expr {
+/// Moves an expression out of its outermost quantifiers. `bound` has the shared row that replaces the variable of each.
+/// The variables of inner quantifiers are renumbered from 0.
+fn out_of_quantifiers(expr: &Expr, bound: &[Root]) -> Expr {
     with_roots(expr, &mut |root| {
         if let Root::Bound(depth) = *root {
             *root = bound.get(depth).cloned().unwrap_or_else(|| Root::Bound(depth - bound.len()));
@@ -279,8 +285,9 @@ fn outside(expr: &Expr, bound: &[Root]) -> Expr {
     })
 }
 
-/// Moves an atom into quantifiers over some shared rows.
-fn inside(atom: &Expr, rows: &BTreeSet<usize>) -> Expr {
+/// Moves an atom into quantifiers over some shared rows, which undoes [`out_of_quantifiers`]. With the shared rows 1
+/// and 4, these become the variables 0 and 1, and the atom's own variables follow from 2 on.
+fn into_quantifiers(atom: &Expr, rows: &BTreeSet<usize>) -> Expr {
     with_roots(atom, &mut |root| {
         if let Root::Bound(depth) = *root {
             *root = Root::Bound(shared_index(root).map_or(depth + rows.len(), |index| rows.range(..index).count()));

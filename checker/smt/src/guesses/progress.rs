@@ -58,9 +58,9 @@ impl Measure {
     }
 }
 
-/// Lists the measures of an entity in the order in which a proof should try them: the fields that conditions read, their
-/// distances and sums, and the other fields. A measure of an optional field, such as the data of a state, counts only while
-/// that field is present.
+/// Lists the measures of an entity in three groups, in the order in which a proof should try them: the fields in `read`,
+/// their distances and sums, and the other fields. A measure of an optional field, such as the data of a state, counts
+/// only while that field is present.
 ///
 /// No instant is among them, nor a number that is computed from one. A deadline that is put off again and again does
 /// reach the end of its type, but that is no progress.
@@ -78,7 +78,9 @@ pub fn measures(system: &System, entity: EntityId, read: &BTreeSet<FieldId>) -> 
         }
 
         let Some((measure, sort)) = measure_of(system, entity, field) else { continue };
-        if of_time.contains(&(entity, field)) && matches!(measure.number, Expr::Path(_)) && sort == ValueSort::Int {
+        // Only a stored integer can follow the clock by itself. Booleans, enums and the lengths of lists remain measures.
+        let is_stored_integer = matches!(measure.number, Expr::Path(_)) && sort == ValueSort::Int;
+        if is_stored_integer && of_time.contains(&(entity, field)) {
             continue;
         }
         tier.extend([measure.clone(), measure.negated()]);
@@ -138,6 +140,7 @@ fn depends_on_time(value: &ValueExpr, own: EntityId, fields: &BTreeSet<(EntityId
     }
 }
 
+/// Returns the value of a field as a measure, or the length of its list.
 fn measure_of(system: &System, entity: EntityId, field: FieldId) -> Option<(Measure, ValueSort)> {
     let declared = system.entity(entity).field(field);
     let path = column(ROW, Slot::Field(field));
@@ -200,8 +203,11 @@ pub fn flags(system: &System, entity: EntityId, read: &BTreeSet<FieldId>, condit
     flags
 }
 
-/// Lists the comparisons in guards and in a goal, and then the statements that a field has the value which a command computes for it. It
-/// leaves out those that lack a value in some row.
+/// Lists comparisons of the numbers of a row, without those that lack a value in some row:
+///
+/// 1. those in the guards and in the goal,
+/// 2. for each computed assignment, that its field has that value already,
+/// 3. for each simple equation among these, an order of its sides.
 pub fn row_comparisons(system: &System, entity: EntityId, goal: Option<&Expr>) -> Vec<Expr> {
     let is_plain_number = |path: &Path| match (&path.root, &path.steps[..]) {
         (Root::Row, [Step::Slot(Slot::Field(field))]) => {
@@ -218,10 +224,10 @@ pub fn row_comparisons(system: &System, entity: EntityId, goal: Option<&Expr>) -
 
     let outcomes = || system.commands_on(entity).flat_map(|(_, command)| &command.outcomes);
     let guards = outcomes().filter_map(|outcome| outcome.guard.clone());
-    let assignments = outcomes().flat_map(|outcome| &outcome.sets).filter_map(is_up_to_date);
+    let assignments = outcomes().flat_map(|outcome| &outcome.sets).filter_map(unchanged_by);
 
     let mut comparisons = Vec::new();
-    // A cursor that runs in a circle until it meets a mark is first behind that mark, and then before it.
+    // With the guard `cursor == mark`, a cursor that runs in a circle is first on one side of the mark, then on the other.
     let mut sides = Vec::new();
     for condition in guards.chain(goal.map(|goal| with_root(goal, Root::Row))).chain(assignments) {
         condition.visit(&mut |part| {
@@ -244,7 +250,7 @@ pub fn row_comparisons(system: &System, entity: EntityId, goal: Option<&Expr>) -
 
 /// Returns the condition that an assignment would change nothing, if it computes a number from other fields.
 /// `set { width = self.columns * 8 }` makes progress only until `width == columns * 8`.
-fn is_up_to_date(set: &Assignment) -> Option<Expr> {
+fn unchanged_by(set: &Assignment) -> Option<Expr> {
     let value = match &set.value {
         ValueExpr::Path(path) => Expr::Path(path.clone()),
         ValueExpr::Number(number) if !number.is_condition() => (**number).clone(),

@@ -53,17 +53,17 @@ pub fn restate(system: &System) -> Vec<Restated> {
 
     let mut of_rules = Restatement { entities: vec![Restated::default(); system.entities.len()] };
     for rule in &system.rules {
-        let roots = if let RuleBody::Step(body) = &rule.body {
+        let viewpoints = if let RuleBody::Step(body) = &rule.body {
             [Root::Before, Root::After].map(|root| Viewpoint { entity: body.entity, root, known: Vec::new() }).into()
         } else {
             Vec::new()
         };
-        searched_condition(rule).into_iter().for_each(|condition| of_rules.add_condition(condition, &roots, 0));
+        searched_condition(rule).into_iter().for_each(|condition| of_rules.add_condition(condition, &viewpoints, 0));
     }
-    for (all, own) in found.entities.iter_mut().zip(of_rules.entities) {
-        all.conditions.extend(own.conditions.iter().cloned());
-        all.state_sets.extend(own.state_sets);
-        all.of_rules = own.conditions;
+    for (restated, from_rules) in found.entities.iter_mut().zip(of_rules.entities) {
+        restated.conditions.extend(from_rules.conditions.iter().cloned());
+        restated.state_sets.extend(from_rules.state_sets);
+        restated.of_rules = from_rules.conditions;
     }
 
     system.commands.iter().for_each(|command| found.add_deadline_guesses(system, command));
@@ -92,6 +92,7 @@ struct Restatement {
 }
 
 impl Restatement {
+    /// Restates the assignments of an outcome, and the guards down to its own, for each row that it addresses.
     fn add_outcome(&mut self, command: &Command, outcome: &Outcome, up_to_outcome: &[Outcome]) {
         let key = Path { root: Root::Input, steps: vec![Step::Input(command.key_input)] };
         let mut viewpoints = vec![Viewpoint::new(command.entity, Root::Row, key, &outcome.sets)];
@@ -185,13 +186,14 @@ impl Restatement {
         });
     }
 
+    /// Restates a condition without `&&`, `||` or `!` at the top: for each viewpoint, and for each row that it looks up.
     fn add_atom(&mut self, atom: &Expr, viewpoints: &[Viewpoint], depth: usize) {
-        let mut looked_up = Vec::new();
-        atom.visit_paths(&mut |path| add_new(&mut looked_up, path.root.clone()));
+        let mut roots = Vec::new();
+        atom.visit_paths(&mut |path| add_new(&mut roots, path.root.clone()));
         if let Expr::In(root, _) = atom {
-            add_new(&mut looked_up, root.clone());
+            add_new(&mut roots, root.clone());
         }
-        let looked_up = looked_up.into_iter().filter_map(|root| {
+        let looked_up = roots.into_iter().filter_map(|root| {
             let Root::Other(row) = &root else { return None };
             Some(Viewpoint::new(row.entity, root.clone(), row.key.clone(), &[]))
         });
@@ -243,7 +245,7 @@ impl Viewpoint {
         Self { entity, root, known }
     }
 
-    /// Reads each field of the addressed row where an outcome copies it to; `None` if it copies none.
+    /// Returns a viewpoint that reads the copy of a field instead of the field; `None` if the outcome copies none.
     /// `self.used + self.asked <= 100` with `set { granted = self.asked }` suggests `a.used + a.granted <= 100`.
     fn after_copies(entity: EntityId, sets: &[Assignment]) -> Option<Self> {
         let mut known = Vec::new();
@@ -254,8 +256,9 @@ impl Viewpoint {
         copies_field.then_some(Self { entity, root: Root::Row, known })
     }
 
-    /// Rewrites an expression that stands inside `depth` quantifiers. Returns `None` if it needs more than this row leads
-    /// to. A summand that does so is left out: `self.used + input.more <= self.limit` suggests `a.used <= a.limit`.
+    /// Rewrites an expression that stands inside `depth` quantifiers. Returns `None` if it reads something that
+    /// cannot be reached from this row. Such a summand is left out instead: `self.used + input.more <= self.limit`
+    /// suggests `a.used <= a.limit`.
     fn rewrite(&self, expr: &Expr, depth: usize) -> Option<Expr> {
         if let Expr::Arithmetic(operator @ (Arithmetic::Add | Arithmetic::Sub), left, right) = expr {
             return match (self.rewrite(left, depth), self.rewrite(right, depth)) {

@@ -103,8 +103,8 @@ impl<'s> Vocabulary<'s> {
         system.entities.len() > system.as_declared().entities.len()
     }
 
-    /// Lists the numbers of a row, each with one of the same type in a row that it names. Where there are
-    /// messages, such a pair is often a version, and how far the other side has got.
+    /// Pairs numbers of the row with numbers of the same type in a row that it names, if the system has messages. Often
+    /// the first is then a version that was sent, and the second the last version that has arrived.
     pub(super) fn versions(&self) -> Vec<(Expr, Expr)> {
         if !self.has_logs() {
             return Vec::new();
@@ -248,21 +248,20 @@ impl<'s> Vocabulary<'s> {
         }
     }
 
-    /// Guesses a condition of the declaration, its negation, and its operands in every order.
+    /// Guesses a condition of the declaration and its negation. Of a comparison, it also varies the operator.
     fn guess_restated(&self, condition: &Expr, guesses: &mut Guesses) {
         let Expr::Compare(order, left, right) = condition else {
             return guesses.add([condition.clone(), not(condition.clone())]);
         };
-        let term = |side: &Expr| self.terms.iter().find(|term| term.expr == *side);
         let is_computed = |side: &Expr| {
             is_aggregate(side)
                 || matches!(side, Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(Time::Instant(_)))
         };
-        match (term(left), term(right), &**right) {
+        match (self.term_for(left), self.term_for(right), &**right) {
             // The comparisons of two values are guessed anyway.
             (Some(_), Some(_), _)
             | (_, _, Expr::Literal(Literal::List(_) | Literal::Json(_) | Literal::Record(..))) => {}
-            // The loop below compares a number with the constant.
+            // `guess_against_constants` covers this.
             (Some(term), _, Expr::Literal(_)) if term.is_number() => {}
             _ if is_computed(left) || is_computed(right) || !EQUALITIES.contains(order) => {
                 // `a < b + 1` is only a clumsy form of another guess.
@@ -275,11 +274,21 @@ impl<'s> Vocabulary<'s> {
             }
             _ => guesses.add([condition.clone(), compare(order.negated(), left, right)]),
         }
+        self.guess_against_constants(condition, guesses);
+    }
+
+    /// Returns the value of the row that an expression is, if it is one.
+    fn term_for(&self, expr: &Expr) -> Option<&RowValue> {
+        self.terms.iter().find(|term| term.expr == *expr)
+    }
+
+    /// Compares each number of the row in a condition with each constant in it.
+    fn guess_against_constants(&self, condition: &Expr, guesses: &mut Guesses) {
         let mut constants = Vec::new();
         let mut numbers = Vec::new();
         condition.visit(&mut |part| match part {
             Expr::Literal(literal) => constants.extend(number(&literal.into()).and_then(|it| i64::try_from(it).ok())),
-            _ => numbers.extend(term(part).filter(|term| term.is_number())),
+            _ => numbers.extend(self.term_for(part).filter(|term| term.is_number())),
         });
         for term in numbers {
             constants.iter().for_each(|constant| guess_constant(term, *constant, guesses));
@@ -287,7 +296,8 @@ impl<'s> Vocabulary<'s> {
     }
 
     /// Guesses that a computed comparison of a rule leaves room for another number: a client has been served at most its
-    /// rate, *including* the tokens that it still has.
+    /// rate, *including* the tokens that it still has. So `served <= 10 * seconds` suggests
+    /// `served + tokens <= 10 * seconds`, and the same with `10 * tokens`.
     fn guess_stronger(&self, condition: &Expr, guesses: &mut Guesses) {
         let Expr::Compare(_, left, right) = condition else { return };
         let mut factors = vec![1];
@@ -314,15 +324,11 @@ impl<'s> Vocabulary<'s> {
 
     /// Converts a number to `Int`, so that it can be added to any other.
     pub(crate) fn as_int(&self, number: &Expr) -> Expr {
+        let is_list_sum_of_other_type =
+            |sum: &RowValue| sum.expr == *number && sum.ty.as_ref().is_some_and(|ty| *ty != Type::Int);
         match number {
             Expr::Literal(Literal::Newtype(_, base)) => Expr::Literal((**base).clone()),
-            _ if self
-                .list_sums
-                .iter()
-                .any(|sum| sum.expr == *number && sum.ty.as_ref().is_some_and(|ty| *ty != Type::Int)) =>
-            {
-                Expr::Convert(None, number.clone().into())
-            }
+            _ if self.list_sums.iter().any(is_list_sum_of_other_type) => Expr::Convert(None, number.clone().into()),
             Expr::Literal(_) | Expr::Count(_) | Expr::Elements(_) | Expr::Convert(None, _) => number.clone(),
             Expr::Arithmetic(..) => number.map_children(|part, _| self.as_int(part)),
             Expr::Convert(_, inner) => self.as_int(inner),
@@ -358,6 +364,7 @@ fn guess_constant(term: &RowValue, constant: i64, guesses: &mut Guesses) {
     guesses.add(orders.iter().map(|order| compare(*order, &term.expr, &int(constant))));
 }
 
+/// Returns the value of a constant from 1 to [`MAX_FACTOR`].
 fn small_factor(side: &Expr) -> Option<i64> {
     let Expr::Literal(literal) = side else { return None };
     i64::try_from(number(&literal.into())?).ok().filter(|factor| (1..=MAX_FACTOR).contains(factor))

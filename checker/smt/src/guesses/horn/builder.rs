@@ -39,6 +39,7 @@ pub(super) struct ClauseBuilder<'t> {
     unknowns: BTreeMap<Expr, Number>,
     /// The number of variables so far: those of the row, and the unknowns.
     variable_count: usize,
+    /// The ranges and the assumed facts of the row.
     known: Vec<Formula>,
     body: Vec<Formula>,
 }
@@ -63,25 +64,32 @@ impl<'t> ClauseBuilder<'t> {
             body: Vec::new(),
         };
         if has_row {
-            for (index, variable) in tuple.variables.iter().enumerate() {
-                clause.known.push(Number::Variable(index).between(variable.range));
-                if let RowPart::Sum(field) = variable.part
-                    && let Some(length) = tuple.index_of(RowPart::Length(field))
-                {
-                    let [sum, length] = [index, length].map(Number::Variable);
-                    let limits = facts.limits.iter().filter(|limit| limit.field == field);
-                    clause.known.extend(limits.map(|limit| limit.of_sum(sum.clone(), length.clone())));
-                    clause
-                        .known
-                        .push(Formula::Any(vec![length.compared(Comparison::Gt, 0), sum.compared(Comparison::Eq, 0)]));
-                }
-            }
-            for condition in &facts.conditions {
-                let formula = clause.condition(condition);
-                clause.known.push(formula);
-            }
+            clause.assume_facts();
         }
         Self { command, ..clause }
+    }
+
+    /// Adds to `known` the range of each variable, the laws of the sums of lists, and the given facts.
+    fn assume_facts(&mut self) {
+        let tuple = self.tuple;
+        let facts = self.facts;
+        for (index, variable) in tuple.variables.iter().enumerate() {
+            self.known.push(Number::Variable(index).between(variable.range));
+            if let RowPart::Sum(field) = variable.part
+                && let Some(length) = tuple.index_of(RowPart::Length(field))
+            {
+                let [sum, length] = [index, length].map(Number::Variable);
+                let limits = facts.limits.iter().filter(|limit| limit.field == field);
+                self.known.extend(limits.map(|limit| limit.of_sum(sum.clone(), length.clone())));
+                // An empty list has the sum 0.
+                let cases = vec![length.compared(Comparison::Gt, 0), sum.compared(Comparison::Eq, 0)];
+                self.known.push(Formula::Any(cases));
+            }
+        }
+        for condition in &facts.conditions {
+            let formula = self.condition(condition);
+            self.known.push(formula);
+        }
     }
 
     pub(super) fn with_head(self, head: Option<Vec<Number>>) -> HornClause {
@@ -95,6 +103,7 @@ impl<'t> ClauseBuilder<'t> {
         self.with_head(None)
     }
 
+    /// Translates the condition of a rule about steps, which reads the row as `before` and `after`.
     pub(super) fn condition_on_step(&mut self, condition: &Expr, change: &Change<'_>) -> Formula {
         self.after = self.row_after(change);
         self.root = Root::Before;
@@ -124,10 +133,11 @@ impl<'t> ClauseBuilder<'t> {
 
     pub(super) fn row_after(&mut self, change: &Change<'_>) -> Vec<Number> {
         let variables = self.tuple.variables.iter().enumerate();
-        variables.map(|(index, variable)| self.after(change, variable.part, Number::Variable(index))).collect()
+        variables.map(|(index, variable)| self.part_after(change, variable.part, Number::Variable(index))).collect()
     }
 
-    fn after(&mut self, change: &Change<'_>, part: RowPart, before: Number) -> Number {
+    /// Returns the value of one variable after a change. An absent value counts as 0.
+    fn part_after(&mut self, change: &Change<'_>, part: RowPart, before: Number) -> Number {
         let (RowPart::Value(field) | RowPart::Presence(field) | RowPart::Length(field) | RowPart::Sum(field)) = part
         else {
             let entered = entered_state(self.tuple.system.entity(self.tuple.entity), change.effect);
@@ -145,7 +155,7 @@ impl<'t> ClauseBuilder<'t> {
                 self.condition(&Expr::Is(path.clone(), true)).choose(self.value(&set.value), ZERO)
             }
             (RowPart::Value(_), value) => self.value(value),
-            (_, list) => self.list(list, part),
+            (_, list) => self.length_or_sum(list, part),
         }
     }
 
@@ -158,7 +168,7 @@ impl<'t> ClauseBuilder<'t> {
     }
 
     /// Returns the length or the sum of a list.
-    fn list(&mut self, list: &ValueExpr, part: RowPart) -> Number {
+    fn length_or_sum(&mut self, list: &ValueExpr, part: RowPart) -> Number {
         let is_length = matches!(part, RowPart::Length(_));
         match list {
             ValueExpr::Literal(Literal::List(items)) if items.is_empty() => ZERO,
@@ -167,9 +177,10 @@ impl<'t> ClauseBuilder<'t> {
                 self.number(&over(query, path, Expr::All(Vec::new())))
             }
             ValueExpr::List(base, edits) => {
-                let mut total = self.list(base, part);
+                let mut total = self.length_or_sum(base, part);
                 for (index, (edit, item)) in edits.iter().enumerate() {
                     let amount = if is_length { ONE } else { self.value(item) };
+                    // Only the first edit sees the stored list. For a later one, the element may be there or not.
                     let is_there = match (&**base, as_expr(item)) {
                         (ValueExpr::Path(path), Some(item)) if index == 0 => self.condition(&contains(path, &item)),
                         _ => self.any_number().into_flag(),
@@ -193,7 +204,7 @@ impl<'t> ClauseBuilder<'t> {
         self.variable_of(&path.root, self.tuple.index_of(part(field))?)
     }
 
-    /// Returns `None` unless a root is the row.
+    /// Returns the variable with an index, or its value after the step; `None` if the root is another row.
     fn variable_of(&self, root: &Root, index: usize) -> Option<Number> {
         match root {
             Root::After => self.after.get(index).cloned(),
@@ -233,6 +244,7 @@ impl<'t> ClauseBuilder<'t> {
                 }
                 Formula::All(parts)
             }
+            // `all e in list: e >= 32` implies `sum >= 32 * length`, and so does a false `some e in list: e < 32`.
             Expr::Elements(elements)
                 if let is_all = elements.query == ListQuery::All
                     && let Some((order, limit)) = limit_of_elements(elements, is_all)
@@ -252,7 +264,7 @@ impl<'t> ClauseBuilder<'t> {
     }
 
     fn number(&mut self, operand: &Expr) -> Number {
-        let known = match operand {
+        let encoded = match operand {
             Expr::Literal(literal) => number(&literal.into()).map(Number::Constant),
             Expr::Path(path) => self.variable(path, RowPart::Value),
             Expr::Is(path, true) => self.variable(path, RowPart::Presence),
@@ -267,7 +279,7 @@ impl<'t> ClauseBuilder<'t> {
             },
             _ => None,
         };
-        known.unwrap_or_else(|| self.unknown(operand))
+        encoded.unwrap_or_else(|| self.unknown(operand))
     }
 
     /// Returns true for an input or a followed field that is not optional.

@@ -4,6 +4,9 @@
 //! `start - left <= 60 * darts`. It follows from the clauses, each of which says that an outcome leads from one reachable row
 //! to another.
 //!
+//! The clauses see a row as a [`RowTuple`] of integers, here `(state, start, left, darts)`. Each of its variables has a
+//! [`Meaning`], by which an invariant over the tuple becomes a condition on the row again.
+//!
 //! | module | job |
 //! |---|---|
 //! | `formula` | the clauses |
@@ -170,6 +173,7 @@ impl Variable {
     /// Returns the divisor if this is a remainder.
     pub fn divisor(&self) -> Option<i64> {
         let Meaning::Number(Expr::Arithmetic(Arithmetic::Rem, ..)) = self.meaning else { return None };
+        // Only `remainders` makes such a variable, and gives it the range from 0 to the divisor minus 1.
         (self.range.1 + 1).try_into().ok()
     }
 

@@ -38,6 +38,7 @@ impl RowTuple<'_> {
     }
 }
 
+/// Lists the pairs of variables of the row that a clause multiplies. An input counts as the field that stores it.
 fn multiplied_fields(clause: &HornClause, width: usize) -> Vec<Pair> {
     let mut pairs = Vec::new();
     for number in clause.body.comparisons().into_iter().flatten().chain(clause.head.iter().flatten()) {
@@ -52,8 +53,9 @@ fn multiplied_fields(clause: &HornClause, width: usize) -> Vec<Pair> {
 /// Restates a clause with a variable for the product of each pair.
 fn restated(clause: &HornClause, width: usize, pairs: &[Pair]) -> HornClause {
     let mut variable_count = clause.variable_count + pairs.len();
+    // The new variable for each old one.
     let shifted: Vec<_> = (0..width).chain(width + pairs.len()..variable_count).map(Number::Variable).collect();
-    let mut variables: BTreeMap<_, _> = pairs.iter().copied().zip(width..).collect();
+    let mut product_variables: BTreeMap<_, _> = pairs.iter().copied().zip(width..).collect();
 
     let mut head = clause.head.clone();
     if let Some(head) = &mut head {
@@ -61,15 +63,15 @@ fn restated(clause: &HornClause, width: usize, pairs: &[Pair]) -> HornClause {
             let product = times(&head[*one], &head[*other]);
             // The guard limits the product of two inputs before the step stores them.
             if let Some(inputs) = factors_of(&product.substituted(&shifted)).filter(|[_, last]| *last >= width) {
-                variables.insert(inputs, variable_count);
+                product_variables.insert(inputs, variable_count);
                 variable_count += 1;
             }
             head.push(product);
         }
     }
-    add_equal_products(&mut variables, &clause.body.substituted(&shifted));
+    add_equal_products(&mut product_variables, &clause.body.substituted(&shifted));
 
-    let linear = |number: &Number| with_variables(&expanded(&number.substituted(&shifted)), &variables);
+    let linear = |number: &Number| with_variables(&expanded(&number.substituted(&shifted)), &product_variables);
     HornClause {
         has_row: clause.has_row,
         variable_count,
@@ -80,23 +82,24 @@ fn restated(clause: &HornClause, width: usize, pairs: &[Pair]) -> HornClause {
 }
 
 /// After the guard `a == b`, the variable for `a * c` stands for `b * c` too.
-fn add_equal_products(variables: &mut BTreeMap<Pair, usize>, body: &Formula) {
+fn add_equal_products(product_variables: &mut BTreeMap<Pair, usize>, body: &Formula) {
     for conjunct in body.conjuncts() {
         let Formula::Compare(Comparison::Eq, sides) = conjunct else { continue };
         let [Number::Variable(left), Number::Variable(right)] = **sides else { continue };
-        for (pair, variable) in variables.clone() {
+        for (pair, variable) in product_variables.clone() {
             for (old, new) in [(left, right), (right, left)] {
                 let [one, other] = pair.map(|factor| if factor == old { new } else { factor });
-                variables.entry(pair_of(one, other)).or_insert(variable);
+                product_variables.entry(pair_of(one, other)).or_insert(variable);
             }
         }
     }
 }
 
-fn with_variables(number: &Number, variables: &BTreeMap<Pair, usize>) -> Number {
-    match factors_of(number).and_then(|pair| variables.get(&pair)) {
+/// Replaces each product that has a variable by that variable.
+fn with_variables(number: &Number, product_variables: &BTreeMap<Pair, usize>) -> Number {
+    match factors_of(number).and_then(|pair| product_variables.get(&pair)) {
         Some(variable) => Number::Variable(*variable),
-        None => number.mapped(&|part| with_variables(part, variables)),
+        None => number.mapped(&|part| with_variables(part, product_variables)),
     }
 }
 
