@@ -187,6 +187,7 @@ impl Declaration {
         (line, text.trim())
     }
 
+    /// Returns the text from a span to the end of the file.
     fn text_from(&self, at: SpanId) -> &str {
         let (line, column) = self.positions.get(at.0 as usize).copied().unwrap_or((1, 0));
         let start: usize = self.text.split_inclusive('\n').take(line.saturating_sub(1)).map(str::len).sum();
@@ -195,24 +196,29 @@ impl Declaration {
     }
 
     /// Returns the text from a span to the end of its statement, on one line and without comments.
+    ///
+    /// A statement ends at its semicolon, or before the brace that closes the block around it. A *heading* has no
+    /// semicolon of its own, and ends before the first block that contains one: of `Door { initial Open; }` only `Door`
+    /// remains.
     pub(crate) fn statement(&self, at: SpanId) -> String {
         let mut rest = self.text_from(at);
         let mut statement = String::new();
         let mut depth = 0_usize;
-        // A `due` clause and the name of a machine (the position of its implicit outcomes) are headings, without a
-        // semicolon of their own. A heading ends before the first block that contains a semicolon.
+        // The headings are a `due` clause, and the name of a machine, to which its implicit outcomes point.
         let is_heading = rest.starts_with("due ") || self.system.entities.iter().any(|entity| entity.name.at == at);
-        let mut block_start = 0;
+        let mut outer_block_start = 0;
 
         while !rest.is_empty() {
             let (token, after) = rest.split_at(token_length(rest));
             match token {
                 "{" => {
-                    block_start = if depth == 0 { statement.len() } else { block_start };
+                    if depth == 0 {
+                        outer_block_start = statement.len();
+                    }
                     depth += 1;
                 }
                 ";" if is_heading && depth > 0 => {
-                    statement.truncate(block_start);
+                    statement.truncate(outer_block_start);
                     break;
                 }
                 "}" if depth == 0 => break,
@@ -252,9 +258,12 @@ fn included_file(path: &str, text: &str) -> Option<String> {
         return None;
     }
     let [name] = &source::included_files(text)[..] else { return None };
-    source::lifecycles(text).ok().filter(Vec::is_empty)?;
+    let has_no_inline_declaration = source::lifecycles(text).is_ok_and(|inline| inline.is_empty());
+    if !has_no_inline_declaration {
+        return None;
+    }
     let folder = Path::new(path).parent()?;
-    // The ancestors of a relative path end at the current folder.
+    // The ancestors of a relative path end at the current folder, and the crate's root may lie above that.
     let absolute = std::path::absolute(path).ok()?;
     let mut folders = folder.ancestors().chain(absolute.ancestors());
     let root = folders.find(|folder| folder.join("Cargo.toml").is_file()).unwrap_or(folder);

@@ -90,7 +90,7 @@ impl Report {
     pub(super) fn lacks_proof(&self, rule: &RuleReport) -> bool {
         let could_have_proof = match rule.kind {
             Kind::Always | Kind::Never => rule.verdict != Verdict::Violated,
-            Kind::Eventually => rule.verdict == Verdict::Holds && (self.has_no_bound() || self.has_kept_proof(rule)),
+            Kind::Eventually => rule.verdict == Verdict::Holds && (self.has_no_bound() || self.is_in_proof_file(rule)),
             _ => false,
         };
         could_have_proof
@@ -105,13 +105,15 @@ impl Report {
     fn needs_proof(&self, rule: &RuleReport) -> bool {
         let is_excused =
             rule.kind == Kind::Eventually || self.declaration.omissions.with_too_few_values.contains(&rule.name);
-        (self.has_no_bound() && !is_excused) || self.has_kept_proof(rule)
+        (self.has_no_bound() && !is_excused) || self.is_in_proof_file(rule)
     }
 
-    fn has_kept_proof(&self, rule: &RuleReport) -> bool {
+    /// Returns true if the proof file lists a rule as proved.
+    fn is_in_proof_file(&self, rule: &RuleReport) -> bool {
         self.declaration.omissions.with_kept_proofs.contains(&rule.name)
     }
 
+    /// Returns true if `--rule` has left out the rule with this name.
     pub(super) fn is_unselected(&self, rule: &str) -> bool {
         self.declaration.omissions.unselected_rules.iter().any(|name| name == rule)
     }
@@ -127,6 +129,7 @@ impl Report {
         }
     }
 
+    /// Returns the finding for the claim that the search was complete.
     pub(super) fn exploration(&self) -> Finding {
         match &self.incomplete {
             // Without a bound, each rule has searches of its own, and its entry tells whether they were complete.
@@ -226,18 +229,18 @@ pub fn has_final_violation(report: &Report) -> bool {
 #[must_use]
 pub fn finding_of(report: &Report, rule: &RuleReport) -> Finding {
     let scope = report.scope(&rule.name);
-    let words = scope.map_or_else(|| format!("within the bound {}", report.bound), VerdictScope::words);
+    let extent = scope.map_or_else(|| format!("within the bound {}", report.bound), VerdictScope::words);
     let grounds = scope.map_or("", |scope| &scope.reason);
     let with_grounds = |text: String| if grounds.is_empty() { text } else { format!("{text}: {grounds}") };
-    let falls_short = report.needs_proof(rule) && report.lacks_proof(rule);
+    let lacks_needed_proof = report.needs_proof(rule) && report.lacks_proof(rule);
     match rule.verdict {
         Verdict::Violated => Finding::Refuted { example: reason(report, rule) },
         Verdict::Incomplete if scope.is_some() => {
             Finding::NotExamined { cause: with_grounds("neither proved nor refuted".to_owned()) }
         }
         Verdict::Incomplete => Finding::NotExamined { cause: reason(report, rule) },
-        _ if falls_short => Finding::NotExamined { cause: with_grounds(format!("examined only {words}")) },
+        _ if lacks_needed_proof => Finding::NotExamined { cause: with_grounds(format!("examined only {extent}")) },
         Verdict::Vacuous => Finding::Vacuous { cause: reason(report, rule) },
-        Verdict::Holds => Finding::Established { scope: with_grounds(words) },
+        Verdict::Holds => Finding::Established { scope: with_grounds(extent) },
     }
 }

@@ -1,8 +1,10 @@
 //! Counts the declared outcomes, moves, states and cells that a search reached.
 //!
 //! A *cell* is an outcome of a command in one *place*: a state of its row, or `None` without a row. An item that was
-//! reached always counts. An unreached one counts as missing only if [`Demands`] requires it, and it does not need the
-//! absence of a row that always exists. Moves and states are paired with the index of their entity.
+//! reached always counts. An unreached one counts as missing if [`Demands`] requires it, with one exception: an answer
+//! for an absent row is not missing if that row exists in every world of the bound.
+//!
+//! Moves and states are paired with the index of their entity.
 
 use crate::report::Coverage;
 use crate::report::demands::Demands;
@@ -48,11 +50,11 @@ pub fn coverage_within(
         let id = CommandId(index);
         let entity = system.entity(command.entity);
         for outcome in command.outcome_ids() {
-            if !answered.contains(&(id, outcome)) && permanent.rule_out(id, command, command.outcome(outcome)) {
+            let is_reached = answered.contains(&(id, outcome));
+            if !is_reached && permanent.rule_out(id, command, command.outcome(outcome)) {
                 continue;
             }
             let name = || format!("{}.{}", command.name, command.outcome(outcome).wire);
-            let is_reached = answered.contains(&(id, outcome));
             if is_reached || demands.has_outcome(id, outcome) {
                 coverage.outcomes.count(is_reached, name);
             }

@@ -41,32 +41,34 @@ pub(super) enum WorkflowLine {
 /// Writes all lines. If a level has more annotations than GitHub shows, the last one summarises the rest.
 pub(super) fn render(lines: &[WorkflowLine]) -> String {
     let mut out = String::new();
-    let mut counts = BTreeMap::new();
-    for line in lines {
-        match line {
+    let mut counts_by_level = BTreeMap::new();
+    for entry in lines {
+        match entry {
             WorkflowLine::Log(text) => _ = writeln!(out, "{text}"),
             WorkflowLine::Annotation { level, file, line, title, text } => {
-                let number = *counts.entry(level).and_modify(|count| *count += 1).or_insert(1);
-                if number > MAX_SHOWN {
-                    continue;
-                }
-                let titles: Vec<&str> = lines.iter().filter_map(|line| line.title_at(level)).collect();
-                let (title, mut text) = if titles.len() > MAX_SHOWN && number == MAX_SHOWN {
+                let number = *counts_by_level.entry(level).and_modify(|count| *count += 1).or_insert(1);
+                let titles: Vec<&str> = lines.iter().filter_map(|other| other.title_at(level)).collect();
+
+                if number == MAX_SHOWN && titles.len() > MAX_SHOWN {
                     let rest = &titles[MAX_SHOWN - 1..];
-                    (format!("{} more", rest.len()), rest.join("\n"))
-                } else {
-                    (title.clone(), text.clone())
-                };
-                if text.len() > MAX_MESSAGE {
-                    text.replace_range(text.floor_char_boundary(MAX_MESSAGE - 1).., "…");
+                    write_annotation(&mut out, level, file, *line, &format!("{} more", rest.len()), &rest.join("\n"));
+                } else if number <= MAX_SHOWN {
+                    write_annotation(&mut out, level, file, *line, title, text);
                 }
-                let file = property(file);
-                let title = property(&title);
-                let _ = writeln!(out, "::{level} file={file},line={line},title={title}::{}", data(&text));
             }
         }
     }
     out
+}
+
+/// Writes one workflow command, such as `::error file=a.life,line=3,title=...::text`.
+fn write_annotation(out: &mut String, level: &str, file: &str, line: usize, title: &str, text: &str) {
+    let mut text = text.to_owned();
+    // A text has no more UTF-16 code units than bytes, so counting bytes can only cut too early.
+    if text.len() > MAX_MESSAGE {
+        text.replace_range(text.floor_char_boundary(MAX_MESSAGE - 1).., "…");
+    }
+    let _ = writeln!(out, "::{level} file={},line={line},title={}::{}", property(file), property(title), data(&text));
 }
 
 impl WorkflowLine {

@@ -25,15 +25,15 @@ struct CaseCounts {
 #[must_use]
 pub fn junit(reports: &[Report]) -> String {
     let mut all = CaseCounts::default();
-    for tally in reports.iter().map(tally) {
-        all.tests += tally.tests;
-        all.failures += tally.failures;
-        all.errors += tally.errors;
-        all.skipped += tally.skipped;
+    for counts in reports.iter().map(count_cases) {
+        all.tests += counts.tests;
+        all.failures += counts.failures;
+        all.errors += counts.errors;
+        all.skipped += counts.skipped;
     }
     let seconds: f64 = reports.iter().map(|report| report.seconds).sum();
     let mut out = String::from("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
-    let _ = writeln!(out, "<testsuites name=\"selvedge\" {} time=\"{seconds:.3}\">", counts(all));
+    let _ = writeln!(out, "<testsuites name=\"selvedge\" {} time=\"{seconds:.3}\">", count_attributes(all));
     for report in reports {
         suite(&mut out, report);
     }
@@ -41,7 +41,7 @@ pub fn junit(reports: &[Report]) -> String {
     out
 }
 
-fn tally(report: &Report) -> CaseCounts {
+fn count_cases(report: &Report) -> CaseCounts {
     let skipped = report.not_applicable.len();
     CaseCounts {
         // One more than there are rules: the exploration itself is a test case.
@@ -58,9 +58,9 @@ fn count_failures(report: &Report, verdicts: &[Verdict]) -> usize {
     failures.filter(|failure| verdicts.contains(&failure.verdict)).count()
 }
 
-/// The counts that the root element can have. The schema of Jenkins' xUnit plugin knows no `skipped` there.
-fn counts(tally: CaseCounts) -> String {
-    let CaseCounts { tests, failures, errors, .. } = tally;
+/// The counts as attributes, without `skipped`: the schema of Jenkins' xUnit plugin forbids that on the root element.
+fn count_attributes(counts: CaseCounts) -> String {
+    let CaseCounts { tests, failures, errors, .. } = counts;
     format!("tests=\"{tests}\" failures=\"{failures}\" errors=\"{errors}\"")
 }
 
@@ -75,17 +75,21 @@ fn unexplored(report: &Report) -> Option<(Verdict, String)> {
 
 fn suite(out: &mut String, report: &Report) {
     let name = xml(&format!("{}, bound {}", report.system, report.bound));
-    let tally = tally(report);
+    let counts = count_cases(report);
     let seconds = report.seconds;
-    let counts = counts(tally);
-    let _ = writeln!(out, "  <testsuite name=\"{name}\" {counts} skipped=\"{}\" time=\"{seconds:.3}\">", tally.skipped);
+    let attributes = count_attributes(counts);
+    let _ = writeln!(
+        out,
+        "  <testsuite name=\"{name}\" {attributes} skipped=\"{}\" time=\"{seconds:.3}\">",
+        counts.skipped
+    );
     properties(out, report);
-    let fault =
+    let failure =
         unexplored(report).map(|(verdict, reason)| CaseFailure { verdict, message: reason, body: sizes(report) });
-    case(out, report, "exploration", "exploration is complete", fault.as_ref());
+    case(out, report, "exploration", "exploration is complete", failure.as_ref());
     for rule in &report.rules {
-        let fault = CaseFailure::of(report, rule);
-        case(out, report, &class(rule.kind), &rule.name, fault.as_ref());
+        let failure = CaseFailure::of(report, rule);
+        case(out, report, &class(rule.kind), &rule.name, failure.as_ref());
     }
     for name in &report.not_applicable {
         let reason = xml(&report.not_applicable_reason(name));
@@ -132,6 +136,7 @@ fn class(kind: Kind) -> String {
     kind.word().replace(' ', "")
 }
 
+/// The attributes that name a test case.
 fn identity(report: &Report, class: &str, name: &str) -> String {
     let class = xml(&format!("{}.{}.{class}", report.system, report.bound));
     format!("name=\"{}\" classname=\"{class}\"", xml(name))
@@ -160,9 +165,9 @@ impl CaseFailure {
     }
 }
 
-fn case(out: &mut String, report: &Report, class: &str, name: &str, fault: Option<&CaseFailure>) {
+fn case(out: &mut String, report: &Report, class: &str, name: &str, failure: Option<&CaseFailure>) {
     let identity = identity(report, class, name);
-    let Some(CaseFailure { verdict, message: reason, body }) = fault else {
+    let Some(CaseFailure { verdict, message: reason, body }) = failure else {
         let _ = writeln!(out, "    <testcase {identity}/>");
         return;
     };

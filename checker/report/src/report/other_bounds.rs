@@ -36,6 +36,8 @@ impl Report {
         !self.left_out_commands().is_empty() || self.end_of_runs().is_some()
     }
 
+    /// Describes the `until`, the `without` and the derived entries of the bound, and its values of Rust types that are
+    /// not known to be legal.
     pub(super) fn assumptions_about_inputs(&self) -> Vec<String> {
         let mut assumptions = Vec::new();
         if let Some(end) = self.end_of_runs() {
@@ -118,8 +120,10 @@ pub fn add_coverage(report: &mut Report, elsewhere: &Report) -> bool {
     for rule in report.rules.iter_mut().filter(|rule| matches!(rule.verdict, Verdict::Vacuous | Verdict::Incomplete)) {
         let share = shares.iter().find(|(builtin, _)| builtin.name() == rule.name);
         let (verdict, detail) = match share.map(|(_, share)| &share.missing[..]) {
+            // A rule about coverage is judged anew, by what both checks have reached.
             Some([]) => (Verdict::Holds, String::new()),
             Some(missing) => (rule.verdict, format!("never reached: {}", missing.join(", "))),
+            // Any other rule only needs its premise to be met somewhere.
             None if !is_settled_by(rule, elsewhere) => continue,
             None if elsewhere.has_no_bound() => (Verdict::Holds, "exercised only beyond the bounds".to_owned()),
             None => (Verdict::Holds, format!("exercised only within the bound {}", elsewhere.bound)),

@@ -2,6 +2,9 @@
 //!
 //! The declaration has to answer commands to rows that do not exist. If a bound starts with all its rows, and no command
 //! deletes them, such an answer cannot be reached there, and its absence from the coverage says nothing.
+//!
+//! For example, a bound starts with `Jug[1]` and `Jug[2]`, which are all its keys. These rows are *permanent*, so the
+//! outcome `unknown when absent => reject ...` of a command on `Jug` is not demanded there.
 
 use selvedge_spec::interpret::{Scope, World, first_rows, inputs};
 use selvedge_spec::ir::{Bound, Command, CommandId, Effect, EntityId, Expr, Outcome, Root, Start, System};
@@ -45,10 +48,12 @@ impl<'a> PermanentRows<'a> {
     /// Returns true if a condition has this value whatever else the rows are.
     fn is_always(&self, condition: &Expr, value: bool, id: CommandId, command: &Command) -> bool {
         match condition {
+            // `Exists(row, true)` says that the row is there, and `Exists(row, false)` that it is absent.
             Expr::Exists(Root::Row, exists) => self.contain(command.entity) && *exists == value,
+            // A lookup can also use a key that the bound does not have.
             Expr::Exists(Root::Other(lookup), exists) => {
-                let found = Expr::Exists(Root::Other(lookup.clone()), true);
-                *exists == value && self.contain(lookup.entity) && self.is_found(&found, id, command)
+                let row_exists = Expr::Exists(Root::Other(lookup.clone()), true);
+                *exists == value && self.contain(lookup.entity) && self.holds_for_every_input(&row_exists, id, command)
             }
             Expr::Not(inner) => self.is_always(inner, !value, id, command),
             // A true conjunction and a false disjunction need all parts. Otherwise one part decides.
@@ -59,18 +64,18 @@ impl<'a> PermanentRows<'a> {
         }
     }
 
-    /// Returns true if the lookup in `exists` finds a row for every input of the bound. One first world can show that only
-    /// if the key depends on the input alone, and the input does not come from a message. In doubt the result is false,
-    /// and the outcome stays required.
-    fn is_found(&self, exists: &Expr, id: CommandId, command: &Command) -> bool {
+    /// Returns true if the lookup in `row_exists` finds a row for every input of the bound. One first world can show
+    /// that only if the key depends on the input alone, and the input does not come from a message. In doubt the result
+    /// is false, and the outcome stays required.
+    fn holds_for_every_input(&self, row_exists: &Expr, id: CommandId, command: &Command) -> bool {
         let Some(BoundStart { system, bound, world }) = &self.start else { return false };
         let mut reads_rows = false;
-        exists.visit_paths(&mut |path| reads_rows |= !matches!(path.root, Root::Input | Root::Key(..)));
+        row_exists.visit_paths(&mut |path| reads_rows |= !matches!(path.root, Root::Input | Root::Key(..)));
         !reads_rows
             && command.from.is_none()
             && inputs(bound, id).all(|input| {
                 let scope = Scope::guard(system, world, command, &input, None);
-                scope.holds(exists).unwrap_or(false)
+                scope.holds(row_exists).unwrap_or(false)
             })
     }
 }

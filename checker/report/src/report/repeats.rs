@@ -1,4 +1,8 @@
 //! Folds the stretches that a path repeats, such as a hundred times `Publish`.
+//!
+//! Each occurrence of a stretch is a *round*, and its length is the *period*. If steps 1 to 20 are ten rounds of `Open`
+//! and `Close`, the first round is shown, and then `Steps 3 to 20: like steps 1 to 2, 9 more times.` Such a sentence
+//! and a single step are both *parts*. Folding the parts once more finds the outer loops of a path.
 
 use crate::numbers::plural;
 use crate::report::StepReport;
@@ -36,10 +40,16 @@ pub(super) fn unfolded(path: &[StepReport]) -> Vec<PathPart<'_>> {
 /// A part of a path, with what is needed to fold it further.
 struct FoldablePart<'a> {
     part: PathPart<'a>,
-    /// The numbers of its first and its last step.
-    steps: (usize, usize),
+    steps: StepNumbers,
     /// Parts of the same kind count as repeats.
     kind: String,
+}
+
+/// The numbers of the first and the last of some consecutive steps.
+#[derive(Clone, Copy)]
+struct StepNumbers {
+    first: usize,
+    last: usize,
 }
 
 /// Lists the steps, but only the first round of a stretch whose commands and outcomes repeat. If many parts remain, it folds
@@ -53,7 +63,7 @@ fn folded_parts(path: &[StepReport]) -> Vec<FoldablePart<'_>> {
     let steps = (1..).zip(path).map(|(number, step)| {
         // Waits of any length count as the same step.
         let kind = if step.passes_ms.is_some() { String::new() } else { short_step(step) };
-        FoldablePart { part: PathPart::Step(number, step), steps: (number, number), kind }
+        FoldablePart { part: PathPart::Step(number, step), steps: StepNumbers { first: number, last: number }, kind }
     });
     let mut parts = without_repeats(steps.collect(), MAX_PERIOD);
     for _ in 0..OUTER_LOOPS {
@@ -69,8 +79,8 @@ pub(super) fn abridged(path: &[StepReport]) -> Vec<PathPart<'_>> {
     let mut parts = folded_parts(path);
     if parts.len() > MAX_PARTS {
         let middle = MAX_PARTS / 4..parts.len() - MAX_PARTS / 4;
-        let steps @ (first, last) = steps_of(&parts[middle.clone()]);
-        let text = format!("Steps {first} to {last} are left out; `--format json` has them.");
+        let steps = steps_of(&parts[middle.clone()]);
+        let text = format!("Steps {} to {} are left out; `--format json` has them.", steps.first, steps.last);
         parts.splice(middle, [FoldablePart { part: PathPart::Repeats(text), steps, kind: String::new() }]);
     }
     parts.into_iter().map(|foldable| foldable.part).collect()
@@ -82,25 +92,28 @@ fn without_repeats(parts: Vec<FoldablePart<'_>>, max_period: usize) -> Vec<Folda
     let mut rest = parts.into_iter();
     let mut kept = Vec::new();
     while rest.len() > 0 {
-        let before_last = &kinds[kinds.len() - rest.len()..kinds.len() - 1];
-        let RepeatedPrefix { period, repeats } = longest_stretch(before_last, max_period);
-        let (first, last) = steps_of(&rest.as_slice()[..period]);
+        // The last part of the path is no candidate, so that it always shows.
+        let candidates = &kinds[kinds.len() - rest.len()..kinds.len() - 1];
+        let RepeatedPrefix { period, repeats } = best_repeated_prefix(candidates, max_period);
+        let StepNumbers { first, last } = steps_of(&rest.as_slice()[..period]);
         kept.extend(rest.by_ref().take(period));
 
-        if let Some(FoldablePart { steps: (_, end), .. }) = rest.by_ref().take(period * repeats).last() {
-            let subject = if first == last { format!("step {last}") } else { format!("steps {first} to {last}") };
-            let text = format!("Steps {} to {end}: like {subject}, {}.", last + 1, plural(repeats, "more time"));
+        if let Some(last_hidden) = rest.by_ref().take(period * repeats).last() {
+            let hidden = StepNumbers { first: last + 1, last: last_hidden.steps.last };
+            let round = if first == last { format!("step {last}") } else { format!("steps {first} to {last}") };
+            let times = plural(repeats, "more time");
+            let text = format!("Steps {} to {}: like {round}, {times}.", hidden.first, hidden.last);
             // The kind includes what is repeated, since an outer round may begin with this part.
-            let kind = format!("{repeats} times {:?}", &before_last[..period]);
-            kept.push(FoldablePart { part: PathPart::Repeats(text), steps: (last + 1, end), kind });
+            let kind = format!("{repeats} times {:?}", &candidates[..period]);
+            kept.push(FoldablePart { part: PathPart::Repeats(text), steps: hidden, kind });
         }
     }
     kept
 }
 
-/// Returns the numbers of the first and the last step of one part or more.
-fn steps_of(parts: &[FoldablePart<'_>]) -> (usize, usize) {
-    (parts[0].steps.0, parts[parts.len() - 1].steps.1)
+/// Returns the steps that one part or more cover together.
+fn steps_of(parts: &[FoldablePart<'_>]) -> StepNumbers {
+    StepNumbers { first: parts[0].steps.first, last: parts[parts.len() - 1].steps.last }
 }
 
 /// The first `period` items of a list, and the number of times that they follow again.
@@ -110,8 +123,9 @@ struct RepeatedPrefix {
     repeats: usize,
 }
 
-/// Returns the shortest stretch that hides the most items, or else one item without repeats.
-fn longest_stretch<T: PartialEq>(items: &[T], max_period: usize) -> RepeatedPrefix {
+/// Returns the prefix whose repeats hide the most items, and of several the shortest. If none hides enough, the result
+/// is one item without repeats.
+fn best_repeated_prefix<T: PartialEq>(items: &[T], max_period: usize) -> RepeatedPrefix {
     let mut best = RepeatedPrefix { period: 1, repeats: 0 };
     for period in 1..=max_period.min(items.len()) {
         let repeats = items.chunks_exact(period).skip(1).take_while(|round| *round == &items[..period]).count();
@@ -129,7 +143,7 @@ mod tests {
 
     #[test]
     fn the_shortest_period_is_taken_and_few_repeats_stay() {
-        let stretch = |text: &str| longest_stretch(text.as_bytes(), MAX_PERIOD);
+        let stretch = |text: &str| best_repeated_prefix(text.as_bytes(), MAX_PERIOD);
         assert_eq!(stretch(&format!("{}ac", "ab".repeat(10))), RepeatedPrefix { period: 2, repeats: 9 });
         assert_eq!(stretch(&"a".repeat(100)), RepeatedPrefix { period: 1, repeats: 99 });
         assert_eq!(stretch("aaaab"), RepeatedPrefix { period: 1, repeats: 0 });

@@ -23,14 +23,14 @@ pub fn sarif(verdict: Verdict, reports: &[Report]) -> String {
     let mut rules = RuleIndex::default();
     let all = reports.iter().flat_map(|report| report.rules.iter().map(move |rule| (report, rule)));
     let mut results: Vec<Value> =
-        all.filter_map(|(report, rule)| result(report, rule, rules.index(report, rule))).collect();
+        all.filter_map(|(report, rule)| result(report, rule, rules.add_rule(report, rule))).collect();
     results.extend(reports.iter().filter_map(|report| undecided(report, &mut rules)));
     let invocation = json!({
         "executionSuccessful": true,
         "exitCode": verdict.exit() as u8,
         "toolExecutionNotifications": reports.iter().filter_map(notification).collect::<Vec<_>>(),
     });
-    log(&rules.all, &invocation, &results, &reports.iter().map(check).collect::<Vec<_>>())
+    log(&rules.descriptors, &invocation, &results, &reports.iter().map(check).collect::<Vec<_>>())
 }
 
 /// A log with one run.
@@ -66,34 +66,33 @@ fn check(report: &Report) -> Value {
 /// The list of distinct rules that SARIF requires. Results refer to a rule by its index in the list.
 #[derive(Default)]
 struct RuleIndex {
-    ids: Vec<String>,
-    all: Vec<Value>,
+    descriptors: Vec<Value>,
 }
 
 impl RuleIndex {
-    /// The rule that represents complete explorations.
-    fn exploration(&mut self) -> usize {
-        self.ids.iter().position(|other| other == EXPLORATION).unwrap_or_else(|| {
-            self.all.push(json!({
-                "id": EXPLORATION,
-                "name": "exploration",
-                "shortDescription": { "text": "complete exploration" },
-                "fullDescription": { "text": "The checker explores every world within the bound." },
-                "help": { "text": "An exploration that is not complete proves no rule. Choose a smaller bound, or raise the limit that stopped it." },
-                "defaultConfiguration": { "level": "warning" },
-            }));
-            self.ids.push(EXPLORATION.to_owned());
-            self.ids.len() - 1
-        })
+    /// Returns the index of the rule that represents complete explorations, and adds it if it is new.
+    fn add_exploration(&mut self) -> usize {
+        self.add(json!({
+            "id": EXPLORATION,
+            "name": "exploration",
+            "shortDescription": { "text": "complete exploration" },
+            "fullDescription": { "text": "The checker explores every world within the bound." },
+            "help": { "text": "An exploration that is not complete proves no rule. Choose a smaller bound, or raise the limit that stopped it." },
+            "defaultConfiguration": { "level": "warning" },
+        }))
     }
 
-    fn index(&mut self, report: &Report, rule: &RuleReport) -> usize {
-        let id = rule_id(report, rule);
-        self.ids.iter().position(|other| *other == id).unwrap_or_else(|| {
-            self.all.push(descriptor(&id, rule));
-            self.ids.push(id);
-            self.ids.len() - 1
-        })
+    /// Returns the index of a rule of a report, and adds it if it is new.
+    fn add_rule(&mut self, report: &Report, rule: &RuleReport) -> usize {
+        self.add(descriptor(&rule_id(report, rule), rule))
+    }
+
+    fn add(&mut self, descriptor: Value) -> usize {
+        if let Some(index) = self.descriptors.iter().position(|known| known["id"] == descriptor["id"]) {
+            return index;
+        }
+        self.descriptors.push(descriptor);
+        self.descriptors.len() - 1
     }
 }
 
@@ -184,7 +183,7 @@ fn undecided(report: &Report, rules: &mut RuleIndex) -> Option<Value> {
     let place = SourceLine { path: &report.path, line, text: text_of_line.to_owned() };
     Some(json!({
         "ruleId": EXPLORATION,
-        "ruleIndex": rules.exploration(),
+        "ruleIndex": rules.add_exploration(),
         "level": "warning",
         "message": { "text": text },
         "locations": [{ "physicalLocation": physical(report, &place) }],

@@ -1,4 +1,4 @@
-//! Time in words: instants, waits, and the assumptions of a bound.
+//! Time in words, and the lists of all assumptions of a check: about time, messages, symmetry and inputs.
 
 use crate::numbers::grouped;
 use crate::report::{Extent, Report, RuleReport, StepReport};
@@ -38,7 +38,9 @@ pub fn skew_text(step: &StepReport) -> String {
 /// The step in which time passes until `now`.
 pub(super) fn wait(time: i64, now: i64) -> StepReport {
     let length = length_text(time.unsigned_abs());
-    let verb = if length.starts_with("1 ") && length.split(' ').count() == 2 { "passes" } else { "pass" };
+    // `1 h passes`, but `2 h pass` and `1 h 1 ms pass`.
+    let is_singular = length.starts_with("1 ") && length.split(' ').count() == 2;
+    let verb = if is_singular { "passes" } else { "pass" };
     let outcome = format!("it is now {}", instant_text(now));
     StepReport { passes_ms: Some(time), ..StepReport::bare(format!("{length} {verb}"), serde_json::json!({}), outcome) }
 }
@@ -72,6 +74,7 @@ impl Report {
         })
     }
 
+    /// Describes the skew of each declared actor. An actor that stands for several after `by` is not named again.
     fn skews(&self, bound: &Bound) -> impl Iterator<Item = String> {
         let skewed = self
             .declaration
@@ -89,20 +92,20 @@ impl Report {
         let system = &self.declaration.system;
         let Some(bound) = self.declared_bound() else { return Vec::new() };
         let bounded: Vec<_> = self.rules.iter().filter(|rule| self.depends_on_bound(rule)).collect();
-
+        // This is also true if no verdict depends on the bound.
         let is_only_liveness =
             bounded.iter().all(|rule| rule.kind == Kind::Eventually && rule.verdict == Verdict::Holds);
 
         let mut needed = Vec::new();
-        if self.unbounded.is_none() || !is_only_liveness {
-            needed = self.assumptions();
-        } else {
+        if self.unbounded.is_some() && is_only_liveness {
             // The line of a liveness rule names its bound already. Add only the limits that a deployment has to meet.
             if !bounded.is_empty() {
                 needed.extend(self.timer_delays(bound).filter(|delay| delay.has_limit).map(|delay| delay.text));
                 needed.extend(super::messages::assumptions_of_liveness(system, bound));
             }
             needed.extend(self.skews(bound));
+        } else {
+            needed.extend(self.assumptions());
         }
 
         let has_proofs = self.rules.iter().any(|rule| self.has_extent(rule, Extent::Unbounded));

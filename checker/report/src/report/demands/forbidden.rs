@@ -48,10 +48,10 @@ impl<'a> KnownRow<'a> {
         match condition {
             Expr::In(Root::Bound(0), states) => Some(states.contains(&self.state?)),
             Expr::Not(inner) => self.value_of(inner).map(|value| !value),
-            Expr::All(parts) => join(parts.iter().map(|part| self.value_of(part)), false),
-            Expr::Any(parts) => join(parts.iter().map(|part| self.value_of(part)), true),
+            Expr::All(parts) => all_of(parts.iter().map(|part| self.value_of(part))),
+            Expr::Any(parts) => any_of(parts.iter().map(|part| self.value_of(part))),
             Expr::Implies(premise, conclusion) => {
-                join([self.value_of(premise).map(|value| !value), self.value_of(conclusion)], true)
+                any_of([self.value_of(premise).map(|value| !value), self.value_of(conclusion)])
             }
             Expr::Compare(Comparison::Eq, left, right) => Some(self.constant(left)? == self.constant(right)?),
             Expr::Compare(Comparison::Ne, left, right) => Some(self.constant(left)? != self.constant(right)?),
@@ -59,6 +59,7 @@ impl<'a> KnownRow<'a> {
         }
     }
 
+    /// Returns the value of a literal, or of a field into which the outcome writes one. `Bound(0)` is the rule's row.
     fn constant<'e>(self, operand: &'e Expr) -> Option<&'e Literal>
     where
         'a: 'e,
@@ -75,16 +76,23 @@ impl<'a> KnownRow<'a> {
     }
 }
 
-/// The conjunction of the values if `deciding` is false, and else their disjunction. `None` is unknown.
-fn join(values: impl IntoIterator<Item = Option<bool>>, deciding: bool) -> Option<bool> {
-    let mut joined = Some(!deciding);
+/// The disjunction of values, where `None` is unknown. One true value decides it.
+fn any_of(values: impl IntoIterator<Item = Option<bool>>) -> Option<bool> {
+    let mut result = Some(false);
     for value in values {
-        if value == Some(deciding) {
-            return value;
+        match value {
+            Some(true) => return Some(true),
+            Some(false) => {}
+            None => result = None,
         }
-        joined = joined.and(value);
     }
-    joined
+    result
+}
+
+/// The conjunction of values, where `None` is unknown. One false value decides it.
+fn all_of(values: impl Iterator<Item = Option<bool>>) -> Option<bool> {
+    let is_any_false = any_of(values.map(|value| value.map(|is_true| !is_true)))?;
+    Some(!is_any_false)
 }
 
 /// Unwraps the constant of a newtype.

@@ -26,12 +26,13 @@ fn table(command: &Command, entity: &Entity, printer: &Printer<'_>) -> String {
     let mut table = HtmlTable::new("decisions stacked", &format!("Outcomes of {}", command.name), head);
     for (index, outcome) in command.outcomes.iter().enumerate() {
         let row_effects = printer.row_effects(outcome, true);
+        // The full list begins with the effects on the row, which have a column of their own.
         let message = codes(printer.effects_in_full(outcome).into_iter().skip(row_effects.len()));
         table.row(
             &format!("{}. {}", index + 1, code(&outcome.wire)),
             [
                 plain(code(&printer.guard(outcome.guard.as_ref()))),
-                plain(row(entity, outcome, &row_effects)),
+                plain(row_change(entity, outcome, &row_effects)),
                 plain(message),
                 plain(places(entity, command, OutcomeId(index))),
             ],
@@ -40,21 +41,25 @@ fn table(command: &Command, entity: &Entity, printer: &Printer<'_>) -> String {
     table.finish()
 }
 
-/// The change of the row.
-fn row(entity: &Entity, outcome: &Outcome, effects: &[String]) -> String {
+/// The effects on the row, one on each line. The first line also names the state that the row enters.
+fn row_change(entity: &Entity, outcome: &Outcome, effects: &[String]) -> String {
     let to = match &outcome.effect {
         Effect::Reject { .. } => return "unchanged".to_owned(),
         Effect::Move(id) => format!(" to {}", text(&entity.state(entity.move_(*id).to).name.text)),
         Effect::Create => format!(" in {}", text(&entity.state(entity.initial).name.text)),
         Effect::CreateIn(_) | Effect::Update | Effect::Keep | Effect::Delete => String::new(),
     };
-    let mut effects = effects.iter().map(|effect| code(effect));
-    let first = effects.next().unwrap_or_default();
-    // Drawings and paths call a move by its name on the wire.
-    let first = outcome.taken_move().map_or(first, |id| code(&format!("move {}", entity.move_(id).wire))) + &to;
-    std::iter::once(first).chain(effects).collect::<Vec<_>>().join("<br/>")
+    let mut lines = effects.iter().map(|effect| code(effect));
+    let printed_first = lines.next().unwrap_or_default();
+    let first = match outcome.taken_move() {
+        // Drawings and paths call a move by its name on the wire.
+        Some(id) => code(&format!("move {}", entity.move_(id).wire)),
+        None => printed_first,
+    };
+    std::iter::once(first + &to).chain(lines).collect::<Vec<_>>().join("<br/>")
 }
 
+/// The states in which an outcome can answer, after `absent` if it can do so without a row.
 fn places(entity: &Entity, command: &Command, outcome: OutcomeId) -> String {
     let all = std::iter::once(None).chain(entity.state_ids().map(Some));
     let answering = all.filter(|place| command.answers.at(*place).contains(&outcome));

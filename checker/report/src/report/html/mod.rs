@@ -80,6 +80,16 @@ fn head(title: &str, stamp: &str) -> String {
     out + "<main>\n"
 }
 
+/// A collapsed section about one system.
+struct Section {
+    /// The end of its `id`.
+    name: &'static str,
+    title: &'static str,
+    /// The text beside the title, which shows while the section is collapsed.
+    note: String,
+    body: String,
+}
+
 /// The verdict and the rules that do not hold, then everything else in collapsed sections.
 fn system(out: &mut String, id: &str, report: &Report, is_alone: bool) {
     let policy = report.policy.map_or_else(String::new, |policy| format!(", policy {policy}"));
@@ -94,30 +104,39 @@ fn system(out: &mut String, id: &str, report: &Report, is_alone: bool) {
     }
     out.push_str(&summary::figures(report));
 
-    let system = report.declaration.system.as_declared();
-    let cells = &report.coverage.cells;
-    let entities: Vec<&str> = system.entities.iter().map(|entity| entity.name.as_str()).collect();
-    let holding = report.claims().filter(|rule| rule.verdict == Verdict::Holds).count();
-    let parts = [
-        ("lifecycle", "Lifecycle", entities.join(", "), lifecycle::diagrams(id, report)),
-        ("hazards", "Hazards", format!("{} permitted", report.findings.len()), rules::hazards(report)),
-        ("rules", "Rules", format!("{holding} of {} hold", report.claims().count()), rules::table(report)),
-        ("coverage", "Coverage", format!("{} of {} cells", cells.reached, cells.declared), coverage::heat_maps(report)),
-        ("sizes", "Method and bound", report.subject.to_owned(), summary::method(report)),
-        ("decisions", "Decision tables", plural(system.commands.len(), "command"), decisions::tables(report)),
-        ("illegal", "Illegal pairs", String::new(), illegal::matrices(report)),
-        ("facts", "Facts in each state", String::new(), decisions::facts(report)),
-    ];
-
-    for (name, title, count, body) in parts.into_iter().filter(|(.., body)| !body.is_empty()) {
-        let open = if name == "lifecycle" && is_alone && entities.len() <= 2 { " open=\"\"" } else { "" };
+    let has_few_entities = report.declaration.system.as_declared().entities.len() <= 2;
+    for Section { name, title, note, body } in sections(id, report) {
+        if body.is_empty() {
+            continue;
+        }
+        let open = if name == "lifecycle" && is_alone && has_few_entities { " open=\"\"" } else { "" };
         let _ = writeln!(
             out,
             "<details class=\"part\" id=\"{id}-{name}\"{open}><summary><h3>{title}</h3> \
              <span class=\"count\">{}</span></summary>\n{body}</details>",
-            text(&count)
+            text(&note)
         );
     }
 
     out.push_str("<p class=\"top\"><a href=\"#top\">Back to the top</a></p>\n</section>\n");
+}
+
+fn sections(id: &str, report: &Report) -> [Section; 8] {
+    let system = report.declaration.system.as_declared();
+    let cells = &report.coverage.cells;
+    let entities: Vec<&str> = system.entities.iter().map(|entity| entity.name.as_str()).collect();
+    let holding = report.claims().filter(|rule| rule.verdict == Verdict::Holds).count();
+    let reached = format!("{} of {} cells", cells.reached, cells.declared);
+
+    let section = |name, title, note, body| Section { name, title, note, body };
+    [
+        section("lifecycle", "Lifecycle", entities.join(", "), lifecycle::diagrams(id, report)),
+        section("hazards", "Hazards", format!("{} permitted", report.findings.len()), rules::hazards(report)),
+        section("rules", "Rules", format!("{holding} of {} hold", report.claims().count()), rules::table(report)),
+        section("coverage", "Coverage", reached, coverage::heat_maps(report)),
+        section("sizes", "Method and bound", report.subject.to_owned(), summary::method(report)),
+        section("decisions", "Decision tables", plural(system.commands.len(), "command"), decisions::tables(report)),
+        section("illegal", "Illegal pairs", String::new(), illegal::matrices(report)),
+        section("facts", "Facts in each state", String::new(), decisions::facts(report)),
+    ]
 }

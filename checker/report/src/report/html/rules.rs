@@ -39,20 +39,21 @@ pub(super) fn table(report: &Report) -> String {
         let reason = text(&report.not_applicable_reason(name));
         table.row(&code(name), [plain("not applicable"), plain(""), plain(""), plain(reason)]);
     }
-    let grounds: String = grounds.lines(report).iter().map(|line| format!("<p>{}</p>\n", prose(line))).collect();
-    let invariants: String = report.invariants().iter().map(|rule| format!("<li>{}</li>\n", code(rule))).collect();
-    let invariants =
-        if invariants.is_empty() { invariants } else { format!("<p>{INVARIANTS}:</p>\n<ul>\n{invariants}</ul>\n") };
-    table.finish() + &grounds + &invariants
+    let footnotes: String = grounds.lines(report).iter().map(|line| format!("<p>{}</p>\n", prose(line))).collect();
+    table.finish() + &footnotes + &invariants(report)
+}
+
+/// The list of inferred invariants; empty if there are none.
+fn invariants(report: &Report) -> String {
+    let items: String = report.invariants().iter().map(|rule| format!("<li>{}</li>\n", code(rule))).collect();
+    if items.is_empty() { String::new() } else { format!("<p>{INVARIANTS}:</p>\n<ul>\n{items}</ul>\n") }
 }
 
 /// A rule's description and its declared condition.
 fn meaning(report: &Report, rule: &RuleReport) -> String {
     let claim = report.declared(rule).map_or_else(String::new, |declared| {
-        code(
-            &as_written(report, declared)
-                .unwrap_or_else(|| Printer::new(&report.declaration.system).rule(&declared.body)),
-        )
+        let printed = || Printer::new(&report.declaration.system).rule(&declared.body);
+        code(&as_written(report, declared).unwrap_or_else(printed))
     });
     let says = prose(&on_one_line(&rule.says));
     let between = if says.is_empty() || claim.is_empty() { "" } else { "<br/>" };
@@ -133,10 +134,12 @@ fn failure(out: &mut String, report: &Report, rule: &RuleReport, twin: Option<&R
     );
 
     let path = rule.path.as_ref().filter(|path| !path.is_empty());
-    if let Some(twin) = path.and(twin) {
+    if path.is_some()
+        && let Some(twin) = twin
+    {
         let _ = writeln!(out, "<p>The path is the same as for {} above.</p>", code(&twin.name));
     } else if let Some(path) = path {
-        let (title, text) = match rule.loop_from {
+        let (title, last_words) = match rule.loop_from {
             None => (
                 format!("{} that violates {}", report.path_title(&rule.name), rule.name),
                 format!("{} is violated here", rule.name),
@@ -146,7 +149,8 @@ fn failure(out: &mut String, report: &Report, rule: &RuleReport, twin: Option<&R
             }
             Some(start) => (format!("A run that violates {}", rule.name), format!("repeats from step {}", start + 1)),
         };
-        out.push_str(&path_section(path, &title, &PathEnd { class: "broken", text, loop_from: rule.loop_from }));
+        let ending = PathEnd { class: "broken", text: last_words, loop_from: rule.loop_from };
+        out.push_str(&path_section(path, &title, &ending));
     }
 
     out.push_str("</article>\n");

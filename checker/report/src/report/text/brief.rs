@@ -1,7 +1,9 @@
 //! The short report on a system that holds, in one bound or in several.
 //!
-//! Consecutive reports are grouped twice: by system, under one title, and then by check, where they differ only in their
-//! bound. A report that does not hold, or goes beyond its bound, is printed in full.
+//! Consecutive reports are grouped twice. Those of one *system* share a title. Within a system, those of one *check*
+//! differ only in their bound, and share a headline such as `orders, bounds small, large: holds (none left out)`.
+//!
+//! A report that does not hold, or goes beyond its bound, is printed in full.
 
 use super::{Cause, Ink, Page, Style};
 use crate::checklist::Checklist;
@@ -36,19 +38,19 @@ pub fn captioned_overview(
     let mut in_summary = Vec::new();
     let mut blames = Vec::new();
 
-    for system in reports.chunk_by(|report, next| is_same_system(report, next, title_of)) {
-        let causes = caption_of(&system[0]).map(|caption| caption.causes).unwrap_or_default();
-        page.begin_system(title_of(&system[0]));
-        for bounds in system.chunk_by(differ_in_bound) {
+    for of_system in reports.chunk_by(|report, next| is_same_system(report, next, title_of)) {
+        let causes = caption_of(&of_system[0]).map(|caption| caption.causes).unwrap_or_default();
+        page.begin_system(title_of(&of_system[0]));
+        for of_check in of_system.chunk_by(differ_only_in_bound) {
             // The caption's sentence claims that the rules hold in all bounds. Checks without it go into the summary.
-            let holds = caption_of(&bounds[0]).map(|caption| caption.holds);
-            let holds = if bounds.iter().all(is_brief) { holds } else { None };
-            if holds.is_none() {
-                in_summary.extend(bounds);
+            let caption = caption_of(&of_check[0]);
+            let sentence = if of_check.iter().all(is_brief) { caption.map(|caption| caption.holds) } else { None };
+            if sentence.is_none() {
+                in_summary.extend(of_check);
             }
-            page.check_in_bounds(bounds, holds, causes);
+            page.check_in_bounds(of_check, sentence, causes);
         }
-        blames.extend(page.causes(causes, system));
+        blames.extend(page.causes(causes, of_system));
     }
 
     page.out.push('\n');
@@ -65,17 +67,18 @@ pub fn captioned_overview(
 /// Returns true if two reports belong under one heading: they have the same title, or else differ only in their bound.
 fn is_same_system(report: &Report, next: &Report, title_of: impl Fn(&Report) -> Option<&'static str>) -> bool {
     match title_of(report) {
-        None => differ_in_bound(report, next),
+        None => differ_only_in_bound(report, next),
         title => title == title_of(next),
     }
 }
 
+/// Returns true if a report is shortened to a few lines.
 fn is_brief(report: &Report) -> bool {
     report.verdict == Verdict::Holds && report.unbounded.is_none()
 }
 
 /// Returns true if two reports are about the same check in two bounds.
-fn differ_in_bound(report: &Report, next: &Report) -> bool {
+fn differ_only_in_bound(report: &Report, next: &Report) -> bool {
     Arc::ptr_eq(&report.declaration.system, &next.declaration.system)
         && (&report.system, &report.engine, &report.subject) == (&next.system, &next.engine, &next.subject)
         && report.assumptions() == next.assumptions()
@@ -92,10 +95,11 @@ impl Page {
         }
     }
 
-    fn check_in_bounds(&mut self, bounds: &[Report], holds: Option<&str>, causes: &[Cause]) {
-        for group in bounds.chunk_by(|one, next| is_brief(one) && is_brief(next)) {
+    /// Writes the reports of one check. Consecutive short ones are written together, and each other one alone.
+    fn check_in_bounds(&mut self, reports: &[Report], caption_sentence: Option<&str>, causes: &[Cause]) {
+        for group in reports.chunk_by(|one, next| is_brief(one) && is_brief(next)) {
             if is_brief(&group[0]) {
-                self.brief(group, holds);
+                self.brief(group, caption_sentence);
                 self.hazard_sentences(group, causes);
             } else {
                 self.out += &Page::new(self.style).report(&group[0]);
@@ -104,7 +108,7 @@ impl Page {
     }
 
     /// Writes numbers in place of the lists of rules. There is one report for each bound.
-    fn brief(&mut self, reports: &[Report], holds: Option<&str>) {
+    fn brief(&mut self, reports: &[Report], caption_sentence: Option<&str>) {
         let first = &reports[0];
         if reports.len() == 1 {
             self.headline(first);
@@ -114,10 +118,11 @@ impl Page {
 
         let claims = reports.iter().flat_map(Report::claims);
         let rules: BTreeMap<&str, Kind> = claims.map(|rule| (rule.name.as_str(), rule.kind)).collect();
-        if let Some(holds) = holds {
+        if let Some(sentence) = caption_sentence {
             let worlds = plural(reports.iter().map(|report| report.worlds).sum::<usize>(), "world");
+            // Only the first clause, such as "the generated code".
             let subject = first.subject.split([',', ';']).next().unwrap_or_default();
-            self.line(2, holds);
+            self.line(2, sentence);
             self.line(
                 2,
                 &format!("{} · {worlds} · engine {}, on {subject}", plural(rules.len(), "rule"), first.engine),

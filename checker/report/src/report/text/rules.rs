@@ -11,7 +11,7 @@ use crate::verdict::Verdict;
 use selvedge_spec::internal::is_machine;
 
 /// The width of the column of rule names.
-const RULES: usize = 34;
+const NAME_WIDTH: usize = 34;
 
 /// The sections for rules that do not hold, the worst first.
 const SECTIONS: [(Verdict, &str); 3] = [
@@ -31,17 +31,15 @@ impl Page {
             let rules: Vec<_> = unmet.iter().copied().filter(|rule| rule.verdict == verdict).collect();
             self.section(report, title, &rules, &[]);
         }
+
         let (built_in, declared): (Vec<_>, Vec<_>) = routine.into_iter().partition(|rule| rule.kind == Kind::Builtin);
         let is_declared = |name: &&str| report.declaration.system.rules.iter().any(|rule| rule.name.text == *name);
-        let (idle_declared, idle_built_in): (Vec<_>, Vec<_>) = report
-            .not_applicable
-            .iter()
-            .map(String::as_str)
-            .filter(|name| !report.is_unselected(name))
-            .partition(is_declared);
-        self.section(report, "Declared rules", &declared, &idle_declared);
+        let not_applicable = report.not_applicable.iter().map(String::as_str);
+        let (inapplicable_declared, inapplicable_built_in): (Vec<_>, Vec<_>) =
+            not_applicable.filter(|name| !report.is_unselected(name)).partition(is_declared);
+        self.section(report, "Declared rules", &declared, &inapplicable_declared);
         if self.style.verbose {
-            self.section(report, "Built-in rules", &built_in, &idle_built_in);
+            self.section(report, "Built-in rules", &built_in, &inapplicable_built_in);
         } else {
             self.count_built_in(report, &built_in);
         }
@@ -55,9 +53,9 @@ impl Page {
     /// Returns true if a rule needs no explanation, because it holds or is only counted. An incomplete built-in rule is
     /// only counted if it has no reason of its own, or if a short report has a violation to show instead.
     pub(super) fn is_routine(&self, report: &Report, rule: &RuleReport) -> bool {
-        let is_brief = !self.style.verbose && report.verdict == Verdict::Violated;
+        let is_short_with_violation = !self.style.verbose && report.verdict == Verdict::Violated;
         let is_open_built_in = rule.kind == Kind::Builtin && rule.verdict == Verdict::Incomplete;
-        rule.verdict == Verdict::Holds || is_open_built_in && (rule.detail.is_empty() || is_brief)
+        rule.verdict == Verdict::Holds || (is_open_built_in && (rule.detail.is_empty() || is_short_with_violation))
     }
 
     /// Writes a line for each rule, and the names of those that are not applicable.
@@ -100,7 +98,7 @@ impl Page {
 
     pub(super) fn rule(&mut self, report: &Report, rule: &RuleReport) {
         let extent = self.extent(report, rule);
-        self.row(rule.verdict, &kind_and_name(rule), RULES, &extent);
+        self.row(rule.verdict, &kind_and_name(rule), NAME_WIDTH, &extent);
         self.remarks(report, rule);
     }
 
@@ -128,7 +126,7 @@ impl Page {
 
         // The obstacle to a proof is the next thing to work on, unless there is a violation to mend.
         // A verbose report has the obstacle in a footnote.
-        let is_open = report.lacks_proof(rule) || rule.verdict == Verdict::Incomplete && rule.detail.is_empty();
+        let is_open = report.lacks_proof(rule) || (rule.verdict == Verdict::Incomplete && rule.detail.is_empty());
         if let Some(scope) = scope
             && is_open
             && !self.style.verbose
@@ -151,13 +149,13 @@ impl Page {
         }
         if rule.verdict == Verdict::Vacuous && REACH_OUTCOMES.map(Builtin::name).contains(&rule.name.as_str()) {
             let allow = "`#[allow(every_outcome_reached, reason = \"...\")]`";
-            let first = if report.left_out_commands().is_empty() {
+            let remedy = if report.left_out_commands().is_empty() {
                 "Widen the bound"
             } else {
                 "Some bound has to send the commands after `without`. Add one, widen this one"
             };
             let part = if is_machine(&report.declaration.system) { "transition" } else { "outcome" };
-            self.line(indent, &format!("{first}, or write {allow} before the {part}."));
+            self.line(indent, &format!("{remedy}, or write {allow} before the {part}."));
         }
 
         if !rule.start.is_empty() {

@@ -14,6 +14,7 @@ use crate::rules::{Builtin, TimerRule};
 use selvedge_spec::internal::{has_added_key, is_implicit_refusal, is_machine, transition_name};
 use selvedge_spec::ir::{Command, CommandId, Due, Outcome, System};
 
+/// The words for the steps of one path.
 pub(super) struct Wording<'a> {
     system: &'a System,
     /// True if the translation has added the key, and the whole path is about one row.
@@ -76,27 +77,36 @@ impl<'a> Wording<'a> {
 
 /// Returns what a rule says, and its detail.
 pub(super) fn claim_and_detail(declaration: &Declaration, rule: &RuleReport) -> (String, String) {
+    let system = &*declaration.system;
+    if is_machine(system)
+        && let Some(claim) = claim_about_transitions(&rule.name)
+        && let Some(missing) = rule.detail.strip_prefix("never reached: ")
+    {
+        let written: Vec<_> =
+            missing.split(", ").map(|part| written_part(declaration, part).unwrap_or(part.to_owned())).collect();
+        return (claim.to_owned(), format!("never reached: {}", written.join(", ")));
+    }
+
+    let detail = stuck_timer(system, rule).unwrap_or_else(|| rule.detail.clone());
+    (rule.says.replace('\n', " "), detail)
+}
+
+/// Returns what a rule about coverage says in the words of a machine, which has transitions instead of outcomes.
+fn claim_about_transitions(rule_name: &str) -> Option<&'static str> {
     let claims = [
         (Builtin::EveryOutcomeReached, "Every transition is taken."),
         (Builtin::EveryMoveReached, "Every transition with a `->` is taken."),
         (Builtin::EveryCellReached, "Every transition is taken from each of its states, unless guards read lists."),
     ];
-    let claim = claims.into_iter().find(|(builtin, _)| builtin.name() == rule.name && is_machine(&declaration.system));
-    match (claim, rule.detail.strip_prefix("never reached: ")) {
-        (Some((_, claim)), Some(parts)) => {
-            let parts: Vec<_> =
-                parts.split(", ").map(|part| written_part(declaration, part).unwrap_or(part.to_owned())).collect();
-            (claim.to_owned(), format!("never reached: {}", parts.join(", ")))
-        }
-        _ => (
-            rule.says.replace('\n', " "),
-            stuck_timer(&declaration.system, rule).unwrap_or_else(|| rule.detail.clone()),
-        ),
-    }
+    claims.into_iter().find(|(builtin, _)| builtin.name() == rule_name).map(|(_, claim)| claim)
 }
 
-/// Rewrites the detail of `timers_advance` for a machine. The original has an outcome and then the timer's command, each
-/// in backticks, with a comma between them. The result names only the transition.
+/// Rewrites the detail of `timers_advance` for a machine, so that it names only the transition:
+///
+/// ```text
+/// after `waiting`, `Retry` is due no later than before
+/// after the last step, `retry` is due no later than before
+/// ```
 fn stuck_timer(system: &System, rule: &RuleReport) -> Option<String> {
     if !is_machine(system) || rule.name != TimerRule::TimersAdvance.name() {
         return None;
@@ -107,7 +117,8 @@ fn stuck_timer(system: &System, rule: &RuleReport) -> Option<String> {
     Some(format!("after the last step, `{}`{rest}", transition_name(system, command)))
 }
 
-/// Returns `ack (line 12)` for the outcome `Ack.closed` or the move `ack_2` of a machine. A cell keeps its state.
+/// Returns `ack (line 12)` for the outcome `Ack.closed` or the move `ack_2` of a machine, and `ack (line 12) in Open`
+/// for the cell `Ack.closed in Open`.
 #[must_use]
 pub fn written_part(declaration: &Declaration, part: &str) -> Option<String> {
     let system = &*declaration.system;

@@ -25,6 +25,7 @@ impl<'a> Lane<'a> {
         }
     }
 
+    /// Returns the change of this lane's row, if a step changes that row although its command addresses another.
     pub(super) fn changed_by_also(self, step: &StepReport) -> Option<&ChangedRow> {
         let Self::Row(row) = self else { return None };
         step.others.iter().find(|other| other.entity == row.entity && other.row == row.wire)
@@ -34,6 +35,7 @@ impl<'a> Lane<'a> {
         self == Self::Outside || matches!(self, Self::Row(row) if row.is_outside)
     }
 
+    /// The position from left to right: actors, timers, the rows of the service, outside rows, and other services.
     fn rank(&self) -> usize {
         match self {
             Self::Actor(_) => 0,
@@ -44,6 +46,7 @@ impl<'a> Lane<'a> {
     }
 }
 
+/// Lists the lanes that a path needs, each once. Those of equal rank keep the order of their first use.
 pub(super) fn lanes<'a>(path: &'a [StepReport], flights: &'a [Flight]) -> Vec<Lane<'a>> {
     let mut all = Vec::new();
     for (index, step) in path.iter().enumerate() {

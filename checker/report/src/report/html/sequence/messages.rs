@@ -9,17 +9,43 @@ use super::{GUTTER, LINE, MAX_CHARS, MIN_CHARS, STATE_WIDTH, SequenceDrawing};
 use crate::report::flow::Flight;
 use std::fmt::Write as _;
 
+/// The distance from the left end of an arrow to its labels.
+const LABEL_INDENT: usize = 6;
+
+/// Messages from one row take turns among this many channels, so that their lines do not cover each other.
+const CHANNELS: usize = 4;
+const CHANNEL_GAP: usize = 4;
+
+/// The additions for a message that a step has overtaken. Both are empty for any other message.
+#[derive(Default)]
+struct OvertakenMark {
+    /// A further CSS class, after a space.
+    class: &'static str,
+    /// The end of the label.
+    words: String,
+}
+
+impl OvertakenMark {
+    fn of(overtaking_step: Option<usize>) -> Self {
+        let Some(index) = overtaking_step else { return Self::default() };
+        Self { class: " q-late", words: format!(", overtaken by step {}", index + 1) }
+    }
+}
+
 impl SequenceDrawing<'_> {
     /// Returns the x of the labels of a step whose arrow begins at `arrow_x`. If there is room, the labels lie left of all
     /// channels that pass the step, so that no line crosses them.
     pub(super) fn start_of_labels(&self, step_index: usize, arrow_x: usize) -> usize {
+        let beside_arrow = arrow_x + LABEL_INDENT;
         let passing = self.flights.iter().filter(|flight| flight.is_under_way_at(step_index));
         let origins = passing.map(|flight| self.x(Lane::Row(&flight.message.origin)));
-        let Some(origin) = origins.filter(|origin| *origin >= arrow_x).min() else { return arrow_x + 6 };
+        let Some(nearest_origin) = origins.filter(|origin| *origin >= arrow_x).min() else { return beside_arrow };
 
-        let call = self.with_plain_keys(&self.path[step_index].flow.call).chars().count();
-        let clear = origin.saturating_sub(self.lane_width / 2 + width_of(call.clamp(MIN_CHARS, MAX_CHARS)));
-        if clear > GUTTER { clear.min(arrow_x + 6) } else { arrow_x + 6 }
+        let call_chars = self.with_plain_keys(&self.path[step_index].flow.call).chars().count();
+        let label_width = width_of(call_chars.clamp(MIN_CHARS, MAX_CHARS));
+        // A channel is less than half a lane away from its origin.
+        let left_of_channels = nearest_origin.saturating_sub(self.lane_width / 2 + label_width);
+        if left_of_channels > GUTTER { left_of_channels.min(beside_arrow) } else { beside_arrow }
     }
 
     /// The arrow of a message that a step delivers, and its label.
@@ -27,16 +53,15 @@ impl SequenceDrawing<'_> {
         let flight = &self.flights[flight_index];
         let is_first = flight.deliveries.first() == Some(&step_index);
         let overtaking = if is_first { flight.overtaken_by(self.path, step_index) } else { None };
-        let late = if overtaking.is_some() { " q-late" } else { "" };
+        let OvertakenMark { class, words } = OvertakenMark::of(overtaking);
 
         let again = if is_first { "" } else { ", again" };
-        let after = overtaking.map_or_else(String::new, |step| format!(", overtaken by step {}", step + 1));
-        let label = format!("{} of step {}{again}{after}", flight.message.event, flight.sent + 1);
-        self.lines(&format!("q-event{late}"), label_x, &label);
+        let label = format!("{} of step {}{again}{words}", flight.message.event, flight.sent + 1);
+        self.lines(&format!("q-event{class}"), label_x, &label);
 
         self.y -= 8;
-        let channel = self.departure(flight_index, late, &format!("H{to}"));
-        self.tip(&format!("q-tip q-event{late}"), channel, to);
+        let channel = self.departure(flight_index, class, &format!("H{to}"));
+        self.tip(&format!("q-tip q-event{class}"), channel, to);
     }
 
     /// Draws a message from its emission down to `self.y`, and appends the SVG path commands `rest`. Returns the x of
@@ -44,9 +69,9 @@ impl SequenceDrawing<'_> {
     fn departure(&mut self, flight_index: usize, class: &str, rest: &str) -> usize {
         let Flight { message, sent, .. } = &self.flights[flight_index];
         let from = self.x(Lane::Row(&message.origin));
-        // Messages from one row take turns among four channels, so that their lines do not cover each other.
         let earlier = self.flights[..flight_index].iter().filter(|other| other.message.origin == message.origin);
-        let distance = (self.lane_width / 2).min(STATE_WIDTH / 2 + 8) - 2 - 4 * (earlier.count() % 4);
+        let outermost = (self.lane_width / 2).min(STATE_WIDTH / 2 + 8) - 2;
+        let distance = outermost - CHANNEL_GAP * (earlier.count() % CHANNELS);
         let channel = if self.x(Lane::Row(&message.target)) < from { from - distance } else { from + distance };
 
         let start = self.emitted_at[*sent];
@@ -64,16 +89,15 @@ impl SequenceDrawing<'_> {
         let flights = self.flights;
         for (flight_index, flight) in flights.iter().enumerate().filter(|(_, flight)| !flight.is_accepted) {
             let overtaking = flight.overtaken_by(self.path, self.path.len());
-            let late = if overtaking.is_some() { " q-late" } else { "" };
-            let after = overtaking.map_or_else(String::new, |step| format!(", overtaken by step {}", step + 1));
+            let OvertakenMark { class, words } = OvertakenMark::of(overtaking);
 
             self.y += 14;
-            let channel = self.departure(flight_index, &format!(" q-waiting{late}"), "");
+            let channel = self.departure(flight_index, &format!(" q-waiting{class}"), "");
             self.y += LINE;
             let event = &flight.message.event;
             let target = flight.message.target.text();
-            let label = format!("{event} of step {} is still on its way to {target}{after}", flight.sent + 1);
-            self.lines(&format!("q-event{late}"), channel.saturating_sub(80), &label);
+            let label = format!("{event} of step {} is still on its way to {target}{words}", flight.sent + 1);
+            self.lines(&format!("q-event{class}"), channel.saturating_sub(80), &label);
             self.y -= 10;
         }
     }

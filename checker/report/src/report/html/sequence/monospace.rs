@@ -1,13 +1,16 @@
 //! Measures and wraps text in the monospaced font of the diagram.
 
+/// The width of a character, in tenths of a pixel.
+const CHAR_TENTHS: usize = 74;
+
 /// The width of this many characters.
 pub(super) fn width_of(chars: usize) -> usize {
-    (chars * 74).div_ceil(10)
+    (chars * CHAR_TENTHS).div_ceil(10)
 }
 
 /// The number of characters that fit into a width.
 pub(super) fn chars_in(width: usize) -> usize {
-    width * 10 / 74
+    width * 10 / CHAR_TENTHS
 }
 
 pub(super) fn shortened(name: &str, max_chars: usize) -> String {
@@ -21,13 +24,11 @@ pub(super) fn shortened(name: &str, max_chars: usize) -> String {
 /// Wraps a text between words, and inside a word that is longer than a line.
 pub(super) fn wrapped(content: &str, max_chars: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    let mut used = max_chars;
     for word in content.split_whitespace() {
         let mut rest: Vec<char> = word.chars().collect();
-        let fits = lines.last().is_some() && used + 1 + rest.len() <= max_chars;
-        if fits {
-            used += 1 + rest.len();
-            let line = lines.last_mut().expect("there is a line");
+        if let Some(line) = lines.last_mut()
+            && line.chars().count() + 1 + rest.len() <= max_chars
+        {
             line.push(' ');
             line.extend(rest);
             continue;
@@ -37,7 +38,6 @@ pub(super) fn wrapped(content: &str, max_chars: usize) -> Vec<String> {
             lines.push(rest.into_iter().collect());
             rest = tail;
         }
-        used = rest.len();
         lines.push(rest.into_iter().collect());
     }
     lines
