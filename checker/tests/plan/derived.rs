@@ -168,3 +168,21 @@ fn a_counter_that_creates_rows_does_not_keep_a_derived_bound_going() {
     }";
     assert_rule(text, "in_order", Incomplete);
 }
+
+/// The shortest run to the goal has an empty list, and so no record for `finish`.
+#[test]
+fn a_fair_command_gets_a_record_that_the_derived_bound_can_store() {
+    let text = "machine Batch {
+        record Job { id: NUMBER, size: NUMBER }
+        jobs: List<Job> = [];
+        states initial Serving, Draining, final Idle;
+        admit(id: NUMBER): Serving when len(self.jobs) < 2 => set { jobs = append(self.jobs, Job { id, size = 9 }) };
+        finish(job: Job): {Serving, Draining} when input.job in self.jobs => set { jobs = remove(self.jobs, input.job) };
+        drain: Serving -> Draining;
+        unload: Draining -> Idle when len(self.jobs) == 0;
+        eventually drains under fair Finish, fair Unload: self in Draining leads to self in Idle;
+    }";
+    for number in ["u8", "u32", "i64"] {
+        assert_rule(&text.replace("NUMBER", number), "drains", Holds);
+    }
+}

@@ -68,7 +68,8 @@ impl<'a> Domains<'a> {
         }
     }
 
-    /// Gives each entity a key, and each input a value: one that the runs have used for the same name or type if possible.
+    /// Gives each entity a key, and each input a value. If the runs have paid with the `amount` 30 and never refunded,
+    /// `Refund` gets the `amount` 30 too. A type that no run has used gets a made-up value.
     pub(super) fn fill_gaps(&mut self) {
         let system = self.system;
         let fields = system.commands.iter().flat_map(|command| &command.inputs);
@@ -81,6 +82,7 @@ impl<'a> Domains<'a> {
 
         let value_for = |field: &Field| {
             let of_type = used.iter().filter(|(other, _)| system.are_interchangeable(&other.ty, &field.ty));
+            // `false` is less than `true`, so a field with the same name wins.
             let best = of_type.min_by_key(|(other, _)| other.name.text != field.name.text);
             best.map_or_else(|| nth(system, &field.ty, 0), |(_, value)| value.clone())
         };
@@ -101,13 +103,13 @@ impl<'a> Domains<'a> {
     /// Gives a second key to the entities of some rules about runs, and to those of their fair commands.
     pub(super) fn add_second_keys(&mut self, rules: &[&RunBody]) {
         let system = self.system;
-        let mut read = BTreeSet::new();
+        let mut entities = BTreeSet::new();
         for body in rules.iter().filter(|body| !is_about_one_row(system, body)) {
-            read.extend(body.entity);
-            read.extend(body.fair.iter().flat_map(Fairness::commands).map(|(id, _)| system.command(id).entity));
+            entities.extend(body.entity);
+            entities.extend(body.fair.iter().flat_map(Fairness::commands).map(|(id, _)| system.command(id).entity));
         }
 
-        for entity in read {
+        for entity in entities {
             let keys = &mut self.keys[entity.0];
             if keys.len() == 1
                 && let Some(first) = keys.first()
@@ -117,7 +119,7 @@ impl<'a> Domains<'a> {
         }
     }
 
-    /// Draws a command of the bound that a client or a timer sends.
+    /// Draws a command of the bound that a client or a timer sends; `None` if the draw hits the receiver of a message.
     pub(super) fn draw(&self, random: &mut Rng) -> Option<RunStep> {
         let (index, command) = random.choice(self.system.commands.iter().enumerate())?;
         if command.from.is_some() {

@@ -33,6 +33,7 @@ pub(super) fn has_every_run(system: &System, bound: &Bound) -> bool {
 
 /// Returns true for a safety rule that can be broken only by one row, whatever its key is.
 pub(super) fn is_about_any_row(system: &System, rule: &Rule) -> bool {
+    // Only a rule about the steps of one command can also read the key as an input.
     let key_input = match &rule.body {
         RuleBody::World(body)
             if is_decided_by_single_rows(rule.kind, body, &premise(body, rule.kind == RuleKind::Always)) =>
@@ -44,9 +45,10 @@ pub(super) fn is_about_any_row(system: &System, rule: &Rule) -> bool {
         }
         _ => return false,
     };
-    searched_condition(rule).is_some_and(|condition| !names_key(condition, key_input))
+    searched_condition(rule).is_some_and(|condition| !mentions_key(condition, key_input))
 }
 
+/// Returns true if a bound has some key for a command, and every value of each other input.
 fn has_all_inputs(system: &System, command: &Command, domains: &[Vec<Option<Literal>>]) -> bool {
     command.inputs.iter().zip(domains).enumerate().all(|(index, (input, domain))| {
         let values: BTreeSet<_> = domain.iter().map(|value| value.as_ref().map(Value::from)).collect();
@@ -70,25 +72,26 @@ fn reads_key(command: &Command) -> bool {
     let key_input = Some(command.key_input);
     let mut conditions = command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref());
     let mut written = command.outcomes.iter().flat_map(|outcome| &outcome.sets);
-    conditions.any(|guard| names_key(guard, key_input))
-        || written.any(|set| holds_key(&set.value, key_input))
-        || command.due.iter().any(|due| names_key(&due.condition, None) || names_key(&due.instant, None))
+    conditions.any(|guard| mentions_key(guard, key_input))
+        || written.any(|set| stores_key(&set.value, key_input))
+        || command.due.iter().any(|due| mentions_key(&due.condition, None) || mentions_key(&due.instant, None))
 }
 
-fn holds_key(value: &ValueExpr, key_input: Option<usize>) -> bool {
+fn stores_key(value: &ValueExpr, key_input: Option<usize>) -> bool {
     match value {
         ValueExpr::Path(path) => is_key(path, key_input),
-        ValueExpr::Number(number) => names_key(number, key_input),
-        other => other.parts().into_iter().any(|part| holds_key(part, key_input)),
+        ValueExpr::Number(number) => mentions_key(number, key_input),
+        other => other.parts().into_iter().any(|part| stores_key(part, key_input)),
     }
 }
 
-fn names_key(condition: &Expr, key_input: Option<usize>) -> bool {
+fn mentions_key(condition: &Expr, key_input: Option<usize>) -> bool {
     let mut is_named = false;
     condition.visit_paths(&mut |path| is_named |= is_key(path, key_input));
     is_named
 }
 
+/// Returns true for the key of a row, and for the input with the index `key_input`, which addresses a row.
 fn is_key(path: &Path, key_input: Option<usize>) -> bool {
     match (&path.root, path.steps.first()) {
         (Root::Input, Some(Step::Input(index))) => key_input == Some(*index),

@@ -2,6 +2,8 @@
 //!
 //! Take `under fair Pay`, and a bound whose only amount is too small. A run that never pays is fair there, but a real client
 //! has the right amount. If the run ends in `Cancelled`, where `Pay` changes nothing whatever it gets, it is fair anyway.
+//!
+//! A wrong "no" only leaves the rule undecided. A wrong "yes" would report a violation that is none.
 
 use super::DerivedBound;
 use super::domains::has_few_values;
@@ -17,23 +19,29 @@ impl DerivedBound {
         let declared = system.rules.iter().find(|declared| declared.name.text == rule.name);
         let Some(RuleBody::Run(body)) = declared.map(|declared| &declared.body) else { return false };
         let path = rule.path.as_deref().unwrap_or_default();
-        let lasting = states_in_cycle(path, rule.loop_from.unwrap_or(0));
+        let cycle_states = states_in_cycle(path, rule.loop_from.unwrap_or(0));
 
         body.fair.iter().flat_map(Fairness::commands).all(|(id, outcome)| {
             let command = system.command(id);
             let entity = system.entity(command.entity);
-            let is_lasting =
-                |state: &StateId| lasting.contains(&(entity.name.as_str(), entity.state(*state).name.as_str()));
+            let occurs_in_cycle =
+                |state: &StateId| cycle_states.contains(&(entity.name.as_str(), entity.state(*state).name.as_str()));
             let acts_without_row = can_act(command, None, outcome);
-            let acts_on_row = entity.state_ids().filter(is_lasting).any(|state| can_act(command, Some(state), outcome));
+            let acts_on_row =
+                entity.state_ids().filter(occurs_in_cycle).any(|state| can_act(command, Some(state), outcome));
 
+            let is_disabled_for_any_input = !acts_without_row && !acts_on_row;
+            if is_disabled_for_any_input {
+                return true;
+            }
+
+            // The command may be enabled, so the bound must have all its inputs.
             // A key that the bound lacks has no row, so it matters only if the command can act without one.
             let has_values = |index: usize| {
                 has_few_values(system, &command.inputs[index]) || index == command.key_input && !acts_without_row
             };
             let has_all_inputs = (0..command.inputs.len()).all(has_values);
-            let is_disabled_for_any_input = !acts_without_row && !acts_on_row;
-            is_disabled_for_any_input || (has_all_inputs && self.has_all_keys(system, command.entity, path))
+            has_all_inputs && self.has_all_keys(system, command.entity, path)
         })
     }
 
@@ -54,21 +62,21 @@ fn can_act(command: &Command, state: Option<StateId>, fair_outcome: Option<Outco
     answers.map(|id| command.outcome(*id)).any(|outcome| outcome.changes_rows() || outcome.emissions().next().is_some())
 }
 
-/// Lists each entity with each state that one of its rows has once a path has come to its cycle. A derived bound has no
-/// first rows, so the path names every row.
+/// Lists the states that rows have once a path has come to its cycle, as names such as `("Order", "Paid")`. A derived
+/// bound has no first rows, so the path names every row.
 fn states_in_cycle(path: &[StepReport], loop_from: usize) -> BTreeSet<(&str, &str)> {
-    let mut at_start = BTreeMap::new();
-    let mut later = BTreeSet::new();
+    let mut before_cycle = BTreeMap::new();
+    let mut in_cycle = BTreeSet::new();
     for (index, step) in path.iter().enumerate() {
         let others = step.others.iter().map(|other| (&other.entity, &other.row, &other.to));
         for (entity, row, state) in others.chain([(&step.entity, &step.row, &step.to)]) {
             if index < loop_from {
-                at_start.insert((entity.as_str(), row), state.as_str());
+                before_cycle.insert((entity.as_str(), row), state.as_str());
             } else {
-                later.insert((entity.as_str(), state.as_str()));
+                in_cycle.insert((entity.as_str(), state.as_str()));
             }
         }
     }
-    later.extend(at_start.into_iter().map(|((entity, _), state)| (entity, state)));
-    later
+    in_cycle.extend(before_cycle.into_iter().map(|((entity, _), state)| (entity, state)));
+    in_cycle
 }

@@ -12,11 +12,11 @@ use super::{BoundSketch, DerivedBound};
 use crate::entity_reads::EntityReads;
 use crate::rules::compiled::sent_for_certain;
 use crate::runs::RandomRuns;
-use crate::simulation::{Run, RunStep};
+use crate::simulation::{Run, RunStep, TakenStep};
 use crate::support::random::Rng;
 use selvedge_spec::internal::not;
 use selvedge_spec::interpret::World;
-use selvedge_spec::ir::{CommandId, Expr, Fairness, RuleBody, RunBody, System};
+use selvedge_spec::ir::{CommandId, Expr, Fairness, RuleBody, RunBody, System, Type, TypeKind};
 use std::collections::BTreeSet;
 
 /// The number of runs that seek the goal after a premise.
@@ -42,28 +42,35 @@ pub(crate) struct RuleBounds {
 /// Short runs through the premises and the goals of some rules, with their keys and values.
 struct Samples<'a> {
     rules: Vec<&'a RunBody>,
-    runs: Vec<Run>,
-    /// The worlds of the runs.
+    /// The empty run, one for each rule whose premise was reached, and one for each further fair command that takes a
+    /// record. A made-up record would hardly equal a stored one, so the bound needs the inputs that have built it.
+    examples: Vec<Run>,
+    /// The worlds of the examples.
     worlds: Vec<World>,
     domains: Domains<'a>,
 }
 
 impl<'a> Samples<'a> {
     fn new(runs: &mut RandomRuns<'_, 'a>, rules: Vec<&'a RunBody>) -> Self {
-        let mut found = vec![Run { first: 0, steps: Vec::new() }];
-        found.extend(rules.iter().filter_map(|rule| run_through(runs, rule)));
+        let mut examples = vec![Run { first: 0, steps: Vec::new() }];
+        examples.extend(rules.iter().filter_map(|rule| run_through(runs, rule)));
+        for id in fair_commands(&rules) {
+            if takes_record(runs.setting.system, id) && !commands_in(&examples).contains(&id) {
+                examples.extend(run_to_effect(runs, id));
+            }
+        }
 
         let mut domains = Domains::new(runs.setting.system, &rules);
-        let worlds = found.iter().flat_map(|run| add_values(runs, run, &mut domains)).collect();
+        let worlds = examples.iter().flat_map(|run| add_values(runs, run, &mut domains)).collect();
         add_fair_inputs(runs, &rules, &mut domains);
         domains.fill_gaps();
-        add_reached_keys(runs, &found, &mut domains);
-        Self { rules, runs: found, worlds, domains }
+        add_reached_keys(runs, &examples, &mut domains);
+        Self { rules, examples, worlds, domains }
     }
 
     fn add_second_rows(&mut self, runs: &RandomRuns<'_, '_>) {
         self.domains.add_second_keys(&self.rules);
-        add_reached_keys(runs, &self.runs, &mut self.domains);
+        add_reached_keys(runs, &self.examples, &mut self.domains);
     }
 
     fn with_all_commands(&self) -> BoundSketch {
@@ -101,16 +108,13 @@ pub(crate) fn bounds_of_rule<'a>(runs: &mut RandomRuns<'_, 'a>, rule: &'a RunBod
     let system = runs.setting.system;
     let mut samples = Samples::new(runs, vec![rule]);
 
-    let mut needed = sent_for_certain(system);
-    for step in samples.runs.iter().flat_map(|run| &run.steps) {
-        if let RunStep::Command(id, _) = step {
-            needed.insert(*id);
-        }
-    }
-    let near = &needed | &commands_on_rows_of(system, rule);
+    let needed = &sent_for_certain(system) | &commands_in(&samples.examples);
+    let on_same_entities = &needed | &commands_on_rows_of(system, rule);
     let all = all_commands(system).collect();
 
-    let mut growing = Vec::from([&needed, &near, &all].map(|commands| samples.with_commands(system, commands)));
+    let mut growing =
+        Vec::from([&needed, &on_same_entities, &all].map(|commands| samples.with_commands(system, commands)));
+    // The last bound differs from the one before it in that its clients never stop.
     growing.push(samples.with_all_commands());
     growing.dedup();
 
@@ -121,6 +125,39 @@ pub(crate) fn bounds_of_rule<'a>(runs: &mut RandomRuns<'_, 'a>, rule: &'a RunBod
 
 fn all_commands(system: &System) -> impl Iterator<Item = CommandId> + use<> {
     (0..system.commands.len()).map(CommandId)
+}
+
+fn commands_in(runs: &[Run]) -> BTreeSet<CommandId> {
+    let steps = runs.iter().flat_map(|run| &run.steps);
+    steps.filter_map(|step| if let RunStep::Command(id, _) = step { Some(*id) } else { None }).collect()
+}
+
+fn fair_commands(rules: &[&RunBody]) -> BTreeSet<CommandId> {
+    rules.iter().flat_map(|rule| &rule.fair).flat_map(Fairness::commands).map(|(id, _)| id).collect()
+}
+
+/// Returns true if an input of a command is a record that names no row.
+fn takes_record(system: &System, id: CommandId) -> bool {
+    let command = system.command(id);
+    command.inputs.iter().enumerate().any(|(index, input)| {
+        let names_row = index == command.key_input || matches!(input.ty, Type::Ref(_));
+        !names_row && matches!(system.underlying_kind(&input.ty), Some(TypeKind::Record(_)))
+    })
+}
+
+/// Returns a short run whose last step is a command with an effect.
+fn run_to_effect(runs: &RandomRuns<'_, '_>, id: CommandId) -> Option<Run> {
+    let ends_with_effect = |run: &Run| {
+        matches!(run.steps.last(), Some(RunStep::Command(last, _)) if *last == id)
+            && last_step(runs, run).is_some_and(|taken| taken.has_effect)
+    };
+    let run = runs.runs_to_cells().filter(|run| ends_with_effect(run)).min_by_key(|run| run.steps.len())?;
+    Some(run.clone().shortened(ends_with_effect))
+}
+
+fn last_step(runs: &RandomRuns<'_, '_>, run: &Run) -> Option<TakenStep> {
+    let (last, earlier) = run.steps.split_last()?;
+    runs.setting.end_of(&Run { first: run.first, steps: earlier.to_vec() }).take(last)
 }
 
 /// Lists the commands that address the entities which a rule reads.
@@ -138,6 +175,7 @@ fn run_through(runs: &mut RandomRuns<'_, '_>, rule: &RunBody) -> Option<Run> {
         None => condition,
     };
     let is_pending = rule.premise.iter().cloned().chain([not(rule.goal.clone())]);
+    // First some row waits for the goal, and then some row has reached it.
     let stages = [for_some_row(Expr::All(is_pending.collect())), for_some_row(rule.goal.clone())];
     let first_stage = &stages[..1];
 
@@ -184,17 +222,12 @@ fn add_values(runs: &RandomRuns<'_, '_>, run: &Run, domains: &mut Domains<'_>) -
 /// Adds numbers with which a fair command has an effect, since it could not make progress without them. Each outcome
 /// gives its own numbers, so that the bound also has those with which a row may get stuck.
 fn add_fair_inputs(runs: &RandomRuns<'_, '_>, rules: &[&RunBody], domains: &mut Domains<'_>) {
-    let fair: BTreeSet<_> =
-        rules.iter().flat_map(|rule| &rule.fair).flat_map(Fairness::commands).map(|(id, _)| id).collect();
-
+    let fair = fair_commands(rules);
     let mut outcomes = BTreeSet::new();
     for run in runs.runs_to_cells() {
-        let Some((last @ RunStep::Command(id, input), earlier)) = run.steps.split_last() else { continue };
-        if !fair.contains(id) {
-            continue;
-        }
-        let mut simulation = runs.setting.end_of(&Run { first: run.first, steps: earlier.to_vec() });
-        if let Some(taken) = simulation.take(last).filter(|taken| taken.has_effect)
+        if let Some(RunStep::Command(id, input)) = run.steps.last()
+            && fair.contains(id)
+            && let Some(taken) = last_step(runs, run).filter(|taken| taken.has_effect)
             && taken.cells.first().is_some_and(|(_, _, outcome)| outcomes.insert((*id, *outcome)))
         {
             domains.add_numbers(*id, input);
@@ -202,23 +235,24 @@ fn add_fair_inputs(runs: &RandomRuns<'_, '_>, rules: &[&RunBody], domains: &mut 
     }
 }
 
-/// Adds the keys of the rows that the commands of the bound create or send messages to.
-fn add_reached_keys(runs: &RandomRuns<'_, '_>, found: &[Run], domains: &mut Domains<'_>) {
+/// Adds the keys of the rows that the commands of the bound create or send messages to. It finds them by random steps
+/// from some point of each example. A step is a command of the bound, a delivery, or the wait for a timer.
+fn add_reached_keys(runs: &RandomRuns<'_, '_>, examples: &[Run], domains: &mut Domains<'_>) {
     let system = runs.setting.system;
     let mut random = Rng::with_seed(0);
-    for run in found.iter().cycle().take(RUNS_FOR_KEYS) {
+    for run in examples.iter().cycle().take(RUNS_FOR_KEYS) {
         let steps = run.steps[..random.usize(..=run.steps.len())].to_vec();
         let mut simulation = runs.setting.end_of(&Run { first: run.first, steps });
         for _ in 0..STEPS_FOR_KEYS {
-            let mut steps: Vec<_> = domains.draw(&mut random).into_iter().collect();
+            let mut candidates: Vec<_> = domains.draw(&mut random).into_iter().collect();
             for delivery in simulation.deliveries() {
                 let command = system.command(delivery.command);
                 domains.add_key(command.entity, delivery.input.0[command.key_input].as_ref());
-                steps.push(delivery.into_step());
+                candidates.push(delivery.into_step());
             }
-            steps.extend(simulation.timers().map(|(_, due)| RunStep::Wait(due - simulation.now)).take(1));
+            candidates.extend(simulation.timers().map(|(_, due)| RunStep::Wait(due - simulation.now)).take(1));
 
-            if let Some(step) = random.choice(&steps) {
+            if let Some(step) = random.choice(&candidates) {
                 simulation.take(step);
                 domains.add_rows(&simulation.world);
             }
