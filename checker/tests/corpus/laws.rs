@@ -12,6 +12,9 @@ use selvedge_engine::report::internal::with_proof_text;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::{first_seed, need, scaled};
 
+/// The designs whose rule is false with wider types, since their counter saturates at a constant. The path has 2^32 steps.
+const FALSE_WHEN_WIDER: &[&str] = &["raid_resync"];
+
 /// Lists the names under which some design is decided, the quick ones first.
 fn decided_designs() -> Vec<String> {
     let mut names = [designs_in("right", UNDECIDED_RIGHT), designs_in("faulty", UNDECIDED_FAULTY)].concat();
@@ -75,7 +78,9 @@ fn assert_laws_of_design(name: &str) {
         (plain, proof_file) = with_kept_proofs(&text, &options);
         assert_eq!(plain.verdict, Verdict::Holds, "{}", shown(&plain));
         assert_laws_of_text(&plain, &proof_file, &options);
-        if let Some(wider) = widened(&text).map(|wider| planned(&wider, &options)) {
+        if !FALSE_WHEN_WIDER.contains(&name)
+            && let Some(wider) = widened(&text).map(|wider| planned(&wider, &options))
+        {
             assert_ne!(wider.verdict, Verdict::Incomplete, "with wider types: {}", shown(&wider));
         }
     }

@@ -17,12 +17,23 @@ impl<'a> Prover<'_, 'a> {
         is_goal: &dyn Fn(usize) -> bool,
     ) -> Result<(), String> {
         let failed: Vec<_> = state.failures.iter().map(|failure| failure.claim.clone()).collect();
+        let proved_before = state.proved.clone();
         for goal in failed {
             if goal.rule.is_some_and(|rule| is_goal(rule) && self.evidence.is_open(rule))
                 && let Some((entity, row_goal)) = goal_for_each_row(&goal)
                 && let Some(tuple) = RowTuple::new(self.setting.places.system, entity)
             {
-                match self.conditions_for(entity, &tuple, &row_goal, facts_about(entity, &state.proved)) {
+                let known = facts_about(entity, &state.proved);
+                let known_before = facts_about(entity, &proved_before);
+                let has_grown = known.conditions != known_before.conditions;
+                let mut conditions = self.conditions_for(entity, &tuple, &row_goal, known);
+                // The invariant of an earlier rule can have so many cases that they use up the work for this one.
+                if conditions.is_none() && has_grown {
+                    let invariant = self.invariant_for(&tuple, &known_before, &row_goal, BRIEF);
+                    conditions = invariant.map(|invariant| vec![invariant]);
+                }
+
+                match conditions {
                     Some(conditions) => {
                         let guessed = conditions.into_iter().map(|condition| guess_for_each_row(entity, condition));
                         let mut claims = state.proved.iter().cloned().chain(guessed).chain([goal.clone()]).collect();
@@ -46,10 +57,7 @@ impl<'a> Prover<'_, 'a> {
     ) -> Result<(), String> {
         let known = facts_about(entity, &state.proved);
         for limit in tuple.unsaturated_counters(&tuple.clauses(&known, goal)) {
-            let clauses = tuple.clauses(&known, &RowGoal::Condition(limit.clone()));
-            if let Some(invariant) =
-                polyhedra::invariant_for(tuple, &clauses, BRIEF, &|| self.evidence.stop().is_some())
-            {
+            if let Some(invariant) = self.invariant_for(tuple, &known, &RowGoal::Condition(limit.clone()), BRIEF) {
                 let lemma = guess_for_each_row(entity, Expr::All(vec![limit, invariant]));
                 let mut claims = [&state.proved[..], &[lemma]].concat();
                 self.confirm(state, &mut claims, &|_| true)?;
@@ -67,7 +75,7 @@ impl<'a> Prover<'_, 'a> {
         mut known: RowFacts,
     ) -> Option<Vec<Expr>> {
         let system = self.setting.places.system;
-        if let Some(invariant) = self.invariant_for(tuple, &known, goal) {
+        if let Some(invariant) = self.invariant_for(tuple, &known, goal, THOROUGH) {
             return Some(vec![invariant]);
         }
 
@@ -76,7 +84,7 @@ impl<'a> Prover<'_, 'a> {
         let mut conditions = Vec::new();
         for limit in tuple.element_limits(&rows, &constants_of(system).iter().filter_map(number).collect()) {
             known.limits.push(limit);
-            match self.invariant_for(tuple, &known, &RowGoal::Elements(limit)) {
+            match self.invariant_for(tuple, &known, &RowGoal::Elements(limit), THOROUGH) {
                 Some(invariant) => conditions.push(invariant),
                 None => _ = known.limits.pop(),
             }
@@ -85,14 +93,20 @@ impl<'a> Prover<'_, 'a> {
             return None;
         }
 
-        conditions.push(self.invariant_for(tuple, &known, goal)?);
+        conditions.push(self.invariant_for(tuple, &known, goal, THOROUGH)?);
         conditions.dedup();
         conditions.extend(known.limits.iter().map(|limit| limit.condition()));
         Some(conditions)
     }
 
-    fn invariant_for(&self, tuple: &RowTuple<'_>, known: &RowFacts, goal: &RowGoal<'_>) -> Option<Expr> {
-        polyhedra::invariant_for(tuple, &tuple.clauses(known, goal), THOROUGH, &|| self.evidence.stop().is_some())
+    fn invariant_for(
+        &self,
+        tuple: &RowTuple<'_>,
+        known: &RowFacts,
+        goal: &RowGoal<'_>,
+        budgets: &[usize],
+    ) -> Option<Expr> {
+        polyhedra::invariant_for(tuple, &tuple.clauses(known, goal), budgets, &|| self.evidence.stop().is_some())
     }
 }
 
