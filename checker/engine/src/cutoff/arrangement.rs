@@ -120,20 +120,23 @@ impl ValueClasses<'_> {
         renamed
     }
 
-    /// Moves the ordered values of each gap evenly apart.
+    /// Lists the replacements that would space the ordered values of each gap evenly. Between the constants 0 and 90, the
+    /// values 3 and 5 become about 30 and 60.
     fn spread(&self, rows: &[FlatRow]) -> Vec<RenamedValue> {
         let mut renamed = Vec::new();
-        for (index, values) in self.symbolic_values(rows).iter().enumerate() {
+        for (index, of_class) in self.symbolic_values(rows).iter().enumerate() {
             let class = &self.all[index];
             if class.usage != ValueUse::Ordered {
                 continue;
             }
-            for values in values.chunk_by(|value, next| class.gap(value) == class.gap(next)) {
-                let ValueGap { low, high } = class.gap(&values[0]);
-                let distance = (high - low) / (values.len() as i128 + 1);
+            for in_gap in of_class.chunk_by(|value, next| class.gap(value) == class.gap(next)) {
+                let ValueGap { low, high } = class.gap(&in_gap[0]);
+                let distance = (high - low) / (in_gap.len() as i128 + 1);
                 // Classes get different numbers, so that code which confuses two fields differs from the interpreter.
-                let mut number = low + (distance - class.spacing()).min(index as i128);
-                for old in values {
+                // The shift leaves enough room for inputs above the last value.
+                let shift = (distance - class.spacing()).min(index as i128);
+                let mut number = low + shift;
+                for old in in_gap {
                     number += distance;
                     renamed.push(RenamedValue { class: index, old: old.clone(), new: class.sort.value(number) });
                 }
@@ -148,6 +151,7 @@ impl ValueClasses<'_> {
         if rows.len() < 2 {
             return;
         }
+        // The sort keys hide the values that the renaming will still change, apart from their presence.
         let mut keys = self.identity(rows);
         self.rewrite(&mut keys, &mut |place, value| match self.of(place).usage {
             ValueUse::Equated if self.of(place).is_symbolic(&value) => Some(PRESENT),

@@ -67,7 +67,7 @@ pub(super) struct ValueClass {
     /// True if the values are only copied, and nothing tests whether they are present.
     pub(super) ignores_presence: bool,
     /// The maximum number of places that one command has in this class.
-    pub(super) inputs: usize,
+    pub(super) inputs_per_command: usize,
 }
 
 impl ValueClass {
@@ -83,7 +83,7 @@ impl ValueClass {
             samples: Vec::new(),
             has_run_out: false,
             ignores_presence: true,
-            inputs: 0,
+            inputs_per_command: 0,
         }
     }
 
@@ -112,7 +112,7 @@ impl ValueClass {
 
     /// Returns the distance between stored values that leaves room for all inputs, each of which halves a gap.
     pub(super) fn spacing(&self) -> i128 {
-        1 << self.inputs.min(MAX_ORDERED)
+        1 << self.inputs_per_command.min(MAX_ORDERED)
     }
 
     /// Makes each integer of a gap a constant.
@@ -162,11 +162,13 @@ impl<'a> ValueClasses<'a> {
         for at in places.all.ids().iter() {
             let place = &places.all[at];
             let leader = usage.leader(at);
-            let index = if leader == at { classes.all.len() } else { classes.index[leader] };
-            classes.index.push(index);
-            if index == classes.all.len() {
+            let index = if leader == at {
                 classes.all.push(ValueClass::empty(place.sort, place.range));
-            }
+                classes.all.len() - 1
+            } else {
+                classes.index[leader]
+            };
+            classes.index.push(index);
             let class = &mut classes.all[index];
             class.members.push(at);
             class.usage = class.usage.max(usage.uses[at]);
@@ -208,6 +210,7 @@ impl<'a> ValueClasses<'a> {
         if builtin && (!class.constants.is_empty() || examples.len() < class.members.len()) {
             class.usage = class.usage.max(ValueUse::Equated);
         }
+        // Booleans, variants and the mere presence of a record cannot be renamed.
         let is_finite = matches!(class.sort, ValueSort::Bool | ValueSort::Enum);
         if class.sort == ValueSort::Record || (is_finite && (builtin || class.usage != ValueUse::Copied)) {
             class.usage = ValueUse::Exact;
@@ -225,12 +228,12 @@ impl<'a> ValueClasses<'a> {
             stored += class.count_in(*fields) * rows;
         }
         for inputs in &places.commands {
-            class.inputs = class.inputs.max(class.count_in(*inputs));
+            class.inputs_per_command = class.inputs_per_command.max(class.count_in(*inputs));
         }
 
         match class.usage {
             ValueUse::Equated => {
-                let needed = stored + class.inputs;
+                let needed = stored + class.inputs_per_command;
                 let supply = different(places.system, &places.all[class.members[0]].ty, class.constants.len() + needed);
                 class.pool = supply.values.into_iter().filter(|value| class.is_symbolic(value)).collect();
                 class.has_run_out = supply.has_run_out && class.pool.len() < needed;
@@ -238,8 +241,8 @@ impl<'a> ValueClasses<'a> {
             // The search assumes room between any two values. Where a gap is too narrow for that, it tries each integer.
             ValueUse::Ordered => {
                 let constants = class.constants.clone();
-                for index in 0..=constants.len() {
-                    let gap = class.gap_before(&constants, index);
+                for position in 0..=constants.len() {
+                    let gap = class.gap_before(&constants, position);
                     if gap.width() < (stored as i128 + 1) * class.spacing() {
                         class.fill(gap);
                     }
@@ -256,14 +259,14 @@ impl<'a> ValueClasses<'a> {
         let places = self.places;
         let class = &mut self.all[index];
         let widest = if plan.has_cutoff && plan.inputs == ComputedInputs::All { PROOF_RANGE } else { TRIAL_RANGE };
-        let before = self.sampled.len();
+        let sampled_before = self.sampled.len();
         for &member in &class.members {
             let (low, high) = places.all[member].range;
             if high - low >= widest && places.commands.iter().any(|inputs| inputs.contains(member)) {
                 self.sampled.push(member);
             }
         }
-        if self.sampled.len() == before {
+        if self.sampled.len() == sampled_before {
             return;
         }
 
@@ -292,9 +295,10 @@ impl<'a> ValueClasses<'a> {
         let places = self.places.commands[command.0];
         let stored = self.symbolic_values(rows);
 
+        // Each round extends every partial input by each choice for one more place.
         let mut inputs: Vec<FlatValues> = vec![Vec::new()];
         for place in places.iter() {
-            if self.of(place).usage == ValueUse::Ordered && self.of(place).inputs > MAX_ORDERED {
+            if self.of(place).usage == ValueUse::Ordered && self.of(place).inputs_per_command > MAX_ORDERED {
                 return None;
             }
             for earlier in &std::mem::take(&mut inputs) {
@@ -335,6 +339,7 @@ impl<'a> ValueClasses<'a> {
             return vec![None];
         }
 
+        // First collect the values that this one can equal. The use of the class then adds to them, or replaces them.
         let mut values = class.constants.clone();
         stored.iter().for_each(|value| insert_sorted(&mut values, value.clone()));
         for (offset, value) in earlier.iter().enumerate() {

@@ -74,7 +74,7 @@ impl<'a> ConcretePath<'a> {
                 self.copied += 1;
                 *value = classes.places.example(place, self.copied);
             } else if classes.of(place).is_symbolic(value) {
-                let variable = self.variable(classes.index[place], value);
+                let variable = self.find_or_add_variable(classes.index[place], value);
                 self.occurrences.push(VariableOccurrence { command: self.commands.len(), offset, variable });
             }
         }
@@ -90,8 +90,8 @@ impl<'a> ConcretePath<'a> {
         }
     }
 
-    /// Finds or creates the variable of a symbolic value.
-    fn variable(&mut self, class_index: usize, value: &Value) -> usize {
+    /// Returns the index of the variable of a symbolic value. A new one is ordered among those of its gap.
+    fn find_or_add_variable(&mut self, class_index: usize, value: &Value) -> usize {
         let class = &self.classes.all[class_index];
         let is_same = |earlier: &PathVariable| earlier.class == class_index && earlier.current.as_ref() == Some(value);
         if let Some(known) = self.variables.iter().position(is_same) {
@@ -101,27 +101,27 @@ impl<'a> ConcretePath<'a> {
         // Only the variables that are still in use constrain the new one: no step compares it with the others.
         let new = self.variables.len();
         let mut greater = Vec::new();
-        let mut unused = class.pool.clone();
+        let mut free_values = class.pool.clone();
         let mut height = 1;
-        for (number, earlier) in self.variables.iter_mut().enumerate() {
+        for (index, earlier) in self.variables.iter_mut().enumerate() {
             if earlier.class != class_index {
                 continue;
             }
             let Some(current) = &earlier.current else { continue };
-            unused.retain(|unused| *unused != earlier.value);
+            free_values.retain(|free| *free != earlier.value);
             if class.usage == ValueUse::Ordered && class.gap(current) == class.gap(value) {
                 if current < value {
                     earlier.greater.push(new);
                     height = height.max(earlier.height + 1);
                 } else {
-                    greater.push(number);
+                    greater.push(index);
                 }
             }
         }
 
         let current = Some(value.clone());
         // Only an equated class has a pool. An ordered variable gets its real value in `finish`.
-        let value = unused.first().unwrap_or(value).clone();
+        let value = free_values.first().unwrap_or(value).clone();
         self.variables.push(PathVariable { class: class_index, current, value, greater, height });
         self.raise_heights_above(new);
         new
@@ -145,7 +145,7 @@ impl<'a> ConcretePath<'a> {
         for variable in &self.variables {
             let class = &self.classes.all[variable.class];
             let gap = class.gap(&variable.value);
-            if class.usage == ValueUse::Ordered && variable.height + class.inputs as i128 >= gap.width() {
+            if class.usage == ValueUse::Ordered && variable.height + class.inputs_per_command as i128 >= gap.width() {
                 return Err(NarrowGap { class: variable.class, gap });
             }
         }
@@ -155,7 +155,7 @@ impl<'a> ConcretePath<'a> {
     /// Returns the commands with real values. Requires that the path had room before its last command.
     pub(super) fn finish(mut self) -> Vec<(CommandId, Input)> {
         for occurrence in &self.occurrences {
-            let value = self.value(&self.variables[occurrence.variable]);
+            let value = self.real_value(&self.variables[occurrence.variable]);
             let (_, input) = &mut self.commands[occurrence.command];
             input[occurrence.offset] = Some(value);
         }
@@ -163,24 +163,25 @@ impl<'a> ConcretePath<'a> {
     }
 
     /// Chooses a variable's value: a small integer or a whole second, where the gap allows it.
-    fn value(&self, variable: &PathVariable) -> Value {
+    fn real_value(&self, variable: &PathVariable) -> Value {
         let class = &self.classes.all[variable.class];
         if class.usage != ValueUse::Ordered {
             return variable.value.clone();
         }
 
         let gap = class.gap(&variable.value);
-        let mut steps = 0;
+        // The units that the longest chain of the gap needs, with one more up to the end of the gap.
+        let mut span = 0;
         for neighbour in &self.variables {
             if neighbour.class == variable.class && class.gap(&neighbour.value) == gap {
-                steps = steps.max(neighbour.height + 1);
+                span = span.max(neighbour.height + 1);
             }
         }
 
-        let has_seconds = class.sort == ValueSort::Instant && steps * SECOND <= gap.width();
+        let has_seconds = class.sort == ValueSort::Instant && span * SECOND <= gap.width();
         let (origin, unit) = if has_seconds { (EXAMPLE_INSTANT, SECOND) } else { (0, 1) };
         // All chains of the gap start at one base, as near to the origin as the longest of them allows.
-        let base = origin.min(gap.high - steps * unit).max(gap.low);
+        let base = origin.min(gap.high - span * unit).max(gap.low);
         class.sort.value(base + variable.height * unit)
     }
 }

@@ -57,7 +57,7 @@ impl<'e, 'a> Cutoffs<'e, 'a> {
 
     /// Repeats the searches that were put off with their whole budget, for the rules that have neither proof nor path.
     pub(crate) fn search_postponed(&mut self) {
-        for PostponedSearch { mut plan, evidence } in std::mem::take(self.postponed) {
+        for PostponedSearch { mut plan, evidence_before } in std::mem::take(self.postponed) {
             plan.may_be_postponed = false;
             // The built-in rules were tested with samples. That is enough unless the user asks for proofs, or some
             // coverage is still missing.
@@ -67,12 +67,13 @@ impl<'e, 'a> Cutoffs<'e, 'a> {
                 self.evidence.accepts_path(rule) && !self.evidence.rules[rule.0].is_proof()
             });
 
-            // The samples that were tried in place of the search must not count against it.
+            // The obstacles of the search that was put off, and of its stand-in with samples, must not count against this
+            // one. So each rule gets its earlier evidence back, and keeps only two findings of other methods.
             for rule in plan.rules_in_check() {
                 let failed_induction = self.evidence.rules[rule.0].failed_induction.take();
                 let overlong_run = self.evidence.rules[rule.0].overlong_run;
                 self.evidence.rules[rule.0] =
-                    RuleEvidence { failed_induction, overlong_run, ..evidence[rule.0].clone() };
+                    RuleEvidence { failed_induction, overlong_run, ..evidence_before[rule.0].clone() };
             }
             if plan.builtin || !plan.rules.is_empty() {
                 self.search_and_record(&plan);
@@ -84,7 +85,7 @@ impl<'e, 'a> Cutoffs<'e, 'a> {
         let result = self.carry_out(plan);
         for rule in plan.rules_in_check() {
             match result.clone() {
-                Ok(searched) => self.evidence.rules[rule.0].grounds.push(searched),
+                Ok(grounds) => self.evidence.rules[rule.0].grounds.push(grounds),
                 Err(stop) => self.evidence.rules[rule.0].stop = Some(stop),
             }
         }

@@ -37,7 +37,7 @@ const ARRANGEMENTS_FOR_CAUSES: usize = 10_000;
 /// A search that was unlikely to finish, and what was known about each rule when it was put off.
 pub(crate) struct PostponedSearch {
     pub(super) plan: SearchPlan,
-    pub(super) evidence: Vec<RuleEvidence>,
+    pub(super) evidence_before: Vec<RuleEvidence>,
 }
 
 /// The description of a search that reached no limit of the check.
@@ -80,10 +80,11 @@ impl Cutoffs<'_, '_> {
         Ok(largest.unwrap_or_default())
     }
 
-    /// Returns true if `plan` tries only samples of some input of which `classes` has every value.
-    fn samples_more(&self, plan: &SearchPlan, classes: &ValueClasses<'_>, system: &System) -> bool {
-        ValueClasses::new(self.setting.places, plan, &system.rules, self.setting.first).sampled.len()
-            > classes.sampled.len()
+    /// Returns true if the `sampling` plan is a smaller search: it tries only samples of some input of which the current
+    /// `classes` have every value.
+    fn is_smaller_with_samples(&self, sampling: &SearchPlan, classes: &ValueClasses<'_>, system: &System) -> bool {
+        let with_samples = ValueClasses::new(self.setting.places, sampling, &system.rules, self.setting.first);
+        with_samples.sampled.len() > classes.sampled.len()
     }
 
     /// Returns the steps after which a search gives up.
@@ -120,33 +121,35 @@ impl Cutoffs<'_, '_> {
         // Postponing pays if a counter makes the search long, or if a search with samples can stand in until its turn.
         // `step_limits.rs` decides whether it happens.
         let counts_far = is_proof && classes.stores_far_counts(plan);
-        let may_be_postponed = plan.may_be_postponed && (counts_far || self.samples_more(&sampling, &classes, system));
+        let may_be_postponed =
+            plan.may_be_postponed && (counts_far || self.is_smaller_with_samples(&sampling, &classes, system));
         let plan = &SearchPlan { may_be_postponed, counts_far, ..plan.clone() };
 
         loop {
             let mut search = ArrangementSearch::new(self, plan, system, &classes);
-            let result = search.run(max_steps);
+            let end = search.run(max_steps);
             let reached = search.reached;
-            let result = match result {
+            let result = match end {
                 Err(SearchBreak::Narrow(narrow)) => {
                     classes.all[narrow.class].fill(narrow.gap);
                     continue;
                 }
-                // A narrower type must not prove less than a wide one, of which the search tries samples at once.
+                // A wide type is sampled from the start. A narrow one whose values turn out to be too many is sampled too, so
+                // that narrowing a type never makes the check find less.
                 Err(SearchBreak::Steps(_) | SearchBreak::Inputs(_))
-                    if self.samples_more(&sampling, &classes, system) =>
+                    if self.is_smaller_with_samples(&sampling, &classes, system) =>
                 {
                     return self.search(&sampling);
                 }
                 // The search has still tested the built-in rules, and other methods may decide the declared ones.
                 Err(SearchBreak::Steps(limit)) => {
                     if is_proof {
-                        self.obstruct(plan, &format!("the search is not complete{}", classes.causes(&reached)));
+                        self.obstruct(plan, &format!("the search is not complete{}", classes.causes_of_size(&reached)));
                     }
                     let text = format!("searched {} until {limit}", plural(reached.len(), "arrangement"));
                     Ok(FinishedSearch { text, is_cut: true })
                 }
-                Err(SearchBreak::Limit(limit)) => Err(limit + &classes.causes(&reached)),
+                Err(SearchBreak::Limit(limit)) => Err(limit + &classes.causes_of_size(&reached)),
                 Err(SearchBreak::Inputs(reason)) => {
                     self.obstruct(plan, &reason);
                     if plan.builtin {
@@ -173,7 +176,7 @@ impl Cutoffs<'_, '_> {
 }
 
 impl ValueClasses<'_> {
-    /// Lists the names of some places.
+    /// Joins the names of the places that pass a test, as in "`price`, `limit`".
     pub(super) fn names(&self, is_listed: &dyn Fn(PlaceId) -> bool) -> String {
         let mut names = Vec::new();
         for place in self.places.all.ids().iter() {
@@ -225,13 +228,15 @@ impl ValueClasses<'_> {
         format!("searched {} with up to {rows}{enough}{each}{computed}", plural(arrangements, "arrangement"))
     }
 
-    /// Names the fields that take the most values.
-    fn causes(&self, reached: &[ReachedArrangement]) -> String {
+    /// Names the fields that take the most values, as a clause that begins with a semicolon. It is empty if no field takes
+    /// several.
+    fn causes_of_size(&self, reached: &[ReachedArrangement]) -> String {
         let mut values = self.index.with_each(|_| Vec::new());
         for arrangement in &reached[reached.len().saturating_sub(ARRANGEMENTS_FOR_CAUSES)..] {
             self.visit(&arrangement.rows, &mut |place, value| insert_sorted(&mut values[place], value.clone()));
         }
         let most = values.values().map(Vec::len).max().unwrap_or(0);
+        // A field counts if it takes more than a quarter as many values as the most varied one.
         let names = self.names(&|place| values[place].len() > (most / 4).max(1));
         if names.is_empty() { names } else { format!("; the arrangements differ most in {names}") }
     }

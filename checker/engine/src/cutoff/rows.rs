@@ -61,7 +61,8 @@ impl RowSupport {
         self
     }
 
-    /// Counts the rows that are known by key, because the keys mean something else outside their scope.
+    /// Turns each lookup into one more row of its entity. A key such as `self.seat` means another row outside its step or
+    /// its quantifier, so equal lookups must not be merged there.
     fn counted(mut self) -> Self {
         while let Some(Lookup { entity, .. }) = self.lookups.pop() {
             self.rows[entity.0] = self.rows[entity.0].saturating_add(1);
@@ -136,7 +137,7 @@ impl<'a> RowCutoffs<'a> {
     /// Returns the rows that are enough to break a safety rule, or to satisfy a `reach` or `hazard`.
     pub(super) fn of_rule(&self, rule: &Rule) -> Result<Vec<usize>, String> {
         let (condition, roots, step) = match &rule.body {
-            RuleBody::World(body) => (body, PathRoots::new(None, None), self.none()),
+            RuleBody::World(body) => (body, PathRoots::new(None, None), self.no_rows()),
             RuleBody::Step(body) => (
                 &body.condition,
                 PathRoots::new(Some(body.entity), body.command),
@@ -153,28 +154,31 @@ impl<'a> RowCutoffs<'a> {
 
     /// Adds the first rows, and all rows to which references lead.
     fn with_references(&self, support: RowSupport) -> Result<Vec<usize>, String> {
-        let mut added = support.counted().rows;
-        for (entity, rows) in added.iter_mut().enumerate() {
+        // The rows of each entity whose references have not been followed yet.
+        let mut pending = support.counted().rows;
+        for (entity, rows) in pending.iter_mut().enumerate() {
             *rows = rows.saturating_add(self.first[entity]);
         }
 
-        let mut total = self.none().rows;
-        while let Some(entity) = added.iter().position(|rows| *rows > 0) {
-            let rows = std::mem::take(&mut added[entity]);
+        let mut total = self.no_rows().rows;
+        while let Some(entity) = pending.iter().position(|rows| *rows > 0) {
+            let rows = std::mem::take(&mut pending[entity]);
             total[entity] = total[entity].saturating_add(rows);
             // References in a circle end here too.
             if total[entity] > self.first[entity] + MAX_ROWS {
                 let name = &self.places.system.entities[entity].name;
                 return Err(format!("a counterexample may need more than {MAX_ROWS} rows of `{name}`"));
             }
-            for Lookup { entity, .. } in &self.references[entity] {
-                added[entity.0] = added[entity.0].saturating_add(rows);
+            for Lookup { entity: target, .. } in &self.references[entity] {
+                pending[target.0] = pending[target.0].saturating_add(rows);
             }
         }
         Ok(total)
     }
 
     /// Expresses a lookup by a key that is the same in every step of the addressed row; `None` if there is none.
+    ///
+    /// For example, `Seat[input.seat]` becomes `Seat[self.seat]` if the outcome stores that input, and nothing changes it.
     fn reference(&self, entity: EntityId, outcome: &Outcome, lookup: &Lookup) -> Option<Lookup> {
         let field: FieldId = match (&lookup.key.root, lookup.key.steps.as_slice()) {
             (Root::Key(_, key), _) if matches!(**key, Expr::Literal(_)) => return Some(lookup.clone()),
@@ -202,7 +206,7 @@ impl<'a> RowCutoffs<'a> {
 
     /// Returns the support of any one step on a row, including that row.
     fn step(&self, entity: EntityId, only: Option<CommandId>) -> Result<RowSupport, String> {
-        let mut any = self.none();
+        let mut of_any_outcome = self.no_rows();
         for (id, command) in self.places.system.commands_on(entity) {
             for (index, outcome) in command.outcomes.iter().enumerate() {
                 if only.is_none_or(|only| only == id) {
@@ -210,11 +214,11 @@ impl<'a> RowCutoffs<'a> {
                     // `with_references` adds these rows anyway.
                     let is_kept = |reference| self.references[entity.0].contains(&reference);
                     support.lookups.retain(|lookup| !self.reference(entity, outcome, lookup).is_some_and(is_kept));
-                    any = any.or(&support.counted());
+                    of_any_outcome = of_any_outcome.or(&support.counted());
                 }
             }
         }
-        Ok(any.for_some(entity, 1))
+        Ok(of_any_outcome.for_some(entity, 1))
     }
 
     /// Returns the support of an outcome: of its guard, of the negated guards above it, and of its values.
@@ -224,7 +228,7 @@ impl<'a> RowCutoffs<'a> {
         let outcome = &command.outcomes[index];
         let fail = |reason| blame(command, outcome, reason);
 
-        let mut support = self.none();
+        let mut support = self.no_rows();
         for (above, Outcome { guard, .. }) in command.outcomes[..=index].iter().enumerate() {
             if let Some(guard) = guard {
                 let must_hold = above == index;
@@ -237,7 +241,7 @@ impl<'a> RowCutoffs<'a> {
         Ok(support)
     }
 
-    fn none(&self) -> RowSupport {
+    fn no_rows(&self) -> RowSupport {
         RowSupport { rows: vec![0; self.first.len()], lookups: Vec::new() }
     }
 
@@ -245,12 +249,12 @@ impl<'a> RowCutoffs<'a> {
     #[expect(clippy::wildcard_enum_match_arm, reason = "`operand` matches all others in full")]
     fn condition(&self, condition: &Expr, value: bool, roots: &PathRoots) -> Supported {
         match condition {
-            Expr::Gone => Ok(self.none()),
+            Expr::Gone => Ok(self.no_rows()),
             Expr::Not(inner) => self.condition(inner, !value, roots),
             Expr::All(parts) | Expr::Any(parts) => {
                 // A true conjunction and a false disjunction depend on all their parts. Otherwise one part decides.
                 let both = matches!(condition, Expr::All(_)) == value;
-                let mut support = self.none();
+                let mut support = self.no_rows();
                 for part in parts {
                     support = support.with(&self.condition(part, value, roots)?, both);
                 }
@@ -306,6 +310,7 @@ impl<'a> RowCutoffs<'a> {
                 if matches!(comparison, Eq | Ne) {
                     self.selection(rows, false, roots)?.for_all()?;
                 }
+                // `count >= 2` needs two of the counted rows. `count > 2` needs three, and so may `count != 2`.
                 let count = limit.saturating_add(matches!(comparison, Gt | Ne).into()).max(0);
                 self.selection(rows, true, roots)?.for_some(rows.entity, count.try_into().unwrap_or(usize::MAX))
             }
@@ -322,13 +327,13 @@ impl<'a> RowCutoffs<'a> {
 
     fn operand(&self, operand: &Expr) -> Supported {
         match operand {
-            Expr::Literal(_) => Ok(self.none()),
+            Expr::Literal(_) => Ok(self.no_rows()),
             Expr::Path(path) => self.root(&path.root, true),
             Expr::Convert(_, inner) => self.operand(inner),
             Expr::Arithmetic(_, left, right) => Ok(self.operand(left)?.and(&self.operand(right)?)),
             Expr::Record(_, fields) => {
                 let mut fields = fields.iter().flatten();
-                fields.try_fold(self.none(), |support, field| Ok(support.and(&self.operand(field)?)))
+                fields.try_fold(self.no_rows(), |support, field| Ok(support.and(&self.operand(field)?)))
             }
             Expr::Compare(..)
             | Expr::Is(..)
@@ -350,14 +355,14 @@ impl<'a> RowCutoffs<'a> {
 
     fn source(&self, source: &ValueExpr) -> Supported {
         match source {
-            ValueExpr::Literal(_) | ValueExpr::Absent => Ok(self.none()),
+            ValueExpr::Literal(_) | ValueExpr::Absent => Ok(self.no_rows()),
             ValueExpr::Path(path) => self.root(&path.root, true),
-            ValueExpr::Number(condition) if condition.is_condition() && !condition.relates_rows() => Ok(self.none()),
+            ValueExpr::Number(condition) if condition.is_condition() && !condition.relates_rows() => Ok(self.no_rows()),
             ValueExpr::Number(condition) if condition.is_condition() => Err("stores a condition on other rows"),
             ValueExpr::Number(number) => self.operand(number),
             ValueExpr::Record(..) | ValueExpr::List(..) => {
                 let mut parts = source.parts().into_iter();
-                parts.try_fold(self.none(), |support, part| Ok(support.and(&self.source(part)?)))
+                parts.try_fold(self.no_rows(), |support, part| Ok(support.and(&self.source(part)?)))
             }
         }
     }
@@ -374,7 +379,7 @@ impl<'a> RowCutoffs<'a> {
                 Ok(support)
             }
             Root::Input | Root::Row | Root::Before | Root::After | Root::Basis | Root::Bound(_) | Root::Element(_) => {
-                Ok(self.none())
+                Ok(self.no_rows())
             }
         }
     }

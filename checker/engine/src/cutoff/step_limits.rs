@@ -30,7 +30,8 @@ impl ArrangementSearch<'_, '_> {
 
         let expected = self.expected_steps(steps, expanded);
         if self.should_postpone(steps, expected) {
-            self.postponed.push(PostponedSearch { plan: self.plan.clone(), evidence: self.evidence.rules.clone() });
+            self.postponed
+                .push(PostponedSearch { plan: self.plan.clone(), evidence_before: self.evidence.rules.clone() });
             return Err(self.too_many_steps(max_steps));
         }
         if self.is_hopeless(expected, max_steps) {

@@ -124,6 +124,7 @@ impl<'a> PlaceUsage<'a> {
         }
     }
 
+    /// Raises the use of a place and of its fields to at least `usage`.
     fn mark(&mut self, place: PlaceId, usage: ValueUse) {
         for place in self.places.with_fields(place).iter() {
             self.uses[place] = self.uses[place].max(usage);
@@ -237,6 +238,7 @@ impl<'a> PlaceUsage<'a> {
         self.constants[first].append(&mut found.constants);
     }
 
+    /// Adds the places and the constants of an operand to `found`, and raises its use if the operand computes.
     #[expect(clippy::wildcard_enum_match_arm, reason = "`condition` matches all others in full")]
     fn operand(&mut self, operand: &Expr, roots: &PathRoots, found: &mut Operands) {
         match operand {
@@ -282,11 +284,13 @@ impl<'a> PlaceUsage<'a> {
         }
     }
 
+    /// Records the lookups on the way of a path, and returns the place at its end.
     fn path(&mut self, path: &Path, roots: &PathRoots) -> Option<PlaceId> {
         self.root(&path.root, roots);
         self.places.of_path(path, roots)
     }
 
+    /// Records that a lookup such as `Seat[self.seat]` compares its key with those of the entity.
     fn root(&mut self, root: &Root, roots: &PathRoots) {
         if let Root::Other(lookup) = root {
             let key = self.places.key(lookup.entity);
@@ -338,25 +342,23 @@ impl<'a> PlaceUsage<'a> {
                 // The outcome is exempt, or no other outcome can be mistaken for it.
                 _ => continue,
             }
+            // In the first two cases, the rule compares all that the outcome writes.
             outcome.sets.iter().for_each(|set| self.mark(places.field(entity, set.field), ValueUse::Equated));
             outcome.clears.iter().for_each(|field| self.tests_presence[places.field(entity, *field)] = true);
         }
     }
 }
 
-/// Returns true if two outcomes emit the same event, and values decide whether a consumer can tell them apart.
+/// Returns true if two outcomes emit the same event, but build its payload or write the row in different ways. Equal
+/// payloads may then come with different rows, which a consumer could not rebuild.
 fn are_rivals(first: &RebuiltOutcome<'_>, second: &RebuiltOutcome<'_>) -> bool {
     let left = first.outcome;
     let right = second.outcome;
     let (Some(left_event), Some(right_event)) = (&left.emits, &right.emits) else { return false };
-    let is_same = first.command.key_input == second.command.key_input
+    let writes_alike = first.command.key_input == second.command.key_input
         && left_event.payload == right_event.payload
         && left.clears == right.clears
         && left.sets.len() == right.sets.len()
-        && left
-            .sets
-            .iter()
-            .zip(&right.sets)
-            .all(|(left, right)| left.field == right.field && left.value == right.value);
-    left_event.event == right_event.event && left.effect.creates() == right.effect.creates() && !is_same
+        && left.sets.iter().zip(&right.sets).all(|(one, other)| one.field == other.field && one.value == other.value);
+    left_event.event == right_event.event && left.effect.creates() == right.effect.creates() && !writes_alike
 }

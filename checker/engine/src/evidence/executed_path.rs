@@ -3,7 +3,8 @@
 //! A *witness* is the world or the step at which a rule is broken, or has its example.
 //!
 //! A world is *settled* if no transaction is open in it. The graph also has the worlds between the commands of one
-//! transaction, so the witness of a declared rule about worlds counts only if a settled world confirms it.
+//! transaction, so the witness of a declared rule about worlds counts only if a settled world confirms it. For example, a
+//! transaction debits one account and then credits another. The total is wrong in between, but no rule sees that.
 
 use crate::rules::{RuleId, RuleRef, premise};
 use crate::state_graph::{Action, Cell, PathStep, StateGraph, Witness, WorldId};
@@ -45,6 +46,7 @@ impl ExecutedPath {
             return false;
         }
 
+        // A path has one world more than it has actions.
         let has_unsettled_worlds = self.path.settled.len() <= self.path.actions.len();
         if has_unsettled_worlds
             && let RuleRef::Declared(index) = rule.rule()
@@ -58,6 +60,7 @@ impl ExecutedPath {
         true
     }
 
+    /// Returns true if a rule has a witness that counts. A rule that cannot be evaluated (`meaningless`) has one too.
     pub(super) fn decides(&self, system: &System, rule: RuleId) -> bool {
         let record = self.graph.record(rule);
         let mut witnesses = record.decided.into_iter().chain(record.meaningless);
@@ -69,13 +72,13 @@ impl ExecutedPath {
         let length = self.length_to(system, rule, witness)?;
         // A step that changes no row can still send or accept a message.
         let has_messages = system.commands.iter().any(|command| command.from.is_some());
-        let is_witness = |index: usize| witness.act.is_some() && index + 1 == length;
+        let is_deciding_step = |index: usize| witness.act.is_some() && index + 1 == length;
         let is_idle = |index: usize| self.worlds.get(index + 1) == Some(&self.worlds[index]);
 
-        let indices = (0..length).filter(|index| has_messages || is_witness(*index) || !is_idle(*index));
+        let indices = (0..length).filter(|index| has_messages || is_deciding_step(*index) || !is_idle(*index));
         let steps = indices.map_while(|index| {
             let before = self.graph.rows(self.worlds[index])?;
-            let after = if is_witness(index) { None } else { self.graph.rows(self.worlds[index + 1]) };
+            let after = if is_deciding_step(index) { None } else { self.graph.rows(self.worlds[index + 1]) };
             Some(PathStep { before, act: self.path.actions[index], after })
         });
         Some(steps.collect())
@@ -97,18 +100,19 @@ impl ExecutedPath {
             return steps.position(|step| step == (&witness.world, &action)).map(|index| index + 1);
         }
 
-        let first = self.worlds.iter().position(|world| *world == witness.world)?;
+        let first_visit = self.worlds.iter().position(|world| *world == witness.world)?;
         let declared = match rule.rule() {
             RuleRef::Declared(index) if !self.path.settled.is_empty() => system.rules.get(index),
             _ => None,
         };
         let Some((RuleBody::World(condition), kind)) = declared.map(|rule| (&rule.body, rule.kind)) else {
-            return Some(first);
+            return Some(first_visit);
         };
 
-        // A rule about worlds does not see those between the commands of one transaction.
+        // The witness may lie within a transaction. So seek the first settled world from there on that decides the rule:
+        // the condition of an `always` is false, that of another rule is true, or it cannot be evaluated.
         let undecided_value = kind == RuleKind::Always;
-        for (length, (world, now)) in self.path.settled.range(first..self.worlds.len()) {
+        for (length, (world, now)) in self.path.settled.range(first_visit..self.worlds.len()) {
             let value = Scope::world(system, world).at(*now).holds(condition).ok();
             if value != Some(undecided_value) {
                 return Some(*length);

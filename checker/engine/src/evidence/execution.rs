@@ -26,12 +26,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The maximum number of worlds that are kept of one run.
-const MAX_KEPT: usize = 64;
+const MAX_WORLDS_PER_RUN: usize = 64;
 
 /// The maximum number of steps that are tried to rid a long run of its detours.
 const MAX_DETOUR_WORK: usize = 500_000;
 
-/// A step counts once more against [`MAX_DETOUR_WORK`] for this many rows and messages.
+/// For each this many rows and messages in the last world, a step counts once more against [`MAX_DETOUR_WORK`].
 const SIZE_PER_STEP: usize = 8;
 
 /// The length of the path of a rule that has none. Every path is shorter.
@@ -79,8 +79,10 @@ impl Evidence<'_> {
         Ok((lockstep, world))
     }
 
-    /// Executes a path on the system under check. If it decides the rule, records it and returns true. With
-    /// `issued_after`, the last command is sent after that many others, and stays in flight until the end.
+    /// Executes a path on the system under check. If it decides the rule, records it and returns true.
+    ///
+    /// With `issued_after`, the last command is late. For the commands `A, B, C` and `Some(1)`, the steps are: execute
+    /// `A`, issue `C`, execute `B`, execute `C`.
     pub(crate) fn replay(
         &mut self,
         rule: RuleId,
@@ -105,10 +107,10 @@ impl Evidence<'_> {
     /// Records a path as that of a rule, and returns true, if it decides the rule.
     fn record(&mut self, rule: RuleId, executed: &ExecutedPath) -> bool {
         let system = self.setting.system;
-        let record = executed.graph.record(rule);
-        let steps = |witness| Some(self.with_kept_commands(executed.steps_to(system, rule, witness)?));
-        let decided = record.decided.and_then(steps);
-        let meaningless = record.meaningless.and_then(steps);
+        let witnesses = executed.graph.record(rule);
+        let steps = |witness| Some(self.with_shifted_commands(executed.steps_to(system, rule, witness)?));
+        let decided = witnesses.decided.and_then(steps);
+        let meaningless = witnesses.meaningless.and_then(steps);
         if decided.is_none() && meaningless.is_none() {
             return false;
         }
@@ -119,15 +121,15 @@ impl Evidence<'_> {
             meaningless,
             first: executed.graph.rows(0),
             again: None,
-            detail: record.detail.clone(),
+            detail: witnesses.detail.clone(),
         };
         self.commands.extend_from_slice(&executed.path.commands);
         true
     }
 
-    /// Shifts the command indices of some steps past `self.commands`. The caller then appends the steps' commands
-    /// there.
-    pub(super) fn with_kept_commands(&self, mut steps: Vec<PathStep>) -> Vec<PathStep> {
+    /// Prepares the steps of a path for the record, where all paths share the list `self.commands`. If that has 10
+    /// commands, the path's command 0 becomes 10. The caller must then append the path's commands to the list.
+    pub(super) fn with_shifted_commands(&self, mut steps: Vec<PathStep>) -> Vec<PathStep> {
         for step in &mut steps {
             let command = CommandIndex::new(self.commands.len() + step.act.command_index().get());
             step.act = Action::send(command, step.act.way);
@@ -135,6 +137,7 @@ impl Evidence<'_> {
         steps
     }
 
+    /// Executes a path up to the first step that fails; `None` if the system under check cannot be started.
     fn execute(&mut self, first: &World, path: PlannedPath) -> Option<ExecutedPath> {
         let system = &self.setting.declaration.system;
         // The system under check has no logs of messages.
@@ -244,10 +247,11 @@ impl Evidence<'_> {
 
     /// Keeps some worlds of a run, in which to test the guesses of invariants.
     fn keep_worlds(&mut self, executed: &ExecutedPath) {
+        // The number of a world in the graph tells equal worlds apart from new ones.
         let settled = executed.path.settled.iter();
         let distinct: BTreeMap<_, _> =
-            inserted(settled.filter_map(|(at, world)| Some((executed.worlds.get(*at)?, world))));
-        let distance = distinct.len().div_ceil(MAX_KEPT).max(1);
+            inserted(settled.filter_map(|(length, world)| Some((executed.worlds.get(*length)?, world))));
+        let distance = distinct.len().div_ceil(MAX_WORLDS_PER_RUN).max(1);
 
         for (world, now) in distinct.into_values().rev().step_by(distance) {
             self.keep_world(Arc::clone(world), *now);
@@ -264,6 +268,7 @@ impl Evidence<'_> {
     /// Records a run that decides a rule, without the steps that it does not need.
     fn replay_shortened(&mut self, rule: RuleId, run: Run) {
         let system = self.setting.system;
+        // This is only a guess, which `is_enough` has to confirm.
         let direct = self.without_detours(rule, run.clone());
         let mut is_enough = |shorter: &Run| {
             self.stop_at_once().is_none()
@@ -288,13 +293,15 @@ impl Evidence<'_> {
 
         // A guard that counts rows makes each step as dear as the world is large.
         let max_work = MAX_DETOUR_WORK / (1 + self.setting.end_of(&run).size() / SIZE_PER_STEP);
+        // Only an `always` is decided where its condition is false.
+        let deciding_value = *kind != RuleKind::Always;
         run.without_detours(max_work, |shorter| {
             if self.stop_at_once().is_some() {
                 return false;
             }
             let end = self.setting.end_of(shorter);
             let value = Scope::world(self.setting.system, &end.world).at(end.now).holds(condition);
-            value.ok() == Some(*kind != RuleKind::Always)
+            value.ok() == Some(deciding_value)
         })
     }
 

@@ -8,7 +8,7 @@ use crate::support::numbers::plural;
 use selvedge_spec::ir::{FieldId, StateId};
 use std::collections::BTreeSet;
 
-/// The grounds of such a path.
+/// The origin that the report prints for a hang.
 const FOUND_BY_SEARCH: &str = "a search for hangs found the path, so a shorter one may exist";
 
 /// The beginning of a fair run in which a row waits forever.
@@ -58,7 +58,7 @@ impl<'a> Evidence<'a> {
 
         self.found.rulings[id.0] = Ruling {
             exercised: 1,
-            decided: Some(self.with_kept_commands(steps)),
+            decided: Some(self.with_shifted_commands(steps)),
             first: executed.graph.rows(0),
             again: matches!(hang.end, HangEnd::Cycle).then_some(hang.stem),
             meaningless: None,

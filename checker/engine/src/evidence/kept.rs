@@ -24,6 +24,7 @@ const MAX_NOTES: usize = 5;
 /// The maximum number of steps of a path that is kept. A longer one repeats a command, and is soon found again.
 pub(super) const MAX_STEPS: usize = 1_000;
 
+/// The entries that were read from the proof file, and those that this check collects for the next one.
 #[derive(Default)]
 pub(crate) struct KeptProofs {
     pub(crate) invariants: Vec<KeptInvariant>,
@@ -39,12 +40,19 @@ pub(crate) struct KeptProofs {
     last_number: usize,
     /// The conditions of the inferred invariants that are proved, old and new.
     pub(crate) inferred: Vec<String>,
-    /// The executed runs that were the first to reach some goals, with these goals.
-    pub(super) firsts: Vec<(Run, BTreeSet<PathGoal>)>,
+    /// The candidates for the paths of the next proof file, in the order of their execution.
+    pub(super) first_runs: Vec<FirstRun>,
     /// The goals that executed runs have reached.
     pub(super) reached: BTreeSet<PathGoal>,
 }
 
+/// An executed run that was the first to reach some goals.
+pub(super) struct FirstRun {
+    pub(super) run: Run,
+    pub(super) new_goals: BTreeSet<PathGoal>,
+}
+
+/// A lemma or an inferred invariant of the proof file. Both are *claims* until the induction proves them.
 pub(crate) struct KeptInvariant {
     line: usize,
     /// A name that no other claim has.
@@ -97,6 +105,7 @@ impl Evidence<'_> {
             let parse = lemma_parser(self.setting.declaration, self.setting.places.system);
             for (line, text) in &file.claims {
                 match self.read_claim(*line, text, &parse) {
+                    // An inferred invariant that repeats an earlier claim adds nothing.
                     Ok(invariant) if !invariant.is_lemma && self.kept.has(&invariant.condition) => {}
                     Ok(invariant) => self.kept.invariants.push(invariant),
                     Err(problem) => file.problems.push((*line, problem)),
@@ -137,21 +146,21 @@ impl Evidence<'_> {
         let (head, body) = text.strip_suffix(';').and_then(|text| text.split_once(':')).ok_or(expected)?;
         let is_name = |name: &str| name.chars().all(|letter| letter.is_alphanumeric() || letter == '_');
 
-        let (name, condition) = match head.split_whitespace().collect::<Vec<_>>()[..] {
+        let (lemma_name, condition) = match head.split_whitespace().collect::<Vec<_>>()[..] {
             ["inferred"] => (None, parse(body)?),
             ["always", name] if is_name(name) => (Some(name), parse(body)?),
             ["never", name] if is_name(name) => (Some(name), not(parse(body)?)),
             _ => return Err(expected.to_owned()),
         };
-        let is_lemma = name.is_some();
-        let name = name.map_or_else(|| self.name_for_invariant(), |name| format!("the lemma `{name}`"));
+        let is_lemma = lemma_name.is_some();
+        let name = lemma_name.map_or_else(|| self.name_for_invariant(), |name| format!("the lemma `{name}`"));
         if self.kept.invariants.iter().any(|kept| kept.name == name) {
             return Err(format!("{name} is there twice"));
         }
         Ok(KeptInvariant { line, name, condition, is_lemma, is_proved: false, obstacle: None })
     }
 
-    /// Reads ` name: state, measure, ...;`.
+    /// Reads ` name: state, measure, ...;`. Returns the index of the rule, and the measures other than `state`.
     fn read_rank(&self, text: &str) -> Result<(usize, Vec<String>), String> {
         let expected = "expected `rank name: state, measure, ...;`";
         let (name, measures) = text.strip_suffix(';').and_then(|text| text.split_once(':')).ok_or(expected)?;
@@ -161,6 +170,7 @@ impl Evidence<'_> {
         Ok((rule, measures.split(',').map(str::trim).filter(|it| *it != "state").map(str::to_owned).collect()))
     }
 
+    /// Adds a line of a path to its run: `from 1`, `wait 5` or `Pay {"id":1}`.
     fn read_step(&self, text: &str, run: &mut Run) -> Result<(), String> {
         let system = self.setting.system;
         let (word, rest) = text.split_once([' ', '\t']).unwrap_or((text, ""));

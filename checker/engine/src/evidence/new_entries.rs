@@ -6,7 +6,7 @@
 use super::Evidence;
 use super::executed_path::ExecutedPath;
 use super::goals::PathGoal;
-use super::kept::MAX_STEPS;
+use super::kept::{FirstRun, MAX_STEPS};
 use super::proof_file::ProofFile;
 use crate::rules::{Kind, RuleId};
 use crate::simulation::{Run, RunStep};
@@ -18,10 +18,10 @@ use std::collections::BTreeSet;
 impl Evidence<'_> {
     /// Remembers a run that is the first to reach something.
     pub(super) fn keep_if_new(&mut self, run: &Run, executed: &ExecutedPath) {
-        let mut new = self.reached_by(executed);
-        new.retain(|goal| self.kept.reached.insert(*goal));
-        if !new.is_empty() && run.steps.len() <= MAX_STEPS {
-            self.kept.firsts.push((run.clone(), new));
+        let mut new_goals = self.reached_by(executed);
+        new_goals.retain(|goal| self.kept.reached.insert(*goal));
+        if !new_goals.is_empty() && run.steps.len() <= MAX_STEPS {
+            self.kept.first_runs.push(FirstRun { run: run.clone(), new_goals });
         }
     }
 
@@ -46,6 +46,7 @@ impl Evidence<'_> {
     /// Returns the entries that the proof file should have after this check.
     pub(crate) fn entries_to_keep(&mut self) -> Vec<String> {
         let mut entries = Vec::new();
+        // After a failure of the solver, any old entry may still be needed.
         if self.kept.is_cut_short
             && let Ok(old) = ProofFile::of(self.setting.declaration)
         {
@@ -68,9 +69,9 @@ impl Evidence<'_> {
         // A late run has often passed through the goals of the early ones, so the late ones are taken first.
         let mut covered = BTreeSet::new();
         let mut paths = Vec::new();
-        for (run, new) in std::mem::take(&mut self.kept.firsts).into_iter().rev() {
-            let wanted = &new - &covered;
-            let Some(last) = wanted.last() else { continue };
+        for FirstRun { run, new_goals } in std::mem::take(&mut self.kept.first_runs).into_iter().rev() {
+            let wanted = &new_goals - &covered;
+            let Some(title_goal) = wanted.last() else { continue };
 
             let reached = |evidence: &mut Self, run: &Run| {
                 evidence.execute_run(run).map(|it| evidence.reached_by(&it)).unwrap_or_default()
@@ -79,13 +80,14 @@ impl Evidence<'_> {
                 self.stop().is_none() && self.has_cells(shorter, &wanted) && reached(self, shorter).is_superset(&wanted)
             });
             covered.extend(reached(self, &run));
-            paths.push(self.path_entry(&run, *last));
+            paths.push(self.path_entry(&run, *title_goal));
         }
         paths.reverse();
         paths
     }
 
-    /// Returns true if a run reaches the cells among some goals. That needs only the interpreter.
+    /// Returns true if a run reaches the cells among some goals. That needs only the interpreter, so it rules out
+    /// many shortened runs before the system under check executes them.
     fn has_cells(&self, run: &Run, goals: &BTreeSet<PathGoal>) -> bool {
         let mut simulation = self.setting.simulation(run.first);
         let cells: Vec<_> =
@@ -96,6 +98,7 @@ impl Evidence<'_> {
         })
     }
 
+    /// Writes a run under a title that names one of its goals, such as `path: to Pay.paid`.
     fn path_entry(&self, run: &Run, goal: PathGoal) -> String {
         let system = self.setting.system;
         let mut lines = vec![match goal {

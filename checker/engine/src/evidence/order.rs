@@ -28,11 +28,17 @@ pub(crate) enum ProofMethod {
     OneRow,
     /// Ends an induction that has let the runs go first, and asks for the worlds in which the induction fails.
     FailingSteps,
+    /// Guesses invariants only about the values on which one rule depends.
     NarrowInference,
+    /// Asks the solver for paths to the outcomes that no run has reached.
     PathsToOutcomes,
+    /// Guesses invariants about single rows and pairs of rows.
     PlainInference,
+    /// Derives linear inequalities about one row from its commands.
     PolyhedralInference,
+    /// Asks the solver for counterexamples, examples and premises.
     PathsForRules,
+    /// Guesses invariants with more premises, and with products and limits.
     WideInference,
     /// A search for the rules that only a bound decides: in the chosen one, or else with the values of short runs.
     RemainingInBound,

@@ -1,4 +1,12 @@
 //! The fixed parts of a check without a bound: the system, its first worlds, and the options.
+//!
+//! The system comes in three forms, which differ in how they hold messages:
+//!
+//! | field | messages are | for |
+//! |---|---|---|
+//! | `system`, `declaration` | as the user has declared them | runs, and the system under check |
+//! | `places.system` | entries of logs, which are added entities | proofs |
+//! | `lowered` | hidden rows | searches within a bound, and the report |
 
 use crate::declaration::{CommandError, Declaration};
 use crate::options::Options;
@@ -65,7 +73,7 @@ pub(super) fn with_setting<T>(
     let declaration =
         &if has_messages { with_system(lowered, lowered.system.as_declared().clone()) } else { lowered.clone() };
     let system = &declaration.system;
-    let (logged, logs) = &MessageLogs::add_to(system);
+    let (with_logs, logs) = &MessageLogs::add_to(system);
 
     let bound = match options.bound.as_deref() {
         name if !system.bounds.is_empty() => Some(declaration.bound(name)?.1),
@@ -78,12 +86,12 @@ pub(super) fn with_setting<T>(
             )));
         }
     };
-    let Some(places) = &ValuePlaces::new(logged) else {
+    let Some(places) = &ValuePlaces::new(with_logs) else {
         let message = format!("`{}` has more than {MAX_PLACES} fields and inputs", declaration.path);
         return Err(CommandError::usage(format!("{message}, counting those of records: check it within a bound")));
     };
     let first = bound.map_or_else(|| vec![World::empty(system)], |bound| interpret::first_worlds(system, bound));
-    let first: &Vec<_> = &first.iter().map(|world| World::merge(logged, [world])).collect();
+    let first: &Vec<_> = &first.iter().map(|world| World::merge(with_logs, [world])).collect();
 
     Ok(work(&Setting {
         lowered,

@@ -50,7 +50,8 @@ impl Evidence<'_> {
         Some(format!("not decided without a bound: {}", names.join(", ")))
     }
 
-    /// Counts the proofs among all safety rules, also those that name bounds.
+    /// Writes a sentence such as "2 of 3 declared safety rules are proved for every value and any number of rows." The
+    /// total includes the rules that name bounds.
     pub(super) fn summary(&self, report: &Report) -> String {
         let mut declared = ProvedShare::default();
         let mut builtin = ProvedShare::default();
@@ -65,13 +66,15 @@ impl Evidence<'_> {
             }
         }
 
+        if !self.has_searches && declared.total == 0 {
+            return "The declaration has no safety rule.".to_owned();
+        }
+
         let total = declared.total + builtin.total;
         let is_all_proved = total > 0 && declared.proved + builtin.proved == total;
         // The sentence leaves the built-in rules out unless a search has proved some.
         let has_builtin_proof = self.has_searches && builtin.proved > 0;
-        let rules = if !self.has_searches && declared.total == 0 {
-            return "The declaration has no safety rule.".to_owned();
-        } else if declared.total > 0 && !has_builtin_proof {
+        let rules = if declared.total > 0 && !has_builtin_proof {
             format!("{} declared safety rules are proved", declared.text())
         } else if !is_all_proved || self.rules.iter().any(|it| it.is_skipped) {
             format!("{} declared safety rules and {} built-in ones are proved", declared.text(), builtin.text())

@@ -4,7 +4,7 @@
 //! is here one without a bound (`cutoff`), and the *grounds* of a rule describe the methods that have covered it.
 //!
 //! 1. `searched_report` judges each rule as if the searches had covered everything.
-//! 2. `scope` withdraws the verdicts that the evidence does not carry. Only a proof gets [`Extent::Unbounded`].
+//! 2. `limit_to_evidence` withdraws the verdicts that the evidence does not carry. Only a proof gets [`Extent::Unbounded`].
 //! 3. `use_bound` takes the verdict of a search within a bound where that says more.
 //! 4. `with_first_rows` restricts the proofs that depend on the first rows of the bound.
 
@@ -38,6 +38,13 @@ enum RuleForm {
     Progress,
     /// A check within a bound, for this reason.
     Bounded(&'static str),
+}
+
+/// The result of a rule, and how far it reaches.
+struct Judgement {
+    /// `None` if the rule does not apply.
+    rule: Option<RuleReport>,
+    scope: VerdictScope,
 }
 
 impl Evidence<'_> {
@@ -105,7 +112,7 @@ impl Evidence<'_> {
 
     /// Completes the evidence before it is read. The built-in rules get the random runs as their grounds if no search
     /// has tested them, and the declared rules about coverage get the evidence of `every_outcome_reached`.
-    fn share_evidence(&mut self) {
+    fn complete_evidence(&mut self) {
         let system = self.setting.system;
         if self.reason_for_runs.is_some() && (self.run_count > 0 || self.runs_stop.is_some()) {
             for rule in Builtin::ALL {
@@ -125,47 +132,42 @@ impl Evidence<'_> {
         }
     }
 
-    /// Returns the result of a rule without a bound, and its scope. The result is `None` if the rule does not apply.
-    fn verdict(&self, id: RuleId, name: &str, searched: &[RuleReport]) -> (Option<RuleReport>, VerdictScope) {
+    /// Judges a rule by the methods without a bound. `searched` has the rules of [`Self::searched_report`].
+    fn judge(&self, id: RuleId, name: &str, searched: &[RuleReport]) -> Judgement {
         let adopted = self.rules[id.0].adopted.as_ref();
         let mut rule = adopted.or_else(|| searched.iter().find(|rule| rule.name == name)).cloned();
-        let scope = self.scope(id, rule.as_mut());
-        (rule, scope)
+        let scope = self.limit_to_evidence(id, rule.as_mut());
+        Judgement { rule, scope }
     }
 
-    /// Returns the result and the scope of a rule, from the check within a bound where that says more.
-    fn verdict_with_bound(
-        &self,
-        id: RuleId,
-        info: &RuleInfo,
-        searched: &[RuleReport],
-    ) -> (Option<RuleReport>, VerdictScope) {
-        let (mut rule, mut scope) = self.verdict(id, &info.name, searched);
+    /// Judges a rule, and takes its result from the check within a bound where that says more.
+    fn judge_with_bound(&self, id: RuleId, info: &RuleInfo, searched: &[RuleReport]) -> Judgement {
+        let mut judgement = self.judge(id, &info.name, searched);
         if self.rules[id.0].is_skipped && !self.has_path(id) {
-            rule = None;
+            judgement.rule = None;
         }
 
         if let Some(bounded) = &self.bounded
-            && self.needs_bound(id, rule.as_ref(), &scope)
+            && self.needs_bound(id, &judgement)
         {
             let within = bounded.rules.iter().find(|rule| rule.name == info.name).cloned();
             // A search that ended early has not shown that a built-in rule has no instance.
             if within.is_some() || bounded.incomplete.is_none() || info.kind != Kind::Builtin {
-                use_bound(self.form(id), &bounded.bound, within, &mut rule, &mut scope);
+                use_bound(self.form(id), &bounded.bound, within, &mut judgement);
             }
         }
-        (rule, scope)
+        judgement
     }
 
     /// Lists the rules about which a check within a bound can say more.
     pub(crate) fn rules_for_bound(&mut self) -> Vec<RuleId> {
-        self.share_evidence();
+        self.complete_evidence();
         let searched = self.searched_report().rules;
 
         let mut rules = Vec::new();
         for (index, info) in rules_of(self.setting.system).iter().enumerate() {
-            let (rule, scope) = self.verdict(RuleId(index), &info.name, &searched);
-            if self.needs_bound(RuleId(index), rule.as_ref(), &scope) {
+            let judgement = self.judge(RuleId(index), &info.name, &searched);
+            if self.needs_bound(RuleId(index), &judgement) {
                 rules.push(RuleId(index));
             }
         }
@@ -179,14 +181,14 @@ impl Evidence<'_> {
 
     /// Reports on the evidence so far.
     pub(crate) fn report(&mut self) -> Report {
-        self.share_evidence();
+        self.complete_evidence();
         let mut report = self.searched_report();
         let mut beyond = self.report.clone();
         let searched = std::mem::take(&mut report.rules);
 
         for (index, info) in rules_of(self.setting.system).iter().enumerate() {
             let id = RuleId(index);
-            let (rule, scope) = self.verdict_with_bound(id, info, &searched);
+            let Judgement { rule, scope } = self.judge_with_bound(id, info, &searched);
             let Some(rule) = rule else {
                 report.not_applicable.push(info.name.clone());
                 continue;
@@ -223,7 +225,7 @@ impl Evidence<'_> {
     }
 
     /// Returns true if a check within a bound can say more about a rule.
-    fn needs_bound(&self, id: RuleId, rule: Option<&RuleReport>, scope: &VerdictScope) -> bool {
+    fn needs_bound(&self, id: RuleId, Judgement { rule, scope }: &Judgement) -> bool {
         if self.rules[id.0].is_skipped || self.rules[id.0].adopted.is_some() {
             return false;
         }
@@ -239,7 +241,7 @@ impl Evidence<'_> {
             // Without a declared bound, only liveness rules take their verdict from a derived one.
             return self.setting.declared_rule(id).is_some_and(|rule| matches!(rule.body, RuleBody::Run(_)));
         }
-        scope.extent == Extent::Tried || rule.is_some_and(|rule| rule.verdict == Verdict::Incomplete)
+        scope.extent == Extent::Tried || rule.as_ref().is_some_and(|rule| rule.verdict == Verdict::Incomplete)
     }
 
     /// Returns true for a built-in rule that holds if the rows and values tried do not break it.
@@ -249,6 +251,7 @@ impl Evidence<'_> {
         is_builtin && self.is_safety_rule(id) && evidence.stop.is_none() && !evidence.grounds.is_empty()
     }
 
+    /// Returns true for `rows_come_back` if no entity is resettable.
     fn has_no_instance(&self, id: RuleId) -> bool {
         id == Builtin::RowsComeBack.into() && self.found.rulings[id.0].exercised == 0
     }
@@ -313,8 +316,8 @@ impl Evidence<'_> {
         }
     }
 
-    /// Returns the scope of a verdict, and withdraws the verdict if the evidence does not carry it.
-    fn scope(&self, id: RuleId, rule: Option<&mut RuleReport>) -> VerdictScope {
+    /// Withdraws a verdict that the evidence does not carry, and returns the scope of what remains.
+    fn limit_to_evidence(&self, id: RuleId, rule: Option<&mut RuleReport>) -> VerdictScope {
         let form = self.form(id);
         let evidence = &self.rules[id.0];
         let mut extent = if evidence.is_proof() { Extent::Unbounded } else { Extent::Tried };
@@ -334,6 +337,7 @@ impl Evidence<'_> {
             extent = Extent::Example;
             evidence.path_origin.unwrap_or_default().clone_into(&mut reason);
         } else if extent == Extent::Tried {
+            // There is neither a proof nor a path, which is enough for only two kinds of rules.
             let passes = self.is_tested(id) || rule.verdict == Verdict::Holds && self.holds_for_too_few_values(id);
             rule.verdict = if passes { Verdict::Holds } else { Verdict::Incomplete };
         } else if evidence.is_inductive && rule.verdict == Verdict::Vacuous {
@@ -356,13 +360,7 @@ impl Evidence<'_> {
 }
 
 /// Replaces an open verdict by the one within the bound, where that says more.
-fn use_bound(
-    form: RuleForm,
-    bound: &str,
-    bounded: Option<RuleReport>,
-    rule: &mut Option<RuleReport>,
-    scope: &mut VerdictScope,
-) {
+fn use_bound(form: RuleForm, bound: &str, bounded: Option<RuleReport>, Judgement { rule, scope }: &mut Judgement) {
     let holds = bounded.as_ref().is_some_and(|rule| rule.verdict == Verdict::Holds);
     let has_path = bounded.as_ref().is_some_and(|rule| rule.path.is_some());
     scope.extent = match form {

@@ -1,5 +1,7 @@
-//! The work for a search that the user has not chosen, unless `--max-worlds` is given. A check within a small bound must
-//! not turn into one within the largest.
+//! The budgets of the searches that the user has not chosen: those of further bounds, and of derived ones.
+//!
+//! Take a declaration with the bounds `small` and `huge`. A check searches `small` in full, and `huge` only as far as its
+//! budget goes, so that it stays quick. A search that exceeds its budget is incomplete, and proves nothing.
 
 use selvedge_spec::interpret::command_count;
 use selvedge_spec::ir::{Bound, System};
@@ -7,6 +9,7 @@ use selvedge_spec::ir::{Bound, System};
 /// The maximum number of worlds and steps of a search.
 #[derive(Clone, Copy)]
 pub(super) struct BoundBudget {
+    /// Takes the place of `worlds` if the declaration uses time.
     worlds_with_time: usize,
     worlds: usize,
     steps: u128,
@@ -42,10 +45,12 @@ pub(super) fn caches_steps(system: &System) -> bool {
 }
 
 impl BoundBudget {
+    /// Returns the whole budget that has fewer steps.
     pub(super) fn min(self, other: Self) -> Self {
         if self.steps <= other.steps { self } else { other }
     }
 
+    /// Converts the budget to a limit of worlds. Each world costs one step for each command of the bound.
     pub(super) fn worlds_in(self, system: &System, bound: &Bound) -> usize {
         let worlds = if system.uses_time() { self.worlds_with_time } else { self.worlds };
         let steps = if caches_steps(system) { self.steps } else { self.steps / UNCACHED_COST };

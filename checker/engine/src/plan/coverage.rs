@@ -4,7 +4,7 @@
 //! A rule with something unreached is *vacuous*. The *chosen* bound is the first, unless the user names one.
 
 use super::run::PlanRun;
-use super::sources::find;
+use super::sources::{OtherBound, find};
 use crate::checklist::Finding;
 use crate::evidence::is_about_coverage;
 use crate::report::internal::{add_coverage, finding_of, has_final_violation};
@@ -25,7 +25,7 @@ impl PlanRun<'_> {
     /// that of the paths beyond them.
     pub(super) fn with_joint_coverage(&self, chosen: &Report) -> Report {
         let mut report = chosen.clone();
-        for (name, other) in &self.reports.others {
+        for OtherBound { name, report: other } in &self.reports.others {
             if !lacks_coverage(&report) {
                 break;
             }
@@ -60,7 +60,7 @@ impl PlanRun<'_> {
 
         if self.is_whole && (lacks_coverage(&report) || report.verdict == Verdict::Incomplete) {
             let mut has_added = false;
-            for beyond in &self.reports.proofs {
+            for beyond in self.reports.attempt_reports() {
                 has_added |= add_coverage(&mut report, beyond);
             }
             if has_added {

@@ -70,12 +70,14 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::PathsToOutcomes => !evidence.coverage_goals().is_empty(),
             ProofMethod::PathsForRules => !evidence.rule_goals().is_empty(),
             ProofMethod::SkippedSteps => !one_sided_rules(evidence).is_empty(),
+            // The declared bounds have been searched already. What remains are the derived bounds for liveness.
             ProofMethod::RemainingInBound if evidence.adds_to_bounds => evidence.has_open_liveness(),
             ProofMethod::RemainingInBound => !evidence.rules_for_bound().is_empty(),
         }
     }
 
-    /// Applies a method that searches no bound, in the whole plan or in a part of it.
+    /// Applies a method that searches no bound; `run.rs` applies the others. Only the whole plan (`is_whole`) lets a
+    /// method put off its long work.
     pub(super) fn apply(&mut self, method: ProofMethod, is_whole: bool) {
         self.evidence.setting.options.watch.begin(Stage::Worlds, None);
         match method {
@@ -102,6 +104,7 @@ impl<'e, 'a> Methods<'e, 'a> {
             let evidence = &self.evidence.rules[RuleId::declared(rule.index).0];
             let has_new_beginnings = match self.cells_for_hangs {
                 Some(known) => known < self.corpus.cell_count(),
+                // Where a rank has failed, the solver's turn has included a search for hangs, if one was possible.
                 None => evidence.failed_induction.is_none(),
             };
             if evidence.rank.is_none() && has_new_beginnings {

@@ -15,7 +15,7 @@ use crate::verdict::Verdict;
 use selvedge_spec::ir::Inbox;
 
 /// Adds the next step to a report that is incomplete or vacuous.
-pub(super) fn add_next_step(report: &mut Report, options: &Options, is_empty_bound_small: bool) {
+pub(super) fn add_next_step(report: &mut Report, options: &Options, can_advise_empty_bound: bool) {
     if matches!(report.verdict, Verdict::Holds | Verdict::Violated) {
         return;
     }
@@ -25,7 +25,7 @@ pub(super) fn add_next_step(report: &mut Report, options: &Options, is_empty_bou
         .or_else(|| shorten_path(report))
         .or_else(|| install_solver(report))
         .or_else(|| refuse_mixed_tenants(report))
-        .or_else(|| do_without_proof(report, options, is_empty_bound_small))
+        .or_else(|| do_without_proof(report, options, can_advise_empty_bound))
         .or_else(|| give_up_rank(report))
         .or_else(|| allow_outcome(report))
         .or_else(|| decide_rule(report))
@@ -55,6 +55,10 @@ fn without(option: &str) -> String {
 
 /// Doubles the room for the messages that did not fit into the bound.
 fn raise_capacity(report: &Report) -> Option<String> {
+    if report.verdict != Verdict::Incomplete {
+        return None;
+    }
+
     let system = &report.declaration.system;
     let bound = system.bounds.iter().find(|bound| bound.name.text == report.bound)?;
     let states = &report.coverage.reached.states;
@@ -63,11 +67,7 @@ fn raise_capacity(report: &Report) -> Option<String> {
     let mut capacities = system.commands.iter().zip(&bound.messages);
     let (command, capacity) = capacities.find(|(command, _)| command.inbox.as_ref().is_some_and(is_full))?;
     let entry = format!("{}.messages: {};", command.name, 2 * capacity);
-    if report.verdict == Verdict::Incomplete {
-        Some(format!("write `{entry}` in the bound `{}`", bound.name))
-    } else {
-        None
-    }
+    Some(format!("write `{entry}` in the bound `{}`", bound.name))
 }
 
 fn install_solver(report: &Report) -> Option<String> {
@@ -117,8 +117,8 @@ fn unproved_rule(report: &Report) -> Option<&RuleReport> {
 }
 
 /// Advises on a safety rule without a proof. Only the author can find a lemma, so it also offers a way to ask for less.
-/// `is_empty_bound_small` says that a search of `bound small {}` is known to end.
-fn do_without_proof(report: &Report, options: &Options, is_empty_bound_small: bool) -> Option<String> {
+/// `can_advise_empty_bound` says that a search of `bound small {}` is known to end.
+fn do_without_proof(report: &Report, options: &Options, can_advise_empty_bound: bool) -> Option<String> {
     let rule = &unproved_rule(report)?.name;
     let has_bounds = !report.declaration.system.bounds.is_empty();
     let file = proof_path(&report.declaration);
@@ -133,7 +133,7 @@ fn do_without_proof(report: &Report, options: &Options, is_empty_bound_small: bo
         without("--unbounded")
     } else if has_bounds {
         return None;
-    } else if is_empty_bound_small && !options.unbounded.enabled {
+    } else if can_advise_empty_bound && !options.unbounded.enabled {
         "write `bound small {}` in the declaration".to_owned()
     } else {
         return Some(lemma);

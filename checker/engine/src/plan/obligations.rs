@@ -12,7 +12,7 @@
 //! The methods without a bound contribute in two ways. Their paths are entries of a row, since one path decides a rule.
 //! Their proofs must cover the first worlds of all bounds, so they are judged together, and then widen the main result.
 
-use super::sources::{MethodReports, find, proves};
+use super::sources::{MethodReports, ProofStatus, find};
 use crate::report::{Extent, Report, RuleReport, VerdictScope};
 use crate::rules::{Kind, rules_of};
 use crate::verdict::Verdict;
@@ -66,8 +66,8 @@ struct Obligation<'r> {
 /// The rows of one rule.
 pub(super) struct RuleObligations<'r> {
     rows: Vec<Obligation<'r>>,
-    /// A proof if all first worlds have one, or else a failed attempt. `None` if there is nothing to add.
-    proof: Option<&'r Report>,
+    /// What the methods without a bound add to the result of the main report.
+    proof: ProofStatus<'r>,
     /// True if the user has asked for the rule by its name.
     is_asked: bool,
 }
@@ -79,7 +79,7 @@ pub(super) fn table<'r>(main: &'r Report, reports: &'r MethodReports, asked: &[S
     let mut sources = vec![(main, Source::Main)];
     let of_bounds = reports.chosen.iter().chain(reports.other_reports()).chain(&reports.plain);
     sources.extend(of_bounds.map(|report| (report, Source::BoundedSearch)));
-    sources.extend(reports.proofs.iter().map(|report| (report, Source::Beyond)));
+    sources.extend(reports.attempt_reports().map(|report| (report, Source::Beyond)));
 
     let system = &main.declaration.system;
     let mut table = Vec::new();
@@ -91,7 +91,10 @@ pub(super) fn table<'r>(main: &'r Report, reports: &'r MethodReports, asked: &[S
             rows.push(Obligation { bound: None, entries });
         }
 
-        let proof = if adds_proofs { find(main, &name).and_then(|rule| reports.weakest_proof(rule)) } else { None };
+        let proof = match find(main, &name) {
+            Some(rule) if adds_proofs => reports.proof_status(rule),
+            _ => ProofStatus::NotTried,
+        };
         table.push(RuleObligations { rows, proof, is_asked: asked.contains(&name) });
     }
     table
@@ -141,7 +144,7 @@ impl<'r> RuleObligations<'r> {
         let counts =
             |entry: &&MethodResult<'_>| entry.source == Source::Main || self.is_asked || !entry.is(Verdict::Incomplete);
         let entry =
-            decided.into_iter().filter(counts).min_by_key(|entry| (rank(entry), entry.source != Source::Main))?;
+            decided.into_iter().filter(counts).min_by_key(|entry| (precedence(entry), entry.source != Source::Main))?;
 
         let mut entry = entry.clone();
         if entry.source == Source::Main {
@@ -152,32 +155,32 @@ impl<'r> RuleObligations<'r> {
 
     /// Gives an entry the scope of its proof, or else the reason why there is none.
     fn add_proof(&self, MethodResult { result, scope, .. }: &mut MethodResult<'_>) {
-        let Some(proof) = self.proof else { return };
-        let Some(attempt) = proof.scope(&result.name) else { return };
+        let (ProofStatus::Proved(attempt) | ProofStatus::Failed(attempt)) = self.proof else { return };
+        let Some(attempted_scope) = attempt.scope(&result.name) else { return };
         if result.verdict == Verdict::Violated || result.kind.is_search() {
             return;
         }
 
-        if proves(proof, result) {
+        if matches!(self.proof, ProofStatus::Proved(_)) {
             let result = result.to_mut();
-            // `proves` only says that nothing breaks the rule. The verdict there may still be vacuous or incomplete.
-            let holds_without_bound = find(proof, &result.name).is_some_and(|rule| rule.verdict == Verdict::Holds);
+            // A proof only says that nothing breaks the rule. Its verdict may still be vacuous or incomplete.
+            let holds_without_bound = find(attempt, &result.name).is_some_and(|rule| rule.verdict == Verdict::Holds);
             if result.verdict == Verdict::Vacuous {
                 "no step breaks the rule, but no bound reaches its premise".clone_into(&mut result.detail);
             } else if result.verdict == Verdict::Incomplete && holds_without_bound {
                 result.verdict = Verdict::Holds;
                 result.detail.clear();
             }
-            scope.clone_from(attempt);
+            scope.clone_from(attempted_scope);
         } else if result.verdict == Verdict::Holds && result.kind != Kind::Builtin {
-            scope.reason.clone_from(&attempt.reason);
+            scope.reason.clone_from(&attempted_scope.reason);
         }
     }
 }
 
 /// Orders the rows of a rule; the lowest gives the verdict. `Vacuous` comes after `Holds`, because a premise has to
 /// hold in only one of the bounds.
-fn rank(entry: &MethodResult<'_>) -> u8 {
+fn precedence(entry: &MethodResult<'_>) -> u8 {
     match entry.result.verdict {
         Verdict::Violated if entry.is_counterexample() => 0,
         Verdict::Violated => 1,

@@ -1,5 +1,8 @@
-//! The plan with a budget that suits hundreds of mutants. It seeks no proofs, because those rest on the static analysis,
-//! which a mutant has not passed.
+//! Seeks violations in *mutants*: copies of a declaration with one change each, such as a weakened guard.
+//!
+//! There are hundreds of them, so each gets only a few cheap methods with small budgets. A violation that is found is
+//! real, but finding none proves nothing. No proofs are sought, because they rest on the static analysis, which a mutant
+//! has not passed.
 
 use crate::bounded::check_within_bound;
 use crate::declaration::{CommandError, Declaration};
@@ -31,7 +34,9 @@ const GUIDED_WORK: usize = 2_000;
 #[derive(Debug)]
 pub struct RefutationPlan {
     options: Options,
+    /// The bound that the options name, or else the first; `None` if no declared bound is searched.
     chosen: Option<Bound>,
+    /// The other declared bounds.
     others: Vec<Bound>,
     /// They are derived only once, because that analyses the declaration again.
     derived: Vec<Bound>,
@@ -115,25 +120,27 @@ impl RefutationPlan {
 
         let mut found = Vec::new();
         if let Some(bound) = &self.chosen {
-            found = self.search(declaration, bound, CHOSEN_STEPS, rules)?;
+            found = self.refute_within(declaration, bound, CHOSEN_STEPS, rules)?;
         }
         for bound in &self.others {
             if found.is_empty() {
-                found = self.search(declaration, bound, share, &universal_rules)?;
+                found = self.refute_within(declaration, bound, share, &universal_rules)?;
             }
         }
         for method in ProofMethod::in_order(true, false) {
+            if !found.is_empty() || bound_free_rules.is_empty() {
+                break;
+            }
             found = match method {
-                _ if !found.is_empty() || bound_free_rules.is_empty() => break,
-                ProofMethod::GuidedSearch if self.has_runs => self.run(declaration, &bound_free_rules)?,
-                ProofMethod::SmallBounds => self.search_derived(declaration, share, &bound_free_rules)?,
+                ProofMethod::GuidedSearch if self.has_runs => self.refute_by_runs(declaration, &bound_free_rules)?,
+                ProofMethod::SmallBounds => self.refute_within_derived(declaration, share, &bound_free_rules)?,
                 _ => continue,
             };
         }
         Ok(found)
     }
 
-    fn search_derived(
+    fn refute_within_derived(
         &self,
         declaration: &Declaration,
         steps: u128,
@@ -142,7 +149,7 @@ impl RefutationPlan {
         for bound in &self.derived {
             let mut system = System::clone(&declaration.system);
             system.bounds.push(bound.clone());
-            let found = self.search(&with_system(declaration, system), bound, steps, rules)?;
+            let found = self.refute_within(&with_system(declaration, system), bound, steps, rules)?;
             if !found.is_empty() {
                 return Ok(found);
             }
@@ -154,7 +161,8 @@ impl RefutationPlan {
         self.others.len() + self.derived.len()
     }
 
-    fn search(
+    /// Searches a bound for about this many steps, and returns those of the `rules` that are violated.
+    fn refute_within(
         &self,
         declaration: &Declaration,
         bound: &Bound,
@@ -172,7 +180,7 @@ impl RefutationPlan {
         Ok(violated(check_within_bound(declaration, &options, Box::new(interpreter))?, rules))
     }
 
-    fn run(&self, declaration: &Declaration, rules: &[String]) -> Result<Vec<String>, CommandError> {
+    fn refute_by_runs(&self, declaration: &Declaration, rules: &[String]) -> Result<Vec<String>, CommandError> {
         let is_sought = |name: &str| rules.iter().any(|rule| rule == name);
         with_runs(declaration, &self.options, &interpreter, |mut runs| {
             runs.evidence.select(&is_sought);

@@ -2,13 +2,15 @@
 //!
 //! The order is: the *chosen* bound (the first, unless the options name one), a short search of the other bounds, the methods
 //! that need none, and a long search of the other bounds.
+//! With `--unbounded`, or if no bound is declared, the methods that need none go first. One pass of them is an *attempt*.
+//!
 //! All share one time limit, so each method after the first takes its options from [`PlanRun::remaining`].
 
 use super::budget::{FOR_COVERAGE, FOR_VIOLATIONS, SHORT};
 use super::coverage::lacks_coverage;
 use super::methods::Methods;
 use super::next_step::add_next_step;
-use super::sources::MethodReports;
+use super::sources::{Attempt, MethodReports, Start};
 use super::{CheckPlan, PlanProgress, ProofMethod};
 use crate::bounded::check_within_bound;
 use crate::declaration::{CommandError, Declaration};
@@ -23,7 +25,7 @@ use crate::verdict::{Exit, Verdict};
 use selvedge_spec::interpret::first_worlds;
 use selvedge_spec::ir::{Inbox, System};
 
-/// The most worlds of a search within the bound that only adds to the runs as a test of the built-in rules.
+/// The maximum number of worlds in the chosen bound, if its search would only test the built-in rules further.
 const TESTED_WORLDS: usize = 5_000;
 
 /// The turn of a further bound. The short search comes before the other methods, since most bounds are small.
@@ -68,26 +70,26 @@ pub(super) fn check(
         PlanRun { plan, declaration, options, make, started: Instant::now(), is_whole, reports, entries: Vec::new() };
 
     if options.unbounded.enabled || declaration.system.bounds.is_empty() {
-        run.prove(options.bound.as_deref(), ProofRole::Standalone)?;
+        run.attempt(options.bound.as_deref(), None, ProofRole::Standalone)?;
         run.add_plain_check()?;
     } else {
         run.search_chosen_bound()?;
         // A time limit must not be used up by work that the user has not asked for.
         let effort = if is_whole && options.limits.time.is_none() { Effort::Short } else { Effort::Long };
         run.search_other_bounds(effort)?;
-        run.prove_beyond_bounds()?;
+        run.attempt_beyond_bounds()?;
         if effort == Effort::Short {
             run.search_other_bounds(Effort::Long)?;
         }
     }
 
     let mut report = run.report().expect("the first method has left a report");
-    add_next_step(&mut report, options, run.reports.is_empty_bound_small);
+    add_next_step(&mut report, options, run.reports.can_advise_empty_bound);
     if let Some(keeper) = plan.keeper
         && report.verdict != Verdict::Violated
     {
         // A check that has left work undone does not know which of the old entries are needless.
-        let is_partial = run.stop().is_some() || !plan.rules.is_empty() || run.reports.proofs.is_empty();
+        let is_partial = run.stop().is_some() || !plan.rules.is_empty() || run.reports.attempts.is_empty();
         run.entries.extend(proved_rules(&report).map(|name| format!("proved: {name};")));
         keeper(&ProofFile::of(declaration).map_err(CommandError::usage)?.rewritten(&run.entries, is_partial));
     }
@@ -105,8 +107,8 @@ impl PlanRun<'_> {
         Ok(())
     }
 
-    /// Applies the plain check to the rules that a check with the demand for proofs has not decided for all bounds. So that
-    /// demand loses no counterexample and no coverage.
+    /// After a check with `--unbounded`, checks again without that option, for the rules about which the declared bounds
+    /// may say more. So the option loses no counterexample and no coverage.
     fn add_plain_check(&mut self) -> Result<(), CommandError> {
         let system = self.declaration.system.as_declared();
         if !self.is_whole || system.bounds.is_empty() {
@@ -161,45 +163,43 @@ impl PlanRun<'_> {
         Ok(())
     }
 
-    /// Applies the methods that need no bound, once for each set of first rows, delays and skews that some bound assumes.
-    fn prove_beyond_bounds(&mut self) -> Result<(), CommandError> {
+    /// Makes an attempt for each set of first rows, delays and skews that some bound assumes.
+    fn attempt_beyond_bounds(&mut self) -> Result<(), CommandError> {
         let system = self.declaration.system.as_declared();
         let has_overflow = self.reports.overflowing_command.is_some();
         if !self.is_whole {
+            // The caller has asked about one bound. A proof can only stand in for a search that had too few slots.
             if has_overflow && self.stop().is_none() {
-                unless_refused(self.prove(self.options.bound.as_deref(), ProofRole::Standalone))?;
+                unless_refused(self.attempt(self.options.bound.as_deref(), None, ProofRole::Standalone))?;
             }
             return Ok(());
         }
 
-        let first: Vec<_> = system.bounds.iter().map(|bound| first_worlds(system, bound)).collect();
-        // For each bound, the index of the first one that has the same first worlds.
-        let starts: Vec<_> = first.iter().map(|own| first.iter().take_while(|other| *other != own).count()).collect();
+        let starts = starts_of_bounds(system);
         self.reports.starts.clone_from(&starts);
 
-        let mut covered = Vec::new();
+        let mut attempted = Vec::new();
         for (bound, start) in system.bounds.iter().zip(starts) {
             let assumptions = (start, &bound.delay, &bound.skew);
-            if covered.contains(&assumptions) || self.stop().is_some() {
+            if attempted.contains(&assumptions) || self.stop().is_some() {
                 continue;
             }
 
-            let is_chosen = covered.is_empty();
-            covered.push(assumptions);
-            self.reports.begin_proof(start);
+            let is_chosen = attempted.is_empty();
+            attempted.push(assumptions);
             let name = if is_chosen { None } else { Some(bound.name.as_str()) };
             let role = if is_chosen && has_overflow { ProofRole::Standalone } else { ProofRole::Supplement };
-            unless_refused(self.prove(name, role))?;
+            unless_refused(self.attempt(name, Some(start), role))?;
         }
         Ok(())
     }
 
-    /// Applies those methods under the assumptions of one bound.
-    fn prove(&mut self, bound: Option<&str>, role: ProofRole) -> Result<(), CommandError> {
+    /// Applies the methods that need no bound under the assumptions of one bound, and stores their report with `start`.
+    fn attempt(&mut self, bound: Option<&str>, start: Option<Start>, role: ProofRole) -> Result<(), CommandError> {
         let is_supplement = role == ProofRole::Supplement;
         let options = self.remaining(bound);
         let known = self.report();
-        let index = self.reports.proofs.len();
+        let index = self.reports.attempts.len();
 
         with_evidence(self.declaration, &options, self.make, |evidence| {
             if self.plan.omits(ProofMethod::Cutoffs) {
@@ -217,9 +217,11 @@ impl PlanRun<'_> {
                 if self.plan.omits(method) || !methods.needs(method) {
                     continue;
                 }
-                if self.plan.observer.is_some() && std::mem::replace(&mut has_begun, true) {
-                    self.reports.set_proof(index, methods.evidence.report());
+                // An observer sees an interim report on the earlier methods.
+                if has_begun && self.plan.observer.is_some() {
+                    self.reports.set_attempt(index, Attempt { start, report: methods.evidence.report() });
                 }
+                has_begun = true;
                 self.announce(method.name());
                 match method {
                     ProofMethod::SmallBounds => self.search_small_bounds(&mut methods),
@@ -231,8 +233,8 @@ impl PlanRun<'_> {
                     _ => methods.apply(method, self.is_whole),
                 }
             }
-            self.reports.is_empty_bound_small = methods.is_one_row_visited;
-            self.reports.set_proof(index, evidence.report());
+            self.reports.can_advise_empty_bound = methods.is_one_row_visited;
+            self.reports.set_attempt(index, Attempt { start, report: evidence.report() });
             if self.plan.keeper.is_some() {
                 self.entries.extend(evidence.entries_to_keep());
             }
@@ -310,6 +312,12 @@ impl PlanRun<'_> {
     }
 }
 
+/// Lists the start of each bound.
+fn starts_of_bounds(system: &System) -> Vec<Start> {
+    let worlds: Vec<_> = system.bounds.iter().map(|bound| first_worlds(system, bound)).collect();
+    worlds.iter().map(|own| Start(worlds.iter().take_while(|other| *other != own).count())).collect()
+}
+
 /// Returns true if all bounds have the same first worlds.
 pub(super) fn has_one_start(system: &System) -> bool {
     system.bounds.windows(2).all(|pair| first_worlds(system, &pair[0]) == first_worlds(system, &pair[1]))
@@ -323,7 +331,7 @@ fn unless_refused<T>(result: Result<T, CommandError>) -> Result<Option<T>, Comma
     }
 }
 
-/// Returns true if the declared bounds may say more about a rule than a check with the demand for proofs has.
+/// Returns true if the declared bounds may say more about a rule than the `report` of a check with `--unbounded`.
 fn bounds_can_add(report: &Report, rule: &RuleInfo, has_one_start: bool) -> bool {
     let extent = report.scope(&rule.name).map(|scope| scope.extent);
     let holds = report.rules.iter().any(|it| it.name == rule.name && it.verdict == Verdict::Holds);

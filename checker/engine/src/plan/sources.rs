@@ -1,57 +1,85 @@
 //! The reports of the methods of a plan. Methods only add to these, and the verdict follows from them.
 //!
-//! A *proof* is here the report of the methods without a bound, whether or not they have succeeded. They run once for
-//! each set of first rows, delays and skews that some bound assumes. Bounds with the same first rows have the same
-//! *start*.
+//! An *attempt* is one pass of all methods without a bound. It may prove some rules and fail on others. It assumes the
+//! first rows, delays and skews of one bound, so there is an attempt for each set of these that some bound has.
+//!
+//! For example, the bounds `a` and `b` begin without rows, and `c` begins with an administrator. Then `a` and `b` have
+//! one *start*, and `c` has another. A rule counts as proved only if it is proved from both.
 
 use crate::report::{Extent, Report, RuleReport};
 use crate::rules::Kind;
 use crate::verdict::Verdict;
+
+/// The worlds in which the runs of a bound begin, as the index of the first bound that has these worlds.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct Start(pub(super) usize);
+
+/// One pass of the methods without a bound.
+pub(super) struct Attempt {
+    /// `None` unless the attempt belongs to a series for the starts of all bounds.
+    pub(super) start: Option<Start>,
+    pub(super) report: Report,
+}
+
+/// The search of a bound other than the chosen one.
+pub(super) struct OtherBound {
+    pub(super) name: String,
+    /// `None` if the bound is too large to begin.
+    pub(super) report: Option<Report>,
+}
+
+/// What all attempts together show about one rule.
+#[derive(Clone, Copy)]
+pub(super) enum ProofStatus<'r> {
+    /// Every start has a proof. This report has that of the first start.
+    Proved(&'r Report),
+    /// Some start has no proof. This is the report of its first attempt.
+    Failed(&'r Report),
+    /// Some start has had no attempt, or there is no series of attempts.
+    NotTried,
+}
 
 /// The results of the methods so far.
 #[derive(Default)]
 pub(super) struct MethodReports {
     /// The search within the chosen bound, which is the first by default.
     pub(super) chosen: Option<Report>,
-    /// A command for whose messages that bound has too few slots.
+    /// A command for whose messages the chosen bound has too few slots.
     pub(super) overflowing_command: Option<String>,
-    /// The names of further bounds with their searches; `None` if one is too large to begin.
-    pub(super) others: Vec<(String, Option<Report>)>,
-    /// The results without a bound, for each set of assumptions. The first has those of the chosen bound.
-    pub(super) proofs: Vec<Report>,
-    /// With `--unbounded`, the check without that option that has followed for the undecided rules.
+    pub(super) others: Vec<OtherBound>,
+    /// The first attempt has the assumptions of the chosen bound.
+    pub(super) attempts: Vec<Attempt>,
+    /// The start of each declared bound. It is empty until the series of attempts begins.
+    pub(super) starts: Vec<Start>,
+    /// The report of the *plain* check. After a check with `--unbounded`, the rules about which the declared bounds may
+    /// say more are checked again without that option.
     pub(super) plain: Option<Report>,
-    /// True if that check is due, also if a limit has prevented it.
+    /// True if there are such rules. If a limit prevents the plain check, the report lists bounds as unfinished.
     pub(super) needs_plain: bool,
-    /// The *start* of each bound: the index of the first bound that has the same first worlds.
-    pub(super) starts: Vec<usize>,
-    /// True if `bound b {}` has been searched to its end.
-    pub(super) is_empty_bound_small: bool,
-    /// The start that each of the `proofs` assumes. [`Self::begin_proof`] adds it before the proof has a report.
-    starts_of_proofs: Vec<usize>,
+    /// True if a derived bound without entries has been searched to its end. Only then may the next step advise the user
+    /// to declare `bound small {}`.
+    pub(super) can_advise_empty_bound: bool,
 }
 
 impl MethodReports {
-    /// Notes the start of the next proof, and forgets that of an attempt which has left no report.
-    pub(super) fn begin_proof(&mut self, start: usize) {
-        self.starts_of_proofs.truncate(self.proofs.len());
-        self.starts_of_proofs.push(start);
+    /// Stores the latest attempt at `index`, in place of an interim report on it.
+    pub(super) fn set_attempt(&mut self, index: usize, attempt: Attempt) {
+        self.attempts.truncate(index);
+        self.attempts.push(attempt);
     }
 
-    /// Stores the report of the latest proof, in place of an earlier version of it.
-    pub(super) fn set_proof(&mut self, index: usize, report: Report) {
-        self.proofs.truncate(index);
-        self.proofs.push(report);
+    pub(super) fn attempt_reports(&self) -> impl Iterator<Item = &Report> {
+        self.attempts.iter().map(|attempt| &attempt.report)
     }
 
-    /// Stores the search of a further bound, in place of a shorter one. A search that a limit has cut off sooner is dropped.
+    /// Stores the search of a further bound, unless an earlier search of it has got further.
     pub(super) fn set_other(&mut self, bound: &str, report: Option<Report>) {
         // A complete search beats an incomplete one, and otherwise the search with more worlds wins.
         let progress = |report: &Option<Report>| report.as_ref().map(|it| (it.incomplete.is_none(), it.worlds));
-        match self.others.iter_mut().find(|(name, _)| name == bound) {
-            Some((_, known)) if progress(&report) >= progress(known) => *known = report,
+        match self.others.iter_mut().find(|other| other.name == bound) {
+            Some(known) if progress(&report) >= progress(&known.report) => known.report = report,
             Some(_) => {}
-            None => self.others.push((bound.to_owned(), report)),
+            None => self.others.push(OtherBound { name: bound.to_owned(), report }),
         }
     }
 
@@ -61,14 +89,14 @@ impl MethodReports {
     }
 
     pub(super) fn other_reports(&self) -> impl Iterator<Item = &Report> {
-        self.others.iter().filter_map(|(_, report)| report.as_ref())
+        self.others.iter().filter_map(|other| other.report.as_ref())
     }
 
-    /// Returns the first proof if it holds, and the chosen bound had too few slots for its messages. The proof covers
-    /// every run of that bound.
+    /// Returns the report of the first attempt, if the chosen bound had too few slots for its messages and the attempt
+    /// holds. It covers every run of that bound.
     pub(super) fn proof_in_place_of(&self, chosen: &Report) -> Option<Report> {
         let command = self.overflowing_command.as_ref()?;
-        let mut proof = self.proofs.first()?.clone();
+        let mut proof = self.attempts.first()?.report.clone();
         if proof.verdict != Verdict::Holds {
             return None;
         }
@@ -80,29 +108,33 @@ impl MethodReports {
         Some(proof)
     }
 
-    /// Returns a report that proves a rule, provided that every start has such a report. Otherwise returns the failed
-    /// attempt of the first start without one, if there was an attempt.
+    /// Tells whether a rule is proved from every start. The first start without a proof decides.
     ///
     /// One proof for each start is enough, because it holds for all delays and for the greatest skews.
-    pub(super) fn weakest_proof(&self, rule: &RuleReport) -> Option<&Report> {
-        let mut first = None;
-        for start in &self.starts {
-            let proofs = self.proofs.iter().zip(&self.starts_of_proofs);
-            let mut attempts = proofs.filter(|(_, assumed)| *assumed == start).map(|(proof, _)| proof);
-            let Some(proof) = attempts.clone().find(|proof| proves(proof, rule)) else { return attempts.next() };
-            first.get_or_insert(proof);
+    pub(super) fn proof_status(&self, rule: &RuleReport) -> ProofStatus<'_> {
+        let mut first_proof = None;
+        for &start in &self.starts {
+            let from_start = self.attempts.iter().filter(|attempt| attempt.start == Some(start));
+            let mut reports = from_start.map(|attempt| &attempt.report);
+            let Some(proof) = reports.clone().find(|report| proves(report, rule)) else {
+                return reports.next().map_or(ProofStatus::NotTried, ProofStatus::Failed);
+            };
+            first_proof.get_or_insert(proof);
         }
-        first
+        first_proof.map_or(ProofStatus::NotTried, ProofStatus::Proved)
     }
 }
 
-/// Returns true if a report without a bound has a proof of a rule.
-pub(super) fn proves(proof: &Report, rule: &RuleReport) -> bool {
-    let verdict = find(proof, &rule.name).map(|rule| rule.verdict);
-    // This extent also marks a proof that something is never reached, which a built-in rule would report as vacuous.
-    let is_unbroken =
-        if rule.kind == Kind::Builtin { verdict == Some(Verdict::Holds) } else { verdict != Some(Verdict::Violated) };
-    is_unbroken && proof.scope(&rule.name).is_some_and(|scope| scope.extent == Extent::Unbounded)
+/// Returns true if the report of an attempt has a proof of a rule.
+fn proves(attempt: &Report, rule: &RuleReport) -> bool {
+    if attempt.scope(&rule.name).is_none_or(|scope| scope.extent != Extent::Unbounded) {
+        return false;
+    }
+
+    // A vacuous verdict can be unbounded too: something is never reached. Nothing breaks a declared rule then. But a
+    // built-in rule about coverage has failed, so a built-in rule must hold.
+    let verdict = find(attempt, &rule.name).map(|attempted| attempted.verdict);
+    if rule.kind == Kind::Builtin { verdict == Some(Verdict::Holds) } else { verdict != Some(Verdict::Violated) }
 }
 
 pub(super) fn find<'r>(report: &'r Report, name: &str) -> Option<&'r RuleReport> {

@@ -21,7 +21,7 @@ impl PlanRun<'_> {
     pub(super) fn report(&self) -> Option<Report> {
         let reports = &self.reports;
         let mut report = match &reports.chosen {
-            None => reports.proofs.first()?.clone(),
+            None => reports.attempts.first()?.report.clone(),
             Some(chosen) => reports.proof_in_place_of(chosen).unwrap_or_else(|| self.with_joint_coverage(chosen)),
         };
         report.declaration = self.declaration.clone();
@@ -45,7 +45,7 @@ impl PlanRun<'_> {
             note(&mut report, "The check was interrupted.".to_owned());
         }
 
-        if !reports.others.is_empty() || !reports.proofs.is_empty() {
+        if !reports.others.is_empty() || !reports.attempts.is_empty() {
             report.seconds = self.started.elapsed().as_secs_f64();
             report.peak_bytes = peak_bytes();
         }
@@ -55,7 +55,7 @@ impl PlanRun<'_> {
     /// Collects the work that the methods have left undone.
     fn omissions(&self) -> Omissions {
         let mut all = Omissions::default();
-        for own in self.reports.proofs.iter().map(Omissions::of) {
+        for own in self.reports.attempt_reports().map(Omissions::of) {
             all.false_where_skipped.extend(own.false_where_skipped.clone());
             all.with_too_few_values.extend(own.with_too_few_values.clone());
             all.with_overlong_runs.extend(own.with_overlong_runs.clone());
@@ -63,6 +63,7 @@ impl PlanRun<'_> {
             all.missing_solver = all.missing_solver.or_else(|| own.missing_solver.clone());
         }
 
+        // After `--unbounded`, only the plain check searches the further bounds.
         if let Some(plain) = &self.reports.plain {
             all.unfinished_bounds.clone_from(&Omissions::of(plain).unfinished_bounds);
         } else if self.reports.needs_plain || self.is_whole && self.reports.chosen.is_some() {
@@ -85,8 +86,8 @@ impl PlanRun<'_> {
         }
 
         if report.unbounded.is_none() {
-            let beyond = self.reports.proofs.first().and_then(|proof| proof.unbounded.clone()).unwrap_or_default();
-            report.unbounded = Some(UnboundedReport { scopes: Vec::new(), ..beyond });
+            let beyond = self.reports.attempts.first().and_then(|first| first.report.unbounded.clone());
+            report.unbounded = Some(UnboundedReport { scopes: Vec::new(), ..beyond.unwrap_or_default() });
         }
 
         for (answer, names_bounds) in answers {
@@ -119,10 +120,11 @@ impl PlanRun<'_> {
         }
     }
 
-    /// Names what a failed proof has refuted, for a caller who has asked about one bound. Its paths may leave that bound.
+    /// Names the rules that the methods without a bound have refuted, for a caller who has asked about one bound. They
+    /// get no verdict, because their paths may leave that bound.
     fn name_violations_beyond_bound(&self, report: &mut Report) {
         let Some(reason) = &mut report.incomplete else { return };
-        for rule in self.reports.proofs.iter().flat_map(|proof| &proof.rules).filter(|rule| is_refuted(rule)) {
+        for rule in self.reports.attempt_reports().flat_map(|attempt| &attempt.rules).filter(|rule| is_refuted(rule)) {
             *reason += &format!("; `--unbounded` shows a path that breaks `{}`", rule.name);
         }
     }
