@@ -161,13 +161,13 @@ fn with_prover<T>(
 
 fn proofs(prover: Prover<'_, '_>, task: ProofTask<'_>) -> Result<Proofs, String> {
     let mut prover = Prover { is_forbidden: task.is_forbidden, ..prover };
-    let hints = prover.prove_alone(task)?;
+    let failing = prover.prove_alone(task)?;
     let result = |rule: usize| {
         let evidence = &prover.evidence.rules[RuleId::declared(rule).0];
         if evidence.is_proof() {
             return Induction::Proved;
         }
-        let numbers = hints.iter().filter(|(of, _)| *of == rule).flat_map(|(_, numbers)| numbers);
+        let numbers = failing.iter().filter(|step| step.rule == rule).flat_map(|step| &step.numbers);
         let numbers = numbers.filter_map(|number| i64::try_from(*number).ok()).collect();
         Induction::Failed { reason: evidence.describe(), numbers }
     };

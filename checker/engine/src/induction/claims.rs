@@ -147,7 +147,7 @@ impl<'a> InductiveClaim<'a> {
         steps_of(system).filter(may_break).collect()
     }
 
-    /// Returns the entity if the claim says something of all its rows.
+    /// Returns the entity if the claim says something of all its rows, such as that none satisfies a condition.
     pub(super) fn subject(&self) -> Option<EntityId> {
         match &self.body {
             ClaimBody::World(Expr::Quantified { all, entity, .. }, value) if all == value => Some(*entity),
@@ -212,8 +212,8 @@ impl<'a> InductiveClaim<'a> {
         // The script sets this flag again if the formula below reads something that the step writes.
         script.reads_changes = false;
         let broken = match &self.body {
-            // The other rows satisfy the claim before the step, and it reads nothing else. Z3 often gives up on arithmetic
-            // if it has to find that out by itself.
+            // A claim about each row by itself, such as `all a in Account: a.balance >= 0`, can break only in a row
+            // that the step changes. Z3 often gives up on arithmetic if it has to find that out by itself.
             ClaimBody::World(Expr::Quantified { all, entity, body }, value)
                 if all == value
                     && !body.relates_rows()
@@ -304,8 +304,17 @@ pub(super) fn steps_of(system: &System) -> impl Iterator<Item = StepId> {
     commands.flat_map(|(index, command)| command.outcome_ids().map(move |outcome| (CommandId(index), outcome)))
 }
 
+/// States that in each row of an entity, a reference is absent or is the key of a row of `target`.
+fn leads_to_row(entity: EntityId, reference: FieldId, target: EntityId) -> Expr {
+    let key = Path { root: Root::Bound(0), steps: vec![Step::Slot(Slot::Field(reference))] };
+    let is_none = Expr::Is(key.clone(), false);
+    let exists = Expr::Exists(Root::Other(Box::new(Lookup { entity: target, key })), true);
+    Expr::Quantified { all: true, entity, body: Box::new(Expr::Any(vec![is_none, exists])) }
+}
+
 impl<'a> Prover<'_, 'a> {
-    /// Lists the claims of the declaration: the types, that each reference leads to a row, the rules, and the facts.
+    /// Lists the claims of the declaration: the types, the precision of instants and the references, the rules,
+    /// `timers_advance`, and the facts.
     pub(super) fn claims(&self) -> Vec<InductiveClaim<'a>> {
         let system = self.setting.places.system;
         let mut claims = Vec::new();
@@ -316,7 +325,8 @@ impl<'a> Prover<'_, 'a> {
 
         for (index, entity) in system.entities.iter().enumerate() {
             for (field, declared) in entity.fields.iter().enumerate() {
-                // A migration, which makes no report, would have to test this claim on stored rows.
+                // A check without a report, such as that of a migration, omits this claim. A migration would have to
+                // test it on the stored rows.
                 if self.evidence.has_report
                     && let Some(is_whole) = whole_millisecond(system, EntityId(index), FieldId(field))
                 {
@@ -326,16 +336,10 @@ impl<'a> Prover<'_, 'a> {
                     ));
                 }
 
-                let Type::Ref(target) = declared.ty else { continue };
-                let key = Path { root: Root::Bound(0), steps: vec![Step::Slot(Slot::Field(FieldId(field)))] };
-                let is_none = Expr::Is(key.clone(), false);
-                let exists = Expr::Exists(Root::Other(Box::new(Lookup { entity: target, key })), true);
-                let body = Box::new(Expr::Any(vec![is_none, exists]));
-                let name = format!("the reference {}.{}", entity.name, declared.name);
-                claims.push(InductiveClaim::invariant(
-                    name,
-                    Expr::Quantified { all: true, entity: EntityId(index), body },
-                ));
+                if let Type::Ref(target) = declared.ty {
+                    let name = format!("the reference {}.{}", entity.name, declared.name);
+                    claims.push(InductiveClaim::invariant(name, leads_to_row(EntityId(index), FieldId(field), target)));
+                }
             }
         }
 

@@ -48,6 +48,20 @@ pub(super) struct ShownStep {
     pub(super) mixes_tenants: bool,
 }
 
+/// The instants of a step, in milliseconds.
+#[derive(Clone, Copy)]
+struct Clocks {
+    /// The true time.
+    now: i64,
+    /// The time that the command reads, which may be skewed.
+    read: i64,
+}
+
+impl Clocks {
+    /// The instants for a script that encodes no time.
+    const AT_START: Self = Self { now: CLOCK_START, read: CLOCK_START };
+}
+
 /// Chooses the number of rows of each entity for a small world in which to seek the step of a script.
 ///
 /// The world has a row for each key that the script names, at least one row of each entity that is read or referred to,
@@ -86,19 +100,21 @@ impl<'a> Prover<'_, 'a> {
         claims: &[InductiveClaim<'a>],
     ) -> Result<ShownStep, String> {
         let without_world = |text| ShownStep { text, numbers: Vec::new(), mixes_tenants: false };
-        let Some(first) = failure.step else { return Ok(without_world(failure.reason.clone())) };
+        let Some(failed_step) = failure.step else { return Ok(without_world(failure.reason.clone())) };
         let claim = &failure.claim;
         let (proved, likely): (Vec<_>, Vec<_>) = claims.iter().chain(&failure.guesses).partition(|it| it.is_proved);
         session.renew(CLAIM_WORK);
 
-        // Invariants that were proved since may exclude the first step.
-        let others = claim.steps(self.setting.places.system).into_iter().filter(|step| *step != first);
-        let tries = (0..=MAX_SPARE).map(|spare| (first, spare)).chain(others.map(|step| (step, 1)));
+        // The failed step is sought in ever larger worlds. Invariants that were proved after the failure may exclude
+        // it, so the other steps follow, each with one spare row.
+        let places = self.setting.places;
+        let other_steps = claim.steps(places.system).into_iter().filter(|step| *step != failed_step);
+        let tries = (0..=MAX_SPARE).map(|spare| (failed_step, spare)).chain(other_steps.map(|step| (step, 1)));
         let mut gave_up = false;
         for (step, spare) in tries {
-            let Some(any) = claim.broken_by(SmtScript::untyped(self.setting.places, None), step) else { continue };
-            let small =
-                claim.broken_by(SmtScript::for_example(self.setting.places, &rows_for_step(&any, claim, spare)), step);
+            // The script for any number of rows is not sent. It tells which rows the small world needs.
+            let Some(unbounded) = claim.broken_by(SmtScript::untyped(places, None), step) else { continue };
+            let small = claim.broken_by(SmtScript::for_example(places, &rows_for_step(&unbounded, claim, spare)), step);
             let Some(mut script) = small.filter(|script| script.unsupported.is_none()) else { continue };
             assume(&mut script, proved.iter().copied().chain([claim]));
 
@@ -111,14 +127,14 @@ impl<'a> Prover<'_, 'a> {
                 }
                 simplify(session, &mut script, step, &likely)?;
                 let model = SolverModel::new(&mut session.solver, &mut script);
-                Ok(self.describe_model(model, claim, step, any.approximated))
+                Ok(self.describe_model(model, claim, step, unbounded.approximated))
             })?;
             if let Some(shown) = shown {
                 return Ok(shown);
             }
         }
 
-        Ok(without_world(self.describe_missing_world(session, claim, first, gave_up)))
+        Ok(without_world(self.describe_missing_world(session, claim, failed_step, gave_up)))
     }
 
     /// Says that a step has neither a proof nor a small counterexample. `gave_up` is true if a search for one was cut short.
@@ -129,9 +145,9 @@ impl<'a> Prover<'_, 'a> {
         step: StepId,
         gave_up: bool,
     ) -> String {
-        let any = claim.broken_by(SmtScript::untyped(self.setting.places, None), step);
+        let unbounded = claim.broken_by(SmtScript::untyped(self.setting.places, None), step);
         let has_sums =
-            any.is_some_and(|script| (0..script.named.len()).any(|entity| script.sums_over(EntityId(entity))));
+            unbounded.is_some_and(|script| (0..script.named.len()).any(|entity| script.sums_over(EntityId(entity))));
         let outcome = match (gave_up, has_sums) {
             (true, _) => "and on finding a small world in which it breaks",
             (false, true) => {
@@ -146,7 +162,8 @@ impl<'a> Prover<'_, 'a> {
         )
     }
 
-    /// Describes the step of a model. A construct that the script only `approximates` is blamed if the interpreter takes another step.
+    /// Describes the step of a model. `approximates` names a construct for which the script is not exact. If there is
+    /// one, and the interpreter does not confirm the step, the text blames that construct and shows no world.
     fn describe_model(
         &self,
         mut model: SolverModel<'_, '_, '_>,
@@ -158,8 +175,8 @@ impl<'a> Prover<'_, 'a> {
         let (command, outcome) = step;
         let world = model.world(Moment::Before)?;
         let input = model.input(command, 0)?;
-        let clocks = model.instant(NOW).zip(model.clock());
-        let (now, read) = clocks.unwrap_or((CLOCK_START, CLOCK_START));
+        let clocks = model.instant(NOW).zip(model.clock()).map(|(now, read)| Clocks { now, read });
+        let Clocks { now, read } = clocks.unwrap_or(Clocks::AT_START);
 
         let is_real = interpret::step_at(self.setting.system, &world, command, &input, read).is_ok_and(|result| {
             let mut after = world.clone();
@@ -184,18 +201,18 @@ impl<'a> Prover<'_, 'a> {
         Some(ShownStep { text, numbers: model.numbers, mixes_tenants })
     }
 
-    /// Describes a step. `clocks` are the true time and the one that the command reads.
-    fn describe_step(&self, world: World, step: StepId, input: Input, clocks: Option<(i64, i64)>) -> String {
+    /// Describes a step. `clocks` is `None` if the script encodes no time.
+    fn describe_step(&self, world: World, step: StepId, input: Input, clocks: Option<Clocks>) -> String {
         let (command, _) = step;
         let rows: String =
             world.all_rows().map(|(entity, row)| format!("\n  {}", self.describe_row(entity, row))).collect();
         let rows = if rows.is_empty() { " no rows.".to_owned() } else { rows };
-        let at = clocks.map_or_else(String::new, |(now, _)| format!(" at {}", instant_text(now)));
+        let at = clocks.map_or_else(String::new, |clocks| format!(" at {}", instant_text(clocks.now)));
 
-        let (now, read) = clocks.unwrap_or((CLOCK_START, CLOCK_START));
+        let Clocks { now, read } = clocks.unwrap_or(Clocks::AT_START);
         let act = Action::send(CommandIndex::new(0), Delivery::with_skew(read - now));
-        let taken = PathStep { before: Arc::new(world), act, after: None };
-        let taken = &describe_path_from(self.setting.declaration, &[(command, input)], &[taken], now)[0];
+        let path_step = PathStep { before: Arc::new(world), act, after: None };
+        let taken = &describe_path_from(self.setting.declaration, &[(command, input)], &[path_step], now)[0];
         format!(
             "induction fails: {}{} answers `{}`{at} and breaks the rule, in a world with{rows}",
             skew_text(taken),
@@ -239,7 +256,8 @@ fn simplify(
     session.add(script)?;
 
     // An unsat core need not be minimal. So a wish is given up only if the wishes before it can be fulfilled.
-    // Each round asks for `wishes[..end]`. If that leaves some out, `wishes[end]` was the last wish of the latest core.
+    // Say the core is {1, 4}. The next round asks only for the wishes before 4, so `end` is 4. If these can be
+    // fulfilled, wish 4 is given up, and the round after that asks for all the others.
     let mut end = wishes.len();
     loop {
         match session.check_numbered(&wishes[..end], QUESTION_WORK)? {

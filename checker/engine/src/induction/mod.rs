@@ -37,22 +37,19 @@ pub(crate) use strategy::SolverTask;
 use crate::evidence::{Evidence, Setting};
 use crate::runs::{RandomRuns, RunCorpus};
 use selvedge_spec::ir::Expr;
-use strategy::{BegunInduction, InductionState};
+use strategy::{BegunInduction, InductionState, LastRankSearch};
 
 /// The state that the tasks of the solver share.
 #[derive(Default)]
 pub(crate) struct ProverState<'a> {
     induction: Option<InductionState<'a>>,
-    /// An induction that waits for the runs. At most one of this field and the last is set.
+    /// An induction that waits for the runs. While it is set, `induction` is not.
     postponed: Option<BegunInduction<'a>>,
     /// True if the solver is missing or has failed, or a limit has ended it.
     has_ended: bool,
     /// The conditions about worlds that the inductions have assumed and proved.
     invariants: Vec<Expr>,
-    /// The number of proved claims at the last full attempt to find ranks. `next_rank_effort` sets this field and the
-    /// next.
-    claims_for_ranks: Option<usize>,
-    has_tried_ranks: bool,
+    last_rank_search: LastRankSearch,
     /// True if `prove_alone` has proved the built-in rule `timers_advance`.
     timers_advance: bool,
 }

@@ -29,15 +29,15 @@ const MAX_LENGTH: usize = 5_000;
 pub(super) struct SolverModel<'m, 's, 'p> {
     solver: &'m mut SmtSolver<'s>,
     script: &'m mut SmtScript<'p>,
-    /// The codes of the strings that are not constants of the script, in the order in which `value` has met them.
-    others: Vec<i128>,
+    /// The codes of the strings that are not constants of the script, in the order in which they were read.
+    other_codes: Vec<i128>,
     /// The integers read so far.
     pub(super) numbers: Vec<i128>,
 }
 
 impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
     pub(super) fn new(solver: &'m mut SmtSolver<'s>, script: &'m mut SmtScript<'p>) -> Self {
-        Self { solver, script, others: Vec::new(), numbers: Vec::new() }
+        Self { solver, script, other_codes: Vec::new(), numbers: Vec::new() }
     }
 
     pub(super) fn system(&self) -> &'p System {
@@ -96,7 +96,7 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
             PlaceTerms { has, value, list }
         });
 
-        // Further inputs choose rows in the logs of messages.
+        // With messages, the encoded command has further inputs, which choose rows in their logs. These are cut off.
         let mut input = places.nest(inputs.start, &values?);
         if places.entities.len() > places.system.as_declared().entities.len() {
             input.truncate(places.system.as_declared().command(command).inputs.len());
@@ -117,11 +117,11 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
 
         let mut values = Vec::new();
         for ((place, terms), [has, value]) in range.iter().zip(terms).zip(numbers.as_chunks().0) {
-            let is_in_absent = places.all[place]
+            let is_in_absent_record = places.all[place]
                 .parent
                 .is_some_and(|record| values.get(record.offset_from(range.start)) == Some(&None));
             values.push(match terms.list {
-                _ if *has != 1 || is_in_absent => None,
+                _ if *has != 1 || is_in_absent_record => None,
                 _ if places.all[place].sort == ValueSort::Record => Some(PRESENT),
                 Some(list) => Some(self.list(place, &list, *value)?),
                 None => Some(self.value(&places.all[place].ty, *value)?),
@@ -130,8 +130,8 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
         Some(values)
     }
 
-    /// Reads the list that has a number in the model. A set is in ascending order, and so is any other list after its first
-    /// element.
+    /// Reads the list that has a number in the model. The model tells only how often each element occurs, and at most
+    /// which one is first. So the other elements are put in ascending order, and so are all elements of a set.
     fn list(&mut self, place: PlaceId, list: &ListTerm, list_number: i128) -> Option<Value> {
         let places = self.script.places;
         let is_set = matches!(places.system.underlying_type(&places.all[place].ty), Type::Set(_));
@@ -147,27 +147,33 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
             if count > 0 {
                 let number = self.solver.evaluate(&element)?;
                 let value = self.value(places.element_type(place)?, number)?;
-                items.extend(std::iter::repeat_n((first != Some(number), value), count));
+                // `false` sorts before `true`, which brings the first element to the front.
+                let is_later = first != Some(number);
+                items.extend(std::iter::repeat_n((is_later, value), count));
             }
         }
         items.sort();
         Some(Value::List(items.into_iter().map(|(_, value)| value).collect()))
     }
 
-    /// Converts a number of the model to a value of a type.
+    /// Converts a number of the model to a value of a type, and adds it to `numbers` if that is an integer.
     fn value(&mut self, ty: &Type, number: i128) -> Option<Value> {
+        let (sort, (low, high)) = sort_of(self.script.places.system, ty);
+        if matches!(sort, ValueSort::Record | ValueSort::Unordered) {
+            return self.value_of_code(ty, number);
+        }
+        if sort == ValueSort::Int {
+            self.numbers.push(number);
+        }
+        if (low..=high).contains(&number) { Some(sort.value(number)) } else { None }
+    }
+
+    /// Returns the string constant that has a code, or else an example of the type that stands for this code.
+    fn value_of_code(&mut self, ty: &Type, code: i128) -> Option<Value> {
         let system = self.script.places.system;
         let strings = &self.script.strings;
-        let (sort, (low, high)) = sort_of(system, ty);
-        if !matches!(sort, ValueSort::Record | ValueSort::Unordered) {
-            if sort == ValueSort::Int {
-                self.numbers.push(number);
-            }
-            return if (low..=high).contains(&number) { Some(sort.value(number)) } else { None };
-        }
-
-        let constant = usize::try_from(number).ok().and_then(|index| strings.get(index));
-        // The number can be that of a constant of another type, which has other lengths.
+        let constant = usize::try_from(code).ok().and_then(|index| strings.get(index));
+        // The code can be that of a constant of another type, which has other lengths.
         if let (Some(text @ Value::Text(_)), Type::String) = (constant, system.underlying_type(ty))
             && admits(system, ty, text)
             && RustType::of(system, ty).is_none()
@@ -176,10 +182,10 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
         }
 
         // The nth other code stands for the nth example that is no constant, so equal codes give equal values.
-        if !self.others.contains(&number) {
-            self.others.push(number);
+        if !self.other_codes.contains(&code) {
+            self.other_codes.push(code);
         }
-        let index = self.others.iter().position(|other| *other == number)?;
+        let index = self.other_codes.iter().position(|other| *other == code)?;
         let examples = (0..=index + strings.len()).map(|seed| nth(system, ty, seed));
         examples.filter(|value| !strings.contains(value)).nth(index)
     }

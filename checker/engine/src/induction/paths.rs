@@ -142,7 +142,7 @@ impl<'a> Prover<'_, 'a> {
                 open.push((goal, path.script.implying(&formula)));
             }
         }
-        path.push(last);
+        path.add_last_step(last);
 
         while !open.is_empty() && !self.evidence.fails_fast() {
             let names: Vec<_> = open.iter().map(|(_, name)| name.clone()).collect();

@@ -25,9 +25,9 @@ const MAX_FIRST_WORLDS: usize = 16;
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Loops {
     None,
-    /// Each step that counts, and keeps its state.
+    /// Each step that changes a counter, and can follow itself.
     Steps,
-    /// Every second pass.
+    /// Every second pass, as a whole.
     Passes,
 }
 
@@ -87,6 +87,7 @@ impl<'a> SymbolicPath<'a> {
             && entered.is_none_or(|state| command.answers.at(Some(state)).contains(&outcome))
     }
 
+    /// Encodes some passes through a pattern, in which the parts that `loops` names can be repeated.
     pub(super) fn add_passes(&mut self, pattern: &[StepId], passes: usize, loops: Loops) {
         for pass in 0..passes {
             if loops == Loops::Passes && pass % 2 == 1 {
@@ -104,6 +105,7 @@ impl<'a> SymbolicPath<'a> {
         }
     }
 
+    /// Encodes an optional step for each of some outcomes, and each row of its entity.
     fn optional_steps(&mut self, outcomes: &[StepId]) -> Vec<SymbolicStep> {
         let mut steps = Vec::new();
         for &(command, outcome) in outcomes {
@@ -125,7 +127,7 @@ impl<'a> SymbolicPath<'a> {
     }
 
     /// Appends the last step, which the script has just encoded.
-    pub(super) fn push(&mut self, step: SymbolicStep) {
+    pub(super) fn add_last_step(&mut self, step: SymbolicStep) {
         self.rounds.push(Round { steps: vec![step], repeats: None });
     }
 
@@ -144,12 +146,16 @@ impl<'a> SymbolicPath<'a> {
             let mut commands = Vec::new();
             for step in &round.steps {
                 if let Some(answer) = step.answers.iter().find(|answer| model.index(&answer.is_taken) == Some(1)) {
-                    commands.push(RunStep::Command(answer.command, model.input(answer.command, step.index)?));
+                    let command = RunStep::Command(answer.command, model.input(answer.command, step.index)?);
                     run.steps.extend(wait_before(step.index, &mut now, &mut model));
-                    run.steps.extend(commands.last().cloned());
+                    run.steps.push(command.clone());
+                    commands.push(command);
                 }
             }
-            if let (Some(repeats), false) = (&round.repeats, commands.is_empty()) {
+            // The skipped rounds repeat the commands of this one, without its waits.
+            if let Some(repeats) = &round.repeats
+                && !commands.is_empty()
+            {
                 run.steps.extend(std::iter::repeat_n(commands, model.index(repeats)?).flatten());
             }
         }
@@ -161,6 +167,7 @@ impl<'a> SymbolicPath<'a> {
 /// Collects the fields that influence neither a guard nor the `conditions`, assuming that rows are independent. A path
 /// leaves them out, since even a counter that nothing reads makes the solver seek integer solutions.
 fn without_influence(system: &System, conditions: &[&Expr]) -> BTreeSet<(EntityId, FieldId)> {
+    // Each path counts as a read of the one row, whatever its root is.
     let mut read = Vec::new();
     for condition in conditions {
         condition.visit_paths(&mut |path| read.push(Expr::Path(Path { root: Root::Bound(0), ..path.clone() })));

@@ -48,14 +48,14 @@ impl<'a> Prover<'_, 'a> {
         self.prove_until(solver, claims, is_goal, usize::MAX)
     }
 
-    /// Works like [`Self::prove_all`], but gives up if a rule fails after the solver has got more than `questions`. It
-    /// then marks nothing as proved.
+    /// Works like [`Self::prove_all`], but gives up if a rule fails when the solver has already got more than
+    /// `max_questions` since its start. It then marks nothing as proved.
     pub(super) fn prove_until(
         &mut self,
         solver: &mut SmtSolver<'_>,
         claims: &mut Vec<InductiveClaim<'a>>,
         is_goal: &dyn Fn(&InductiveClaim<'a>) -> bool,
-        questions: usize,
+        max_questions: usize,
     ) -> Result<Vec<FailedClaim<'a>>, String> {
         claims.retain(|claim| claim.holds_at_first(self.setting));
         claims.retain(|claim| !claim.condition().as_ref().is_some_and(self.is_forbidden));
@@ -82,7 +82,7 @@ impl<'a> Prover<'_, 'a> {
                     if !claims.remove(next).is_about_steps() {
                         proofs.clear();
                     }
-                    let gives_up = failure.claim.rule.is_some() && solver.questions > questions;
+                    let gives_up = failure.claim.rule.is_some() && solver.questions > max_questions;
                     failures.push(*failure);
                     if gives_up {
                         break;
@@ -161,9 +161,10 @@ impl<'a> Prover<'_, 'a> {
 
         let fail =
             |reason, step| Ok(Err(Box::new(FailedClaim { claim: claim.clone(), reason, step, guesses: Vec::new() })));
+        // Each way to break the claim has a script, and a step unless it is the passing of time.
         let waiting = claim.broken_by_waiting(&world).map(|script| (None, script));
-        let commands = claim.steps(self.setting.places.system).into_iter();
-        let commands = commands.filter_map(|step| Some((Some(step), claim.broken_by(world.clone(), step)?)));
+        let steps = claim.steps(self.setting.places.system).into_iter();
+        let commands = steps.filter_map(|step| Some((Some(step), claim.broken_by(world.clone(), step)?)));
 
         for (step, script) in commands.chain(waiting) {
             if let Some(construct) = script.unsupported {
@@ -249,7 +250,8 @@ fn refute(
         return Ok(false);
     }
 
-    // Z3 sees that `heat + dose * shots <= 100` implies `heat <= 100`, but hardly that it leaves room for one more dose.
+    // Take the invariant `heat + dose * shots <= 100`, and the rule `heat <= 100`. Z3 hardly finds that the invariant
+    // before the step leaves room for one more dose. But it sees that the invariant after the step implies the rule.
     if claim.rule.is_some() {
         assume_invariants_after(&mut with_cheap_claims, all);
     }

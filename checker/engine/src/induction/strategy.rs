@@ -45,10 +45,10 @@ pub(crate) enum SolverTask {
     Ranks,
 }
 
-/// An induction that has tried the claims which are no rules.
+/// An induction that has tried only the auxiliary claims, such as the types. The rules are still to come.
 pub(super) struct BegunInduction<'a> {
     solver: SmtSolver<'a>,
-    /// The proved ones, and then those that may need a rule.
+    /// The proved auxiliary claims, and then the failed ones, whose proofs may succeed together with the rules.
     auxiliary: Vec<InductiveClaim<'a>>,
 }
 
@@ -59,15 +59,34 @@ pub(super) struct InductionState<'a> {
     pub(super) failures: Vec<FailedClaim<'a>>,
 }
 
+/// The effort of the latest search for ranks.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub(super) enum LastRankSearch {
+    #[default]
+    NotTried,
+    Brief,
+    Full {
+        /// The number of claims that it could assume.
+        proved_claims: usize,
+    },
+}
+
+/// The integers in the world and the input of a step at which the induction fails for a rule.
+pub(super) struct FailingNumbers {
+    pub(super) rule: usize,
+    pub(super) numbers: Vec<i128>,
+}
+
 impl<'a> Prover<'_, 'a> {
     /// Carries out a task. A note tells if that fails.
     pub(crate) fn carry_out(&mut self, task: SolverTask) {
-        // Failures get their reasons even after the solver has ended: `explain` can do without it.
+        // Failures get their reasons even after the solver has ended: `explain_failures` can do without it.
         if self.state.has_ended && task != SolverTask::FailingSteps {
             return;
         }
 
-        let is_induction = matches!(task, SolverTask::Induction { .. }) || self.state.postponed.is_some();
+        // Any task first ends a postponed induction.
+        let runs_induction = matches!(task, SolverTask::Induction { .. }) || self.state.postponed.is_some();
         let mut induction = self.state.induction.take();
         if let Err(reason) = self.ask_solver(task, &mut induction) {
             self.state.has_ended = true;
@@ -80,7 +99,7 @@ impl<'a> Prover<'_, 'a> {
                     self.evidence.note_missing_solver(format!("No liveness rule was proved: {reason}."));
                 }
                 SolverTask::Ranks => self.evidence.note(format!("The proofs of liveness ended early: {reason}.")),
-                _ if is_induction => self.evidence.note(format!("Induction proved nothing: {reason}.")),
+                _ if runs_induction => self.evidence.note(format!("Induction proved nothing: {reason}.")),
                 _ => self.evidence.note(format!("The search for invariants and paths ended early: {reason}.")),
             }
         }
@@ -95,22 +114,22 @@ impl<'a> Prover<'_, 'a> {
             *induction = Some(self.end_induction(begun)?);
         }
 
-        let any = &|_| true;
+        let every_rule = &|_| true;
         match (task, induction) {
             (SolverTask::Induction { may_be_postponed: true }, induction) => *induction = self.induce_or_postpone()?,
-            (SolverTask::Induction { may_be_postponed: false }, induction) => {
-                *induction = Some(self.start_with_induction()?)
-            }
+            (SolverTask::Induction { may_be_postponed: false }, induction) => *induction = Some(self.induce()?),
             (SolverTask::Ranks, induction) => self.seek_ranks(induction)?,
             (SolverTask::PathsToOutcomes, _) => self.find_paths(Evidence::coverage_goals)?,
             (SolverTask::PathsForRules, _) => self.find_paths(Evidence::rule_goals)?,
-            (SolverTask::FailingSteps, Some(state)) => _ = self.explain(state),
-            (SolverTask::NarrowInference, Some(state)) => self.infer_invariants(&[Breadth::Narrow], state, any)?,
-            (SolverTask::PlainInference, Some(state)) => self.infer_invariants(&PLAIN, state, any)?,
-            (SolverTask::PolyhedralInference, Some(state)) => self.infer_for_single_rows(state, any)?,
+            (SolverTask::FailingSteps, Some(state)) => _ = self.explain_failures(state),
+            (SolverTask::NarrowInference, Some(state)) => {
+                self.infer_invariants(&[Breadth::Narrow], state, every_rule)?;
+            }
+            (SolverTask::PlainInference, Some(state)) => self.infer_invariants(&PLAIN, state, every_rule)?,
+            (SolverTask::PolyhedralInference, Some(state)) => self.infer_for_single_rows(state, every_rule)?,
             (SolverTask::WideInference, Some(state)) => {
                 let goals = self.evidence.rule_goals();
-                self.infer_invariants(&WIDE, state, any)?;
+                self.infer_invariants(&WIDE, state, every_rule)?;
                 // A newly proved rule needs a path to its premise. It also no longer uses up the budget for the paths
                 // of other rules. With independent rows, the plan has yet to ask for paths.
                 if self.evidence.rule_goals() != goals && !self.setting.needs_one_row() {
@@ -133,7 +152,7 @@ impl<'a> Prover<'_, 'a> {
 
         let state = match induction {
             Some(state) => state,
-            None => induction.insert(self.start_with_induction()?),
+            None => induction.insert(self.induce()?),
         };
         let Some(effort) = self.next_rank_effort(state.proved.len()) else { return Ok(()) };
         for rule in rules {
@@ -147,27 +166,27 @@ impl<'a> Prover<'_, 'a> {
     /// Chooses the effort of the next search for ranks, and records the choice. Returns `None` if a full search has
     /// already had this number of proved claims.
     fn next_rank_effort(&mut self, proved_claims: usize) -> Option<RankEffort> {
-        let is_first = !self.state.has_tried_ranks;
-        self.state.has_tried_ranks = true;
         // A full search takes long to fail, and often needs a rule that the inference has yet to prove.
-        if is_first && self.evidence.has_open_rule() {
+        if self.state.last_rank_search == LastRankSearch::NotTried && self.evidence.has_open_rule() {
+            self.state.last_rank_search = LastRankSearch::Brief;
             return Some(RankEffort::Brief);
         }
 
-        if self.state.claims_for_ranks == Some(proved_claims) {
+        let full = LastRankSearch::Full { proved_claims };
+        if self.state.last_rank_search == full {
             return None;
         }
-        self.state.claims_for_ranks = Some(proved_claims);
+        self.state.last_rank_search = full;
         Some(RankEffort::Full)
     }
 
     /// Runs only the induction, with inferred invariants. Returns each rule that fails, with the integers of the step
     /// that breaks it.
-    pub(super) fn prove_alone(&mut self, task: ProofTask<'_>) -> Result<Vec<(usize, Vec<i128>)>, String> {
+    pub(super) fn prove_alone(&mut self, task: ProofTask<'_>) -> Result<Vec<FailingNumbers>, String> {
         if task.inference != Inference::None {
             self.evidence.read_proof_file();
         }
-        let state = &mut self.start_with_induction()?;
+        let state = &mut self.induce()?;
 
         let rules = &self.setting.places.system.rules;
         let is_goal = &|rule: usize| (task.is_goal)(&rules[rule]);
@@ -180,7 +199,7 @@ impl<'a> Prover<'_, 'a> {
         }
 
         // After a narrow inference, the caller has further attempts, which explain a failure.
-        let numbers = if task.inference == Inference::Narrow { Vec::new() } else { self.explain(state) };
+        let numbers = if task.inference == Inference::Narrow { Vec::new() } else { self.explain_failures(state) };
         self.evidence.stop().map_or(Ok(numbers), |stop| Err(stop.reason().to_owned()))
     }
 
@@ -214,7 +233,8 @@ impl<'a> Prover<'_, 'a> {
         Ok(())
     }
 
-    fn start_with_induction(&mut self) -> Result<InductionState<'a>, String> {
+    /// Runs the whole induction, however long it is.
+    fn induce(&mut self) -> Result<InductionState<'a>, String> {
         let begun = self.begin_induction()?;
         self.end_induction(begun)
     }
@@ -224,6 +244,7 @@ impl<'a> Prover<'_, 'a> {
         let mut begun = self.begin_induction()?;
         let mut claims = self.with_rules_and_kept_claims(&begun.auxiliary);
         let failures = self.prove_until(&mut begun.solver, &mut claims, &|_| true, SHORT_INDUCTION)?;
+        // Failed claims are removed, so an unproved one remains only if `prove_until` has given up.
         if claims.iter().all(|claim| claim.is_proved) {
             return Ok(Some(self.recorded(InductionState { solver: begun.solver, proved: claims, failures })));
         }
@@ -231,7 +252,8 @@ impl<'a> Prover<'_, 'a> {
         Ok(None)
     }
 
-    /// Each claim that fails makes the others start again. Types, references and facts seldom need a rule, so they go first.
+    /// Tries to prove the auxiliary claims: types, references and facts. They seldom need a rule, and once they are
+    /// proved, a rule that fails does not make their proofs start again.
     fn begin_induction(&mut self) -> Result<BegunInduction<'a>, String> {
         let mut solver = SmtSolver::start(self.setting.options, self.setting.started)?;
         let mut auxiliary = self.claims();
@@ -241,6 +263,7 @@ impl<'a> Prover<'_, 'a> {
         Ok(BegunInduction { solver, auxiliary })
     }
 
+    /// Tries to prove the rules, the claims of the proof file, and the auxiliary claims that have failed on their own.
     fn end_induction(&mut self, mut begun: BegunInduction<'a>) -> Result<InductionState<'a>, String> {
         let mut proved = self.with_rules_and_kept_claims(&begun.auxiliary);
         let failures = self.prove_all(&mut begun.solver, &mut proved, &|_| true)?;
@@ -264,7 +287,7 @@ impl<'a> Prover<'_, 'a> {
     }
 
     /// Records why each rule and lemma that is still unproved fails. Returns these rules, with the integers of their steps.
-    fn explain(&mut self, state: &InductionState<'a>) -> Vec<(usize, Vec<i128>)> {
+    fn explain_failures(&mut self, state: &InductionState<'a>) -> Vec<FailingNumbers> {
         let claims = self.unbroken_claims(state);
         let mut session = None;
         let mut numbers = Vec::new();
@@ -294,7 +317,7 @@ impl<'a> Prover<'_, 'a> {
             // If the solver has ended, a note says so. The step that it has shown before remains, or else the plain reason.
             if let Some(shown) = shown {
                 *reason = Some(shown.text);
-                numbers.extend(failure.claim.rule.map(|rule| (rule, shown.numbers)));
+                numbers.extend(failure.claim.rule.map(|rule| FailingNumbers { rule, numbers: shown.numbers }));
             } else if reason.is_none() {
                 *reason = Some(failure.reason.clone());
             }

@@ -34,7 +34,8 @@ enum RoundBranch {
 }
 
 impl RoundBranch {
-    /// Returns true if each round up to the `later` one takes the same branch as the first round, which has `self`.
+    /// Returns true if each round up to the `later` one takes the same branch as the first. `self`, `second` and
+    /// `later` are this branch in the first round, the second and the later one.
     fn lasts(&self, second: &Self, later: &Self) -> bool {
         match (self, second, later) {
             (
@@ -96,14 +97,17 @@ pub(super) fn accelerate<'r, 'a>(
     most: u64,
 ) -> Option<AlikeRounds<'r, 'a>> {
     let (round, key) = RowRound::of(system, steps, start.now)?;
-    let first = start.world.row(round.entity, key)?;
-    let (branches, second) = round.take(first.clone())?;
-    let line = RowLine::through(first, &second)?;
-    let of_second = round.take(second).map(|(branches, _)| branches).unwrap_or_default();
+    let first_row = start.world.row(round.entity, key)?;
+    let (first_branches, second_row) = round.take(first_row.clone())?;
+    let line = RowLine::through(first_row, &second_row)?;
+    // If the second round cannot be taken, it has no branches, and so no later round is alike.
+    let second_branches = round.take(second_row).map(|(branches, _)| branches).unwrap_or_default();
 
     let is_alike = |index: u64| {
         let taken = line.at(index).and_then(|row| round.take(row));
-        taken.is_some_and(|(own, next)| all_last(&branches, &of_second, &own) && Some(next) == line.at(index + 1))
+        taken.is_some_and(|(branches, next_row)| {
+            all_last(&first_branches, &second_branches, &branches) && Some(next_row) == line.at(index + 1)
+        })
     };
     let count = if is_alike(most.checked_sub(1)?) { most } else { last_where(is_alike) + 1 };
     Some(AlikeRounds { count, start, entity: round.entity, line })
@@ -184,7 +188,8 @@ fn evaluated(command: &Command, row: &Row, id: OutcomeId) -> Option<Vec<Expr>> {
     Some(expressions)
 }
 
-/// Adds the branches of an expression and of all its parts. Returns `None` if two ends would not decide it.
+/// Adds the branches of an expression and of all its parts. Returns `None` if it could change between two rows of
+/// the line although these agree.
 fn add_branches(expr: &Expr, scope: &Scope<'_>, branches: &mut Vec<RoundBranch>) -> Option<()> {
     let value = |part: &Expr| scope.exact(part).ok();
     match expr {

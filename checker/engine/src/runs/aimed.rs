@@ -13,11 +13,19 @@ use selvedge_spec::ir::{CommandId, System};
 /// The random commands after the short run.
 const COMMANDS: usize = 24;
 
+/// How a row differs from its twin.
+#[derive(Clone, Copy, PartialEq)]
+enum TwinDifference {
+    Tenant,
+    /// All texts but the tenant.
+    Texts,
+}
+
 impl RandomRuns<'_, '_> {
     /// Draws a run; `None` if no short run ends with the command.
     pub(super) fn aimed_run(&self, aim: CommandId, short: &[Run], inputs: &mut RandomInputs<'_>) -> Option<Run> {
-        let to_aim = short.iter().filter(|run| run.steps.last().and_then(command_of) == Some(aim));
-        let to_aim = inputs.random.choice(to_aim.collect::<Vec<_>>())?;
+        let ending_with_aim = short.iter().filter(|run| run.steps.last().and_then(command_of) == Some(aim));
+        let to_aim = inputs.random.choice(ending_with_aim.collect::<Vec<_>>())?;
         inputs.keep_to(to_aim.steps.iter().filter_map(command_of));
 
         let mut run = inputs.random.choice(short)?.clone();
@@ -29,7 +37,9 @@ impl RandomRuns<'_, '_> {
 
         if inputs.one_in(3) {
             let of_other_tenant = self.setting.system.tenant().is_some() && inputs.random.bool();
-            run = with_twins(self.setting.system, run, of_other_tenant, inputs.random.bool());
+            let difference = if of_other_tenant { TwinDifference::Tenant } else { TwinDifference::Texts };
+            let is_twin_first = inputs.random.bool();
+            run = with_twins(self.setting.system, run, difference, is_twin_first);
         }
         Some(run)
     }
@@ -41,7 +51,7 @@ fn command_of(step: &RunStep) -> Option<CommandId> {
 
 /// Sends each command a second time, for another tenant or else with other texts. Each row then has a twin, with which
 /// a faulty condition can confuse it.
-fn with_twins(system: &System, run: Run, of_other_tenant: bool, is_twin_first: bool) -> Run {
+fn with_twins(system: &System, run: Run, difference: TwinDifference, is_twin_first: bool) -> Run {
     let mut steps = Vec::new();
     for step in run.steps {
         let RunStep::Command(id, mut input) = step.clone() else {
@@ -53,10 +63,10 @@ fn with_twins(system: &System, run: Run, of_other_tenant: bool, is_twin_first: b
         let mut is_admitted = true;
         for (field, value) in system.command(id).inputs.iter().zip(&mut input.0) {
             let Some(value) = value else { continue };
-            if !of_other_tenant {
+            if difference == TwinDifference::Texts {
                 *value = twin(value);
             }
-            // If all texts have just been marked, this takes the mark off the tenants again.
+            // For `Tenant`, this marks the tenants. For `Texts`, it takes off the mark that they have just got.
             edit_tenants(system, &field.ty, value, &mut |tenant| *tenant = twin(tenant));
             is_admitted &= admits(system, &field.ty, value);
         }
@@ -71,7 +81,7 @@ fn with_twins(system: &System, run: Run, of_other_tenant: bool, is_twin_first: b
     Run { first: run.first, steps }
 }
 
-/// Adds a mark to each text of a value, or removes the mark if it is there.
+/// Marks each text of a value by appending `2`, or removes that mark if it is there.
 fn twin(value: &Value) -> Value {
     match value {
         Value::Text(text) => {

@@ -141,9 +141,9 @@ pub fn example_steps(system: &System) -> Vec<(World, CommandId, Input)> {
         }
 
         // No run sends a message to a row that cannot have caused it, but the command has an answer for that too.
-        let inputs: BTreeMap<_, _> = inserted(steps.iter().map(|(_, id, input)| (*id, input.clone())));
+        let input_by_command: BTreeMap<_, _> = inserted(steps.iter().map(|(_, id, input)| (*id, input.clone())));
         for world in &ends {
-            for (id, input) in &inputs {
+            for (id, input) in &input_by_command {
                 let command = runs.setting.system.command(*id);
                 for row in world.rows(command.entity) {
                     let mut input = input.clone();
@@ -163,15 +163,16 @@ impl RandomRuns<'_, '_> {
         let mut simulation = self.setting.simulation(run.first);
         let mut found = BTreeSet::new();
         for step in &run.steps {
-            let mut differing = Vec::new();
+            let mut at_this_step = Vec::new();
             if let RunStep::Command(id, input) = step {
                 let result = |system| step_at(system, &simulation.world, *id, input, simulation.now).ok();
                 let declared = std::cell::LazyCell::new(|| result(self.setting.system));
                 let concerned = open.iter().copied().filter(|mutant| mutants[*mutant].commands.contains(id));
-                differing.extend(concerned.filter(|mutant| result(mutants[*mutant].system) != *declared));
+                at_this_step.extend(concerned.filter(|mutant| result(mutants[*mutant].system) != *declared));
             }
+            // The results need the world before the step, but count only if the step turns out to be possible.
             if simulation.take(step).is_some() {
-                found.extend(differing);
+                found.extend(at_this_step);
             }
         }
         found

@@ -221,12 +221,15 @@ impl<'a> RandomInputs<'a> {
         let Some(supplied) = system.tenant() else { return };
 
         let addressed = values[command.key_input].as_ref().filter(|key| world.row(command.entity, key).is_some());
-        let known = addressed.map(|key| (command.entity, key));
-        let known = known.or_else(|| world.all_rows().next().map(|(entity, row)| (entity, &row.key)));
+        let model_row = match addressed {
+            Some(key) => Some((command.entity, key)),
+            None => world.all_rows().next().map(|(entity, row)| (entity, &row.key)),
+        };
         let mut tenant = nth(system, &supplied.field.ty, 0);
         if addressed.is_none() && self.one_in(16) {
             tenant = nth(system, &supplied.field.ty, 1);
-        } else if let Some((entity, key)) = known {
+        } else if let Some((entity, key)) = model_row {
+            // This edits only a copy of the key, in order to read its tenant.
             edit_tenants(system, system.identity(entity), &mut key.clone(), &mut |own| tenant = own.clone());
         }
 

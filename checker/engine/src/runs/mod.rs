@@ -165,8 +165,8 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         self.run_while(count, &mut self.random_inputs(), &|_| true);
     }
 
-    /// Shortens a run as far as the step `next` still gets the same answer after it.
-    fn needed_for(&self, run: Run, next: &RunStep) -> Run {
+    /// Drops steps from a run as long as the step `next` still gets the same answer after it.
+    fn shortened_before(&self, run: Run, next: &RunStep) -> Run {
         let answers = |run: &Run| self.setting.end_of(run).take(next).map(|taken| taken.cells);
         let expected = answers(&run);
         run.shortened(|shorter| answers(shorter) == expected)
@@ -179,6 +179,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
 
     fn run_while(&mut self, most: usize, inputs: &mut RandomInputs<'_>, is_needed: &dyn Fn(&Evidence<'_>) -> bool) {
         while self.evidence.run_count < most && self.evidence.stop().is_none() && is_needed(self.evidence) {
+            // Every second run continues one that has reached a new cell.
             let beginning = inputs.random.choice(&self.corpus.runs_to_new_cells);
             let first = inputs.random.usize(..self.setting.first.len());
             let run = match beginning {

@@ -20,14 +20,15 @@ const MAX_CELLS: usize = 128;
 const MAX_STEPS: usize = 5_000;
 
 impl RandomRuns<'_, '_> {
-    /// Returns short runs to the cells that were reached last, also with small numbers if these lead there too.
+    /// Returns a short run to each of the most recently reached cells. If a copy with small numbers reaches the same
+    /// cell, it is listed before that run.
     pub(super) fn short_runs(&self) -> Vec<Run> {
         let mut short = Vec::new();
         let affordable = self.corpus.runs_to_new_cells.iter().rev().filter(|run| run.steps.len() <= MAX_STEPS);
         for run in affordable.take(MAX_CELLS).take_while(|_| self.evidence.stop().is_none()) {
             let mut run = run.clone();
             let Some(last) = run.steps.pop() else { continue };
-            let mut run = self.needed_for(run, &last);
+            let mut run = self.shortened_before(run, &last);
             run.steps.push(last);
 
             let small = with_small_numbers(self.setting.system, run.clone());

@@ -1,5 +1,7 @@
 //! The lengths at which a condition on `len(text)` can change its answer. Random runs draw texts of these lengths,
 //! because nothing else does: for Z3 a length is any function of the text.
+//!
+//! For `len(input.name) <= 20`, texts of the type of `name` get the lengths 19, 20 and 21, as far as that type allows.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
@@ -17,7 +19,8 @@ const MAX_GUESSED: i64 = 256;
 /// The lengths that matter, each with the type of its texts.
 pub(super) struct TextLengths<'a> {
     system: &'a System,
-    /// The constants for a length that is stored or compared with a field, and so can meet any of them later.
+    /// The small constants of the whole declaration. They serve for a length that is compared with no constant. Such a
+    /// length is stored or compared with a field, and so can meet any of them later.
     guessed: Vec<i64>,
     found: Vec<(&'a Type, i64)>,
 }
@@ -81,26 +84,28 @@ impl<'a> TextLengths<'a> {
         }
     }
 
-    /// `comparison` is the innermost one around the part, and `elements` has the types of the bound elements.
-    fn add_part(&mut self, part: &Expr, comparison: Option<&Expr>, roots: &PathRoots, elements: &[&'a Type]) {
+    /// Adds the lengths for each `len(text)` within a part of an expression. `comparison` is the innermost one around
+    /// the part. `element_types` has the type of the element of each enclosing condition on a list.
+    fn add_part(&mut self, part: &Expr, comparison: Option<&Expr>, roots: &PathRoots, element_types: &[&'a Type]) {
         let comparison = if matches!(part, Expr::Compare(..)) { Some(part) } else { comparison };
-        let mut inner = elements.to_vec();
+        let mut inner_types = element_types.to_vec();
         if let Expr::Elements(over) = part
-            && let Some(ty) = self.type_at(&over.list, roots, elements)
+            && let Some(ty) = self.type_at(&over.list, roots, element_types)
         {
             match self.system.underlying_type(ty) {
-                Type::List(item) | Type::Set(item) => inner.push(item),
+                Type::List(item) | Type::Set(item) => inner_types.push(item),
                 Type::String => self.add_text(ty, comparison),
                 Type::Bool | Type::Int | Type::Timestamp | Type::Json | Type::Named(_) | Type::Ref(_) => {}
             }
         }
 
         part.for_each_child(|child, role| {
-            let elements = if role.is_condition { &inner } else { elements };
-            self.add_part(child, comparison, &roots.bind(role.bound), elements);
+            let types = if role.is_condition { &inner_types } else { element_types };
+            self.add_part(child, comparison, &roots.bind(role.bound), types);
         });
     }
 
+    /// Adds for a type the lengths at and next to each constant of a comparison, or else of `guessed`.
     fn add_text(&mut self, ty: &'a Type, comparison: Option<&Expr>) {
         // A reference is drawn as a key.
         if let Type::Ref(entity) = ty {
@@ -115,10 +120,10 @@ impl<'a> TextLengths<'a> {
         }
     }
 
-    fn type_at(&self, path: &Path, roots: &PathRoots, elements: &[&'a Type]) -> Option<&'a Type> {
+    fn type_at(&self, path: &Path, roots: &PathRoots, element_types: &[&'a Type]) -> Option<&'a Type> {
         let system = self.system;
         let entity = roots.entity_of(&path.root);
-        let mut ty = if let Root::Element(depth) = path.root { elements.get(depth).copied() } else { None };
+        let mut ty = if let Root::Element(depth) = path.root { element_types.get(depth).copied() } else { None };
         for step in &path.steps {
             ty = Some(match *step {
                 Step::Slot(Slot::State) => return None,

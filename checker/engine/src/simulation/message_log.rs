@@ -5,6 +5,9 @@
 //! delivered, so every real run is one of this system. Invariants about a log relate a message to the rows of its sender
 //! and its receiver. A proof without such an invariant holds whatever inputs a `from` command gets.
 //!
+//! For example, `emit Paid { order }` adds a row to the log `emitted Paid`. A command `from Paid` gets a further input
+//! that names a row of that log, and the guard that this row exists and has the command's `order`.
+//!
 //! The solver chooses the key of a new row. It may replace an older row, which only adds runs. No interpreter executes
 //! these commands: a [simulation](super::simulation) executes the declared ones, and fills the logs itself.
 
@@ -64,11 +67,18 @@ impl MessageLogs {
     }
 
     /// Adds an event that a row has emitted to the logs in a world.
-    pub(crate) fn record(&self, world: &mut World, event: EventId, values: &[Option<Value>], row: &(EntityId, Value)) {
+    pub(crate) fn record(
+        &self,
+        world: &mut World,
+        event: EventId,
+        values: &[Option<Value>],
+        sender: &(EntityId, Value),
+    ) {
         let Some(log) = self.0.iter().find(|log| log.event == event) else { return };
-        let (entity, key) = row;
-        let senders = log.senders.iter().map(|sender| if sender == entity { Some(key.clone()) } else { None });
-        let fields: Vec<_> = values.iter().cloned().chain(senders).collect();
+        let (sender_entity, key) = sender;
+        let sender_keys =
+            log.senders.iter().map(|entity| if entity == sender_entity { Some(key.clone()) } else { None });
+        let fields: Vec<_> = values.iter().cloned().chain(sender_keys).collect();
 
         if world.rows(log.entity).all(|row| row.fields != fields) {
             let number = i64::try_from(world.rows(log.entity).len()).expect("a run is short");
@@ -167,6 +177,7 @@ impl MessageLog {
         }
     }
 
+    /// Lists the fields of the row that an emission adds to the log: its payload, and then the keys of `senders`.
     fn values(&self, emitted: &EmittedBy<'_>) -> Vec<ValueExpr> {
         let key = |sender: &EntityId| {
             if *sender == emitted.entity { ValueExpr::Path(emitted.key.clone()) } else { ValueExpr::Absent }
@@ -200,8 +211,8 @@ fn emissions_of(system: &System, event: EventId) -> impl Iterator<Item = Emitted
     outcomes.filter_map(move |(command, outcome)| emitted_by(command, outcome, event))
 }
 
-/// Finds an event in an outcome. The analysis lets an outcome emit one that sends a command at most once, and not within
-/// `also each`.
+/// Finds an event in an outcome. If the event sends a command, the analysis allows it only once in an outcome, and
+/// never within `also each`.
 fn emitted_by<'o>(command: &Command, outcome: &'o Outcome, event: EventId) -> Option<EmittedBy<'o>> {
     if let Some(emission) = outcome.own_emissions().find(|emission| emission.event == event) {
         return Some(EmittedBy { emission, entity: command.entity, key: input(command.key_input) });

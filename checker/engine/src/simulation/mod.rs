@@ -172,19 +172,20 @@ impl<'a> Simulation<'a> {
     /// Adds the messages of a step. Returns true if it has any.
     fn emit(&mut self, step: &StepResult) -> bool {
         let count = self.messages.len();
+        // An event without a row of its own comes from the addressed row.
         let first = step.event.iter().map(|event| (None, event));
         let others = step.more_events.iter().map(|more| (more.row.clone(), &more.event));
 
-        for (row, (event, values)) in first.chain(others) {
+        for (own_row, (event, values)) in first.chain(others) {
             let owed: Vec<_> = self.receivers(*event).collect();
             if owed.is_empty() {
                 continue;
             }
-            let row = row.unwrap_or_else(|| (step.entity, step.key.clone()));
-            self.logs.record(&mut self.world, *event, values, &row);
+            let sender = own_row.unwrap_or_else(|| (step.entity, step.key.clone()));
+            self.logs.record(&mut self.world, *event, values, &sender);
 
-            let (entity, _) = row;
-            let row = if self.system.is_outside(entity) { None } else { Some(row) };
+            let (entity, _) = sender;
+            let row = if self.system.is_outside(entity) { None } else { Some(sender) };
             self.messages.push(Message { event: *event, values: values.clone(), row, emitted_at: self.now, owed });
         }
         self.messages.len() > count
@@ -217,12 +218,13 @@ impl<'a> Simulation<'a> {
             return !self.is_routed(message, id);
         }
 
+        // An ordered message waits until all earlier ordered ones of its row are accepted.
         let is_in_queue = |it: &Message| it.row == message.row && !self.system.events[it.event.0].is_unordered;
         let is_held_back =
             is_in_queue(message) && self.messages[..index].iter().any(|it| is_in_queue(it) && !it.owed.is_empty());
         // The worker routes a message after the outside systems have accepted it.
-        let is_sent = message.owed.iter().all(|owed| self.is_routed(message, *owed));
-        !is_held_back && (is_sent || !self.is_routed(message, id))
+        let is_accepted_outside = message.owed.iter().all(|owed| self.is_routed(message, *owed));
+        !is_held_back && (is_accepted_outside || !self.is_routed(message, id))
     }
 
     /// Delivers a message with these inputs: one that is owed, or else one that can be repeated.

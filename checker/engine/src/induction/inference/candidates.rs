@@ -9,8 +9,9 @@
 //! guess that is used, so a guess that is wrong or missing can only lose a proof.
 
 use super::focus::Focus;
+use super::premises::{NO_PREMISES, Premises};
 use super::ranking::{ClauseRanking, MIN_SUPPORT, leaves_of_equation};
-use super::table::{Clause, ClauseTable, NO_PREMISES, Premises, TimedWorld, has_rows, spread};
+use super::table::{Clause, ClauseTable, TimedWorld, has_rows, spread};
 use super::wider_limits::guess_wider_limits;
 use crate::evidence::Evidence;
 use crate::induction::claims::{InductiveClaim, StepId, brings_rows};
@@ -54,7 +55,7 @@ pub(super) struct Candidates<'f, 'a> {
     pub(super) of_worlds: Vec<Expr>,
     /// The worlds of the runs.
     reached: Vec<TimedWorld>,
-    /// The worlds that have refuted a guess since.
+    /// The worlds that `observe` has added to those of the runs, because they may refute guesses.
     added: Vec<TimedWorld>,
     /// The leaves of each equation with an aggregate that some step has broken.
     failed_equations: BTreeSet<BTreeSet<Expr>>,
@@ -105,28 +106,28 @@ impl<'f, 'a> Candidates<'f, 'a> {
         let reached = first.chain(evidence.seen_worlds.iter().cloned()).collect();
         let is_wide = matches!(breadth, Breadth::Wide | Breadth::Long);
         let guesses_extremes = breadth == Breadth::Wide && evidence.setting.needs_one_row();
-        let mut all =
+        let mut candidates =
             Self { focus, is_wide, guesses_extremes, vocabularies: Vocabulary::all(flow), reached, ..Self::none(flow) };
 
-        for mut space in ClauseSpace::all(flow, &all.vocabularies, breadth) {
-            space.premises.retain(|it| all.is_in_focus(it, &space.entities));
-            space.conclusions.retain(|it| all.is_in_focus(it, &space.entities));
-            all.spaces.push(LazyTable { space, table: None, generation: None });
+        for mut space in ClauseSpace::all(flow, &candidates.vocabularies, breadth) {
+            space.premises.retain(|it| candidates.is_in_focus(it, &space.entities));
+            space.conclusions.retain(|it| candidates.is_in_focus(it, &space.entities));
+            candidates.spaces.push(LazyTable { space, table: None, generation: None });
         }
 
-        let sample = spread(all.reached.iter().collect(), MAX_WORLDS_AT_FIRST);
+        let sample = spread(candidates.reached.iter().collect(), MAX_WORLDS_AT_FIRST);
         let scopes = sample.map(|(world, now)| Scope::world(system, world).at(*now));
         let worlds = [scopes.collect::<Vec<_>>()];
         let mut guesses = Guesses::default();
-        all.vocabularies.iter().for_each(|vocabulary| vocabulary.guess_unique(&mut guesses));
+        candidates.vocabularies.iter().for_each(|vocabulary| vocabulary.guess_unique(&mut guesses));
         if is_wide {
             guess_wider_limits(system, &mut guesses);
-            equations::guess_for_worlds(&all.vocabularies, &worlds, &mut guesses);
+            equations::guess_for_worlds(&candidates.vocabularies, &worlds, &mut guesses);
         }
         let holds_in_sample = |guess: &Expr| worlds[0].iter().all(|scope| scope.holds(guess).unwrap_or(false));
-        guesses.list.retain(|guess| all.is_in_focus(guess, &[]) && holds_in_sample(guess));
-        all.of_worlds = guesses.list;
-        all
+        guesses.list.retain(|guess| candidates.is_in_focus(guess, &[]) && holds_in_sample(guess));
+        candidates.of_worlds = guesses.list;
+        candidates
     }
 
     /// Adds spaces whose premises and conclusions are the parts of a claim's weakest precondition for a step. They are
@@ -158,6 +159,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
         self.spaces.iter().any(|lazy| lazy.space.is_cut)
     }
 
+    /// Returns the table of a space. The first call builds it, and guesses its equations.
     fn table(&mut self, index: usize) -> &mut ClauseTable<'a> {
         let lazy = &mut self.spaces[index];
         if lazy.table.is_none() {
@@ -175,24 +177,29 @@ impl<'f, 'a> Candidates<'f, 'a> {
         let Some(own) = self.vocabularies.get(entity.0) else { return };
         let Some(LazyTable { table: Some(table), .. }) = self.spaces.get(entity.0) else { return };
 
-        let states = table.scopes();
+        let rows_by_state = table.scopes();
         let is_wanted = |guess: &Expr| self.is_in_focus(guess, &[entity]);
         let mut guesses = Guesses::default();
-        equations::guess_for_rows(own, &self.vocabularies, &states, &is_wanted, &mut guesses);
+        equations::guess_for_rows(own, &self.vocabularies, &rows_by_state, &is_wanted, &mut guesses);
 
-        // A speculative conclusion is tried only if it excludes a world that the solver has shown.
+        // A speculative conclusion is tried only if it excludes a world that the solver has shown. Only this function
+        // adds such conclusions, and it guesses most kinds only while the table has none.
+        let has_speculated = table.has_speculative_conclusions();
         let mut speculative: Vec<_> = guesses.list.iter().flat_map(equations::halves).collect();
         let mut products = own.products(self.is_wide);
-        if table.has_speculative_conclusions() {
-            // The runs may all have had the same amount. The world that has refuted the equation has another.
+        if has_speculated {
+            // The products of the failed equation are tried again. A factor may have had the same value in all runs,
+            // and another in the world that has refuted the equation.
             products.retain(|product| failed.is_some_and(|failed| failed.contains(|part| part == product)));
         }
-        speculative.extend(products.iter().flat_map(|product| own.equations_with(product, &states)).filter(is_wanted));
-        if !table.has_speculative_conclusions() {
-            speculative.extend(rings::guess(own, &states, &is_wanted));
+        let with_products = products.iter().flat_map(|product| own.equations_with(product, &rows_by_state));
+        speculative.extend(with_products.filter(is_wanted));
+        if !has_speculated {
+            speculative.extend(rings::guess(own, &rows_by_state, &is_wanted));
             if self.is_wide {
                 speculative.extend(super::polyhedra::inequalities(self.flow.places.system, entity));
-                speculative.extend(table.parts().into_iter().flat_map(|part| equations::of_own_numbers(own, part)));
+                let subsets = table.subsets_for_equations();
+                speculative.extend(subsets.into_iter().flat_map(|subset| equations::of_own_numbers(own, subset)));
             }
             if self.guesses_extremes {
                 speculative.extend(own.extremes(&self.reached_rows(entity)));
@@ -309,6 +316,8 @@ impl<'f, 'a> Candidates<'f, 'a> {
                 let table = self.table(entity.0);
                 let premise = table.premises(clause.premises).pop().cloned();
                 let condition = table.space.conclusions[clause.conclusion].clone();
+                // A premise counts only with enough observations, and if it does not read just what the conclusion
+                // does.
                 let is_likely = match &premise {
                     Some(premise) => clause.support >= MIN_SUPPORT && paths_of(premise) != paths_of(&condition),
                     None => true,

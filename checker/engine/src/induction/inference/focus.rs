@@ -18,7 +18,8 @@ use std::collections::BTreeSet;
 pub(super) struct Focus(BTreeSet<PlaceId>);
 
 impl Prover<'_, '_> {
-    /// Collects the classes that a claim reads, and those by which a command decides what to do with a message.
+    /// Collects the classes of these places: those that a claim reads, those by which a command decides what to do with
+    /// a message, and the keys.
     pub(super) fn focus(&self, flow: &ValueFlow<'_>, claim: &InductiveClaim<'_>) -> Focus {
         let places = self.setting.places;
         let mut read = read_by(flow, claim);
@@ -30,6 +31,7 @@ impl Prover<'_, '_> {
                     flow.collect_reads(guard, &roots, &mut read);
                 }
             }
+            // The claim `timers_advance` has no condition of its own. It is about the instants of the timers.
             if let Some(due) = &command.due
                 && claim.rule == self.evidence.timer_rule()
             {
@@ -37,10 +39,10 @@ impl Prover<'_, '_> {
             }
         }
 
-        let keys = places.entities.iter().flat_map(|entity| places.with_fields(entity.start).iter());
-        read.extend(
-            keys.filter(|key| places.all[*key].parent.is_none() || places.all[*key].sort == ValueSort::Unordered),
-        );
+        // The first place of an entity is its key. Of a key that is a record, only the fields without an order count.
+        let key_places = places.entities.iter().flat_map(|entity| places.with_fields(entity.start).iter());
+        let is_whole_key = |place: PlaceId| places.all[place].parent.is_none();
+        read.extend(key_places.filter(|place| is_whole_key(*place) || places.all[*place].sort == ValueSort::Unordered));
         Focus(read.into_iter().map(|place| flow.class(place)).collect())
     }
 }
@@ -57,6 +59,7 @@ impl Focus {
     }
 }
 
+/// Collects the places that a claim reads.
 fn read_by(flow: &ValueFlow<'_>, claim: &InductiveClaim<'_>) -> BTreeSet<PlaceId> {
     let mut read = BTreeSet::new();
     if let Some(condition) = claim.condition() {
@@ -77,8 +80,8 @@ pub(super) fn read_by_step(flow: &ValueFlow<'_>, claim: &InductiveClaim<'_>, ste
 
     let mut read = of_claim.clone();
     // The first change is that of the addressed row, and binds no other. One for each `also` follows.
-    let bound = outcome.also.iter().map(|also| bound_by(&also.target));
-    for (change, bound) in outcome.changes(command.entity).zip([None].into_iter().chain(bound)) {
+    let bound_by_also = outcome.also.iter().map(|also| bound_by(&also.target));
+    for (change, bound) in outcome.changes(command.entity).zip([None].into_iter().chain(bound_by_also)) {
         for set in change.sets.iter().filter(|set| of_claim.contains(&flow.places.field(change.entity, set.field))) {
             match &set.value {
                 ValueExpr::Path(path) => {
@@ -89,6 +92,7 @@ pub(super) fn read_by_step(flow: &ValueFlow<'_>, claim: &InductiveClaim<'_>, ste
             }
         }
     }
+    // An outcome answers only if the guards before its own are false, so these count too.
     for guard in command.outcomes[..=outcome_id.0].iter().flat_map(|outcome| &outcome.guard) {
         flow.collect_reads(guard, &roots, &mut read);
     }

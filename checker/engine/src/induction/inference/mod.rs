@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `selvedge_smt::guesses` | the premises and conclusions of clauses |
 //! | `focus` | the values that matter most to a claim |
-//! | `table` | finds the clauses that hold in the observed worlds, and fail in another |
+//! | `table`, `premises` | find the clauses that hold in the observed worlds, and fail in another |
 //! | `candidates`, `ranking` | collect the guesses about whole worlds and the clauses of all tables, and rank the clauses |
 //! | `selection` | keeps track of the invariants that a rule needs |
 //! | `support` | finds those for one step, by excluding one counterexample after the other |
@@ -23,6 +23,7 @@ mod assumed;
 mod candidates;
 mod focus;
 mod polyhedra;
+mod premises;
 mod question;
 mod ranking;
 mod screening;
@@ -94,29 +95,30 @@ impl<'a> Prover<'_, 'a> {
         state: &mut InductionState<'a>,
     ) -> Result<(), String> {
         let mut session = SmtSession::start(self.setting.options, self.setting.started, 0)?;
-        let mut earlier: Option<Selection<'_, 'a>> = None;
+        let mut last_selection: Option<Selection<'_, 'a>> = None;
 
         for goal in goals {
             let Some(failure) = state.failures.iter().position(|it| it.claim.is_same(goal)) else { continue };
             session.renew(RULE_WORK.min(ROUND_WORK.saturating_sub(session.spent())));
 
-            // With the same guesses, what has failed for one rule fails for the next.
+            // A guess that has failed for one goal fails for the next. So the selection is kept while the focus stays.
             let focus = if breadth == Breadth::Narrow { Some(self.focus(flow, goal)) } else { None };
-            earlier.take_if(|selection| selection.candidates.focus != focus);
-            let selection = earlier.get_or_insert_with(|| {
+            last_selection.take_if(|selection| selection.candidates.focus != focus);
+            let selection = last_selection.get_or_insert_with(|| {
                 Selection::new(self.unbroken_claims(state), Candidates::new(self.evidence, flow, breadth, focus))
             });
 
-            let index = selection.index_of(goal);
-            if let Some(needed) = selection.prove(self.evidence, &mut session, &[index])? {
+            let goal_index = selection.index_of(goal);
+            if let Some(needed) = selection.prove(self.evidence, &mut session, &[goal_index])? {
                 let mut claims: Vec<_> = needed.iter().map(|index| selection.claims[*index].clone()).collect();
                 let is_confirmed = self.confirm(state, &mut claims, &|claim| claim.is_same(goal))?;
+                // The claims have got their names and proofs, which the later goals can use.
                 if is_confirmed {
                     for (index, claim) in needed.into_iter().zip(claims) {
                         selection.claims[index] = claim;
                     }
                 }
-            } else if let Some((step, guesses)) = selection.obstacle(index) {
+            } else if let Some((step, guesses)) = selection.obstacle(goal_index) {
                 state.failures[failure].step = Some(step);
                 state.failures[failure].guesses = guesses;
             }

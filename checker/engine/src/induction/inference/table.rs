@@ -1,14 +1,17 @@
 //! Finds the clauses that hold for all observed rows, and fail for some other rows.
 //!
-//! There are far too many clauses to list. So a table keeps, for each conclusion, the sets of premises under which it
-//! was seen to fail. A clause holds if its premises are part of no such set. A conclusion is evaluated only when asked for.
-//!
-//! Observations and conclusions are only ever appended, because the recorded failures refer to them by position.
-//!
 //! A *clause* is a guessed invariant: "each order in `Packed` with `is_express` (a *premise*) has `fee > 0` (the
 //! *conclusion*)". A *space* lists the possible premises and conclusions for some entities. An *observation* is a row
-//! of each of these entities, all from one world.
+//! of each of these entities, all from one world. The induction proves each clause that is used, so a mistake here can
+//! only lose a proof.
+//!
+//! There are far too many clauses to list. So a table keeps, for each conclusion, the sets of premises under which it
+//! was seen to fail. A clause holds if its premises are part of no such set.
+//!
+//! These *failures* are a cache: a conclusion is evaluated only when asked for, which is why queries take `&mut self`.
+//! Observations and conclusions are only ever appended, because the cache refers to them by position.
 
+use super::premises::{NO_PREMISES, Premises, is_subset, singleton, smallest_beyond};
 use selvedge_smt::guesses::clauses::{ClauseSpace, NO_ROWS};
 use selvedge_smt::guesses::merging::{excluded_cases, excluding};
 use selvedge_smt::guesses::terms::not;
@@ -31,20 +34,6 @@ const MAX_COMBINED: usize = 5;
 
 /// A world, and an instant at which it exists.
 pub(super) type TimedWorld = (Arc<World>, i64);
-
-/// A set of premises, with a bit for each.
-pub(super) type Premises = u128;
-
-pub(super) const NO_PREMISES: Premises = 0;
-
-/// Returns the set that has only the premise with this index.
-fn singleton(index: usize) -> Premises {
-    1 << index
-}
-
-fn is_subset(part: Premises, set: Premises) -> bool {
-    set & part == part
-}
 
 /// Different rows of one world, one for each entity of a table.
 struct ObservedRows {
@@ -94,6 +83,8 @@ pub(super) struct ClauseTable<'a> {
     premise_tests: Vec<Expr>,
     /// For each conclusion, the test that it fails.
     failure_tests: Vec<Expr>,
+    /// The observations, by the state of each of their rows. A group can be empty, because `refresh_failures` adds one
+    /// for any states that are asked about.
     groups: BTreeMap<Vec<StateId>, StateGroup>,
     /// The indices of the conclusions that are worth a try only if they exclude a world that the solver has shown.
     speculative: BTreeSet<usize>,
@@ -158,17 +149,18 @@ impl<'a> ClauseTable<'a> {
             .collect()
     }
 
-    /// Returns parts of the observations that may satisfy equations of their own: those without each state in turn, since a
-    /// cancellation often clears a term, and those with each premise.
-    pub(super) fn parts(&self) -> Vec<Vec<Scope<'_>>> {
-        let mut parts = Vec::new();
+    /// Lists subsets of the observations in which an equation may hold that fails in the whole. There are two kinds:
+    /// - for each group, the observations outside it, since a state such as `Cancelled` often clears a field;
+    /// - for each premise, the observations that satisfy it.
+    pub(super) fn subsets_for_equations(&self) -> Vec<Vec<Scope<'_>>> {
+        let mut subsets = Vec::new();
         for states in self.groups.keys() {
-            parts.push(self.scopes_where(&|rows| rows.states() != *states));
+            subsets.push(self.scopes_where(&|rows| rows.states() != *states));
         }
         for premise in (0..self.space.premises.len()).map(singleton) {
-            parts.push(self.scopes_where(&|rows| is_subset(premise, rows.premises)));
+            subsets.push(self.scopes_where(&|rows| is_subset(premise, rows.premises)));
         }
-        parts
+        subsets
     }
 
     fn scopes_where(&self, is_wanted: &dyn Fn(&ObservedRows) -> bool) -> Vec<Scope<'_>> {
@@ -226,18 +218,21 @@ impl<'a> ClauseTable<'a> {
 
     /// Lists the shortest clauses with a conclusion that hold in all observations, and take their premises from a set.
     pub(super) fn clauses(&mut self, states: &[StateId], allowed: Premises, conclusion: usize) -> Vec<Clause> {
+        self.refresh_failures(states, allowed, conclusion);
         let sets = self.sufficient(states, allowed, conclusion);
         let observations = &self.groups[states].observations;
         let clauses = sets.into_iter().map(|premises| {
             let support = observations.iter().filter(|observation| is_subset(premises, observation.premises)).count();
             Clause { states: states.to_vec(), premises, conclusion, support }
         });
-        // Premises that were never seen together imply everything.
+        // Premises that were never seen together imply everything. The only conclusion that they suggest is `NO_ROWS`,
+        // which says that they never hold together.
         clauses.filter(|clause| clause.support > 0 || self.space.conclusions[conclusion] == NO_ROWS).collect()
     }
 
-    /// Returns the smallest subsets of some premises under which a conclusion was never seen to fail.
-    fn sufficient(&mut self, states: &[StateId], allowed: Premises, conclusion: usize) -> Vec<Premises> {
+    /// Evaluates a conclusion in the observations of some states that are new to it, until `sufficient` can answer for
+    /// the `allowed` premises. Adds an empty group if these states have none.
+    fn refresh_failures(&mut self, states: &[StateId], allowed: Premises, conclusion: usize) {
         let StateGroup { observations, failures } = self.groups.entry(states.to_vec()).or_default();
         let failures = failures.entry(conclusion).or_default();
 
@@ -254,18 +249,16 @@ impl<'a> ClauseTable<'a> {
                 failures.premises.push(observation.premises);
             }
         }
+    }
+
+    /// Returns the smallest subsets of some premises under which a conclusion was never seen to fail. Call
+    /// `refresh_failures` with the same arguments first.
+    fn sufficient(&self, states: &[StateId], allowed: Premises, conclusion: usize) -> Vec<Premises> {
+        let failures = &self.groups[states].failures[&conclusion];
         if failures.refute(allowed) {
             return Vec::new();
         }
-
-        let mut found = Vec::new();
-        for size in 0..=self.space.max_premises {
-            extend_beyond(NO_PREMISES, allowed, size, &failures.premises, &mut found);
-            if !found.is_empty() {
-                break;
-            }
-        }
-        found
+        smallest_beyond(&failures.premises, allowed, self.space.max_premises)
     }
 
     pub(super) fn premises(&self, set: Premises) -> Vec<&Expr> {
@@ -282,25 +275,28 @@ impl<'a> ClauseTable<'a> {
 
     /// Returns a clause as an invariant, with a strengthened conclusion and for all states in which no observation
     /// refutes it. One such invariant does the work of many.
+    ///
+    /// Take a clause about an order in `Packed` and a payment in `Settled`. The order gains `Shipped` if the clause
+    /// holds for `(Shipped, Settled)`. The payment then gains `Refunded` only if it holds for both `(Packed, Refunded)`
+    /// and `(Shipped, Refunded)`.
     pub(super) fn generalised(&mut self, clause: &Clause) -> Expr {
-        let (conclusion, parts) = self.strengthened_conclusion(clause);
+        let (conclusion, conjuncts) = self.strengthened_conclusion(clause);
 
-        // One row after the other gains states, so that `covered` stays the product of a set of states for each row.
-        let mut covered = vec![clause.states.clone()];
-        for (depth, entity) in self.space.entities.clone().into_iter().enumerate() {
-            let known = covered.clone();
-            for state in self.system.entity(entity).state_ids().filter(|state| *state != clause.states[depth]) {
-                let mut added = known.clone();
-                added.iter_mut().for_each(|states| states[depth] = state);
-                if added.iter().all(|states| self.holds(states, clause.premises, &parts)) {
-                    covered.extend(added);
+        let mut state_sets: Vec<_> = clause.states.iter().map(|state| BTreeSet::from([*state])).collect();
+        // All ways to choose one state from each of these sets.
+        let mut combinations = vec![clause.states.clone()];
+        for (row, entity) in self.space.entities.clone().into_iter().enumerate() {
+            let with_own_state = combinations.clone();
+            for state in self.system.entity(entity).state_ids().filter(|state| *state != clause.states[row]) {
+                let mut added = with_own_state.clone();
+                added.iter_mut().for_each(|combination| combination[row] = state);
+                if added.iter().all(|combination| self.test_conclusions(combination, clause.premises, &conjuncts)) {
+                    state_sets[row].insert(state);
+                    combinations.extend(added);
                 }
             }
         }
-
-        let states: Vec<_> =
-            (0..clause.states.len()).map(|depth| covered.iter().map(|states| states[depth]).collect()).collect();
-        self.space.invariant(self.system, &states, &self.premises(clause.premises), &conclusion)
+        self.space.invariant(self.system, &state_sets, &self.premises(clause.premises), &conclusion)
     }
 
     /// Returns the conclusion of a clause, and the indices of the conclusions of which it is the conjunction.
@@ -309,26 +305,30 @@ impl<'a> ClauseTable<'a> {
     /// or its absence, and that hold under the same premises. Any other conclusion stays as it is.
     fn strengthened_conclusion(&mut self, clause: &Clause) -> (Expr, Vec<usize>) {
         let mut conclusion = self.space.conclusions[clause.conclusion].clone();
-        let mut parts = vec![clause.conclusion];
+        let mut conjuncts = vec![clause.conclusion];
         if let Some((root, entity, _)) = excluded_cases(&conclusion) {
             let mut excluded = BTreeSet::new();
             for index in 0..self.space.conclusions.len() {
                 if let Some((other_root, _, cases)) = excluded_cases(&self.space.conclusions[index])
                     && other_root == root
-                    && self.holds(&clause.states, clause.premises, &[index])
+                    && self.test_conclusions(&clause.states, clause.premises, &[index])
                 {
                     excluded.extend(cases);
-                    parts.push(index);
+                    conjuncts.push(index);
                 }
             }
             conclusion = excluding(self.system, root, entity, &excluded);
         }
 
-        (conclusion, parts)
+        (conclusion, conjuncts)
     }
 
-    fn holds(&mut self, states: &[StateId], premises: Premises, conclusions: &[usize]) -> bool {
-        conclusions.iter().all(|conclusion| !self.sufficient(states, premises, *conclusion).is_empty())
+    /// Evaluates some conclusions, and returns true if each holds in all observations with these states and premises.
+    fn test_conclusions(&mut self, states: &[StateId], premises: Premises, conclusions: &[usize]) -> bool {
+        conclusions.iter().all(|conclusion| {
+            self.refresh_failures(states, premises, *conclusion);
+            !self.sufficient(states, premises, *conclusion).is_empty()
+        })
     }
 }
 
@@ -344,27 +344,6 @@ impl ObservedRows {
             scope = scope.with_bound_row(*entity, row);
         }
         scope
-    }
-}
-
-/// Collects in `found` the ways to add up to `most` allowed premises to `chosen`, so that the result is a subset of
-/// none of the `sets`.
-fn extend_beyond(chosen: Premises, mut allowed: Premises, most: usize, sets: &[Premises], found: &mut Vec<Premises>) {
-    let Some(set) = sets.iter().find(|set| is_subset(chosen, **set)) else {
-        found.push(chosen);
-        return;
-    };
-    if most == 0 {
-        return;
-    }
-
-    // Every way has a premise outside this set. One that was tried is no longer allowed, so no way is found twice.
-    let mut outside = allowed & !set;
-    while outside != NO_PREMISES {
-        let next = singleton(outside.trailing_zeros() as usize);
-        outside &= !next;
-        allowed &= !next;
-        extend_beyond(chosen | next, allowed, most - 1, sets, found);
     }
 }
 

@@ -47,6 +47,7 @@ impl Assumption {
         {
             let enabling = Enabling::of_assumption(system, fair);
             let executes = questions.step.is_answered_by(|command, outcome| covers(fair, command, outcome));
+            // With a deadline, a strong assumption counts as weak, which only admits more runs.
             all.push(Self { is_strong: fair.strong && enabling.deadlines.is_empty(), executes, enabling });
         }
         for timer in rule.timers() {
@@ -96,6 +97,8 @@ impl<'p> Elimination<'p, '_> {
         Ok(stuck)
     }
 
+    /// Applies a rule to each component of some nodes, and starts again with what is left of that component. A
+    /// component to which no rule applies goes into `stuck`.
     fn eliminate(&mut self, nodes: &[Node], known: &Eventually, stuck: &mut Vec<Vec<Node>>) -> Result<(), Abort> {
         for component in self.components(nodes, known)? {
             let remainder = self.remainder(&component, known);
@@ -114,6 +117,7 @@ impl<'p> Elimination<'p, '_> {
         Ok(())
     }
 
+    /// Describes the waiting rows in some nodes, and the steps among them, that agree with what is `known`.
     fn remainder(&mut self, nodes: &[Node], known: &Eventually) -> Remainder {
         let [mut before, mut after] = [Moment::Before, Moment::After].map(|moment| {
             let mut parts =
@@ -138,17 +142,24 @@ impl<'p> Elimination<'p, '_> {
             return Ok(nodes.iter().map(|node| vec![node.clone()]).collect());
         }
 
-        let [from, to] = [Moment::Before, Moment::After].map(|moment| self.waiting.node_terms(self.questions, moment));
-        let differs: Vec<_> = from.iter().zip(&to).map(|(from, to)| format!("(distinct {from} {to})")).collect();
+        // Each example is a step from one node to another. Its edge is then excluded, until no example is left.
+        let [terms_before, terms_after] =
+            [Moment::Before, Moment::After].map(|moment| self.waiting.node_terms(self.questions, moment));
+        let differs: Vec<_> = terms_before
+            .iter()
+            .zip(&terms_after)
+            .map(|(before, after)| format!("(distinct {before} {after})"))
+            .collect();
         let mut parts = vec![self.remainder(nodes, known).step, or(&differs)];
-        let terms = [from, to].concat();
+        let terms = [terms_before, terms_after].concat();
 
         let mut edges = BTreeSet::new();
         while let Some(values) = self.questions.example(&parts, &terms)? {
-            let (from, to) = values.split_at(values.len() / 2);
+            let (node_before, node_after) = values.split_at(values.len() / 2);
             // After `unknown`, an example need not satisfy the question. It can then show a foreign node or a known
             // edge.
-            let [Some(from), Some(to)] = [from, to].map(|end| nodes.iter().position(|node| node == end)) else {
+            let [Some(from), Some(to)] = [node_before, node_after].map(|end| nodes.iter().position(|node| node == end))
+            else {
                 return Err(Abort::GaveUp);
             };
             if !edges.insert((from, to)) {
@@ -158,7 +169,7 @@ impl<'p> Elimination<'p, '_> {
             let target = self.waiting.is_in_node(self.questions, &nodes[to], Moment::After);
             parts.push(format!("(not (and {source} {target}))"));
         }
-        Ok(components(nodes, &edges))
+        Ok(strongly_connected(nodes, &edges))
     }
 
     /// Notes that the commands of one more assumption are disabled. Returns false if that follows for none.
@@ -241,7 +252,7 @@ impl<'p> Elimination<'p, '_> {
                 break;
             };
 
-            // The question was too hard.
+            // An example without a fault does not satisfy the question, which was too hard. So no measure is safe.
             if !has_fault.contains(&1) {
                 return Ok(Vec::new());
             }
@@ -285,7 +296,7 @@ fn optional_value<'e>(rule: RowLiveness<'_>, part: &'e Expr) -> Option<&'e Path>
 }
 
 /// Groups the nodes that lead to each other. There are few, so the transitive closure is fast enough.
-fn components(nodes: &[Node], edges: &BTreeSet<(usize, usize)>) -> Vec<Vec<Node>> {
+fn strongly_connected(nodes: &[Node], edges: &BTreeSet<(usize, usize)>) -> Vec<Vec<Node>> {
     let all = 0..nodes.len();
     let mut leads: Vec<Vec<_>> =
         all.clone().map(|from| all.clone().map(|to| from == to || edges.contains(&(from, to))).collect()).collect();

@@ -14,8 +14,9 @@
 //! tells rows apart by the comparisons in the guards.
 //!
 //! In `P leads to G`, `P` is the *premise* and `G` the *goal*. A row *waits* from the premise until the goal, and a
-//! *hang* is a fair run in which it waits forever. A *measure* is a number that may be part of a rank. A rule with
-//! neither a proof nor a hang stays open.
+//! *hang* is a fair run in which it waits forever. A *measure* is a number that may be part of a rank. A *flag* is a
+//! small field or a condition, and a *node* is the set of rows with one state and the same values of the flags. A rule
+//! with neither a proof nor a hang stays open.
 
 mod elimination;
 mod questions;
@@ -37,7 +38,7 @@ use selvedge_smt::guesses::progress::{facts, flags, measures, row_comparisons};
 use selvedge_spec::internal::{all, not};
 use selvedge_spec::interpret::internal::has_transactions;
 use selvedge_spec::interpret::{Row, Scope, World, due_at};
-use selvedge_spec::ir::Expr;
+use selvedge_spec::ir::{EntityId, Expr, System};
 use std::collections::{BTreeMap, BTreeSet};
 use traps::TrapSolver;
 
@@ -68,12 +69,9 @@ impl<'a> Prover<'_, 'a> {
         proved: &[InductiveClaim<'a>],
         effort: RankEffort,
     ) -> Result<(), String> {
-        // The row may satisfy the goal only within a transaction, where no rule sees it.
-        let has_routed_steps = self.setting.system.commands.iter().any(|command| {
-            let mut changes = command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity));
-            command.from.is_some() && changes.any(|change| change.entity == rule.entity)
-        });
-        if has_routed_steps && has_transactions(&self.setting.lowered.system) {
+        // If a message changes the row within a transaction, the row may satisfy the goal only where no rule sees it. A
+        // rank would count that as the end of the wait.
+        if is_changed_by_message(self.setting.system, rule.entity) && has_transactions(&self.setting.lowered.system) {
             return Ok(());
         }
         let Some(mut questions) = RowQuestions::new(self.setting, rule.entity, proved)? else { return Ok(()) };
@@ -86,7 +84,7 @@ impl<'a> Prover<'_, 'a> {
         }
 
         let mut guesses = Vec::new();
-        let mut attempt = self.attempt(rule, &mut questions, and(&[]), Vec::new())?;
+        let mut attempt = self.attempt(rule, &mut questions, any_row(), Vec::new())?;
         if matches!(attempt, Attempt::Failed(_)) {
             // Most hangs are found in less time than the further attempts need.
             let solver = &mut TrapSolver::new(rule, &mut questions, &[]);
@@ -106,10 +104,11 @@ impl<'a> Prover<'_, 'a> {
             Attempt::Failed(_) if !can_seek_hang => self.record_missing_rank(rule),
             Attempt::Failed(stuck) => {
                 self.record_missing_rank(rule);
+                // The search for a hang gets paths to the rows for which no progress was shown.
                 let mut suspects = Vec::new();
-                for row in stuck {
-                    let world = Expr::Quantified { all: false, entity: rule.entity, body: row.into() };
-                    suspects.extend(self.path_of_one_row(&world)?);
+                for is_stuck in stuck {
+                    let has_stuck_row = Expr::Quantified { all: false, entity: rule.entity, body: is_stuck.into() };
+                    suspects.extend(self.path_of_one_row(&has_stuck_row)?);
                 }
                 let solver = &mut TrapSolver::new(rule, &mut questions, &guesses);
                 self.runs().seek_hang(rule, Some(solver), &suspects);
@@ -118,6 +117,8 @@ impl<'a> Prover<'_, 'a> {
         Ok(())
     }
 
+    /// Makes the second attempt, which assumes those `guesses` that hold for all reachable rows. If that fails, it
+    /// makes the third, with the comparisons in the guards as further flags.
     fn attempt_with_facts(
         &self,
         rule: RowLiveness<'a>,
@@ -126,7 +127,7 @@ impl<'a> Prover<'_, 'a> {
     ) -> Result<Attempt, String> {
         questions.forget_proofs();
         questions.budget = QuestionBudget::FOR_PROOF;
-        let reachable = unless_given_up(self.reachable_rows(rule, questions, guesses))?.unwrap_or_else(|| and(&[]));
+        let reachable = unless_given_up(self.reachable_rows(rule, questions, guesses))?.unwrap_or_else(any_row);
 
         let read = rule.read_fields();
         let coarse = flags(rule.system, rule.entity, &read, Vec::new());
@@ -238,6 +239,19 @@ impl<'a> Prover<'_, 'a> {
             self.evidence.report.certificate += &questions.certificate(rule.system.rules[rule.index].name.as_str());
         }
     }
+}
+
+/// Returns true if a command with `from` can change a row of an entity.
+fn is_changed_by_message(system: &System, entity: EntityId) -> bool {
+    system.commands.iter().any(|command| {
+        let mut changes = command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity));
+        command.from.is_some() && changes.any(|change| change.entity == entity)
+    })
+}
+
+/// Returns the formula that is true of every row.
+fn any_row() -> String {
+    and(&[])
 }
 
 /// Returns true if a row waits without a timer, in a state in which no fair command changes it. Then there is no rank, and

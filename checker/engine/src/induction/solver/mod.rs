@@ -14,7 +14,7 @@ use hosted::HostedSolver as Connection;
 #[cfg(not(target_family = "wasm"))]
 use process::SolverProcess as Connection;
 use selvedge_smt::encoding::{LOGIC, expectation};
-use std::collections::HashSet;
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 /// The work that Z3 may spend on a question, in its own units. Unlike a time, it gives the same answer on every machine.
@@ -48,7 +48,7 @@ pub(super) enum SolverAnswer {
 }
 
 /// A way in which Z3 instantiates quantifiers.
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Tactic {
     /// Only with terms that occur, and a few times in a row. Z3 then gives up at once on most questions without a proof.
     Triggers,
@@ -101,7 +101,7 @@ pub(super) struct SmtSolver<'a> {
     has_timed_out: bool,
     /// The questions for which [`Self::refutes`] has returned true. An induction repeats many of them after it has
     /// dropped a claim.
-    refuted: HashSet<(Tactic, String)>,
+    refuted: BTreeSet<(Tactic, String)>,
     remembered_bytes: usize,
     /// The number of questions that [`Self::refutes`] has sent.
     pub(super) questions: usize,
@@ -117,7 +117,7 @@ impl<'a> SmtSolver<'a> {
             started,
             is_prepared: false,
             has_timed_out: false,
-            refuted: HashSet::new(),
+            refuted: BTreeSet::new(),
             remembered_bytes: 0,
             questions: 0,
         })

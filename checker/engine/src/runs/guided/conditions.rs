@@ -83,6 +83,7 @@ impl<'w> Walk<'w> {
                 for row in self.world.rows(*entity) {
                     let value = self.condition(condition, &scope.clone().with_bound_row(*entity, row));
                     count += usize::from(value == Some(true));
+                    // `record` may have changed the context, which must not carry over to the next row.
                     self.context = outer;
                 }
                 self.sightings.push(plain(self.kind, (std::ptr::from_ref(operand), self.context, bucket(count))));
@@ -96,11 +97,12 @@ impl<'w> Walk<'w> {
         }
     }
 
+    /// Adds the sighting of a condition that has a value, and returns that value.
     fn record(&mut self, condition: &Expr, value: bool, distance: u128) -> bool {
         let subject = hash((std::ptr::from_ref(condition), self.context));
         self.sightings.push(Sighting { feature: Feature { kind: self.kind, subject, value }, distance });
-        // Before a missing outcome, each way through the guards keeps its own closest path. The one that has got furthest
-        // may be stuck at a limit which does not apply to another.
+        // If the command has a missing outcome, the values so far join the context of its later conditions. So each way
+        // through the guards keeps its own closest path: the closest of all may be stuck at a limit that another avoids.
         if matches!(self.kind, FeatureKind::Goal(_)) {
             self.context = hash((self.context, value));
         }

@@ -29,7 +29,9 @@ const WORK_PER_TURN: usize = 3_000;
 
 /// Many equal rounds after a run.
 pub(super) struct Leap<'a> {
+    /// The path from whose end it starts.
     before: Path<'a>,
+    /// The steps that are repeated `rounds` times.
     round: Vec<RunStep>,
     rounds: u64,
     end: Simulation<'a>,
@@ -109,8 +111,12 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         self.empty_path(PathBeginning::AfterLeap(self.leaps.len() - 1))
     }
 
-    /// Guesses the *rounds*, or loop bodies, that could be repeated after a path: its last few steps, the steps since
-    /// its last step began to repeat the time before (an outer loop), and the longest such period of any command.
+    /// Guesses the *rounds*, or loop bodies, that could be repeated after a path.
+    ///
+    /// - its last few steps;
+    /// - one period of its last step, which may be the body of an outer loop, such as `drain, fill, fill, fill`;
+    /// - the longest period of any command, for a loop around that one;
+    /// - copies of its last step, for a whole period of its outcomes.
     fn possible_rounds(&self, path: &Path<'a>) -> Vec<Vec<RunStep>> {
         let steps = self.unfolded(path, 2 * MAX_OUTER_ROUND_STEPS).steps;
         let is_outer = |period: &usize| (MAX_ROUND_STEPS + 1..=MAX_OUTER_ROUND_STEPS).contains(period);
@@ -157,10 +163,10 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Returns the last steps of a path, at most `count`, with the rounds of its leaps.
     fn unfolded<'p>(&'p self, mut path: &'p Path<'a>, count: usize) -> Run {
         let mut backwards = Vec::new();
-        let first = loop {
+        let first_world = loop {
             backwards.extend(self.pool.last_steps(path, count - backwards.len()).into_iter().rev());
             let leap = match path.beginning {
-                PathBeginning::FirstWorld(first) => break first,
+                PathBeginning::FirstWorld(index) => break index,
                 PathBeginning::AfterLeap(index) => &self.leaps[index],
             };
             let skipped = (0..leap.rounds).flat_map(|_| leap.round.iter().rev());
@@ -168,7 +174,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             path = &leap.before;
         };
         backwards.reverse();
-        Run { first, steps: backwards }
+        Run { first: first_world, steps: backwards }
     }
 }
 

@@ -38,7 +38,8 @@ const DRAWS: usize = 4;
 /// The maximum number of messages and timers that are let happen after a path.
 const MAX_PENDING: usize = 8;
 
-/// The rounds in a row that may bring nothing closer while the inputs count up. The next numbers may have been used already.
+/// While its inputs count up, a step is repeated until this many consecutive rounds bring nothing closer. One is too
+/// few, because the path may have used the next numbers already.
 const MAX_COUNTING_ROUNDS: usize = 4;
 
 /// The maximum number of equal steps that let a counter run out.
@@ -72,7 +73,7 @@ impl Milestones {
 
     /// Removes the next milestone, and those of its kind with the same path. Outcomes come first, and then long paths,
     /// which random runs are the least likely to have taken.
-    fn take<'a>(&mut self, pool: &Pool<'a>) -> Option<(Feature, Rc<Path<'a>>)> {
+    fn pop<'a>(&mut self, pool: &Pool<'a>) -> Option<(Feature, Rc<Path<'a>>)> {
         let priority = |feature: &&Feature| (feature.kind == FeatureKind::Cell, pool.path_to(**feature).length);
         let next = *self.waiting.iter().max_by_key(priority)?;
         let path = pool.path_to(next);
@@ -84,30 +85,12 @@ impl Milestones {
 impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Gives one milestone its turn. Returns false if there is none left.
     pub(super) fn vary_milestone(&mut self) -> bool {
-        let Some((feature, kept)) = self.milestones.take(&self.pool) else { return false };
+        let Some((feature, kept)) = self.milestones.pop(&self.pool) else { return false };
         let work_before = self.work;
-        let is_short = kept.length <= MAX_STEPS;
         if matches!(feature.kind, FeatureKind::Cell | FeatureKind::Number) {
-            if is_short {
-                let run = self.pool.listed(&kept);
-                self.try_other_inputs(&run);
-                if !self.needs_one_row {
-                    self.try_second_rows(&run, &kept);
-                }
-            }
-        } else if kept.length <= MAX_STEPS_BEFORE_REPEATS {
-            let run = self.pool.listed(&kept);
-            if is_short {
-                self.try_boundaries(&run);
-            }
-            self.try_last_steps_again(&run, feature, &kept);
-            if is_short
-                && !self.needs_one_row
-                && matches!(feature.kind, FeatureKind::Goal(_))
-                && self.pool.can_come_closer(feature)
-            {
-                self.try_other_settings(&run);
-            }
+            self.vary_path_to_news(&kept);
+        } else {
+            self.vary_path_to_condition(feature, &kept);
         }
         self.try_next_steps(&kept, feature.kind);
 
@@ -116,6 +99,37 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         true
     }
 
+    /// Varies a path that has shown a new outcome or number: with other inputs, and for a second row.
+    fn vary_path_to_news(&mut self, kept: &Path<'a>) {
+        if kept.length > MAX_STEPS {
+            return;
+        }
+        let run = self.pool.listed(kept);
+        self.try_other_inputs(&run);
+        if !self.needs_one_row {
+            self.try_second_rows(&run, kept);
+        }
+    }
+
+    /// Varies the closest path to a part of a guard or a rule, in order to give that part its other value.
+    fn vary_path_to_condition(&mut self, feature: Feature, kept: &Rc<Path<'a>>) {
+        if kept.length > MAX_STEPS_BEFORE_REPEATS {
+            return;
+        }
+        let is_short = kept.length <= MAX_STEPS;
+        let run = self.pool.listed(kept);
+        if is_short {
+            self.try_boundaries(&run);
+        }
+        self.try_last_steps_again(&run, feature, kept);
+
+        let is_stuck_at_guard = matches!(feature.kind, FeatureKind::Goal(_)) && self.pool.can_come_closer(feature);
+        if is_short && !self.needs_one_row && is_stuck_at_guard {
+            self.try_other_settings(&run);
+        }
+    }
+
+    /// Gives the last step of a path other inputs.
     fn try_other_inputs(&mut self, run: &ListedPath) {
         let (earlier, last) = run.steps.split_at(run.steps.len() - 1);
         let before = self.replayed(run.beginning, earlier);
@@ -126,7 +140,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
     }
 
-    /// Tries each command after the path to a feature of some kind. The first draw addresses the path's last row.
+    /// Tries each command after the path to a feature of some kind, and then lets messages and timers happen. The first
+    /// draw of a command addresses the path's last row. The first that addresses any row is also tried at the boundaries.
     fn try_next_steps(&mut self, kept: &Path<'a>, kind: FeatureKind) {
         for id in (0..self.runs.setting.system.commands.len()).map(CommandId) {
             self.inputs.keep_to([id].into_iter());
@@ -161,6 +176,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     fn let_run_out(&mut self, path: &mut Path<'a>, step: &RunStep) {
         let accelerated = accelerate(self.runs.setting.system, &path.end, std::slice::from_ref(step), MAX_RUN_OUT + 1);
         if let Some(rounds @ 2..=MAX_RUN_OUT) = accelerated.map(|alike| alike.count) {
+            // After the equal rounds, one step may only meet the limit, and the next passes it.
             for _ in 0..rounds + 2 {
                 self.take(path, step.clone());
             }
@@ -217,17 +233,18 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             }
             let start = self.replayed(run.beginning, &run.steps[..from]).end;
             let stretch = Stretch::new(self.runs.setting.system, &start, &run.steps[from..]).with_echoes(&start);
-            let stretch =
+            let mut stretch =
                 if self.needs_one_row { stretch } else { stretch.with_fresh_keys(&start.world, &kept.end.world) };
-            self.repeat(&mut Path::clone(kept), &stretch, 1);
-            if let Some(chained) = stretch.chained() {
-                self.repeat(&mut Path::clone(kept), &chained, 1);
+            self.repeat(&mut Path::clone(kept), &mut stretch, 1);
+            if let Some(mut chained) = stretch.chained() {
+                self.repeat(&mut Path::clone(kept), &mut chained, 1);
             }
 
             if from + 1 == run.steps.len()
-                && let Some(counting) = Stretch::new(self.runs.setting.system, &start, &run.steps[from..]).counting_up()
+                && let Some(mut counting) =
+                    Stretch::new(self.runs.setting.system, &start, &run.steps[from..]).counting_up()
             {
-                self.repeat(&mut Path::clone(kept), &counting, MAX_COUNTING_ROUNDS);
+                self.repeat(&mut Path::clone(kept), &mut counting, MAX_COUNTING_ROUNDS);
             }
         }
     }
@@ -245,12 +262,12 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             let before = self.replayed(run.beginning, &run.steps[..position]);
             let mut after = before.end.clone();
             after.take(step);
-            let rest = Stretch::new(system, &after, &run.steps[position + 1..]).with_echoes(&after);
+            let mut rest = Stretch::new(system, &after, &run.steps[position + 1..]).with_echoes(&after);
 
             for changed in self.at_boundaries(&before, *id, input) {
                 let mut path = before.clone();
                 if self.take(&mut path, RunStep::Command(*id, changed)).is_some_and(|taken| taken.has_effect) {
-                    self.take_round(&mut path, &rest);
+                    self.take_round(&mut path, &mut rest);
                 }
             }
         }
@@ -261,7 +278,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let system = self.runs.setting.system;
         let command = system.command(id);
         self.observer.sightings.clear();
-        self.observer.before(&before.end, id, input);
+        self.observer.observe_command(&before.end, id, input);
 
         let mut inputs = BTreeSet::new();
         // The distance of a comparison is one more than the difference of its sides. Other conditions have 0.
@@ -298,8 +315,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     fn try_second_rows(&mut self, run: &ListedPath, kept: &Path<'a>) {
         for (from, start) in self.creations(run) {
             let stretch = Stretch::new(self.runs.setting.system, &start, &run.steps[from..]);
-            let stretch = stretch.with_fresh_keys(&start.world, &kept.end.world);
-            self.take_round(&mut kept.clone(), &stretch);
+            let mut stretch = stretch.with_fresh_keys(&start.world, &kept.end.world);
+            self.take_round(&mut kept.clone(), &mut stretch);
 
             // A second booking is often refused until the first is over.
             let mut later = kept.clone();
@@ -307,7 +324,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
                 && let Some(wait) = wait_for_last_instant(&later.end)
                 && self.take(&mut later, wait).is_some()
             {
-                self.take_round(&mut later, &stretch);
+                self.take_round(&mut later, &mut stretch);
             }
         }
     }

@@ -89,7 +89,7 @@ impl<'a> Observer<'a> {
     }
 
     /// Observes the guards of a command in the world before its step.
-    pub(super) fn before(&mut self, simulation: &Simulation<'_>, id: CommandId, input: &Input) {
+    pub(super) fn observe_command(&mut self, simulation: &Simulation<'_>, id: CommandId, input: &Input) {
         let command = self.system.command(id);
         let row = input.0[command.key_input].as_ref().and_then(|key| simulation.world.row(command.entity, key));
         self.observe_guards(simulation, id, input, row, hash(row.map(|row| row.state)));
@@ -150,7 +150,8 @@ impl<'a> Observer<'a> {
     }
 
     /// Observes the result of a step. Returns true if it seems to decide an open rule, or to reach a missing premise.
-    pub(super) fn after(&mut self, before: &World, taken: &TakenStep, after: &Simulation<'_>) -> bool {
+    /// Each target gives at most [`MAX_HITS`] such alarms.
+    pub(super) fn observe_result(&mut self, before: &World, taken: &TakenStep, after: &Simulation<'_>) -> bool {
         for cell in &taken.cells {
             self.sightings.push(plain(FeatureKind::Cell, cell));
         }
@@ -180,36 +181,42 @@ impl<'a> Observer<'a> {
     /// Observes two consecutive outcomes of one command. A parser has one command, and its depth shows only in their
     /// order.
     pub(super) fn observe_outcome_pair(&mut self, earlier: Cell, later: Cell) {
-        let [(one, _, first), (other, _, second)] = [earlier, later];
-        if one == other {
-            self.sightings.push(plain(FeatureKind::Cell, ("order", one, first, second)));
+        let (earlier_command, _, earlier_outcome) = earlier;
+        let (later_command, _, later_outcome) = later;
+        if earlier_command == later_command {
+            self.sightings.push(plain(FeatureKind::Cell, ("order", earlier_command, earlier_outcome, later_outcome)));
         }
     }
 
+    /// Observes the shape of a world: the state of each row that a reference names, the positive numbers, the distance
+    /// of each list from `long_list`, and the number of rows in each state.
     fn observe_rows(&mut self, world: &World) {
-        for (index, entity) in self.system.entities.iter().enumerate() {
+        for (entity_index, entity) in self.system.entities.iter().enumerate() {
             let mut counts = vec![0; entity.states.len()];
-            for row in world.rows(EntityId(index)) {
+            for row in world.rows(EntityId(entity_index)) {
                 counts[row.state.0] += 1;
                 for (field, (declared, value)) in entity.fields.iter().zip(&row.fields).enumerate() {
                     if let (Type::Ref(target), Some(key)) = (&declared.ty, value) {
-                        let other = world.row(*target, key).map(|other| other.state);
-                        self.sightings.push(plain(FeatureKind::Rows, (index, row.state, field, other)));
+                        let target_state = world.row(*target, key).map(|named| named.state);
+                        self.sightings.push(plain(FeatureKind::Rows, (entity_index, row.state, field, target_state)));
                     }
                     // A fee that is 0 in every run makes many a false invariant look true.
                     if let Some(Value::Int(1..)) = value {
-                        self.sightings.push(plain(FeatureKind::Number, (index, row.state, field)));
+                        self.sightings.push(plain(FeatureKind::Number, (entity_index, row.state, field)));
                     }
                     if let (Some(Value::List(elements)), Some(long)) = (value, self.long_list) {
                         let missing = long.saturating_sub(elements.len());
-                        let feature =
-                            Feature { kind: FeatureKind::Rows, subject: hash((index, field)), value: missing == 0 };
+                        let feature = Feature {
+                            kind: FeatureKind::Rows,
+                            subject: hash((entity_index, field)),
+                            value: missing == 0,
+                        };
                         self.sightings.push(Sighting { feature, distance: missing as u128 });
                     }
                 }
             }
             for (state, count) in counts.into_iter().enumerate().filter(|(_, count)| *count > 0) {
-                self.sightings.push(plain(FeatureKind::Rows, (index, state, bucket(count))));
+                self.sightings.push(plain(FeatureKind::Rows, (entity_index, state, bucket(count))));
             }
         }
     }
@@ -229,7 +236,8 @@ fn fields_of_single_row(condition: &Expr) -> Vec<(EntityId, FieldId)> {
 fn behind_limit(system: &System, goal: PathGoal) -> Option<(CommandId, StateId)> {
     let PathGoal::Cell((id, Some(state), _)) = goal else { return None };
     let command = system.command(id);
-    let mut guards = command.answers.at(Some(state)).iter().filter_map(|id| command.outcome(*id).guard.as_ref());
+    let mut guards =
+        command.answers.at(Some(state)).iter().filter_map(|outcome| command.outcome(*outcome).guard.as_ref());
     let reads_only_row = guards.clone().all(|guard| !guard.reads_input() && !guard.reads_clock());
     let compares = guards.any(|guard| guard.contains(|part| matches!(part, Expr::Compare(..))));
     (reads_only_row && compares).then_some((id, state))

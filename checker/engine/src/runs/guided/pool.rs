@@ -86,10 +86,17 @@ pub(super) enum Gain {
     New,
 }
 
+/// A step in the tree of all paths.
+struct LinkedStep {
+    /// The index of the step before it; `None` at the beginning of a path.
+    previous: Option<usize>,
+    step: RunStep,
+}
+
 #[derive(Default)]
 pub(super) struct Pool<'a> {
-    /// The steps of all paths, each with the index of the one before it.
-    steps: Vec<(Option<usize>, RunStep)>,
+    /// The steps of all paths.
+    steps: Vec<LinkedStep>,
     kept: Map<Feature, KeptPath<'a>>,
     /// The features of each kind, in the order of their first sighting.
     by_kind: [Vec<Feature>; FeatureKind::COUNT],
@@ -98,15 +105,15 @@ pub(super) struct Pool<'a> {
 impl<'a> Pool<'a> {
     /// Appends a step that the simulation of the path has taken.
     pub(super) fn push(&mut self, path: &mut Path<'a>, step: RunStep) {
-        self.steps.push((path.last, step));
+        self.steps.push(LinkedStep { previous: path.last, step });
         path.last = Some(self.steps.len() - 1);
         path.length += 1;
     }
 
     /// Returns the last steps of a path, at most `count`.
     pub(super) fn last_steps(&self, path: &Path<'a>, count: usize) -> Vec<RunStep> {
-        let indices = std::iter::successors(path.last, |index| self.steps[*index].0);
-        let mut steps: Vec<_> = indices.take(count).map(|index| self.steps[index].1.clone()).collect();
+        let indices = std::iter::successors(path.last, |index| self.steps[*index].previous);
+        let mut steps: Vec<_> = indices.take(count).map(|index| self.steps[index].step.clone()).collect();
         steps.reverse();
         steps
     }
@@ -126,9 +133,11 @@ impl<'a> Pool<'a> {
         let Some(kept) = self.kept.get(&sighting.feature) else { return Gain::New };
         let distance = self.distance(sighting);
         let approach = kept.distance.saturating_sub(distance);
-        let most = if sighting.feature.kind == FeatureKind::Guard { MAX_IDLE_APPROACH } else { MAX_APPROACH };
-        let may_be_slow = sighting.feature.kind != FeatureKind::Guard && kept.approaches < SLOW_APPROACHES;
-        if approach > 0 && distance > 0 && (may_be_slow || distance / approach <= most) {
+        // The command of a plain `Guard` has no missing outcome, so only a quick approach is worth the work.
+        let is_idle = sighting.feature.kind == FeatureKind::Guard;
+        let max_approaches = if is_idle { MAX_IDLE_APPROACH } else { MAX_APPROACH };
+        let may_be_slow = !is_idle && kept.approaches < SLOW_APPROACHES;
+        if approach > 0 && distance > 0 && (may_be_slow || distance / approach <= max_approaches) {
             Gain::Closer
         } else if distance <= kept.distance && length < kept.path.unfolded_length() {
             Gain::Shorter

@@ -1,7 +1,8 @@
 //! Changes the settings that a path has chosen long before the guard at which it is stuck.
 //!
-//! A nursery refuses the ninth preschool child for one carer. A path with a room for three infants never gets there, and no
-//! change of one step brings it closer. The room and its children need the other age, all at once, and the room more places.
+//! Say that a nursery refuses the ninth preschool child for one carer, and a path has opened a room with three places for
+//! infants. No change of one step brings it closer to that refusal. The room and its children all need the other age,
+//! which is the next variant of an enum, and the room needs a larger number of places.
 //!
 //! This only guesses: `take` offers each new path to the pool.
 
@@ -23,7 +24,8 @@ const LAST_ROWS: usize = 2;
 const IDLE_ROUNDS: usize = 4;
 
 impl GuidedSearch<'_, '_, '_> {
-    /// Tries larger limits for a path, and for its twin with the next variant of each enum. Equal inputs stay equal there.
+    /// Tries larger limits for a path, and for a copy in which each enum has its next variant. All change at once, so
+    /// inputs that were equal stay equal.
     pub(super) fn try_other_settings(&mut self, run: &ListedPath) {
         let system = self.runs.setting.system;
         self.try_larger_limits(run);
@@ -40,8 +42,8 @@ impl GuidedSearch<'_, '_, '_> {
             let (earlier, last) = run.steps.split_at(from);
             let raised: Vec<_> = earlier.iter().map(|step| with_large_numbers(system, step.clone())).collect();
             let mut path = self.replayed(run.beginning, &[&raised, last].concat());
-            let stretch = Stretch::new(system, &start, last).with_fresh_keys(&start.world, &path.end.world);
-            self.repeat(&mut path, &stretch, IDLE_ROUNDS);
+            let mut stretch = Stretch::new(system, &start, last).with_fresh_keys(&start.world, &path.end.world);
+            self.repeat(&mut path, &mut stretch, IDLE_ROUNDS);
         }
     }
 }

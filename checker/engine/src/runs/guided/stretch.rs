@@ -3,7 +3,10 @@
 //! In `Found(1), Invite(7, team 1), Accept(7)`, the last two steps create the member 7. Taken again, they are
 //! `Invite(8, team 1), Accept(8)`: the team was there before them, so it is shared.
 //!
-//! A *round* is one repetition. Which values name a row is only a guess: a wrong one gives a useless path.
+//! A *round* is one repetition. By default it repeats the steps as they are, apart from their instants. The methods
+//! `with_fresh_keys`, `with_echoes`, `counting_up` and `chained` each let it change one more thing.
+//!
+//! Which values name a row is only a guess: a wrong one gives a useless path.
 
 use crate::runs::boundaries::{number_inputs, set_number};
 use crate::runs::stored::own_numbers;
@@ -11,7 +14,6 @@ use crate::simulation::{RunStep, Simulation};
 use selvedge_spec::internal::values::nth;
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{EntityId, Field, System, Type, TypeKind};
-use std::cell::{Cell, RefCell};
 
 /// The maximum number of values that are tried beyond the number of rows to find an unused key.
 const SPARE_KEYS: usize = 8;
@@ -24,10 +26,10 @@ pub(super) struct Stretch<'a> {
     /// The keys that each round replaces.
     created: Vec<CreatedKey<'a>>,
     echoes: Vec<Echo>,
-    /// The number of calls of `steps_after` so far; `None` unless the stretch is [counting up](Self::counting_up).
-    count: Option<Cell<i64>>,
+    /// The number of rounds so far; `None` unless the stretch is [counting up](Self::counting_up).
+    count: Option<i64>,
     /// The replacements of the created keys in the last round; `None` unless the stretch is [chained](Self::chained).
-    last_keys: Option<RefCell<Vec<Value>>>,
+    last_keys: Option<Vec<Value>>,
 }
 
 /// A numeric input that was equal to a field of the addressed row, or one more, such as a sequence number. Later rounds
@@ -43,6 +45,7 @@ struct Echo {
 /// The key of a row that the steps have created. Of a record, only the last field that is no tenant is replaced.
 struct CreatedKey<'a> {
     entity: EntityId,
+    /// The field that is replaced: the key itself, or that part of a record.
     part: &'a Field,
     /// True if the key is a record.
     is_in_record: bool,
@@ -62,7 +65,8 @@ impl CreatedKey<'_> {
     /// Returns true if a value probably names the row. It must equal the key. Unless its type is a named one, it must
     /// also be a key of the same entity, or stand in a field of the same name.
     fn is_meant(&self, site: ValueSite<'_>, ty: &Type, value: &Value) -> bool {
-        // The plate of a car may be of the same type as the name of a booking, and even have the same value.
+        // Within records, only the very same field counts. Parts of two different keys, such as the plate of a car and
+        // the name of a booking, may have the same type and even the same value.
         if site.is_in_record && self.is_in_record {
             return std::ptr::eq(site.field, self.part) && *value == self.value;
         }
@@ -103,14 +107,14 @@ impl<'a> Stretch<'a> {
         self
     }
 
-    /// Raises each number of a client's command by one in each round, since a list of pressed keys takes no key twice. Returns
-    /// `None` if the steps have no such number.
+    /// Raises each number of a client's command by one in each round. That fills a list which takes no number twice.
+    /// Returns `None` if the steps have no such number.
     pub(super) fn counting_up(self) -> Option<Self> {
         let has_number = |step: &RunStep| match step {
             RunStep::Command(id, input) => number_inputs(self.system.command(*id), input).next().is_some(),
             RunStep::Wait(_) => false,
         };
-        if self.steps.iter().any(has_number) { Some(Self { count: Some(Cell::new(0)), ..self }) } else { None }
+        if self.steps.iter().any(has_number) { Some(Self { count: Some(0), ..self }) } else { None }
     }
 
     /// Lets each new row refer to that of the round before, as a reply does to the last reply. Returns `None` unless the
@@ -123,10 +127,10 @@ impl<'a> Stretch<'a> {
             return None;
         }
         let keys = self.created.iter().map(|key| key.value.clone()).collect();
-        Some(Self { last_keys: Some(RefCell::new(keys)), ..self })
+        Some(Self { last_keys: Some(keys), ..self })
     }
 
-    /// Lets the inputs follow the fields that they were equal to.
+    /// Lets the inputs follow the fields that they were equal to; see [`Echo`].
     pub(super) fn with_echoes(mut self, start: &Simulation<'_>) -> Self {
         let mut simulation = start.clone();
         for (position, step) in self.steps.iter().enumerate() {
@@ -161,23 +165,29 @@ impl<'a> Stretch<'a> {
     /// Returns true if the step at a position has addressed the same row as the one before it. In a later round, a message
     /// may choose that row.
     pub(super) fn stays_with_row(&self, position: usize) -> bool {
-        let [.., RunStep::Command(earlier, old), RunStep::Command(later, new)] = &self.steps[..=position] else {
+        let [.., RunStep::Command(earlier_id, earlier_input), RunStep::Command(later_id, later_input)] =
+            &self.steps[..=position]
+        else {
             return false;
         };
-        let [earlier, later] = [earlier, later].map(|id| self.system.command(*id));
-        earlier.entity == later.entity && old.0[earlier.key_input] == new.0[later.key_input]
+        let [earlier, later] = [earlier_id, later_id].map(|id| self.system.command(*id));
+        earlier.entity == later.entity && earlier_input.0[earlier.key_input] == later_input.0[later.key_input]
     }
 
-    /// Returns the steps of one more round.
-    pub(super) fn steps_after(&self, end: &Simulation<'_>) -> Vec<RunStep> {
-        let fresh = self.fresh_values(&end.world);
-        let last = self.last_keys.as_ref().map(|keys| keys.replace(fresh.clone())).unwrap_or_default();
-        let round = Repetition { stretch: self, fresh, last, shift: end.now - self.started };
+    /// Begins another round at the end of a path, and returns its steps.
+    pub(super) fn next_round(&mut self, end: &Simulation<'_>) -> Vec<RunStep> {
         let mut steps = self.steps.clone();
-        if let Some(count) = &self.count {
-            count.set(count.get() + 1);
-            steps.iter_mut().for_each(|step| raise_numbers(self.system, step, count.get()));
+        if let Some(count) = &mut self.count {
+            *count += 1;
+            for step in &mut steps {
+                raise_numbers(self.system, step, *count);
+            }
         }
+
+        let fresh = self.fresh_values(&end.world);
+        let last = self.last_keys.as_mut().map(|keys| std::mem::replace(keys, fresh.clone())).unwrap_or_default();
+        let shift = end.now - self.started;
+        let round = Repetition { stretch: self, fresh, last, shift };
         for step in &mut steps {
             let RunStep::Command(id, input) = step else { continue };
             let command = self.system.command(*id);
@@ -220,7 +230,7 @@ struct Repetition<'r, 'a> {
     stretch: &'r Stretch<'a>,
     /// The replacement of each created key.
     fresh: Vec<Value>,
-    /// In a chain, that of the round before. It takes the place of any older key of its entity.
+    /// In a chain, the replacements of the round before. Each takes the place of any older key of its entity.
     last: Vec<Value>,
     /// The milliseconds since the original steps.
     shift: i64,

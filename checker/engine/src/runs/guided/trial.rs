@@ -128,7 +128,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
         self.observer.sightings.clear();
         if let RunStep::Command(id, input) = &step {
-            self.observer.before(&path.end, *id, input);
+            self.observer.observe_command(&path.end, *id, input);
         }
         let before = path.end.world.clone();
         let to_execute = if path.length > MAX_EXECUTED_STEPS {
@@ -150,7 +150,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Completes the sightings of a step that has been taken but not appended, and adds its cells to the corpus.
     fn observe_step(&mut self, path: &mut Path<'a>, before: &World, taken: &TakenStep) -> StepNews {
-        let may_reach_goal = self.observer.after(before, taken, &path.end);
+        let may_reach_goal = self.observer.observe_result(before, taken, &path.end);
         if taken.has_effect {
             self.observe_change(path, taken);
         }

@@ -216,8 +216,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
         let start = self.replayed(run.beginning, &run.steps[..from]);
         let mut path = if to == length { kept.clone() } else { self.replayed(run.beginning, &run.steps[..to]) };
-        let stretch = self.stretch(&start, &run.steps[from..to], &path);
-        self.repeat_often(&mut path, &stretch);
+        let mut stretch = self.random_stretch(&start, &run.steps[from..to], &path);
+        self.repeat_often(&mut path, &mut stretch);
         for step in &run.steps[to..] {
             self.take_alike(&mut path, step.clone());
         }
@@ -231,16 +231,17 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let run = self.pool.listed(&other.path);
         let from = self.inputs.random.usize(..run.steps.len());
         let start = self.replayed(run.beginning, &run.steps[..from]);
-        let stretch = self.stretch(&start, &run.steps[from..], &other.path);
+        let mut stretch = self.random_stretch(&start, &run.steps[from..], &other.path);
 
         let mut path = kept.clone();
         for step in &run.steps[..from] {
             self.take_alike(&mut path, step.clone());
         }
-        self.repeat_often(&mut path, &stretch);
+        self.repeat_often(&mut path, &mut stretch);
     }
 
-    fn stretch(&mut self, start: &Path<'a>, steps: &[RunStep], end: &Path<'a>) -> Stretch<'a> {
+    /// Makes a stretch of the steps between two paths. Half get echoes, and most get fresh keys.
+    fn random_stretch(&mut self, start: &Path<'a>, steps: &[RunStep], end: &Path<'a>) -> Stretch<'a> {
         let mut stretch = Stretch::new(self.runs.setting.system, &start.end, steps);
         if self.inputs.random.bool() {
             stretch = stretch.with_echoes(&start.end);
@@ -253,7 +254,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 
     /// Takes a stretch a few times, and again as long as that brings something closer.
-    fn repeat_often(&mut self, path: &mut Path<'a>, stretch: &Stretch<'a>) {
+    fn repeat_often(&mut self, path: &mut Path<'a>, stretch: &mut Stretch<'a>) {
         let mut rounds = self.inputs.one_of(&IDLE_ROUNDS);
         if self.inputs.one_in(16) {
             rounds = self.inputs.count_of_repeats().unwrap_or(rounds);
@@ -262,7 +263,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 
     /// Repeats a stretch until `rounds` consecutive rounds have brought nothing closer.
-    pub(super) fn repeat(&mut self, path: &mut Path<'a>, stretch: &Stretch<'a>, rounds: usize) {
+    pub(super) fn repeat(&mut self, path: &mut Path<'a>, stretch: &mut Stretch<'a>, rounds: usize) {
         let mut idle = 0;
         while idle < rounds && self.has_budget() && self.observer.has_goals() {
             let taken = self.take_round(path, stretch);
@@ -274,9 +275,9 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 
     /// Takes a stretch once, and returns the results of the steps that were possible.
-    pub(super) fn take_round(&mut self, path: &mut Path<'a>, stretch: &Stretch<'a>) -> Vec<StepGain> {
+    pub(super) fn take_round(&mut self, path: &mut Path<'a>, stretch: &mut Stretch<'a>) -> Vec<StepGain> {
         let mut taken = Vec::new();
-        for (position, mut step) in stretch.steps_after(&path.end).into_iter().enumerate() {
+        for (position, mut step) in stretch.next_round(&path.end).into_iter().enumerate() {
             stretch.echo(position, &mut step, &path.end.world);
             if stretch.stays_with_row(position) && taken.last().is_some_and(|last: &StepGain| last.has_effect) {
                 self.address_last_row(&mut step, path);

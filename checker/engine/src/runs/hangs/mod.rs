@@ -11,6 +11,8 @@
 //! | `rounds` | repeats a few commands after a stem, and tells how that ends |
 //! | `cycle`, `cone` | tell whether a cycle is fair, and which fields it may ignore |
 //!
+//! A *stem* is the part of a hang before its cycle, here `start(513)`.
+//!
 //! The world has one row, and no command relates it to another. So that row's commands are all that fairness can ask for.
 
 mod cone;
@@ -36,7 +38,7 @@ use values::Values;
 /// The extent of a search.
 #[derive(Clone, Copy, PartialEq)]
 enum HangEffort {
-    /// Before the harder attempts at a proof. It seeks no trap, because that costs more than they do.
+    /// Before the harder attempts at a proof. It seeks no [trap](HangSolver::trap), which costs more than these do.
     #[cfg(feature = "solver")]
     Brief,
     Full,
@@ -72,8 +74,8 @@ struct HangSearch<'s, 'e, 'a> {
     /// The number of steps taken so far.
     work: usize,
     effort: HangEffort,
-    /// For the answers in the last round of a run, the number of times that the solver has found no trap.
-    failed_traps: BTreeMap<BTreeSet<Cell>, usize>,
+    /// The number of runs that the solver has tested for a trap, by the cells of their last steps.
+    trap_tries: BTreeMap<BTreeSet<Cell>, usize>,
 }
 
 impl<'a> RandomRuns<'_, 'a> {
@@ -118,7 +120,7 @@ impl<'a> RandomRuns<'_, 'a> {
             prefers_large_inputs: false,
             work: 0,
             effort,
-            failed_traps: BTreeMap::new(),
+            trap_tries: BTreeMap::new(),
         };
 
         let Some(hang) = search.run(suspects) else {
@@ -156,9 +158,10 @@ impl HangSearch<'_, '_, '_> {
             return hang;
         }
 
-        let further = self.effort.steps() / 4;
-        let mut exhausted = self.exhausted_stems(&stems, self.work + further);
-        let hang = if exhausted.is_empty() { None } else { self.try_at_random(&mut exhausted, self.work + further) };
+        let further_work = self.effort.steps() / 4;
+        let mut exhausted = self.exhausted_stems(&stems, self.work + further_work);
+        let hang =
+            if exhausted.is_empty() { None } else { self.try_at_random(&mut exhausted, self.work + further_work) };
         hang.or_else(|| self.try_dead_ends())
     }
 

@@ -31,7 +31,7 @@ const MAX_DURATION: i64 = 1 << 32;
 /// The maximum number of commands that join a round.
 const MAX_OWED: usize = 8;
 
-/// The maximum number of runs with the same last answers that the solver tests for a trap.
+/// The maximum number of runs with the same cells in their last steps that the solver tests for a trap.
 const MAX_TRAP_TRIES: usize = 4;
 
 /// The maximum number of runs that the solver tests for a trap.
@@ -57,11 +57,14 @@ impl Tail<'_> {
     }
 }
 
-/// The end of some rounds.
+/// Why the repetition of a round has ended.
 enum RoundsEnd {
     StopsWaiting,
-    /// The last row has the same cone as the one with this index.
-    Cycle(usize, Cone),
+    /// The last row has the same cone as the one with the index `start`.
+    Cycle {
+        start: usize,
+        cone: Cone,
+    },
     /// The rounds are used up, or the clock has an influence.
     Open,
 }
@@ -81,7 +84,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
         for _ in 0..MAX_OWED {
             let (start, cone) = match self.repeat(&mut tail, &round, fields) {
                 RoundsEnd::StopsWaiting => return None,
-                RoundsEnd::Cycle(start, cone) => (start, cone),
+                RoundsEnd::Cycle { start, cone } => (start, cone),
                 RoundsEnd::Open => break,
             };
             match self.fairness_of(tail.cycle_from(start), &cone) {
@@ -91,6 +94,8 @@ impl<'a> HangSearch<'_, '_, 'a> {
             }
         }
 
+        // No fair cycle was found, but the row may be in a trap. That is a claim about the fair commands and the timers
+        // alone, and only a full search pays for it.
         if !has_only_fair_commands || self.solver.is_none() || self.effort != HangEffort::Full {
             return None;
         }
@@ -116,15 +121,16 @@ impl<'a> HangSearch<'_, '_, 'a> {
     fn repeat(&mut self, tail: &mut Tail<'a>, round: &[RunStep], fields: &BTreeSet<FieldId>) -> RoundsEnd {
         let mut states = BTreeSet::new();
         let mut cone = None;
+        // The index in `tail.rows` at which a round last began with each value of the cone.
         let mut seen = BTreeMap::new();
         let mut has_repeated = false;
 
         let mut round_start = tail.cells.len();
         for _ in 0..MAX_ROUNDS {
-            let known = states.len();
+            let known_states = states.len();
             states.extend(tail.rows[round_start..].iter().map(|row| row.state));
             // A new state can bring further guards into play, and so further fields into the cone.
-            if states.len() > known {
+            if states.len() > known_states {
                 cone = self.cone(round, &states, fields.clone());
                 seen.clear();
             }
@@ -136,7 +142,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
                 // Only the cone need repeat, but a cycle of the whole row is preferred. A field outside the cone often
                 // has its final value after one cycle, so the first repetition gets another try.
                 if has_repeated || tail.rows[start] == *row {
-                    return cone.map_or(RoundsEnd::Open, |cone| RoundsEnd::Cycle(start, cone));
+                    return cone.map_or(RoundsEnd::Open, |cone| RoundsEnd::Cycle { start, cone });
                 }
                 has_repeated = true;
                 seen.retain(|_, index| *index == round_start);
@@ -155,10 +161,11 @@ impl<'a> HangSearch<'_, '_, 'a> {
         Cone::new(self.rule, &commands, states, fields)
     }
 
-    /// Repeats the timers and the fair commands, each round after the next deadline or the longest duration.
+    /// Repeats the timers and the fair commands, each round after the next deadline or the longest duration. Returns
+    /// `None` if the row no longer waits.
     fn let_time_pass(&mut self, tail: &mut Tail<'a>) -> Option<()> {
-        let first = self.values.of_fair.iter().map(|(id, listed)| RunStep::Command(*id, listed.inputs[0].clone()));
-        let round: Vec<_> = first.collect();
+        let round: Vec<_> =
+            self.values.of_fair.iter().map(|(id, listed)| RunStep::Command(*id, listed.inputs[0].clone())).collect();
         let constants = self.inputs.constants.iter().filter_map(number).filter_map(|it| i64::try_from(it).ok());
         let longest = constants.filter(|constant| *constant < MAX_DURATION).max().unwrap_or(0).max(1);
 
@@ -186,10 +193,11 @@ impl<'a> HangSearch<'_, '_, 'a> {
         Hang { run, stem, end: if is_exact { HangEnd::Cycle } else { HangEnd::CycleApartFrom(cone.ignored) } }
     }
 
+    /// Asks the solver whether the rows of a tail lie in a trap, unless it has been asked too often.
     fn hang_with_trap(&mut self, tail: &Tail<'a>) -> Option<Hang> {
-        let last_answers = tail.cells.iter().rev().take(MAX_OWED).flatten().copied().collect();
-        let is_worn_out = self.failed_traps.values().sum::<usize>() >= MAX_TRAPS;
-        let tries = self.failed_traps.entry(last_answers).or_default();
+        let last_cells = tail.cells.iter().rev().take(MAX_OWED).flatten().copied().collect();
+        let is_worn_out = self.trap_tries.values().sum::<usize>() >= MAX_TRAPS;
+        let tries = self.trap_tries.entry(last_cells).or_default();
         if is_worn_out || *tries >= MAX_TRAP_TRIES {
             return None;
         }

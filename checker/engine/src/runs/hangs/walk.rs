@@ -35,15 +35,17 @@ pub(super) fn usable_commands(setting: &Setting<'_>, rule: RowLiveness<'_>) -> O
     let own = system.commands_on(rule.entity).filter(|(_, command)| is_isolated(system, command));
     let commands: BTreeSet<_> = own.map(|(id, _)| id).collect();
 
+    // Fairness and timers would also concern the rows of the first world, which a walk does not follow.
     let starts_empty = setting.first[0].all_rows().next().is_none();
-    let has_all_owed = rule.timers().chain(rule.fair_commands()).all(|id| commands.contains(&id));
-    // Fairness would ask for such a command at every other key.
-    let acts_without_row = rule.fair.iter().flat_map(Fairness::commands).any(|(id, named)| {
+    let includes_fair_and_timers = rule.timers().chain(rule.fair_commands()).all(|id| commands.contains(&id));
+    // If a fair command does something where no row exists, fairness asks for it at every other key.
+    let acts_without_row = rule.fair.iter().flat_map(Fairness::commands).any(|(id, fair_outcome)| {
         let command = system.command(id);
-        let answers = command.answers.at(None).iter().filter(|outcome| named.is_none_or(|named| named == **outcome));
-        answers.map(|outcome| command.outcome(*outcome)).any(|it| it.changes_rows() || sends_message(system, it))
+        let answers = command.answers.at(None).iter().filter(|answer| fair_outcome.is_none_or(|only| only == **answer));
+        let mut outcomes = answers.map(|answer| command.outcome(*answer));
+        outcomes.any(|outcome| outcome.changes_rows() || sends_message(system, outcome))
     });
-    (starts_empty && has_all_owed && !acts_without_row).then_some(commands)
+    (starts_empty && includes_fair_and_timers && !acts_without_row).then_some(commands)
 }
 
 impl<'a> HangSearch<'_, '_, 'a> {

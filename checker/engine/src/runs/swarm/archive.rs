@@ -35,7 +35,9 @@ pub(super) enum RowOrigin {
 
 struct Niche {
     nearest: Rc<ArchivedRow>,
+    /// The absolute value of the margin for `nearest`.
     distance: u64,
+    /// Rows that were the first with their pattern, the oldest first.
     of_patterns: Vec<Rc<ArchivedRow>>,
     /// The rollouts that have started here since the row came nearer.
     uses: usize,
@@ -65,6 +67,7 @@ impl MarginValues {
         }
     }
 
+    /// Returns the index of the niche to which the row belongs for a margin.
     fn niche(&self, margin: usize) -> usize {
         let sign = usize::from(self.values[margin] >= 0) + usize::from(self.values[margin] > 0);
         (self.state * self.values.len() + margin) * SIGNS + sign
@@ -77,12 +80,15 @@ fn part_of_pattern(margin: usize, value: i64) -> u64 {
 }
 
 pub(super) struct RowArchive {
+    /// Indexed by [`MarginValues::niche`].
     niches: Vec<Option<Niche>>,
     /// The indices of the niches that have a row.
     filled: Vec<usize>,
     /// Those among them whose margin occurs in a goal.
     filled_for_goals: Vec<usize>,
+    /// The margins below this index occur in the goals.
     margins_of_goals: usize,
+    /// The state and the hash of each pattern so far.
     patterns: Set<(usize, u64)>,
 }
 
@@ -98,35 +104,42 @@ impl RowArchive {
     }
 
     /// Keeps a row, and returns true, if it has a new pattern or is the best of a niche.
-    pub(super) fn offer(&mut self, timed: &TimedRow, length: usize, origin: RowOrigin, margins: &MarginValues) -> bool {
-        let is_new = self.patterns.insert((margins.state, margins.pattern));
-        let all = 0..margins.values.len();
-        if !is_new && !all.clone().any(|margin| self.is_best(margins, margin, length)) {
+    pub(super) fn offer(
+        &mut self,
+        timed: &TimedRow,
+        length: usize,
+        origin: RowOrigin,
+        measured: &MarginValues,
+    ) -> bool {
+        let is_new = self.patterns.insert((measured.state, measured.pattern));
+        let all = 0..measured.values.len();
+        if !is_new && !all.clone().any(|margin| self.is_best(measured, margin, length)) {
             return false;
         }
 
         let row = Rc::new(ArchivedRow { timed: timed.clone(), length, origin });
         for margin in all {
-            if self.is_best(margins, margin, row.length) {
-                self.keep_as_nearest(margins, margin, &row);
+            if self.is_best(measured, margin, row.length) {
+                self.keep_as_nearest(measured, margin, &row);
             }
         }
         if is_new {
-            self.keep_for_pattern(margins, &row);
+            self.keep_for_pattern(measured, &row);
         }
         true
     }
 
-    fn is_best(&self, margins: &MarginValues, margin: usize, length: usize) -> bool {
-        let distance = margins.values[margin].unsigned_abs();
-        self.niches[margins.niche(margin)]
+    /// Returns true if a row is nearer to a boundary than the one in its niche, or as near with a shorter path.
+    fn is_best(&self, measured: &MarginValues, margin: usize, length: usize) -> bool {
+        let distance = measured.values[margin].unsigned_abs();
+        self.niches[measured.niche(margin)]
             .as_ref()
             .is_none_or(|it| (distance, length) < (it.distance, it.nearest.length))
     }
 
-    fn keep_as_nearest(&mut self, margins: &MarginValues, margin: usize, row: &Rc<ArchivedRow>) {
-        let index = margins.niche(margin);
-        let distance = margins.values[margin].unsigned_abs();
+    fn keep_as_nearest(&mut self, measured: &MarginValues, margin: usize, row: &Rc<ArchivedRow>) {
+        let index = measured.niche(margin);
+        let distance = measured.values[margin].unsigned_abs();
         let Some(niche) = &mut self.niches[index] else {
             self.niches[index] = Some(Niche { nearest: Rc::clone(row), distance, of_patterns: Vec::new(), uses: 0 });
             self.filled.push(index);
@@ -142,8 +155,8 @@ impl RowArchive {
         niche.distance = distance;
     }
 
-    fn keep_for_pattern(&mut self, margins: &MarginValues, row: &Rc<ArchivedRow>) {
-        let indices = (0..margins.values.len()).map(|margin| margins.niche(margin));
+    fn keep_for_pattern(&mut self, measured: &MarginValues, row: &Rc<ArchivedRow>) {
+        let indices = (0..measured.values.len()).map(|margin| measured.niche(margin));
         let emptiest = indices.min_by_key(|index| self.niches[*index].as_ref().map(|niche| niche.of_patterns.len()));
         if let Some(niche) = emptiest.and_then(|index| self.niches[index].as_mut()) {
             if niche.of_patterns.len() == MAX_PATTERNS {
@@ -153,7 +166,7 @@ impl RowArchive {
         }
     }
 
-    /// Chooses a row from the less used of two random niches.
+    /// Chooses a row from the less used of two random niches. One time in three, both are niches of goals.
     pub(super) fn choose(&mut self, random: &mut Rng) -> Option<Rc<ArchivedRow>> {
         let is_for_goal = random.u8(..3) == 0 && !self.filled_for_goals.is_empty();
         let filled = if is_for_goal { &self.filled_for_goals } else { &self.filled };

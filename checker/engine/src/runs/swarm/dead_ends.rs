@@ -1,8 +1,8 @@
 //! Seeks the rows from which the fair commands do not reach the goal of a liveness rule.
 //!
-//! A database flushes its tables before it closes, unless twelve files await a compaction. The archive has a closing row with
-//! twelve, since that is a boundary. A rollout of the fair commands gets stuck after it, and the
-//! [search for hangs](crate::runs::hangs) then judges that run.
+//! Say that a database must flush its tables to close, but cannot while twelve files await a compaction. Twelve is a
+//! boundary, so the swarm's archive has such a row. A rollout of only the fair commands gets stuck after it. That is
+//! just a suspicion: the [search for hangs](crate::runs::hangs) then judges the run.
 
 use super::archive::{ArchivedRow, MarginValues, RowOrigin};
 use super::margins::Margins;
@@ -41,6 +41,7 @@ impl RandomRuns<'_, '_> {
         let program = &RowProgram::new(self.setting.system, rule.entity, &[PathGoal::Premise(rule.index)]);
         let margins = &Margins::of(program);
         let mut swarm = Swarm::new(self, program, margins, WORK);
+        // This search only fills the archive, and each row in it needs a run without a leap.
         swarm.goals.clear();
         swarm.may_leap = false;
         swarm.max_length = swarm.max_length.min(MAX_STEM);
@@ -52,6 +53,8 @@ impl RandomRuns<'_, '_> {
 }
 
 impl Swarm<'_, '_, '_> {
+    /// Runs the fair commands from a waiting row. If they get stuck or go in circles while it still waits, returns the
+    /// run up to the last step that has shown a new state or new margins.
     fn dead_end_after(&mut self, start: Rc<ArchivedRow>, rule: RowLiveness<'_>) -> Option<Run> {
         let no_rows = &self.runs.setting.first[0];
         if !self.has_budget(0) || !start.timed.exists || !rule.waits(no_rows, &start.timed.row, false) {
@@ -59,22 +62,23 @@ impl Swarm<'_, '_, '_> {
         }
 
         let fair = rule.fair_commands().into_iter().chain(rule.timers()).collect();
-        let plan = RolloutPlan { start, policy: self.policies.fair_policy(&fair), seed: self.policies.random.u64(..) };
+        let plan =
+            RolloutPlan { start, policy: self.policies.fair_policy(&fair), dice_seed: self.policies.random.u64(..) };
         let mut rollout = plan.begin(self.program);
         let mut seen = Set::default();
-        let mut last_news = rollout.length;
-        while rollout.length - last_news < MAX_IDLE_STEPS && rollout.advance(&plan.policy).is_some() {
+        let mut length_at_last_news = rollout.length;
+        while rollout.length - length_at_last_news < MAX_IDLE_STEPS && rollout.advance(&plan.policy).is_some() {
             self.work += std::mem::take(&mut rollout.work) + self.margins.count();
             let timed = &rollout.after;
             if seen.len() > MAX_FAIR_STEPS || !timed.exists || !rule.waits(no_rows, &timed.row, true) {
                 return None;
             }
             if seen.insert(hash((timed.row.state, MarginValues::of(self.margins, timed).values))) {
-                last_news = rollout.length;
+                length_at_last_news = rollout.length;
             }
         }
 
         self.plans.push(plan);
-        self.run_to(RowOrigin::Rollout(self.plans.len() - 1), last_news)
+        self.run_to(RowOrigin::Rollout(self.plans.len() - 1), length_at_last_news)
     }
 }

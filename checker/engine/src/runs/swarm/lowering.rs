@@ -23,30 +23,31 @@ impl RowLowering {
         Self { old_state, state, depth: 0 }
     }
 
-    /// States that a condition has a value.
-    pub(super) fn condition(self, condition: &Expr, value: bool) -> Option<RowCondition> {
+    /// Returns a term that holds if `condition` is `wanted`. Negations move inwards: `a && b` with `false` gives
+    /// `!a || !b`.
+    pub(super) fn condition(self, condition: &Expr, wanted: bool) -> Option<RowCondition> {
         Some(match condition {
-            Expr::Not(inner) => self.condition(inner, !value)?,
+            Expr::Not(inner) => self.condition(inner, !wanted)?,
             Expr::All(parts) | Expr::Any(parts) => {
-                let parts = parts.iter().map(|part| self.condition(part, value)).collect::<Option<_>>()?;
-                joined(parts, matches!(condition, Expr::All(_)) == value)
+                let parts = parts.iter().map(|part| self.condition(part, wanted)).collect::<Option<_>>()?;
+                joined(parts, matches!(condition, Expr::All(_)) == wanted)
             }
             Expr::Implies(premise, conclusion) => {
-                joined(vec![self.condition(premise, !value)?, self.condition(conclusion, value)?], !value)
+                joined(vec![self.condition(premise, !wanted)?, self.condition(conclusion, wanted)?], !wanted)
             }
             Expr::In(root, states) => {
-                RowCondition::constant(self.state_of(root).is_some_and(|state| states.contains(&state)) == value)
+                RowCondition::constant(self.state_of(root).is_some_and(|state| states.contains(&state)) == wanted)
             }
-            Expr::Exists(root, exists) => RowCondition::constant((self.state_of(root).is_some() == *exists) == value),
+            Expr::Exists(root, exists) => RowCondition::constant((self.state_of(root).is_some() == *exists) == wanted),
             Expr::Compare(order, left, right) => {
-                compared(if value { *order } else { order.negated() }, self.number(left)?, self.number(right)?)
+                compared(if wanted { *order } else { order.negated() }, self.number(left)?, self.number(right)?)
             }
-            Expr::Is(path, is_some) => has_value(RowNumber::Presence(source(path)?), *is_some == value),
-            Expr::Elements(elements) if (elements.query == ListQuery::All) == value => {
-                RowCondition::AllElements(self.test(elements, value)?.into())
+            Expr::Is(path, is_some) => flag_is(RowNumber::Presence(source(path)?), *is_some == wanted),
+            Expr::Elements(elements) if (elements.query == ListQuery::All) == wanted => {
+                RowCondition::AllElements(self.test(elements, wanted)?.into())
             }
-            Expr::Elements(elements) => RowCondition::SomeElement(self.test(elements, value)?.into()),
-            flag => has_value(self.number(flag)?, value),
+            Expr::Elements(elements) => RowCondition::SomeElement(self.test(elements, wanted)?.into()),
+            flag => flag_is(self.number(flag)?, wanted),
         })
     }
 
@@ -72,6 +73,7 @@ impl RowLowering {
 
     fn aggregate(self, elements: &Elements) -> Option<RowNumber> {
         let term = match &elements.query {
+            // A count without a condition is the length.
             ListQuery::Count if elements.condition == Expr::All(Vec::new()) => {
                 return source(&elements.list).map(RowNumber::Length);
             }
@@ -82,7 +84,7 @@ impl RowLowering {
         Some(RowNumber::Sum((self.test(elements, true)?, term).into()))
     }
 
-    fn test(self, elements: &Elements, value: bool) -> Option<ElementTest> {
+    fn test(self, elements: &Elements, wanted: bool) -> Option<ElementTest> {
         if self.depth == MAX_NESTING {
             return None;
         }
@@ -90,7 +92,7 @@ impl RowLowering {
             list: source(&elements.list)?,
             is_about_first: elements.query == ListQuery::First,
             depth: self.depth,
-            condition: Self { depth: self.depth + 1, ..self }.condition(&elements.condition, value)?,
+            condition: Self { depth: self.depth + 1, ..self }.condition(&elements.condition, wanted)?,
         })
     }
 
@@ -127,8 +129,8 @@ pub(super) fn joined(parts: Vec<RowCondition>, needs_all: bool) -> RowCondition 
         }
     }
 
-    let (chosen, mut parts): (Vec<_>, Vec<_>) = flat.into_iter().partition(RowCondition::has_parameter);
-    parts.extend(chosen);
+    let (with_parameter, mut parts): (Vec<_>, Vec<_>) = flat.into_iter().partition(RowCondition::has_parameter);
+    parts.extend(with_parameter);
     match (parts.len(), needs_all) {
         (1, _) => parts.remove(0),
         (_, true) => RowCondition::All(parts),
@@ -136,8 +138,9 @@ pub(super) fn joined(parts: Vec<RowCondition>, needs_all: bool) -> RowCondition 
     }
 }
 
-fn has_value(flag: RowNumber, value: bool) -> RowCondition {
-    compared(if value { Comparison::Gt } else { Comparison::Eq }, flag, RowNumber::Constant(0))
+/// Tests a flag, which is a number that is 0 for false.
+fn flag_is(flag: RowNumber, wanted: bool) -> RowCondition {
+    compared(if wanted { Comparison::Gt } else { Comparison::Eq }, flag, RowNumber::Constant(0))
 }
 
 fn compared(order: Comparison, left: RowNumber, right: RowNumber) -> RowCondition {

@@ -23,23 +23,26 @@ impl Margins {
         let mut margins = Self { sides: Vec::new(), of_goals: 0, changed_by: Vec::new() };
         for transition in &program.transitions {
             for (goal, condition) in &transition.goals {
+                // A goal that asks only for this transition has the condition `true`. Its boundaries are in the guard.
                 margins.add_condition(if transition.covers(*goal) { &transition.guard } else { condition });
             }
         }
         margins.of_goals = margins.count();
         program.transitions.iter().for_each(|transition| margins.add_condition(&transition.guard));
 
-        // A counter on which no condition depends may wrap around unnoticed.
-        let relevant =
-            with_sources(margins.sides.iter().flatten().flat_map(RowNumber::fields).map(FieldId).collect(), program);
+        // An assignment has boundaries only if some condition depends on its field. Other counters wrap around unnoticed.
+        let compared = margins.sides.iter().flatten().flat_map(RowNumber::fields).map(FieldId).collect();
+        let relevant = with_sources(compared, program);
         for transition in &program.transitions {
             for (set, number) in transition.outcome.sets.iter().zip(&transition.numbers) {
-                if let (true, Some(number)) = (relevant.contains(&set.field), number) {
-                    margins.add_branches(number);
+                if relevant.contains(&set.field)
+                    && let Some(number) = number
+                {
+                    margins.add_limits(number);
                 }
             }
         }
-        margins.changed_by = program.transitions.iter().map(|transition| margins.read_from(transition)).collect();
+        margins.changed_by = program.transitions.iter().map(|transition| margins.affected_by(transition)).collect();
         margins
     }
 
@@ -57,13 +60,13 @@ impl Margins {
     fn add_condition(&mut self, condition: &RowCondition) {
         for comparison in condition.comparisons() {
             self.add([comparison.left.clone(), comparison.right.clone()]);
-            self.add_branches(&comparison.left);
-            self.add_branches(&comparison.right);
+            self.add_limits(&comparison.left);
+            self.add_limits(&comparison.right);
         }
     }
 
     /// Adds the boundaries at which a number saturates or wraps around.
-    fn add_branches(&mut self, number: &RowNumber) {
+    fn add_limits(&mut self, number: &RowNumber) {
         for part in number.parts() {
             if let RowNumber::Computed(Arithmetic::Min | Arithmetic::Max | Arithmetic::Rem, operands) = part {
                 self.add((**operands).clone());
@@ -71,14 +74,15 @@ impl Margins {
         }
     }
 
+    /// Adds a margin, unless it is known or reads no field.
     fn add(&mut self, sides: [RowNumber; 2]) {
         if sides.iter().any(|side| !side.fields().is_empty()) && !self.sides.contains(&sides) {
             self.sides.push(sides);
         }
     }
 
-    /// Lists the margins that read a field which a transition writes.
-    fn read_from(&self, transition: &RowTransition<'_>) -> Vec<usize> {
+    /// Lists the margins that read a field which a transition writes; all of them if it leaves no row.
+    fn affected_by(&self, transition: &RowTransition<'_>) -> Vec<usize> {
         let written: BTreeSet<_> = transition.written_fields().collect();
         let is_changed = |margin: &usize| {
             transition.to.is_none()

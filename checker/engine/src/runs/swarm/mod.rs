@@ -14,6 +14,9 @@
 //! | `paths` | lists and executes the steps to a goal |
 //! | `dead_ends` | suggests where a row may wait forever |
 //!
+//! A *margin* is a number that is 0 at a boundary. The *archive* keeps the rows with the smallest margins. A rollout is
+//! judged after each *leg*, a batch of steps. A policy is *regular* if it leaves nothing to chance.
+//!
 //! A unit of *work* is about one evaluation of a guard or a number. The swarm only proposes paths: each counts after it has
 //! been executed.
 
@@ -32,6 +35,7 @@ mod terms;
 #[cfg(test)]
 mod tests;
 
+use super::odds::Odds;
 use super::{MAX_COUNTEREXAMPLE_STEPS, MAX_EXECUTED_STEPS, RandomRuns};
 use crate::evidence::{PathGoal, Setting};
 use crate::simulation::{Run, Simulation};
@@ -89,17 +93,31 @@ impl SwarmEffort {
     }
 }
 
+/// How the plan for a chosen row derives from the rollout that has led to it. A row of a seed always gets a new policy.
+#[derive(Clone, Copy)]
+enum PlanSource {
+    /// Goes on from the row with a similar policy.
+    SimilarPolicy,
+    /// Begins again where that rollout began. It may have used up something on its way, which a similar policy does not.
+    SimilarPolicyFromItsStart,
+    NewPolicy,
+}
+
+const PLAN_SOURCES: [(PlanSource, u8); 3] =
+    [(PlanSource::SimilarPolicy, 3), (PlanSource::SimilarPolicyFromItsStart, 1), (PlanSource::NewPolicy, 4)];
+
 /// All that is needed to repeat a rollout.
 #[derive(Clone)]
 struct RolloutPlan {
     start: Rc<ArchivedRow>,
     policy: RunPolicy,
-    seed: u64,
+    /// Seeds the random choices under an irregular policy.
+    dice_seed: u64,
 }
 
 impl RolloutPlan {
     fn begin<'p>(&self, program: &'p RowProgram<'p>) -> Rollout<'p> {
-        Rollout::new(program, &self.start.timed, self.start.length, (!self.policy.is_regular).then_some(self.seed))
+        Rollout::new(program, &self.start.timed, self.start.length, (!self.policy.is_regular).then_some(self.dice_seed))
     }
 }
 
@@ -220,6 +238,7 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
         }
     }
 
+    /// Returns true if work is left. `work_of_rollout` is that of the current rollout, which `self.work` lacks so far.
     fn has_budget(&self, work_of_rollout: usize) -> bool {
         self.work + work_of_rollout < self.max_work && self.runs.evidence.stop().is_none()
     }
@@ -246,21 +265,25 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
 
     /// Draws a new policy for a row, or varies the one that has led to it.
     fn plan_from(&mut self, start: Rc<ArchivedRow>) -> RolloutPlan {
-        let seed = self.policies.random.u64(..);
-        let (start, policy) = match (start.origin, self.policies.random.u8(..8)) {
-            (RowOrigin::Rollout(index), 0..3) => (start, self.policies.mutated(&self.plans[index].policy)),
-            // The row may have used up something on its way, which a similar policy does not.
-            (RowOrigin::Rollout(index), 3) => {
+        let dice_seed = self.policies.random.u64(..);
+        let (start, policy) = match (start.origin, self.policies.random.weighted(&PLAN_SOURCES)) {
+            (RowOrigin::Rollout(index), PlanSource::SimilarPolicy) => {
+                (start, self.policies.mutated(&self.plans[index].policy))
+            }
+            (RowOrigin::Rollout(index), PlanSource::SimilarPolicyFromItsStart) => {
                 let RolloutPlan { start, policy, .. } = &self.plans[index];
                 (Rc::clone(start), self.policies.mutated(policy))
             }
             _ => (start, self.policies.policy()),
         };
         self.work += WORK_PER_TRANSITION * self.program.transitions.len().max(1) + self.margins.count();
-        RolloutPlan { start, policy, seed }
+        RolloutPlan { start, policy, dice_seed }
     }
 
-    /// Runs the last plan as long as it is promising. Returns true if it has added to the archive.
+    /// Runs a plan, which must be the last of `self.plans`. Returns true if it has added to the archive.
+    ///
+    /// The rollout gets another leg if it nears a boundary fast enough, and sometimes by chance. If it stops although it
+    /// nears the boundary of a goal, but too slowly, it may leap there.
     fn roll_out(&mut self, plan: &RolloutPlan) -> bool {
         let mut max_length = self.max_length;
         if self.prefers_regular_paths && !plan.policy.is_regular {
@@ -269,13 +292,14 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
         let mut rollout = plan.begin(self.program);
         let mut margins = MarginValues::of(self.margins, &rollout.after);
         let mut pace = RolloutPace::new(&margins.values);
-        let mut approached = Vec::new();
+        let mut margins_to_charge = Vec::new();
         let mut has_added = false;
         self.try_goals(&plan.start);
 
         'legs: while self.has_budget(rollout.work) && rollout.length < max_length {
             let leg = FIRST_LEG.max((rollout.length - plan.start.length) / 2).min(max_length - rollout.length);
             for _ in 0..leg {
+                // `observe` lowers `self.max_length` when it meets a counterexample that is too long.
                 if self.work + rollout.work > self.max_work || rollout.length > self.max_length {
                     break 'legs;
                 }
@@ -288,19 +312,19 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
             }
 
             let affordable = self.affordable_steps(&rollout, plan).min(max_length - rollout.length);
-            let mut reasons: Vec<_> = pace.approached(leg, affordable as u64).collect();
-            let of_goal = pace.approached(leg, u64::MAX).find(|margin| *margin < self.margins.of_goals);
-            let far_goal = of_goal.filter(|margin| !reasons.contains(margin));
+            let mut in_reach: Vec<_> = pace.approached(leg, affordable as u64).collect();
+            let nearing_goal = pace.approached(leg, u64::MAX).find(|margin| *margin < self.margins.of_goals);
+            let far_goal = nearing_goal.filter(|margin| !in_reach.contains(margin));
             pace.begin_leg();
-            reasons.retain(|margin| self.accounts.has_credit(*margin, self.work));
-            if !reasons.is_empty() {
-                approached = reasons;
+            in_reach.retain(|margin| self.accounts.has_credit(*margin, self.work));
+            if !in_reach.is_empty() {
+                margins_to_charge = in_reach;
             } else if self.policies.random.u8(..FREE_LEG_ODDS) != 0 {
                 has_added |= far_goal.is_some_and(|margin| self.try_leap(plan, &mut rollout, margin));
                 break;
             }
         }
-        self.accounts.charge(&approached, rollout.work, &pace);
+        self.accounts.charge(&margins_to_charge, rollout.work, &pace);
         self.work += rollout.work;
         has_added
     }
@@ -312,7 +336,8 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
         spent.min(self.max_work.saturating_sub(spent)) / work_per_step
     }
 
-    /// Examines the last step of the current rollout. Returns true if the archive keeps its row.
+    /// Executes the path of the current rollout if its last step seems to reach a goal, and offers its row to the
+    /// archive. Returns true if the archive keeps it.
     fn observe(&mut self, rollout: &Rollout<'_>, transition: usize, margins: &MarginValues) -> bool {
         let origin = RowOrigin::Rollout(self.plans.len() - 1);
         if let Some(goal) = self.reached_goal(rollout, transition) {

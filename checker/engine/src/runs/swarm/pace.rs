@@ -4,17 +4,18 @@
 //! 65,000 to 64,984. At that pace, the boundary is 130,000 steps away. The rollout goes on if the search can afford these, and
 //! if earlier rollouts towards the same boundary have not used up its share of the work.
 
-/// The rollouts towards one boundary get one in this many parts of the work.
-const SHARE: usize = 10;
+/// The rollouts towards a boundary get one in this many parts of the work, if it occurs in a goal or is not reached yet.
+const OPEN_SHARE: usize = 4;
 
-/// The same for a boundary of a goal, or one that no rollout has reached.
-const LARGER_SHARE: usize = 4;
+/// Those towards any other boundary get one in this many parts.
+const REACHED_SHARE: usize = 10;
 
-/// The same once long rollouts have had most of the work.
+/// Once rollouts towards boundaries have had two thirds of the work, each boundary gets only one in this many parts.
 const LEAST_SHARE: usize = 100;
 
 /// The least distance of one rollout from each boundary.
 pub(super) struct RolloutPace {
+    /// The value of `least` when the current leg began.
     before_leg: Vec<u64>,
     least: Vec<u64>,
 }
@@ -31,12 +32,12 @@ impl RolloutPace {
         }
     }
 
-    /// Lists the margins that would be 0 within `max_steps` at the pace of the current leg, which has had some steps.
-    pub(super) fn approached(&self, steps: usize, max_steps: u64) -> impl Iterator<Item = usize> {
+    /// Lists the margins that would be 0 within `max_steps` at the pace of the current leg.
+    pub(super) fn approached(&self, steps_of_leg: usize, max_steps: u64) -> impl Iterator<Item = usize> {
         (0..self.least.len()).filter(move |margin| {
             let left = u128::from(self.least[*margin]);
             let gain = u128::from(self.before_leg[*margin]) - left;
-            gain > 0 && left * steps as u128 <= gain * u128::from(max_steps)
+            gain > 0 && left * steps_of_leg as u128 <= gain * u128::from(max_steps)
         })
     }
 
@@ -59,11 +60,16 @@ impl BoundaryAccounts {
         Self { spent: vec![0; margin_count], total: 0, is_reached: vec![false; margin_count], margins_of_goals }
     }
 
-    /// Returns true if a margin has had less than its share of some work.
+    /// Returns true if a margin has had less than its share of `work`, which is that of the whole search so far.
     pub(super) fn has_credit(&self, margin: usize, work: usize) -> bool {
-        let share = if margin < self.margins_of_goals || !self.is_reached[margin] { LARGER_SHARE } else { SHARE };
-        // Short rollouts keep a third of the work, except against a boundary that has had next to nothing.
-        let share = if self.total > work - work / 3 { LEAST_SHARE } else { share };
+        let share = if self.total > work - work / 3 {
+            // The last third is for short rollouts, and for boundaries that have had next to nothing.
+            LEAST_SHARE
+        } else if margin < self.margins_of_goals || !self.is_reached[margin] {
+            OPEN_SHARE
+        } else {
+            REACHED_SHARE
+        };
         self.spent[margin] <= work / share
     }
 

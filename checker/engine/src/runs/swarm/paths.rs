@@ -1,4 +1,10 @@
 //! Turns what rollouts have reached into evidence.
+//!
+//! A rollout does not store its steps. A row is therefore named by its `origin`, which is the rollout or the seed that
+//! has reached it, and by the `length` of its path. To list that path, the rollouts since the seed are repeated.
+//!
+//! Rollouts evaluate commands by themselves, and may be wrong. So a goal counts only after the interpreter has taken the
+//! steps again, and the system under check has executed at least the last. To decide a rule, it must execute them all.
 
 use super::archive::{ArchivedRow, RowOrigin};
 use super::program::TimedRow;
@@ -11,13 +17,14 @@ use crate::simulation::{Run, Simulation};
 use selvedge_spec::interpret::World;
 use std::sync::Arc;
 
-/// The number of rows before one near a goal that the inference gets.
+/// The inference gets the rows of this many last steps of each path that ends near a goal.
 const TRAIL: usize = 48;
 
 /// The maximum length of a path that is repeated for the sake of these rows.
 const MAX_TRAILED_LENGTH: usize = 5_000;
 
 impl<'a> Swarm<'_, '_, 'a> {
+    /// Returns an open goal that the last step of a rollout, which took `transition`, seems to reach.
     pub(super) fn reached_goal(&self, rollout: &Rollout<'_>, transition: usize) -> Option<PathGoal> {
         let mut goals = self.program.transitions[transition].goals.iter();
         goals
@@ -25,7 +32,8 @@ impl<'a> Swarm<'_, '_, 'a> {
             .map(|(goal, _)| *goal)
     }
 
-    /// Tries the missing transitions for a row, and those that no rollout takes because they change nothing.
+    /// Tries single steps from a row to open goals: each transition that is itself a goal, and each with a goal that
+    /// changes nothing, since a rollout would pass over it.
     pub(super) fn try_goals(&mut self, start: &ArchivedRow) {
         for (index, transition) in self.program.transitions.iter().enumerate() {
             let mut open = transition.goals.iter().map(|(goal, _)| *goal).filter(|goal| self.goals.contains_key(goal));
@@ -96,12 +104,12 @@ impl<'a> Swarm<'_, '_, 'a> {
     }
 
     /// Executes the path to a row and then the last step of a rollout, which seems to reach a goal. Forgets the goals that
-    /// it does reach.
+    /// it does reach, and gives up a goal after [`MAX_HITS`] false alarms.
     pub(super) fn execute(&mut self, goal: PathGoal, origin: RowOrigin, length: usize, last: &Rollout<'_>) {
         // Only a whole path can be cut at the user's limit on the depth, in which waits count too.
         let has_depth_limit = self.runs.setting.options.limits.depth.is_some();
-        let max_whole = if goal.is_about_rule() { MAX_COUNTEREXAMPLE_STEPS } else { MAX_EXECUTED_STEPS };
-        if (length < max_whole || has_depth_limit)
+        let max_executed_length = if goal.is_about_rule() { MAX_COUNTEREXAMPLE_STEPS } else { MAX_EXECUTED_STEPS };
+        if (length < max_executed_length || has_depth_limit)
             && let Some(mut run) = self.run_to(origin, length)
         {
             last.record(&mut run.steps);

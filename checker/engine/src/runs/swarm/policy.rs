@@ -3,11 +3,14 @@
 //!
 //! "Debit as much as possible, or else refill as much as possible, and never withdraw" is one. A run that chose each step
 //! anew would hardly do the same thing ten times.
+//!
+//! A policy is only a guess: a poor one wastes work. But moving a random draw changes the paths in reports.
 
 use super::program::{InputRange, RowProgram, RowTransition, state_index};
 use super::terms::as_number;
 use crate::runs::boundaries::numbers_in_guards;
 use crate::runs::inputs::RandomInputs;
+use crate::runs::odds::Odds;
 use crate::simulation::{RunStep, Simulation};
 use crate::support::random::Rng;
 use selvedge_spec::internal::sort_by_key;
@@ -25,6 +28,64 @@ const ODDS: [u8; 8] = [1, 1, 1, 2, 2, 2, 4, 16];
 /// The choices for the share of the transitions that a policy omits, in sixteenths.
 const OMITTED: [u8; 4] = [0, 0, 4, 8];
 
+/// A change of a policy at one transition. If the policy lacks that transition, `Omit` and `RedrawEntry` act as
+/// `PutFirst`.
+#[derive(Clone, Copy)]
+enum PolicyMutation {
+    /// Draws all entries anew for the state in which the transition starts.
+    RedrawState,
+    Omit,
+    RedrawEntry,
+    PutFirst,
+}
+
+const MUTATIONS: [(PolicyMutation, u8); 4] = [
+    (PolicyMutation::RedrawState, 1),
+    (PolicyMutation::Omit, 1),
+    (PolicyMutation::RedrawEntry, 1),
+    (PolicyMutation::PutFirst, 1),
+];
+
+/// The variant of [`InputPreference`] that is drawn. If the first two do not suit an input, it gets `OneOf`.
+#[derive(Clone, Copy)]
+enum PreferenceKind {
+    NearField,
+    Counting,
+    OneOf,
+    Fixed,
+}
+
+const PREFERENCE_KINDS: [(PreferenceKind, u8); 4] = [
+    (PreferenceKind::NearField, 1),
+    (PreferenceKind::Counting, 1),
+    (PreferenceKind::OneOf, 1),
+    (PreferenceKind::Fixed, 5),
+];
+
+/// The source of a preferred number.
+#[derive(Clone, Copy)]
+enum PreferredNumber {
+    Highest,
+    Lowest,
+    One,
+    Sampled,
+    NearConstant,
+    /// Between any constant and a number in the guards of the command.
+    BetweenConstants,
+    /// Any number of the type, divided by a random power of two, so that small ones are frequent too.
+    AnyMagnitude,
+}
+
+const PREFERRED_NUMBERS: [(PreferredNumber, u8); 7] = [
+    (PreferredNumber::Highest, 3),
+    (PreferredNumber::Lowest, 2),
+    (PreferredNumber::One, 1),
+    (PreferredNumber::Sampled, 1),
+    (PreferredNumber::NearConstant, 1),
+    (PreferredNumber::BetweenConstants, 2),
+    (PreferredNumber::AnyMagnitude, 2),
+];
+
 #[derive(Clone)]
 pub(super) struct RunPolicy {
     /// The entries for each [state](state_index).
@@ -35,6 +96,7 @@ pub(super) struct RunPolicy {
     pub(super) is_regular: bool,
 }
 
+/// How a policy uses one transition.
 #[derive(Clone)]
 pub(super) struct PolicyEntry {
     pub(super) transition: usize,
@@ -53,7 +115,11 @@ enum InputPreference {
     /// A new one at each step.
     OneOf(Vec<Option<Value>>),
     /// A stored number plus an offset.
-    NearField(InputRange, usize, i128),
+    NearField {
+        range: InputRange,
+        field: usize,
+        offset: i128,
+    },
     /// The number of steps so far, so that no value repeats.
     Counting(InputRange),
 }
@@ -79,7 +145,7 @@ impl PolicyEntry {
             InputPreference::Key => Some(row.key.clone()),
             InputPreference::Fixed(value) => value.clone(),
             InputPreference::OneOf(values) => values[dice.below(values.len())].clone(),
-            InputPreference::NearField(range, field, offset) => {
+            InputPreference::NearField { range, field, offset } => {
                 Some(range.nearest(row.fields[*field].as_ref().map_or(0, as_number) + offset))
             }
             InputPreference::Counting(range) => {
@@ -145,10 +211,10 @@ impl<'p> PolicySource<'p> {
         let mut entries = policy.states[state].to_vec();
         let position = entries.iter().position(|entry| entry.transition == transition);
         entries.retain(|entry| entry.transition != transition);
-        match (self.random.u8(..4), position) {
-            (0, _) => entries = self.entries(state),
-            (1, Some(_)) => {}
-            (2, Some(position)) => entries.insert(position, self.entry(transition)),
+        match (self.random.weighted(&MUTATIONS), position) {
+            (PolicyMutation::RedrawState, _) => entries = self.entries(state),
+            (PolicyMutation::Omit, Some(_)) => {}
+            (PolicyMutation::RedrawEntry, Some(position)) => entries.insert(position, self.entry(transition)),
             _ => entries.insert(0, self.entry(transition)),
         }
 
@@ -157,6 +223,7 @@ impl<'p> PolicySource<'p> {
         mutated
     }
 
+    /// Draws the entries for a state: its transitions in a random order, with some omitted, but never the first.
     fn entries(&mut self, state: usize) -> Vec<PolicyEntry> {
         let omitted = self.random.choice(OMITTED).unwrap_or(0);
         let mut ranked: Vec<_> = self.changing[state].iter().map(|it| (self.random.u32(..), *it)).collect();
@@ -171,6 +238,7 @@ impl<'p> PolicySource<'p> {
         entries
     }
 
+    /// Draws the odds and the preferred inputs for a transition.
     pub(super) fn entry(&mut self, transition: usize) -> PolicyEntry {
         let inputs = 0..self.program.transitions[transition].ranges.len();
         PolicyEntry {
@@ -188,34 +256,40 @@ impl<'p> PolicySource<'p> {
         }
 
         let field_count = self.program.system.entity(self.program.entity).fields.len();
-        match (self.random.u8(..8), ranges[input]) {
-            (0, Some(range)) if field_count > 0 => {
-                InputPreference::NearField(range, self.random.usize(..field_count), self.random.i8(-1..=1).into())
+        match (self.random.weighted(&PREFERENCE_KINDS), ranges[input]) {
+            (PreferenceKind::NearField, Some(range)) if field_count > 0 => {
+                let field = self.random.usize(..field_count);
+                InputPreference::NearField { range, field, offset: self.random.i8(-1..=1).into() }
             }
-            (1, Some(range)) => InputPreference::Counting(range),
-            (0..=2, _) => InputPreference::OneOf((0..SAMPLES).map(|_| self.value(transition, input)).collect()),
-            _ => InputPreference::Fixed(self.value(transition, input)),
+            (PreferenceKind::Counting, Some(range)) => InputPreference::Counting(range),
+            (PreferenceKind::Fixed, _) => InputPreference::Fixed(self.value(transition, input)),
+            _ => InputPreference::OneOf((0..SAMPLES).map(|_| self.value(transition, input)).collect()),
         }
     }
 
-    /// Draws a value for an input. Half are ends of its type, which the repair turns into the ends of what the guard allows.
+    /// Draws a value for an input. Many are ends of its type, which the repair turns into the ends of what the guard
+    /// allows.
     fn value(&mut self, transition: usize, input: usize) -> Option<Value> {
         let random = &mut self.random;
         let sample = random.choice(&self.samples[transition])?.0[input].as_ref()?;
         let Some(range) = self.program.transitions[transition].ranges[input] else { return Some(sample.clone()) };
-        Some(range.nearest(match random.u8(..12) {
-            0..=2 => range.high,
-            3 | 4 => range.low,
-            5 => 1,
-            6 => as_number(sample),
-            7 => random.choice(&self.constants).unwrap_or(&0) + i128::from(random.i8(-1..=1)),
-            8 | 9 => {
+        Some(range.nearest(match random.weighted(&PREFERRED_NUMBERS) {
+            PreferredNumber::Highest => range.high,
+            PreferredNumber::Lowest => range.low,
+            PreferredNumber::One => 1,
+            PreferredNumber::Sampled => as_number(sample),
+            PreferredNumber::NearConstant => {
+                random.choice(&self.constants).unwrap_or(&0) + i128::from(random.i8(-1..=1))
+            }
+            PreferredNumber::BetweenConstants => {
                 let (command, ..) = self.program.transitions[transition].cell;
                 let limits = [&self.constants, &self.guard_numbers[command.0]];
                 let ends = limits.map(|limits| *random.choice(limits).unwrap_or(&0));
                 random.i128(ends[0].min(ends[1])..=ends[0].max(ends[1]))
             }
-            _ => random.i128(range.low..=range.high) >> random.u32(..=(range.high - range.low + 1).ilog2()),
+            PreferredNumber::AnyMagnitude => {
+                random.i128(range.low..=range.high) >> random.u32(..=(range.high - range.low + 1).ilog2())
+            }
         }))
     }
 }

@@ -1,4 +1,8 @@
 //! The commands of one entity as a list of guarded transitions: one for each outcome in each state.
+//!
+//! Take a command with the outcomes `full when self.used >= 100` and then `stored`. In each state, `stored` becomes a
+//! transition with the guard `used < 100`. An outcome that changes no row, as `full`, is kept only if it can reach a goal.
+//! One whose guard has no [term](super::terms) is left out, which only loses paths.
 
 use super::lowering::{RowLowering, joined};
 use super::terms::{RowCondition, RowNumber, RowScope};
@@ -99,7 +103,9 @@ impl<'a> RowProgram<'a> {
             }
         }
         transitions.retain(|transition| transition.outcome.changes_rows() || !transition.goals.is_empty());
-        let conditions = transitions.iter().flat_map(|it| it.goals.iter().map(|(_, goal)| goal).chain([&it.guard]));
+        let conditions = transitions
+            .iter()
+            .flat_map(|transition| transition.goals.iter().map(|(_, condition)| condition).chain([&transition.guard]));
         let list_nesting = conditions.map(RowCondition::nesting).fold(1, u32::max);
         Self { system, entity, transitions, list_nesting, no_rows: World::empty(system) }
     }
@@ -141,15 +147,17 @@ impl<'a> RowProgram<'a> {
 
 impl<'a> RowTransition<'a> {
     fn new(system: &'a System, cell: Cell) -> Option<Self> {
-        let (id, from, answer) = cell;
+        let (id, from, outcome_id) = cell;
         let command = system.command(id);
-        let outcome = command.outcome(answer);
+        let outcome = command.outcome(outcome_id);
         let lowering = RowLowering::new(from, from);
 
+        // The outcome's own guard must hold, and those of all earlier outcomes must not.
         let mut guards = Vec::new();
-        for tried in command.answers.at(from).iter().rev().filter(|tried| **tried <= answer) {
+        for tried in command.answers.at(from).iter().rev().filter(|tried| **tried <= outcome_id) {
             if let Some(guard) = &command.outcome(*tried).guard {
-                guards.push(lowering.condition(guard, *tried == answer)?);
+                let must_hold = *tried == outcome_id;
+                guards.push(lowering.condition(guard, must_hold)?);
             }
         }
         let numbers = outcome.sets.iter().map(|set| match &set.value {
@@ -181,12 +189,14 @@ impl<'a> RowTransition<'a> {
         self.outcome.sets.iter().map(|set| set.field.0).chain(self.outcome.clears.iter().map(|field| field.0))
     }
 
+    /// Returns true if a goal asks just for the cell or the outcome of this transition.
     pub(super) fn covers(&self, goal: PathGoal) -> bool {
         let (command, _, outcome) = self.cell;
         goal == PathGoal::Cell(self.cell) || goal == PathGoal::Outcome(command, outcome)
     }
 
-    /// States that this transition gives the condition of a rule its sought value; `None` if the rule is not about it.
+    /// Returns the condition under which this transition gives a target its sought value; `None` if the target is not
+    /// about it, or has no term.
     fn condition_for(&self, target: &RuleTarget<'_>) -> Option<RowCondition> {
         let (command, from, outcome) = self.cell;
         let (entity, is_selected, condition) = match (target.steps, &target.condition) {
@@ -196,6 +206,7 @@ impl<'a> RowTransition<'a> {
                 let has_rows = from.is_some() && self.to.is_some() || steps.covers_absent_rows();
                 (steps.entity, is_named && has_rows, condition)
             }
+            // One row is enough to make `all` false, or `some` true.
             (None, Expr::Quantified { all, entity, body }) if *all != target.sought => {
                 (*entity, self.to.is_some() && self.outcome.changes_rows(), &**body)
             }

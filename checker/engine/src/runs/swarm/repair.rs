@@ -46,6 +46,7 @@ impl<'r> GuardRepair<'r> {
                 Err(GuardFailure::Comparison(comparison, elements)) => (comparison, elements),
             };
 
+            // Each attempt begins with the next parameter, so that two comparisons do not keep moving the same one.
             let count = comparison.parameters.len();
             let mut parameters =
                 comparison.parameters.iter().cycle().skip((self.chosen(count) + attempt) % count).take(count);
@@ -59,11 +60,12 @@ impl<'r> GuardRepair<'r> {
         RowScope { elements, ..RowScope::new(&self.before.row.fields, &self.input.0, self.now) }
     }
 
-    /// Returns an index below `count`, or 0.
+    /// Returns the index that `choice` selects among `count` alternatives; 0 if there are none.
     fn chosen(&self, count: usize) -> usize {
         i32::try_from(count).map_or(0, |count| self.choice.rem_euclid(count.max(1)).unsigned_abs() as usize)
     }
 
+    /// Tests a condition. If it is false, seeks a comparison in it that another input or instant could make true.
     fn check(&self, condition: &'r RowCondition, scope: &RowScope<'_>) -> Result<(), GuardFailure<'r>> {
         match condition {
             RowCondition::All(parts) => parts.iter().try_for_each(|part| self.check(part, scope)),
@@ -143,7 +145,8 @@ impl<'r> GuardRepair<'r> {
     }
 }
 
-/// Guesses the number nearest to `start`, but not `start` itself, for which a function is in an order with 0.
+/// Guesses the number nearest to `start`, but not `start` itself, for which `function(number) <order> 0` holds. For
+/// `amount <= 500`, the function is `amount - 500`, and the result for a larger start is 500.
 ///
 /// One step of Newton's method is exact for a linear function. Where the function is flat, as a quotient or a saturated
 /// sum is, bisection takes its place.
@@ -154,6 +157,7 @@ fn solve(
     function: &mut dyn FnMut(i128) -> i128,
 ) -> Option<i128> {
     let step = if start < high { 1 } else { -1 };
+    // The result of the function at which the comparison just holds.
     let sought = match order {
         Comparison::Ne => return (low < high).then_some(if start < high { start + 1 } else { low }),
         Comparison::Lt => -1,
@@ -171,10 +175,10 @@ fn solve(
 
     let mut has_crossed = |number: i128| function(number).cmp(&sought) != excess.cmp(&0);
     let mut beyond = [low, high].into_iter().find(|end| has_crossed(*end))?;
-    let mut short = start;
-    while short.abs_diff(beyond) > 1 {
-        let middle = short.midpoint(beyond);
-        if has_crossed(middle) { beyond = middle } else { short = middle }
+    let mut before = start;
+    while before.abs_diff(beyond) > 1 {
+        let middle = before.midpoint(beyond);
+        if has_crossed(middle) { beyond = middle } else { before = middle }
     }
     Some(beyond)
 }

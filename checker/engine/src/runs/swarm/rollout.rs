@@ -18,6 +18,7 @@ pub(super) struct Rollout<'p> {
     pub(super) after: TimedRow,
     /// The row before it.
     before: TimedRow,
+    /// The inputs of the last step that was tried.
     input: Input,
     /// The transition of the last step.
     last: Option<usize>,
@@ -36,21 +37,25 @@ impl<'p> Rollout<'p> {
     /// Takes the first transition of a policy that changes the row, and returns it; `None` if there is none.
     pub(super) fn advance(&mut self, policy: &RunPolicy) -> Option<usize> {
         self.forget_old_row();
+        self.charge_for_lists();
         let entries = &policy.states[state_index(self.after.state())];
         if policy.persists
             && let Some(entry) = entries.iter().find(|entry| Some(entry.transition) == self.last)
-            && self.changes_row(entry)
+            && self.take_if_it_changes_row(entry)
         {
             return self.last;
         }
 
         for entry in entries.iter() {
-            if (entry.one_in == 1 || self.dice.below(entry.one_in.into()) == 0) && self.changes_row(entry) {
+            if (entry.one_in == 1 || self.dice.below(entry.one_in.into()) == 0) && self.take_if_it_changes_row(entry) {
                 return self.last;
             }
         }
         // Rather than end, the run takes an entry that it has passed over.
-        entries.iter().find(|entry| entry.one_in > 1 && self.changes_row(entry)).map(|entry| entry.transition)
+        entries
+            .iter()
+            .find(|entry| entry.one_in > 1 && self.take_if_it_changes_row(entry))
+            .map(|entry| entry.transition)
     }
 
     /// Makes `before` equal to `after`, by copying only what the last step may have changed.
@@ -67,15 +72,19 @@ impl<'p> Rollout<'p> {
             }
             _ => before.clone_from(after),
         }
-        for value in &after.row.fields {
+    }
+
+    /// Adds the work that the conditions of the next step may spend on the elements of lists.
+    fn charge_for_lists(&mut self) {
+        for value in &self.after.row.fields {
             if let Some(Value::List(elements)) = value {
                 self.work += elements.len().saturating_pow(self.program.list_nesting) / ELEMENTS_PER_WORK;
             }
         }
     }
 
-    /// Takes a transition if it is possible, and changes the row.
-    fn changes_row(&mut self, entry: &PolicyEntry) -> bool {
+    /// Returns true, and counts the step, if a transition is possible and has changed the row.
+    fn take_if_it_changes_row(&mut self, entry: &PolicyEntry) -> bool {
         if !self.take(entry) {
             return false;
         }

@@ -49,8 +49,10 @@ const LONG_WORK: usize = 25_000_000;
 /// The work after which no further first attempt begins. The second attempts get as much.
 const PASS_WORK: usize = 50_000_000;
 
-/// The work for each precision in each pass, for a goal that may well be false, and for a rule.
+/// The budgets for a goal that may well be false: one pass over the precisions.
 pub(super) const BRIEF: &[usize] = &[SHORT_WORK];
+
+/// The budgets for a rule: two passes.
 pub(super) const THOROUGH: &[usize] = &[SHORT_WORK, LONG_WORK];
 
 /// The maximum number of inequalities from the analyses without a goal.
@@ -69,11 +71,22 @@ pub(super) fn inequalities(system: &System, entity: EntityId) -> Vec<Expr> {
             regions.into_values().flatten().map(|(sum, limit)| (sum.terms().count(), weight(&sum), sum, limit)),
         );
     }
+    // The set puts the sums with few terms and small factors first.
     let plainest = found.into_iter().take(MAX_INEQUALITIES);
     plainest.flat_map(|(.., sum, limit)| invariant::comparisons(tuple, &sum, (i64::MIN, limit))).collect()
 }
 
+/// An analysis that is still to be tried.
+struct PlannedAnalysis<'a> {
+    tuple: &'a RowTuple<'a>,
+    clauses: &'a [HornClause],
+    precision: AnalysisPrecision,
+}
+
 /// Returns a condition on a row that some clauses keep, and that implies their goal.
+///
+/// Each of the `budgets` is the work for one analysis in one *pass*. The first pass tries the precisions, the cheapest
+/// first. A later one repeats the analyses that ran out of work.
 pub(super) fn invariant_for(
     tuple: &RowTuple<'_>,
     clauses: &[HornClause],
@@ -81,18 +94,21 @@ pub(super) fn invariant_for(
     is_stopped: &dyn Fn() -> bool,
 ) -> Option<Expr> {
     let work = Work::default();
-    let mut open: Vec<_> = precisions(tuple, clauses).into_iter().map(|it| (tuple, clauses, it)).collect();
     let restated: Vec<_> = tuple.with_products(clauses).into_iter().chain(tuple.with_remainders(clauses)).collect();
-    for (wider, clauses) in &restated {
+    let mut open = Vec::new();
+    open.extend(precisions(tuple, clauses).into_iter().map(|precision| PlannedAnalysis { tuple, clauses, precision }));
+    for (wider_tuple, restated_clauses) in &restated {
         // The restated clauses have further variables at the end. A precision that follows none of these adds nothing.
         let follows_more = |precision: &AnalysisPrecision| precision.numbers.last() >= Some(&tuple.variables.len());
-        open.extend(precisions(wider, clauses).into_iter().filter(follows_more).map(|it| (wider, &clauses[..], it)));
+        for precision in precisions(wider_tuple, restated_clauses).into_iter().filter(follows_more) {
+            open.push(PlannedAnalysis { tuple: wider_tuple, clauses: restated_clauses, precision });
+        }
     }
-    sort_by_key(&mut open, |(.., precision)| precision.cost());
+    sort_by_key(&mut open, |analysis| analysis.precision.cost());
 
     for budget in budgets.iter().copied() {
         let end = work.spent() + PASS_WORK;
-        for (tuple, clauses, precision) in std::mem::take(&mut open) {
+        for PlannedAnalysis { tuple, clauses, precision } in std::mem::take(&mut open) {
             if work.spent() > end || is_stopped() {
                 break;
             }
@@ -106,11 +122,13 @@ pub(super) fn invariant_for(
                 return Some(invariant::condition_of(&steps, &regions));
             }
             if work.is_used_up() {
-                open.push((tuple, clauses, steps.precision));
+                open.push(PlannedAnalysis { tuple, clauses, precision: steps.precision });
             }
         }
         // An analysis with many cells needs the work. One with few has more likely lost itself in facets.
-        sort_by_key(&mut open, |(.., precision)| (precision.numbers.len(), Reverse(precision.partitions.len())));
+        sort_by_key(&mut open, |analysis| {
+            (analysis.precision.numbers.len(), Reverse(analysis.precision.partitions.len()))
+        });
     }
     None
 }
