@@ -1,4 +1,4 @@
-//! Checks within a bound.
+//! Checks within a bound: lists its commands, lets one engine search its worlds, and builds the report.
 
 use crate::declaration::{CommandError, Declaration};
 use crate::entity_reads::related_groups;
@@ -17,9 +17,10 @@ use selvedge_spec::interpret::{self, Input};
 use selvedge_spec::ir::{Command, CommandId, System};
 use std::sync::Arc;
 
+/// Creates the system under check for the commands of a bound.
 type MakeSubjectOnce<'a> = Box<dyn FnOnce(&Arc<System>, &[(CommandId, Input)]) -> Result<Opaque, String> + 'a>;
 
-/// Checks within a bound.
+/// Checks within a bound, with the engine that the options name.
 pub(crate) fn check_within_bound(
     declaration: &Declaration,
     options: &Options,
@@ -83,7 +84,7 @@ pub(crate) fn check_with_engine(
         watch: Arc::clone(&options.watch),
     };
 
-    let report = |explored: &Explored| {
+    let report_on = |explored: &Explored| {
         let run = CheckRun {
             declaration,
             bound,
@@ -96,14 +97,16 @@ pub(crate) fn check_with_engine(
         let report = run.report(explored);
         if may_lack_way_back(system, bound_index) { excuse_missing_way_back(report) } else { report }
     };
-    run_engine(engine, &task, report).map_err(|fault| CommandError {
+    run_engine(engine, &task, report_on).map_err(|fault| CommandError {
         message: format!("error: internal error of the checker, please report it: {fault}"),
         exit: Exit::Internal,
     })
 }
 
-/// Returns true if a bound leaves out steps that a resettable row may need to come back: those after its `until`, or those of
-/// a command that has an effect on the rows which are related to it.
+/// Returns true if a violation of `rows_come_back` may be due to the bound, which leaves out steps of the way back.
+///
+/// An `until` can cut off any way back. A command after `without` matters only if it changes a row or emits an event,
+/// and addresses a resettable entity or one that is related to it.
 fn may_lack_way_back(system: &System, bound: usize) -> bool {
     let system = system.as_declared();
     let mut groups = related_groups(system);
@@ -117,9 +120,11 @@ fn may_lack_way_back(system: &System, bound: usize) -> bool {
     system.end_of_runs(bound).is_some() || system.commands.iter().enumerate().any(may_help)
 }
 
-/// Explores a task, and returns its report. With [`Limits::fail_fast`], that is complete or has a violation, unless
-/// another limit ended the search.
-fn run_engine(engine: &dyn Engine, task: &Task, report: impl Fn(&Explored) -> Report) -> Result<Report, String> {
+/// Explores a task, and returns its report.
+///
+/// With [`Limits::fail_fast`], searches that stop at their first violation come first. If no report confirms such a
+/// violation, a search that does not stop there follows.
+fn run_engine(engine: &dyn Engine, task: &Task, report_on: impl Fn(&Explored) -> Report) -> Result<Report, String> {
     let explore =
         |depth, fail_fast| engine.explore(&Task { limits: Limits { depth, fail_fast, ..task.limits }, ..task.clone() });
     for depth in fail_fast_depths(task) {
@@ -128,13 +133,13 @@ fn run_engine(engine: &dyn Engine, task: &Task, report: impl Fn(&Explored) -> Re
         if explored.stop == Some(Stop::Depth) && depth != task.limits.depth {
             explored.stop = Some(Stop::Violation);
         }
-        let report = report(&explored);
+        let report = report_on(&explored);
         // A report drops a violation whose path loses a message, and then the search has to go on.
         if explored.stop != Some(Stop::Violation) || report.verdict == Verdict::Violated {
             return Ok(report);
         }
     }
-    Ok(report(&explore(task.limits.depth, false)?))
+    Ok(report_on(&explore(task.limits.depth, false)?))
 }
 
 /// Lists the depth limits of the searches that stop at their first violation.

@@ -52,7 +52,7 @@ pub(crate) fn list_elements(row: &Row) -> usize {
 /// The growth of this process during a search that cannot compute the size of its worlds.
 ///
 /// An estimate of that size decides only when to measure, so that large worlds are measured as often as small ones.
-/// The estimate counts where nothing can be measured.
+/// Where `/proc` does not exist, the estimate takes the place of the measurement.
 #[derive(Debug, Default)]
 pub(crate) struct MemoryGrowth {
     /// The resident size at the first measurement.
@@ -66,9 +66,9 @@ pub(crate) struct MemoryGrowth {
 }
 
 impl MemoryGrowth {
-    /// Notes the worlds found since the last call. They count as being as large as `recent`.
-    pub(crate) fn add(&mut self, worlds: u64, recent: &World) {
-        let found = worlds - std::mem::replace(&mut self.worlds, worlds);
+    /// Notes that the search has `total_worlds` in all. Those found since the last call count as large as `recent`.
+    pub(crate) fn add(&mut self, total_worlds: u64, recent: &World) {
+        let found = total_worlds - std::mem::replace(&mut self.worlds, total_worlds);
         if found > 0 {
             let rows = recent.all_rows().map(|(_, row)| VALUES_PER_ROW + row.fields.len() + list_elements(row));
             self.unmeasured += found * (VALUES_PER_ROW + rows.sum::<usize>()) as u64 * BYTES_PER_VALUE;
@@ -84,13 +84,13 @@ impl MemoryGrowth {
     pub(crate) fn exceeds(&mut self, limit: u64) -> bool {
         let interval = (limit / 32).clamp(MIN_MEASUREMENT_INTERVAL, MAX_MEASUREMENT_INTERVAL);
         if self.unmeasured >= interval {
-            self.measured(bytes_in_use());
+            self.note_resident_size(bytes_in_use());
         }
         self.bytes > limit
     }
 
     /// Notes the resident size, which is 0 if it is unknown.
-    fn measured(&mut self, resident: u64) {
+    fn note_resident_size(&mut self, resident: u64) {
         if resident == 0 {
             self.bytes += self.unmeasured;
         } else {
@@ -119,7 +119,7 @@ mod tests {
             let mut growth = MemoryGrowth::default();
             for resident in sizes {
                 growth.unmeasured += 100;
-                growth.measured(resident);
+                growth.note_resident_size(resident);
             }
             assert!(growth.exceeds(expected - 1) && !growth.exceeds(expected), "{sizes:?}");
         }

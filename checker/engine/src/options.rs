@@ -19,7 +19,7 @@ pub struct Options {
     /// Symmetry reduction (exact engine): if worlds differ only by swapped identities, explore one of them. A large
     /// search does so by itself.
     pub symmetry: bool,
-    /// Keeps a large search from using symmetry reduction by itself.
+    /// Keeps a large search from using symmetry reduction by itself. It has no effect if `symmetry` is set.
     pub no_symmetry: bool,
     /// The number of threads; by default one for each processor.
     pub threads: Option<usize>,
@@ -39,7 +39,8 @@ pub struct UnboundedOptions {
     pub solver: Option<PathBuf>,
     /// Fills [`UnboundedReport::certificate`](crate::report::UnboundedReport::certificate). Needs the feature `solver`.
     pub certificate: bool,
-    /// Tries a check without a bound if messages have found no room within the bound, and reports that if it holds.
+    /// Allows a second attempt if more messages wait than the bound has room for, which leaves its check incomplete.
+    /// The second attempt has no bound. Its result is reported if it holds.
     pub after_full_room: bool,
 }
 

@@ -110,9 +110,9 @@ pub trait DynSession: Send + Sync {
 pub struct Session {
     task: Task,
     /// The indices of all commands.
-    all: Vec<usize>,
-    /// The nearest worlds of a search without a cache, for each size in [`search::STAGES`].
-    searched: [OnceLock<ReachableWorlds>; search::STAGES.len()],
+    all_commands: Vec<usize>,
+    /// The worlds that a walk has listed, for each size in [`search::STAGES`]. Later searches reuse them.
+    walks: [OnceLock<ReachableWorlds>; search::STAGES.len()],
 }
 
 impl Session {
@@ -134,7 +134,7 @@ impl Session {
         let SessionInput { system, commands, late, first, bound } = input.clone();
         let subject = Opaque::new(subject);
         let first = subject.start_all(&first)?;
-        let all = (0..commands.len()).collect();
+        let all_commands = (0..commands.len()).collect();
         // An index past the last bound stands for none.
         let bound = bound.unwrap_or(system.bounds.len());
 
@@ -153,7 +153,7 @@ impl Session {
             started: Instant::now(),
             watch: Arc::default(),
         };
-        Ok(Self { task, all, searched: Default::default() })
+        Ok(Self { task, all_commands, walks: Default::default() })
     }
 
     /// The only first world, or one without rows if the first step chooses among several.
@@ -164,25 +164,29 @@ impl Session {
         }
     }
 
-    /// True if the next step after `count` steps chooses a first world.
-    fn is_choice(&self, count: usize) -> bool {
-        count == 0 && self.task.first.len() > 1
+    /// True if the next step has to choose a first world, because the path is empty and there are several.
+    fn must_choose_first_world(&self, steps_taken: usize) -> bool {
+        steps_taken == 0 && self.task.first.len() > 1
     }
 
     /// The view of the initial world. No rule applies to it before a first world is chosen.
     fn view_initial(&self) -> StateView {
         let view = self.view_state(&self.initial());
-        if !self.is_choice(0) {
+        if !self.must_choose_first_world(0) {
             return view;
         }
-        let (graph, _) = Lockstep::new(&self.task).finish();
-        StateView { lights: rule_statuses(&self.task.system, &graph, RuleScope::World), ..view }
+        StateView { lights: self.unevaluated_statuses(RuleScope::World), ..view }
     }
 
-    /// The choice of a first world.
+    /// The status of each rule where nothing is evaluated: not exercised if it has this scope, and otherwise elsewhere.
+    fn unevaluated_statuses(&self, scope: RuleScope) -> Vec<RuleStatus> {
+        let (empty_graph, _) = Lockstep::new(&self.task).finish();
+        rule_statuses(&self.task.system, &empty_graph, scope)
+    }
+
+    /// Like [`Session::preview`], for the step that chooses a first world. No rule applies to that step.
     fn choose(&self, act: Action) -> (Option<SystemState>, StepPreview) {
-        let (graph, _) = Lockstep::new(&self.task).finish();
-        let lights = rule_statuses(&self.task.system, &graph, RuleScope::Step);
+        let lights = self.unevaluated_statuses(RuleScope::Step);
         let first = self.task.first_states().nth(act.command as usize);
         let answered = match &first {
             Some(world) => Ok((None, self.view_state(world))),
@@ -211,6 +215,7 @@ impl Session {
         let after = lockstep.step(world, act);
         let lights = rule_statuses(&self.task.system, &lockstep.finish().0, RuleScope::Step);
 
+        // `Lockstep` does not return the reply, so the subject executes the command once more.
         let reply = match act.way {
             Delivery::Issued | Delivery::Projected | Delivery::Start | Delivery::Wait(_) => Ok(None),
             Delivery::AtOnce | Delivery::Late(_) | Delivery::Skewed(_) => self
@@ -229,21 +234,21 @@ impl Session {
         (after, StepPreview { act, answered, lights })
     }
 
-    /// The steps that are possible in the world after `count` steps.
-    fn possible_steps(&self, world: &SystemState, count: usize) -> Vec<Action> {
-        if self.is_choice(count) {
+    /// The steps that are possible in the world after `steps_taken` steps.
+    fn possible_steps(&self, world: &SystemState, steps_taken: usize) -> Vec<Action> {
+        if self.must_choose_first_world(steps_taken) {
             return (0..world_id(self.task.first.len())).map(Action::start_in).collect();
         }
-        Lockstep::new(&self.task).actions(world, &self.all)
+        Lockstep::new(&self.task).actions(world, &self.all_commands)
     }
 
     /// The world at the end of the path, and the result of each step; `None` for the world if the path ends early.
     fn follow(&self, path: &[Action]) -> (Option<SystemState>, Vec<StepPreview>) {
         let mut world = self.initial();
         let mut previews = Vec::new();
-        for (count, act) in path.iter().enumerate() {
+        for (steps_taken, act) in path.iter().enumerate() {
             let is_possible =
-                self.possible_steps(&world, count).contains(act) || self.is_timed_step(&world, count, *act);
+                self.possible_steps(&world, steps_taken).contains(act) || self.is_timed_step(&world, steps_taken, *act);
             if !is_possible {
                 return (None, previews);
             }

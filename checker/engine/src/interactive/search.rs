@@ -1,7 +1,8 @@
 //! Search for the nearest world that satisfies a condition.
 //!
-//! If the system does not fit the search with a cache of steps, the session *walks*: it lists the reachable worlds
-//! breadth-first, in stages of growing size, and keeps each list for later conditions.
+//! The session first tries [`nearest`], which is fast because it caches the results of steps. That search declines some
+//! systems. The session then *walks*: it lists the reachable worlds breadth-first, in stages of growing size, and keeps
+//! each list for later conditions.
 
 use super::Session;
 use crate::limits::Limits;
@@ -18,7 +19,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::Duration;
 
-/// All worlds within a bound, nearest first, each with its shortest path.
+/// The worlds that a walk has found, nearest first, each with its shortest path.
 #[derive(Debug)]
 pub(super) struct ReachableWorlds {
     worlds: Vec<VisitedWorld>,
@@ -45,14 +46,14 @@ pub(super) const LIMITS: Limits = Limits {
     fail_fast: false,
 };
 
-/// The maximum number of worlds of a search without a cache.
+/// The maximum number of worlds of a walk, and of a search in a system with time.
 pub(super) const MAX_SLOW_WORLDS: usize = 300_000;
 
-/// The numbers of worlds after which such a search looks for its answer. Most answers are near, and need only the first.
+/// The numbers of worlds after which a walk looks for its answer. Most answers are near, and need only the first stage.
 pub(super) const STAGES: [usize; 4] = [1_000, 8_000, 64_000, MAX_SLOW_WORLDS];
 
 impl Session {
-    /// Searches with the cache of steps if the system fits it.
+    /// Searches with the cache of steps if that is possible, and otherwise walks.
     pub(super) fn search(&self, goal: Goal<'_>) -> SearchResult {
         nearest(&Task { started: Instant::now(), ..self.task.clone() }, goal).unwrap_or_else(|| self.walk(goal))
     }
@@ -68,15 +69,16 @@ impl Session {
         loop {
             let most = STAGES[stage];
             let limits = self.limits(most);
-            let explore = || ReachableWorlds::explore(&Task { limits, ..self.task.clone() }, &self.all);
-            let reachable = self.searched[stage].get_or_init(explore);
+            let explore = || ReachableWorlds::explore(&Task { limits, ..self.task.clone() }, &self.all_commands);
+            let reachable = self.walks[stage].get_or_init(explore);
             let found = match goal {
                 Goal::World(condition) => reachable.nearest(&self.task.system, condition),
                 Goal::Rule(rule) => reachable.nearest_example(rule),
             };
 
             // With fewer worlds than the stage permits, another limit has ended the search.
-            if found.path.is_some() || found.is_complete || reachable.worlds.len() < most || most == MAX_SLOW_WORLDS {
+            let is_last_stage = reachable.worlds.len() < most || most == MAX_SLOW_WORLDS;
+            if found.path.is_some() || found.is_complete || is_last_stage {
                 return found;
             }
             stage += 1;

@@ -24,24 +24,24 @@ const OFFERED_WAITS: usize = 4;
 const SHORT_WAIT: i64 = 1_000;
 
 impl Session {
-    /// Returns true if a step after `count` others is a wait or has a skew, and the assumptions allow it.
-    pub(super) fn is_timed_step(&self, world: &SystemState, count: usize, act: Action) -> bool {
+    /// Returns true if a step is a wait or has a skew, and the bound allows it in this world.
+    pub(super) fn is_timed_step(&self, world: &SystemState, steps_taken: usize, act: Action) -> bool {
         matches!(act.way, Delivery::Wait(_) | Delivery::Skewed(_))
-            && !self.is_choice(count)
+            && !self.must_choose_first_world(steps_taken)
             && self.task.system.uses_time()
             && Lockstep::new(&self.task).assumptions_allow(world, act)
     }
 
-    /// Lists the timed steps to offer after `count` steps: waits, and then each command with its greatest skews.
-    pub(super) fn timed_steps(&self, world: &SystemState, count: usize) -> Vec<Action> {
-        if !self.task.system.uses_time() || self.is_choice(count) {
+    /// Lists the timed steps to offer in a world: waits, and then each command with its greatest skews.
+    pub(super) fn timed_steps(&self, world: &SystemState, steps_taken: usize) -> Vec<Action> {
+        if !self.task.system.uses_time() || self.must_choose_first_world(steps_taken) {
             return Vec::new();
         }
         let Ok(observed) = self.task.subject.observe_at(&world.store, world.now()) else { return Vec::new() };
 
         let lockstep = Lockstep::new(&self.task);
         let mut steps = self.waits(&observed.rows, world.now(), lockstep.deadline(world));
-        for command in &self.all {
+        for command in &self.all_commands {
             let skew = lockstep.skew(*command);
             for ahead in [-skew, skew] {
                 steps.push(Action::send(CommandIndex::new(*command), Delivery::Skewed(ahead)));
@@ -101,7 +101,7 @@ impl Session {
         let steps = ruling.decided.as_ref()?;
 
         let mut path = Vec::new();
-        if self.is_choice(0)
+        if self.must_choose_first_world(0)
             && let Some(rows) = &ruling.first
             && let Some(index) = self.first_world_with(rows)
         {

@@ -19,13 +19,13 @@ use std::collections::BTreeMap;
 
 /// The fairness constraints of one rule: one for each declared assumption and each row.
 ///
-/// A constraint has the number `assumption * rows + row`. An assumption about all rows together uses only the row 0.
-/// The recurrences follow.
+/// A constraint about a command has the number `assumption * row_count + row`. An assumption about all rows together
+/// uses only the row 0. Each of the `recurrences` is a further constraint, and they are numbered last.
 pub(super) struct FairnessConstraints<'a> {
     assumptions: &'a [Fairness],
     /// For each command of the bound, the number of the row that it addresses.
     addressed_rows: &'a [usize],
-    rows: usize,
+    row_count: usize,
     /// Streett pairs, each with an entry for every world. A pair acts as a further strong constraint, which a *request*
     /// world enables and a *response* world executes.
     recurrences: &'a [Vec<Recurrence>],
@@ -54,6 +54,7 @@ pub(crate) fn fair_row<'a>(command: &Command, input: &'a Input) -> Option<(Entit
     }
 
     match &command.inbox {
+        // The input after the declared ones chooses the hidden row that holds the message.
         Some(inbox) => Some((inbox.slots, input.0[inbox.inputs].as_ref())),
         None => Some((command.entity, input.0[command.key_input].as_ref())),
     }
@@ -64,7 +65,7 @@ impl<'a> FairnessConstraints<'a> {
         Self {
             assumptions,
             addressed_rows,
-            rows: addressed_rows.iter().filter(|row| **row != NO_ROW).max().map_or(0, |last| last + 1),
+            row_count: addressed_rows.iter().filter(|row| **row != NO_ROW).max().map_or(0, |last| last + 1),
             recurrences: &[],
             with_transactions: None,
         }
@@ -76,40 +77,41 @@ impl<'a> FairnessConstraints<'a> {
     }
 
     /// Returns the same constraints about commands, with these recurrences.
-    pub(super) fn with(&self, recurrences: &'a [Vec<Recurrence>]) -> Self {
+    pub(super) fn with_recurrences(&self, recurrences: &'a [Vec<Recurrence>]) -> Self {
         Self { recurrences, ..*self }
     }
 
     /// Returns the number of constraints about commands. They come first.
-    pub(super) fn of_commands(&self) -> usize {
-        self.assumptions.len() * self.rows
+    pub(super) fn command_constraint_count(&self) -> usize {
+        self.assumptions.len() * self.row_count
     }
 
     /// Returns the number of constraints.
     fn len(&self) -> usize {
-        self.of_commands() + self.recurrences.len()
+        self.command_constraint_count() + self.recurrences.len()
     }
 
     fn is_strong(&self, constraint: usize) -> bool {
-        constraint >= self.of_commands() || self.assumptions[constraint / self.rows].strong
+        constraint >= self.command_constraint_count() || self.assumptions[constraint / self.row_count].strong
     }
 
     /// Iterates over the constraints whose command a step executes, if it changes a row.
     fn executed_by(&self, step: GraphStep) -> impl Iterator<Item = usize> {
+        // Only a step that changes a row has an answer. Any other step, like one without a row, executes no constraint.
         let answer = step.edge.answer;
-        let row = if answer.is_some() { self.addressed_rows[step.edge.act.command as usize] } else { NO_ROW };
-        let assumptions = if row == NO_ROW { &[] } else { self.assumptions };
+        let addressed = if answer.is_some() { self.addressed_rows[step.edge.act.command as usize] } else { NO_ROW };
+        let assumptions = if addressed == NO_ROW { &[] } else { self.assumptions };
 
         assumptions.iter().enumerate().filter_map(move |(index, assumption)| {
             let (command, outcome) = answer?;
-            let row = if assumption.any_row { 0 } else { row };
-            covers(assumption, command, outcome).then_some(index * self.rows + row)
+            let row = if assumption.any_row { 0 } else { addressed };
+            covers(assumption, command, outcome).then_some(index * self.row_count + row)
         })
     }
 
     /// Returns, for each constraint, whether its command is enabled in a world.
     fn enabled(&self, graph: &ProductGraph<'_>, world: u32) -> Vec<bool> {
-        let mut enabled = vec![false; self.of_commands()];
+        let mut enabled = vec![false; self.command_constraint_count()];
         if !enabled.is_empty() {
             let executed = graph.steps(world).flat_map(|step| self.executed_by(step));
             executed.for_each(|constraint| enabled[constraint] = true);
@@ -162,7 +164,7 @@ impl FairnessStatus {
                 self.0[index] = Status::Satisfied;
             }
         }
-        for (status, pair) in self.0[constraints.of_commands()..].iter_mut().zip(constraints.recurrences) {
+        for (status, pair) in self.0[constraints.command_constraint_count()..].iter_mut().zip(constraints.recurrences) {
             if pair[world as usize].is_response {
                 *status = Status::Satisfied;
             }
@@ -214,7 +216,8 @@ pub(super) fn fair_components(
     let mut open: Vec<Vec<u32>> = vec![graph.worlds().filter(|world| is_allowed[*world as usize]).collect()];
     while let Some(worlds) = open.pop() {
         for component in components.find(&worlds) {
-            // Most components are single worlds. Every step leaves such a world, so staying is unfair to any that it enables.
+            // A shortcut for the most common component, a single world. A run that stays there takes no step, so it is
+            // unfair if the world enables the command of any constraint.
             if let [world] = component[..]
                 && graph.steps(world).any(|step| constraints.executed_by(step).next().is_some())
             {

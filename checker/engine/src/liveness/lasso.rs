@@ -52,9 +52,9 @@ impl Lasso {
         obligations: &Obligations,
         constraints: &FairnessConstraints<'_>,
     ) -> Result<Option<Self>, String> {
-        let constraints = &constraints.with(&obligations.recurrences);
+        let constraints = &constraints.with_recurrences(&obligations.recurrences);
         // The commands enabled in an unexpanded world are unknown, so no run through it can be proved fair.
-        let is_known = |world: u32| constraints.of_commands() == 0 || graph.is_expanded(world);
+        let is_known = |world: u32| constraints.command_constraint_count() == 0 || graph.is_expanded(world);
         let is_allowed: Vec<bool> =
             graph.worlds().map(|world| obligations.pending[world as usize] && is_known(world)).collect();
         let components = fair_components(graph, &is_allowed, constraints);
@@ -66,6 +66,7 @@ impl Lasso {
         for (number, component) in (0u32..).zip(&components) {
             component.iter().for_each(|world| component_numbers[*world as usize] = number);
         }
+        // `NONE` is beyond the end of `components`, so a world outside them has none.
         let component_of = |world: u32| components.get(component_numbers[world as usize] as usize);
 
         match Self::shortest(graph, obligations, constraints, component_of) {
@@ -86,24 +87,26 @@ impl Lasso {
     ) -> Option<Self> {
         let stems = StemSearch::run(graph, obligations);
         let mut shortest: Option<Self> = None;
-        let starts = stems.pending.iter().filter_map(|(world, depth)| Some((*world, *depth, component_of(*world)?)));
+        let cycle_starts =
+            stems.pending.iter().filter_map(|(world, depth)| Some((*world, *depth, component_of(*world)?)));
         let mut steps_left = MAX_SHORTENING_STEPS;
 
         // The greedy pass comes first, because its result limits the depth of the exact one.
         for is_greedy in [true, false] {
-            for (start, depth, component) in starts.clone().take(MAX_CYCLE_STARTS) {
-                let max = shortest.as_ref().map_or(usize::MAX, |lasso| lasso.length().0);
-                if depth >= max || steps_left == 0 {
+            for (cycle_start, depth, component) in cycle_starts.clone().take(MAX_CYCLE_STARTS) {
+                let length_to_beat = shortest.as_ref().map_or(usize::MAX, |lasso| lasso.length().0);
+                if depth >= length_to_beat || steps_left == 0 {
                     break;
                 }
 
+                let max_cycle = length_to_beat - depth;
                 let found = if is_greedy {
-                    cycle::greedy(graph, component, start, constraints, max - depth)
+                    cycle::greedy(graph, component, cycle_start, constraints, max_cycle)
                 } else {
-                    cycle::shortest(graph, component, start, constraints, max - depth, &mut steps_left)
+                    cycle::shortest(graph, component, cycle_start, constraints, max_cycle, &mut steps_left)
                 };
                 if let Some(cycle) = found {
-                    let (start, stem) = stems.stem_to(graph, start)?;
+                    let (start, stem) = stems.stem_to(graph, cycle_start)?;
                     shortest = Some(Self { start, stem, cycle });
                 }
             }
@@ -234,8 +237,9 @@ impl StemSearch {
     }
 }
 
-/// Returns a shortest path to a world, after the first world in which it starts.
+/// Returns the first world and the steps of a shortest path to a world.
 pub(super) fn path_to(graph: &ProductGraph<'_>, world: u32) -> (u32, Vec<GraphStep>) {
+    // With an obligation that is pending everywhere, every path is a stem.
     let obligations = Obligations::unfulfillable(graph.size());
     StemSearch::run(graph, &obligations).stem_to(graph, world).unwrap_or((world, Vec::new()))
 }

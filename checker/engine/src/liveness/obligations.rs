@@ -5,7 +5,9 @@
 //! over rows creates the obligation for each row, and it also ends when the row is deleted.
 //!
 //! With `forever` or a nested `leads to`, no single world fulfils the obligation: only the worlds that a run visits
-//! infinitely often decide. Such a rule adds [`Recurrence`]s, all of which the cycle of a violation satisfies.
+//! infinitely often decide. Such a rule adds *Streett pairs*, all of which the cycle of a violation satisfies. A pair
+//! marks some worlds as *requests* and some as *responses*, by a [`Recurrence`] for each world. A cycle satisfies it
+//! if it visits a response, or no request.
 //!
 //! For example, a run violates a goal `Q` with `forever` if it visits worlds without `Q` again and again. So every
 //! world is a request, and each world without `Q` is a response.
@@ -21,11 +23,12 @@ pub(super) struct Obligations {
     pub(super) pending: Vec<bool>,
     /// An obligation starts in the world and is pending there.
     pub(super) starts: Vec<bool>,
-    /// One for each nested premise, and the last one for the goal.
+    /// The Streett pairs, each by world: one for each nested premise, and the last one for the goal. There are none
+    /// if a single world can fulfil the obligation.
     pub(super) recurrences: Vec<Vec<Recurrence>>,
 }
 
-/// A Streett pair in one world. A cycle satisfies the pair if it visits a response, or no request.
+/// The role of one world in a Streett pair. A cycle satisfies the pair if it visits a response, or no request.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Recurrence {
     pub(crate) is_request: bool,
@@ -52,30 +55,31 @@ impl Obligations {
         rule: &RunBody,
         key: Option<&Value>,
     ) -> Result<Self, RuleError> {
-        let pairs = if rule.forever || !rule.nested.is_empty() { rule.nested.len() + 1 } else { 0 };
-        let recurrences = (0..pairs).map(|_| vec![Recurrence::default(); graph.size()]).collect();
+        let pair_count = if rule.forever || !rule.nested.is_empty() { rule.nested.len() + 1 } else { 0 };
+        let recurrences = (0..pair_count).map(|_| vec![Recurrence::default(); graph.size()]).collect();
         let mut obligations =
             Self { pending: vec![false; graph.size()], starts: vec![false; graph.size()], recurrences };
 
-        // The rule is evaluated once for each class of worlds. First worlds differ, since obligations may start there.
+        // The conditions of the rule have the same values in all worlds of a class, so one of them is evaluated. A
+        // first world cannot stand for a later one, because a rule without a premise treats them differently.
         let classes = graph.classes(rule, key);
-        let mut known: Map<(u32, bool), usize> = Map::default();
+        let mut evaluated_world: Map<(u32, bool), usize> = Map::default();
         for id in graph.worlds() {
             let index = id as usize;
             let is_first = graph.is_first(id);
             let class = classes.as_ref().map(|classes| (classes[index], is_first));
-            if let Some(equal) = class.and_then(|class| known.get(&class)) {
+            if let Some(equal) = class.and_then(|class| evaluated_world.get(&class)) {
                 obligations.copy(*equal, index);
                 continue;
             }
 
-            let Some(world) = graph.rows(system, id) else { continue };
-            if let Some(scope) = scope(system, rule, key, &world) {
-                let result = obligations.set(index, rule, is_first, &scope.at(graph.now(id)));
+            let Some(rows) = graph.rows(system, id) else { continue };
+            if let Some(scope) = scope(system, rule, key, &rows) {
+                let result = obligations.evaluate_in(index, rule, is_first, &scope.at(graph.now(id)));
                 result.map_err(|error| RuleError { world: id, message: error.to_string() })?;
             }
             if let Some(class) = class {
-                known.insert(class, index);
+                evaluated_world.insert(class, index);
             }
         }
 
@@ -89,7 +93,7 @@ impl Obligations {
     /// Returns true if staying in some world with a pending obligation satisfies a Streett pair.
     fn is_satisfiable(&self, pair: &[Recurrence]) -> bool {
         let mut worlds = pair.iter().zip(&self.pending);
-        worlds.any(|(world, is_pending)| *is_pending && (world.is_response || !world.is_request))
+        worlds.any(|(role, is_pending)| *is_pending && (role.is_response || !role.is_request))
     }
 
     /// Gives one world the results of another.
@@ -102,14 +106,25 @@ impl Obligations {
     }
 
     /// Evaluates the rule in one world.
-    fn set(&mut self, world: usize, rule: &RunBody, is_first: bool, scope: &Scope<'_>) -> Result<(), EvalError> {
+    fn evaluate_in(
+        &mut self,
+        world: usize,
+        rule: &RunBody,
+        is_first: bool,
+        scope: &Scope<'_>,
+    ) -> Result<(), EvalError> {
         let is_goal = scope.holds(&rule.goal)?;
-        match self.recurrences.last_mut() {
-            None if is_goal => return Ok(()),
-            None => {}
-            // The cycle of a violation leaves a goal that must hold forever, and never visits any other goal.
-            Some(pair) if rule.forever => pair[world] = Recurrence { is_request: true, is_response: !is_goal },
-            Some(pair) => pair[world] = Recurrence { is_request: is_goal, is_response: false },
+        if let Some(goal_pair) = self.recurrences.last_mut() {
+            goal_pair[world] = if rule.forever {
+                // The cycle of a violation must visit a world without the goal.
+                Recurrence { is_request: true, is_response: !is_goal }
+            } else {
+                // The cycle of a violation must avoid the goal, so nothing responds to it.
+                Recurrence { is_request: is_goal, is_response: false }
+            };
+        } else if is_goal {
+            // This world fulfils the obligation, so none is pending or starts here.
+            return Ok(());
         }
 
         for (pair, nested) in self.recurrences.iter_mut().zip(&rule.nested) {
@@ -119,6 +134,7 @@ impl Obligations {
 
         self.pending[world] = true;
         self.starts[world] = match &rule.premise {
+            // If the rule begins with a nested premise, only the cycle decides, so every world starts an obligation.
             None => is_first || !rule.nested.is_empty(),
             Some(premise) => scope.holds(premise)?,
         };
@@ -127,10 +143,10 @@ impl Obligations {
 }
 
 /// The scope of the rule's conditions; `None` if its row does not exist.
-fn scope<'a>(system: &'a System, rule: &RunBody, key: Option<&Value>, world: &'a World) -> Option<Scope<'a>> {
-    let scope = Scope::world(system, world);
+fn scope<'a>(system: &'a System, rule: &RunBody, key: Option<&Value>, rows: &'a World) -> Option<Scope<'a>> {
+    let scope = Scope::world(system, rows);
     match rule.entity.zip(key) {
         None => Some(scope),
-        Some((entity, key)) => Some(scope.with_bound_row(entity, world.row(entity, key)?)),
+        Some((entity, key)) => Some(scope.with_bound_row(entity, rows.row(entity, key)?)),
     }
 }

@@ -1,5 +1,8 @@
 //! The built-in rule about `resettable` entities: from every state that is not final, some commands lead a row back to
 //! its initial state.
+//!
+//! For example, a job goes from `Idle` to `Running`, and from there back to `Idle` or on to `Stuck`. If `Stuck` is not
+//! final and no command leaves it, the path to the nearest world with a stuck job violates the rule.
 
 use crate::liveness::world_graph::{WorldGraph, edges};
 use crate::rules::Ruling;
@@ -21,14 +24,14 @@ pub(crate) fn check_resettable(system: &System, graph: &dyn WorldGraph) -> Rulin
         let must_reset = |state: &StateId| !entity.is_initial(*state) && !entity.state(*state).is_final;
         for key in graph.keys(EntityId(index)) {
             let states = graph.states_of(EntityId(index), &key);
-            let can_reset = can_reset(graph, &predecessors, &states, entity);
+            let can_reset = worlds_that_can_reset(graph, &predecessors, &states, entity);
             for (world, state) in (0..).zip(states) {
                 let Some(state) = state.filter(must_reset) else { continue };
                 is_exercised[world as usize] = true;
                 if !can_reset[world as usize] && nearest.as_ref().is_none_or(|(known, _)| world < *known) {
-                    let state = &entity.state(state).name;
+                    let name = &entity.state(state).name;
                     let initial = initial_names(entity);
-                    nearest = Some((world, format!("from `{state}` no commands lead this row back to {initial}")));
+                    nearest = Some((world, format!("from `{name}` no commands lead this row back to {initial}")));
                 }
             }
         }
@@ -36,10 +39,12 @@ pub(crate) fn check_resettable(system: &System, graph: &dyn WorldGraph) -> Rulin
 
     let (world, detail) = nearest.unzip();
     let decided = world.map(|world| graph.path_to(world));
-    let first = decided.iter().flatten().next().map(|step| Arc::clone(&step.before));
+    // A path without steps starts in the violating world itself.
+    let first_step = decided.iter().flatten().next();
+    let first = first_step.map(|step| Arc::clone(&step.before)).or_else(|| graph.rows(world?));
     Ruling {
         exercised: is_exercised.iter().filter(|is_exercised| **is_exercised).count() as u64,
-        first: first.or_else(|| graph.rows(world?)),
+        first,
         decided,
         detail: detail.unwrap_or_default(),
         ..Ruling::default()
@@ -81,7 +86,12 @@ impl Predecessors {
 ///
 /// This is a backward search from the worlds in which the row is in that state. It also starts from worlds that were
 /// not expanded, because their successors are unknown and must not count as a violation.
-fn can_reset(graph: &dyn WorldGraph, before: &Predecessors, states: &[Option<StateId>], entity: &Entity) -> Vec<bool> {
+fn worlds_that_can_reset(
+    graph: &dyn WorldGraph,
+    predecessors: &Predecessors,
+    states: &[Option<StateId>],
+    entity: &Entity,
+) -> Vec<bool> {
     let is_start = |world: &WorldId| {
         states[*world as usize].is_some_and(|state| entity.is_initial(state)) || !graph.is_expanded(*world)
     };
@@ -91,7 +101,7 @@ fn can_reset(graph: &dyn WorldGraph, before: &Predecessors, states: &[Option<Sta
         let has_row = states[world as usize].is_some();
         if has_row && !can_reset[world as usize] {
             can_reset[world as usize] = true;
-            open.extend(before.of(world).iter().filter(|world| !can_reset[**world as usize]));
+            open.extend(predecessors.of(world).iter().filter(|earlier| !can_reset[**earlier as usize]));
         }
     }
     can_reset

@@ -14,6 +14,9 @@ use std::fmt;
 /// The number of commands between two comparisons of all rows, views and timers.
 const COMPARE_EVERY: usize = 20;
 
+/// The numbers of rows in a page with which each view is read.
+const PAGE_SIZES: [usize; 1] = [2];
+
 /// Does the same as [`drive`](super::drive) with any kind of store.
 ///
 /// # Errors
@@ -58,6 +61,7 @@ struct ComparedStore<'s> {
     world: World,
     /// The instant of the next command, in milliseconds.
     now: i64,
+    /// The first rows and the commands since then, as a [`Difference`] shows them.
     start: Vec<String>,
     commands: Vec<String>,
 }
@@ -89,12 +93,13 @@ impl<'s> ComparedStore<'s> {
         let now = Timestamp::from_millis(self.now);
         let executed = self.store.execute(&text, now);
         self.commands.push(if self.system.reads_clock() { format!("{text} at {now}") } else { text });
-        let encoded = executed
+        let encoding_result = executed
             .map_err(|error| self.difference("the code cannot decode the command", &error, &"a valid command"))?;
-        let expected = step_at(self.system, &self.world, id, input, self.now)
-            .map_err(|error| self.difference("no outcome answers", &format!("{encoded:?}"), &format!("{error:?}")))?;
-        let reply =
-            encoded.map_err(|error| self.difference("the code cannot encode its reply", &error, &"a valid reply"))?;
+        let expected = step_at(self.system, &self.world, id, input, self.now).map_err(|error| {
+            self.difference("no outcome answers", &format!("{encoding_result:?}"), &format!("{error:?}"))
+        })?;
+        let reply = encoding_result
+            .map_err(|error| self.difference("the code cannot encode its reply", &error, &"a valid reply"))?;
         let expected_reply = oracle::encode_reply(self.system, &Reply::from_step(id, &expected));
         if reply != expected_reply {
             return Err(self.difference("the replies differ", &reply, &expected_reply));
@@ -149,7 +154,7 @@ impl<'s> ComparedStore<'s> {
             self.store.page(view, parameters, limit, cursor)
         };
         for view in &self.system.views {
-            crate::subject::pages::compare_view(self.system, view, &self.world, &[2], &read)
+            crate::subject::pages::compare_view(self.system, view, &self.world, &PAGE_SIZES, &read)
                 .map_err(|words| self.difference("the pages differ", &words, &"the rows of the view, in its order"))?;
         }
         Ok(())

@@ -36,8 +36,9 @@ impl CheckRun<'_> {
     pub(crate) fn report(&self, explored: &Explored) -> Report {
         let system = &self.declaration.system;
         let overflow = overflow_reason(system, self.bound, explored);
-        let real = if overflow.is_some() { Some(without_lost_messages(system, explored)) } else { None };
-        let explored = real.as_ref().unwrap_or(explored);
+        let with_real_paths_only =
+            if overflow.is_some() { Some(without_lost_messages(system, explored)) } else { None };
+        let explored = with_real_paths_only.as_ref().unwrap_or(explored);
 
         let verdicts = RuleVerdicts {
             run: self,
@@ -78,15 +79,16 @@ impl CheckRun<'_> {
             policy: None,
             engine: self.engine.word(),
             subject: self.subject,
+            // `judged` replaces this verdict.
             verdict: Verdict::Incomplete,
             incomplete,
-            method: method(&explored.method) + &self.missed_symmetry(explored),
+            method: method_text(&explored.method) + &self.remark_on_symmetry(explored),
             sliced: None,
             orbits: match *explored.method.of_counts() {
                 Method::Symmetry { orbits, .. } | Method::Classes { classes: orbits, .. } => Some(orbits),
                 _ => None,
             },
-            factors: factors(system, self.bound),
+            factors: command_counts(system, self.bound),
             commands: self.commands.len(),
             worlds: usize::try_from(explored.worlds).unwrap_or(usize::MAX),
             steps: explored.steps,
@@ -111,6 +113,7 @@ impl CheckRun<'_> {
             _ => incomplete_reason(&self.declaration.system, self.bound, stop, &explored.contents),
         });
 
+        // Merged messages can be both the reason of a rule and a part of `overflow`. They are named once.
         let is_in_overflow = |reason: &str| overflow.as_ref().is_some_and(|text| text.contains(reason));
         let inexact = (0..explored.rulings.len()).filter_map(|index| verdicts.inexact_messages(index));
         let inexact: BTreeSet<_> = inserted(inexact.filter(|reason| !is_in_overflow(reason)));
@@ -118,8 +121,9 @@ impl CheckRun<'_> {
         stopped.into_iter().chain(overflow).chain(inexact).reduce(|joined, next| format!("{joined}; {next}"))
     }
 
-    /// The reason why symmetry reduction had no effect or less than it might, if it was asked for or tried.
-    fn missed_symmetry(&self, explored: &Explored) -> String {
+    /// The words that follow the method, if symmetry reduction was asked for or tried: why it had no effect or less
+    /// than it might. For zones that have used it, they name its assumption, which [`method_text`] does not.
+    fn remark_on_symmetry(&self, explored: &Explored) -> String {
         let obstacles = explored.symmetry_obstacles.join("; ");
         let reason = match explored.method.of_counts() {
             Method::Classes { .. } if !obstacles.is_empty() => {
@@ -140,7 +144,7 @@ impl CheckRun<'_> {
 }
 
 /// The method of the exploration and its assumption, in a sentence.
-fn method(method: &Method) -> String {
+fn method_text(method: &Method) -> String {
     let product = |sizes: &[usize]| sizes.iter().map(ToString::to_string).collect::<Vec<_>>().join(" × ");
     let assumption = "this assumes that a command reads and writes only the row that it addresses";
 
@@ -149,7 +153,7 @@ fn method(method: &Method) -> String {
         Method::Zones(zones) if let Some(inner) = &zones.method_without_clocks => format!(
             "let timers fire at any moment and comparisons of instants go either way, which only adds runs, and executed \
              each path at real instants; {}",
-            self::method(inner)
+            method_text(inner)
         ),
         Method::Zones(zones) if let Some(worlds) = zones.worlds_without_clocks => format!(
             "visited all {} worlds without clocks, and for what that left open explored every command at every instant up \
@@ -190,7 +194,7 @@ fn method(method: &Method) -> String {
         Method::Groups { searches, .. } => {
             let each = searches
                 .iter()
-                .map(|(worlds, of_group)| format!("for {} worlds, {}", grouped(*worlds), self::method(of_group)));
+                .map(|(worlds, of_group)| format!("for {} worlds, {}", grouped(*worlds), method_text(of_group)));
             let each = each.collect::<Vec<_>>().join("; ");
             format!(
                 "searched {} groups of entities separately, because no command or rule relates them: {each}",
@@ -206,7 +210,8 @@ fn method(method: &Method) -> String {
     }
 }
 
-fn factors(system: &System, bound: &Bound) -> Vec<(String, u128)> {
-    let factors = interpret::factors(system, bound);
-    factors.iter().map(|factors| (system.command(factors.command).name.text.clone(), factors.count())).collect()
+/// The name of each command, with its number of different inputs within the bound.
+fn command_counts(system: &System, bound: &Bound) -> Vec<(String, u128)> {
+    let all = interpret::factors(system, bound);
+    all.iter().map(|factors| (system.command(factors.command).name.text.clone(), factors.count())).collect()
 }

@@ -43,8 +43,8 @@ impl RuleVerdicts<'_> {
         let verdict = match coverage {
             _ if open.is_some() => Verdict::Incomplete,
             RuleCoverage::Full => Verdict::Holds,
-            RuleCoverage::Lacks(_) => self.unmet(index, info.kind),
-            RuleCoverage::NotAsked => self.verdict(index, info.kind, ruling),
+            RuleCoverage::Lacks(_) => self.verdict_if_unreached(index, info.kind),
+            RuleCoverage::NotAsked => self.verdict_of_ruling(index, info.kind, ruling),
         };
 
         let shows_path = verdict == Verdict::Violated || (info.kind.is_search() && verdict == Verdict::Holds);
@@ -113,6 +113,7 @@ impl RuleVerdicts<'_> {
 
     /// Returns true if some steps were not explored for a rule. A rule that zones leave open does not affect the others.
     fn is_partial(&self, index: usize) -> bool {
+        // The search without clocks was complete for these rules, so it does not matter where zones stopped.
         if self.zones().is_some_and(|zones| zones.settled.contains(&RuleId(index))) {
             return self.has_overflow;
         }
@@ -125,41 +126,41 @@ impl RuleVerdicts<'_> {
         self.has_overflow || has_stopped_early
     }
 
-    /// The explanation of a ruling. If events lack several things, all are named, so that one check suffices to mend
-    /// them.
+    /// The explanation of a ruling. If the search gave none, it names the messages that are blocked at the end of the
+    /// path. For `events_rebuild_rows` it names all faults, so that one check suffices to mend them.
     fn detail(&self, index: usize, ruling: &Ruling) -> String {
-        let mut others: Vec<&str> = Vec::new();
         if ruling.decided.is_some() && RuleId(index) == Builtin::EventsRebuildRows.into() {
             let faults = self.explored.event_faults.iter().map(String::as_str);
-            others.extend(faults.filter(|fault| *fault != ruling.detail));
+            let other_faults: Vec<&str> = faults.filter(|fault| *fault != ruling.detail).collect();
+            if !other_faults.is_empty() {
+                return format!("{}; also: {}", ruling.detail, other_faults.join("; "));
+            }
         }
-        if ruling.detail.is_empty() && others.is_empty() {
-            blocked_messages(
-                &self.run.declaration.system,
-                self.run.commands,
-                ruling.decided.as_deref().unwrap_or_default(),
-            )
-        } else if others.is_empty() {
-            ruling.detail.clone()
-        } else {
-            format!("{}; also: {}", ruling.detail, others.join("; "))
+        if !ruling.detail.is_empty() {
+            return ruling.detail.clone();
         }
+
+        let path = ruling.decided.as_deref().unwrap_or_default();
+        blocked_messages(&self.run.declaration.system, self.run.commands, path)
     }
 
-    fn verdict(&self, index: usize, kind: Kind, ruling: &Ruling) -> Verdict {
+    /// The verdict on a rule that is neither open nor about coverage.
+    fn verdict_of_ruling(&self, index: usize, kind: Kind, ruling: &Ruling) -> Verdict {
         let is_found = ruling.decided.is_some();
         match kind {
             _ if ruling.meaningless.is_some() => Verdict::Violated,
             kind if kind.is_search() && is_found => Verdict::Holds,
-            kind if kind.is_search() => self.unmet(index, kind),
+            kind if kind.is_search() => self.verdict_if_unreached(index, kind),
             _ if is_found => Verdict::Violated,
             _ if self.is_partial(index) => Verdict::Incomplete,
+            // A built-in rule that nothing has exercised is not vacuous: see `is_not_applicable`.
             Kind::Builtin => Verdict::Holds,
             _ if ruling.exercised == 0 && !self.forbids_outcome(index) => Verdict::Vacuous,
             _ => Verdict::Holds,
         }
     }
 
+    /// Returns true for the rule that stands for an `impossible` outcome. It holds even if its command never answers.
     fn forbids_outcome(&self, index: usize) -> bool {
         let RuleRef::Declared(declared) = RuleId(index).rule() else { return false };
         self.run.declaration.system.rules.get(declared).is_some_and(selvedge_spec::internal::forbids_outcome)
@@ -183,7 +184,7 @@ impl RuleVerdicts<'_> {
     }
 
     /// The verdict on a rule that requires something to be reached which was not reached.
-    fn unmet(&self, index: usize, kind: Kind) -> Verdict {
+    fn verdict_if_unreached(&self, index: usize, kind: Kind) -> Verdict {
         match kind {
             _ if self.is_partial(index) => Verdict::Incomplete,
             Kind::Builtin => Verdict::Vacuous,

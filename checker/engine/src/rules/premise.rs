@@ -8,9 +8,17 @@ use selvedge_spec::ir::{Elements, Expr, ListQuery, Literal};
 /// Derives the premise of a rule's body. `holds` is true if the rule claims that the body holds (`always`), and false
 /// if it claims that the body does not hold (`never`).
 ///
-/// The premise of `p implies q` is `p`, and that of `all x: ...` is the existence of an `x`. Equivalent rules have
-/// equal premises: `!p || q` and `x is none || q` are implications, and `never p && q` is `always p implies !q`, so the
-/// last operand of a conjunction is the claim and the others are its premise.
+/// | rule | premise |
+/// |---|---|
+/// | `always p implies q` | `p` |
+/// | `always all x in E: q` | some row of `E` exists |
+/// | `always !p \|\| q` | `p` |
+/// | `always x is none \|\| q` | `x is some` |
+/// | `never p && q` | `p` |
+/// | `always q` | true |
+///
+/// Equivalent rules have equal premises. For example, `never p && q` is `always p implies !q`, so the last operand of
+/// such a conjunction is the claim and the others are its premise.
 ///
 /// Operands keep their order, so a premise reads no value that the body would not read.
 #[must_use]
@@ -28,23 +36,25 @@ pub fn premise(body: &Expr, holds: bool) -> Expr {
             Elements { query: ListQuery::Some, list: all.list.clone(), condition: premise(&all.condition, true) }.into()
         }
         (Expr::Not(inner), _) => premise(inner, !holds),
-        (Expr::All(parts), false) => chain(parts, parts.len().saturating_sub(1), Clone::clone, false),
+        (Expr::All(parts), false) => {
+            let (conditions, claims) = parts.split_at(parts.len().saturating_sub(1));
+            Expr::All(conditions.iter().cloned().chain([premise_of_any(claims, false)]).collect())
+        }
         (Expr::Any(parts), true) => {
             let before_last = parts.len().saturating_sub(1);
             let leading = parts.iter().take(before_last).take_while(|part| is_negation(part)).count();
-            chain(parts, leading, |part| not(part.clone()), true)
+            let (negations, claims) = parts.split_at(leading);
+            let conditions = negations.iter().map(|negation| not(negation.clone()));
+            Expr::All(conditions.chain([premise_of_any(claims, true)]).collect())
         }
-        (Expr::All(parts) | Expr::Any(parts), _) => Expr::Any(parts.iter().map(|part| premise(part, holds)).collect()),
+        (Expr::All(claims) | Expr::Any(claims), _) => premise_of_any(claims, holds),
         _ => Expr::Literal(Literal::Bool(true)),
     }
 }
 
-/// Combines the first `count` operands, each converted to a premise by `convert`, with the premise of the remaining
-/// ones.
-fn chain(parts: &[Expr], count: usize, convert: impl Fn(&Expr) -> Expr, holds: bool) -> Expr {
-    let (leading, remaining) = parts.split_at(count);
-    let remaining = Expr::Any(remaining.iter().map(|part| premise(part, holds)).collect());
-    Expr::All(leading.iter().map(convert).chain([remaining]).collect())
+/// Returns the condition that the premise of at least one claim holds.
+fn premise_of_any(claims: &[Expr], holds: bool) -> Expr {
+    Expr::Any(claims.iter().map(|claim| premise(claim, holds)).collect())
 }
 
 fn is_negation(part: &Expr) -> bool {

@@ -31,6 +31,7 @@ const JOINT_WORLDS_WITH_TIME: usize = 2_000;
 /// An engine that gives each group to another engine.
 pub(crate) struct InGroups<E>(pub(crate) E);
 
+/// Entities that are searched together.
 struct Group {
     /// The indices of its commands in the bound.
     commands: Vec<usize>,
@@ -48,8 +49,8 @@ impl<E: Engine> Engine for InGroups<E> {
         let worlds = Some(if task.system.uses_time() { JOINT_WORLDS_WITH_TIME } else { JOINT_WORLDS });
         let joint = self.0.explore(&Task { limits: Limits { worlds, ..task.limits }, ..task.clone() })?;
         if joint.stop != Some(Stop::Worlds) {
-            // The joint search has ended without its limit of worlds, so groups are not needed. But that limit has
-            // switched symmetry reduction off, so a complete search is repeated if the user asked for the reduction.
+            // The joint search has ended before it reached `worlds`, so groups are not needed. But any limit of worlds
+            // switches symmetry reduction off, so a complete search is repeated if the user asked for the reduction.
             return if task.symmetry && joint.stop.is_none() { self.0.explore(task) } else { Ok(joint) };
         }
 
@@ -88,6 +89,7 @@ impl<E: Engine> InGroups<E> {
     }
 }
 
+/// Returns true if searching the groups apart is sound for a task, and may save work.
 fn can_separate(task: &Task) -> bool {
     let system = &task.system;
     // Independent rows are explored one at a time anyway.
@@ -108,21 +110,23 @@ fn can_separate(task: &Task) -> bool {
 
 /// Lists the groups that have commands.
 fn groups(task: &Task) -> Vec<Group> {
+    // The hidden rows that hold messages are left out. `related_groups` joins each sender with its receivers directly.
     let has_messages = task.system.commands.iter().any(|command| command.inbox.is_some());
     let system = if has_messages { task.system.as_declared() } else { &task.system };
-    let mut groups = related_groups(system);
+    // The entities of each group. Commands relate some, and views and rules join further sets.
+    let mut entity_sets = related_groups(system);
 
     for view in &system.views {
         let mut read = EntityReads([view.entity].into());
         view.filter.iter().for_each(|filter| read.expr(filter));
-        join(&mut groups, read.0);
+        join(&mut entity_sets, read.0);
     }
     let rules = system.rules.iter().enumerate().filter(|(_, rule)| rule.is_decided_within(task.bound));
     let rules: Vec<_> = rules.map(|(index, rule)| (RuleId::declared(index), entities_of(system, rule))).collect();
-    rules.iter().for_each(|(_, entities)| join(&mut groups, entities.clone()));
-    sort(&mut groups);
+    rules.iter().for_each(|(_, read)| join(&mut entity_sets, read.clone()));
+    sort(&mut entity_sets);
 
-    let groups = groups.iter().map(|entities| {
+    let groups = entity_sets.iter().map(|entities| {
         let is_in_group = |index: &usize| entities.contains(&system.command(task.commands[*index].0).entity);
         Group {
             commands: (0..task.commands.len()).filter(is_in_group).collect(),
@@ -170,6 +174,7 @@ fn combine(task: &Task, groups: &[Group], parts: &[Explored], mut joint: Explore
     }
 
     let mut zones = combined_zones(groups, parts);
+    // Coverage that one search has left open may have been reached by another.
     if is_complete(&coverage(&task.system, &joint.cells, &joint.moves, &joint.states)) {
         zones.open_coverage = None;
     }
@@ -246,6 +251,7 @@ fn combined_zones(groups: &[Group], parts: &[Explored]) -> ZoneSummary {
     combined
 }
 
+/// Returns true if the search of a group has left nothing open about a rule.
 fn settles(part: &Explored, rule: RuleId) -> bool {
     part.stop.is_none() || matches!(&part.method, Method::Zones(zones) if zones.settled.contains(&rule))
 }

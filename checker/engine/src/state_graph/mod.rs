@@ -270,13 +270,15 @@ impl StateGraph {
     }
 }
 
-/// Counts the different contents of each identity. The search has reached a limit, so this looks at a sample of worlds.
-pub(crate) fn count_contents<T>(worlds: &[T], rows: fn(&T) -> Option<&World>) -> Vec<(EntityId, usize)> {
+/// Returns, for each identity, its entity and the number of its different contents. Its absence counts as one.
+///
+/// The counts only explain why a search has reached a limit, so a sample of the worlds is enough.
+pub(crate) fn count_contents<T>(worlds: &[T], rows_of: fn(&T) -> Option<&World>) -> Vec<(EntityId, usize)> {
     const SAMPLE: usize = 20_000;
     let mut distinct = BTreeSet::new();
-    distinct.extend(worlds.iter().step_by(worlds.len() / SAMPLE + 1).filter_map(rows).flat_map(World::all_rows));
+    distinct.extend(worlds.iter().step_by(worlds.len() / SAMPLE + 1).filter_map(rows_of).flat_map(World::all_rows));
 
     let rows = Vec::from_iter(distinct);
     let identities = rows.chunk_by(|(entity, row), (next_entity, next)| entity == next_entity && row.key == next.key);
-    identities.map(|rows| (rows[0].0, rows.len() + 1)).collect()
+    identities.map(|contents| (contents[0].0, contents.len() + 1)).collect()
 }

@@ -20,7 +20,7 @@ use std::sync::Arc;
 
 /// Returns the instant at which a command is due for the row that it addresses. A message that is owed has no instant
 /// of its own, and counts as due from the start of the clock.
-fn due(system: &System, sent: &(CommandId, Input), rows: &World) -> Option<i64> {
+fn due_instant(system: &System, sent: &(CommandId, Input), rows: &World) -> Option<i64> {
     let (id, input) = sent;
     let command = system.command(*id);
     if command.inbox.is_some() {
@@ -34,7 +34,7 @@ fn due(system: &System, sent: &(CommandId, Input), rows: &World) -> Option<i64> 
 
 /// Returns the instant from which a timer of a first world is due.
 pub(crate) fn first_due_since(system: &System, command: &(CommandId, Input), rows: &World) -> Option<i64> {
-    due(system, command, rows).map(|due| due.max(system.clock_start))
+    due_instant(system, command, rows).map(|due| due.max(system.clock_start))
 }
 
 impl Lockstep {
@@ -44,7 +44,8 @@ impl Lockstep {
         commands.filter_map(|(index, (id, _))| Some((index, self.rules.time.limits[id.0]?)))
     }
 
-    /// Returns the instant from which a timer with a `delay` is due, or will be.
+    /// Returns the instant from which a timer with a `delay` is due, or will be. The clock of a first world lists no
+    /// timers, so there the instant comes from the rows.
     fn due_since(&self, world: &SystemState, rows: &World, command: usize) -> Option<i64> {
         let known = world.clock.iter().flat_map(|clock| &clock.due_since).find(|(timer, _)| *timer == command);
         known.map(|(_, since)| *since).or_else(|| first_due_since(&self.system, &self.commands[command], rows))
@@ -91,7 +92,8 @@ impl Lockstep {
         })
     }
 
-    /// Returns the clock after a command, which has led from the rows `before` to a store.
+    /// Returns the clock after a command, which has led from the rows `before` to `store`. No time passes, but the
+    /// instants from which the timers are due can change.
     pub(super) fn clock_after(
         &self,
         world: &SystemState,
@@ -103,19 +105,24 @@ impl Lockstep {
         let command = self.system.command(reply.command);
         let outcome = command.outcome(reply.outcome);
         let has_fired = command.fires(reply.outcome);
-        let has_effect = outcome.changes_rows();
+        let has_delays = self.rules.time.limits.iter().any(Option::is_some);
+        let may_move_a_deadline = has_delays && (has_fired || outcome.changes_rows());
+        if !may_move_a_deadline {
+            return world.clock.clone();
+        }
+
         let now = world.now();
-        let is_affected = (has_fired || has_effect) && self.rules.time.limits.iter().any(Option::is_some);
-        let after = if is_affected { self.subject.observe_at(store, now).ok() } else { None };
+        let after = self.subject.observe_at(store, now).ok();
         let (Some(before), Some(after)) = (before, after) else { return world.clock.clone() };
 
+        let executed = &self.commands[action.command as usize];
         let due_since = self.delayed().filter_map(|(index, _)| {
-            let due = due(&self.system, &self.commands[index], &after.rows)?;
+            let timer = &self.commands[index];
+            let due = due_instant(&self.system, timer, &after.rows)?;
             if due > now {
                 return Some((index, due));
             }
-            let fired = &self.commands[action.command as usize];
-            let restarts = has_fired && restarts_delay(&self.system, &after.rows, fired, &self.commands[index]);
+            let restarts = has_fired && restarts_delay(&self.system, &after.rows, executed, timer);
             // A timer that was due before the step keeps its instant, unless the step restarts its delay.
             match self.due_since(world, before, index) {
                 Some(since) if since <= now && !restarts => Some((index, since)),
@@ -138,7 +145,7 @@ impl Lockstep {
             return;
         }
 
-        let due_in = |world| due(&self.system, &self.commands[action.command as usize], &*graph.rows(world)?);
+        let due_in = |world| due_instant(&self.system, &self.commands[action.command as usize], &*graph.rows(world)?);
         let is_stuck = due_in(witness.world).zip(due_in(to)).is_some_and(|(before, after)| after <= before);
         let rule = TimerRule::TimersAdvance.id(&self.system);
         graph.exercise(rule, witness.world);

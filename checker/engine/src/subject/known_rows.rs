@@ -22,13 +22,16 @@ enum DecodedRow {
     Shown(usize, Vec<Option<Value>>),
 }
 
+/// A row of any generated type. Despite its name, [`ErasedWorld`] stands for any value with `Eq` and `Hash`.
+type ErasedRow = Arc<dyn ErasedWorld>;
+
 /// The known rows of all entities and views, in both forms.
 #[derive(Debug, Default)]
 pub(super) struct KnownRows {
-    /// Found by the hash of the typed row. [`ErasedWorld`] serves here as any value with `Eq` and `Hash`.
-    decoded: HashTable<(Arc<dyn ErasedWorld>, DecodedRow)>,
-    /// For each entity, the typed form of each row.
-    typed: Vec<Map<Arc<Row>, Arc<dyn ErasedWorld>>>,
+    /// Both forms of each row, found by the hash of the typed one.
+    decoded: HashTable<(ErasedRow, DecodedRow)>,
+    /// For each entity, the typed form of each row. The list is empty until [`KnownRows::learn`] is called.
+    typed: Vec<Map<Arc<Row>, ErasedRow>>,
 }
 
 impl KnownRows {
@@ -65,6 +68,7 @@ impl KnownRows {
     }
 }
 
+/// Collects the decoded form of each row that it visits.
 struct RowReader<'a> {
     known: &'a KnownRows,
     /// `None` after a row that is unknown, or whose key has occurred before.
@@ -84,13 +88,15 @@ impl RowVisitor for RowReader<'_> {
     }
 }
 
+/// Makes each row that it visits known.
 struct RowLearner<'a> {
     known: &'a mut KnownRows,
     system: &'a System,
 }
 
 impl RowLearner<'_> {
-    fn learn(&mut self, owner: &str, typed: Arc<dyn ErasedWorld>, json: &serde_json::Value) -> Option<()> {
+    /// Adds a row of the entity or the view that is called `owner`. A row that cannot be decoded stays unknown.
+    fn add_row(&mut self, owner: &str, typed: ErasedRow, json: &serde_json::Value) -> Option<()> {
         let system = self.system;
         let decoded = if let Some(index) = system.entities.iter().position(|entity| entity.name.text == owner) {
             let row = Arc::new(reference::decode_row(system, EntityId(index), json).ok()?);
@@ -100,8 +106,8 @@ impl RowLearner<'_> {
             let index = system.views.iter().position(|view| view.name.text == owner)?;
             DecodedRow::Shown(index, reference::decode_view_row(system, &system.views[index], json).ok()?)
         };
-        let hash = |typed: &Arc<dyn ErasedWorld>| typed.as_ref().hash_value();
-        self.known.decoded.insert_unique(hash(&typed), (typed, decoded), |(typed, _)| hash(typed));
+        let hash_of = |typed: &ErasedRow| typed.as_ref().hash_value();
+        self.known.decoded.insert_unique(hash_of(&typed), (typed, decoded), |(other, _)| hash_of(other));
         Some(())
     }
 }
@@ -111,7 +117,7 @@ impl RowVisitor for RowLearner<'_> {
         if self.known.find(row).is_none()
             && let Ok(json) = wire::to_value(row)
         {
-            self.learn(owner, Arc::new(row.clone()), &json);
+            self.add_row(owner, Arc::new(row.clone()), &json);
         }
     }
 }

@@ -23,7 +23,7 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, PoisonError};
 
 /// The sizes of pages. With one row each, every row gives a cursor. With two, the store sorts within a page.
-const LIMITS: [usize; 2] = [1, 2];
+const PAGE_SIZES: [usize; 2] = [1, 2];
 
 /// Reads a page, given the name of a view, its parameters, a limit and a cursor.
 pub(crate) type PageReader<'a> = &'a dyn Fn(&str, &Json, usize, Option<&str>) -> Result<Page<Json>, String>;
@@ -66,7 +66,7 @@ impl PageCheck {
             let rows = observed.rows.shared_rows().filter(|(entity, _)| is_read(*entity));
             let key = (index, rows.map(|(entity, row)| (entity, Arc::clone(row))).collect());
             if !self.0.read().unwrap_or_else(PoisonError::into_inner).contains(&key) {
-                compare_view(system, view, &observed.rows, &LIMITS, read)
+                compare_view(system, view, &observed.rows, &PAGE_SIZES, read)
                     .map_err(|words| Fault::Pages(view.freshness, words))?;
                 self.0.write().unwrap_or_else(PoisonError::into_inner).insert(key);
             }
@@ -98,7 +98,7 @@ pub(crate) fn compare_view(
     read: PageReader<'_>,
 ) -> Result<(), String> {
     let Some(query) = &view.query else { return Ok(()) };
-    for input in inputs(system, view, query, world) {
+    for input in inputs_to_try(system, view, query, world) {
         let values = query.parameters.iter().zip(&input.0);
         let parameters: Json = values
             .filter_map(|(parameter, value)| {
@@ -115,6 +115,7 @@ pub(crate) fn compare_view(
     Ok(())
 }
 
+/// Follows the cursors from the first page to the last, and compares the pages with the expected rows.
 fn compare_pages(
     mut expected: &[Json],
     limit: usize,
@@ -138,9 +139,12 @@ fn compare_pages(
     }
 }
 
-/// The parameters that match a row, and those that differ from these in one parameter: it is absent, or matches another
-/// row. So every selector both holds and fails wherever the rows allow that.
-fn inputs(system: &System, view: &View, query: &Query, world: &World) -> BTreeSet<Input> {
+/// Lists the inputs with which a view is read. An *input* has a value, or none, for each parameter.
+///
+/// It starts from each input that matches a row, with and without its optional parameters. Then it varies one parameter
+/// at a time: that takes the value of another row, or is absent. So every selector both holds and fails wherever the
+/// rows allow that.
+fn inputs_to_try(system: &System, view: &View, query: &Query, world: &World) -> BTreeSet<Input> {
     let matching = matching_inputs(system, view, query, world);
 
     let mut all = matching.clone();
@@ -157,11 +161,11 @@ fn inputs(system: &System, view: &View, query: &Query, world: &World) -> BTreeSe
     all
 }
 
-/// For each row, the parameters that have the values of the columns with which they are compared.
+/// For each row of the view's entity, the inputs in which a parameter equals a column with which it is compared.
 fn matching_inputs(system: &System, view: &View, query: &Query, world: &World) -> BTreeSet<Input> {
     let test = storage::query(system, view).and_then(|stored| stored.related);
     let comparisons = test.iter().flat_map(RelatedTest::comparisons);
-    let related: Vec<_> = comparisons.filter(|(column, _)| !is_searched(&column.root)).collect();
+    let looked_up: Vec<_> = comparisons.filter(|(column, _)| !is_searched(&column.root)).collect();
     let selectors: Vec<_> = query.selectors.iter().map(|selector| (&selector.column, &selector.parameter)).collect();
 
     let searched = values_of_searched_rows(system, test.as_ref(), world);
@@ -171,7 +175,7 @@ fn matching_inputs(system: &System, view: &View, query: &Query, world: &World) -
         let scope = Scope::row(system, world, view.entity, row);
         let selecting = compared_values(&scope, &selectors);
         for of_searched_row in &searched {
-            let tested = [compared_values(&scope, &related), of_searched_row.clone()].concat();
+            let tested = [compared_values(&scope, &looked_up), of_searched_row.clone()].concat();
             // A parameter can be compared with several columns, and takes the first candidate. So each column gets a
             // turn at the front.
             for first in 0..tested.len().max(1) {
@@ -211,11 +215,14 @@ fn first_value<'a>(mut candidates: impl Iterator<Item = &'a ComparedValue<'a>>, 
     candidates.find(|candidate| candidate.parameter.steps == steps)?.value.clone()
 }
 
-/// A [`value`] for each parameter of a query.
-fn input_with(system: &System, query: &Query, part: &dyn Fn(&[Step]) -> Option<Value>) -> Input {
-    let parameters = query.parameters.iter().enumerate();
-    let values =
-        parameters.map(|(index, parameter)| Some(value(system, &parameter.ty, &mut vec![Step::Input(index)], part)));
+/// Returns the value that some row suggests for a parameter, or for a field of one, given the steps of its path.
+type SuggestedValue<'a> = &'a dyn Fn(&[Step]) -> Option<Value>;
+
+/// Builds an input in which every parameter is present.
+fn input_with(system: &System, query: &Query, suggested: SuggestedValue<'_>) -> Input {
+    let values = query.parameters.iter().enumerate().map(|(index, parameter)| {
+        Some(parameter_value(system, &parameter.ty, &mut vec![Step::Input(index)], suggested))
+    });
     Input(values.collect())
 }
 
@@ -225,7 +232,8 @@ fn compared_values<'a>(scope: &Scope<'_>, compared: &[(&Path, &'a Path)]) -> Vec
     compared.iter().map(|(column, parameter)| ComparedValue { parameter, value: stored(column) }).collect()
 }
 
-/// The same path from `self`, if it starts at a searched row.
+/// Makes a path start at the row of the scope. The path of a searched column starts at the variable of a quantifier,
+/// which that scope does not bind.
 fn from_own_row(path: &Path) -> Path {
     let root = match &path.root {
         Root::Other(lookup) => Root::Other(Box::new(Lookup { entity: lookup.entity, key: from_own_row(&lookup.key) })),
@@ -239,19 +247,19 @@ fn without_optional(query: &Query, input: &Input) -> Input {
     Input(values.map(|(parameter, value)| if parameter.optional { None } else { value.clone() }).collect())
 }
 
-/// Builds a value for the parameter, or the field of one, at the path `steps`. `part` supplies the values that rows
-/// have for such paths, and the rest is filled with any legal value.
-fn value(system: &System, ty: &Type, steps: &mut Vec<Step>, part: &dyn Fn(&[Step]) -> Option<Value>) -> Value {
-    if let Some(value) = part(steps) {
+/// Builds a value for the parameter, or the field of one, at the path `steps`. A part without a suggested value gets
+/// the simplest legal one.
+fn parameter_value(system: &System, ty: &Type, steps: &mut Vec<Step>, suggested: SuggestedValue<'_>) -> Value {
+    if let Some(value) = suggested(steps) {
         return value;
     }
     let Some(TypeKind::Record(fields)) = system.underlying_kind(ty) else { return values::simplest(system, ty) };
 
-    let values = fields.iter().enumerate().map(|(index, field)| {
+    let parts = fields.iter().enumerate().map(|(index, field)| {
         steps.push(Step::Field(index));
-        let value = if field.optional { None } else { Some(value(system, &field.ty, steps, part)) };
+        let part = if field.optional { None } else { Some(parameter_value(system, &field.ty, steps, suggested)) };
         steps.pop();
-        value
+        part
     });
-    Value::Record(values.collect())
+    Value::Record(parts.collect())
 }

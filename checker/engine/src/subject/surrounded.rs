@@ -1,4 +1,8 @@
 //! A generated service among outside items and messages, which the interpreter executes.
+//!
+//! For example, a shop declares its payment provider as `outside`. The macro generates code for the shop only. So the
+//! generated store executes the commands of the shop, and the interpreter keeps the rows of the provider and the hidden
+//! rows of the messages between the two.
 
 use crate::subject::{Fault, Generated, Interpreted, Observed, Subject};
 use selvedge::Store;
@@ -9,7 +13,9 @@ use std::sync::Arc;
 
 /// A system under check whose worlds are rows. Each step of the service loads its rows into the generated store.
 pub(crate) struct Surrounded<S: Store> {
+    /// The declaration with its outside items and hidden rows.
     whole: Arc<System>,
+    /// The part of it from which the store was generated. Its items come first in `whole`, so their ids agree.
     service: Arc<System>,
     commands: Arc<[(CommandId, Input)]>,
     interpreted: Interpreted,
@@ -37,7 +43,8 @@ impl<S: Store + 'static> Surrounded<S> {
         entity.0 < self.service.entities.len()
     }
 
-    fn store(&self, world: &World) -> Result<S, Fault> {
+    /// Loads the rows of the service into a new generated store.
+    fn load_store(&self, world: &World) -> Result<S, Fault> {
         let mut rows = world.shared_rows().filter(|(entity, _)| self.is_in_service(*entity));
         let store = self.generated.restore_shared(&self.service, &mut rows);
         store.ok_or_else(|| Fault::Wire("the store refuses its own rows".to_owned()))
@@ -59,6 +66,7 @@ impl<S: Store + 'static> Subject for Surrounded<S> {
         let (expected, reply) = self.interpreted.step_at(world, command, now)?;
         let (id, input) = &self.commands[command];
         let command = self.whole.command(*id);
+        // The generated code has no outside commands, and a delivery without a waiting message is no real command.
         if !self.is_in_service(command.entity) || command.lacks_message(reply.outcome) {
             return Ok((expected, reply));
         }
@@ -66,7 +74,7 @@ impl<S: Store + 'static> Subject for Surrounded<S> {
         // The rows of the service come from the generated code, and all others from the interpreter.
         let input = declared_input(command, world, input);
         let typed = Generated::<S>::typed(&self.service, *id, &input).map_err(Fault::Wire)?;
-        let (store, reply) = self.generated.execute(&self.store(world)?, typed, now)?;
+        let (store, reply) = self.generated.execute(&self.load_store(world)?, typed, now)?;
         let service_rows = self.generated.observe_at(&store, now)?.rows;
         let outside_rows = expected.shared_rows().filter(|(entity, _)| !self.is_in_service(*entity));
         let mut after = self.first();
@@ -77,7 +85,7 @@ impl<S: Store + 'static> Subject for Surrounded<S> {
     }
 
     fn restore(&self, rows: &World) -> Option<World> {
-        if self.store(rows).is_ok() { Some(rows.clone()) } else { None }
+        if self.load_store(rows).is_ok() { Some(rows.clone()) } else { None }
     }
 
     fn observe(&self, world: &World) -> Result<Observed, Fault> {
@@ -85,7 +93,7 @@ impl<S: Store + 'static> Subject for Surrounded<S> {
     }
 
     fn observe_at(&self, world: &World, now: i64) -> Result<Observed, Fault> {
-        Ok(Observed { rows: world.clone(), views: self.generated.observe_at(&self.store(world)?, now)?.views })
+        Ok(Observed { rows: world.clone(), views: self.generated.observe_at(&self.load_store(world)?, now)?.views })
     }
 
     fn describe(&self) -> &'static str {

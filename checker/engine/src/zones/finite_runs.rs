@@ -91,7 +91,7 @@ impl ZoneCheck<'_> {
             let reason = "the system under check does not load the rows of every zone, so some steps were not executed";
             self.summary.declined.get_or_insert_with(|| reason.to_owned());
         }
-        Ok(prober.example)
+        Ok(prober.sample_row)
     }
 
     /// Seeks a real run for each observation of a search.
@@ -148,9 +148,8 @@ impl ZoneCheck<'_> {
             }
         }
         // `TimePasses` counts as exercised in each node where an assumed delay limits how much time can pass.
-        let time_limited_nodes = search.limited;
-        if time_limited_nodes > 0 {
-            self.exercised[TimerRule::TimePasses.id(&self.task.system).0] += time_limited_nodes;
+        if search.time_limited_nodes > 0 {
+            self.exercised[TimerRule::TimePasses.id(&self.task.system).0] += search.time_limited_nodes;
         }
 
         for (item, text) in search.declined {
@@ -171,14 +170,12 @@ fn search_until_drifts_are_known(
 ) -> Result<ZoneSearch, String> {
     loop {
         let search = ZoneSearch::run(model, prober, precision)?;
-        // A branch *shifts* if it stores an instant that it computes from a stored value.
-        let may_drift = search.shifts && search.stop.is_none();
+        let may_drift = search.has_shifted_instant && search.stop.is_none();
         if !may_drift {
             return Ok(search);
         }
 
-        let is_branch_taken = &search.is_taken;
-        let found = drifts(model, is_branch_taken);
+        let found = drifts(model, &search.is_branch_taken);
         if !model.add_drifts(&found) {
             return Ok(search);
         }

@@ -23,9 +23,9 @@ use selvedge_spec::ir::RunBody;
 
 /// The precisions that are tried, until every finding is confirmed.
 const PRECISIONS: [GraphPrecision; 3] = [
-    GraphPrecision { reach: 2, rounds: true },
-    GraphPrecision { reach: 8, rounds: true },
-    GraphPrecision { reach: 8, rounds: false },
+    GraphPrecision { reach: 2, rounds_limits: true },
+    GraphPrecision { reach: 8, rounds_limits: true },
+    GraphPrecision { reach: 8, rounds_limits: false },
 ];
 
 /// The maximum number of nodes to which a real run is sought, to show that a rule is not vacuous.
@@ -52,7 +52,7 @@ impl ZoneCheck<'_> {
                 break;
             }
 
-            let is_first = level == 0;
+            let is_coarsest = level == 0;
             let graph = RunGraph::build(model, &open, precision, budget);
             let mut stop = graph.stop;
             let mut new_doubts = Vec::new();
@@ -64,7 +64,7 @@ impl ZoneCheck<'_> {
                 }
                 match find_runs(self.task, &graph, body, &graph.demands(model, body)) {
                     Ok(found) => {
-                        if is_first {
+                        if is_coarsest {
                             self.exercised[rule.0] += nodes(&graph, &found.starts).count() as u64;
                         }
                         new_doubts.extend(self.confirm_runs(model, &graph, rule, body, &found).err());
@@ -78,12 +78,12 @@ impl ZoneCheck<'_> {
                 }
             }
 
-            // Only the first graph has to be complete. If a limit ends a finer one, the earlier doubts stay.
-            if is_first {
+            // Only the coarsest graph has to be complete. If a limit ends a finer one, the earlier doubts stay.
+            if is_coarsest {
                 self.stop = self.stop.or(stop);
                 budget = refinement_budget(graph.nodes.len());
             }
-            if is_first || stop.is_none() {
+            if is_coarsest || stop.is_none() {
                 doubts = new_doubts;
             }
 
@@ -141,15 +141,15 @@ impl ZoneCheck<'_> {
         body: &RunBody,
         LassoWorlds { stem, cycle }: &LassoWorlds,
     ) -> Result<(), RunDoubt> {
-        let route = graph.route(graph.node_of(stem[0]), &edges(graph, stem));
-        let legs = graph.legs(&edges(graph, cycle));
+        let stem_route = graph.route(graph.node_of(stem[0]), &edges(graph, stem));
+        let cycle_legs = graph.legs(&edges(graph, cycle));
 
         // A run can be called fair only if it is known which commands are enabled on its cycle.
-        let is_known = nodes(graph, cycle).all(|node| graph.knows_enabled(model, body, node));
+        let knows_enabled = nodes(graph, cycle).all(|node| graph.knows_enabled(model, body, node));
         let must_change = body.fair.iter().any(|assumption| assumption.strong);
-        let ruling = if is_known { endless_run(model, &route, &legs, must_change) } else { None };
+        let ruling = if knows_enabled { endless_run(model, &stem_route, &cycle_legs, must_change) } else { None };
         let Some(ruling) = ruling else {
-            let whole = Route { first: route.first, legs: [route.legs, legs].concat() };
+            let whole = Route { first: stem_route.first, legs: [stem_route.legs, cycle_legs].concat() };
             let cause = "the checker only finds cycles whose rounds are equally long";
             let reason = whole.doubt_or(model.input, ENDLESS_RUN, cause);
             return Err((Observation::Decides(rule), reason));

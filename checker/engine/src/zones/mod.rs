@@ -100,6 +100,7 @@ struct ZoneCheck<'a> {
     /// For each rule, the number of zones that exercised it.
     exercised: Vec<u64>,
     summary: ZoneSummary,
+    /// The number of worlds that the report gives.
     zones: u64,
     steps: u64,
     depth: u32,
@@ -107,6 +108,7 @@ struct ZoneCheck<'a> {
     /// See [`Explored::contents`].
     contents: Vec<(EntityId, usize)>,
     shortcuts: Shortcuts,
+    /// The reason why symmetry was asked for but not used.
     symmetry_obstacle: Option<String>,
 }
 
@@ -138,13 +140,13 @@ enum ZoneProgress {
 pub(crate) fn explore(task: &Task, shortcuts: Shortcuts) -> Result<Explored, String> {
     let rules = Arc::new(CompiledRules::compile(&task.system, task.bound));
     let mut check = ZoneCheck::new(task, rules.count);
-    let all: Vec<usize> = (0..task.commands.len()).collect();
-    let whole = ModelInput::new(task, &rules, &all);
+    let all_commands: Vec<usize> = (0..task.commands.len()).collect();
+    let whole = ModelInput::new(task, &rules, &all_commands);
     let Some(first) = check.first_rows(&whole) else { return Ok(check.finish()) };
 
-    let rows = if shortcuts == Shortcuts::Usual { independent_rows(task, &rules) } else { Vec::new() };
-    if rows.len() > 1 {
-        check.search_each_row(&whole, &first, &rows)?;
+    let commands_by_row = if shortcuts == Shortcuts::Usual { independent_rows(task, &rules) } else { Vec::new() };
+    if commands_by_row.len() > 1 {
+        check.search_each_row(&whole, &first, &commands_by_row)?;
         return Ok(check.finish());
     }
 
@@ -200,7 +202,7 @@ fn creates_rows(task: &Task, rule: &RunBody) -> bool {
 
 impl<'a> ZoneCheck<'a> {
     /// Starts a check of this number of rules, and notes those that zones do not cover.
-    fn new(task: &'a Task, rules: usize) -> Self {
+    fn new(task: &'a Task, rule_count: usize) -> Self {
         let mut summary = ZoneSummary { separate_rows: 1, ..ZoneSummary::default() };
         let mut decline = |rule: Builtin, reason: &str| summary.open.insert(rule.into(), reason.to_owned());
         if task.system.entities.iter().any(|entity| entity.is_resettable) {
@@ -214,9 +216,9 @@ impl<'a> ZoneCheck<'a> {
 
         Self {
             task,
-            confirmed: Confirmed::new(rules),
+            confirmed: Confirmed::new(rule_count),
             doubts: BTreeMap::new(),
-            exercised: vec![0; rules],
+            exercised: vec![0; rule_count],
             summary,
             zones: 0,
             steps: 0,
@@ -248,7 +250,7 @@ impl<'a> ZoneCheck<'a> {
         let mut model = TimedModel::new(input, first);
         model.most_work = most_work;
         model.followed = followed;
-        model.uncached = match self.shortcuts {
+        model.uncached_branches = match self.shortcuts {
             Shortcuts::None => usize::MAX,
             Shortcuts::Usual => UNCACHED_BRANCHES,
             Shortcuts::ClocksLast => 0,
@@ -275,15 +277,20 @@ impl<'a> ZoneCheck<'a> {
     }
 
     /// Searches the zones of each independent row alone, given its commands.
-    fn search_each_row(&mut self, whole: &ModelInput<'_>, first: &[World], rows: &[Vec<usize>]) -> Result<(), String> {
+    fn search_each_row(
+        &mut self,
+        whole: &ModelInput<'_>,
+        first: &[World],
+        commands_by_row: &[Vec<usize>],
+    ) -> Result<(), String> {
         let task = self.task;
         let about_runs = rules_about_runs(task);
-        self.summary.separate_rows = rows.len();
+        self.summary.separate_rows = commands_by_row.len();
 
         // Each search gets a row from the search before it, to test that its commands leave other rows unchanged.
         let mut bystander = None;
         let mut all_drifts = Drifts::new();
-        for commands in rows {
+        for commands in commands_by_row {
             let input = ModelInput::new(task, whole.rules, commands);
             let mut model = TimedModel::new(&input, first);
             bystander = self.check_finite_runs(&mut model, bystander)?;
@@ -293,16 +300,16 @@ impl<'a> ZoneCheck<'a> {
 
         // A run of one row is a run of the system in which no other row is created. That run may be unfair if a rule
         // assumes fairness for a command that creates rows, so its violation is sought again with all rows together.
-        let mut unfair = Vec::new();
+        let mut withdrawn = Vec::new();
         for (index, body) in about_runs {
             if creates_rows(task, body) && self.withdraw(RuleId::declared(index)) {
-                unfair.push((index, body));
+                withdrawn.push((index, body));
             }
         }
 
         let mut model = TimedModel::new(whole, first);
         model.add_drifts(&all_drifts);
-        self.check_runs(&mut model, &unfair)
+        self.check_runs(&mut model, &withdrawn)
     }
 
     /// Returns the rows of the first worlds; `None` after noting why zones cannot start from them.

@@ -4,8 +4,8 @@
 //! the slots, and a *branch* is one case of a step or a rule.
 //!
 //! The branches of a shape hold for any values of its slots, so they are computed once and serve all its zones. They
-//! depend on the drifts and on the sorter: a change to either must clear them. No number of a branch is used twice,
-//! because searches keep tables by these numbers.
+//! depend on [`TimedModel::drifts`] and [`TimedModel::sorter`]: a change to either must clear them. No number of a
+//! branch is used twice, because searches keep tables by these numbers.
 //!
 //! For example, a command with the guard `now <= expires` has two branches in a shape that stores `expires` as the
 //! variable `x`: one with `now - x <= 0`, and one with `x - now <= -1`. Each has its outcome and, if it changes
@@ -58,8 +58,8 @@ pub(super) struct TimedLocation {
     pub(super) limits: Vec<Constraint>,
 }
 
-/// The automaton. `ZoneCheck::search` sets the options `sorter`, `followed`, `most_work` and `uncached` before it asks
-/// for a branch; by default the model uses no shortcut and has no limit.
+/// The automaton. `ZoneCheck::search` sets the options `sorter`, `followed`, `most_work` and `uncached_branches`
+/// before it asks for a branch. By default the model uses no shortcut and has no limit.
 pub(super) struct TimedModel<'a> {
     pub(super) input: &'a ModelInput<'a>,
     pub(super) shapes: Shapes,
@@ -76,7 +76,7 @@ pub(super) struct TimedModel<'a> {
     /// True if a search has exceeded `most_work`. `SearchControl::stop` sets it, and nothing resets it.
     pub(super) is_exhausted: bool,
     /// The number of branches after which steps come from the cache.
-    pub(super) uncached: usize,
+    pub(super) uncached_branches: usize,
     cache: Option<StepCache>,
     lockstep: Lockstep,
     locations: Map<ShapeId, Rc<TimedLocation>>,
@@ -89,10 +89,10 @@ pub(super) struct TimedModel<'a> {
 impl<'a> TimedModel<'a> {
     pub(super) fn new(input: &'a ModelInput<'a>, first: &[World]) -> Self {
         let mut shapes = Shapes::default();
-        let slots: Vec<_> =
+        let timer_slots: Vec<_> =
             (0..input.timers.len()).map(|timer| shapes.number_slot(TimeSlot::DueSince(timer))).collect();
 
-        let first = first.iter().map(|rows| first_arrival(input, &mut shapes, &slots, rows)).collect();
+        let first = first.iter().map(|rows| first_arrival(input, &mut shapes, &timer_slots, rows)).collect();
 
         Self {
             input,
@@ -103,7 +103,7 @@ impl<'a> TimedModel<'a> {
             followed: None,
             most_work: usize::MAX,
             is_exhausted: false,
-            uncached: usize::MAX,
+            uncached_branches: usize::MAX,
             cache: None,
             lockstep: input.lockstep(),
             locations: Map::default(),
@@ -140,22 +140,23 @@ impl<'a> TimedModel<'a> {
     pub(super) fn location(&mut self, id: ShapeId) -> Rc<TimedLocation> {
         let location = self.locations.entry(id).or_insert_with(|| {
             let shape = Rc::clone(self.shapes.get(id));
+            // `ZERO` and `NOW` get the place 0, so the places of slots are numbered from 1.
             let mut places = vec![0; FIRST_SLOT];
             let mut limits = Vec::new();
             for (variable, slot) in (FIRST_SLOT..).zip(&shape.slots) {
-                let key = match self.shapes.slot(*slot) {
+                let place_key = match self.shapes.slot(*slot) {
                     TimeSlot::Stored { entity, key, position } => {
                         let state = shape.rows.row(*entity, key).map_or(StateId(0), |row| row.state);
                         PlaceKey::Stored(*entity, state, position.clone())
                     }
-                    TimeSlot::DueSince(timer) => {
-                        let timer = &self.input.timers[*timer];
+                    TimeSlot::DueSince(index) => {
+                        let timer = &self.input.timers[*index];
                         limits.push(Constraint { left: NOW, right: variable, most: timer.limit });
                         PlaceKey::DueSince(timer.command)
                     }
                 };
                 let next = self.places.len() + 1;
-                places.push(*self.places.entry(key).or_insert(next));
+                places.push(*self.places.entry(place_key).or_insert(next));
             }
 
             // The `until` of a bound ends a run, unless some commands are still sent after it.
@@ -195,23 +196,27 @@ impl<'a> TimedModel<'a> {
                 }
                 result
             });
-            branches.extend(self.numbered(item, Delivery::AtOnce, cases));
+            branches.extend(self.new_branches(item, Delivery::AtOnce, cases));
         }
     }
 
     /// Adds the branches of each step that is possible in a shape.
     fn add_command_branches(&mut self, branches: &mut Vec<Rc<Branch>>, id: ShapeId, shape: &Shape) {
         let input = self.input;
-        let has_ended = has_ended(input, shape);
-        let is_sent = |index: usize| !has_ended || input.rules.goes_on(input.task.commands[index].0);
-        for index in input.commands.iter().filter(|index| is_sent(**index) && reads_placeholder(input, shape, **index))
-        {
-            let reason = NoValue::Undecidable("it `reads` a value that depends on the clock");
-            branches.extend(self.numbered(BranchOf::Command(*index), Delivery::Issued, Err(reason)));
+        let is_after_end = has_ended(input, shape);
+        let is_sent = |index: usize| !is_after_end || input.rules.goes_on(input.task.commands[index].0);
+
+        for &index in input.commands {
+            if is_sent(index) && reads_placeholder(input, shape, index) {
+                let reason = NoValue::Undecidable("it `reads` a value that depends on the clock");
+                branches.extend(self.new_branches(BranchOf::Command(index), Delivery::Issued, Err(reason)));
+            }
         }
+
         let actions = self.lockstep.command_actions(Some(&shape.rows), &shape.flights, input.commands);
         for action in actions.into_iter().filter(|action| is_sent(action.command as usize)) {
-            if self.branch_count >= self.uncached && action.way == Delivery::AtOnce && shape.flights.is_empty() {
+            if self.branch_count >= self.uncached_branches && action.way == Delivery::AtOnce && shape.flights.is_empty()
+            {
                 self.add_cached_branches(branches, id, action);
             } else {
                 branches.extend(self.step_branches(id, action));
@@ -226,12 +231,12 @@ impl<'a> TimedModel<'a> {
         let footprint = cache.footprint(self.input, &mut self.shapes, id, index);
         let cached = Rc::clone(cache.branches.entry((index, footprint)).or_insert_with(|| {
             let cases = self.step_cases(footprint, index, way);
-            self.numbered(BranchOf::Command(index), way, cases).into()
+            self.new_branches(BranchOf::Command(index), way, cases).into()
         }));
 
         for source in cached.iter() {
             let (guard, mut result) = cache.lift(&self.input.task.system, &mut self.shapes, footprint, id, source);
-            self.sort(&mut result);
+            self.redirect_to_sorted_shape(&mut result);
             branches.push(Rc::new(Branch { id: self.branch_count, guard, result, ..**source }));
             self.branch_count += 1;
         }
@@ -245,24 +250,24 @@ impl<'a> TimedModel<'a> {
         let cases = all_cases(shape.size(), |case| {
             rows_and_views(input, shape, &mut Symbolic::new(&input.task.system, shape, case))
         });
-        self.numbered(BranchOf::Rows, Delivery::AtOnce, cases)
+        self.new_branches(BranchOf::Rows, Delivery::AtOnce, cases)
     }
 
     /// Returns new branches for one step from a shape.
     pub(super) fn step_branches(&mut self, id: ShapeId, Action { command, way }: Action) -> Vec<Rc<Branch>> {
         let index = command as usize;
         let mut cases = self.step_cases(id, index, way);
-        cases.iter_mut().flatten().for_each(|(_, result)| self.sort(result));
-        self.numbered(BranchOf::Command(index), way, cases)
+        cases.iter_mut().flatten().for_each(|(_, result)| self.redirect_to_sorted_shape(result));
+        self.new_branches(BranchOf::Command(index), way, cases)
     }
 
     fn step_cases(&mut self, id: ShapeId, index: usize, way: Delivery) -> Result<Vec<(Guard, BranchResult)>, NoValue> {
         let shape = &*Rc::clone(self.shapes.get(id));
-        all_cases(shape.size(), |case| self.step(id, shape, index, way, case).run())
+        all_cases(shape.size(), |case| self.prepare_step(id, shape, index, way, case).run())
     }
 
     /// With symmetry reduction, redirects a step to its sorted shape.
-    fn sort(&mut self, result: &mut BranchResult) {
+    fn redirect_to_sorted_shape(&mut self, result: &mut BranchResult) {
         if let Some((sorter, arrival)) = self.sorter.as_ref().zip(result.arrival.as_mut()) {
             symmetry::sort(sorter, self.input, &mut self.shapes, arrival);
         }
@@ -271,13 +276,15 @@ impl<'a> TimedModel<'a> {
     /// Returns false if this outcome of a timer ends or postpones its `due`, whatever values the slots of a shape have.
     pub(super) fn may_stay_due(&mut self, id: ShapeId, index: usize, outcome: OutcomeId) -> bool {
         let shape = &*Rc::clone(self.shapes.get(id));
-        let cases =
-            all_cases(shape.size(), |case| self.step(id, shape, index, Delivery::AtOnce, case).stays_due(outcome));
+        let cases = all_cases(shape.size(), |case| {
+            self.prepare_step(id, shape, index, Delivery::AtOnce, case).stays_due(outcome)
+        });
         let Ok(cases) = cases else { return true };
         cases.iter().any(|(_, stays_due)| matches!(stays_due, Ok(true) | Err(_)))
     }
 
-    fn step<'s, 'c>(
+    /// Sets up the command with this index for execution in one case.
+    fn prepare_step<'s, 'c>(
         &'s mut self,
         from_id: ShapeId,
         from: &'s Shape,
@@ -286,9 +293,9 @@ impl<'a> TimedModel<'a> {
         case: &'s mut TimeCase<'c>,
     ) -> SymbolicStep<'s, 's, 'c> {
         let input = self.input;
-        let (id, _) = input.task.commands[index];
+        let (command, _) = input.task.commands[index];
         let mut symbolic = Symbolic::new(&input.task.system, from, case);
-        let drifts = self.drifts.iter().filter(|(command, _)| *command == id);
+        let drifts = self.drifts.iter().filter(|(drifting, _)| *drifting == command);
         symbolic.ends = drifts.map(|(_, end)| *end).collect();
 
         let result = BranchResult::default();
@@ -296,7 +303,7 @@ impl<'a> TimedModel<'a> {
     }
 
     /// Turns cases into branches with new numbers. An error gives one unguarded branch that declines the item.
-    fn numbered(
+    fn new_branches(
         &mut self,
         of: BranchOf,
         way: Delivery,

@@ -40,9 +40,11 @@ struct ScheduledRound {
     start: Vec<LinearSum>,
     /// The value of each variable of the shape after the round.
     end: Vec<LinearSum>,
-    /// The indices of the variables that the round has added to the schedule. The next two fields index its lists.
+    /// The variables that the round has added to the zone of the schedule.
     variables: Range<usize>,
+    /// Its indices in [`Schedule::conditions`].
     conditions: Range<usize>,
+    /// Its indices in [`Schedule::jumps`].
     jumps: Range<usize>,
 }
 
@@ -50,7 +52,7 @@ impl ScheduledRound {
     /// Adds one round of a cycle to a schedule. Returns `None` if no instants were found for it.
     fn follow(schedule: &mut Schedule<'_>, cycle: &[Leg]) -> Option<Self> {
         let start = schedule.values.clone();
-        let first_variable = schedule.used;
+        let first_variable = schedule.used_variables;
         let first_condition = schedule.conditions.len();
         let first_jump = schedule.jumps.len();
 
@@ -58,7 +60,7 @@ impl ScheduledRound {
         Some(Self {
             start,
             end: schedule.values.clone(),
-            variables: first_variable..schedule.used,
+            variables: first_variable..schedule.used_variables,
             conditions: first_condition..schedule.conditions.len(),
             jumps: first_jump..schedule.jumps.len(),
         })
@@ -95,9 +97,11 @@ fn settled_run(model: &TimedModel<'_>, stem: &Route, cycle: &[Leg], must_change:
         rounds.push(ScheduledRound::follow(&mut schedule, cycle)?);
     }
 
-    let repeating =
-        periods(&schedule, &rounds).into_iter().find_map(|period| repeating_point(&schedule, &rounds, period));
+    let repeating = candidate_periods(&schedule, &rounds)
+        .into_iter()
+        .find_map(|period| repeating_point(&schedule, &rounds, period));
     let is_uneven = repeating.is_none();
+    // `months` and nonlinear operations are computed for fixed operands, so their rounds never count as repeating.
     let has_fixed_operands = schedule.jumps[rounds[0].jumps.clone()].contains(&Jump::FixedOperands);
     let point = match repeating {
         Some(point) => point,
@@ -146,8 +150,8 @@ fn has_idle_change<'b>(path: &[PathStep], branches: impl Iterator<Item = &'b Bra
     })
 }
 
-/// Returns the earliest point of a schedule, if further rounds lead from the start of the round `from` beyond
-/// [`LAST_CLOCK`].
+/// Returns the earliest point of a schedule whose rounds differ in length, if its run can go on beyond [`LAST_CLOCK`].
+/// To find out, it schedules one round after another, from the values at the start of the round `from`.
 fn lasting_point(
     model: &TimedModel<'_>,
     first: usize,
@@ -158,14 +162,15 @@ fn lasting_point(
     let point = earliest_point(&schedule.zone);
     let mut values = values_at(&from.start, &point);
     while values[NOW] <= LAST_CLOCK.into() {
-        // A round ends with a pause, whose length must suit the next one.
+        // A round ends with a pause, whose length must suit the next round. So schedule two rounds, and keep one.
         let mut two_rounds = Schedule::new(model, first, cycle.iter().chain(cycle), 0)?;
         two_rounds.values = values.iter().copied().map(LinearSum::from).collect();
         two_rounds.follow(cycle)?;
-        let between = two_rounds.values.clone();
+        let after_one_round = two_rounds.values.clone();
         two_rounds.follow(cycle)?;
 
-        let next = values_at(&between, &earliest_point(&two_rounds.zone));
+        let next = values_at(&after_one_round, &earliest_point(&two_rounds.zone));
+        // Shorter rounds would be too many to follow.
         if next[NOW] - values[NOW] < SHORTEST_CALENDAR_ROUND {
             return None;
         }
@@ -179,23 +184,26 @@ fn values_at(sums: &[LinearSum], point: &[i64]) -> Vec<i128> {
 }
 
 /// Lists lengths of a round that are worth trying: those by which a round moves a value, and some that all rounds allow.
-fn periods(schedule: &Schedule<'_>, rounds: &[ScheduledRound]) -> Vec<i64> {
-    let ScheduledRound { start, end, .. } = &rounds[ROUNDS - 1];
-    let moves = start.iter().zip(end).filter_map(|(start, end)| end.clone().minus(start).as_constant());
+fn candidate_periods(schedule: &Schedule<'_>, rounds: &[ScheduledRound]) -> Vec<i64> {
+    let previous_round = &rounds[ROUNDS - 2];
+    let last_round = &rounds[ROUNDS - 1];
+    let moves =
+        last_round.start.iter().zip(&last_round.end).filter_map(|(start, end)| end.clone().minus(start).as_constant());
     let mut periods: Vec<i64> = moves.filter_map(|length| i64::try_from(length).ok()).collect();
 
     // Try the extremes and the middle of the mean length of the last `count` rounds.
-    for (count, first) in (1..).zip(rounds.iter().rev()) {
-        let (low, high) = schedule.range(&end[NOW].clone().minus(&first.start[NOW]));
-        let low = (low.unwrap_or(1) + count - 1) / count;
-        match high.map(|high| high / count) {
+    for (count, oldest) in (1..).zip(rounds.iter().rev()) {
+        let (least_total, greatest_total) = schedule.range(&last_round.end[NOW].clone().minus(&oldest.start[NOW]));
+        let low = (least_total.unwrap_or(1) + count - 1) / count;
+        match greatest_total.map(|total| total / count) {
             Some(high) => periods.extend([high, low, low + 1, low.midpoint(high)]),
             None => periods.extend([low, low + 1]),
         }
     }
 
-    // The ends of a round may lie anywhere within a pause, but each of its steps comes one period after the last.
-    for (earlier, later) in rounds[1].variables.clone().zip(rounds[2].variables.clone()) {
+    // The ends of a round may lie anywhere within a pause, but each step comes one period after the same step of
+    // the round before. So try the least distance between the two.
+    for (earlier, later) in previous_round.variables.clone().zip(last_round.variables.clone()) {
         let (least, _) = schedule.range(&LinearSum::variable(later).minus(&LinearSum::variable(earlier)));
         periods.extend(least.filter(|least| !periods.contains(least)));
     }

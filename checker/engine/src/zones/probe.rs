@@ -42,12 +42,12 @@ pub(super) struct ProbeFault<'b> {
 pub(super) struct Prober<'a> {
     input: &'a ModelInput<'a>,
     lockstep: Lockstep,
-    /// For each branch, true if it was executed without a fault. `probe` sets the entry before the execution, and
-    /// `repeat_later` clears it after a fault or if the zone had no legal point.
-    is_clean: Vec<bool>,
+    /// By [`Prober::number_of`], true if a branch needs no further execution at its earliest and latest point. It is
+    /// set before the execution, and cleared again after a fault or if the zone had no legal point.
+    is_tested: Vec<bool>,
     /// True if each branch is executed in each zone. Whether events rebuild a row can depend on which instants happen
     /// to be equal.
-    repeats: bool,
+    executes_in_each_zone: bool,
     /// True if the system under check is the interpreter, which reads only the rows that the declaration names. All
     /// copies of a cached branch then behave alike.
     is_interpreted: bool,
@@ -60,7 +60,7 @@ pub(super) struct Prober<'a> {
     /// A row that no command of the model addresses. It is added to each point, and no step may change it.
     bystander: Option<(EntityId, Row)>,
     /// The first row that `execute` has met. It can be the bystander of another model.
-    pub(super) example: Option<(EntityId, Row)>,
+    pub(super) sample_row: Option<(EntityId, Row)>,
 }
 
 impl<'a> Prober<'a> {
@@ -69,26 +69,26 @@ impl<'a> Prober<'a> {
         Self {
             input,
             lockstep: input.lockstep(),
-            is_clean: Vec::new(),
-            repeats: rebuilds_rows(system),
+            is_tested: Vec::new(),
+            executes_in_each_zone: rebuilds_rows(system),
             is_interpreted: input.task.subject.interprets(system),
             chooser: Chooser::new(0),
             exercised: vec![0; input.rules.count],
             was_refused: false,
             bystander,
-            example: None,
+            sample_row: None,
         }
     }
 
     /// Creates a prober that also executes each branch between its earliest and its latest point, where stored instants
     /// differ.
     pub(super) fn thorough(input: &'a ModelInput<'a>) -> Self {
-        Self { repeats: true, ..Self::new(input, None) }
+        Self { executes_in_each_zone: true, ..Self::new(input, None) }
     }
 
     /// Prepares for the branches of another model.
     pub(super) fn forget_branches(&mut self) {
-        self.is_clean.clear();
+        self.is_tested.clear();
     }
 
     /// Executes the branches of a node that need it. Each comes with its part of the node's zone.
@@ -98,7 +98,7 @@ impl<'a> Prober<'a> {
     pub(super) fn probe<'b>(
         &mut self,
         model: &TimedModel<'_>,
-        at: &TimedLocation,
+        location: &TimedLocation,
         parts: &[(&'b Rc<Branch>, Cow<'_, Zone>)],
     ) -> Result<Vec<ProbeFault<'b>>, String> {
         let mut faults = Vec::new();
@@ -107,12 +107,12 @@ impl<'a> Prober<'a> {
         let mut whole_zone: Option<&Zone> = None;
 
         for (branch, part) in parts {
-            if !self.needs_execution(model, at, branch) {
+            if !self.needs_execution(model, location, branch) {
                 continue;
             }
 
-            let was_clean = self.mark_clean(branch);
-            if was_clean && !self.repeats {
+            let was_tested = self.mark_tested(branch);
+            if was_tested && !self.executes_in_each_zone {
                 continue;
             }
             if branch.guard.constraints.is_empty() && branch.guard.unknowns.is_empty() {
@@ -121,38 +121,38 @@ impl<'a> Prober<'a> {
                 continue;
             }
 
-            if !was_clean {
-                faults.extend(self.execute(model, at, &[branch], part, Preference::Earliest)?);
-                faults.extend(self.execute(model, at, &[branch], part, Preference::Latest)?);
+            if !was_tested {
+                faults.extend(self.execute(model, location, &[branch], part, Preference::Earliest)?);
+                faults.extend(self.execute(model, location, &[branch], part, Preference::Latest)?);
             }
-            if self.repeats {
-                faults.extend(self.execute(model, at, &[branch], part, Preference::Between)?);
+            if self.executes_in_each_zone {
+                faults.extend(self.execute(model, location, &[branch], part, Preference::Between)?);
             }
         }
 
         if let Some(zone) = whole_zone {
-            faults.extend(self.execute(model, at, &unguarded, zone, Preference::Between)?);
+            faults.extend(self.execute(model, location, &unguarded, zone, Preference::Between)?);
         }
         Ok(faults)
     }
 
     /// Returns true if executing a branch can test something.
-    fn needs_execution(&self, model: &TimedModel<'_>, at: &TimedLocation, branch: &Branch) -> bool {
+    fn needs_execution(&self, model: &TimedModel<'_>, location: &TimedLocation, branch: &Branch) -> bool {
         match branch.of {
             // Neither a declared rule nor putting a command in flight runs the code under check.
             BranchOf::Rule(_) => false,
             BranchOf::Command(_) => branch.way != Delivery::Issued,
-            // A large model skips the rows and views of the interpreter, whose views are the expected ones. Apart from
-            // the first rows, each row was checked after the step that wrote it.
-            BranchOf::Rows => !self.is_interpreted || branch.id <= model.uncached || at.is_first,
+            // If the interpreter is under check, its views cannot differ from the expected ones, and each row was
+            // checked after the step that wrote it. So once a model is large, only its first worlds are executed.
+            BranchOf::Rows => !self.is_interpreted || branch.id <= model.uncached_branches || location.is_first,
         }
     }
 
-    /// Marks a branch as clean, and returns true if it was clean before.
-    fn mark_clean(&mut self, branch: &Branch) -> bool {
+    /// Marks a branch as tested, and returns true if it was so before.
+    fn mark_tested(&mut self, branch: &Branch) -> bool {
         let number = self.number_of(branch);
-        self.is_clean.resize(self.is_clean.len().max(number + 1), false);
-        std::mem::replace(&mut self.is_clean[number], true)
+        self.is_tested.resize(self.is_tested.len().max(number + 1), false);
+        std::mem::replace(&mut self.is_tested[number], true)
     }
 
     /// Returns a number that branches share if it is enough to execute one of them.
@@ -164,30 +164,30 @@ impl<'a> Prober<'a> {
     fn repeat_later(&mut self, branches: &[&Rc<Branch>]) {
         for branch in branches {
             let number = self.number_of(branch);
-            self.is_clean[number] = false;
+            self.is_tested[number] = false;
         }
     }
 
-    /// Executes branches at one point of a zone.
+    /// Executes branches at one point of a zone, and returns the built-in rules that they violate there.
     fn execute<'b>(
         &mut self,
         model: &TimedModel<'_>,
-        at: &TimedLocation,
+        location: &TimedLocation,
         branches: &[&'b Rc<Branch>],
         zone: &Zone,
         preference: Preference,
     ) -> Result<Vec<ProbeFault<'b>>, String> {
         let task = self.input.task;
         // No real run has a number outside its type.
-        let Some(zone) = zone.clone().within(&ranges(&task.system, &model.shapes, at)) else {
+        let Some(zone) = zone.clone().within(&ranges(&task.system, &model.shapes, location)) else {
             self.repeat_later(branches);
             return Ok(Vec::new());
         };
 
         let point = zone.point(|low, high| self.chooser.prefer(preference, low, high));
-        let rows = at.shape.rows_at(&point);
-        if self.example.is_none() {
-            self.example = rows.all_rows().next().map(|(entity, row)| (entity, row.clone()));
+        let rows = location.shape.rows_at(&point);
+        if self.sample_row.is_none() {
+            self.sample_row = rows.all_rows().next().map(|(entity, row)| (entity, row.clone()));
         }
 
         let Some(store) = task.subject.restore(&self.with_bystander(rows)) else {
@@ -196,7 +196,7 @@ impl<'a> Prober<'a> {
         };
         let world = SystemState::at(store, instant(point[NOW]));
         self.lockstep.start_at(&world);
-        let results: Vec<_> = branches.iter().map(|branch| self.step(&world, at, branch, &point)).collect();
+        let results: Vec<_> = branches.iter().map(|branch| self.step(&world, location, branch, &point)).collect();
         let (graph, _) = self.lockstep.finish();
 
         let faults = self.collect_faults(&graph, branches);
@@ -205,18 +205,31 @@ impl<'a> Prober<'a> {
             return Ok(faults);
         }
 
-        if point.iter().any(|value| value.abs() >= EXTREME_VALUE) {
-            return Ok(Vec::new());
+        if point.iter().all(|value| value.abs() < EXTREME_VALUE) {
+            self.compare_with_interpreter(model, branches, results, &point, &graph)?;
         }
+        Ok(Vec::new())
+    }
+
+    /// Fails if a branch does not predict the result of its execution at a point. `results` has one entry for each
+    /// branch, which is `None` if no step was executed for it.
+    fn compare_with_interpreter(
+        &self,
+        model: &TimedModel<'_>,
+        branches: &[&Rc<Branch>],
+        results: Vec<Option<Successor>>,
+        point: &[i64],
+        graph: &StateGraph,
+    ) -> Result<(), String> {
         for (branch, after) in branches.iter().zip(results) {
             let Some(after) = after else { continue };
             // An approximated guard also has points at which the step takes another branch.
             let is_exact = branch.guard.is_exact() && branch.result.declined.is_empty();
-            if is_exact && !self.predicts(model, branch, &point, &graph, &after) {
+            if is_exact && !self.predicts(model, branch, point, graph, &after) {
                 return Err(format!("zones and the interpreter disagree about {}", self.input.quote(branch.of)));
             }
         }
-        Ok(Vec::new())
+        Ok(())
     }
 
     /// Counts the built-in rules that an execution of branches has exercised, and returns those that it has violated.
@@ -264,11 +277,11 @@ impl<'a> Prober<'a> {
     }
 
     /// Executes the command of a branch, if it has one, with the skew that its clock has at a point.
-    fn step(&self, world: &SystemState, at: &TimedLocation, branch: &Branch, point: &[i64]) -> Option<Successor> {
+    fn step(&self, world: &SystemState, location: &TimedLocation, branch: &Branch, point: &[i64]) -> Option<Successor> {
         let BranchOf::Command(index) = branch.of else { return None };
         let reading = branch.guard.unknowns.iter().position(|unknown| matches!(unknown, Unknown::Reading(_)));
         // A point has the variables of the shape first, and then those of the guard's unknowns.
-        let way = Delivery::with_skew(reading.map_or(0, |reading| point[at.shape.size() + reading] - point[NOW]));
+        let way = Delivery::with_skew(reading.map_or(0, |reading| point[location.shape.size() + reading] - point[NOW]));
         self.lockstep.step_from(ORIGIN, world, Action::send(CommandIndex::new(index), way))
     }
 
@@ -288,15 +301,15 @@ pub(super) fn rebuilds_rows(system: &System) -> bool {
 }
 
 /// Lists the constraints that types and facts put on the numbers in the slots of a location.
-fn ranges(system: &System, shapes: &Shapes, at: &TimedLocation) -> Vec<Constraint> {
+fn ranges(system: &System, shapes: &Shapes, location: &TimedLocation) -> Vec<Constraint> {
     let mut constraints = Vec::new();
-    for (variable, slot) in (FIRST_SLOT..).zip(&at.shape.slots) {
-        let TimeSlot::Stored { entity: id, key, position } = shapes.slot(*slot) else { continue };
-        let entity = system.entity(*id);
+    for (variable, slot) in (FIRST_SLOT..).zip(&location.shape.slots) {
+        let TimeSlot::Stored { entity: entity_id, key, position } = shapes.slot(*slot) else { continue };
+        let entity = system.entity(*entity_id);
 
         let mut ty = type_at(system, entity, position);
-        while let Type::Named(id) = ty
-            && let TypeKind::Newtype(base, range) = &system.type_def(*id).kind
+        while let Type::Named(type_id) = ty
+            && let TypeKind::Newtype(base, range) = &system.type_def(*type_id).kind
         {
             if let Some(range) = range {
                 constraints.extend(range_constraints(variable, range.low, range.high));
@@ -304,7 +317,7 @@ fn ranges(system: &System, shapes: &Shapes, at: &TimedLocation) -> Vec<Constrain
             ty = base;
         }
 
-        let facts = at.shape.rows.row(*id, key).and_then(|row| entity.facts[row.state.0].as_ref());
+        let facts = location.shape.rows.row(*entity_id, key).and_then(|row| entity.facts[row.state.0].as_ref());
         if let Some(Known::Int(set)) = facts.map(|facts| &facts.fields[position[0]].value)
             && let Some((low, _)) = set.ranges.first()
             && let Some((_, high)) = set.ranges.last()

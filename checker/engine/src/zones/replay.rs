@@ -1,11 +1,11 @@
-//! Executes ways through zones at real instants. Only what such a run shows counts as found.
+//! Executes routes through zones at real instants. Only what such a run shows counts as found.
 //!
-//! [`Confirmed::add`] reads its observations from the executed run, never from the way that suggested it. So a wrong
+//! [`Confirmed::add`] reads its observations from the executed run, never from the route that suggested it. So a wrong
 //! zone or schedule cannot make it report something that did not happen.
 //!
-//! A *way* ([`Route`]) lists steps and waits without their instants, such as "place a hold, wait, pay where `now >
-//! expires`". A *schedule* chooses the instants. An *observation* is something on which a verdict depends, such as a
-//! violated rule or a reached state.
+//! A [`Route`] lists steps and waits without their instants, such as "place a hold, wait, pay where `now > expires`".
+//! A *schedule* chooses the instants. An *observation* is something on which a verdict depends, such as a violated rule
+//! or a reached state.
 
 use super::branch::{Branch, BranchOf};
 use super::chooser::Chooser;
@@ -22,10 +22,10 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// The number of schedules that are tried for a way whose conditions zones do not solve exactly.
+/// The number of schedules that are tried for a route whose conditions zones do not solve exactly.
 const ATTEMPTS: u64 = 40;
 
-/// The purpose for which a way is executed.
+/// The purpose for which a route is executed.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum ReplayGoal {
     /// All steps must be executed. They get the earliest instants that the schedule allows.
@@ -72,7 +72,7 @@ impl RealRun {
         Self { graph, worlds, actions, outcomes }
     }
 
-    /// Executes a way with the schedule of one attempt; `None` if that attempt finds no instants, or if the run ends
+    /// Executes a route with the schedule of one attempt; `None` if that attempt finds no instants, or if the run ends
     /// too early for the goal.
     pub(super) fn along(model: &TimedModel<'_>, route: &Route, attempt: u64, goal: ReplayGoal) -> Option<Self> {
         let mut schedule = Schedule::new(model, route.first, &route.legs, attempt)?;
@@ -99,14 +99,19 @@ impl RealRun {
                 continue;
             };
 
-            // Earlier steps may have no outcome, so steps and outcomes are paired from the end.
-            let outcomes = self.outcomes.iter().rev().skip(self.length() - end);
-            let mut steps = self.actions[start..end].iter().rev().zip(outcomes);
-            if steps.all(|(action, outcome)| input.command(action.command as usize).fires(*outcome)) {
+            if self.all_fire(input, start..end) {
                 return Some(start..end);
             }
         }
         None
+    }
+
+    /// Returns true if each of these steps fires its timer. They and all later steps must be commands with an outcome.
+    fn all_fire(&self, input: &ModelInput<'_>, steps: Range<usize>) -> bool {
+        // Earlier steps may have no outcome, so steps and outcomes are paired from the end.
+        let outcomes = self.outcomes.iter().rev().skip(self.length() - steps.end);
+        let mut pairs = self.actions[steps].iter().rev().zip(outcomes);
+        pairs.all(|(action, outcome)| input.command(action.command as usize).fires(*outcome))
     }
 
     /// Returns the number of steps.
@@ -149,7 +154,7 @@ impl Route {
         self.legs.iter().filter_map(Leg::branch)
     }
 
-    /// Returns the first item on the way that zones only approximate.
+    /// Returns the first item on the route that zones only approximate.
     pub(super) fn approximated(&self) -> Option<BranchOf> {
         self.branches().find(|branch| !branch.guard.is_exact()).map(|branch| branch.of)
     }
@@ -159,12 +164,12 @@ impl Route {
         if self.approximated().is_some() { ATTEMPTS } else { 1 }
     }
 
-    /// Says why a way for which no instants were found leaves a claim open.
+    /// Says why a route for which no instants were found leaves a claim open.
     pub(super) fn doubt(&self, input: &ModelInput<'_>, claim: &str) -> String {
         self.doubt_or(input, claim, "they forget distances far beyond the declared durations")
     }
 
-    /// Says why a way leaves a claim open. The cause is a step that clamps or approximates a value, or else
+    /// Says why a route leaves a claim open. The cause is a step that clamps or approximates a value, or else
     /// `otherwise`.
     pub(super) fn doubt_or(&self, input: &ModelInput<'_>, claim: &str, otherwise: &str) -> String {
         let clamped = self.branches().find(|branch| branch.result.is_clamped).map(|branch| branch.of);
@@ -199,7 +204,8 @@ impl Confirmed {
         Self { observations: BTreeSet::new(), rulings: vec![Ruling::default(); rules], event_faults: BTreeSet::new() }
     }
 
-    /// Executes a way, and returns true if it shows an observation.
+    /// Executes a route with one schedule after another, until a run shows an observation. Returns true if one does.
+    /// Everything else that these runs show is recorded too.
     pub(super) fn confirm(&mut self, model: &TimedModel<'_>, route: &Route, observation: Observation) -> bool {
         let is_builtin = observation.rule().is_some_and(|rule| matches!(rule.rule(), RuleRef::Builtin(_)));
         let goal = if is_builtin { ReplayGoal::FaultOfCode } else { ReplayGoal::WholeRoute };

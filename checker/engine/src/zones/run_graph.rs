@@ -38,7 +38,8 @@ use std::sync::Arc;
 pub(super) struct RunNode {
     pub(super) shape: ShapeId,
     zone: Zone,
-    /// The side of each cut, and the limits of the assumed delays.
+    /// The constraints that hold as long as a run stays here: the limits of the assumed delays, and each cut or its
+    /// negation.
     pub(super) sides: Vec<Constraint>,
     /// The rows at one point of the zone.
     pub(super) sample_rows: Arc<World>,
@@ -74,7 +75,7 @@ pub(super) struct GraphPrecision {
     /// Zones forget distances beyond this multiple of the largest constant.
     pub(super) reach: i64,
     /// True if the limits of zones are rounded up by [`Widening::round`], which gives fewer nodes.
-    pub(super) rounds: bool,
+    pub(super) rounds_limits: bool,
 }
 
 #[derive(Default)]
@@ -91,7 +92,7 @@ pub(super) struct RunGraph {
 struct GraphBuilder<'a, 'm> {
     model: &'a mut TimedModel<'m>,
     rules: &'a [(usize, &'a RunBody)],
-    rounds: bool,
+    rounds_limits: bool,
     widening: Widening,
     cuts: Map<ShapeId, Rc<BTreeSet<Constraint>>>,
     graph: RunGraph,
@@ -111,7 +112,7 @@ impl RunGraph {
         let mut builder = GraphBuilder {
             model,
             rules,
-            rounds: precision.rounds,
+            rounds_limits: precision.rounds_limits,
             widening,
             cuts: Map::default(),
             graph: Self::default(),
@@ -153,19 +154,19 @@ impl RunGraph {
         legs.collect()
     }
 
-    /// Returns the legs of a stay in a node. Its sides are convex, so they hold between its two ends.
+    /// Returns the legs of a stay in a node. If its sides hold before and after a wait, they hold throughout.
     fn stay(&self, node: usize) -> [Leg; 3] {
         let sides = Leg::Require(self.nodes[node].sides.clone());
         [sides.clone(), Leg::Wait, sides]
     }
 
-    /// Returns the way from a first node along some edges.
+    /// Returns the route from a first node along some edges.
     pub(super) fn route(&self, start: usize, edges: &[usize]) -> Route {
         let legs = self.stay(start).into_iter().chain(self.legs(edges)).collect();
         Route { first: self.nodes[start].first.unwrap_or(0), legs }
     }
 
-    /// Returns a shortest way to a node.
+    /// Returns a shortest route to a node.
     pub(super) fn route_to(&self, mut node: usize) -> Route {
         let mut edges = Vec::new();
         while let Some(edge) = self.nodes[node].parent {
@@ -182,7 +183,7 @@ impl GraphBuilder<'_, '_> {
         for (index, first) in Rc::clone(&self.model.first).iter().enumerate() {
             first.values.iter().for_each(|value| self.widening.learn_constant(value.by));
             for (sides, zone) in self.split(first.shape, Zone::start().image(&first.values)) {
-                let node = self.node(first.shape, sides, zone, None);
+                let node = self.find_or_add_node(first.shape, sides, zone, None);
                 self.graph.nodes[node].first.get_or_insert(index);
             }
         }
@@ -207,20 +208,20 @@ impl GraphBuilder<'_, '_> {
                 let to = self.model.location(arrival.shape);
                 self.widening.learn_branch(&location, branch, Some(&to));
                 for (sides, after) in self.split(arrival.shape, part.image(&arrival.values)) {
-                    self.edge_to_zone(node, Some(branch), arrival.shape, sides, after);
+                    self.add_edge_to_zone(node, Some(branch), arrival.shape, sides, after);
                 }
             } else if self.fires(branch) {
                 // The step changes nothing, but fairness asks whether the timer has fired.
-                self.edge(node, node, Some(branch));
+                self.add_edge(node, node, Some(branch));
             }
         }
 
         for (sides, later) in self.split(shape, zone.ticked()) {
-            // The node has every later point on its own sides.
+            // Time has already passed in the zone of a node, so without crossing a cut the run stays in it.
             if sides == self.graph.nodes[node].sides {
-                self.edge(node, node, None);
+                self.add_edge(node, node, None);
             } else {
-                self.edge_to_zone(node, None, shape, sides, later);
+                self.add_edge_to_zone(node, None, shape, sides, later);
             }
         }
         self.model.input.task.watch.expanded(1);
@@ -234,13 +235,13 @@ impl GraphBuilder<'_, '_> {
         branch.result.outcome.map_or(command.due.is_some(), |outcome| command.fires(outcome))
     }
 
-    fn edge(&mut self, from: usize, to: usize, branch: Option<&Rc<Branch>>) {
+    fn add_edge(&mut self, from: usize, to: usize, branch: Option<&Rc<Branch>>) {
         self.graph.nodes[from].edges.push(self.graph.edges.len());
         self.graph.edges.push(RunEdge { from, to, branch: branch.cloned() });
     }
 
     /// Adds an edge to the node of a zone on these sides, and that node if it is new.
-    fn edge_to_zone(
+    fn add_edge_to_zone(
         &mut self,
         from: usize,
         branch: Option<&Rc<Branch>>,
@@ -249,18 +250,24 @@ impl GraphBuilder<'_, '_> {
         zone: Zone,
     ) {
         let parent = ParentEdge { from, edge: self.graph.edges.len() };
-        let to = self.node(shape, sides, zone, Some(parent));
-        self.edge(from, to, branch);
+        let to = self.find_or_add_node(shape, sides, zone, Some(parent));
+        self.add_edge(from, to, branch);
     }
 
     /// Returns the node of a zone on these sides, and adds it if it is new. A first node has no `parent`.
-    fn node(&mut self, shape: ShapeId, sides: Vec<Constraint>, zone: Zone, parent: Option<ParentEdge>) -> usize {
+    fn find_or_add_node(
+        &mut self,
+        shape: ShapeId,
+        sides: Vec<Constraint>,
+        zone: Zone,
+        parent: Option<ParentEdge>,
+    ) -> usize {
         let location = self.model.location(shape);
         sides.iter().for_each(|side| self.widening.learn_constraint(&location, *side));
 
         let zone = self.widening.widen(&pass_time_within(zone, &sides), &location);
         // Widening and rounding may cross a cut, so the zone is limited to its sides again.
-        let zone = pass_time_within(if self.rounds { self.widening.round(&zone) } else { zone }, &sides);
+        let zone = pass_time_within(if self.rounds_limits { self.widening.round(&zone) } else { zone }, &sides);
 
         let graph = &mut self.graph;
         *graph.ids.entry((shape, zone)).or_insert_with_key(|(_, zone)| {
@@ -332,8 +339,9 @@ impl GraphBuilder<'_, '_> {
 
         let world = Surroundings { scope: Scope::world(system, &shape.rows), rows: &shape.rows };
         for (index, rule) in self.rules {
-            let rows: Vec<_> = rule.entity.map_or_else(|| vec![world.clone()], |entity| world.each(entity).collect());
-            for at in &rows {
+            let instances: Vec<_> =
+                rule.entity.map_or_else(|| vec![world.clone()], |entity| world.each(entity).collect());
+            for at in &instances {
                 for condition in rule.conditions() {
                     if let Err(error) = add_cuts(system, shape, condition, at, &mut cuts) {
                         let text = input.cannot_decide(BranchOf::Rule(*index), error.reason());

@@ -1,6 +1,6 @@
-//! Chooses real instants for a way through zones.
+//! Chooses real instants for a route through zones.
 //!
-//! A *way* ([`Route`]) lists waits and branches without their instants. For example:
+//! A [`Route`] lists waits and branches without their instants. For example:
 //!
 //! ```text
 //! leg                               effect
@@ -36,7 +36,7 @@ const MAX_VARIABLES: usize = 2_000;
 /// The maximum number of variables of a sum whose range is computed. The work grows with the factorial of this number.
 const MAX_RANGE_TERMS: usize = 6;
 
-/// A part of a way.
+/// A part of a route.
 #[derive(Clone)]
 pub(super) enum Leg {
     /// Any time passes, or none.
@@ -58,9 +58,10 @@ impl Leg {
     }
 }
 
-/// A way from the first world with this index.
+/// Waits and branches without their instants.
 #[derive(Clone)]
 pub(super) struct Route {
+    /// The index of the first world in which it starts.
     pub(super) first: usize,
     pub(super) legs: Vec<Leg>,
 }
@@ -96,19 +97,19 @@ pub(super) struct ScheduledSteps {
     pub(super) section_ends: Vec<usize>,
 }
 
-/// The instants of a way, as far as it was followed.
+/// The instants of a route, as far as it was followed.
 #[derive(Clone)]
 pub(super) struct Schedule<'a> {
     system: &'a System,
     pub(super) chooser: Chooser,
     pub(super) zone: Zone,
-    /// The number of variables in use.
-    pub(super) used: usize,
+    /// The number of variables of the zone that are in use. The others are for later legs.
+    pub(super) used_variables: usize,
     /// The value of each variable of the current shape.
     pub(super) values: Vec<LinearSum>,
     appointments: Vec<Appointment>,
     /// The real index of each command of the current shape, once symmetry reduction has renamed keys.
-    commands: Option<Vec<usize>>,
+    real_commands: Option<Vec<usize>>,
     /// Every condition so far, as a sum that must not be positive.
     pub(super) conditions: Vec<LinearSum>,
     /// Every jump so far. `periodic` compares them and the conditions between the rounds of a cycle.
@@ -128,7 +129,7 @@ impl<'a> Schedule<'a> {
             Leg::Take(branch) => branch.guard.unknowns.iter().filter(|unknown| unknown.is_exact()).count(),
             Leg::Tick | Leg::Require(_) => 0,
         });
-        // The variable `ZERO` comes first.
+        // Each wait and each skewed clock needs a variable, and `ZERO` comes before them.
         let size = 1 + variables.sum::<usize>();
         if size > MAX_VARIABLES {
             return None;
@@ -138,26 +139,26 @@ impl<'a> Schedule<'a> {
             system: &model.input.task.system,
             chooser: Chooser::new(attempt),
             zone: Zone::all(size),
-            used: 1,
+            used_variables: 1,
             values: model.first[first].values.iter().map(|value| value.by.into()).collect(),
             appointments: Vec::new(),
-            commands: None,
+            real_commands: None,
             conditions: Vec::new(),
             jumps: Vec::new(),
         })
     }
 
-    /// Adds legs. Returns `None` if no instants were found for them.
+    /// Adds legs as one *section*. Returns `None` if no instants were found for them.
     pub(super) fn follow(&mut self, legs: &[Leg]) -> Option<()> {
         for leg in legs {
             match leg {
                 Leg::Wait => {
-                    let later = self.variable();
+                    let later = self.fresh_variable();
                     let earlier = std::mem::replace(&mut self.values[NOW], later.clone());
                     self.require(earlier.minus(&later))?;
                 }
                 Leg::Tick => self.values[NOW] = self.values[NOW].clone().shifted(1),
-                Leg::Require(constraints) => self.require_all(constraints, 0)?,
+                Leg::Require(constraints) => self.require_all(constraints, ZERO)?,
                 Leg::Take(branch) => self.take(branch)?,
             }
         }
@@ -166,9 +167,9 @@ impl<'a> Schedule<'a> {
     }
 
     /// Takes the next unused variable of the zone.
-    fn variable(&mut self) -> LinearSum {
-        self.used += 1;
-        LinearSum::variable(self.used - 1)
+    fn fresh_variable(&mut self) -> LinearSum {
+        self.used_variables += 1;
+        LinearSum::variable(self.used_variables - 1)
     }
 
     fn value(&self, offset: Offset) -> LinearSum {
@@ -182,7 +183,7 @@ impl<'a> Schedule<'a> {
 
     /// Returns the index in the bound that a command of the current shape has in the real run.
     fn real_command(&self, index: usize) -> usize {
-        self.commands.as_ref().map_or(index, |commands| commands[index])
+        self.real_commands.as_ref().map_or(index, |commands| commands[index])
     }
 
     /// Requires the guard of a branch, notes its command, and moves on to the values after it.
@@ -192,13 +193,13 @@ impl<'a> Schedule<'a> {
         let mut reading = now.clone();
 
         // Each constraint is required as soon as its last variable has a value.
-        self.require_all(&branch.guard.constraints, 0)?;
+        self.require_all(&branch.guard.constraints, ZERO)?;
         for unknown in &branch.guard.unknowns {
             let value = match unknown {
                 Unknown::Reading(skew) => {
                     // A path has no step that is both late and skewed.
                     let skew = if branch.way == Delivery::AtOnce { *skew } else { 0 };
-                    reading = self.variable();
+                    reading = self.fresh_variable();
                     self.require(reading.clone().minus(&now).shifted(-skew))?;
                     self.require(now.clone().minus(&reading).shifted(-skew))?;
                     reading.clone()
@@ -207,7 +208,7 @@ impl<'a> Schedule<'a> {
                     self.jumps.push(Jump::FixedOperands);
                     months(self.system, self.fix(self.value(*from))?, *count)?.into()
                 }
-                Unknown::Next { from, period, clock } => self.next(self.value(*from), *period, *clock)?,
+                Unknown::Next { from, period, clock } => self.choose_next(self.value(*from), *period, *clock)?,
                 Unknown::Nonlinear(operator, left, right) => {
                     self.jumps.push(Jump::FixedOperands);
                     let [left, right] = [left, right].map(|sum| self.translated(sum));
@@ -224,7 +225,7 @@ impl<'a> Schedule<'a> {
             self.appointments.push(Appointment { now, event: ScheduledEvent::Command { action, reading } });
         }
         if let Some(former) = branch.result.arrival.as_ref().and_then(|arrival| arrival.former_commands.as_ref()) {
-            self.commands = Some(former.iter().map(|index| self.real_command(*index)).collect());
+            self.real_commands = Some(former.iter().map(|index| self.real_command(*index)).collect());
         }
 
         match &branch.result.arrival {
@@ -235,7 +236,7 @@ impl<'a> Schedule<'a> {
     }
 
     /// Chooses the number of periods of a `next`, and returns its value.
-    fn next(&mut self, from: LinearSum, period: i64, clock: ZoneVariable) -> Option<LinearSum> {
+    fn choose_next(&mut self, from: LinearSum, period: i64, clock: ZoneVariable) -> Option<LinearSum> {
         let elapsed = self.values[clock].clone().minus(&from);
         let (low, high) = self.range(&elapsed);
         let periods = i128::from(self.chooser.choose(low, high).checked_div_euclid(period)?) + 1;
@@ -258,7 +259,8 @@ impl<'a> Schedule<'a> {
         (negated_low.map(|limit| -limit), finite(self.zone.above(sum)))
     }
 
-    /// Requires the constraints whose last variable has a value, and is `from` or a later one.
+    /// Requires some constraints over the variables of the current shape. It skips a constraint if one of its variables
+    /// has no value yet, or if both come before `from`.
     fn require_all(&mut self, constraints: &[Constraint], from: ZoneVariable) -> Option<()> {
         let known = from..self.values.len();
         for Constraint { left, right, most } in constraints.iter().filter(|it| known.contains(&it.left.max(it.right))) {
@@ -267,7 +269,8 @@ impl<'a> Schedule<'a> {
         Some(())
     }
 
-    /// Requires that a sum is not positive.
+    /// Requires that a sum is not positive. A zone can only limit one difference, so variables are fixed until the sum
+    /// has that form.
     pub(super) fn require(&mut self, mut sum: LinearSum) -> Option<()> {
         self.conditions.push(sum.clone());
         loop {
@@ -278,7 +281,7 @@ impl<'a> Schedule<'a> {
         }
     }
 
-    /// Gives a sum one value.
+    /// Fixes all variables of a sum, and returns its value.
     fn fix(&mut self, mut sum: LinearSum) -> Option<i128> {
         while sum.as_constant().is_none() {
             sum = self.fix_oldest(&sum)?;

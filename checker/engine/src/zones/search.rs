@@ -39,7 +39,7 @@ const WORK_PER_NODE: usize = 4;
 /// The number of restarts that happen as soon as the constants of widening change.
 const IMMEDIATE_RESTARTS: usize = 32;
 
-/// The way by which the search came to a node.
+/// The first world or the step by which the search came to a node.
 enum NodeOrigin {
     /// The first world with this index.
     First(usize),
@@ -52,14 +52,14 @@ struct ZoneNode {
     zone: Zone,
     depth: u32,
     origin: NodeOrigin,
-    /// True if a later node of the same depth includes this one.
+    /// True if a later node of the same depth includes this one, which then need not be expanded.
     is_covered: bool,
 }
 
 /// A node, and the branches that lead from it to an observation without time passing.
 pub(super) struct Site {
     node: usize,
-    last: Vec<Rc<Branch>>,
+    branches: Vec<Rc<Branch>>,
 }
 
 /// The occurrences of one observation.
@@ -80,14 +80,14 @@ pub(super) struct SearchControl {
     memory: MemoryGrowth,
     restarts: usize,
     /// The number of nodes at the last restart.
-    discarded: usize,
+    nodes_at_restart: usize,
     /// True if the constants of widening have changed since then.
     is_stale: bool,
 }
 
 impl SearchControl {
     pub(super) fn new(budget: usize) -> Self {
-        Self { budget, memory: MemoryGrowth::default(), restarts: 0, discarded: 0, is_stale: false }
+        Self { budget, memory: MemoryGrowth::default(), restarts: 0, nodes_at_restart: 0, is_stale: false }
     }
 
     /// Returns the limit, if any, that forbids to expand a node of this shape. Sets [`TimedModel::is_exhausted`] if the
@@ -120,11 +120,11 @@ impl SearchControl {
     /// number of nodes has doubled, so that all restarts together cost no more than the last search.
     pub(super) fn must_restart(&mut self, widening: &mut Widening, nodes: usize, is_done: bool) -> bool {
         self.is_stale |= widening.update();
-        let is_affordable = self.restarts < IMMEDIATE_RESTARTS || nodes >= 2 * self.discarded;
+        let is_affordable = self.restarts < IMMEDIATE_RESTARTS || nodes >= 2 * self.nodes_at_restart;
         let must_restart = self.is_stale && (is_done || is_affordable);
         if must_restart {
             self.restarts += 1;
-            self.discarded = nodes;
+            self.nodes_at_restart = nodes;
             self.is_stale = false;
         }
         must_restart
@@ -163,11 +163,11 @@ pub(super) struct ZoneSearch {
     /// The items that zones cannot decide, each with the first reason.
     pub(super) declined: BTreeMap<DeclinedItem, String>,
     /// The number of nodes in which an assumed delay limits time.
-    pub(super) limited: u64,
+    pub(super) time_limited_nodes: u64,
     /// For each branch, true if it was possible in some node.
-    pub(super) is_taken: Vec<bool>,
-    /// True if such a branch stores an instant that it computes from a stored value.
-    pub(super) shifts: bool,
+    pub(super) is_branch_taken: Vec<bool>,
+    /// True if a taken branch stores an instant that it computes from a stored value.
+    pub(super) has_shifted_instant: bool,
     pub(super) steps: u64,
     pub(super) stop: Option<Stop>,
 }
@@ -207,7 +207,8 @@ impl ZoneSearch {
                 if !is_covered {
                     let stop = control.stop(model, shape, depth, search.nodes.len());
                     search.expand(model, prober, &mut widening, precision, next, stop.is_none())?;
-                    // The rules still apply to the other nodes at the limit of depth.
+                    // At the limit of depth no step is taken, but each remaining node must still get its rules and
+                    // views evaluated. So only the last one ends the search.
                     let has_more_at_limit = stop == Some(Stop::Depth) && next + 1 < search.nodes.len();
                     search.stop = if has_more_at_limit { None } else { stop };
                 }
@@ -272,7 +273,7 @@ impl ZoneSearch {
             self.sight(Observation::Decides(rule), node, std::slice::from_ref(branch));
         }
 
-        self.limited += u64::from(!location.limits.is_empty());
+        self.time_limited_nodes += u64::from(!location.limits.is_empty());
         if takes_steps && let Some(cycle) = self.standstills.find(model, shape, &zone) {
             self.sight(Observation::Decides(TimerRule::TimePasses.id(&model.input.task.system)), node, &cycle);
         }
@@ -282,9 +283,9 @@ impl ZoneSearch {
     /// Records that a branch is possible in a node, with its observations and its undecided items.
     fn record_branch(&mut self, node: usize, branch: &Rc<Branch>) {
         let result = &branch.result;
-        self.is_taken.resize(self.is_taken.len().max(branch.id + 1), false);
-        self.is_taken[branch.id] = true;
-        self.shifts |= !result.shifted.is_empty();
+        self.is_branch_taken.resize(self.is_branch_taken.len().max(branch.id + 1), false);
+        self.is_branch_taken[branch.id] = true;
+        self.has_shifted_instant |= !result.shifted.is_empty();
         for observation in &result.observations {
             self.sight(*observation, node, std::slice::from_ref(branch));
         }
@@ -293,15 +294,15 @@ impl ZoneSearch {
         }
     }
 
-    /// Records that the branches `last` lead from a node to an observation.
-    fn sight(&mut self, observation: Observation, node: usize, last: &[Rc<Branch>]) {
+    /// Records that these branches lead from a node to an observation.
+    fn sight(&mut self, observation: Observation, node: usize, branches: &[Rc<Branch>]) {
         let sightings = self.sightings.entry(observation).or_default();
         if sightings.last_node != Some(node) {
             sightings.last_node = Some(node);
             sightings.nodes += 1;
         }
         if sightings.sites.len() < MAX_SITES {
-            sightings.sites.push(Site { node, last: last.to_vec() });
+            sightings.sites.push(Site { node, branches: branches.to_vec() });
         }
     }
 
@@ -338,10 +339,10 @@ impl ZoneSearch {
             NodeOrigin::Step(parent, _) => self.nodes[parent].depth + 1,
         };
         largest.retain(|known| {
-            let known = &mut self.nodes[*known];
-            let is_included = zone.includes(&known.zone);
+            let earlier = &mut self.nodes[*known];
+            let is_included = zone.includes(&earlier.zone);
             // A nearer node is still expanded, so that paths stay the shortest.
-            known.is_covered = is_included && known.depth == depth;
+            earlier.is_covered = is_included && earlier.depth == depth;
             !is_included
         });
 
@@ -350,9 +351,10 @@ impl ZoneSearch {
         model.input.task.watch.found(1, depth);
     }
 
-    /// Returns the way from a first world through a site.
+    /// Returns the route from a first world through a site.
     pub(super) fn route(&self, model: &mut TimedModel<'_>, site: &Site) -> Route {
-        let mut legs: Vec<Leg> = site.last.iter().rev().cloned().map(Leg::Take).collect();
+        // The legs are collected backwards.
+        let mut legs: Vec<Leg> = site.branches.iter().rev().cloned().map(Leg::Take).collect();
         let mut node = &self.nodes[site.node];
         loop {
             let location = model.location(node.shape);

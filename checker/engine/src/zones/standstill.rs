@@ -21,8 +21,8 @@ const MAX_STEPS: usize = 100;
 pub(super) struct Standstills {
     /// The worlds that the search has finished with, also in earlier calls, so that each cycle is reported once.
     done: Set<(ShapeId, Zone)>,
-    /// The worlds on the way to the current one, each with the step from it.
-    way: Vec<((ShapeId, Zone), Rc<Branch>)>,
+    /// The worlds before the current one, each with the step from it.
+    path: Vec<((ShapeId, Zone), Rc<Branch>)>,
 }
 
 impl Standstills {
@@ -35,10 +35,10 @@ impl Standstills {
         }
 
         let here = (shape, zone.clone().within(&model.location(shape).limits)?);
-        let cycle_start = self.way.iter().position(|(world, _)| *world == here);
-        if cycle_start.is_some() || self.way.len() == MAX_STEPS {
-            let cycle = cycle_start.map(|start| &self.way[start..]).unwrap_or_default();
-            let steps = self.way.iter().chain(cycle);
+        let cycle_start = self.path.iter().position(|(world, _)| *world == here);
+        if cycle_start.is_some() || self.path.len() == MAX_STEPS {
+            let cycle = cycle_start.map(|start| &self.path[start..]).unwrap_or_default();
+            let steps = self.path.iter().chain(cycle);
             return Some(steps.map(|(_, branch)| Rc::clone(branch)).collect());
         }
         if self.done.contains(&here) {
@@ -53,14 +53,14 @@ impl Standstills {
             }
 
             let part = branch.guard.part_of(allowed)?;
-            let (shape, zone) = match &branch.result.arrival {
+            let (next_shape, next_zone) = match &branch.result.arrival {
                 Some(arrival) => (arrival.shape, part.image(&arrival.values)),
                 None => (shape, part.without_unknowns(allowed.size())),
             };
 
-            self.way.push((here.clone(), Rc::clone(branch)));
-            let found = self.find(model, shape, &zone);
-            self.way.pop();
+            self.path.push((here.clone(), Rc::clone(branch)));
+            let found = self.find(model, next_shape, &next_zone);
+            self.path.pop();
             found
         });
 

@@ -59,9 +59,9 @@ impl SymbolicStep<'_, '_, '_> {
 
     fn execute(&mut self) -> Result<(), NoValue> {
         let system = &*self.input.task.system;
-        let (id, input) = &self.input.task.commands[self.index];
+        let (id, values) = &self.input.task.commands[self.index];
         let command = system.command(*id);
-        let key = input.0[command.key_input].as_ref().ok_or(NoValue::Meaningless)?;
+        let key = values.0[command.key_input].as_ref().ok_or(NoValue::Meaningless)?;
         let before = &self.from.rows;
         let row = before.row(command.entity, key);
         if self.way == Delivery::Issued {
@@ -69,9 +69,9 @@ impl SymbolicStep<'_, '_, '_> {
             return Ok(());
         }
 
-        let at = Surroundings { scope: Scope::guard(system, before, command, input, row), rows: before };
+        let at = Surroundings { scope: Scope::guard(system, before, command, values, row), rows: before };
         self.symbolic.skew = self.input.time.skews[id.0];
-        let answer = self.answer(command, &at)?;
+        let answer = self.choose_outcome(command, &at)?;
         let outcome = command.outcome(answer);
         self.result.outcome = Some(answer);
         self.result.observations.push(Observation::Cell((*id, row.map(|row| row.state), answer)));
@@ -86,7 +86,7 @@ impl SymbolicStep<'_, '_, '_> {
         self.symbolic.skew = 0;
         // The outcome for a missing message stands for no real step, so no rule applies to it.
         if !command.lacks_message(answer) {
-            self.step_rules(answer, &touched, after);
+            self.evaluate_step_rules(answer, &touched, after);
         }
         let has_fired = command.fires(answer);
         if has_fired && self.is_due_no_later(command, key, after)? {
@@ -104,11 +104,11 @@ impl SymbolicStep<'_, '_, '_> {
 
     /// Returns true if a timer that is due and answers with this outcome is then due no later. It reads no guard.
     pub(super) fn stays_due(mut self, outcome: OutcomeId) -> Result<bool, NoValue> {
-        let (id, input) = &self.input.task.commands[self.index];
+        let (id, values) = &self.input.task.commands[self.index];
         let command = self.input.command(self.index);
-        let key = input.0[command.key_input].as_ref().ok_or(NoValue::Meaningless)?;
+        let key = values.0[command.key_input].as_ref().ok_or(NoValue::Meaningless)?;
         let rows = &self.from.rows;
-        let scope = Scope::guard(&self.input.task.system, rows, command, input, rows.row(command.entity, key));
+        let scope = Scope::guard(&self.input.task.system, rows, command, values, rows.row(command.entity, key));
         let at = Surroundings { scope, rows };
 
         self.symbolic.skew = self.input.time.skews[id.0];
@@ -126,7 +126,7 @@ impl SymbolicStep<'_, '_, '_> {
     }
 
     /// Returns the first outcome whose guard holds.
-    fn answer(&mut self, command: &Command, at: &Surroundings<'_>) -> Result<OutcomeId, NoValue> {
+    fn choose_outcome(&mut self, command: &Command, at: &Surroundings<'_>) -> Result<OutcomeId, NoValue> {
         for id in command.outcome_ids() {
             let Some(guard) = &command.outcome(id).guard else { return Ok(id) };
             if self.symbolic.holds(guard, at)? {
@@ -162,17 +162,17 @@ impl SymbolicStep<'_, '_, '_> {
                     targets.push((key, at.clone()));
                 }
                 Target::Each { entity, condition } => {
-                    for (row, at) in at.rows.rows(*entity).zip(at.each(*entity)) {
-                        if self.symbolic.holds(condition, &at)? {
-                            targets.push((row.key.clone(), at));
+                    for (row, at_row) in at.rows.rows(*entity).zip(at.each(*entity)) {
+                        if self.symbolic.holds(condition, &at_row)? {
+                            targets.push((row.key.clone(), at_row));
                         }
                     }
                 }
             }
 
-            for (key, at) in targets {
-                self.change_row(also.change(), &key, &at, &mut after)?;
-                let target = (also.entity(), key);
+            for (target_key, at_target) in targets {
+                self.change_row(also.change(), &target_key, &at_target, &mut after)?;
+                let target = (also.entity(), target_key);
                 // An outcome may not change a row twice.
                 if touched.contains(&target) {
                     return Err(NoValue::Meaningless);
@@ -225,9 +225,9 @@ impl SymbolicStep<'_, '_, '_> {
     /// Evaluates the declared rules over steps on each touched row. A rule that names a command or reads the basis
     /// applies only to the addressed row. Only a rule over `every step` applies to a row that is absent before or after
     /// the step.
-    fn step_rules(&mut self, answer: OutcomeId, touched: &TouchedRows, after: &World) {
+    fn evaluate_step_rules(&mut self, answer: OutcomeId, touched: &TouchedRows, after: &World) {
         let system = &*self.input.task.system;
-        let (id, input) = &self.input.task.commands[self.index];
+        let (id, values) = &self.input.task.commands[self.index];
         let flight = if let Delivery::Late(index) = self.way { Some(&self.from.flights[index]) } else { None };
         self.symbolic.is_late = flight.is_some();
 
@@ -238,14 +238,15 @@ impl SymbolicStep<'_, '_, '_> {
                     continue;
                 }
 
-                let old = self.from.rows.row(*entity, key);
-                let new = after.row(*entity, key);
-                let mut scope = Scope::step(system, after, *entity, old, new);
+                let row_before = self.from.rows.row(*entity, key);
+                let row_after = after.row(*entity, key);
+                let mut scope = Scope::step(system, after, *entity, row_before, row_after);
                 let is_addressed = position == 0;
                 let applies = if is_addressed {
+                    // The sender of a command that was never in flight has seen the current row.
                     let (basis, is_gone) =
-                        flight.map_or((old, false), |flight| (flight.basis.as_deref(), flight.is_gone));
-                    scope = scope.with_command(system.command(*id), input).with_basis(basis, is_gone);
+                        flight.map_or((row_before, false), |flight| (flight.basis.as_deref(), flight.is_gone));
+                    scope = scope.with_command(system.command(*id), values).with_basis(basis, is_gone);
                     (basis.is_some() || !body.reads_basis())
                         && body.command.is_none_or(|named| named == *id)
                         && body.outcome.is_none_or(|named| named == answer)
@@ -253,7 +254,7 @@ impl SymbolicStep<'_, '_, '_> {
                     body.command.is_none() && !body.reads_basis()
                 };
 
-                let exists_throughout = old.is_some() && new.is_some();
+                let exists_throughout = row_before.is_some() && row_after.is_some();
                 let at = Surroundings { scope, rows: after };
                 if applies
                     && (exists_throughout || self.input.rules.covers_absent_rows[rule.index])
@@ -300,31 +301,32 @@ impl SymbolicStep<'_, '_, '_> {
 
     /// Returns true if the step neither ends nor postpones the `due` of a timer, which violates a built-in rule.
     fn is_due_no_later(&mut self, command: &Command, key: &Value, after: &World) -> Result<bool, NoValue> {
-        let Some(new) = self.due(command, key, after)? else { return Ok(false) };
-        let Some(old) = self.due(command, key, &self.from.rows)? else { return Ok(false) };
-        self.symbolic.case.is_at_most(&new, &old)
+        let Some(due_after) = self.due(command, key, after)? else { return Ok(false) };
+        let Some(due_before) = self.due(command, key, &self.from.rows)? else { return Ok(false) };
+        self.symbolic.case.is_at_most(&due_after, &due_before)
     }
 
     /// Returns the instant from which a delayed timer is due after the step, as [`crate::step::clock`] defines it.
     /// `None` means that the timer is not set. With `restarts`, a delay that was running is forgotten.
-    fn due_since(&mut self, timer: usize, after: &World, restarts: bool) -> Result<Option<LinearSum>, NoValue> {
-        let timer_row = &self.input.timers[timer];
-        let command = self.input.task.system.command(timer_row.command);
-        let slot = self.shapes.number_slot(TimeSlot::DueSince(timer));
-        let old = if restarts { None } else { self.from.variable(slot).map(LinearSum::variable) };
+    fn due_since(&mut self, timer_index: usize, after: &World, restarts: bool) -> Result<Option<LinearSum>, NoValue> {
+        let timer = &self.input.timers[timer_index];
+        let command = self.input.task.system.command(timer.command);
+        let slot = self.shapes.number_slot(TimeSlot::DueSince(timer_index));
+        let since_before = if restarts { None } else { self.from.variable(slot).map(LinearSum::variable) };
 
         // A message has no deadline: its delay runs from the moment at which it can be delivered.
         if command.inbox.is_some() {
-            let (id, input) = &self.input.task.commands[timer_row.index];
-            if !is_owed(&self.input.task.system, after, *id, input) {
+            let (id, values) = &self.input.task.commands[timer.index];
+            if !is_owed(&self.input.task.system, after, *id, values) {
                 return Ok(None);
             }
-            return Ok(Some(old.unwrap_or_else(|| LinearSum::variable(NOW))));
+            return Ok(Some(since_before.unwrap_or_else(|| LinearSum::variable(NOW))));
         }
 
-        let Some(due) = self.due(command, timer_row.key, after)? else { return Ok(None) };
-        if old.is_some() && self.due(command, timer_row.key, &self.from.rows)?.as_ref() == Some(&due) {
-            return Ok(old);
+        let Some(due) = self.due(command, timer.key, after)? else { return Ok(None) };
+        // A step that keeps the deadline keeps its delay too.
+        if since_before.is_some() && self.due(command, timer.key, &self.from.rows)?.as_ref() == Some(&due) {
+            return Ok(since_before);
         }
 
         let now = LinearSum::variable(NOW);
@@ -334,8 +336,8 @@ impl SymbolicStep<'_, '_, '_> {
         }
 
         // A delay that was already running goes on. Otherwise it starts now, even if the deadline is long past.
-        match old {
-            Some(old) if self.symbolic.case.is_at_most(&old, &now)? => Ok(Some(old)),
+        match since_before {
+            Some(since) if self.symbolic.case.is_at_most(&since, &now)? => Ok(Some(since)),
             _ => Ok(Some(now)),
         }
     }

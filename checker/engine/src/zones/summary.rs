@@ -68,7 +68,7 @@ impl ZoneCheck<'_> {
     }
 
     /// Returns true if real runs for these observations could change a verdict.
-    pub(super) fn lacks(&self, observations: &BTreeSet<Observation>) -> bool {
+    pub(super) fn needs_real_runs_for(&self, observations: &BTreeSet<Observation>) -> bool {
         let system = &self.task.system;
         let real = &self.confirmed.observations;
         if observations.is_subset(real) {

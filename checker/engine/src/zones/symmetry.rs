@@ -1,7 +1,7 @@
 //! Symmetry reduction for zones: a step leads to its shape with sorted keys.
 //!
-//! The variables of the zone are renamed with their rows. A way through such shapes is a real one after its commands
-//! have been renamed back, which `schedule` does.
+//! The variables of the zone are renamed with their rows. A route through such shapes is a real one after its
+//! commands have been renamed back, which `schedule` does.
 //!
 //! A *shape* is a world's rows with a *slot*, which has a variable, for each value that depends on the clock. For
 //! example, placing only `Hold[1]` and placing only `Hold[2]` lead to one sorted shape. If that has `Hold[1]`, then
@@ -28,20 +28,20 @@ pub(super) fn sorter(input: &ModelInput<'_>) -> Result<RowSorter, String> {
 
 /// Lets a step arrive in its sorted shape.
 pub(super) fn sort(sorter: &RowSorter, input: &ModelInput<'_>, shapes: &mut Shapes, arrival: &mut Arrival) {
-    let old = std::rc::Rc::clone(shapes.get(arrival.shape));
+    let unsorted = std::rc::Rc::clone(shapes.get(arrival.shape));
     // The number of a slot depends on the key of its row, so it must not influence the order.
-    let blurred = old.rows.all_rows().map(|(entity, row)| (entity, Placeholder::forget_all(row)));
+    let blurred = unsorted.rows.all_rows().map(|(entity, row)| (entity, Placeholder::forget_all(row)));
     let Some(renaming) = sorter.sort(blurred) else { return };
     let former_commands = renaming.former_commands();
 
     // Each new slot, with the variable that it had before.
     let mut slots = Vec::new();
     let mut rows = World::empty(&input.task.system);
-    for (entity, row) in old.rows.all_rows() {
+    for (entity, row) in unsorted.rows.all_rows() {
         let row = renaming.row(entity, row);
         let row = replaced(&row, &mut |placeholder, position| {
             let index = shapes.number_stored(entity, &row.key, position);
-            slots.extend(old.variable(placeholder.index).map(|variable| (index, variable)));
+            slots.extend(unsorted.variable(placeholder.index).map(|variable| (index, variable)));
             Placeholder { index, ..placeholder }.value()
         });
         rows.put(entity, row);
@@ -51,7 +51,7 @@ pub(super) fn sort(sorter: &RowSorter, input: &ModelInput<'_>, shapes: &mut Shap
     for (number, timer) in input.timers.iter().enumerate() {
         let former = input.timers.iter().position(|other| other.index == former_commands[timer.index]);
         if let Some(former) = former
-            && let Some(variable) = old.variable(shapes.number_slot(TimeSlot::DueSince(former)))
+            && let Some(variable) = unsorted.variable(shapes.number_slot(TimeSlot::DueSince(former)))
         {
             slots.push((shapes.number_slot(TimeSlot::DueSince(number)), variable));
         }

@@ -31,20 +31,21 @@ const MAX_HORIZON: i64 = UNLIMITED / 8;
 /// The ages that comparisons distinguish in one place.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct ReadAges {
-    /// The largest `c` of a comparison `age > c`.
-    lower: Option<i64>,
-    /// The largest `c` of a comparison `age <= c`.
-    upper: Option<i64>,
+    /// The largest `c` of a comparison `age > c`; `None` if there is no such comparison.
+    older_than: Option<i64>,
+    /// The largest `c` of a comparison `age <= c`; `None` if there is no such comparison.
+    at_most: Option<i64>,
     /// True if the value is compared with another stored one, or enters a value that zones approximate.
     is_related: bool,
 }
 
 impl ReadAges {
-    /// Adds the comparisons of a place that gets this value plus `by`.
+    /// Adds the comparisons of `target`, a place that gets this value plus `by`. After `expires = placed + 10s`, for
+    /// example, asking whether `expires` is older than 5s asks whether `placed` is older than 15s.
     fn inherit(&mut self, target: Self, by: i64, horizon: i64) {
         let shifted = |limit: Option<i64>| limit.map(|limit| limit.saturating_add(by).min(horizon));
-        self.lower = self.lower.max(shifted(target.lower));
-        self.upper = self.upper.max(shifted(target.upper));
+        self.older_than = self.older_than.max(shifted(target.older_than));
+        self.at_most = self.at_most.max(shifted(target.at_most));
         self.is_related |= target.is_related;
     }
 }
@@ -69,23 +70,26 @@ impl WideningConstants {
         // The extrapolation by ages would lose the difference of two values that may be compared with each other.
         let keeps_both =
             left != NOW && right != NOW && self.ages_of(at, left).is_related && self.ages_of(at, right).is_related;
+        // Ages may be negative, so two that are within the horizon differ by up to twice as much.
         if most > 2 * self.horizon {
             return UNLIMITED;
         }
 
-        // The limit is an upper bound on the age of `right`. Forget it if it allows an age that passes every `age > c`.
+        // The limit says `age(right) <= age(left) + most`. Forget it if `right` may pass every `age > c` even where
+        // `left` is youngest, or if it passes them all at every point.
         if !keeps_both && right != NOW {
-            let left_age = least_age(zone, left);
-            let greatest = if left_age == -UNLIMITED { -UNLIMITED } else { add(most, left_age) };
-            if exceeds(greatest.max(least_age(zone, right)), self.ages_of(at, right).lower) {
+            let youngest_left = least_age(zone, left);
+            let allowed_age = if youngest_left == -UNLIMITED { -UNLIMITED } else { add(most, youngest_left) };
+            if exceeds(allowed_age.max(least_age(zone, right)), self.ages_of(at, right).older_than) {
                 return UNLIMITED;
             }
         }
 
-        // The limit is a lower bound on the age of `left`. If that age fails every `age <= c`, remember only that.
-        if !keeps_both && left != NOW && exceeds(least_age(zone, left), self.ages_of(at, left).upper) {
-            return match self.ages_of(at, left).upper {
-                Some(upper) if right == NOW => -upper - 1,
+        // The limit also says `age(left) >= age(right) - most`. If `left` is too old for every `age <= c`, keep only
+        // this fact, which is a limit on `left - now`.
+        if !keeps_both && left != NOW && exceeds(least_age(zone, left), self.ages_of(at, left).at_most) {
+            return match self.ages_of(at, left).at_most {
+                Some(at_most) if right == NOW => -at_most - 1,
                 _ => UNLIMITED,
             };
         }
@@ -119,13 +123,14 @@ pub(super) struct Widening {
     largest: i64,
     /// A common divisor of the constants.
     grain: i64,
-    /// The comparisons in each place itself.
-    direct: Vec<ReadAges>,
+    /// For each place, the comparisons that read it directly, not through a copy.
+    direct_ages: Vec<ReadAges>,
     copies: BTreeSet<PlaceCopy>,
     /// For each branch, true if its constants are known.
     is_learned: Vec<bool>,
     /// True if something was learned since the last update.
     has_news: bool,
+    /// The constants as of the last update.
     used: WideningConstants,
 }
 
@@ -137,7 +142,7 @@ impl Widening {
             reach,
             largest: 1,
             grain,
-            direct: Vec::new(),
+            direct_ages: Vec::new(),
             copies: BTreeSet::new(),
             is_learned: Vec::new(),
             has_news: false,
@@ -160,10 +165,10 @@ impl Widening {
         let size = at.places.len();
         match (left, right) {
             (NOW, stored) if stored < size => {
-                self.raise(at, stored, ReadAges { upper: Some(most), ..ReadAges::default() });
+                self.add_comparisons(at, stored, ReadAges { at_most: Some(most), ..ReadAges::default() });
             }
             (stored, NOW) if stored < size => {
-                self.raise(at, stored, ReadAges { lower: Some(-most - 1), ..ReadAges::default() });
+                self.add_comparisons(at, stored, ReadAges { older_than: Some(-most - 1), ..ReadAges::default() });
             }
             _ => {
                 self.relate(at, left);
@@ -224,17 +229,17 @@ impl Widening {
     /// Sets [`ReadAges::is_related`] for the place of a variable. `now` and unknowns are ignored.
     fn relate(&mut self, at: &TimedLocation, variable: ZoneVariable) {
         if variable != NOW && variable < at.places.len() {
-            self.raise(at, variable, ReadAges { is_related: true, ..ReadAges::default() });
+            self.add_comparisons(at, variable, ReadAges { is_related: true, ..ReadAges::default() });
         }
     }
 
     /// Adds comparisons to the place of a variable.
-    fn raise(&mut self, at: &TimedLocation, variable: ZoneVariable, ages: ReadAges) {
+    fn add_comparisons(&mut self, at: &TimedLocation, variable: ZoneVariable, ages: ReadAges) {
         let place = at.places[variable];
-        self.direct.resize(self.direct.len().max(place + 1), ReadAges::default());
-        let old = self.direct[place];
-        self.direct[place].inherit(ages, 0, UNLIMITED);
-        self.has_news |= old != self.direct[place];
+        self.direct_ages.resize(self.direct_ages.len().max(place + 1), ReadAges::default());
+        let old = self.direct_ages[place];
+        self.direct_ages[place].inherit(ages, 0, UNLIMITED);
+        self.has_news |= old != self.direct_ages[place];
     }
 
     /// Begins to use what was learned. Returns true if earlier zones may have forgotten too much.
@@ -244,7 +249,7 @@ impl Widening {
         }
 
         let horizon = self.largest.saturating_mul(self.reach).min(MAX_HORIZON);
-        let mut ages = self.direct.clone();
+        let mut ages = self.direct_ages.clone();
         let places = self.copies.iter().map(|copy| copy.source.max(copy.target) + 1).max().unwrap_or(0);
         ages.resize(ages.len().max(places), ReadAges::default());
 
@@ -252,7 +257,8 @@ impl Widening {
         for round in 0.. {
             let old = ages.clone();
             for &PlaceCopy { source, target, by } in &self.copies {
-                // Only a cycle of copies that postpones a value takes so many rounds. It would end at the horizon.
+                // More rounds than places mean a cycle of copies that postpones a value, such as `x = x + 1s`. Its
+                // constants would grow step by step up to the horizon, so jump there at once.
                 let by = if round > ages.len() && by > 0 { horizon } else { by };
                 let inherited = ages[target];
                 ages[source].inherit(inherited, by, horizon);
@@ -264,7 +270,7 @@ impl Widening {
 
         // No constant says which ages of a related value matter, so all are kept up to the horizon.
         for related in ages.iter_mut().filter(|ages| ages.is_related) {
-            *related = ReadAges { lower: Some(horizon), upper: Some(horizon), is_related: true };
+            *related = ReadAges { older_than: Some(horizon), at_most: Some(horizon), is_related: true };
         }
 
         let constants = WideningConstants { ages, horizon, grain: self.grain };

@@ -134,7 +134,7 @@ fn a_shortest_lasso_is_found_exactly_if_one_exists() {
         let found = Lasso::find(&graph, &obligations, &constraints).expect("the lasso is valid");
         let expected = lasso_exists(&graph, &obligations, &constraints);
         assert_eq!(found.is_some(), expected, "{assumptions:?}");
-        let constraints = constraints.with(&obligations.recurrences);
+        let constraints = constraints.with_recurrences(&obligations.recurrences);
         for shorter in candidates(&graph, found.as_ref().map_or(0, |lasso| lasso.length().0)) {
             assert!(!shorter.is_valid(&graph, &obligations, &constraints), "{shorter:?} is shorter than {found:?}");
         }

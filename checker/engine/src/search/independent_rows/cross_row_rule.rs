@@ -5,8 +5,7 @@
 //! but "no two doors are open" needs each combination. A *witness* decides a rule: it violates it, or is its example.
 
 use crate::rules::compiled::CompiledRules;
-use crate::rules::{Evaluation, RuleId, RuleRef, evaluate};
-use crate::state_graph::StateGraph;
+use crate::rules::{Evaluation, RuleId, evaluate};
 use crate::support::sync::Mutex;
 use crate::support::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 use selvedge_spec::interpret::{Scope, World};
@@ -32,7 +31,7 @@ pub(super) struct CrossRowRule<'a> {
     /// The number of worlds that exercised the rule.
     pub(super) exercised: AtomicU64,
     /// The depth of the nearest witness. Deeper worlds need not lock `decided`.
-    nearest: AtomicU32,
+    witness_depth: AtomicU32,
     /// The nearest combination that decides the rule.
     pub(super) decided: Mutex<Option<CombinationRank>>,
     /// The nearest combination in which the rule cannot be evaluated, and the reason.
@@ -50,7 +49,7 @@ impl<'a> CrossRowRule<'a> {
                 body,
                 premise,
                 exercised: AtomicU64::new(0),
-                nearest: AtomicU32::new(NO_WITNESS),
+                witness_depth: AtomicU32::new(NO_WITNESS),
                 decided: Mutex::new(None),
                 meaningless: Mutex::new(None),
             }),
@@ -62,7 +61,8 @@ impl<'a> CrossRowRule<'a> {
     /// Returns true if some combination so far violates the rule.
     pub(super) fn is_violated(&self, rules: &CompiledRules) -> bool {
         let is_error = self.meaningless.lock().unwrap_or_else(PoisonError::into_inner).is_some();
-        (is_error || self.nearest.load(Ordering::Relaxed) != NO_WITNESS) && rules.is_violation(self.rule, is_error)
+        (is_error || self.witness_depth.load(Ordering::Relaxed) != NO_WITNESS)
+            && rules.is_violation(self.rule, is_error)
     }
 
     /// Evaluates the rule in one combination, which represents `count` equivalent ones. Of several witnesses, the
@@ -78,8 +78,8 @@ impl<'a> CrossRowRule<'a> {
             }
             Evaluation::Sound { exercised, decides } => {
                 self.exercised.fetch_add(u64::from(exercised) * count, Ordering::Relaxed);
-                if decides && rank.depth <= self.nearest.load(Ordering::Relaxed) {
-                    self.nearest.fetch_min(rank.depth, Ordering::Relaxed);
+                if decides && rank.depth <= self.witness_depth.load(Ordering::Relaxed) {
+                    self.witness_depth.fetch_min(rank.depth, Ordering::Relaxed);
                     let mut nearest = self.decided.lock().unwrap_or_else(PoisonError::into_inner);
                     *nearest = Some(nearest.map_or(rank, |other| other.min(rank)));
                 }
@@ -90,12 +90,13 @@ impl<'a> CrossRowRule<'a> {
 
 /// Returns true if the rule can be evaluated on each row alone.
 ///
-/// An `always` rule must quantify over all rows, and a rule of another kind must seek one row. The premise of a rule
-/// that must hold has to seek one row as well. A rule that seeks an example is its own premise.
+/// That needs one row to be a witness whatever the others are: `all d in Door: ...` for an `always` rule, and `some d
+/// in Door: ...` for the other kinds. One row must also suffice to exercise the rule, so the premise needs the form
+/// with `some`. A rule that seeks an example is its own premise.
 pub(crate) fn is_decided_by_single_rows(kind: RuleKind, body: &Expr, premise: &Expr) -> bool {
-    let is_search = matches!(kind, RuleKind::Reach | RuleKind::Hazard);
+    let seeks_example = matches!(kind, RuleKind::Reach | RuleKind::Hazard);
     let is_row_by_row = if kind == RuleKind::Always { is_about_each_row(body) } else { seeks_one_row(body) };
-    is_row_by_row && (is_search || seeks_one_row(premise))
+    is_row_by_row && (seeks_example || seeks_one_row(premise))
 }
 
 /// Returns true for a conjunction of `all` quantifiers, each of which reads one row.
@@ -114,16 +115,6 @@ fn seeks_one_row(condition: &Expr) -> bool {
         Expr::Any(parts) => parts.iter().all(seeks_one_row),
         _ => false,
     }
-}
-
-/// Returns true if the graph contains a violation of the rule.
-pub(super) fn is_violated(system: &System, graph: &StateGraph, rule: usize) -> bool {
-    let record = graph.record(rule);
-    let is_search = match RuleId(rule).rule() {
-        RuleRef::Builtin(_) => false,
-        RuleRef::Declared(declared) => matches!(system.rules[declared].kind, RuleKind::Reach | RuleKind::Hazard),
-    };
-    record.meaningless.is_some() || (record.decided.is_some() && !is_search)
 }
 
 #[cfg(test)]

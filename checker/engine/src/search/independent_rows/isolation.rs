@@ -9,8 +9,8 @@
 //! the other row exists. That search evaluates all rules, so it finds the violated rule and the path to it.
 
 use crate::limits::Stop;
+use crate::rules::{RuleId, RuleRef};
 use crate::search::bfs::BreadthFirst;
-use crate::search::independent_rows::cross_row_rule::is_violated;
 use crate::search::independent_rows::row_state_space::RowStateSpace;
 use crate::state_graph::{PathStep, StateGraph, SystemState, Witness, WorldId, world_id};
 use crate::step::Lockstep;
@@ -19,12 +19,13 @@ use crate::task::Task;
 use selvedge_spec::internal::{inserted, sort};
 use selvedge_spec::interpret::World;
 use selvedge_spec::interpret::wire::Reply;
+use selvedge_spec::ir::{RuleKind, System};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// A search of a row's state space that was repeated while another row existed. It need not have found a violation: the
 /// direct comparison may just have been impossible.
-pub(super) struct IsolationFailure {
+pub(super) struct RepeatedSearch {
     pub(super) graph: StateGraph,
     /// The path to the world from which the search started: it creates the other row.
     pub(super) prefix: Vec<PathStep>,
@@ -32,7 +33,8 @@ pub(super) struct IsolationFailure {
     pub(super) stop: Option<Stop>,
 }
 
-/// The number of steps that the check repeats for each row, apart from one world for each state of the other row.
+/// The budget of repeated steps for each row. It limits the sample of companions, but not those that [`companions`]
+/// always selects.
 const MAX_STEPS: usize = 50_000;
 
 /// Checks a row together with worlds of another row, and returns the searches that had to be repeated.
@@ -40,19 +42,19 @@ pub(super) fn check_isolation(
     task: &Task,
     row: &RowStateSpace,
     other_row: &RowStateSpace,
-) -> Result<Vec<IsolationFailure>, String> {
-    let steps = (row.worlds.len() * row.commands.len()).max(1);
+) -> Result<Vec<RepeatedSearch>, String> {
+    let steps_per_companion = (row.worlds.len() * row.commands.len()).max(1);
     let check = IsolationCheck::new(task, row);
 
-    let mut failures = Vec::new();
-    for companion in companions(other_row, MAX_STEPS / steps) {
+    let mut repeated = Vec::new();
+    for companion in companions(other_row, MAX_STEPS / steps_per_companion) {
         let store = &other_row.worlds[companion as usize].store;
         let is_isolated = check.as_ref().is_some_and(|check| check.passes(store));
         if !is_isolated {
-            failures.push(explore_with(task, row, other_row, companion)?);
+            repeated.push(explore_with(task, row, other_row, companion)?);
         }
     }
-    Ok(failures)
+    Ok(repeated)
 }
 
 /// The behaviour of a row while no other row exists, for comparison.
@@ -62,7 +64,7 @@ struct IsolationCheck<'a> {
     worlds: Vec<ExpectedWorld>,
 }
 
-/// The content of a world without commands in flight, and the results of all commands in it.
+/// The rows and the views of a world without commands in flight, and the results of all commands in it.
 struct ExpectedWorld {
     rows: Arc<World>,
     views: Vec<ViewRows>,
@@ -71,7 +73,8 @@ struct ExpectedWorld {
 }
 
 impl ExpectedWorld {
-    /// Executes all commands of a row in one of its worlds. `idle` lists those without commands in flight, sorted.
+    /// Executes all commands of a row in one of its worlds. `idle` lists its worlds without commands in flight, sorted.
+    /// Returns `None` if the code fails, or the world cannot be restored from its rows.
     fn new(task: &Task, row: &RowStateSpace, idle: &[WorldId], id: WorldId) -> Option<Self> {
         let subject = &task.subject;
         let store = &row.worlds[id as usize].store;
@@ -140,7 +143,7 @@ fn merged_views(left: &[ViewRows], right: &[ViewRows]) -> Vec<ViewRows> {
     merged.collect()
 }
 
-/// Selects worlds of the other row: one for each of its states, and a sample of up to `max` worlds.
+/// Selects worlds of the other row: always its last one and one for each of its states, and a sample of up to `max`.
 fn companions(other_row: &RowStateSpace, max: usize) -> Vec<WorldId> {
     let last = world_id(other_row.worlds.len() - 1);
     let state =
@@ -163,7 +166,7 @@ fn explore_with(
     row: &RowStateSpace,
     other_row: &RowStateSpace,
     companion: WorldId,
-) -> Result<IsolationFailure, String> {
+) -> Result<RepeatedSearch, String> {
     let prefix = other_row.graph.path_steps(Witness { world: companion, act: None });
     let lockstep = Lockstep::new(task);
     let visited = BreadthFirst::from(&lockstep, [other_row.worlds[companion as usize].as_ref().clone()], &row.commands);
@@ -174,5 +177,15 @@ fn explore_with(
     if is_complete && holds(&graph) && holds(&row.graph) && visited.successors != row.successors {
         return Err("what commands do to one row depends on another row, and no rule was broken".to_owned());
     }
-    Ok(IsolationFailure { graph, prefix, stop })
+    Ok(RepeatedSearch { graph, prefix, stop })
+}
+
+/// Returns true if the graph contains a violation of the rule with this index.
+fn is_violated(system: &System, graph: &StateGraph, rule: usize) -> bool {
+    let record = graph.record(rule);
+    let seeks_example = match RuleId(rule).rule() {
+        RuleRef::Builtin(_) => false,
+        RuleRef::Declared(declared) => matches!(system.rules[declared].kind, RuleKind::Reach | RuleKind::Hazard),
+    };
+    record.meaningless.is_some() || (record.decided.is_some() && !seeks_example)
 }

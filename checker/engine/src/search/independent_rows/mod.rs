@@ -28,7 +28,7 @@ use row_state_space::{RowStateSpace, explore_rows};
 use selvedge_spec::interpret::World;
 use selvedge_spec::print::Printer;
 use std::sync::Arc;
-use symmetry::{SymmetricRow, SymmetryClasses, distinguishes_keys};
+use symmetry::{Orbits, SymmetricRow, distinguishes_keys};
 
 /// The engine `exact`.
 #[derive(Clone, Copy, Debug, Default)]
@@ -51,7 +51,8 @@ impl Exact {
         let rules = CompiledRules::compile(&task.system, task.bound);
         let rows = explore_rows(task)?;
         if let Some(length) = shortest_violation(&rules, &rows) {
-            // The rows have stopped at different depths. Paths are the shortest only if all stop at the same depth.
+            // Each row has stopped at its own violation, so at different depths. Paths are the shortest only if all
+            // stop at the same depth. So search again, to the depth of the nearest violation.
             let limits = Limits { depth: Some(length), fail_fast: false, ..task.limits };
             let mut explored = Self::search(&Task { limits, ..task.clone() })?;
             explored.stop = explored.stop.map(|stop| if stop == Stop::Depth { Stop::Violation } else { stop });
@@ -89,12 +90,12 @@ impl ProductSearch<'_> {
     fn explore(&self) -> Result<Explored, String> {
         let mut stop = self.rows.iter().find_map(|row| row.stop);
         let expected_levels = self.count_levels();
-        let (result, method) = match self.symmetry_classes() {
-            Some(classes) => self.enumerate_orbits(&classes),
+        let (swept, method) = match self.orbits() {
+            Some(orbits) => self.enumerate_orbits(&orbits),
             None => self.enumerate_combinations(&expected_levels),
         };
-        stop = stop.or(result.stop);
-        if stop.is_none() && result.levels != expected_levels {
+        stop = stop.or(swept.stop);
+        if stop.is_none() && swept.levels != expected_levels {
             return Err("the number of enumerated combinations differs from the computed one".to_owned());
         }
 
@@ -102,14 +103,15 @@ impl ProductSearch<'_> {
         let mut liveness = liveness::check(self.task, &graphs)?;
         stop = stop.or(liveness.stop);
         if self.exceeds_64_bits() {
-            // The difference of two saturated counts is 0, which would make a rule vacuous. Each row gives a lower bound.
+            // The combinations that exercise a rule are counted as all minus the others. If both numbers saturate, that
+            // gives 0, and the rule would look vacuous. The count in each row alone is a lower bound.
             for graph in graphs {
                 for (rule, alone) in liveness::check(self.task, &[graph])?.rulings {
                     liveness.rulings.entry(rule).and_modify(|all| all.exercised = all.exercised.max(alone.exercised));
                 }
             }
         }
-        Ok(self.result(&result, stop, method, &liveness))
+        Ok(self.result(&swept, stop, method, &liveness))
     }
 
     /// Computes the number of combinations at each depth. The depth of a combination is the sum of its local worlds'
@@ -163,9 +165,8 @@ impl ProductSearch<'_> {
         self.task.limits.fail_fast && self.cross_row_rules.iter().any(|rule| rule.is_violated(self.rules))
     }
 
-    /// Returns the symmetry classes of the combinations if the search wants symmetry reduction, and it is possible and
-    /// useful.
-    fn symmetry_classes(&self) -> Option<SymmetryClasses> {
+    /// Returns the orbits of the combinations if the search wants symmetry reduction, and it is possible and useful.
+    fn orbits(&self) -> Option<Orbits> {
         let is_possible = !self.has_size_limit() && !self.exceeds_64_bits() && self.symmetry_obstacles().is_empty();
         if !self.wants_symmetry() || !is_possible {
             return None;
@@ -175,7 +176,7 @@ impl ProductSearch<'_> {
             depths: row.depths(),
             is_like_previous: previous.is_some_and(|previous| previous.equals_except_key(row)),
         });
-        Some(SymmetryClasses::new(rows.collect())).filter(SymmetryClasses::are_fewer)
+        Some(Orbits::new(rows.collect())).filter(Orbits::are_fewer)
     }
 
     fn wants_symmetry(&self) -> bool {
@@ -195,9 +196,9 @@ impl ProductSearch<'_> {
         rules.map(|rule| format!("`{}` may tell keys apart", printer.expr(rule.body))).collect()
     }
 
-    /// Enumerates one representative of each symmetry class.
-    fn enumerate_orbits(&self, classes: &SymmetryClasses) -> (SweepResult, Method) {
-        let counts = classes.visit_all(self.task.threads, &self.limits(), &|orbit| {
+    /// Enumerates one representative of each orbit.
+    fn enumerate_orbits(&self, orbits: &Orbits) -> (SweepResult, Method) {
+        let counts = orbits.visit_all(self.task.threads, &self.limits(), &|orbit| {
             let rank = CombinationRank { depth: orbit.depth, number: orbit.number };
             self.evaluate_rules(rank, orbit.size, orbit.local_worlds);
         });
@@ -210,7 +211,7 @@ impl ProductSearch<'_> {
         if self.cross_row_rules.is_empty() {
             return;
         }
-        // The search of the row has already recorded rows that cannot be read as a fault.
+        // If a row cannot be read, its own search has already recorded that as a fault.
         let Some(world) = self.combined_rows(local_worlds) else { return };
         for rule in self.cross_row_rules {
             rule.evaluate(&self.task.system, rank, count, &world);

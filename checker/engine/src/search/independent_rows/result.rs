@@ -32,14 +32,14 @@ impl ProductSearch<'_> {
         let mut depth = u32::try_from(swept.levels.len() - 1).unwrap_or(u32::MAX);
         let mut steps = self.count_steps(swept, worlds);
         if stop.is_some() {
-            // The rows' state spaces were explored before the limit ended the search of the product, and are a part of
-            // it.
+            // The sweep may have counted less than the searches of the rows have seen. Each local world is also a
+            // combination, in which the other rows are in their initial worlds. All rows share the initial combination.
             let without_initial = self.rows.iter().map(|row| row.len() as u64 - 1);
             worlds = worlds.max(without_initial.sum::<u64>() + 1);
             steps = steps.max(self.rows.iter().map(|row| u128::from(row.graph.steps)).sum());
             depth = depth.max(self.rows.iter().map(|row| row.graph.depth()).max().unwrap_or(0));
         }
-        let rules = self.rows.first().map_or(0, |row| row.graph.rules());
+        let rule_count = self.rows.first().map_or(0, |row| row.graph.rules());
         let entity = |command: usize| self.task.system.command(self.task.commands[command].0).entity;
         Explored {
             worlds,
@@ -49,7 +49,7 @@ impl ProductSearch<'_> {
             moves: self.union(|row| &row.graph.moves),
             states: self.union(|row| &row.graph.states),
             event_faults: self.union(|row| &row.graph.event_faults),
-            rulings: (0..rules).map(|rule| self.ruling(RuleId(rule), worlds, liveness)).collect(),
+            rulings: (0..rule_count).map(|rule| self.ruling(RuleId(rule), worlds, liveness)).collect(),
             stop,
             method,
             contents: self.rows.iter().filter_map(|row| Some((entity(*row.commands.first()?), row.len()))).collect(),
@@ -79,14 +79,14 @@ impl ProductSearch<'_> {
         if rule == Builtin::RowsComeBack.into() {
             return self.resettable_ruling(worlds);
         }
-        if let Some(rule) = self.cross_row_rules.iter().find(|other| other.rule == rule) {
-            return self.cross_row_ruling(rule);
+        if let Some(cross_row) = self.cross_row_rules.iter().find(|cross_row| cross_row.rule == rule) {
+            return self.cross_row_ruling(cross_row);
         }
         let mut ruling = Ruling { exercised: self.count_exercised(rule, worlds), ..Ruling::default() };
         for row in self.rows {
-            merge(&mut ruling, &row.graph, rule, &[]);
-            for failure in &row.isolation_failures {
-                merge(&mut ruling, &failure.graph, rule, &failure.prefix);
+            keep_nearest(&mut ruling, &row.graph, rule, &[]);
+            for search in &row.repeated_searches {
+                keep_nearest(&mut ruling, &search.graph, rule, &search.prefix);
             }
         }
         ruling
@@ -164,7 +164,7 @@ fn add_rows(system: &System, others: &World, step: &PathStep) -> PathStep {
 
 /// Replaces the findings of a ruling by those of a state graph where the graph's path is shorter. `prefix` leads to the
 /// graph's initial world.
-fn merge(ruling: &mut Ruling, graph: &StateGraph, rule: RuleId, prefix: &[PathStep]) {
+fn keep_nearest(ruling: &mut Ruling, graph: &StateGraph, rule: RuleId, prefix: &[PathStep]) {
     let record = graph.record(rule);
     let path = |witness: Option<Witness>| witness.map(|witness| [prefix, &graph.path_steps(witness)].concat());
 

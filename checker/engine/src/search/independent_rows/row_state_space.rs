@@ -17,7 +17,7 @@ use crate::memory::bytes_in_use;
 use crate::progress::Stage;
 use crate::rules::compiled::CompiledRules;
 use crate::search::bfs::{BreadthFirst, VisitedStates};
-use crate::search::independent_rows::isolation::{IsolationFailure, check_isolation};
+use crate::search::independent_rows::isolation::{RepeatedSearch, check_isolation};
 use crate::state_graph::{StateGraph, SystemState, WorldId};
 use crate::step::Lockstep;
 use crate::support::sync::thread;
@@ -37,7 +37,7 @@ pub(super) struct RowStateSpace {
     /// The indices of the commands that address the row.
     pub(super) commands: Vec<usize>,
     /// The searches that had to be repeated while another row existed.
-    pub(super) isolation_failures: Vec<IsolationFailure>,
+    pub(super) repeated_searches: Vec<RepeatedSearch>,
     /// The reason why the state space is incomplete, if it is.
     pub(super) stop: Option<Stop>,
 }
@@ -81,7 +81,8 @@ pub(super) fn explore_rows(task: &Task) -> Result<Vec<RowStateSpace>, String> {
     task.watch.begin(Stage::Identities, None);
     let bytes_before = bytes_in_use();
     let mut spaces = in_parallel(task.threads, &groups, |commands| {
-        // All rows share the memory limit: in equal parts, if their use cannot be measured.
+        // All rows share the memory limit. Each gets what the others have left, or an equal part if the use of memory
+        // cannot be measured, in which case `bytes_in_use` is 0.
         let mut task = task.clone();
         task.limits.bytes = Some(match bytes_in_use() {
             0 => task.limits.max_bytes() / groups.len() as u64,
@@ -95,13 +96,14 @@ pub(super) fn explore_rows(task: &Task) -> Result<Vec<RowStateSpace>, String> {
     if spaces.len() > 1 && !has_stopped {
         let indices: Vec<usize> = (0..spaces.len()).collect();
         task.watch.begin(Stage::Beside, None);
-        let failures = in_parallel(task.threads, &indices, |index| {
+        // Each row is checked beside the next one, and the last beside the first.
+        let repeated = in_parallel(task.threads, &indices, |index| {
             check_isolation(task, &spaces[*index], &spaces[(index + 1) % spaces.len()])
         })?;
-        for (space, failures) in spaces.iter_mut().zip(failures) {
-            for failure in failures {
-                space.stop = space.stop.or(failure.stop);
-                space.isolation_failures.push(failure);
+        for (space, searches) in spaces.iter_mut().zip(repeated) {
+            for search in searches {
+                space.stop = space.stop.or(search.stop);
+                space.repeated_searches.push(search);
             }
         }
     }
@@ -153,7 +155,7 @@ fn explore_row(task: &Task, commands: Vec<usize>) -> RowStateSpace {
     let lockstep = Lockstep::with_rules(task, Arc::new(CompiledRules::compile(&task.system, task.bound)));
     let VisitedStates { worlds, successors } = BreadthFirst::from(&lockstep, task.first_states(), &commands);
     let (graph, stop) = lockstep.finish();
-    RowStateSpace { graph, worlds, successors, commands, isolation_failures: Vec::new(), stop }
+    RowStateSpace { graph, worlds, successors, commands, repeated_searches: Vec::new(), stop }
 }
 
 #[cfg(test)]

@@ -4,10 +4,12 @@
 //! They are the digits of the combination's number.
 //!
 //! Identities can be swapped if their state spaces are equal except for the key, and no rule that relates rows
-//! distinguishes keys. The combinations that result from each other by swaps form an *orbit*. The depth of a
-//! combination is the sum of its local worlds' depths, so no search is needed: one representative of each orbit is
-//! generated directly, with the size of the orbit. The caller compares the sum of these sizes with the size of the
-//! product.
+//! distinguishes keys. Consecutive rows that can be swapped form a *group*, and the combinations that result from each
+//! other by swaps form an *orbit*.
+//!
+//! The depth of a combination is the sum of its local worlds' depths, so no search is needed: one representative of
+//! each orbit is generated directly, with the size of the orbit. The caller compares the sum of these sizes with the
+//! size of the product.
 //!
 //! For example, two rows with three local worlds each have nine combinations in six orbits. The representatives (0, 0),
 //! (1, 1) and (2, 2) stand for themselves, and (1, 0), (2, 0) and (2, 1) for two combinations each.
@@ -22,7 +24,7 @@ use crate::support::sync::thread;
 use selvedge_spec::ir::{Comparison, EntityId, Expr, Path, Root, Slot, Step};
 
 /// The orbits of a product of row state spaces.
-pub(super) struct SymmetryClasses {
+pub(super) struct Orbits {
     rows: Vec<SymmetricRow>,
 }
 
@@ -57,7 +59,7 @@ pub(super) struct OrbitCounts {
     pub(super) stop: Option<Stop>,
 }
 
-impl SymmetryClasses {
+impl Orbits {
     /// Creates the orbits for these rows. The first row is the lowest digit of a combination's number.
     pub(super) fn new(rows: Vec<SymmetricRow>) -> Self {
         Self { rows }
@@ -81,7 +83,7 @@ impl SymmetryClasses {
         let next_local_world = AtomicU32::new(0);
         let work = || {
             let counts = OrbitCounts { levels: vec![0; levels], ..OrbitCounts::default() };
-            let mut worker = OrbitWorker { classes: self, limits, visit, local_worlds: Vec::new(), counts };
+            let mut worker = OrbitWorker { rows: &self.rows, limits, visit, local_worlds: Vec::new(), counts };
             worker.run(&next_local_world);
             worker.counts
         };
@@ -108,7 +110,7 @@ impl OrbitCounts {
 
 /// One thread of the enumeration.
 struct OrbitWorker<'a, V> {
-    classes: &'a SymmetryClasses,
+    rows: &'a [SymmetricRow],
     limits: &'a SweepLimits,
     visit: &'a V,
     /// The local worlds chosen so far, one for each row.
@@ -124,9 +126,9 @@ struct Prefix {
     number: u64,
     /// The value of the next digit.
     stride: u64,
-    /// The number of distinct permutations.
+    /// The number of distinct ways to permute these local worlds within their groups.
     orbit_size: u64,
-    /// The number of rows so far in the last group of rows that can be swapped.
+    /// The number of rows so far in the last group.
     group_size: u64,
     /// The number of rows at the end of that group which are in the same local world.
     repetitions: u64,
@@ -138,7 +140,7 @@ impl<V: Fn(&Orbit<'_>)> OrbitWorker<'_, V> {
         let empty = Prefix { depth: 0, number: 0, stride: 1, orbit_size: 1, group_size: 0, repetitions: 0 };
         loop {
             let local_world = next_local_world.fetch_add(1, Ordering::Relaxed);
-            let Some(first) = self.classes.rows.first() else {
+            let Some(first) = self.rows.first() else {
                 // Without rows, the only combination is the initial world.
                 if local_world == 0 {
                     self.finish(empty);
@@ -154,7 +156,7 @@ impl<V: Fn(&Orbit<'_>)> OrbitWorker<'_, V> {
 
     /// Chooses the local world of a row, and enumerates the orbits that begin so.
     fn choose(&mut self, row: usize, local_world: u32, before: Prefix) {
-        let SymmetricRow { depths, is_like_previous } = &self.classes.rows[row];
+        let SymmetricRow { depths, is_like_previous } = &self.rows[row];
         let group_size = if *is_like_previous { before.group_size + 1 } else { 1 };
         let is_repeated = *is_like_previous && self.local_worlds.last() == Some(&local_world);
         let repetitions = if is_repeated { before.repetitions + 1 } else { 1 };
@@ -175,20 +177,21 @@ impl<V: Fn(&Orbit<'_>)> OrbitWorker<'_, V> {
 
     /// Tries each local world of the next row. After the last row, visits the orbit.
     fn choose_next(&mut self, row: usize, prefix: Prefix) {
-        let Some(next) = self.classes.rows.get(row) else { return self.finish(prefix) };
+        let Some(next) = self.rows.get(row) else { return self.finish(prefix) };
         if self.counts.stop.is_some() {
             return;
         }
-        let is_last = row + 1 == self.classes.rows.len();
+        // The limits are read and the progress is reported once for all orbits that differ only in the last row.
+        let is_last = row + 1 == self.rows.len();
         if is_last {
             self.counts.stop = self.limits.is_over();
             self.limits.watch.found(0, prefix.depth);
         }
-        let all = u32::try_from(next.depths.len()).unwrap_or(u32::MAX);
+        let size = u32::try_from(next.depths.len()).unwrap_or(u32::MAX);
         // The representative has the smallest number, so within a group its digits never increase.
         let end = match self.local_worlds.last() {
             Some(previous) if next.is_like_previous => previous + 1,
-            _ => all,
+            _ => size,
         };
         for local_world in 0..end {
             self.choose(row, local_world, prefix);
@@ -208,7 +211,8 @@ impl<V: Fn(&Orbit<'_>)> OrbitWorker<'_, V> {
     }
 }
 
-/// Returns true if a condition may distinguish identities. `bound` has the entities of the rows in scope.
+/// Returns true if a condition may distinguish identities. `bound` has the entities of the rows in scope. A needless
+/// `true` only costs the reduction; a wrong `false` is unsound.
 ///
 /// A swap exchanges whole keys within one entity, and each entity separately. So it keeps only whether two rows of one
 /// entity have the same key: not whether a key equals that of another entity, nor anything about a field of a key.
@@ -230,6 +234,7 @@ pub(super) fn distinguishes_keys(condition: &Expr, bound: &[EntityId]) -> bool {
         Expr::Count(rows) => inside(rows.entity, &rows.condition),
         Expr::Elements(elements) => elements.paths().any(reads_key) || distinguishes_keys(&elements.condition, bound),
         Expr::Sum(path, rows) | Expr::Unique(path, rows) => reads_key(path) || inside(rows.entity, &rows.condition),
+        // A key selects the row of a lookup.
         Expr::In(root, _) | Expr::Exists(root, _) => root.is_other(),
         Expr::Time(time) => time.operands().any(|operand| distinguishes_keys(operand, bound)),
         Expr::Record(..) => true,
@@ -289,8 +294,8 @@ mod tests {
 
     /// Enumerates all combinations. Returns the size of each orbit, by its representative, and the number of
     /// combinations at each depth.
-    fn reference(classes: &SymmetryClasses) -> (BTreeMap<Vec<u32>, u64>, Vec<u64>) {
-        let sizes: Vec<usize> = classes.rows.iter().map(|row| row.depths.len()).collect();
+    fn reference(orbits: &Orbits) -> (BTreeMap<Vec<u32>, u64>, Vec<u64>) {
+        let sizes: Vec<usize> = orbits.rows.iter().map(|row| row.depths.len()).collect();
         let mut orbit_sizes = BTreeMap::new();
         let mut levels = Vec::new();
         for mut rest in 0..sizes.iter().product() {
@@ -299,11 +304,11 @@ mod tests {
                 digits.push(u32::try_from(rest % size).unwrap());
                 rest /= size;
             }
-            let depth = digits.iter().zip(&classes.rows).map(|(digit, row)| row.depths[*digit as usize] as usize);
+            let depth = digits.iter().zip(&orbits.rows).map(|(digit, row)| row.depths[*digit as usize] as usize);
             let level = depth.sum::<usize>();
             levels.resize(levels.len().max(level + 1), 0);
             levels[level] += 1;
-            let starts: Vec<usize> = (0..sizes.len()).filter(|at| !classes.rows[*at].is_like_previous).collect();
+            let starts: Vec<usize> = (0..sizes.len()).filter(|at| !orbits.rows[*at].is_like_previous).collect();
             for (index, start) in starts.iter().enumerate() {
                 let end = starts.get(index + 1).copied().unwrap_or(sizes.len());
                 digits[*start..end].sort_by(|left, right| right.cmp(left));
@@ -324,12 +329,12 @@ mod tests {
             vec![row(&five, false), row(&five, true), row(&three, false), row(&three, true), row(&five, false)],
         ];
         for rows in all {
-            let classes = SymmetryClasses::new(rows);
-            let (orbit_sizes, levels) = reference(&classes);
+            let orbits = Orbits::new(rows);
+            let (orbit_sizes, levels) = reference(&orbits);
             on_many(50, move || {
                 for threads in [1, 2, 3] {
                     let visited = Mutex::new(BTreeMap::new());
-                    let counts = classes.visit_all(threads, &SweepLimits::default(), &|orbit| {
+                    let counts = orbits.visit_all(threads, &SweepLimits::default(), &|orbit| {
                         let before = visited.lock().unwrap().insert(orbit.local_worlds.to_vec(), orbit.size);
                         assert_eq!(before, None, "visited once");
                     });
@@ -347,8 +352,8 @@ mod tests {
         on_all(|| {
             let limits = SweepLimits::default();
             limits.watch.interrupt();
-            let classes = SymmetryClasses::new(vec![row(&[0, 1], false), row(&[0, 1], true)]);
-            assert_eq!(classes.visit_all(2, &limits, &|_| {}).stop, Some(Stop::Interrupted));
+            let orbits = Orbits::new(vec![row(&[0, 1], false), row(&[0, 1], true)]);
+            assert_eq!(orbits.visit_all(2, &limits, &|_| {}).stop, Some(Stop::Interrupted));
         });
     }
 
@@ -357,11 +362,10 @@ mod tests {
     fn an_interruption_during_the_enumeration_is_reported() {
         on_many(300, || {
             let limits = SweepLimits::default();
-            let classes =
-                SymmetryClasses::new(vec![row(&[0, 1, 1], false), row(&[0, 1, 1], true), row(&[0, 1, 1], true)]);
+            let orbits = Orbits::new(vec![row(&[0, 1, 1], false), row(&[0, 1, 1], true), row(&[0, 1, 1], true)]);
             let watch = std::sync::Arc::clone(&limits.watch);
             thread::spawn(move || watch.interrupt());
-            let counts = classes.visit_all(2, &limits, &|_| {});
+            let counts = orbits.visit_all(2, &limits, &|_| {});
             assert!(counts.orbits == 10 || counts.stop == Some(Stop::Interrupted), "{counts:?}");
         });
     }

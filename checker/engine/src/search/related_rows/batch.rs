@@ -49,7 +49,7 @@ impl RelatedRows<'_> {
         chunks.resize_with(chunks.len().max(count), Chunk::default);
         let chunks = &mut chunks[..count];
         self.expand(&batch, chunks)?;
-        chunks.iter_mut().for_each(|chunk| self.counts.take(&mut chunk.counts));
+        chunks.iter_mut().for_each(|chunk| self.counts.absorb(&mut chunk.counts));
 
         if self.stop.is_none() {
             let threads = self.threads_for(batch.len());

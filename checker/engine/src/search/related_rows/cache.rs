@@ -34,8 +34,8 @@ const WORLDS_PER_NODE: usize = 256;
 /// Queries that share a decision diagram.
 struct QueryGroup {
     queries: Vec<GroundedQuery>,
-    /// True if the queries are commands.
-    has_steps: bool,
+    /// True if the queries are commands; false if they are rules and views.
+    has_commands: bool,
     diagram: DecisionDiagram,
     /// The answers at each leaf of the diagram.
     leaves: Vec<GroupAnswer>,
@@ -62,10 +62,10 @@ pub(super) struct LeafTransition {
 }
 
 impl QueryGroup {
-    fn new(terms: &mut Terms, queries: &[GroundedQuery], has_steps: bool) -> Self {
+    fn new(terms: &mut Terms, queries: &[GroundedQuery], has_commands: bool) -> Self {
         let parts: Vec<GroundTerm> = queries.iter().map(|query| query.term).collect();
         let term = terms.apply(GroundOp::Tuple, &parts);
-        Self { queries: queries.to_vec(), has_steps, diagram: DecisionDiagram::new(terms, term), leaves: Vec::new() }
+        Self { queries: queries.to_vec(), has_commands, diagram: DecisionDiagram::new(terms, term), leaves: Vec::new() }
     }
 
     /// Returns the answers in a world; `None` if they are unknown, or not yet tested with all of these contents.
@@ -82,10 +82,11 @@ impl QueryGroup {
         world: &Unpacked,
         contents: &ContentSet,
     ) -> Result<(), Unfit> {
-        let leaf = self.diagram.insert(&mut cached.terms, &cached.executor.identities, world);
-        let is_new = leaf == self.leaves.len();
+        let leaf_index = self.diagram.insert(&mut cached.terms, &cached.executor.identities, world);
+        // Leaves are numbered in the order of their discovery.
+        let is_new = leaf_index == self.leaves.len();
         if is_new {
-            let values = cached.terms.operands(self.diagram.value(leaf)).to_vec();
+            let values = cached.terms.operands(self.diagram.value(leaf_index)).to_vec();
             let answers =
                 self.queries.iter().zip(values).map(|(query, value)| cached.answer(query.index, value, id, world));
             let answers = answers.collect::<Result<_, _>>()?;
@@ -93,7 +94,7 @@ impl QueryGroup {
         }
 
         // The leaf keeps the intersection of the contents with which its answers were tested.
-        let leaf = &mut self.leaves[leaf];
+        let leaf = &mut self.leaves[leaf_index];
         if !contents.is_subset(&leaf.tested) {
             leaf.tested = ContentSet::ALL;
             for answer in &leaf.answers {
@@ -152,8 +153,8 @@ impl<'a> AnswerCache<'a> {
         let over_worlds = queries_over_worlds(&task.system, cache.identities());
         for group in commands.values().chain([&over_worlds]).flat_map(|queries| queries.chunks(MAX_GROUP)) {
             let queries: Vec<_> = group.iter().map(|query| cache.answers.add_query(*query)).collect();
-            let has_steps = matches!(group[0], Query::Command(_));
-            cache.groups.push(QueryGroup::new(&mut cache.answers.terms, &queries, has_steps));
+            let has_commands = matches!(group[0], Query::Command(_));
+            cache.groups.push(QueryGroup::new(&mut cache.answers.terms, &queries, has_commands));
             // If the terms alone exceed the memory limit, the engine searches without a cache.
             if cache.answers.bytes() as u64 > task.limits.max_bytes() {
                 return Err(Unfit::System);
@@ -181,7 +182,7 @@ impl<'a> AnswerCache<'a> {
         let mut tally = QueryTally { steps: 0, exercised: self.always_exercised.clone() };
         let has_rows = identities.has_row_outside(world, &IdentitySet::default());
         let mut has_untouched_row = false;
-        for group in self.groups.iter().filter(|group| takes_steps || !group.has_steps) {
+        for group in self.groups.iter().filter(|group| takes_steps || !group.has_commands) {
             let answer = group.find(world, &contents)?;
             tally.add(&answer.tally);
             for transition in &answer.transitions {
@@ -193,6 +194,8 @@ impl<'a> AnswerCache<'a> {
             }
         }
 
+        // Rows outside the key of a command decide whether these rules are exercised, so no cached tally of a command
+        // has them.
         if has_rows {
             tally.exercised.insert(Builtin::FactsHold);
         }
@@ -205,7 +208,7 @@ impl<'a> AnswerCache<'a> {
     /// Computes the answers that [`AnswerCache::look_up`] lacks in a world.
     pub(super) fn fill(&mut self, id: WorldId, world: &Unpacked, takes_steps: bool) -> Result<(), Unfit> {
         let contents = self.contents_to_test(world);
-        for group in self.groups.iter_mut().filter(|group| takes_steps || !group.has_steps) {
+        for group in self.groups.iter_mut().filter(|group| takes_steps || !group.has_commands) {
             if group.find(world, &contents).is_none() {
                 group.fill(&mut self.answers, id, world, &contents)?;
             }
@@ -239,7 +242,7 @@ impl<'a> AnswerCache<'a> {
         let is_large = |group: &mut QueryGroup| group.queries.len() > 1 && group.diagram.size() > limit;
         for group in self.groups.extract_if(.., is_large).collect::<Vec<_>>() {
             let halves = group.queries.chunks(group.queries.len().div_ceil(2));
-            self.groups.extend(halves.map(|half| QueryGroup::new(&mut self.answers.terms, half, group.has_steps)));
+            self.groups.extend(halves.map(|half| QueryGroup::new(&mut self.answers.terms, half, group.has_commands)));
         }
     }
 

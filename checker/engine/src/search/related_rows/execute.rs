@@ -42,8 +42,8 @@ impl LocalAction {
         match action.way {
             Delivery::Late(index) => Self::Late(command, index - first_copy(command, in_flight)),
             Delivery::Issued => Self::Issued(command),
-            // Only the first of these occurs: this search has no time and no lagging views, and starts in a given
-            // world.
+            // Of these, only `AtOnce` occurs: this search has no time and no lagging views, and an execution starts in
+            // a given world.
             Delivery::AtOnce | Delivery::Start | Delivery::Projected | Delivery::Wait(_) | Delivery::Skewed(_) => {
                 Self::AtOnce(command)
             }
@@ -121,14 +121,24 @@ pub(super) struct FindingKey {
 
 /// A witness that decides a rule, or at which the rule cannot be evaluated. Nearer witnesses sort first.
 ///
-/// The witness is `world` itself, or else the step `action` from it, or else the world `after` that step: the last of
-/// these fields that is present.
+/// | `action` | `after` | the witness |
+/// |---|---|---|
+/// | `None` | `None` | `world` itself |
+/// | `Some` | `None` | the step `action` from `world` |
+/// | `Some` | `Some` | the world `after` that step |
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct RuleFinding {
     pub(super) world: WorldId,
     pub(super) action: Option<LocalAction>,
     pub(super) after: Option<Packed>,
     pub(super) detail: String,
+}
+
+/// A successor in the graph of one execution.
+struct LocalSuccessor {
+    /// The first step that leads to it.
+    action: LocalAction,
+    packed: Packed,
 }
 
 /// Answers queries, and keeps their findings and their coverage.
@@ -168,7 +178,7 @@ impl<'a> Executor<'a> {
         }
     }
 
-    /// Returns the store of the system under check in a world.
+    /// Returns the store of the system under check in a world. It is restored only if the last call was about another.
     pub(super) fn store(&mut self, world: &Unpacked) -> Result<OpaqueWorld, Unfit> {
         let packed = world.packed();
         if let Some((_, store)) = self.restored.as_ref().filter(|(last, _)| *last == packed) {
@@ -179,6 +189,7 @@ impl<'a> Executor<'a> {
         Ok(store)
     }
 
+    /// Builds a store of the system under check from the rows of a world.
     pub(super) fn restore(&self, world: &Unpacked) -> Result<OpaqueWorld, Unfit> {
         let rows = &mut self.identities.rows_in(world);
         self.task.subject.restore_shared(&self.task.system, rows).ok_or(Unfit::System)
@@ -263,7 +274,7 @@ impl<'a> Executor<'a> {
 
             let answer = if rows_after == rows { None } else { after.answer };
             self.transitions.push(Transition { flipped, action, answer });
-            reached.entry(after.number).or_insert((action, packed));
+            reached.entry(after.number).or_insert(LocalSuccessor { action, packed });
         }
 
         self.record_findings(id, &graph, &state.flights, &reached);
@@ -294,20 +305,23 @@ impl<'a> Executor<'a> {
         }
     }
 
-    /// Records the witnesses in the graph of an execution that started in the world `id` of the search. `reached` has,
-    /// for each successor in that graph, the first step to it and its packed form.
+    /// Records the witnesses in the graph of an execution that started in the world `id` of the search. `reached` has
+    /// the successors, by their numbers in that graph.
     fn record_findings(
         &mut self,
         id: WorldId,
         graph: &StateGraph,
         in_flight: &[InFlightCommand],
-        reached: &BTreeMap<WorldId, (LocalAction, Packed)>,
+        reached: &BTreeMap<WorldId, LocalSuccessor>,
     ) {
         for rule in (0..graph.rules()).map(RuleId) {
             let record = graph.record(rule);
             for (witness, is_error) in [(record.decided, false), (record.meaningless, true)] {
                 let Some(witness) = witness else { continue };
-                let (step_there, after) = reached.get(&witness.world).cloned().unzip();
+                // There is no successor if the witness is the origin, or a step from it.
+                let successor = reached.get(&witness.world);
+                let step_there = successor.map(|successor| successor.action);
+                let after = successor.map(|successor| successor.packed.clone());
                 let action = witness.act.map(|action| LocalAction::new(action, in_flight)).or(step_there);
                 let finding = RuleFinding { world: id, action, after, detail: record.detail.clone() };
                 self.record(FindingKey { rule, is_error }, finding);

@@ -37,7 +37,7 @@ struct RecentTarget {
 }
 
 impl RecentTarget {
-    /// An unused slot. It drops no step, because no world comes after its origin.
+    /// An unused slot. A step is dropped only if it starts in a world after `from`, so this slot drops none.
     const UNUSED: Self = Self { hash: WorldHash(0), from: WorldId::MAX };
 }
 
@@ -60,8 +60,15 @@ impl TallySums {
         *worlds = worlds.saturating_add(weight);
     }
 
-    /// Moves other counts into these.
-    pub(super) fn take(&mut self, other: &mut Self) {
+    /// Sets the counts to 0, and keeps their memory.
+    fn clear(&mut self) {
+        self.worlds = 0;
+        self.steps = 0;
+        self.exercised.clear();
+    }
+
+    /// Adds other counts to these, and sets the others to 0.
+    pub(super) fn absorb(&mut self, other: &mut Self) {
         self.worlds = self.worlds.saturating_add(std::mem::take(&mut other.worlds));
         self.steps = self.steps.saturating_add(std::mem::take(&mut other.steps));
         for (rules, more) in other.exercised.drain() {
@@ -76,10 +83,10 @@ impl TallySums {
 pub(super) struct FoundStep {
     pub(super) from: WorldId,
     pub(super) transition: u32,
-    /// The number of the target, or [`FoundStep::NEW`]. `seek_targets` sets this field and `start`.
+    /// The number of the target, or [`FoundStep::NEW`]. `seek_targets` sets this field and `target_start`.
     pub(super) to: WorldId,
     /// The start of a new target in [`Chunk::targets`].
-    start: u32,
+    target_start: u32,
 }
 
 impl FoundStep {
@@ -115,7 +122,7 @@ pub(super) struct Chunk {
 impl Chunk {
     /// Forgets all results, and keeps their memory.
     pub(super) fn reset(&mut self, worlds: impl Iterator<Item = WorldId>) {
-        TallySums::default().take(&mut self.counts);
+        self.counts.clear();
         self.steps.clear();
         self.targets.clear();
         self.pending.clear();
@@ -156,7 +163,7 @@ impl Chunk {
     /// Returns the target of a step to a new world.
     #[inline]
     pub(super) fn target(&self, step: &FoundStep, width: usize) -> &[u64] {
-        &self.targets[step.start as usize..][..width]
+        &self.targets[step.target_start as usize..][..width]
     }
 }
 
@@ -174,7 +181,7 @@ pub(super) struct Expander<'s> {
     steps: Vec<FoundStep>,
     targets: Vec<u64>,
     /// Those of `steps` that were not dropped as repeated. [`Chunk::sort_by_shard`] borrows it as a buffer.
-    hashes: Vec<HashedStep>,
+    sought: Vec<HashedStep>,
     /// Some targets of earlier steps, in a direct-mapped cache. Empty if it is not used.
     recent: Vec<RecentTarget>,
 }
@@ -196,7 +203,7 @@ impl<'s> Expander<'s> {
             world,
             steps: Vec::new(),
             targets: Vec::new(),
-            hashes: Vec::new(),
+            sought: Vec::new(),
             recent: Vec::new(),
         }
     }
@@ -237,7 +244,7 @@ impl<'s> Expander<'s> {
             chunk.steps.sort_by_key(|step| step.from);
         }
         if chunk.pending.is_empty() {
-            chunk.sort_by_shard(self.worlds.width(), &mut self.hashes);
+            chunk.sort_by_shard(self.worlds.width(), &mut self.sought);
         }
     }
 
@@ -252,7 +259,7 @@ impl<'s> Expander<'s> {
         let first_target = targets.len();
 
         let tally = cache.look_up(world, self.takes_steps, |LeafTransition { first_word, number: transition }| {
-            steps.push(FoundStep { from, transition, to: FoundStep::NEW, start: 0 });
+            steps.push(FoundStep { from, transition, to: FoundStep::NEW, target_start: 0 });
             targets.push(words[0] ^ first_word);
             if words.len() > 1 {
                 let flipped = &transitions[transition as usize].flipped;
@@ -260,6 +267,7 @@ impl<'s> Expander<'s> {
             }
         })?;
 
+        // A representative counts for all worlds of its class.
         let weight = match &mut self.reducer {
             Some(reducer) => {
                 let steps = steps[first_step..].iter().map(|step| &transitions[step.transition as usize]);
@@ -271,43 +279,43 @@ impl<'s> Expander<'s> {
         Some(())
     }
 
-    /// Removes from `hashes` the steps whose target was recently reached from an earlier world. On entry, `hashes` has
+    /// Removes from `sought` the steps whose target was recently reached from an earlier world. On entry, `sought` has
     /// one element for each of `steps`, in the same order.
     #[expect(clippy::needless_bitwise_bool, reason = "the processor could not predict a branch")]
     fn drop_repeated_targets(&mut self) {
         let Ok(recent) = <&mut [_; RECENT_TARGETS]>::try_from(self.recent.as_mut_slice()) else { return };
         let mut kept = 0;
-        for index in 0..self.hashes.len() {
-            let hash = self.hashes[index].hash;
+        for index in 0..self.sought.len() {
+            let hash = self.sought[index].hash;
             let from = self.steps[index].from;
             let slot = (hash.0 >> RECENT_SHIFT) as usize % RECENT_TARGETS;
             let previous = std::mem::replace(&mut recent[slot], RecentTarget { hash, from });
             let may_be_first = (previous.hash != hash) | (previous.from >= from);
 
             // Every element is copied, and the next one overwrites it unless it is kept.
-            self.hashes[kept] = self.hashes[index];
+            self.sought[kept] = self.sought[index];
             kept += usize::from(may_be_first);
         }
-        self.hashes.truncate(kept);
+        self.sought.truncate(kept);
     }
 
     /// Seeks the targets of the steps among the visited worlds, and moves the steps that matter into the chunk.
     fn seek_targets(&mut self, chunk: &mut Chunk) {
         let worlds = self.worlds;
         let width = worlds.width();
-        self.hashes.clear();
+        self.sought.clear();
         let hashes = self.targets.chunks_exact(width).map(WorldHash::of);
-        self.hashes.extend(hashes.zip(0..).map(|(hash, index)| HashedStep { hash, index }));
+        self.sought.extend(hashes.zip(0..).map(|(hash, index)| HashedStep { hash, index }));
         self.drop_repeated_targets();
 
         // Each pass covers all targets, so that the processor waits for many reads of memory at once.
-        black_box(self.hashes.iter().fold(0, |read, step| read ^ worlds.prefetch(step.hash)));
-        for HashedStep { hash, index } in &self.hashes {
+        black_box(self.sought.iter().fold(0, |read, step| read ^ worlds.prefetch(step.hash)));
+        for HashedStep { hash, index } in &self.sought {
             self.steps[*index as usize].to = worlds.guess(*hash).unwrap_or(FoundStep::NEW);
         }
 
         let first = chunk.steps.len();
-        for HashedStep { index, .. } in &self.hashes {
+        for HashedStep { index, .. } in &self.sought {
             let step = &mut self.steps[*index as usize];
             let target = &self.targets[*index as usize * width..][..width];
             // A guess rests on the hash alone, so it may be another world.
@@ -315,7 +323,7 @@ impl<'s> Expander<'s> {
                 step.to = worlds.find(target).unwrap_or(FoundStep::NEW);
             }
             if step.to == FoundStep::NEW {
-                step.start = super::terms::narrow(chunk.targets.len());
+                step.target_start = super::terms::narrow(chunk.targets.len());
                 for word in target {
                     chunk.targets.push(*word);
                 }

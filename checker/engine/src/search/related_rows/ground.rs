@@ -34,6 +34,13 @@ pub(super) struct RowWrite {
     pub(super) sent: Vec<GroundTerm>,
 }
 
+/// An identity that a lookup may name.
+pub(super) struct LookupTarget {
+    pub(super) identity: Identity,
+    /// The condition under which the lookup names it.
+    pub(super) when: GroundTerm,
+}
+
 /// The scope in which expressions are grounded. Each query gets a new one, in which the function that builds its key
 /// (see `keys`) sets `input`, `row` and `writes`.
 pub(super) struct Grounder<'a> {
@@ -45,15 +52,24 @@ pub(super) struct Grounder<'a> {
     pub(super) row: Option<Identity>,
     /// The rows that quantifiers bind, outermost first.
     pub(super) bound: Vec<Identity>,
-    /// The number of bound elements of lists.
-    elements: u32,
+    /// The number of enclosing expressions that bind an element of a list.
+    element_depth: u32,
     /// The changes of the step, while a rule over steps is grounded. Such a rule reads the world after the step.
     pub(super) writes: Vec<RowWrite>,
 }
 
 impl<'a> Grounder<'a> {
     pub(super) fn new(system: &'a System, identities: &'a Identities, terms: &'a mut Terms) -> Self {
-        Self { system, identities, terms, input: None, row: None, bound: Vec::new(), elements: 0, writes: Vec::new() }
+        Self {
+            system,
+            identities,
+            terms,
+            input: None,
+            row: None,
+            bound: Vec::new(),
+            element_depth: 0,
+            writes: Vec::new(),
+        }
     }
 
     /// Grounds a condition or an operand.
@@ -63,8 +79,8 @@ impl<'a> Grounder<'a> {
             Expr::Path(path) => return self.present(path),
             Expr::Convert(_, inner) => return self.expr(inner),
             Expr::Elements(elements) => return self.over_elements(elements),
-            // This is true only for the basis of a command in flight. `step_rules` then takes the whole world as the
-            // key.
+            // `Gone` can be true only for the basis of a command in flight. Where there can be one, `step_rules` does
+            // not ground the rule, but takes the whole world as the key.
             Expr::Gone => return GroundTerm::FALSE,
             Expr::Time(_) => unreachable!("this search gets no declaration with time"),
             Expr::Is(path, true) => (GroundOp::IsSome, vec![self.path(path)]),
@@ -149,10 +165,10 @@ impl<'a> Grounder<'a> {
         ground: impl FnOnce(&mut Self) -> GroundTerm,
     ) -> GroundTerm {
         let list = self.present(list);
-        self.elements += 1;
+        self.element_depth += 1;
         let body = ground(self);
-        self.elements -= 1;
-        self.terms.apply(GroundOp::Each(combiner, self.elements), &[list, body])
+        self.element_depth -= 1;
+        self.terms.apply(GroundOp::Each(combiner, self.element_depth), &[list, body])
     }
 
     pub(super) fn branch(&mut self, condition: GroundTerm, then: GroundTerm, otherwise: GroundTerm) -> GroundTerm {
@@ -174,7 +190,7 @@ impl<'a> Grounder<'a> {
         let mut results = Vec::with_capacity(identities.len());
         for identity in identities {
             self.bound.push(identity);
-            let exists = self.read(GroundOp::Exists(identity));
+            let exists = self.read_after_writes(GroundOp::Exists(identity));
             results.push(ground(self, identity, exists));
             self.bound.pop();
         }
@@ -228,6 +244,7 @@ impl<'a> Grounder<'a> {
         })
     }
 
+    /// Grounds the condition that a root names a row. A quantifier only binds rows that exist.
     fn exists(&mut self, root: &Root) -> GroundTerm {
         if matches!(root, Root::Bound(_)) {
             GroundTerm::TRUE
@@ -243,17 +260,18 @@ impl<'a> Grounder<'a> {
     /// Reads from the identity that a root names. The result is `missing` if it names none.
     fn read_at(&mut self, root: &Root, operator: impl Fn(Identity) -> GroundOp, missing: GroundTerm) -> GroundTerm {
         match (root, self.row) {
-            (Root::Bound(depth), _) => self.read(operator(self.bound[*depth])),
+            (Root::Bound(depth), _) => self.read_after_writes(operator(self.bound[*depth])),
             // These roots name the row before the step, so they ignore `writes`.
             (Root::Row | Root::Before | Root::Basis, Some(row)) => self.terms.apply(operator(row), &[]),
-            (Root::After, Some(row)) => self.read(operator(row)),
+            (Root::After, Some(row)) => self.read_after_writes(operator(row)),
             (Root::Other(lookup), _) => {
                 let (key, candidates) = self.candidates(lookup);
-                // A key that fails makes the lookup fail, also if the entity has no identities.
+                // The branches are equal, but the condition makes the term fail if the key does. Without candidates,
+                // nothing else would evaluate the key.
                 let has_key = self.terms.apply(GroundOp::IsSome, &[key]);
-                let missing = self.branch(has_key, missing, missing);
-                candidates.into_iter().rev().fold(missing, |otherwise, (identity, when)| {
-                    let value = self.read(operator(identity));
+                let missing_or_error = self.branch(has_key, missing, missing);
+                candidates.into_iter().rev().fold(missing_or_error, |otherwise, LookupTarget { identity, when }| {
+                    let value = self.read_after_writes(operator(identity));
                     self.branch(when, value, otherwise)
                 })
             }
@@ -262,21 +280,21 @@ impl<'a> Grounder<'a> {
         }
     }
 
-    /// Returns the key of a lookup, and each identity that it can name with the condition under which it does.
-    pub(super) fn candidates(&mut self, lookup: &Lookup) -> (GroundTerm, Vec<(Identity, GroundTerm)>) {
+    /// Returns the key of a lookup, and the identities that it can name.
+    pub(super) fn candidates(&mut self, lookup: &Lookup) -> (GroundTerm, Vec<LookupTarget>) {
         let key = self.present(&lookup.key);
         let mut candidates = Vec::new();
         for identity in self.identities.of_entity(lookup.entity) {
             let when = self.equals(key, self.identities.key_value(identity).clone());
             if when != GroundTerm::FALSE {
-                candidates.push((identity, when));
+                candidates.push(LookupTarget { identity, when });
             }
         }
         (key, candidates)
     }
 
     /// Reads from an identity after the changes in [`Grounder::writes`].
-    fn read(&mut self, read: GroundOp) -> GroundTerm {
+    fn read_after_writes(&mut self, read: GroundOp) -> GroundTerm {
         let mut value = self.terms.apply(read, &[]);
         for write in &self.writes {
             if let Some((_, written)) = write.values.iter().rfind(|(target, _)| *target == read) {

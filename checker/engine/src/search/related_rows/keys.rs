@@ -59,20 +59,20 @@ impl<'a> Grounder<'a> {
         let (id, input) = &task.commands[index];
         self.input = Some(input);
         self.row = self.identities.addressed(self.system, &task.commands[index]);
-        // A command without a key fails alike in all worlds.
+        // If the bound gives no value to the input that names the row, the command fails alike in all worlds.
         let Some(row) = self.row else { return GroundTerm::ERROR };
 
         // The first outcome whose guard holds answers, so the chain of branches is built from the last.
-        let mut answer = GroundTerm::ERROR;
-        for (index, outcome) in self.system.command(*id).outcomes.iter().enumerate().rev() {
+        let mut of_answering_outcome = GroundTerm::ERROR;
+        for (position, outcome) in self.system.command(*id).outcomes.iter().enumerate().rev() {
             let guard = outcome.guard.as_ref().map_or(GroundTerm::TRUE, |guard| self.expr(guard));
-            let mut parts = vec![self.terms.number(narrow(index))];
-            let writes = self.effects(*id, OutcomeId(index), row, &mut parts);
-            self.step_rules(task, rules, *id, OutcomeId(index), writes, &mut parts);
-            let key = self.tuple(&parts);
-            answer = self.branch(guard, key, answer);
+            let mut parts = vec![self.terms.number(narrow(position))];
+            let writes = self.effects(*id, OutcomeId(position), row, &mut parts);
+            self.step_rules(task, rules, *id, OutcomeId(position), writes, &mut parts);
+            let of_outcome = self.tuple(&parts);
+            of_answering_outcome = self.branch(guard, of_outcome, of_answering_outcome);
         }
-        let parts = [self.content(row), answer];
+        let parts = [self.content(row), of_answering_outcome];
         self.tuple(&parts)
     }
 
@@ -82,31 +82,30 @@ impl<'a> Grounder<'a> {
         &mut self,
         id: CommandId,
         outcome: OutcomeId,
-        row: Identity,
+        addressed: Identity,
         key: &mut Vec<GroundTerm>,
     ) -> Vec<RowWrite> {
         let command = self.system.command(id);
         let outcome = command.outcome(outcome);
         key.extend(outcome.own_sources().map(|source| self.value(source)));
-        let addressed = outcome.changes(command.entity).take(1);
-        let mut writes: Vec<RowWrite> = addressed.map(|change| self.write(change, row, GroundTerm::TRUE)).collect();
+        let own_change = outcome.changes(command.entity).take(1);
+        let mut writes: Vec<RowWrite> =
+            own_change.map(|change| self.write(change, addressed, GroundTerm::TRUE)).collect();
 
         for also in &outcome.also {
             match &also.target {
                 Target::One(lookup) => {
-                    let (named, candidates) = self.candidates(lookup);
-                    key.push(named);
-                    writes.extend(candidates.into_iter().map(|(row, when)| self.related_write(also, row, when)));
+                    let (row_key, candidates) = self.candidates(lookup);
+                    key.push(row_key);
+                    writes.extend(candidates.iter().map(|row| self.related_write(also, row.identity, row.when)));
+                    // The values decide whether the creation of a row fails, also if its identity is not known yet.
+                    key.extend(also.sources().map(|source| self.value(source)));
                 }
                 Target::Each { entity, condition } => writes.extend(self.each_row(*entity, |this, row, exists| {
                     let condition = this.expr(condition);
                     let when = this.branch(exists, condition, GroundTerm::FALSE);
                     this.related_write(also, row, when)
                 })),
-            }
-            // The values decide whether the creation of a row fails, also if its identity is not known yet.
-            if matches!(also.target, Target::One(_)) {
-                key.extend(also.sources().map(|source| self.value(source)));
             }
         }
 
@@ -125,6 +124,7 @@ impl<'a> Grounder<'a> {
         RowWrite { sent, ..self.write(also.change(), identity, when) }
     }
 
+    /// Grounds the columns that a change gives to a row. The change applies only if `when` holds.
     fn write(&mut self, change: Change<'_>, identity: Identity, when: GroundTerm) -> RowWrite {
         let entity = self.system.entity(change.entity);
         let column = |slot| GroundOp::Column(identity, slot);
@@ -170,8 +170,8 @@ impl<'a> Grounder<'a> {
             }
 
             let is_about_addressed_row = body.command.is_some() || body.reads_basis();
-            let rows = if is_about_addressed_row { 1 } else { self.writes.len() };
-            for index in 0..rows {
+            let judged_writes = if is_about_addressed_row { 0..1 } else { 0..self.writes.len() };
+            for index in judged_writes {
                 let RowWrite { identity, when, .. } = self.writes[index];
                 if self.identities.entity(identity) != body.entity {
                     continue;

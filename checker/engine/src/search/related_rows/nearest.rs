@@ -50,9 +50,9 @@ pub(crate) fn nearest(task: &Task, goal: Goal<'_>) -> Option<SearchResult> {
         result.is_complete = search.expanded == search.worlds.len();
         if let Some(finding) = finding {
             let steps = search.path_to_finding(&finding).ok_or(Unfit::System)?;
-            let first = search.steps_to(finding.world).first().map_or(finding.world, |(from, _)| *from);
+            let first_world = search.steps_to(finding.world).first().map_or(finding.world, |(from, _)| *from);
             // If the bound has several first worlds, a path begins by choosing one.
-            let choice = if task.first.len() > 1 { Some(Action::start_in(first)) } else { None };
+            let choice = if task.first.len() > 1 { Some(Action::start_in(first_world)) } else { None };
             result.path = Some(choice.into_iter().chain(steps.iter().map(|step| step.act)).collect());
         }
         Ok(result)
@@ -60,6 +60,7 @@ pub(crate) fn nearest(task: &Task, goal: Goal<'_>) -> Option<SearchResult> {
 }
 
 impl RelatedRows<'_> {
+    /// Finds the nearest world or step that decides a rule. One at which the rule cannot be evaluated does not count.
     fn seek_finding(&mut self, rule: RuleId) -> Result<Option<RuleFinding>, Unfit> {
         while self.visit_next_batch()? {
             if let Some(finding) = self.cache.answers.executor.findings.remove(&FindingKey { rule, is_error: false }) {
@@ -69,7 +70,7 @@ impl RelatedRows<'_> {
         Ok(None)
     }
 
-    /// Finds the nearest world that satisfies a condition.
+    /// Finds the nearest world that satisfies a condition. It is returned as a finding, for `path_to_finding`.
     ///
     /// Counts the worlds in which the condition cannot be evaluated in `meaningless`, with the first error.
     fn seek_world(
@@ -85,10 +86,10 @@ impl RelatedRows<'_> {
         // each leaf. Leaves are numbered in the order of their discovery.
         let mut results = Vec::new();
         let mut world = self.unpacked(0);
-        let mut next = 0;
+        let mut examined = 0;
 
         loop {
-            for id in next..self.worlds.len() {
+            for id in examined..self.worlds.len() {
                 self.cache.identities().unpack_into(self.worlds.get(id), &mut world);
                 let leaf = diagram.insert(&mut terms, self.cache.identities(), &world);
                 if leaf == results.len() {
@@ -105,7 +106,7 @@ impl RelatedRows<'_> {
                     }
                 }
             }
-            next = self.worlds.len();
+            examined = self.worlds.len();
             if self.stop.is_some() || !self.visit_next_batch()? {
                 return Ok(None);
             }

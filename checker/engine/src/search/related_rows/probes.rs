@@ -25,7 +25,7 @@ impl Grounder<'_> {
         // The macro generates separate code for each state.
         let state = self.column(&Root::Row, Slot::State);
         let mut probes = Vec::new();
-        let mut guards = vec![key];
+        let mut of_order = vec![key];
         // The condition that no earlier guard holds.
         let mut is_reached = GroundTerm::TRUE;
 
@@ -35,12 +35,12 @@ impl Grounder<'_> {
             // The key decides a guard that reads only the addressed row.
             if let Some(guard) = outcome.guard.as_ref().filter(|guard| guard.relates_rows()) {
                 self.operands(guard, &mut of_guard);
-                guards.push(holds);
+                of_order.push(holds);
             }
 
             let of_effects = self.operands_of_effects(outcome, key);
-            let answers = self.branch(is_reached, holds, GroundTerm::FALSE);
-            for (when, operands) in [(is_reached, of_guard), (answers, of_effects)] {
+            let is_answering = self.branch(is_reached, holds, GroundTerm::FALSE);
+            for (when, operands) in [(is_reached, of_guard), (is_answering, of_effects)] {
                 // The first element alone, the state or the key, distinguishes no more worlds than the key.
                 if operands.len() > 1 {
                     let operands = self.tuple(&operands);
@@ -53,7 +53,7 @@ impl Grounder<'_> {
         }
         // This probe also has the guards after the first that holds, so it exposes code that tests them in another
         // order.
-        probes.push(self.tuple(&guards));
+        probes.push(self.tuple(&of_order));
         probes
     }
 
@@ -98,9 +98,9 @@ impl Grounder<'_> {
                 values.push(self.operands_of_rows(GroundOp::Set, *entity, body, None));
             }
             Expr::Elements(elements) => values.push(self.each_element(Combiner::Tuple, &elements.list, |this| {
-                let mut values = Vec::from_iter(elements.summand().map(|path| this.present(path)));
-                this.operands(&elements.condition, &mut values);
-                this.tuple(&values)
+                let mut of_element = Vec::from_iter(elements.summand().map(|path| this.present(path)));
+                this.operands(&elements.condition, &mut of_element);
+                this.tuple(&of_element)
             })),
             Expr::Count(rows) => {
                 values.push(self.operands_of_rows(GroundOp::Multiset, rows.entity, &rows.condition, None));
@@ -111,7 +111,8 @@ impl Grounder<'_> {
         }
     }
 
-    /// Collects the operands of a condition, and the value of a path, for each row of an entity.
+    /// Collects the operands of a condition, and the value of a path, for each row of an entity. `collect` is
+    /// [`GroundOp::Multiset`] if the number of rows with equal operands matters, and otherwise [`GroundOp::Set`].
     fn operands_of_rows(
         &mut self,
         collect: GroundOp,

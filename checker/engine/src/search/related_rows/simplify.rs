@@ -18,6 +18,7 @@ impl Terms {
         match (operator, operands) {
             (GroundOp::Set | GroundOp::Multiset, _) => {
                 let (mut open, mut known) = self.open_and_known(operands);
+                // The known operands are sorted, so duplicates are adjacent.
                 if operator == GroundOp::Set {
                     known.dedup();
                 }
@@ -35,6 +36,7 @@ impl Terms {
                 self.each(combiner, depth, *list, *body)
             }
 
+            // These operators read a row or an element, or need not fail if an operand does. They stay as they are.
             (
                 GroundOp::If
                 | GroundOp::Each(..)
@@ -50,7 +52,7 @@ impl Terms {
             _ if operands.contains(&GroundTerm::ERROR) => GroundTerm::ERROR,
             (GroundOp::Sum, _) => self.sum(operands),
             (GroundOp::Unique, _) => self.unique(operands),
-            _ if self.are_constants(operands) => self.evaluate(operator, operands).unwrap_or(GroundTerm::ERROR),
+            _ if self.are_known(operands) => self.evaluate(operator, operands).unwrap_or(GroundTerm::ERROR),
             _ => self.intern(operator, operands),
         }
     }
@@ -59,7 +61,7 @@ impl Terms {
         self.first_read(term).is_none()
     }
 
-    fn are_constants(&self, terms: &[GroundTerm]) -> bool {
+    fn are_known(&self, terms: &[GroundTerm]) -> bool {
         terms.iter().all(|term| self.is_known(*term))
     }
 
@@ -114,6 +116,7 @@ impl Terms {
             Combiner::Any => (GroundOp::Any, items.len()),
             Combiner::Sum => (GroundOp::Sum, items.len()),
             Combiner::Tuple => (GroundOp::Tuple, items.len()),
+            // The result is that of the first element, and false for an empty list.
             Combiner::First => (GroundOp::Any, 1),
         };
         let mut results = Vec::new();
@@ -125,7 +128,8 @@ impl Terms {
         self.apply(operator, &results)
     }
 
-    /// Replaces the element of this depth. `done` maps it to its value, and collects the results for other terms.
+    /// Substitutes a value for [`GroundOp::Element`] of this depth in a term. `done` has the terms whose replacement is
+    /// known; the caller puts the element and its value there.
     fn replace(&mut self, term: GroundTerm, depth: u32, done: &mut Map<GroundTerm, GroundTerm>) -> GroundTerm {
         if let Some(result) = done.get(&term) {
             return *result;

@@ -281,6 +281,7 @@ impl Terms {
                     // The simplification drops the operands that a constant before them makes irrelevant.
                     match (operator, &operands[..index]) {
                         (GroundOp::All, [.., GroundTerm::FALSE]) | (GroundOp::Any, [.., GroundTerm::TRUE]) => break,
+                        // This operand is the branch that is not taken.
                         (GroundOp::If, [GroundTerm::FALSE] | [GroundTerm::TRUE, _]) => {}
                         _ => operands[index] = self.residual(operands[index], identities, identity, content),
                     }

@@ -36,8 +36,8 @@ pub(super) const SMALL_CHECK: usize = 20_000;
 /// The factor by which the work of zones grows from one turn to the next.
 const GROWTH: usize = 16;
 
-/// The first search without clocks may take this fraction of the memory.
-const FIRST_SHARE: u64 = 4;
+/// The first search without clocks may take the limit of memory divided by this number.
+const FIRST_MEMORY_DIVISOR: u64 = 4;
 
 /// The search whose result becomes that of the check.
 enum Winner {
@@ -58,10 +58,10 @@ pub(super) fn explore(
     mut check: ZoneCheck<'_>,
     input: &ModelInput<'_>,
     first: &[World],
-    system: &WithoutClocks,
+    untimed: &WithoutClocks,
     work: usize,
 ) -> Result<Explored, String> {
-    Ok(match take_turns(&mut check, input, first, system, work)? {
+    Ok(match take_turns(&mut check, input, first, untimed, work)? {
         Winner::Zones => check.finish(),
         Winner::ZonesWithSettledRules(outline) => outline.add_to_result_of_zones(check),
         Winner::WithoutClocks(outline) => outline.into_result(check),
@@ -73,18 +73,18 @@ fn take_turns(
     check: &mut ZoneCheck<'_>,
     input: &ModelInput<'_>,
     first: &[World],
-    system: &WithoutClocks,
+    untimed: &WithoutClocks,
     mut work: usize,
 ) -> Result<Winner, String> {
     let bytes = input.task.limits.max_bytes();
     let mut outline = None;
-    for share in [bytes / FIRST_SHARE, bytes] {
+    for share in [bytes / FIRST_MEMORY_DIVISOR, bytes] {
         if check.search(input, first, work, None)? == ZoneProgress::Ended {
             return Ok(Winner::Zones);
         }
         work = work.max(1) * GROWTH;
 
-        outline = UntimedOutline::search(check, input, first, system, share)?;
+        outline = UntimedOutline::search(check, input, first, untimed, share)?;
         let needs_more_memory = outline.as_ref().is_some_and(|outline| outline.explored.stop == Some(Stop::Memory));
         if !needs_more_memory {
             break;

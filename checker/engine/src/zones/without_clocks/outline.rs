@@ -85,7 +85,9 @@ impl UntimedOutline {
             }
 
             let mut paths = PathFinder::new(check, input, first, &task);
-            let violated = confirm_findings(&mut paths, &explored, &searched, &mut shortest)?;
+            confirm_findings(&mut paths, &explored, &searched)?;
+            shortest.extend(path_lengths(&explored, &searched));
+            let violated = violated_rules(input, &explored, &searched);
             searched.retain(|index| !violated.contains(index));
             left_out.extend(&violated);
 
@@ -103,7 +105,9 @@ impl UntimedOutline {
             let decided = left_out.iter().map(|index| RuleId::declared(*index)).chain(shortest.keys().copied());
             let possible = decided.map(Observation::Decides).collect();
             let mut outline = Self { explored, possible, shortest, exercised: vec![0; input.rules.count] };
-            outline.count_exercised(input, &searched, &mut paths)?;
+            outline.add_exercised_rules(&searched);
+            outline.add_time_passes(input);
+            outline.confirm_obligations(&mut paths, &searched)?;
             outline.confirm_examples(&mut paths, &mut search, &examples)?;
 
             return match repeat_with_clocks(&mut outline, &mut paths, &mut search, &examples, untimed)? {
@@ -113,14 +117,9 @@ impl UntimedOutline {
         }
     }
 
-    /// Copies the numbers of worlds that exercise the built-in rules and these declared rules. For each exercised
-    /// liveness rule, seeks a real run that exercises it.
-    fn count_exercised(
-        &mut self,
-        input: &ModelInput<'_>,
-        rules: &BTreeSet<usize>,
-        paths: &mut PathFinder<'_, '_>,
-    ) -> Result<(), String> {
+    /// Copies the numbers of worlds that exercise the built-in rules and these declared rules. Each declared rule with
+    /// such a world is noted as possibly exercised.
+    fn add_exercised_rules(&mut self, rules: &BTreeSet<usize>) {
         for rule in Builtin::ALL.iter().map(|rule| RuleId::from(*rule)) {
             self.exercised[rule.0] = self.explored.rulings[rule.0].exercised;
         }
@@ -130,19 +129,31 @@ impl UntimedOutline {
             self.exercised[rule.0] = self.explored.rulings[rule.0].exercised;
             if self.exercised[rule.0] > 0 {
                 self.possible.insert(Observation::Exercises(rule));
-                if let Some(start) = paths.task.starts.get(index) {
-                    paths.confirm_obligation(rule, &self.explored.rulings[start.0])?;
-                }
             }
         }
+    }
 
-        // Only a timer without delay can stop time.
+    /// Adds the rule `time_passes`, which a search without clocks cannot check.
+    fn add_time_passes(&mut self, input: &ModelInput<'_>) {
         let time_passes = TimerRule::TimePasses.id(&input.task.system);
         if !input.timers.is_empty() {
             self.exercised[time_passes.0] = self.explored.worlds;
         }
+        // Only a timer without delay can stop time.
         if input.has_prompt_timer() {
             self.possible.insert(Observation::Decides(time_passes));
+        }
+    }
+
+    /// For each exercised liveness rule among these, seeks a real run that exercises it.
+    fn confirm_obligations(&self, paths: &mut PathFinder<'_, '_>, rules: &BTreeSet<usize>) -> Result<(), String> {
+        for index in rules {
+            let rule = RuleId::declared(*index);
+            if self.explored.rulings[rule.0].exercised > 0
+                && let Some(start) = paths.task.starts.get(index)
+            {
+                paths.confirm_obligation(rule, &self.explored.rulings[start.0])?;
+            }
         }
         Ok(())
     }
@@ -164,7 +175,7 @@ impl UntimedOutline {
         }
 
         for (observation, world) in missed {
-            if self.explored.stop.is_none() && paths.check.lacks(&BTreeSet::from([observation])) {
+            if self.explored.stop.is_none() && paths.check.needs_real_runs_for(&BTreeSet::from([observation])) {
                 paths.search_near_example(search, world, observation)?;
             }
         }
@@ -179,7 +190,7 @@ impl UntimedOutline {
             return BTreeSet::new();
         }
 
-        let is_covered = !check.lacks(&self.possible_about(None));
+        let is_covered = !check.needs_real_runs_for(&self.possible_about(None));
         let is_settled =
             |rule: &RuleId| if is_coverage(system, *rule) { is_covered } else { self.settles(check, *rule) };
         inserted((0..self.exercised.len()).map(RuleId).filter(is_settled))
@@ -191,7 +202,7 @@ impl UntimedOutline {
         if ruling.meaningless.is_some() {
             return true;
         }
-        let Some(path) = &ruling.decided else { return !check.lacks(&self.possible_about(Some(rule))) };
+        let Some(path) = &ruling.decided else { return !check.needs_real_runs_for(&self.possible_about(Some(rule))) };
 
         // Only the violation of a declared safety rule needs a shortest path.
         let RuleRef::Declared(index) = rule.rule() else { return true };
@@ -220,7 +231,7 @@ impl UntimedOutline {
     /// # Errors
     /// If it has not, although the system under check follows the declaration.
     pub(super) fn verify(&self, check: &ZoneCheck<'_>, input: &ModelInput<'_>) -> Result<(), String> {
-        match check.confirmed.observations.difference(&self.possible).find(|real| is_examined(input, **real)) {
+        match check.confirmed.observations.difference(&self.possible).find(|real| must_be_foreseen(input, **real)) {
             Some(missed) if input.task.subject.interprets(&input.task.system) => {
                 Err(format!("the search without clocks lacks a real run: {missed:?}"))
             }
@@ -268,32 +279,40 @@ fn needs_zones(system: &System, untimed: &WithoutClocks, index: usize) -> bool {
         || matches!(&system.rules[index].body, RuleBody::Run(body) if !body.nested.is_empty())
 }
 
-/// Seeks real runs for the paths that a search has found for these declared rules, and notes the lengths of the paths
-/// in `shortest`. Returns the rules that are violated without clocks.
+/// Seeks real runs for the paths that a search has found for these declared rules.
 fn confirm_findings(
     paths: &mut PathFinder<'_, '_>,
     explored: &Explored,
     rules: &BTreeSet<usize>,
-    shortest: &mut BTreeMap<RuleId, usize>,
-) -> Result<Vec<usize>, String> {
-    let mut violated = Vec::new();
+) -> Result<(), String> {
     for &index in rules {
-        let rule = RuleId::declared(index);
-        let Some((observation, ruling)) = finding(explored, rule) else { continue };
-        if ruling.meaningless.is_none() {
-            shortest.extend(ruling.decided.as_ref().map(|path| (rule, path.len())));
-        }
-
-        paths.confirm_finding(observation, ruling)?;
-        if paths.model.input.rules.is_violation(rule, ruling.meaningless.is_some()) {
-            violated.push(index);
+        if let Some((observation, ruling)) = finding(explored, RuleId::declared(index)) {
+            paths.confirm_finding(observation, ruling)?;
         }
     }
-    Ok(violated)
+    Ok(())
+}
+
+/// Iterates over those of these declared rules that a search has decided, each with the length of its path.
+fn path_lengths(explored: &Explored, rules: &BTreeSet<usize>) -> impl Iterator<Item = (RuleId, usize)> {
+    rules.iter().filter_map(move |index| {
+        let rule = RuleId::declared(*index);
+        let ruling = &explored.rulings[rule.0];
+        if ruling.meaningless.is_some() { None } else { ruling.decided.as_ref().map(|path| (rule, path.len())) }
+    })
+}
+
+/// Lists those of these declared rules that are violated without clocks.
+fn violated_rules(input: &ModelInput<'_>, explored: &Explored, rules: &BTreeSet<usize>) -> Vec<usize> {
+    let is_violated = |index: &usize| {
+        let rule = RuleId::declared(*index);
+        finding(explored, rule).is_some_and(|(_, ruling)| input.rules.is_violation(rule, ruling.meaningless.is_some()))
+    };
+    rules.iter().copied().filter(is_violated).collect()
 }
 
 /// Returns true if a complete outline must list this observation whenever a real run shows it.
-fn is_examined(input: &ModelInput<'_>, observation: Observation) -> bool {
+fn must_be_foreseen(input: &ModelInput<'_>, observation: Observation) -> bool {
     match observation {
         Observation::Decides(rule) => match rule.rule() {
             // The rules about timers follow the declared ones, and have no entry.

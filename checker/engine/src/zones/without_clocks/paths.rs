@@ -1,8 +1,8 @@
 //! Finds real instants for the paths of a search without clocks. Only their execution counts, so nothing here has to be
 //! complete.
 //!
-//! For example, the path `Place, Expire` becomes the *way* "wait, `Place`, wait, `Expire` where `now >= expires`",
-//! which also fixes the *branch* of each step: the results of its comparisons. If no way has real instants, zones
+//! For example, the path `Place, Expire` becomes the *route* "wait, `Place`, wait, `Expire` where `now >= expires`",
+//! which also fixes the *branch* of each step: the results of its comparisons. If no route has real instants, zones
 //! search *near* the path, with only its commands and the timers. Each real run is added to the check.
 
 use super::task::{UntimedPath, UntimedTask};
@@ -21,8 +21,8 @@ use selvedge_spec::interpret::World;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// The maximum number of ways along one path that are followed at once. They differ in the results of comparisons.
-const MAX_WAYS: usize = 8;
+/// The maximum number of routes along one path that are followed at once. They differ in the results of comparisons.
+const MAX_ROUTES: usize = 8;
 
 /// The limits on the work of the first and the second search near one path.
 const WORK_NEAR_PATH: [usize; 2] = [20_000, 300_000];
@@ -30,14 +30,14 @@ const WORK_NEAR_PATH: [usize; 2] = [20_000, 300_000];
 /// The number of failed searches near paths after which no more are tried.
 const MAX_FAILURES: usize = 4;
 
-/// A way along a path, with the instants that are possible at its end.
-struct Way {
+/// A route along a path, with the shape and the instants that are possible at its end.
+struct FollowedRoute {
     route: Route,
     shape: ShapeId,
     zone: Zone,
 }
 
-impl Way {
+impl FollowedRoute {
     fn route_through(&self, branch: &Rc<Branch>) -> Route {
         let mut route = self.route.clone();
         route.legs.push(Leg::Take(Rc::clone(branch)));
@@ -85,11 +85,11 @@ impl<'a, 'c> PathFinder<'a, 'c> {
     /// Seeks a real run for the path or the lasso of a ruling.
     pub(super) fn confirm_finding(&mut self, observation: Observation, ruling: &Ruling) -> Result<(), String> {
         let Some(path) = self.path_of(ruling) else { return Ok(()) };
-        // A way is finite, so only `search_near` can confirm an endless run.
+        // A route is finite, so only `search_near` can confirm an endless run.
         let is_lasso = ruling.again.is_some();
         if !is_lasso {
-            for way in self.ways(&path) {
-                if self.check.confirmed.confirm(&self.model, &way.route, observation) {
+            for followed in self.routes_along(&path) {
+                if self.check.confirmed.confirm(&self.model, &followed.route, observation) {
                     break;
                 }
             }
@@ -103,7 +103,7 @@ impl<'a, 'c> PathFinder<'a, 'c> {
 
         // The same outcomes lead to the same rows, apart from the values that the rule does not read.
         let outcomes: Vec<_> = path.steps.iter().filter_map(|(_, outcome)| *outcome).collect();
-        let is_real = self.ways(&path).iter().any(|Way { route, .. }| {
+        let is_real = self.routes_along(&path).iter().any(|FollowedRoute { route, .. }| {
             let mut runs = (0..route.attempts())
                 .filter_map(|attempt| RealRun::along(&self.model, route, attempt, ReplayGoal::WholeRoute));
             runs.any(|run| run.outcomes == outcomes)
@@ -126,9 +126,9 @@ impl<'a, 'c> PathFinder<'a, 'c> {
         }
 
         let Some(path) = self.path_to(search, world) else { return false };
-        for way in self.ways(&path) {
-            for branch in self.branches_showing(&way, observation) {
-                if self.check.confirmed.confirm(&self.model, &way.route_through(&branch), observation) {
+        for followed in self.routes_along(&path) {
+            for branch in self.branches_showing(&followed, observation) {
+                if self.check.confirmed.confirm(&self.model, &followed.route_through(&branch), observation) {
                     return true;
                 }
             }
@@ -146,7 +146,8 @@ impl<'a, 'c> PathFinder<'a, 'c> {
     }
 
     /// Searches over zones with the commands of a path and those that have to fire. That finds runs which need another
-    /// order, or a timer in between, and it judges the fairness of a lasso.
+    /// order, or a timer in between, and it judges the fairness of a lasso. Does nothing if a real run has already
+    /// shown the observation.
     fn search_near(&mut self, path: &UntimedPath, observation: Observation) -> Result<(), String> {
         let input = self.model.input;
         let mut commands: BTreeSet<usize> = path.steps.iter().map(|(action, _)| action.command as usize).collect();
@@ -177,35 +178,35 @@ impl<'a, 'c> PathFinder<'a, 'c> {
         self.task.path(&start, &steps)
     }
 
-    /// Lists ways on which each step of a path has its outcome.
-    fn ways(&mut self, path: &UntimedPath) -> Vec<Way> {
+    /// Lists routes on which each step of a path has its outcome.
+    fn routes_along(&mut self, path: &UntimedPath) -> Vec<FollowedRoute> {
         let model = &mut self.model;
-        let start = &model.first[path.first];
+        let first = &model.first[path.first];
         let route = Route { first: path.first, legs: Vec::new() };
-        let start = Way { route, shape: start.shape, zone: Zone::start().image(&start.values) };
+        let start = FollowedRoute { route, shape: first.shape, zone: Zone::start().image(&first.values) };
 
-        let mut ways = Vec::from_iter(start.wait(model));
+        let mut routes = Vec::from_iter(start.wait(model));
         for (action, outcome) in &path.steps {
-            for way in std::mem::take(&mut ways) {
-                let branches = model.step_branches(way.shape, *action);
+            for followed in std::mem::take(&mut routes) {
+                let branches = model.step_branches(followed.shape, *action);
                 let fitting = branches.iter().filter(|branch| branch.result.outcome == *outcome);
-                ways.extend(fitting.filter_map(|branch| way.take(branch)?.wait(model)));
+                routes.extend(fitting.filter_map(|branch| followed.take(branch)?.wait(model)));
             }
-            ways.truncate(MAX_WAYS);
+            routes.truncate(MAX_ROUTES);
         }
-        ways
+        routes
     }
 
-    /// Lists the branches at the end of a way that may show an observation.
-    fn branches_showing(&mut self, way: &Way, observation: Observation) -> Vec<Rc<Branch>> {
-        let branches = self.model.branches(way.shape);
-        let parts: Vec<_> = branches.iter().filter_map(|it| Some((it, it.guard.part_of(&way.zone)?))).collect();
+    /// Lists the branches at the end of a route that may show an observation.
+    fn branches_showing(&mut self, followed: &FollowedRoute, observation: Observation) -> Vec<Rc<Branch>> {
+        let branches = self.model.branches(followed.shape);
+        let parts: Vec<_> = branches.iter().filter_map(|it| Some((it, it.guard.part_of(&followed.zone)?))).collect();
 
         // A fault of the code shows only when a branch is executed.
         if let Observation::Decides(rule) = observation
             && matches!(rule.rule(), RuleRef::Builtin(_))
         {
-            let location = self.model.location(way.shape);
+            let location = self.model.location(followed.shape);
             let faults = Prober::thorough(self.model.input).probe(&self.model, &location, &parts).unwrap_or_default();
             return faults.into_iter().map(|fault| Rc::clone(fault.branch)).collect();
         }

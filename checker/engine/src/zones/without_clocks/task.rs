@@ -49,14 +49,18 @@ impl UntimedTask {
                 WithoutClocks::silence(&mut system.rules[index]);
             } else if let RuleBody::Run(body) = &rule.body {
                 starts.insert(index, RuleId::declared(system.rules.len()));
-                system.rules.push(Rule { kind: RuleKind::Reach, body: RuleBody::World(start(body)), ..rule.clone() });
+                system.rules.push(Rule {
+                    kind: RuleKind::Reach,
+                    body: RuleBody::World(obligation_starts(body)),
+                    ..rule.clone()
+                });
             }
         }
 
         // Without clocks, a constant stands in for each stored instant, and there are more runs. So
         // `events_rebuild_rows` and the rule for `resettable` would hold too easily, and are not decided here.
-        let rule = Builtin::EventsRebuildRows.name();
-        system.exemptions.push(Exemption { rule, part: ExemptPart::System, reason: String::new() });
+        let exempted = Builtin::EventsRebuildRows.name();
+        system.exemptions.push(Exemption { rule: exempted, part: ExemptPart::System, reason: String::new() });
         system.entities.iter_mut().for_each(|entity| entity.is_resettable = false);
 
         let mut commands = Vec::new();
@@ -72,14 +76,14 @@ impl UntimedTask {
             }
         }
 
-        // `interprets` recognises a system by its address, so the interpreter of a clone counts as code under check.
-        // The search then also executes the steps that test what such code reads, and the module `steps` repeats them
-        // on the real code.
+        // This search always runs an interpreter. If the real subject is generated code, the search must still execute
+        // the steps that test what such code reads, because the module `steps` repeats them on the real subject. So the
+        // interpreter then gets a clone: `interprets` recognises a system by its address, and takes it for other code.
         let system = Arc::new(system);
         let is_interpreted = real.subject.interprets(&real.system);
-        let executed = if is_interpreted { Arc::clone(&system) } else { Arc::new((*system).clone()) };
+        let system_of_subject = if is_interpreted { Arc::clone(&system) } else { Arc::new((*system).clone()) };
         let commands: Arc<[_]> = commands.into();
-        let subject = Opaque::new(Interpreted::new(executed, Arc::clone(&commands)));
+        let subject = Opaque::new(Interpreted::new(system_of_subject, Arc::clone(&commands)));
 
         let limits = Limits { bytes: Some(bytes), fail_fast: true, ..real.limits };
         let mut task = Task { system, commands, first: subject.start_all(first)?, subject, limits, ..real.clone() };
@@ -118,7 +122,7 @@ impl UntimedTask {
 }
 
 /// Returns a condition on a world that keeps a liveness rule without nested premises from being vacuous.
-fn start(rule: &RunBody) -> Expr {
+fn obligation_starts(rule: &RunBody) -> Expr {
     let is_pending = not(rule.goal.clone());
     let body = Expr::All([is_pending].into_iter().chain(rule.premise.clone()).collect());
     match rule.entity {

@@ -2,22 +2,25 @@
 //!
 //! Worlds that differ only by a *renaming*, a permutation of interchangeable keys or values, form a *class*. The search
 //! visits one *representative* of each class. An *atom* is a value that can be swapped with the others of its *block*,
-//! such as the key of one of three equal seats.
+//! such as the key of one of three equal seats. A *rotation* shifts the atoms of all blocks by the same distance. A
+//! *neighbour* of a world results from swapping the first two atoms of one block, or from shifting one block by 1.
 //!
-//! A fault may concern one key, and no representative need have that key in the right role. So if a representative
-//! makes the cache of steps execute something, the cache is also filled for renamed worlds. First come all rotations of
-//! the blocks, in which each atom takes each role. Then come the neighbours of each world in which something was
-//! executed. Every renaming is a sequence of steps to neighbours. So, within a budget, the code is executed for the
-//! same cache keys as without the reduction.
+//! A fault may concern one key, and no representative need have that key in the right role. For example, code
+//! mishandles the refund of seat 3 alone, and the representative with one sold seat has sold seat 1.
 //!
-//! For example, code mishandles the refund of seat 3 alone, and the representative with one sold seat has sold seat 1.
-//! The two rotations of that world sell seat 2 and seat 3, so the faulty refund is executed. A *neighbour* of a world
-//! results from swapping the first two atoms of a block, or from rotating one block by one step.
+//! So if a representative makes the cache of steps execute something, the cache is also filled for renamed worlds:
+//!
+//! 1. For all rotations of the representative, in which each atom takes each role. In the example they have sold seat 2
+//!    and seat 3, so the faulty refund is executed.
+//! 2. For the neighbours of each world in which something was executed, also in this phase. Going from neighbour to
+//!    neighbour reaches every world of a class. So, within a budget, the code is executed for the same cache keys as
+//!    without the reduction.
 
 use super::labelling::Labels;
 use super::{Reduction, SymmetryMode};
 use crate::rules::{Builtin, RuleRef};
 use crate::search::related_rows::cache::AnswerCache;
+use crate::search::related_rows::execute::{FindingKey, RuleFinding};
 use crate::search::related_rows::identities::Unfit;
 use crate::state_graph::WorldId;
 
@@ -38,29 +41,37 @@ impl Reduction<'_> {
         world: &[u32],
         takes_steps: bool,
     ) -> Result<(), Unfit> {
-        let has_executed = fill_cache(cache, id, world, takes_steps)?;
+        let has_executed = fill_and_check(cache, id, world, takes_steps)?;
         if has_executed && cache.answers.checks_code && takes_steps {
-            self.test_renamed_worlds(cache, world, MAX_NEIGHBOURS + id as usize)?;
+            // Representatives are numbered in the order of their discovery.
+            let classes_so_far = id as usize;
+            self.test_renamed_worlds(cache, world, MAX_NEIGHBOURS + classes_so_far)?;
         }
         Ok(())
     }
 
-    fn test_renamed_worlds(&mut self, cache: &mut AnswerCache<'_>, world: &[u32], budget: usize) -> Result<(), Unfit> {
+    /// Runs both phases for a representative. The second ends once the whole search has tested `budget` neighbours.
+    fn test_renamed_worlds(
+        &mut self,
+        cache: &mut AnswerCache<'_>,
+        representative: &[u32],
+        budget: usize,
+    ) -> Result<(), Unfit> {
         let rotations = self.images.renamings.rotations();
-        let generators = self.images.renamings.generators();
+        let to_neighbours = self.images.renamings.generators();
 
         // The worlds whose neighbours are yet to be tested.
-        let mut open = vec![world.to_vec()];
-        for labels in &rotations {
-            open.extend(self.test_renamed(cache, world, labels)?);
+        let mut open = vec![representative.to_vec()];
+        for rotation in &rotations {
+            open.extend(self.test_renamed(cache, representative, rotation)?);
         }
         while let Some(world) = open.pop() {
-            if self.tested >= budget || cache.answers.executor.task.is_to_end() {
+            if self.tested_neighbours >= budget || cache.answers.executor.task.is_to_end() {
                 break;
             }
-            for labels in &generators {
-                self.tested += 1;
-                open.extend(self.test_renamed(cache, &world, labels)?);
+            for to_neighbour in &to_neighbours {
+                self.tested_neighbours += 1;
+                open.extend(self.test_renamed(cache, &world, to_neighbour)?);
             }
         }
         Ok(())
@@ -71,17 +82,17 @@ impl Reduction<'_> {
         &mut self,
         cache: &mut AnswerCache<'_>,
         world: &[u32],
-        labels: &Labels,
+        renaming: &Labels,
     ) -> Result<Option<Vec<u32>>, Unfit> {
-        self.images.learn(&mut cache.answers.executor.identities, world, labels)?;
-        let renamed = self.images.image(world, labels).ok_or(Unfit::System)?;
-        Ok(fill_cache(cache, RENAMED, &renamed, true)?.then_some(renamed))
+        self.images.learn(&mut cache.answers.executor.identities, world, renaming)?;
+        let renamed = self.images.image(world, renaming).ok_or(Unfit::System)?;
+        Ok(fill_and_check(cache, RENAMED, &renamed, true)?.then_some(renamed))
     }
 }
 
-/// Fills the cache for a world, and returns true if that executed something. The error ends the reduction: code that
-/// differs from its declaration need not be symmetric.
-pub(super) fn fill_cache(
+/// Fills the cache for a world, and returns true if that executed something. If any finding so far speaks against
+/// symmetry, the error starts the search again without the reduction.
+pub(super) fn fill_and_check(
     cache: &mut AnswerCache<'_>,
     id: WorldId,
     world: &[u32],
@@ -92,15 +103,25 @@ pub(super) fn fill_cache(
     cache.fill(id, &world, takes_steps)?;
 
     for (key, finding) in &cache.answers.executor.findings {
-        let reason = match key.rule.rule() {
-            // The declaration itself can violate these rules, so a finding in a representative shows no asymmetry.
-            RuleRef::Builtin(Builtin::EventsRebuildRows) | RuleRef::Declared(_) if finding.world != RENAMED => continue,
-            RuleRef::Builtin(rule) => format!("`{}` is violated: {}", rule.name(), finding.detail),
-            RuleRef::Declared(_) => "a rule has different values in two worlds of one class".to_owned(),
-        };
-        return Err(Unfit::Symmetry(SymmetryMode::Off(vec![reason])));
+        if let Some(reason) = asymmetry(*key, finding) {
+            return Err(Unfit::Symmetry(SymmetryMode::Off(vec![reason])));
+        }
     }
     Ok(work_done(cache) > before)
+}
+
+/// Returns the reason to end the reduction, if a finding gives one.
+#[inline]
+fn asymmetry(key: FindingKey, finding: &RuleFinding) -> Option<String> {
+    let is_in_representative = finding.world != RENAMED;
+    match key.rule.rule() {
+        // The declaration itself can decide a declared rule, or violate `events_rebuild_rows`. That is suspect only if
+        // a renamed world shows it and no representative does.
+        RuleRef::Declared(_) | RuleRef::Builtin(Builtin::EventsRebuildRows) if is_in_representative => None,
+        RuleRef::Declared(_) => Some("a rule has different values in two worlds of one class".to_owned()),
+        // Code that differs from its declaration need not be symmetric.
+        RuleRef::Builtin(rule) => Some(format!("`{}` is violated: {}", rule.name(), finding.detail)),
+    }
 }
 
 /// Returns a number that grows whenever the cache executes a command or evaluates a rule.

@@ -7,7 +7,7 @@
 //! Renaming a content builds values, which is slow. So its images are cached, and threads only read them.
 //!
 //! The *image* of a content is the content that a renaming makes of it, which may belong to another identity. It
-//! depends only on the labels of the content's own atoms, so these are the key of the cache. Empty contents are
+//! depends only on the labels of the content's own atoms, so the cache is indexed by these. Empty contents are
 //! skipped: a renaming permutes the identities, and those that get no image stay empty.
 //!
 //! For example, the content `Booking[1] { seat: 2 }` has two atoms. Every renaming that maps booking 1 to 3 and seat 2
@@ -35,10 +35,19 @@ const BYTES_PER_IMAGE: usize = 64;
 /// The number of the content without a row and without commands in flight.
 const EMPTY: u32 = 0;
 
+/// A content with the images of it that are known.
 struct RenamedContent {
     signature: ContentSignature,
-    /// The identity and the number of the image, by the labels of the signature's atoms.
-    images: Map<Box<[Atom]>, (Identity, u32)>,
+    /// The image for the labels of the signature's atoms.
+    images: Map<Box<[Atom]>, ContentImage>,
+}
+
+/// A content after a renaming.
+#[derive(Clone, Copy)]
+struct ContentImage {
+    identity: Identity,
+    /// Its number among the contents of `identity`.
+    number: u32,
 }
 
 /// The known images of all contents.
@@ -64,8 +73,9 @@ impl<'a> ContentImages<'a> {
         Self { task, renamings, commands, command_atoms, contents: Vec::new(), count: 0 }
     }
 
-    /// Returns true if a step from a representative need not be taken. Swapping one of its atoms with an earlier one then
-    /// keeps the world, and gives a step with smaller atoms into the same class. The smallest of these steps is taken.
+    /// Returns true if a step from a representative need not be taken: its command has an atom that can be swapped with
+    /// the preceding atom without changing the world, and does not have that one too. The swapped command has smaller
+    /// atoms and leads into the same class. So the step with the smallest atoms is never redundant.
     ///
     /// For example, if the seats 1 and 2 are both free and otherwise alike, selling seat 2 is redundant.
     pub(super) fn is_redundant(&self, representative: &CanonicalImage, step: &Transition) -> bool {
@@ -98,13 +108,13 @@ impl<'a> ContentImages<'a> {
     /// Renames a world; `None` if the image of a content is unknown.
     pub(super) fn image(&self, world: &[u32], labels: &Labels) -> Option<Vec<u32>> {
         let mut image = vec![EMPTY; world.len()];
-        let mut key = Vec::with_capacity(8);
+        let mut own_labels = Vec::with_capacity(8);
         for (identity, number) in world.iter().enumerate().filter(|(_, number)| **number != EMPTY) {
             let content = self.contents.get(identity)?.get(*number as usize)?;
-            key.clear();
-            key.extend(content.signature.atoms.iter().map(|(atom, _)| labels[*atom]));
-            let (identity, number) = content.images.get(key.as_slice())?;
-            image[usize::from(*identity)] = *number;
+            own_labels.clear();
+            own_labels.extend(content.signature.atoms.iter().map(|(atom, _)| labels[*atom]));
+            let renamed = content.images.get(own_labels.as_slice())?;
+            image[usize::from(renamed.identity)] = renamed.number;
         }
         Some(image)
     }
@@ -120,10 +130,10 @@ impl<'a> ContentImages<'a> {
             }
 
             let known = &self.contents[usize::from(identity)][*number as usize];
-            let key: Box<[Atom]> = known.signature.atoms.iter().map(|(atom, _)| labels[*atom]).collect();
-            if !known.images.contains_key(&key) {
+            let own_labels: Box<[Atom]> = known.signature.atoms.iter().map(|(atom, _)| labels[*atom]).collect();
+            if !known.images.contains_key(&own_labels) {
                 let image = self.rename(identities, identity, *number, labels)?;
-                self.contents[usize::from(identity)][*number as usize].images.insert(key, image);
+                self.contents[usize::from(identity)][*number as usize].images.insert(own_labels, image);
                 self.count += 1;
             }
         }
@@ -158,18 +168,18 @@ impl<'a> ContentImages<'a> {
         ContentSignature { rest: signature.rest, atoms: signature.roles.into_iter().collect() }
     }
 
-    /// Returns the identity and the number of a content's image, which it numbers if it is new.
+    /// Returns the image of a content, and gives it a number if it is new.
     fn rename(
         &self,
         identities: &mut Identities,
         identity: Identity,
         number: u32,
         labels: &Labels,
-    ) -> Result<(Identity, u32), Unfit> {
+    ) -> Result<ContentImage, Unfit> {
         let (entity, key) = identities.key(identity);
         let shape = &self.renamings.rows[entity.0];
-        let key = self.renamings.renamed(shape.row_key(), key, labels);
-        let image = identities.find(*entity, &key).ok_or(Unfit::System)?;
+        let renamed_key = self.renamings.renamed(shape.row_key(), key, labels);
+        let renamed_identity = identities.find(*entity, &renamed_key).ok_or(Unfit::System)?;
 
         let original = identities.content(identity, number);
         let mut in_flight = Vec::new();
@@ -184,7 +194,7 @@ impl<'a> ContentImages<'a> {
             row: original.row.as_ref().map(|row| Arc::new(self.renamings.renamed_row(*entity, row, labels))),
             in_flight,
         };
-        Ok((image, identities.number(image, content)?))
+        Ok(ContentImage { identity: renamed_identity, number: identities.number(renamed_identity, content)? })
     }
 
     /// Returns the same command with renamed inputs; `None` if the bound lacks it.
@@ -230,6 +240,7 @@ struct SignatureBuilder<'r> {
 impl SignatureBuilder<'_> {
     fn add(&mut self, shape: &ValueShape, value: &Value) {
         let renamings = self.renamings;
+        // Every atom is replaced by the same arbitrary value.
         let without_atoms =
             shape.renamed(value, &|sort, value| renamings.atom(sort, value).map(|_| Value::Bool(false)));
         let rest = hash((self.entity, without_atoms));

@@ -53,8 +53,8 @@ pub(super) struct Reduction<'a> {
     images: ContentImages<'a>,
     /// The number of times that a block was halved, because finding representatives took too long.
     splits: usize,
-    /// The number of renamed worlds in which the code under check was tested.
-    tested: usize,
+    /// The number of renamed worlds that `code` has tested against its budget.
+    tested_neighbours: usize,
     /// The first images from which the representative was learnt in this batch.
     learnt: Set<Vec<u32>>,
     /// The real path to each finding, once the search has ended.
@@ -72,8 +72,11 @@ pub(super) struct Reducer<'s> {
 }
 
 impl Reducer<'_> {
-    /// Replaces the packed successors of a representative, and returns the size of its class. Returns `None` if
-    /// something has to be learnt first.
+    /// Replaces each packed world in `successors` by the representative of its class. They are the targets of `steps`
+    /// from a representative, which is given in two forms: `packed` and `world`. The target of a redundant step becomes
+    /// `packed` instead.
+    ///
+    /// Returns the size of the class of `world`; `None` if something has to be learnt first.
     pub(super) fn reduce<'t>(
         &mut self,
         packed: &[u64],
@@ -116,7 +119,7 @@ impl<'a> Reduction<'a> {
         let mut renamings = Renamings::new(task).ok()?;
         (0..splits).for_each(|_| renamings.split_largest_block());
         let images = ContentImages::new(task, renamings);
-        Some(Self { images, splits, tested: 0, learnt: Set::default(), paths: BTreeMap::new() })
+        Some(Self { images, splits, tested_neighbours: 0, learnt: Set::default(), paths: BTreeMap::new() })
     }
 
     /// Adds each key to which a renaming maps one of these keys. A search needs them as identities.
@@ -159,15 +162,15 @@ impl<'a> Reduction<'a> {
         Ok(self.learn(identities, world, ContentImages::canonical_image)?.image)
     }
 
-    /// Repeats a search for an image until it lacks nothing.
+    /// Calls `find_image` until it succeeds. After each failure, learns the images of contents that it has lacked.
     fn learn<T>(
         &mut self,
         identities: &mut Identities,
         world: &[u32],
-        search: impl Fn(&ContentImages<'a>, &[u32]) -> Result<T, LabellingGap>,
+        find_image: impl Fn(&ContentImages<'a>, &[u32]) -> Result<T, LabellingGap>,
     ) -> Result<T, Unfit> {
         loop {
-            match search(&self.images, world) {
+            match find_image(&self.images, world) {
                 Ok(found) => return Ok(found),
                 Err(LabellingGap::Image(labels)) => self.images.learn(identities, world, &labels)?,
                 Err(LabellingGap::TooExpensive) => return Err(Unfit::Symmetry(SymmetryMode::On(self.splits + 1))),

@@ -10,7 +10,7 @@
 //! For example, the representatives on a path have sold no seat, then seat 3, and then the seats 1 and 2. No step leads
 //! from the second to the third. The real path sells seat 1 and then seat 2, and so visits the same classes.
 
-use super::code::{RENAMED, fill_cache};
+use super::code::{RENAMED, fill_and_check};
 use super::{Reduction, SymmetryMode};
 use crate::rules::RuleRef;
 use crate::search::related_rows::cache::AnswerCache;
@@ -27,11 +27,11 @@ impl Reduction<'_> {
         &mut self,
         cache: &mut AnswerCache<'_>,
         representatives: &[Vec<u32>],
-        finding: FindingKey,
+        key: FindingKey,
     ) -> Result<Vec<PathStep>, Unfit> {
         let (mut path, world) = self.real_steps(cache, representatives)?;
         let executor = &mut cache.answers.executor;
-        let action = repeat_finding(executor, &world, finding)?;
+        let action = repeat_finding(executor, &world, key)?;
         path.extend(action.map(|action| path_step(executor, &world, action, None)));
         Ok(path)
     }
@@ -59,7 +59,7 @@ impl Reduction<'_> {
         world: &Unpacked,
         representative: &[u32],
     ) -> Result<(LocalAction, Unpacked), Unfit> {
-        fill_cache(cache, RENAMED, world.contents(), true)?;
+        fill_and_check(cache, RENAMED, world.contents(), true)?;
         let mut successors = cache.successors(RENAMED, world)?;
         let executor = &mut cache.answers.executor;
         sort_by_key(&mut successors, |(_, transition)| executor.transitions[*transition as usize].action);
@@ -73,8 +73,8 @@ impl Reduction<'_> {
     }
 }
 
-/// Finds in the last world of a real path what the search found in its representative. Returns the step that is the
-/// witness, unless the world is.
+/// Repeats a finding of the search in `world`, the end of a real path. Returns the step from `world` that decides the
+/// rule; `None` if the world itself decides it.
 fn repeat_finding(
     executor: &mut Executor<'_>,
     world: &Unpacked,
@@ -85,8 +85,8 @@ fn repeat_finding(
     let findings = std::mem::take(&mut executor.findings);
     if let Some(action) = findings[&key].action {
         // The real step has the same declared command, with renamed inputs.
-        let (kind, _) = task.commands[action.command().get()];
-        for command in (0..task.commands.len()).filter(|command| task.commands[*command].0 == kind) {
+        let (declared, _) = task.commands[action.command().get()];
+        for command in (0..task.commands.len()).filter(|command| task.commands[*command].0 == declared) {
             executor.command(command, RENAMED, world)?;
             if executor.findings.contains_key(&key) {
                 break;

@@ -28,11 +28,13 @@ pub(super) struct Renamings {
     /// The sorts within the rows of each entity, and within the inputs of each command.
     pub(super) rows: Vec<ValueShape>,
     pub(super) inputs: Vec<ValueShape>,
+    /// The atom for a sort and one of its values.
     atoms: Map<(PlaceNumber, Value), Atom>,
+    /// The value of each atom.
     values: Vec<Value>,
     /// The atoms of each block. They are consecutive.
     pub(super) blocks: Vec<Range<usize>>,
-    /// The item that tells keys apart, in words, for each entity whose keys are not all interchangeable.
+    /// For the report: what tells keys apart, for each entity whose keys are not all interchangeable.
     pub(super) obstacles: Vec<String>,
 }
 
@@ -54,13 +56,23 @@ struct BoundItems<'a> {
     system: &'a System,
     /// The shape of the inputs of each command.
     inputs: Vec<ValueShape>,
+    /// The shape of a first world, as [`world_to_record`] converts it.
     world: ValueShape,
     items: &'a [BoundItem],
+    /// The same items, for lookup.
     all: Set<&'a BoundItem>,
 }
 
 /// The values of a sort, each with the items in which it occurs.
 type Occurrences = BTreeMap<Value, Vec<usize>>;
+
+/// A sort with the values that it has in the bound.
+struct SortInBound {
+    sort: PlaceNumber,
+    values: Occurrences,
+    /// See [`key_owners`].
+    key_owners: Option<String>,
+}
 
 impl Renamings {
     /// Finds the blocks of a task. The error says why nothing can be renamed.
@@ -81,18 +93,18 @@ impl Renamings {
         }
 
         // The sorts of keys come first, because the number of atoms is limited.
-        let sorts = bound.occurrences().into_iter();
-        let mut sorts: Vec<_> = sorts.map(|(sort, values)| (key_owners(system, &rows, sort), sort, values)).collect();
-        sort_by_key(&mut sorts, |(owners, ..)| owners.is_empty());
+        let with_owners = |(sort, values)| SortInBound { sort, values, key_owners: key_owners(system, &rows, sort) };
+        let mut sorts: Vec<SortInBound> = bound.occurrences().into_iter().map(with_owners).collect();
+        sort_by_key(&mut sorts, |sort| sort.key_owners.is_none());
 
         let limits = uses.sorts.limits();
         let mut renamings =
             Self { rows, inputs, atoms: Map::default(), values: Vec::new(), blocks: Vec::new(), obstacles: Vec::new() };
-        for (owners, sort, values) in sorts.iter().filter(|(.., values)| values.len() > 1) {
+        for SortInBound { sort, values, key_owners } in sorts.iter().filter(|sort| sort.values.len() > 1) {
             let (blocks, obstacle) = bound.blocks(*sort, values, &limits[*sort]);
             blocks.iter().for_each(|block| renamings.add_block(*sort, block));
             if let Some(obstacle) = obstacle
-                && !owners.is_empty()
+                && let Some(owners) = key_owners
             {
                 renamings.obstacles.push(format!("{obstacle} tells keys of {owners} apart"));
             }
@@ -167,11 +179,12 @@ pub(crate) fn have_same_symmetries(left: &Task, right: &Task) -> bool {
     blocks(left) == blocks(right)
 }
 
-/// Names the declared entities whose keys have a value of this sort. The text is empty if there is none.
-fn key_owners(system: &System, rows: &[ValueShape], sort: PlaceNumber) -> String {
+/// Names the declared entities whose keys have a value of this sort. `None` if the sort is in no such key.
+fn key_owners(system: &System, rows: &[ValueShape], sort: PlaceNumber) -> Option<String> {
     let entities = (0..rows.len()).filter(|entity| rows[*entity].row_key().places().contains(&sort));
     let declared = entities.map(EntityId).filter(|entity| !system.is_hidden(*entity));
-    declared.map(|entity| format!("`{}`", system.entity(entity).name)).collect::<Vec<_>>().join(" and ")
+    let names: Vec<String> = declared.map(|entity| format!("`{}`", system.entity(entity).name)).collect();
+    if names.is_empty() { None } else { Some(names.join(" and ")) }
 }
 
 /// Lists the commands and the first worlds of a task as values.
