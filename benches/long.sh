@@ -66,7 +66,7 @@ laws_of_design() {
     local stamp output
     stamp=$passed/$1-$(cat checker/tests/corpus/*/"$1.life" | sha256sum | cut -c1-16)
     [[ ! -e $stamp ]] || return 0
-    if output=$(SELVEDGE_DESIGN=$1 "$program" --ignored corpus::laws:: 2>&1) && [[ $output == *' 1 passed'* ]]; then
+    if output=$(SELVEDGE_DESIGN=$1 "$program" --ignored corpus::laws::nothing_that 2>&1) && [[ $output == *' 1 passed'* ]]; then
         touch "$stamp"
         echo "$1 has passed in $SECONDS s"
     else

@@ -67,6 +67,32 @@ fn nothing_that_is_added_to_a_design_loses_a_result() {
     designs.iter().cycle().skip(first).take(scaled(3).min(designs.len())).for_each(|name| assert_laws_of_design(name));
 }
 
+/// With signed numbers, the invariant of its first rule has five cases, and the second rule needs none of them.
+#[test]
+#[ignore = "slow: takes several seconds"]
+fn the_invariant_of_one_rule_costs_no_other_its_proof() {
+    need!(Z3);
+    assert_decided(&wider_design("cpu_bandwidth"));
+}
+
+/// Every run that completes an interval has the shortest one, of 100 metres.
+#[test]
+#[ignore = "slow: takes several seconds"]
+fn a_product_is_guessed_although_the_runs_count_with_only_one_amount() {
+    need!(Z3);
+    assert_decided(&wider_design("rowing_intervals"));
+}
+
+fn wider_design(name: &str) -> String {
+    widened(&decided_text("right", name, &[]).expect("it is there")).expect("it has narrow types")
+}
+
+/// A wider type may let a path break a rule, so the verdict need not be *holds*.
+fn assert_decided(wider: &str) {
+    let report = planned(wider, &Options { threads: Some(1), ..Options::default() });
+    assert_ne!(report.verdict, Verdict::Incomplete, "with wider types: {}", shown(&report));
+}
+
 fn assert_laws_of_design(name: &str) {
     println!("{name}");
     let options = Options { threads: Some(1), ..Options::default() };
@@ -79,9 +105,9 @@ fn assert_laws_of_design(name: &str) {
         assert_eq!(plain.verdict, Verdict::Holds, "{}", shown(&plain));
         assert_laws_of_text(&plain, &proof_file, &options);
         if !FALSE_WHEN_WIDER.contains(&name)
-            && let Some(wider) = widened(&text).map(|wider| planned(&wider, &options))
+            && let Some(wider) = widened(&text)
         {
-            assert_ne!(wider.verdict, Verdict::Incomplete, "with wider types: {}", shown(&wider));
+            assert_decided(&wider);
         }
     }
     if let Some(text) = decided_text("faulty", name, UNDECIDED_FAULTY) {

@@ -147,16 +147,6 @@ fn designs_in(folder: &str, left_out: &[&str]) -> Vec<String> {
     names
 }
 
-/// With signed numbers, the invariant of its first rule has five cases, and the second rule needs none of them.
-#[test]
-#[ignore = "slow: takes several seconds"]
-fn the_invariant_of_one_rule_costs_no_other_its_proof() {
-    need!(Z3);
-    let text = decided_text("right", "cpu_bandwidth", &[]).expect("it is there").replace("u32", "i64");
-    let report = planned(&text, &Options::default());
-    assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
-}
-
 #[test]
 fn polyhedral_invariants_can_be_kept() {
     need!(Z3);

@@ -8,7 +8,7 @@
 
 use super::equations::equations_of;
 use super::templates::{Guesses, MAX_FACTOR, Vocabulary};
-use super::terms::{compare, int};
+use super::terms::{add_new, compare, int};
 use super::updates::constant_of;
 use selvedge_spec::internal::places::sort_of;
 use selvedge_spec::internal::{add_fields, compute, searched_condition};
@@ -42,7 +42,24 @@ impl Vocabulary<'_> {
 
     /// Guesses equations with a product. `states` has the observed rows of each state.
     pub fn equations_with(&self, product: &Expr, states: &[Vec<Scope<'_>>]) -> Vec<Expr> {
-        let columns = self.numbers().map(|term| self.as_int(&term.expr)).chain([product.clone()]).collect();
+        let mut numbers: Vec<_> = self.numbers().map(|term| self.as_int(&term.expr)).collect();
+        let mut equations = self.equations_between(&numbers, product, states);
+
+        // Runs count furthest with the least amount. If that is 100, the rows seem to say `total == 100 * count` and
+        // `dose * count == 100 * count`. Without the counter, only `total == dose * count` is left.
+        if let Expr::Arithmetic(Arithmetic::Mul, _, counter) = product
+            && !equations.is_empty()
+        {
+            numbers.retain(|number| *number != **counter);
+            for equation in self.equations_between(&numbers, product, states) {
+                add_new(&mut equations, equation);
+            }
+        }
+        equations
+    }
+
+    fn equations_between(&self, numbers: &[Expr], product: &Expr, states: &[Vec<Scope<'_>>]) -> Vec<Expr> {
+        let columns = numbers.iter().chain([product]).cloned().collect();
         let mut equations = equations_of(self, columns, states);
         equations.retain(|equation| equation.contains(|part| part == product));
         equations
