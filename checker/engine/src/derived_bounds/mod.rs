@@ -172,7 +172,7 @@ pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, re
             continue;
         }
         if rule.path.is_some() && evidence.accepts_path(id) {
-            evidence.rules[index].adopted = Some(rule.clone());
+            evidence.rules[index].from_derived_bound = Some(rule.clone());
             evidence.rules[index].path_origin = Some(FOUND_IN_BOUND);
         } else if rule.verdict == Verdict::Holds && evidence.rules[index].is_inductive {
             // Induction has proved the rule, and the bound shows that its premise occurs.

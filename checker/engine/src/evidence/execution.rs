@@ -311,7 +311,7 @@ impl Evidence<'_> {
 
     /// Returns the length of the path that decides a rule, or [`NO_PATH`].
     pub(crate) fn path_length(&self, rule: RuleId) -> usize {
-        if let Some(RuleReport { path: Some(path), .. }) = &self.rules[rule.0].adopted {
+        if let Some(RuleReport { path: Some(path), .. }) = &self.rules[rule.0].from_derived_bound {
             return path.len();
         }
 

@@ -32,7 +32,7 @@ pub(crate) struct RuleEvidence {
     /// The origin of the rule's path, unless a search found it.
     pub(crate) path_origin: Option<&'static str>,
     /// The verdict with a path that a search within a derived bound has found.
-    pub(crate) adopted: Option<RuleReport>,
+    pub(crate) from_derived_bound: Option<RuleReport>,
     /// True if the caller needs no verdict on the rule.
     pub(crate) is_skipped: bool,
 }

@@ -3,7 +3,8 @@
 //! The *scope* says how far a verdict reaches: to every world, a bound, an example, or only what was tried. A *search*
 //! is here one without a bound (`cutoff`), and the *grounds* of a rule describe the methods that have covered it.
 //!
-//! 1. `searched_report` judges each rule as if the searches had covered everything.
+//! 1. `searched_report` judges each rule as if the searches had covered everything. A path from a derived bound
+//!    takes the place of that result.
 //! 2. `limit_to_evidence` withdraws the verdicts that the evidence does not carry. Only a proof gets [`Extent::Unbounded`].
 //! 3. `use_bound` takes the verdict of a search within a bound where that says more.
 //! 4. `with_first_rows` restricts the proofs that depend on the first rows of the bound.
@@ -26,6 +27,8 @@ const METHOD_WITH_LISTS: &str = "executed random runs, because lists, sets or th
 
 const METHOD_WITH_RUNS: &str = "executed random runs, with real instants and the outbox's order of delivery; the grounds \
                                 name each proof";
+
+const MAY_BE_VACUOUS: &str = "no step breaks the rule, but no search reached its premise, so it may be vacuous";
 
 /// The kind of evidence that decides a rule.
 #[derive(Clone, Copy, PartialEq)]
@@ -111,7 +114,8 @@ impl Evidence<'_> {
     }
 
     /// Completes the evidence before it is read. The built-in rules get the random runs as their grounds if no search
-    /// has tested them, and the declared rules about coverage get the evidence of `every_outcome_reached`.
+    /// has tested them, and the declared rules about coverage get the evidence of `every_outcome_reached`. It only
+    /// copies, so every reader may call it again.
     fn complete_evidence(&mut self) {
         let system = self.setting.system;
         if self.reason_for_runs.is_some() && (self.run_count > 0 || self.runs_stop.is_some()) {
@@ -134,8 +138,8 @@ impl Evidence<'_> {
 
     /// Judges a rule by the methods without a bound. `searched` has the rules of [`Self::searched_report`].
     fn judge(&self, id: RuleId, name: &str, searched: &[RuleReport]) -> Judgement {
-        let adopted = self.rules[id.0].adopted.as_ref();
-        let mut rule = adopted.or_else(|| searched.iter().find(|rule| rule.name == name)).cloned();
+        let with_path = self.rules[id.0].from_derived_bound.as_ref();
+        let mut rule = with_path.or_else(|| searched.iter().find(|rule| rule.name == name)).cloned();
         let scope = self.limit_to_evidence(id, rule.as_mut());
         Judgement { rule, scope }
     }
@@ -152,7 +156,8 @@ impl Evidence<'_> {
         {
             let within = bounded.rules.iter().find(|rule| rule.name == info.name).cloned();
             // A search that ended early has not shown that a built-in rule has no instance.
-            if within.is_some() || bounded.incomplete.is_none() || info.kind != Kind::Builtin {
+            let is_unknown = info.kind == Kind::Builtin && within.is_none() && bounded.incomplete.is_some();
+            if !is_unknown {
                 use_bound(self.form(id), &bounded.bound, within, &mut judgement);
             }
         }
@@ -226,7 +231,7 @@ impl Evidence<'_> {
 
     /// Returns true if a check within a bound can say more about a rule.
     fn needs_bound(&self, id: RuleId, Judgement { rule, scope }: &Judgement) -> bool {
-        if self.rules[id.0].is_skipped || self.rules[id.0].adopted.is_some() {
+        if self.rules[id.0].is_skipped || self.rules[id.0].from_derived_bound.is_some() {
             return false;
         }
         if TimerRule::of(self.setting.system, id) == Some(TimerRule::TimePasses) {
@@ -320,31 +325,37 @@ impl Evidence<'_> {
     fn limit_to_evidence(&self, id: RuleId, rule: Option<&mut RuleReport>) -> VerdictScope {
         let form = self.form(id);
         let evidence = &self.rules[id.0];
-        let mut extent = if evidence.is_proof() { Extent::Unbounded } else { Extent::Tried };
-        let mut reason = evidence.describe();
-        let Some(rule) = rule else { return VerdictScope { extent, bound: None, reason } };
+        let Some(rule) = rule else {
+            let extent = if evidence.is_proof() { Extent::Unbounded } else { Extent::Tried };
+            return VerdictScope { extent, bound: None, reason: evidence.describe() };
+        };
 
-        if let RuleForm::Bounded(why) = form
-            && evidence.adopted.is_none()
-        {
-            rule.verdict = Verdict::Incomplete;
-            extent = Extent::Tried;
-            reason = match &evidence.failed_induction {
-                Some(failure) if rule.kind == Kind::Eventually => failure.clone(),
-                _ => why.to_owned(),
-            };
-        } else if rule.path.is_some() || form == RuleForm::Reachability && rule.verdict == Verdict::Holds {
-            extent = Extent::Example;
-            evidence.path_origin.unwrap_or_default().clone_into(&mut reason);
-        } else if extent == Extent::Tried {
+        let (extent, reason) = match form {
+            // Only a bound decides such a rule, and none has so far.
+            RuleForm::Bounded(why) if evidence.from_derived_bound.is_none() => {
+                rule.verdict = Verdict::Incomplete;
+                let failure = if rule.kind == Kind::Eventually { evidence.failed_induction.clone() } else { None };
+                (Extent::Tried, failure.unwrap_or_else(|| why.to_owned()))
+            }
+            // An executed path stands by itself.
+            _ if rule.path.is_some() || form == RuleForm::Reachability && rule.verdict == Verdict::Holds => {
+                (Extent::Example, evidence.path_origin.unwrap_or_default().to_owned())
+            }
+            // A proof keeps the verdict. But an induction does not show that the premise never holds.
+            _ if evidence.is_proof() => {
+                if evidence.is_inductive && rule.verdict == Verdict::Vacuous {
+                    rule.verdict = Verdict::Incomplete;
+                    MAY_BE_VACUOUS.clone_into(&mut rule.detail);
+                }
+                (Extent::Unbounded, evidence.describe())
+            }
             // There is neither a proof nor a path, which is enough for only two kinds of rules.
-            let passes = self.is_tested(id) || rule.verdict == Verdict::Holds && self.holds_for_too_few_values(id);
-            rule.verdict = if passes { Verdict::Holds } else { Verdict::Incomplete };
-        } else if evidence.is_inductive && rule.verdict == Verdict::Vacuous {
-            rule.verdict = Verdict::Incomplete;
-            "no step breaks the rule, but no search reached its premise, so it may be vacuous"
-                .clone_into(&mut rule.detail);
-        }
+            _ => {
+                let passes = self.is_tested(id) || rule.verdict == Verdict::Holds && self.holds_for_too_few_values(id);
+                rule.verdict = if passes { Verdict::Holds } else { Verdict::Incomplete };
+                (Extent::Tried, evidence.describe())
+            }
+        };
         VerdictScope { extent, bound: None, reason }
     }
 
@@ -363,10 +374,14 @@ impl Evidence<'_> {
 fn use_bound(form: RuleForm, bound: &str, bounded: Option<RuleReport>, Judgement { rule, scope }: &mut Judgement) {
     let holds = bounded.as_ref().is_some_and(|rule| rule.verdict == Verdict::Holds);
     let has_path = bounded.as_ref().is_some_and(|rule| rule.path.is_some());
+    let says_more = holds || has_path || matches!(form, RuleForm::Bounded(_));
+    if !says_more {
+        return;
+    }
+
     scope.extent = match form {
         RuleForm::Bounded(_) => Extent::Bound,
         _ if has_path => Extent::Example,
-        _ if !holds => return,
         RuleForm::Reachability => Extent::Example,
         // The bound only had to show that the premise of a proved rule occurs.
         RuleForm::Safety | RuleForm::Progress if scope.extent == Extent::Unbounded => Extent::Unbounded,

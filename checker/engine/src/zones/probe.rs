@@ -45,8 +45,8 @@ pub(super) struct Prober<'a> {
     /// By [`Prober::number_of`], true if a branch needs no further execution at its earliest and latest point. It is
     /// set before the execution, and cleared again after a fault or if the zone had no legal point.
     is_tested: Vec<bool>,
-    /// True if each branch is executed in each zone. Whether events rebuild a row can depend on which instants happen
-    /// to be equal.
+    /// True if each branch is also executed in each zone, at a point between its earliest and its latest. Whether
+    /// events rebuild a row can depend on which instants happen to be equal.
     executes_in_each_zone: bool,
     /// True if the system under check is the interpreter, which reads only the rows that the declaration names. All
     /// copies of a cached branch then behave alike.
@@ -102,7 +102,7 @@ impl<'a> Prober<'a> {
         parts: &[(&'b Rc<Branch>, Cow<'_, Zone>)],
     ) -> Result<Vec<ProbeFault<'b>>, String> {
         let mut faults = Vec::new();
-        // The branches without a guard share one point.
+        // The part of a branch without a guard is the whole zone, so all these branches share one point.
         let mut unguarded = Vec::new();
         let mut whole_zone: Option<&Zone> = None;
 
@@ -144,7 +144,11 @@ impl<'a> Prober<'a> {
             BranchOf::Command(_) => branch.way != Delivery::Issued,
             // If the interpreter is under check, its views cannot differ from the expected ones, and each row was
             // checked after the step that wrote it. So once a model is large, only its first worlds are executed.
-            BranchOf::Rows => !self.is_interpreted || branch.id <= model.uncached_branches || location.is_first,
+            BranchOf::Rows => {
+                // Branches are numbered as they are made.
+                let was_model_small = branch.id <= model.uncached_branches;
+                !self.is_interpreted || was_model_small || location.is_first
+            }
         }
     }
 

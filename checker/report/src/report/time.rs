@@ -92,20 +92,18 @@ impl Report {
         let system = &self.declaration.system;
         let Some(bound) = self.declared_bound() else { return Vec::new() };
         let bounded: Vec<_> = self.rules.iter().filter(|rule| self.depends_on_bound(rule)).collect();
-        // This is also true if no verdict depends on the bound.
-        let is_only_liveness =
-            bounded.iter().all(|rule| rule.kind == Kind::Eventually && rule.verdict == Verdict::Holds);
+        let is_holding_liveness = |rule: &&RuleReport| rule.kind == Kind::Eventually && rule.verdict == Verdict::Holds;
 
         let mut needed = Vec::new();
-        if self.unbounded.is_some() && is_only_liveness {
-            // The line of a liveness rule names its bound already. Add only the limits that a deployment has to meet.
-            if !bounded.is_empty() {
-                needed.extend(self.timer_delays(bound).filter(|delay| delay.has_limit).map(|delay| delay.text));
-                needed.extend(super::messages::assumptions_of_liveness(system, bound));
-            }
+        if self.unbounded.is_none() || !bounded.iter().all(is_holding_liveness) {
+            needed.extend(self.assumptions());
+        } else if bounded.is_empty() {
             needed.extend(self.skews(bound));
         } else {
-            needed.extend(self.assumptions());
+            // The line of a liveness rule names its bound already. Add only the limits that a deployment has to meet.
+            needed.extend(self.timer_delays(bound).filter(|delay| delay.has_limit).map(|delay| delay.text));
+            needed.extend(super::messages::assumptions_of_liveness(system, bound));
+            needed.extend(self.skews(bound));
         }
 
         let has_proofs = self.rules.iter().any(|rule| self.has_extent(rule, Extent::Unbounded));

@@ -21,21 +21,29 @@ impl SmtScript<'_> {
     pub(crate) fn assert_list_laws(&mut self) {
         for entity in (0..self.places.entities.len()).map(EntityId) {
             for place in self.places.entities[entity.0].iter() {
-                if !self.is_list(place) {
-                    continue;
-                }
-                let keys = if self.is_finite { self.named[entity.0].clone() } else { vec![KEY.to_owned()] };
-                for key in keys {
-                    let list = self.stored_list(entity, place, &key, Moment::Before);
-                    let laws = self.list_laws(place, &list, self.is_finite);
-                    let sort = key_sort(self.places, entity);
-                    self.assert(&if self.is_finite { laws } else { format!("(forall (({KEY} {sort})) {laws})") });
-                }
-                if !self.is_finite {
-                    self.compare_lengths(entity, place);
+                if self.is_list(place) && self.is_finite {
+                    self.assert_laws_of_named_rows(entity, place);
+                } else if self.is_list(place) {
+                    self.assert_laws_of_all_rows(entity, place);
                 }
             }
         }
+    }
+
+    /// A finite script also assumes that the elements have their type, since it serves to find real worlds.
+    fn assert_laws_of_named_rows(&mut self, entity: EntityId, place: PlaceId) {
+        for key in self.named[entity.0].clone() {
+            let list = self.stored_list(entity, place, &key, Moment::Before);
+            self.assert(&self.list_laws(place, &list, true));
+        }
+    }
+
+    /// These laws serve the induction, which must prove the types of stored elements, and may not assume them.
+    fn assert_laws_of_all_rows(&mut self, entity: EntityId, place: PlaceId) {
+        let list = self.stored_list(entity, place, KEY, Moment::Before);
+        let laws = self.list_laws(place, &list, false);
+        self.assert(&format!("(forall (({KEY} {})) {laws})", key_sort(self.places, entity)));
+        self.compare_lengths(entity, place);
     }
 
     /// Asserts the pigeonhole principle for the lists of one row: one is longer than another only if some value occurs more
@@ -91,8 +99,9 @@ impl SmtScript<'_> {
         and(&parts)
     }
 
-    /// Asserts the pigeonhole principle for a sum over an entity, and the lists of its keys in named rows. A length is the
-    /// sum of all occurrences, so it exceeds another sum only if some value occurs more often than its term says.
+    /// Asserts the pigeonhole principle for a sum over an entity, and each list of its keys in a named row:
+    /// `length > sum implies some key: occurrences(key) > term(key)`. That is true because a length is the sum of all
+    /// occurrences. `sums.rs` declares `sum0` and `term0` for the sum with the index 0.
     pub(crate) fn limit_lengths(&mut self, sum: usize, summed: EntityId) {
         let places = self.places;
         if !self.has_lists || places.is_record(places.key(summed)) {
@@ -109,16 +118,21 @@ impl SmtScript<'_> {
                 }
             }
         }
+        // A list that the step leaves alone has the same text at both moments.
         lists.dedup_by(|one, other| one.length == other.length);
 
         for list in lists {
-            let value = self.constant();
-            self.assert(&format!("(or (<= {} sum{sum}) (> {} (term{sum} {value})))", list.length, list.count(&value)));
+            let witness = self.constant();
+            let occurs_more = format!("(> {} (term{sum} {witness}))", list.count(&witness));
+            self.assert(&format!("(or (<= {} sum{sum}) {occurs_more})", list.length));
         }
     }
 
-    /// States that a stored list has a negative element or one beyond a small limit, if it is a required field whose type allows
-    /// none. The laws of sums need that much of its type. With finitely many rows, the laws of lists say it.
+    /// States that a stored list has an element below 0, or above a small limit of its type. The laws of sums need that
+    /// much of the type.
+    ///
+    /// Returns `None` unless the place is a required field of the row with a list of natural numbers. It also does in a
+    /// finite script, whose laws of lists include the types.
     pub(crate) fn has_illegal_element(
         &mut self,
         entity: EntityId,

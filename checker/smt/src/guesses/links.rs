@@ -11,13 +11,16 @@ use selvedge_spec::ir::{Comparison, EntityId, Expr, Lookup, Path, Root, Slot, St
 /// The maximum number of built keys of one entity in the guesses about another.
 const MAX_BUILT: usize = 2;
 
+/// The linked row, in a condition within `roots_within(&[entity, target])`.
+const TARGET: Root = Root::Bound(1);
+
 /// Lists the links of an entity: by its fields, by the lookups in the declaration, and by built keys for the entities
 /// that still have none.
 pub(super) fn links_of(flow: &ValueFlow<'_>, entity: EntityId, restated: &Restated) -> Vec<Lookup> {
     let mut links = links_by_fields(flow, entity);
     for condition in &restated.conditions {
         if let Expr::In(Root::Other(link), _) | Expr::Exists(Root::Other(link), _) = condition
-            && (link.key.root == ROW || link.entity != entity && is_constant(&link.key))
+            && is_link_of(entity, link)
         {
             add_new(&mut links, (**link).clone());
         }
@@ -36,8 +39,11 @@ fn declared_entities(flow: &ValueFlow<'_>) -> impl Iterator<Item = EntityId> {
     (0..flow.places.system.as_declared().entities.len()).map(EntityId)
 }
 
-fn is_constant(key: &Path) -> bool {
-    matches!(&key.root, Root::Key(_, value) if matches!(**value, Expr::Literal(_)))
+/// Returns true for a lookup by a value of the row, as in `Room[a.room]`, or of a fixed row of another entity, as in
+/// `Settings[1]`.
+fn is_link_of(entity: EntityId, lookup: &Lookup) -> bool {
+    let is_constant = matches!(&lookup.key.root, Root::Key(_, value) if matches!(**value, Expr::Literal(_)));
+    lookup.key.root == ROW || is_constant && lookup.entity != entity
 }
 
 /// Lists a link for each reference, and for each other field that looks like the key of an entity.
@@ -46,14 +52,15 @@ fn links_by_fields(flow: &ValueFlow<'_>, entity: EntityId) -> Vec<Lookup> {
     let mut links = Vec::new();
     for (key, field) in fields_of(system, entity, &ROW) {
         for target in declared_entities(flow) {
-            // The fields of a message often have other names than the keys of its sender and its receiver.
             let wanted = &system.entity(target).key;
-            let is_namesake =
+            // A plain `Int` or `String` says little, so such a field needs the name of the key. That is not asked of a
+            // message, whose fields often have other names than the keys of its sender and its receiver.
+            let looks_like_key =
                 field.name.text == wanted.name.text || matches!(field.ty, Type::Named(_)) || system.is_hidden(entity);
             let is_own_key = target == entity && key == column(ROW, Slot::Key);
             // One tenant stands in each key that a row has.
             let is_repeated = system.is_tenant(&field.ty) && links.iter().any(|link: &Lookup| link.entity == target);
-            let may_name = field.ty == wanted.ty && is_namesake && !is_own_key && !is_repeated;
+            let may_name = field.ty == wanted.ty && looks_like_key && !is_own_key && !is_repeated;
             if field.ty == Type::Ref(target) || may_name && meets_key(flow, entity, &key, target) {
                 links.push(Lookup { entity: target, key: key.clone() });
             }
@@ -65,11 +72,12 @@ fn links_by_fields(flow: &ValueFlow<'_>, entity: EntityId) -> Vec<Lookup> {
 
 /// Returns true if a value of a row has to do with the keys of a target. Unrelated entities often all have `id: Int`.
 fn meets_key(flow: &ValueFlow<'_>, entity: EntityId, value: &Path, target: EntityId) -> bool {
-    let [value, key] = [value.clone(), column(Root::Bound(1), Slot::Key)].map(Expr::Path);
+    let [value, key] = [value.clone(), column(TARGET, Slot::Key)].map(Expr::Path);
     flow.suggests(&compare(Comparison::Eq, &value, &key), &roots_within(&[entity, target]))
 }
 
-/// Builds keys of a target from the values of a row that flow into their fields, as a counter does into a number.
+/// Builds keys of a target from the values of a row that flow into their fields, as a counter does into a number. For a
+/// ledger, that gives `Invoice[InvoiceId { tenant = a.tenant, number = a.last }]`.
 fn built_links(flow: &ValueFlow<'_>, entity: EntityId, target: EntityId) -> Vec<Lookup> {
     let system = flow.places.system;
     let Type::Named(id) = system.identity(target) else { return Vec::new() };
@@ -79,18 +87,29 @@ fn built_links(flow: &ValueFlow<'_>, entity: EntityId, target: EntityId) -> Vec<
 
     let mut keys = vec![Vec::new()];
     for (index, part) in parts.iter().enumerate() {
-        let stored = Expr::Path(Path { root: Root::Bound(1), steps: vec![Step::Slot(Slot::Key), Step::Field(index)] });
+        let stored = Expr::Path(Path { root: TARGET, steps: vec![Step::Slot(Slot::Key), Step::Field(index)] });
         let typed = fields.iter().filter(|(_, field)| system.are_interchangeable(&field.ty, &part.ty));
         let values = typed.map(|(path, _)| Expr::Path(path.clone()));
         let values = values.filter(|value| flow.suggests(&compare(Comparison::Eq, value, &stored), &roots));
         let values: Vec<_> = values.take(if system.is_tenant(&part.ty) { 1 } else { MAX_BUILT }).collect();
 
-        let longer =
-            keys.iter().flat_map(|key| values.iter().map(move |value| [&key[..], &[Some(value.clone())]].concat()));
-        keys = longer.take(MAX_BUILT).collect();
+        keys = with_next_field(&keys, &values);
     }
 
-    let link =
-        |parts| Lookup { entity: target, key: column(Root::Key(target, Expr::Record(*id, parts).into()), Slot::Key) };
-    keys.into_iter().map(link).collect()
+    let records = keys.into_iter().map(|fields| Expr::Record(*id, fields));
+    records.map(|record| Lookup { entity: target, key: column(Root::Key(target, record.into()), Slot::Key) }).collect()
+}
+
+/// Continues each unfinished key with each value, and keeps the first few results.
+fn with_next_field(keys: &[Vec<Option<Expr>>], values: &[Expr]) -> Vec<Vec<Option<Expr>>> {
+    let mut longer = Vec::new();
+    for key in keys {
+        for value in values {
+            let mut fields = key.clone();
+            fields.push(Some(value.clone()));
+            longer.push(fields);
+        }
+    }
+    longer.truncate(MAX_BUILT);
+    longer
 }

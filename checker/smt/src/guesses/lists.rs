@@ -13,6 +13,13 @@ use selvedge_spec::ir::{
     Arithmetic, Comparison, EntityId, Expr, ListQuery, Literal, Path, Root, Slot, System, Type, TypeKind,
 };
 
+/// The depths of `e` and `x` in `all e in list: some x in other: x == e`.
+const OUTER: usize = 0;
+const INNER: usize = 1;
+
+/// The condition of a count or a sum over all elements.
+const UNFILTERED: Expr = Expr::All(Vec::new());
+
 impl Vocabulary<'_> {
     /// Guesses that each list of the row at `root` contains a value of this row, or lacks it.
     pub(super) fn guess_members(&self, entity: EntityId, root: &Root, guesses: &mut Guesses) {
@@ -21,7 +28,7 @@ impl Vocabulary<'_> {
             for term in
                 self.terms.iter().filter(|it| it.ty.as_ref().is_some_and(|ty| system.are_interchangeable(ty, item)))
             {
-                guesses.add([contains(&list, 0, &term.expr), not(contains(&list, 0, &term.expr))]);
+                guesses.add([contains(&list, OUTER, &term.expr), not(contains(&list, OUTER, &term.expr))]);
             }
         }
     }
@@ -32,17 +39,18 @@ impl Vocabulary<'_> {
         let BoundRow { system, entity, .. } = self.row;
         self.guess_members(entity, &ROW, guesses);
         let lists = lists_of(system, entity, &ROW);
-        let each = Expr::Path(element(0));
+        let each = Expr::Path(element(OUTER));
         for (list, item) in &lists {
-            let is_same = compare(Comparison::Eq, &Expr::Path(element(1)), &each);
+            // `count(x in list: x == e) <= 1`
+            let is_same = compare(Comparison::Eq, &Expr::Path(element(INNER)), &each);
             let occurs_once = compare(Comparison::Le, &over(ListQuery::Count, list, is_same), &int(1));
             let mut conditions = vec![occurs_once];
             for (other, _) in lists.iter().filter(|(other, other_item)| other != list && other_item == item) {
-                conditions.extend([contains(other, 1, &each), not(contains(other, 1, &each))]);
+                conditions.extend([contains(other, INNER, &each), not(contains(other, INNER, &each))]);
                 // One element may be on its way from list to list, and wait in a field meanwhile.
                 for field in self.terms.iter().filter(|term| term.ty.as_ref() == Some(item)) {
                     let is_waiting = compare(Comparison::Eq, &each, &field.expr);
-                    conditions.push(Expr::Any(vec![is_waiting, contains(other, 1, &each)]));
+                    conditions.push(Expr::Any(vec![is_waiting, contains(other, INNER, &each)]));
                 }
             }
             if let Some(number) = as_number(system, each.clone(), item) {
@@ -50,7 +58,7 @@ impl Vocabulary<'_> {
                 conditions.extend(self.alignments_of(&self.as_int(&each)));
                 self.guess_first_element(list, &number, guesses);
                 // Most numbers begin at 0, so a list of their earlier values does too.
-                guesses.add((number.range.0 == 0).then_some(contains(list, 0, &int(0))));
+                guesses.add((number.range.0 == 0).then_some(contains(list, OUTER, &int(0))));
             }
             conditions.extend(self.conditions_on_named_row(item));
             guesses.add(conditions.into_iter().map(|condition| over(ListQuery::All, list, condition)));
@@ -65,10 +73,10 @@ impl Vocabulary<'_> {
             // The service cannot have a `ref` to a row of an outside system, so a plain key may name one.
             let declared = (0..system.as_declared().entities.len()).map(EntityId);
             let targets = declared.filter(|it| system.is_outside(*it) && system.identity(*it) == item);
-            return targets.map(|target| Expr::Exists(lookup(target, &element(0)), true)).collect();
+            return targets.map(|target| Expr::Exists(lookup(target, &element(OUTER)), true)).collect();
         };
 
-        let row = lookup(*target, &element(0));
+        let row = lookup(*target, &element(OUTER));
         let mut conditions = vec![Expr::Exists(row.clone(), true)];
         conditions.extend(system.entity(*target).state_ids().map(|state| not(Expr::In(row.clone(), [state].into()))));
         for (path, field) in fields_of(system, *target, &row) {
@@ -84,12 +92,13 @@ impl Vocabulary<'_> {
         conditions
     }
 
-    /// Guesses that the head of a queue is a number of the row, or the difference of two: the batch in flight is what has been
-    /// stored but not acknowledged.
+    /// Guesses that the head of a queue is a number of the row, or adds up with one to another. In
+    /// `first e in a.batches: e + a.acknowledged == a.stored`, it is the batch in flight.
     fn guess_first_element(&self, list: &Path, head: &RowValue, guesses: &mut Guesses) {
         let outcomes = self.row.system.commands_on(self.row.entity).flat_map(|(_, command)| &command.outcomes);
         let reads_head = |part: &Expr| matches!(part, Expr::Elements(read) if read.query == ListQuery::First && read.list.steps == list.steps);
-        if !outcomes.filter_map(|outcome| outcome.guard.as_ref()).any(|guard| guard.contains(reads_head)) {
+        let is_queue = outcomes.filter_map(|outcome| outcome.guard.as_ref()).any(|guard| guard.contains(reads_head));
+        if !is_queue {
             return;
         }
 
@@ -110,9 +119,9 @@ impl Vocabulary<'_> {
         let mut premises = Vec::new();
         for (list, item) in lists_of(system, entity, &ROW) {
             for variant in variants_of(system, item) {
-                premises.extend([contains(&list, 0, &variant), not(contains(&list, 0, &variant))]);
+                premises.extend([contains(&list, OUTER, &variant), not(contains(&list, OUTER, &variant))]);
             }
-            let length = over(ListQuery::Count, &list, Expr::All(Vec::new()));
+            let length = over(ListQuery::Count, &list, UNFILTERED);
             let counters = self.terms.iter().filter(|term| term.is_plain_integer(system));
             premises.extend(counters.map(|counter| compare(Comparison::Le, &length, &counter.expr)));
         }
@@ -135,11 +144,11 @@ pub(super) fn sums_of_lists(system: &System, entity: EntityId) -> Vec<RowValue> 
     let mut sums = Vec::new();
     for (list, item) in lists_of(system, entity, &ROW) {
         for variant in variants_of(system, item) {
-            let is_variant = compare(Comparison::Eq, &Expr::Path(element(0)), &variant);
+            let is_variant = compare(Comparison::Eq, &Expr::Path(element(OUTER)), &variant);
             sums.push(RowValue::count(over(ListQuery::Count, &list, is_variant)));
         }
         if !system.is_duration(item) {
-            sums.extend(as_number(system, over(ListQuery::Sum(element(0)), &list, Expr::All(Vec::new())), item));
+            sums.extend(as_number(system, over(ListQuery::Sum(element(OUTER)), &list, UNFILTERED), item));
         }
     }
     sums

@@ -27,8 +27,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The result of a search without clocks.
 pub(super) struct UntimedOutline {
     pub(super) explored: Explored,
-    /// Includes all that a real run can show, if the search is complete. So it has `Decides` for each rule that the
-    /// search has left out.
+    /// What a real run may show; see [`possible_observations`]. [`repeat_with_clocks`] adds the faults of built-in rules.
     pub(super) possible: BTreeSet<Observation>,
     /// For some rules, a number of commands below which no path decides them.
     shortest: BTreeMap<RuleId, usize>,
@@ -42,6 +41,8 @@ struct DividedRules {
     searched: BTreeSet<usize>,
     /// The rules that only zones or a real run can decide.
     left_out: BTreeSet<usize>,
+    /// The rules that some round has decided, each with the number of commands on its shortest path there.
+    shortest: BTreeMap<RuleId, usize>,
 }
 
 impl DividedRules {
@@ -50,7 +51,21 @@ impl DividedRules {
         let applicable = (0..system.rules.len())
             .filter(|index| input.rules.kinds[*index].is_some() && !is_coverage(system, RuleId::declared(*index)));
         let (left_out, searched) = applicable.partition(|index| needs_zones(system, untimed, *index));
-        Self { searched, left_out }
+        Self { searched, left_out, shortest: BTreeMap::new() }
+    }
+
+    /// Returns true if a rule that is left out has no real run yet, so that only zones can decide it.
+    fn need_zones(&self, check: &ZoneCheck<'_>) -> bool {
+        self.left_out.iter().any(|index| !check.has_shown(Observation::Decides(RuleId::declared(*index))))
+    }
+
+    /// Notes the paths of a round, and leaves the rules that it has broken out of the next. Returns true if there are any.
+    fn add_round(&mut self, input: &ModelInput<'_>, explored: &Explored) -> bool {
+        self.shortest.extend(path_lengths(explored, &self.searched));
+        let violated = violated_rules(input, explored, &self.searched);
+        self.searched.retain(|index| !violated.contains(index));
+        self.left_out.extend(&violated);
+        !violated.is_empty()
     }
 }
 
@@ -66,82 +81,48 @@ impl UntimedOutline {
         untimed: &WithoutClocks,
         bytes: u64,
     ) -> Result<Option<Self>, String> {
-        let DividedRules { mut searched, mut left_out } = DividedRules::new(input, untimed);
-        let mut shortest = BTreeMap::new();
+        let mut rules = DividedRules::new(input, untimed);
 
         // Each round ends at a violation, and the next leaves that rule out. So a design that rests on its durations
         // goes to zones before the added runs have cost much.
         loop {
-            let is_open = |index: &usize| !check.has_shown(Observation::Decides(RuleId::declared(*index)));
-            let needs_zones_anyway = left_out.iter().any(is_open);
-            if needs_zones_anyway && searched.is_empty() {
+            let skips_open_rule = rules.need_zones(check);
+            if skips_open_rule && rules.searched.is_empty() {
                 return Ok(None);
             }
 
-            let task = UntimedTask::new(input.task, first, untimed, &searched, bytes)?;
+            let task = UntimedTask::new(input.task, first, untimed, &rules.searched, bytes)?;
             let Some((mut search, explored, examples)) = ExampleSearch::run(&task.task)? else { return Ok(None) };
             if must_leave_all_to_zones(input, &search, &explored) {
                 return Ok(None);
             }
 
             let mut paths = PathFinder::new(check, input, first, &task);
-            confirm_findings(&mut paths, &explored, &searched)?;
-            shortest.extend(path_lengths(&explored, &searched));
-            let violated = violated_rules(input, &explored, &searched);
-            searched.retain(|index| !violated.contains(index));
-            left_out.extend(&violated);
+            confirm_findings(&mut paths, &explored, &rules.searched)?;
+            let has_broken_rule = rules.add_round(input, &explored);
 
             match explored.stop {
                 // A real violation ends the check, so an incomplete outline is enough.
                 Some(_) if paths.check.fails_fast(input.rules) => {}
-                Some(Stop::Violation) if !violated.is_empty() => continue,
+                Some(Stop::Violation) if has_broken_rule => continue,
                 // No rule was left out, so another round would stop at the same violation.
                 Some(Stop::Violation) => return Ok(None),
-                // Zones do not go on after a stopped outline, so the rules left out would not be checked to this depth.
-                Some(Stop::Depth) if needs_zones_anyway => return Ok(None),
+                // Zones do not go on after a stopped outline, so a rule that this round has skipped would not be
+                // checked to this depth.
+                Some(Stop::Depth) if skips_open_rule => return Ok(None),
                 _ => {}
             }
 
-            let decided = left_out.iter().map(|index| RuleId::declared(*index)).chain(shortest.keys().copied());
-            let possible = decided.map(Observation::Decides).collect();
-            let mut outline = Self { explored, possible, shortest, exercised: vec![0; input.rules.count] };
-            outline.add_exercised_rules(&searched);
-            outline.add_time_passes(input);
-            outline.confirm_obligations(&mut paths, &searched)?;
+            let possible = possible_observations(input, &explored, &examples, &rules);
+            let exercised = exercise_counts(input, &explored, &rules.searched);
+            let mut outline = Self { explored, possible, shortest: rules.shortest, exercised };
+            outline.confirm_obligations(&mut paths, &rules.searched)?;
             outline.confirm_examples(&mut paths, &mut search, &examples)?;
 
             return match repeat_with_clocks(&mut outline, &mut paths, &mut search, &examples, untimed)? {
                 RepeatedSteps::Tested => Ok(Some(outline)),
                 RepeatedSteps::RowsRefused => Ok(None),
             };
-        }
-    }
-
-    /// Copies the numbers of worlds that exercise the built-in rules and these declared rules. Each declared rule with
-    /// such a world is noted as possibly exercised.
-    fn add_exercised_rules(&mut self, rules: &BTreeSet<usize>) {
-        for rule in Builtin::ALL.iter().map(|rule| RuleId::from(*rule)) {
-            self.exercised[rule.0] = self.explored.rulings[rule.0].exercised;
-        }
-
-        for index in rules {
-            let rule = RuleId::declared(*index);
-            self.exercised[rule.0] = self.explored.rulings[rule.0].exercised;
-            if self.exercised[rule.0] > 0 {
-                self.possible.insert(Observation::Exercises(rule));
-            }
-        }
-    }
-
-    /// Adds the rule `time_passes`, which a search without clocks cannot check.
-    fn add_time_passes(&mut self, input: &ModelInput<'_>) {
-        let time_passes = TimerRule::TimePasses.id(&input.task.system);
-        if !input.timers.is_empty() {
-            self.exercised[time_passes.0] = self.explored.worlds;
-        }
-        // Only a timer without delay can stop time.
-        if input.has_prompt_timer() {
-            self.possible.insert(Observation::Decides(time_passes));
         }
     }
 
@@ -160,13 +141,11 @@ impl UntimedOutline {
 
     /// Seeks real runs for the coverage, and for the premises of safety rules.
     fn confirm_examples(
-        &mut self,
+        &self,
         paths: &mut PathFinder<'_, '_>,
         search: &mut ExampleSearch<'_>,
         examples: &Examples,
     ) -> Result<(), String> {
-        self.possible.extend(examples.observed.keys().filter(|observation| observation.rule().is_none()));
-
         let mut missed = Vec::new();
         for (observation, worlds) in examples.observed.iter().filter(|(it, _)| self.possible.contains(it)) {
             if !worlds.iter().any(|world| paths.confirm_example(search, world, *observation)) {
@@ -199,6 +178,7 @@ impl UntimedOutline {
     /// Returns true if a rule that is not about coverage is settled.
     fn settles(&self, check: &ZoneCheck<'_>, rule: RuleId) -> bool {
         let ruling = &check.confirmed.rulings[rule.0];
+        // A real run on which the rule cannot be evaluated violates it for good.
         if ruling.meaningless.is_some() {
             return true;
         }
@@ -208,7 +188,8 @@ impl UntimedOutline {
         let RuleRef::Declared(index) = rule.rule() else { return true };
         // The rules about timers have no declaration.
         let Some(declared) = check.task.system.rules.get(index) else { return true };
-        if Kind::from(declared.kind).is_search() || ruling.again.is_some() {
+        let is_lasso = ruling.again.is_some();
+        if Kind::from(declared.kind).is_search() || is_lasso {
             return true;
         }
 
@@ -265,6 +246,46 @@ impl UntimedOutline {
     }
 }
 
+/// Lists what a real run may show about the declared rules, the timers and the coverage, if the last round is complete.
+///
+/// Whatever is missing here counts as proved impossible. Each real run is a run without clocks too, so it is enough to
+/// list what the rounds have seen, and all that they could not see.
+fn possible_observations(
+    input: &ModelInput<'_>,
+    explored: &Explored,
+    examples: &Examples,
+    rules: &DividedRules,
+) -> BTreeSet<Observation> {
+    let mut possible = BTreeSet::new();
+
+    // The rounds have seen these paths, premises, outcomes, moves and states.
+    possible.extend(rules.shortest.keys().copied().map(Observation::Decides));
+    let searched = rules.searched.iter().copied().map(RuleId::declared);
+    possible.extend(searched.filter(|rule| explored.rulings[rule.0].exercised > 0).map(Observation::Exercises));
+    possible.extend(examples.observed.keys().filter(|observation| observation.rule().is_none()));
+
+    // The last round says nothing about the rules that it has left out, nor whether time passes. Only a timer without
+    // delay can stop time.
+    possible.extend(rules.left_out.iter().copied().map(RuleId::declared).map(Observation::Decides));
+    if input.has_prompt_timer() {
+        possible.insert(Observation::Decides(TimerRule::TimePasses.id(&input.task.system)));
+    }
+    possible
+}
+
+/// Returns the number of worlds that have exercised each built-in or searched rule, and 0 for the others.
+fn exercise_counts(input: &ModelInput<'_>, explored: &Explored, searched: &BTreeSet<usize>) -> Vec<u64> {
+    let mut counts = vec![0; input.rules.count];
+    let builtin = Builtin::ALL.iter().map(|rule| RuleId::from(*rule));
+    for rule in builtin.chain(searched.iter().copied().map(RuleId::declared)) {
+        counts[rule.0] = explored.rulings[rule.0].exercised;
+    }
+    if !input.timers.is_empty() {
+        counts[TimerRule::TimePasses.id(&input.task.system).0] = explored.worlds;
+    }
+    counts
+}
+
 /// Returns true if a search has met a violated built-in rule, a row whose timer the bound does not send, or the limit
 /// of worlds. Each may come from a run that is not real. Giving up is always sound, because zones then check all rules.
 fn must_leave_all_to_zones(input: &ModelInput<'_>, search: &ExampleSearch<'_>, explored: &Explored) -> bool {
@@ -315,10 +336,16 @@ fn violated_rules(input: &ModelInput<'_>, explored: &Explored, rules: &BTreeSet<
 fn must_be_foreseen(input: &ModelInput<'_>, observation: Observation) -> bool {
     match observation {
         Observation::Decides(rule) => match rule.rule() {
-            // The rules about timers follow the declared ones, and have no entry.
-            RuleRef::Declared(index) => input.rules.kinds.get(index).is_none_or(Option::is_some),
+            RuleRef::Declared(index) => match input.rules.kinds.get(index) {
+                // A declared rule has a kind only if it applies to the bound.
+                Some(kind) => kind.is_some(),
+                // The rules about timers follow the declared ones.
+                None => true,
+            },
+            // These are tested at some instants, so zones may find a fault that the outline has missed.
             RuleRef::Builtin(_) => false,
         },
+        // The outline lists a rule that fails to evaluate under `Decides`, and no premise of a rule that it leaves out.
         Observation::Fails(_) | Observation::Exercises(_) => false,
         Observation::Cell(_) | Observation::Move(..) | Observation::State(..) => true,
     }
