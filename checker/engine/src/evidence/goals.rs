@@ -5,6 +5,7 @@
 //! counterexample. Goals only direct the effort: leaving one out cannot make a rule pass.
 
 use super::Evidence;
+use crate::limits::Stop;
 use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{Builtin, Kind, RuleId};
 use crate::state_graph::Cell;
@@ -35,11 +36,13 @@ impl PathGoal {
 
 impl<'a> Evidence<'a> {
     /// Returns true if a path from outside the searches may decide a rule. A search that tries every value and enough
-    /// rows finds the shortest path, so a rule of such a search waits for it, even if a limit has ended it. That does
-    /// not apply after declared bounds, since the user's limit was meant for those.
+    /// rows finds the shortest path, so a rule of such a search waits for it, even if a limit has ended it.
     pub(crate) fn accepts_path(&self, rule: RuleId) -> bool {
         let evidence = &self.rules[rule.0];
-        let waits_for_search = evidence.stop.is_some() && evidence.obstacles.is_empty() && !self.adds_to_bounds;
+        // After declared bounds, a limit of worlds was meant for those. A lack of memory would end the runs too.
+        let is_for_bounds = |stop: &String| self.adds_to_bounds && stop.starts_with(Stop::Worlds.reason());
+        let is_stopped = evidence.stop.as_ref().is_some_and(|stop| !is_for_bounds(stop));
+        let waits_for_search = is_stopped && evidence.obstacles.is_empty();
         !self.ignores(rule) && !self.has_path(rule) && !waits_for_search
     }
 

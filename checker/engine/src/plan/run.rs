@@ -10,7 +10,7 @@ use super::budget::{FOR_COVERAGE, FOR_VIOLATIONS, SHORT};
 use super::coverage::lacks_coverage;
 use super::methods::Methods;
 use super::next_step::add_next_step;
-use super::sources::{Attempt, MethodReports, Start};
+use super::sources::{MethodReports, ProofAttempt, Start};
 use super::{CheckPlan, PlanProgress, ProofMethod};
 use crate::bounded::check_within_bound;
 use crate::declaration::{CommandError, Declaration};
@@ -219,7 +219,7 @@ impl PlanRun<'_> {
                 }
                 // An observer sees an interim report on the earlier methods.
                 if has_begun && self.plan.observer.is_some() {
-                    self.reports.set_attempt(index, Attempt { start, report: methods.evidence.report() });
+                    self.reports.set_attempt(index, ProofAttempt { start, report: methods.evidence.report() });
                 }
                 has_begun = true;
                 self.announce(method.name());
@@ -234,7 +234,7 @@ impl PlanRun<'_> {
                 }
             }
             self.reports.can_advise_empty_bound = methods.is_one_row_visited;
-            self.reports.set_attempt(index, Attempt { start, report: evidence.report() });
+            self.reports.set_attempt(index, ProofAttempt { start, report: evidence.report() });
             if self.plan.keeper.is_some() {
                 self.entries.extend(evidence.entries_to_keep());
             }

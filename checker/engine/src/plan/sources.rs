@@ -15,7 +15,7 @@ use crate::verdict::Verdict;
 pub(super) struct Start(pub(super) usize);
 
 /// One pass of the methods without a bound.
-pub(super) struct Attempt {
+pub(super) struct ProofAttempt {
     /// `None` unless the attempt belongs to a series for the starts of all bounds.
     pub(super) start: Option<Start>,
     pub(super) report: Report,
@@ -48,7 +48,7 @@ pub(super) struct MethodReports {
     pub(super) overflowing_command: Option<String>,
     pub(super) others: Vec<OtherBound>,
     /// The first attempt has the assumptions of the chosen bound.
-    pub(super) attempts: Vec<Attempt>,
+    pub(super) attempts: Vec<ProofAttempt>,
     /// The start of each declared bound. It is empty until the series of attempts begins.
     pub(super) starts: Vec<Start>,
     /// The report of the *plain* check. After a check with `--unbounded`, the rules about which the declared bounds may
@@ -63,7 +63,7 @@ pub(super) struct MethodReports {
 
 impl MethodReports {
     /// Stores the latest attempt at `index`, in place of an interim report on it.
-    pub(super) fn set_attempt(&mut self, index: usize, attempt: Attempt) {
+    pub(super) fn set_attempt(&mut self, index: usize, attempt: ProofAttempt) {
         self.attempts.truncate(index);
         self.attempts.push(attempt);
     }
