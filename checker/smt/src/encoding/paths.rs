@@ -9,7 +9,7 @@
 //!
 //! 1. `declare_inputs_in_path` declares its inputs.
 //! 2. `step_with` asserts its guards, and collects its changes.
-//! 3. `advance` turns these changes into the next world, and moves the script's [position](super::position) there.
+//! 3. `advance` turns these changes into the next world, and moves the script's position there.
 //!
 //! A *place* is a key, a field or an input, with records taken apart into their fields. A world is a set of functions
 //! from keys, a few for each place. All terms are SMT-LIB text. As in SMT-LIB, a *constant* is an unknown that the solver
