@@ -52,7 +52,7 @@ pub(crate) fn list_elements(row: &Row) -> usize {
 /// The growth of this process during a search that cannot compute the size of its worlds.
 ///
 /// An estimate of that size decides only when to measure, so that large worlds are measured as often as small ones.
-/// Where `/proc` does not exist, the estimate takes the place of the measurement.
+/// Without `/proc`, the estimate takes the place of the measurement.
 #[derive(Debug, Default)]
 pub(crate) struct MemoryGrowth {
     /// The resident size at the first measurement.

@@ -66,7 +66,7 @@ struct Obligation<'r> {
 /// The rows of one rule.
 pub(super) struct RuleObligations<'r> {
     rows: Vec<Obligation<'r>>,
-    /// What the methods without a bound add to the result of the main report.
+    /// The proof or failed attempt that extends the result of the main report.
     proof: ProofStatus<'r>,
     /// True if the user has asked for the rule by its name.
     is_asked: bool,

@@ -28,7 +28,7 @@ pub(super) struct OtherBound {
     pub(super) report: Option<Report>,
 }
 
-/// What all attempts together show about one rule.
+/// The joint result of all attempts for one rule.
 #[derive(Clone, Copy)]
 pub(super) enum ProofStatus<'r> {
     /// Every start has a proof. This report has that of the first start.

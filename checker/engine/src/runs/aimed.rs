@@ -13,7 +13,7 @@ use selvedge_spec::ir::{CommandId, System};
 /// The random commands after the short run.
 const COMMANDS: usize = 24;
 
-/// How a row differs from its twin.
+/// The difference between a row and its twin.
 #[derive(Clone, Copy, PartialEq)]
 enum TwinDifference {
     Tenant,

@@ -168,7 +168,7 @@ impl<'a> LineReader<'a> {
         Ok(Some(line))
     }
 
-    /// Reads a text that stands inside `depth` wrappers. `outer` has the `at`, `uid` and `entity` beside them, as far
+    /// Reads a text that stands inside `depth` wrappers. `outer` has the `at`, `uid` and `entity` next to them, as far
     /// as the user has named these with `--column`.
     fn read_within<'m>(&mut self, number: u64, text: &'m str, depth: usize, outer: &Members<'m>) -> LineRecord
     where

@@ -27,7 +27,7 @@ impl<'a> Prover<'_, 'a> {
                 let known_before = facts_about(entity, &proved_before);
                 let has_grown = known.conditions != known_before.conditions;
                 let mut conditions = self.conditions_for(entity, &tuple, &row_goal, known);
-                // The invariant of an earlier rule can have so many cases that they use up the work for this one.
+                // The invariant of an earlier rule can have enough cases to use up the work for this one.
                 if conditions.is_none() && has_grown {
                     let invariant = self.invariant_for(&tuple, &known_before, &row_goal, BRIEF);
                     conditions = invariant.map(|invariant| vec![invariant]);

@@ -6,7 +6,7 @@
 //! A *round* is one repetition. By default it repeats the steps as they are, apart from their instants. The methods
 //! `with_fresh_keys`, `with_echoes`, `counting_up` and `chained` each let it change one more thing.
 //!
-//! Which values name a row is only a guess: a wrong one gives a useless path.
+//! The values that name a row are only guessed: a wrong guess gives a useless path.
 
 use crate::runs::boundaries::{number_inputs, set_number};
 use crate::runs::stored::own_numbers;

@@ -93,7 +93,7 @@ impl SwarmEffort {
     }
 }
 
-/// How the plan for a chosen row derives from the rollout that has led to it. A row of a seed always gets a new policy.
+/// The change from the rollout that has led to a chosen row to its next plan. A row of a seed always gets a new policy.
 #[derive(Clone, Copy)]
 enum PlanSource {
     /// Goes on from the row with a similar policy.

@@ -96,7 +96,7 @@ pub(super) fn explore_rows(task: &Task) -> Result<Vec<RowStateSpace>, String> {
     if spaces.len() > 1 && !has_stopped {
         let indices: Vec<usize> = (0..spaces.len()).collect();
         task.watch.begin(Stage::Beside, None);
-        // Each row is checked beside the next one, and the last beside the first.
+        // Each row is checked together with the next one, and the last with the first.
         let repeated = in_parallel(task.threads, &indices, |index| {
             check_isolation(task, &spaces[*index], &spaces[(index + 1) % spaces.len()])
         })?;

@@ -85,7 +85,7 @@ struct Section {
     /// The end of its `id`.
     name: &'static str,
     title: &'static str,
-    /// The text beside the title, which shows while the section is collapsed.
+    /// The text next to the title, which shows while the section is collapsed.
     note: String,
     body: String,
 }

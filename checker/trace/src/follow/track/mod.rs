@@ -76,7 +76,7 @@ pub(crate) struct Tracker<'a> {
     /// The lines of a step that changes further rows. `knowledge` is the world before that step.
     shown: Vec<ObservedRow>,
     /// The lines since the last step that show a row whose content was not known. Such a line may show the result of
-    /// the step that is under way, so its row stays unknown in `knowledge` until that step ends.
+    /// the step in progress, so its row stays unknown in `knowledge` until that step ends.
     sighted: BTreeMap<(EntityId, Value), FirstSighting>,
     transactions: Transactions,
     /// An instant until which the rows were as they are before the current line. `check_line` sets it.
