@@ -83,6 +83,14 @@ fn a_product_is_guessed_although_the_runs_count_with_only_one_amount() {
     assert_decided(&wider_design("rowing_intervals"));
 }
 
+/// Few runs get as far as an approval, and in all of them the approved leave happens to be the earliest.
+#[test]
+#[ignore = "slow: takes several seconds"]
+fn an_accident_of_the_worlds_after_a_rare_outcome_hides_no_invariant() {
+    need!(Z3);
+    assert_decided(&wider_design("annual_leave"));
+}
+
 fn wider_design(name: &str) -> String {
     widened(&decided_text("right", name, &[]).expect("it is there")).expect("it has narrow types")
 }

@@ -129,7 +129,7 @@ impl<'a> Prover<'_, 'a> {
             (SolverTask::PolyhedralInference, Some(state)) => self.infer_for_single_rows(state, every_rule)?,
             (SolverTask::WideInference, Some(state)) => {
                 let goals = self.evidence.rule_goals();
-                self.infer_invariants(&WIDE, state, every_rule)?;
+                self.infer_widely(state, every_rule)?;
                 // A newly proved rule needs a path to its premise. It also no longer uses up the budget for the paths
                 // of other rules. With independent rows, the plan has yet to ask for paths.
                 if self.evidence.rule_goals() != goals && !self.setting.needs_one_row() {
@@ -140,6 +140,18 @@ impl<'a> Prover<'_, 'a> {
             _ => {}
         }
         Ok(())
+    }
+
+    /// Runs the wide inference, after collecting more worlds of the rarest kinds.
+    ///
+    /// Among its many guesses, some hold by accident in the few worlds that follow a rare outcome: "approved leave lies
+    /// before pending leave". Each hides the weaker guess that is true: "they do not overlap".
+    fn infer_widely(&mut self, state: &mut InductionState<'a>, is_goal: &dyn Fn(usize) -> bool) -> Result<(), String> {
+        let mut failed_rules = state.failures.iter().filter_map(|failure| failure.claim.rule);
+        if failed_rules.any(|rule| is_goal(rule) && self.evidence.is_open(rule)) {
+            self.runs().continue_runs_to_rare_cells();
+        }
+        self.infer_invariants(&WIDE, state, is_goal)
     }
 
     /// Tries to decide the liveness rules about one row, unless it has done so with the same proved claims.
@@ -226,7 +238,7 @@ impl<'a> Prover<'_, 'a> {
                 }
                 ProofMethod::Swarm if is_wide => self.runs().search_by_swarm(SwarmEffort::Usual),
                 ProofMethod::PolyhedralInference => self.infer_for_single_rows(state, is_goal)?,
-                ProofMethod::WideInference if is_wide => self.infer_invariants(&WIDE, state, is_goal)?,
+                ProofMethod::WideInference if is_wide => self.infer_widely(state, is_goal)?,
                 _ => {}
             }
         }

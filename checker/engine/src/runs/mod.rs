@@ -66,6 +66,10 @@ const RUNS: usize = 100;
 #[cfg(feature = "solver")]
 const FURTHER_RUNS: usize = 4;
 
+/// One in this many cells counts as rare.
+#[cfg(feature = "solver")]
+const RARE_SHARE: usize = 4;
+
 /// The steps that every run gets.
 const BASE_STEPS: usize = 24;
 
@@ -238,6 +242,24 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
             if run.steps.len() <= MAX_SHORTENED && !self.evidence.fails_fast() {
                 self.continue_run(run.clone(), &mut inputs);
             }
+        }
+    }
+
+    /// Executes random steps after the runs to the rarest cells, which are those that were reached last.
+    #[cfg(feature = "solver")]
+    pub(crate) fn continue_runs_to_rare_cells(&mut self) {
+        let runs = &self.corpus.runs_to_new_cells;
+        let mut rare = runs[runs.len() - runs.len().div_ceil(RARE_SHARE)..].to_vec();
+        // Each continuation executes the whole run again.
+        rare.retain(|run| run.steps.len() <= MAX_SHORTENED);
+
+        let mut inputs = self.random_inputs();
+        for _ in 0..RUNS {
+            if self.evidence.stop().is_some() {
+                return;
+            }
+            let Some(run) = inputs.random.choice(&rare) else { return };
+            self.continue_run(run.clone(), &mut inputs);
         }
     }
 
