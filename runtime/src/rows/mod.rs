@@ -55,6 +55,9 @@ fn sorted_by_key<'r, R: Keyed>(rows: &[&'r R]) -> Vec<&'r R> {
 /// The number of slots up to which a linear search is as fast as a hash table.
 const FEW: usize = 4;
 
+/// Each step along a chain reads a row, so chains must be short. With this many buckets, one look-up in eight takes a step.
+const MIN_BUCKETS_PER_SLOT: usize = 4;
+
 /// The end of a chain. No slot has this number.
 const END: u32 = u32::MAX;
 
@@ -165,8 +168,16 @@ impl<R: Keyed> Rows<R> {
         if self.buckets.is_empty() {
             return self.slots.iter_mut().filter_map(|entry| entry.row.as_deref_mut()).find(|row| row.key() == key);
         }
-        let number = self.find_in_index(key)?;
-        self.entry(number).row.as_deref_mut()
+
+        // After a call of `find_in_index`, the compiler would read and test the slot a second time.
+        let mut index = *self.buckets.get(self.bucket(key))? as usize;
+        loop {
+            let entry = self.slots.get(index)?;
+            if entry.has_key(key) {
+                return self.slots[index].row.as_deref_mut();
+            }
+            index = entry.next as usize;
+        }
     }
 
     /// Returns true if there is a row with the key.
@@ -212,11 +223,10 @@ impl<R: Keyed> Rows<R> {
         assert!(number != END, "a store has at most 4,294,967,295 rows");
         self.slots.push(Entry { generation: 0, next: END, row: None });
 
-        // Each step along a chain reads a row, so chains must be short.
-        let needed = 2 * self.slots.len();
+        let needed = MIN_BUCKETS_PER_SLOT * self.slots.len();
         if self.slots.len() > FEW && self.buckets.len() < needed {
             self.seed = SharedSeed::global_random();
-            self.buckets = alloc::vec![END; 2 * needed.next_power_of_two()];
+            self.buckets = alloc::vec![END; needed.next_power_of_two()];
             (0..number).for_each(|number| self.add_to_index(number));
         }
         number
