@@ -95,7 +95,7 @@ fn undecided_mutants_and_unknown_names_are_reported() {
     survey.cases[0].fate = MutantResult::Undecided { bound: "one".to_owned() };
     let undecided = text(&survey, false);
     for words in [
-        "\nundecided\n  view-late:Doors\n    too many worlds to compare within `one`\n",
+        "\nundecided\n  view-late:Doors\n    `one` has too many worlds to compare, or leaves out commands\n",
         "\n1 mutant: 0 killed, 0 proved equivalent, 1 undecided, 0 survived",
     ] {
         assert!(undecided.contains(words), "{words:?} is not in {undecided}");

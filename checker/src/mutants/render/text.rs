@@ -135,7 +135,9 @@ fn killed(fate: &MutantResult) -> Option<String> {
 
 fn undecided(fate: &MutantResult) -> Option<String> {
     match fate {
-        MutantResult::Undecided { bound } => Some(format!("too many worlds to compare within `{bound}`")),
+        MutantResult::Undecided { bound } => {
+            Some(format!("`{bound}` has too many worlds to compare, or leaves out commands"))
+        }
         MutantResult::Unnoticed { bound } if bound == NO_BOUND => {
             Some("no random run shows a difference; only a bound can prove that there is none".to_owned())
         }
