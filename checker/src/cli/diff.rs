@@ -11,7 +11,7 @@ use selvedge_engine::check::Options;
 use selvedge_engine::declaration::{CommandError, Declaration, utf8_text};
 use selvedge_engine::internal::proof_file_problems;
 use selvedge_engine::limits::Limits;
-use selvedge_engine::report::internal::{proof_path, with_proof_text};
+use selvedge_engine::report::internal::{proof_path, with_proof_bytes};
 use selvedge_engine::unbounded::UnboundedOptions;
 use selvedge_engine::verdict::Exit;
 use std::path::{Path, PathBuf};
@@ -77,17 +77,21 @@ fn read_declaration(name: &str, targets: Targets<'_>) -> Result<Declaration, Com
     match name.split_once(':') {
         // A single letter before the colon is the drive of a Windows path.
         Some((revision, path)) if revision.len() > 1 && !Path::new(name).exists() => {
-            let declaration = Declaration::parse(path, &file_at_revision(revision, path)?, targets.colour)?;
+            let text = utf8_text(file_at_revision(revision, path)?)
+                .map_err(|problem| CommandError::usage(format!("`{name}` {problem}")))?;
+            let declaration = Declaration::parse(path, &text, targets.colour)?;
+
+            let path = proof_path(&declaration).to_string_lossy().into_owned();
             // A declaration needs no proof file.
-            let proofs = file_at_revision(revision, &proof_path(&declaration).to_string_lossy()).unwrap_or_default();
-            Ok(with_proof_text(declaration, &proofs))
+            let proofs = file_at_revision(revision, &path).unwrap_or_default();
+            Ok(with_proof_bytes(declaration, &format!("{revision}:{path}"), &proofs))
         }
         _ => Ok(targets.find(name)?.declaration),
     }
 }
 
 /// The content of a file in a git revision.
-fn file_at_revision(revision: &str, path: &str) -> Result<String, CommandError> {
+fn file_at_revision(revision: &str, path: &str) -> Result<Vec<u8>, CommandError> {
     if revision.starts_with('-') {
         return Err(CommandError::usage(format!("`{revision}` is not a git revision")));
     }
@@ -97,5 +101,5 @@ fn file_at_revision(revision: &str, path: &str) -> Result<String, CommandError> 
         let message = String::from_utf8_lossy(&git.stderr);
         return Err(CommandError::usage(format!("git has no `{revision}:{path}`: {}", message.trim())));
     }
-    utf8_text(git.stdout).map_err(|problem| CommandError::usage(format!("`{revision}:{path}` {problem}")))
+    Ok(git.stdout)
 }

@@ -272,6 +272,13 @@ fn revisions_of_git_are_read() {
         assert_eq!((exit, out.as_str()), (2, ""), "{err}");
         assert!(err.contains(words), "`{words}` is missing in {err}");
     }
+
+    scratch.file("door.proof", b"\xff\xfe/\0/\0");
+    git(&["add", "door.proof"]);
+    git(&["commit", "--quiet", "--message", "two"]);
+    let Ran { err, .. } = run("HEAD:door.life");
+    assert!(err.contains("`HEAD:door.proof` is not UTF-8"), "{err}");
+
     scratch.file("broken.life", "context a {");
     assert_eq!(run_in(scratch.directory(), &["diff", "HEAD:door.life", "broken.life"]).exit, 3);
     // An existing file is read as a file, and a single letter before the colon is a drive, not a git revision.

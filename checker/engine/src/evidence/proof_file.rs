@@ -62,10 +62,14 @@ impl ProofFile {
 
     /// Lists the rules that the file of a declaration demands proofs of. A wrong encoding does not cancel that demand.
     pub(crate) fn proved_rules(declaration: &Declaration) -> Vec<String> {
-        Self::parse(legible_proof_text(declaration)).proved
+        // PowerShell appends UTF-16 to a file. Its zeros are valid UTF-8.
+        Self::parse(&legible_proof_text(declaration).replace('\0', "")).proved
     }
 
     fn parse(text: &str) -> Self {
+        // If a carriage return alone did not end a line, the header would turn the whole file into a comment.
+        let text = text.replace("\r\n", "\n").replace('\r', "\n");
+
         let mut file = Self::default();
         let mut open = OpenEntry::None;
         for (number, line) in (1..).zip(text.trim_start_matches('\u{feff}').lines()) {

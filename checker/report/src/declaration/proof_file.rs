@@ -1,6 +1,6 @@
 //! Finds the proof file of a declaration. The engine reads its entries.
 
-use super::{Declaration, is_rust, read_text};
+use super::{Declaration, is_rust, read_text, utf8_text};
 use selvedge_spec::internal::parse_lemma;
 use selvedge_spec::ir::{Expr, System};
 use selvedge_spec::source;
@@ -41,7 +41,8 @@ pub fn legible_proof_text(declaration: &Declaration) -> &str {
 #[must_use]
 pub fn with_proof_file(declaration: Declaration, declaring_file: &Path) -> Declaration {
     let path = declaring_file.with_extension(EXTENSION);
-    if !path.exists() {
+    // A link to a missing file is reported.
+    if path.symlink_metadata().is_err() {
         return declaration;
     }
 
@@ -53,15 +54,24 @@ pub fn with_proof_file(declaration: Declaration, declaring_file: &Path) -> Decla
         Ok(text) => Ok(text.into()),
         Err(refusal) => {
             let reason = refusal.error.message.trim_start_matches("error: ").to_owned();
-            Err(UnreadableProofs { reason, ascii: ascii_of(&path).into() })
+            Err(UnreadableProofs { reason, ascii: ascii_of(&std::fs::read(&path).unwrap_or_default()) })
         }
     };
     Declaration { proof_text, ..declaration }
 }
 
-fn ascii_of(path: &Path) -> String {
-    let bytes = std::fs::read(path).unwrap_or_default();
-    bytes.into_iter().filter(|byte| byte.is_ascii() && *byte != 0).map(char::from).collect()
+/// The same declaration with these bytes as its proof file, which messages call `name`.
+#[must_use]
+pub fn with_proof_bytes(declaration: Declaration, name: &str, bytes: &[u8]) -> Declaration {
+    let proof_text = match utf8_text(bytes.to_vec()) {
+        Ok(text) => Ok(text.into()),
+        Err(problem) => Err(UnreadableProofs { reason: format!("`{name}` {problem}"), ascii: ascii_of(bytes) }),
+    };
+    Declaration { proof_text, ..declaration }
+}
+
+fn ascii_of(bytes: &[u8]) -> Arc<str> {
+    bytes.iter().copied().filter(u8::is_ascii).map(char::from).collect::<String>().into()
 }
 
 /// The same declaration with this text as its proof file.

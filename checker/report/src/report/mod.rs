@@ -68,7 +68,7 @@ pub mod internal {
     pub use crate::declaration::derived::{with_bound, with_rules, with_system, without_text};
     pub use crate::declaration::omissions::Omissions;
     pub use crate::declaration::proof_file::{
-        legible_proof_text, lemma_parser, proof_path, proof_text, with_proof_file, with_proof_text,
+        legible_proof_text, lemma_parser, proof_path, proof_text, with_proof_bytes, with_proof_file, with_proof_text,
     };
     pub use crate::declaration::refusal::examine_text;
     pub use crate::declaration::warnings::{located_warnings, warning_lines};
