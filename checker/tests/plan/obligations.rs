@@ -3,10 +3,13 @@
 use super::{ALARM, HOTEL, PRIVATE, planned, with_items, without_solver};
 use crate::commands::support::{Scratch, run_in};
 use crate::unbounded::support::{declared, is_proved, rule, shown};
-use selvedge_engine::check::{CheckPlan, Options};
+use selvedge_engine::check::{CheckPlan, Options, PlanProgress};
 use selvedge_engine::internal::without_methods;
+use selvedge_engine::report::Report;
+use selvedge_engine::report::internal::Omissions;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::need;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// No search of arrangements covers a list, but this one has only seven values.
 const STACK: &str = "machine Stack {
@@ -93,6 +96,40 @@ fn an_unfinished_bound_is_named_with_and_without_the_demand_for_proofs() {
     }
 }
 
+/// Finding such a run takes half a minute, so the test enters it into a report.
+#[test]
+fn the_headline_counts_a_rule_that_a_run_breaks_which_is_too_long_to_be_executed() {
+    let mut report = planned(&with_items(STACK, &[]), &without_solver());
+    let is_counted = |report: &Report| shown(report).lines().next().is_some_and(|it| it.contains("1 false after"));
+    assert!(!is_counted(&report));
+    Omissions::of_mut(&mut report).with_overlong_runs.push("short".to_owned());
+    assert!(is_counted(&report), "{}", shown(&report));
+}
+
+#[test]
+fn after_an_interruption_in_any_method_the_next_step_is_to_let_the_check_finish() {
+    need!(Z3);
+    let guarded = HOTEL.replace("came when absent", "came when absent && input.room > 0");
+    let declaration = declared(&with_items(&guarded, &["always paid: sum(g.room for g in Guest) >= 0;"]));
+
+    for last_call in 0.. {
+        let options = Options::default();
+        let calls = AtomicUsize::new(0);
+        let observer = |_: &PlanProgress<'_>| {
+            if calls.fetch_add(1, Ordering::Relaxed) == last_call {
+                options.watch.interrupt();
+            }
+        };
+        let report = CheckPlan::new().observed_by(&observer).check_interpreted(&declaration, &options);
+        let report = report.expect("it can be checked");
+        assert!(report.verdict == Verdict::Holds || shown(&report).contains("let it finish"), "{}", shown(&report));
+        if !options.watch.is_interrupted() {
+            assert!(last_call > 0, "the observer was called");
+            break;
+        }
+    }
+}
+
 #[test]
 fn a_proof_that_covers_only_the_first_rows_of_one_bound_says_so() {
     need!(Z3);
@@ -148,6 +185,15 @@ fn a_proof_file_in_another_encoding_still_demands_its_proofs() {
             scratch.file("a.proof", bytes);
             let ran = run_in(scratch.directory(), &["check", "a.life", "--solver", "./no-solver"]);
             assert!(ran.exit == exit && ran.out.contains("The proof file is left out"), "{}", ran.text());
+        }
+
+        let appended_utf_16: Vec<_> = format!("{entry}\r\n").encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let mut files = vec![[b"// a comment\n", appended_utf_16.as_slice()].concat()];
+        files.extend(["\n", "\r\n", "\r"].map(|end| format!("// a comment{end}{entry}{end}").into_bytes()));
+        for bytes in files {
+            scratch.file("a.proof", bytes);
+            let ran = run_in(scratch.directory(), &["check", "a.life", "--solver", "./no-solver"]);
+            assert_eq!(ran.exit, exit, "{}", ran.text());
         }
     }
 }

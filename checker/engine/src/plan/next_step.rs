@@ -20,7 +20,7 @@ pub(super) fn add_next_step(report: &mut Report, options: &Options, can_advise_e
         return;
     }
 
-    Omissions::of_mut(report).next_step = raise_limit(report, options.limits)
+    Omissions::of_mut(report).next_step = raise_limit(report, options)
         .or_else(|| raise_capacity(report))
         .or_else(|| shorten_path(report))
         .or_else(|| install_solver(report))
@@ -32,14 +32,19 @@ pub(super) fn add_next_step(report: &mut Report, options: &Options, can_advise_e
         .or_else(|| Some("check again with `--verbose`, which has the grounds of each verdict".to_owned()));
 }
 
-fn raise_limit(report: &Report, limits: Limits) -> Option<String> {
+fn raise_limit(report: &Report, options: &Options) -> Option<String> {
+    let limits = options.limits;
     let undecided = report.rules.iter().filter(|rule| rule.verdict == Verdict::Incomplete);
     let reasons: Vec<_> = report.incomplete.iter().chain(undecided.map(|rule| &rule.detail)).collect();
     let has = |stop: Stop| reasons.iter().any(|reason| reason.contains(stop.reason()));
 
+    // If these two end the solver, only a note says so, and a rule keeps the reason that it had before.
+    let is_interrupted = has(Stop::Interrupted) || options.watch.is_interrupted();
+    let is_late = has(Stop::Time) || limits.time.is_some_and(|time| report.seconds >= time.as_secs_f64());
+
     let option = match limits {
-        _ if has(Stop::Interrupted) => return Some("check again, and let it finish".to_owned()),
-        Limits { time: Some(time), .. } if has(Stop::Time) => format!("--timeout {}", 10 * time.as_secs().max(1)),
+        _ if is_interrupted => return Some("check again, and let it finish".to_owned()),
+        Limits { time: Some(time), .. } if is_late => format!("--timeout {}", 10 * time.as_secs().max(1)),
         Limits { depth: Some(_), .. } if has(Stop::Depth) => return Some(without("--max-depth")),
         Limits { worlds: Some(_), .. } if has(Stop::Worlds) => return Some(without("--max-worlds")),
         Limits { bytes: Some(_), .. } if has(Stop::Memory) => return Some(without("--memory")),

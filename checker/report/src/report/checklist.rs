@@ -72,6 +72,10 @@ impl Report {
         if unproved > 0 {
             gaps.push(format!("{unproved} not proved"));
         }
+        let broken = self.rules.iter().filter(|rule| self.is_broken_by_overlong_run(rule)).count();
+        if broken > 0 {
+            gaps.push(format!("{broken} false after a very long run"));
+        }
         let warnings = self.warnings_of_skipped_steps().len();
         if warnings > 0 {
             gaps.push(format!("{warnings} false at a skipped step"));
@@ -81,6 +85,14 @@ impl Report {
             gaps.push(format!("{} not finished", plural(unfinished, "bound")));
         }
         if gaps.is_empty() { None } else { Some(gaps.join(", ")) }
+    }
+
+    /// Returns true for a rule that holds within the bound, although a run beyond it breaks the rule. That run is too
+    /// long to be executed, so it is no counterexample.
+    fn is_broken_by_overlong_run(&self, rule: &RuleReport) -> bool {
+        rule.verdict == Verdict::Holds
+            && !rule.kind.is_search()
+            && self.declaration.omissions.with_overlong_runs.contains(&rule.name)
     }
 
     /// Returns true for a rule without `within` that was only searched, although a proof is expected.
