@@ -12,7 +12,7 @@ command -v z3 >/dev/null || { echo "error: \`z3\` is not installed (Debian: z3)"
 methods=(
     'arrangements' 'postponed arrangements' 'random runs' 'guided search' 'swarm' 'longer guided search' 'derived bound'
     'exhaustive derived bound' 'ranks and hangs' 'search within a bound' 'paths from Z3'
-    'induction' 'narrow inference' 'plain inference' 'polyhedral inference' 'wide inference'
+    'induction' 'plain inference' 'polyhedral inference' 'wide inference'
 )
 count=${1:-1000000}
 program=${SELVEDGE_PROGRAM:-${CARGO_TARGET_DIR:-target}/release/selvedge}

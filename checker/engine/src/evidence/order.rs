@@ -28,8 +28,6 @@ pub(crate) enum ProofMethod {
     OneRow,
     /// Ends an induction that has let the runs go first, and asks for the worlds in which the induction fails.
     FailingSteps,
-    /// Guesses invariants only about the values on which one rule depends.
-    NarrowInference,
     /// Asks the solver for paths to the outcomes that no run has reached.
     PathsToOutcomes,
     /// Guesses invariants about single rows and pairs of rows.
@@ -48,7 +46,7 @@ pub(crate) enum ProofMethod {
 
 impl ProofMethod {
     /// All methods, the cheapest first.
-    const ALL: [Self; 22] = [
+    const ALL: [Self; 21] = [
         Self::Cutoffs,
         // It precedes the runs, which need not seek violations of what it proves.
         Self::Induction,
@@ -59,8 +57,6 @@ impl ProofMethod {
         Self::FailingSteps,
         Self::Progress,
         Self::SmallBounds,
-        // Most guesses about a service have nothing to do with one rule.
-        Self::NarrowInference,
         // The worlds of these paths refute the guesses that hold only because no run got there.
         Self::PathsToOutcomes,
         Self::PlainInference,
@@ -113,7 +109,6 @@ impl ProofMethod {
             Self::Progress => "ranks and hangs",
             Self::SmallBounds => "derived bound",
             Self::OneRow => "exhaustive derived bound",
-            Self::NarrowInference => "narrow inference",
             Self::PlainInference => "plain inference",
             Self::PolyhedralInference => "polyhedral inference",
             Self::WideInference => "wide inference",

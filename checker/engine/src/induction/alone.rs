@@ -55,9 +55,9 @@ pub fn prove_by_induction(declaration: &Declaration, options: &Options) -> Resul
 pub enum Inference {
     /// No guesses.
     None,
-    /// The invariants of the proof file, and a few guesses about the values that matter most to a rule.
-    Narrow,
-    /// Also guesses about all values of one row. A rule that they leave open is often false.
+    /// No guesses, but the invariants of the proof file.
+    Kept,
+    /// Also guesses about one row. A rule that they leave open is often false.
     Plain,
     /// All that `selvedge check` tries.
     Wide,

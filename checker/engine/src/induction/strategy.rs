@@ -1,7 +1,7 @@
 //! The tasks of the solver, and what they pass on to each other.
 //!
 //! The induction comes first, and divides the *claims* (rules and auxiliary invariants) into proved and failed ones.
-//! Each *inference* then guesses invariants, from a narrow, plain or wide range, with which failed rules can be proved.
+//! Each *inference* then guesses invariants, from a plain or wide range, with which failed rules can be proved.
 //! *Ranks* prove liveness rules from the proved claims. `evidence.kept` has the lemmas and invariants of the proof
 //! file.
 //!
@@ -35,7 +35,6 @@ pub(crate) enum SolverTask {
     },
     /// Ends a postponed induction, and asks for the worlds in which the induction fails.
     FailingSteps,
-    NarrowInference,
     PlainInference,
     PolyhedralInference,
     WideInference,
@@ -122,9 +121,6 @@ impl<'a> Prover<'_, 'a> {
             (SolverTask::PathsToOutcomes, _) => self.find_paths(Evidence::coverage_goals)?,
             (SolverTask::PathsForRules, _) => self.find_paths(Evidence::rule_goals)?,
             (SolverTask::FailingSteps, Some(state)) => _ = self.explain_failures(state),
-            (SolverTask::NarrowInference, Some(state)) => {
-                self.infer_invariants(&[Breadth::Narrow], state, every_rule)?;
-            }
             (SolverTask::PlainInference, Some(state)) => self.infer_invariants(&PLAIN, state, every_rule)?,
             (SolverTask::PolyhedralInference, Some(state)) => self.infer_for_single_rows(state, every_rule)?,
             (SolverTask::WideInference, Some(state)) => {
@@ -202,7 +198,8 @@ impl<'a> Prover<'_, 'a> {
 
         let rules = &self.setting.places.system.rules;
         let is_goal = &|rule: usize| (task.is_goal)(&rules[rule]);
-        if task.inference != Inference::None && state.failures.iter().filter_map(|it| it.claim.rule).any(is_goal) {
+        let may_guess = matches!(task.inference, Inference::Plain | Inference::Wide);
+        if may_guess && state.failures.iter().filter_map(|it| it.claim.rule).any(is_goal) {
             self.infer_alone(task.inference, state, is_goal)?;
         }
         if self.setting.system.has_timers() {
@@ -210,8 +207,8 @@ impl<'a> Prover<'_, 'a> {
             self.state.timers_advance = self.prove_all(&mut state.solver, &mut claims, &|_| true)?.is_empty();
         }
 
-        // After a narrow inference, the caller has further attempts, which explain a failure.
-        let numbers = if task.inference == Inference::Narrow { Vec::new() } else { self.explain_failures(state) };
+        // After a try with the proof file alone, the caller has further attempts, which explain a failure.
+        let numbers = if task.inference == Inference::Kept { Vec::new() } else { self.explain_failures(state) };
         self.evidence.stop().map_or(Ok(numbers), |stop| Err(stop.reason().to_owned()))
     }
 
@@ -227,11 +224,7 @@ impl<'a> Prover<'_, 'a> {
             match method {
                 ProofMethod::KeptPaths => self.runs().follow_kept_paths(),
                 ProofMethod::RandomRuns => self.runs().explore(),
-                ProofMethod::NarrowInference if !self.evidence.has_searches => {
-                    self.infer_invariants(&[Breadth::Narrow], state, is_goal)?;
-                }
-                _ if inference == Inference::Narrow => {}
-                // The whole guided search takes the place of these paths. The narrow inference often makes it needless.
+                // The whole guided search takes the place of these paths.
                 ProofMethod::PathsToOutcomes if is_wide => self.runs().search_guided(),
                 ProofMethod::PlainInference => {
                     self.infer_invariants(if is_wide { &PLAIN } else { &[Breadth::Plain] }, state, is_goal)?;

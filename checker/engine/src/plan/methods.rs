@@ -61,7 +61,6 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::Progress => !evidence.open_row_liveness().is_empty(),
             ProofMethod::SmallBounds => lacks_path || evidence.has_open_liveness(),
             ProofMethod::OneRow => evidence.has_open_rule() && !self.is_one_row_visited,
-            ProofMethod::NarrowInference => evidence.has_open_rule() && !evidence.has_searches,
             ProofMethod::Induction
             | ProofMethod::FailingSteps
             | ProofMethod::PlainInference
@@ -130,7 +129,6 @@ impl<'e, 'a> Methods<'e, 'a> {
         let task = match method {
             ProofMethod::Induction => SolverTask::Induction { may_be_postponed },
             ProofMethod::FailingSteps => SolverTask::FailingSteps,
-            ProofMethod::NarrowInference => SolverTask::NarrowInference,
             ProofMethod::PlainInference => SolverTask::PlainInference,
             ProofMethod::PolyhedralInference => SolverTask::PolyhedralInference,
             ProofMethod::WideInference => SolverTask::WideInference,

@@ -8,8 +8,6 @@ use std::collections::BTreeSet;
 /// The range of guesses. Each is tried only if those before it are not enough.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Breadth {
-    /// The plain guesses that read only the values that matter most to one rule.
-    Narrow,
     /// Clauses over one row and those that it names, with at most one premise.
     Plain,
     /// Also such clauses over two rows.

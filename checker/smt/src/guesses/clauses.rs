@@ -77,12 +77,12 @@ impl ClauseSpace {
         }
 
         // A row lies before, at or after a counter of the row that it names: a conclusion `Log[a.log].next < a.id` gives
-        // three premises. The narrow and the plain breadth do that only for the key of the row.
+        // three premises. The plain breadth does that only for the key of the row.
         let mut premises = own.premises(breadth);
         for guess in conclusions.iter().filter(|guess| flow.suggests(guess, &roots)) {
             if let Expr::Compare(Comparison::Lt, counter, position) = guess
                 && let (Expr::Path(Path { root: Root::Other(_), .. }), Expr::Path(path)) = (&**counter, &**position)
-                && (path.steps[0] == Step::Slot(Slot::Key) || !matches!(breadth, Breadth::Narrow | Breadth::Plain))
+                && (path.steps[0] == Step::Slot(Slot::Key) || breadth != Breadth::Plain)
             {
                 for order in [Comparison::Eq, Comparison::Lt, Comparison::Gt] {
                     add_new(&mut premises, compare(order, counter, position));
@@ -241,13 +241,6 @@ impl Vocabulary<'_> {
     /// Lists the conditions under which a guess may hold if it does not hold for all rows of a state.
     fn premises(&self, breadth: Breadth) -> Vec<Expr> {
         let mut premises = self.flags();
-        if breadth == Breadth::Narrow {
-            for (own, other) in self.versions() {
-                let is_current = compare(Comparison::Eq, &own, &other);
-                premises.extend(self.flags().into_iter().map(|flag| Expr::All(vec![is_current.clone(), flag])));
-                premises.extend([is_current, compare(Comparison::Gt, &own, &other)]);
-            }
-        }
         // Some guesses hold only until a named row exists, such as those about a message that will create it.
         premises.extend(self.links.iter().map(|link| Expr::Exists(lookup(link.entity, &link.key), false)));
         if !matches!(breadth, Breadth::Wide | Breadth::Long) {

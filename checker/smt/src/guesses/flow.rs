@@ -66,7 +66,7 @@ impl<'a> ValueFlow<'a> {
     }
 
     /// Returns the first place of the class.
-    pub fn class(&self, mut place: PlaceId) -> PlaceId {
+    fn class(&self, mut place: PlaceId) -> PlaceId {
         while self.parents[place] != place {
             place = self.parents[place];
         }

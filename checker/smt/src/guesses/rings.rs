@@ -27,8 +27,8 @@ struct RingGuesses<'g> {
 }
 
 /// Guesses limits and equations for the distances. `states` has the observed rows of each state.
-pub fn guess(own: &Vocabulary<'_>, states: &[Vec<Scope<'_>>], is_wanted: &dyn Fn(&Expr) -> bool) -> Vec<Expr> {
-    let numbers = own.numbers().filter(|term| is_wanted(&term.expr)).map(|term| own.as_int(&term.expr)).collect();
+pub fn guess(own: &Vocabulary<'_>, states: &[Vec<Scope<'_>>]) -> Vec<Expr> {
+    let numbers = own.numbers().map(|term| own.as_int(&term.expr)).collect();
     let mut rings = RingGuesses { own, states, numbers, guesses: Guesses::default() };
     rings.guess_for_rings();
     rings.guesses.list

@@ -105,7 +105,7 @@ impl<'s> Vocabulary<'s> {
 
     /// Pairs numbers of the row with numbers of the same type in a row that it names, if the system has messages. Often
     /// the first is then a version that was sent, and the second the last version that has arrived.
-    pub(super) fn versions(&self) -> Vec<(Expr, Expr)> {
+    fn versions(&self) -> Vec<(Expr, Expr)> {
         if !self.has_logs() {
             return Vec::new();
         }
@@ -165,12 +165,10 @@ impl<'s> Vocabulary<'s> {
             self.guess_lists(guesses);
         }
         self.guess_aggregates(all, breadth, guesses);
-        if breadth != Breadth::Narrow {
-            self.guess_across_widths(guesses);
-            self.numbers().for_each(|term| guesses.add(self.limits_of(term)));
-            self.guess_aligned_pairs(guesses);
-            self.restated.of_rules.iter().for_each(|condition| self.guess_closer_witness(condition, guesses));
-        }
+        self.guess_across_widths(guesses);
+        self.numbers().for_each(|term| guesses.add(self.limits_of(term)));
+        self.guess_aligned_pairs(guesses);
+        self.restated.of_rules.iter().for_each(|condition| self.guess_closer_witness(condition, guesses));
         if breadth == Breadth::Wide {
             for (index, one) in self.numbers().enumerate() {
                 self.numbers().skip(index + 1).for_each(|other| self.guess_total(one, other, guesses));

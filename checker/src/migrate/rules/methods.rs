@@ -72,7 +72,7 @@ impl RuleClaims<'_> {
     fn check_new_version_and_use_its_invariants(&mut self, engine: &MigrationEngine<'_>) {
         // The proof file usually has all the invariants, and the check skips what is proved with them.
         if !engine.known_proofs().is_empty() {
-            self.judge_in_mixed_system(engine, |judge, claims| judge.prove(claims, Inference::Narrow));
+            self.judge_in_mixed_system(engine, |judge, claims| judge.prove(claims, Inference::Kept));
         }
         // The check must run unless the migration is refused already. With messages, the check of a faulty version is
         // long, and a refusal should not wait for further reasons.
@@ -80,7 +80,7 @@ impl RuleClaims<'_> {
             self.check_new_version(engine);
         }
         // The check has added the invariants that it inferred to `known_proofs`.
-        self.judge_in_mixed_system(engine, |judge, claims| judge.prove(claims, Inference::Narrow));
+        self.judge_in_mixed_system(engine, |judge, claims| judge.prove(claims, Inference::Kept));
     }
 
     /// Does nothing if the migration is refused already, or if the outside items of the versions cannot be merged.

@@ -70,8 +70,7 @@ impl Prover<'_, '_> {
         // Observed rows refute most guesses cheaply, so runs are made even if no rule needs them.
         self.runs().explore();
         self.runs().run_at_least_once();
-        let mut candidates =
-            Candidates::new(self.evidence, &ValueFlow::new(self.setting.places), Breadth::Plain, None).all();
+        let mut candidates = Candidates::new(self.evidence, &ValueFlow::new(self.setting.places), Breadth::Plain).all();
         candidates.retain(|candidate| is_wanted(&candidate.invariant(self.setting.places.system)));
         // Those with a premise go last, so they are the first to be cut off.
         candidates.sort_by_key(|candidate| candidate.rows.as_ref().is_some_and(|rows| rows.premise.is_some()));

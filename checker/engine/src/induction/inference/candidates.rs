@@ -8,7 +8,6 @@
 //! clauses that hold in all observed rows. A guess *excludes* a world in which it is false. The induction proves each
 //! guess that is used, so a guess that is wrong or missing can only lose a proof.
 
-use super::focus::Focus;
 use super::premises::{NO_PREMISES, Premises};
 use super::ranking::{ClauseRanking, MIN_SUPPORT, leaves_of_equation};
 use super::table::{Clause, ClauseTable, TimedWorld, has_rows, spread};
@@ -42,7 +41,6 @@ const MAX_GENERATIONS: usize = 3;
 
 pub(super) struct Candidates<'f, 'a> {
     pub(super) flow: &'f ValueFlow<'a>,
-    pub(super) focus: Option<Focus>,
     /// True if the plain guesses have failed, so that dearer ones are worth making.
     is_wide: bool,
     /// True if the extremes of the runs are worth a guess, because the swarm has been to the boundaries.
@@ -83,7 +81,6 @@ impl<'f, 'a> Candidates<'f, 'a> {
     pub(super) fn none(flow: &'f ValueFlow<'a>) -> Self {
         Self {
             flow,
-            focus: None,
             is_wide: false,
             guesses_extremes: false,
             vocabularies: Vec::new(),
@@ -95,23 +92,16 @@ impl<'f, 'a> Candidates<'f, 'a> {
         }
     }
 
-    pub(super) fn new(
-        evidence: &Evidence<'a>,
-        flow: &'f ValueFlow<'a>,
-        breadth: Breadth,
-        focus: Option<Focus>,
-    ) -> Self {
+    pub(super) fn new(evidence: &Evidence<'a>, flow: &'f ValueFlow<'a>, breadth: Breadth) -> Self {
         let system = flow.places.system;
         let first = evidence.setting.first.iter().map(|world| (Arc::new(world.clone()), system.clock_start));
         let reached = first.chain(evidence.seen_worlds.iter().cloned()).collect();
         let is_wide = matches!(breadth, Breadth::Wide | Breadth::Long);
         let guesses_extremes = breadth == Breadth::Wide && evidence.setting.needs_one_row();
         let mut candidates =
-            Self { focus, is_wide, guesses_extremes, vocabularies: Vocabulary::all(flow), reached, ..Self::none(flow) };
+            Self { is_wide, guesses_extremes, vocabularies: Vocabulary::all(flow), reached, ..Self::none(flow) };
 
-        for mut space in ClauseSpace::all(flow, &candidates.vocabularies, breadth) {
-            space.premises.retain(|it| candidates.is_in_focus(it, &space.entities));
-            space.conclusions.retain(|it| candidates.is_in_focus(it, &space.entities));
+        for space in ClauseSpace::all(flow, &candidates.vocabularies, breadth) {
             candidates.spaces.push(LazyTable { space, table: None, generation: None });
         }
 
@@ -125,7 +115,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
             equations::guess_for_worlds(&candidates.vocabularies, &worlds, &mut guesses);
         }
         let holds_in_sample = |guess: &Expr| worlds[0].iter().all(|scope| scope.holds(guess).unwrap_or(false));
-        guesses.list.retain(|guess| candidates.is_in_focus(guess, &[]) && holds_in_sample(guess));
+        guesses.list.retain(holds_in_sample);
         candidates.of_worlds = guesses.list;
         candidates
     }
@@ -148,10 +138,6 @@ impl<'f, 'a> Candidates<'f, 'a> {
                 self.spaces.push(LazyTable { space, table: None, generation: Some(generation + 1) });
             }
         }
-    }
-
-    fn is_in_focus(&self, condition: &Expr, bound: &[EntityId]) -> bool {
-        self.focus.as_ref().is_none_or(|focus| focus.covers(self.flow, condition, bound))
     }
 
     /// Returns true if a budget left out some guesses.
@@ -178,9 +164,8 @@ impl<'f, 'a> Candidates<'f, 'a> {
         let Some(LazyTable { table: Some(table), .. }) = self.spaces.get(entity.0) else { return };
 
         let rows_by_state = table.scopes();
-        let is_wanted = |guess: &Expr| self.is_in_focus(guess, &[entity]);
         let mut guesses = Guesses::default();
-        equations::guess_for_rows(own, &self.vocabularies, &rows_by_state, &is_wanted, &mut guesses);
+        equations::guess_for_rows(own, &self.vocabularies, &rows_by_state, &|_| true, &mut guesses);
 
         // A speculative conclusion is tried only if it excludes a world that the solver has shown. Only this function
         // adds such conclusions, and it guesses most kinds only while the table has none.
@@ -192,10 +177,9 @@ impl<'f, 'a> Candidates<'f, 'a> {
             // and another in the world that has refuted the equation.
             products.retain(|product| failed.is_some_and(|failed| failed.contains(|part| part == product)));
         }
-        let with_products = products.iter().flat_map(|product| own.equations_with(product, &rows_by_state));
-        speculative.extend(with_products.filter(is_wanted));
+        speculative.extend(products.iter().flat_map(|product| own.equations_with(product, &rows_by_state)));
         if !has_speculated {
-            speculative.extend(rings::guess(own, &rows_by_state, &is_wanted));
+            speculative.extend(rings::guess(own, &rows_by_state));
             if self.is_wide {
                 speculative.extend(super::polyhedra::inequalities(self.flow.places.system, entity));
                 let subsets = table.subsets_for_equations();

@@ -3,10 +3,10 @@
 //! | module | job |
 //! |---|---|
 //! | `selvedge_smt::guesses` | the premises and conclusions of clauses |
-//! | `focus` | the values that matter most to a claim |
 //! | `table`, `premises` | find the clauses that hold in the observed worlds, and fail in another |
 //! | `candidates`, `ranking` | collect the guesses about whole worlds and the clauses of all tables, and rank the clauses |
 //! | `selection` | keeps track of the invariants that a rule needs |
+//! | `reads` | the values on which it depends whether a step keeps a claim |
 //! | `support` | finds those for one step, by excluding one counterexample after the other |
 //! | `question`, `small_worlds` | ask the solver for it: about any number of rows, and about a few |
 //! | `single_rows`, `polyhedra` | derive the invariant for a rule about one row from the commands |
@@ -21,11 +21,11 @@
 
 mod assumed;
 mod candidates;
-mod focus;
 mod polyhedra;
 mod premises;
 mod question;
 mod ranking;
+mod reads;
 mod screening;
 mod selection;
 mod single_rows;
@@ -95,18 +95,12 @@ impl<'a> Prover<'_, 'a> {
         state: &mut InductionState<'a>,
     ) -> Result<(), String> {
         let mut session = SmtSession::start(self.setting.options, self.setting.started, 0)?;
-        let mut last_selection: Option<Selection<'_, 'a>> = None;
+        // A guess that has failed for one goal fails for the next, so all goals share one selection.
+        let mut selection = Selection::new(self.unbroken_claims(state), Candidates::new(self.evidence, flow, breadth));
 
         for goal in goals {
             let Some(failure) = state.failures.iter().position(|it| it.claim.is_same(goal)) else { continue };
             session.renew(RULE_WORK.min(ROUND_WORK.saturating_sub(session.spent())));
-
-            // A guess that has failed for one goal fails for the next. So the selection is kept while the focus stays.
-            let focus = if breadth == Breadth::Narrow { Some(self.focus(flow, goal)) } else { None };
-            last_selection.take_if(|selection| selection.candidates.focus != focus);
-            let selection = last_selection.get_or_insert_with(|| {
-                Selection::new(self.unbroken_claims(state), Candidates::new(self.evidence, flow, breadth, focus))
-            });
 
             let goal_index = selection.index_of(goal);
             if let Some(needed) = selection.prove(self.evidence, &mut session, &[goal_index])? {

@@ -12,8 +12,8 @@
 //! assumptions, because the solver's work is limited. The tests in `checker/tests/unbounded/inference.rs` show that.
 //! They need Z3.
 
-use super::focus::read_by_step;
 use super::question::{Question, SumLaws};
+use super::reads::read_by_step;
 use super::selection::{ClaimSet, Selection};
 use super::small_worlds::{SmallWorlds, WorldSize};
 use crate::evidence::Evidence;

@@ -1,0 +1,52 @@
+//! The values on which it depends whether a step keeps a claim. A guess that reads them is likelier to help.
+//!
+//! A *place* is a key, a field or an input, with records taken apart into their fields. For the claim `paid <= total`
+//! and an outcome that has the guard `input.amount <= self.limit` and sets `paid = input.amount`, these are `paid`,
+//! `total`, `amount` and `limit`.
+
+use crate::induction::claims::{InductiveClaim, StepId};
+use selvedge_smt::guesses::flow::{ValueFlow, bound_by, roots_of, roots_within};
+use selvedge_spec::internal::places::PlaceId;
+use selvedge_spec::internal::{PathRoots, searched_condition};
+use selvedge_spec::ir::{Expr, ValueExpr};
+use std::collections::BTreeSet;
+
+/// Collects the places on which it depends whether a step keeps a claim.
+pub(super) fn read_by_step(flow: &ValueFlow<'_>, claim: &InductiveClaim<'_>, step: StepId) -> BTreeSet<PlaceId> {
+    let (command_id, outcome_id) = step;
+    let command = flow.places.system.command(command_id);
+    let outcome = command.outcome(outcome_id);
+    let roots = PathRoots::new(Some(command.entity), Some(command_id));
+    let of_claim = read_by(flow, claim);
+
+    let mut read = of_claim.clone();
+    // The first change is that of the addressed row, and binds no other. One for each `also` follows.
+    let bound_by_also = outcome.also.iter().map(|also| bound_by(&also.target));
+    for (change, bound) in outcome.changes(command.entity).zip([None].into_iter().chain(bound_by_also)) {
+        for set in change.sets.iter().filter(|set| of_claim.contains(&flow.places.field(change.entity, set.field))) {
+            match &set.value {
+                ValueExpr::Path(path) => {
+                    flow.collect_reads(&Expr::Path(path.clone()), &roots.bind(bound), &mut read);
+                }
+                ValueExpr::Number(number) => flow.collect_reads(number, &roots.bind(bound), &mut read),
+                _ => {}
+            }
+        }
+    }
+    // An outcome answers only if the guards before its own are false, so these count too.
+    for guard in command.outcomes[..=outcome_id.0].iter().flat_map(|outcome| &outcome.guard) {
+        flow.collect_reads(guard, &roots, &mut read);
+    }
+    read
+}
+
+/// Collects the places that a claim reads.
+fn read_by(flow: &ValueFlow<'_>, claim: &InductiveClaim<'_>) -> BTreeSet<PlaceId> {
+    let mut read = BTreeSet::new();
+    if let Some(condition) = claim.condition() {
+        flow.collect_reads(&condition, &roots_within(&[]), &mut read);
+    } else if let Some(rule) = claim.rule.and_then(|rule| flow.places.system.rules.get(rule)) {
+        searched_condition(rule).into_iter().for_each(|it| flow.collect_reads(it, &roots_of(rule), &mut read));
+    }
+    read
+}
