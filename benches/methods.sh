@@ -10,8 +10,8 @@ cd "$(dirname "$0")/.."
 command -v z3 >/dev/null || { echo "error: \`z3\` is not installed (Debian: z3)" >&2; exit 2; }
 
 methods=(
-    'arrangements' 'postponed arrangements' 'random runs' 'guided search' 'swarm' 'longer guided search' 'derived bound'
-    'exhaustive derived bound' 'ranks and hangs' 'search within a bound' 'paths from Z3'
+    'arrangements' 'arrangements, without Z3' 'postponed arrangements' 'random runs' 'guided search' 'swarm' 'longer guided search'
+    'derived bound' 'exhaustive derived bound' 'ranks and hangs' 'search within a bound' 'paths from Z3'
     'induction' 'plain inference' 'polyhedral inference' 'wide inference'
 )
 count=${1:-1000000}
@@ -25,7 +25,11 @@ score() {
     local TIMEFORMAT='%U %S' file=$results/$1/$2 options=() status=0 is_right=0 proofs=0
     [[ ! -s $file ]] || return 0
     mkdir -p "$(dirname "$file")"
-    [[ $1 == none ]] || options=(--without-method "$1")
+    case $1 in
+    none) ;;
+    *', without Z3') options=(--without-method "${1%,*}" --solver absent) ;;
+    *) options=(--without-method "$1") ;;
+    esac
     {
         time timeout 600 "$program" check --quiet --threads 1 --fail-fast --trace-methods "${options[@]}" \
             "checker/tests/corpus/$2.life" >"$file.report" 2>"$file.methods" || status=$?
@@ -56,10 +60,18 @@ has_added() {
         END { exit !(has_added || is_running) }' "$2"
 }
 
+# uses METHOD TRACE: a design counts for "METHOD, without Z3" if its check ends with that method, and so before it needs Z3
+uses() {
+    case $1 in
+    *', without Z3') [[ $(tail -n 1 "$2" | cut -f1) == "method: ${1%,*}" ]] ;;
+    *) has_added "$1" "$2" ;;
+    esac
+}
+
 designs_using() {
     local design
     for design in $(designs); do
-        if grep -q '^1 ' "$results/none/$design" && has_added "$1" "$results/none/$design.methods"; then
+        if grep -q '^1 ' "$results/none/$design" && uses "$1" "$results/none/$design.methods"; then
             echo "$design"
         fi
     done
