@@ -6,8 +6,8 @@
 //! | `table`, `premises` | find the clauses that hold in the observed worlds, and fail in another |
 //! | `candidates`, `ranking` | collect the guesses about whole worlds and the clauses of all tables, and rank the clauses |
 //! | `selection` | keeps track of the invariants that a rule needs |
-//! | `reads` | the values on which it depends whether a step keeps a claim |
 //! | `support` | finds those for one step, by excluding one counterexample after the other |
+//! | `reads` | the values on which it depends whether a step keeps a claim |
 //! | `question`, `small_worlds` | ask the solver for it: about any number of rows, and about a few |
 //! | `single_rows`, `polyhedra` | derive the invariant for a rule about one row from the commands |
 //! | `assumed`, `screening` | find the invariants that a migration has to test |
