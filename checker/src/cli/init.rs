@@ -27,14 +27,8 @@ pub(super) fn init(args: &InitArgs) -> Result<Exit, CommandError> {
         Template::named(args.template.as_deref().unwrap_or(TEMPLATES[0].name)).map_err(CommandError::usage)?;
     let directory = &args.directory;
     let shown = directory.display();
-    let is_taken = match fs::read_dir(directory) {
-        Ok(mut entries) => entries.next().is_some(),
-        Err(_) => directory.exists(),
-    };
-    if is_taken {
-        let message = format!("`{shown}` already exists and is not empty: choose another directory");
-        return Err(CommandError::usage(message));
-    }
+    ensure_unused(directory)?;
+
     let absolute = std::path::absolute(directory).unwrap_or_else(|_| directory.clone());
     // `.` and `..` are resolved, so that the crate gets the directory's real name.
     let absolute = fs::canonicalize(directory).unwrap_or(absolute);
@@ -57,6 +51,27 @@ pub(super) fn init(args: &InitArgs) -> Result<Exit, CommandError> {
     );
     output::print(&report)?;
     Ok(Exit::Holds)
+}
+
+/// Refuses a path at which anything but an empty directory is, or would be once its parents are created.
+fn ensure_unused(directory: &Path) -> Result<(), CommandError> {
+    let shown = directory.display();
+    // `missing/../shop` names nothing until `missing` is created, and then it names `shop`, which may be in use.
+    if directory.ancestors().any(|above| above.ends_with("..") && !above.exists()) {
+        let message = format!("`{shown}` leads through a directory that does not exist: write it without `..`");
+        return Err(CommandError::usage(message));
+    }
+
+    let is_taken = match fs::read_dir(directory) {
+        Ok(mut entries) => entries.next().is_some(),
+        // Collecting the components drops a final `/`, with which a link would be followed.
+        Err(_) => directory.components().collect::<PathBuf>().symlink_metadata().is_ok(),
+    };
+    if is_taken {
+        let message = format!("`{shown}` already exists and is not empty: choose another directory");
+        return Err(CommandError::usage(message));
+    }
+    Ok(())
 }
 
 /// Returns true if a directory above has a workspace, to which cargo would count the new crate.

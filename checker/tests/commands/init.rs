@@ -169,6 +169,28 @@ fn impossible_crates_are_reported() {
     assert!(scratch.read("from-within/Cargo.toml").contains("name = \"from-within\""));
 }
 
+#[cfg(unix)]
+#[test]
+fn no_spelling_of_a_path_overwrites_or_removes_anything() {
+    let scratch = Scratch::new("init-spellings");
+    let path = |name: &str| scratch.directory().join(name);
+    fs::create_dir_all(path("shop/src")).expect("a directory");
+    scratch.file("shop/Cargo.toml", "mine");
+    std::os::unix::fs::symlink("shop", path("link")).expect("a link");
+    std::os::unix::fs::symlink("nowhere", path("dangling")).expect("a link");
+
+    let absolute = scratch.path("missing/../shop");
+    let direct = ["shop/", "./shop/.", "shop/src/..", "link", "link/", "dangling", "dangling/"];
+    let through_missing = ["missing/../shop", "a/b/../../shop", "shop/missing/..", "missing/../link", &absolute];
+    for directory in direct.into_iter().chain(through_missing) {
+        let Ran { exit, err, .. } = run_in(scratch.directory(), &["init", directory]);
+        assert_eq!((exit, scratch.read("shop/Cargo.toml").as_str()), (2, "mine"), "{directory}: {err}");
+        assert_eq!(fs::read_dir(path(".")).expect("a listing").count(), 3, "{directory}");
+        assert_eq!(fs::read_dir(path("shop")).expect("a listing").count(), 2, "{directory}");
+    }
+    assert_eq!(run_in(scratch.directory(), &["init", "shop/../new/store"]).exit, 0);
+}
+
 /// Cargo assigns a crate to the workspace of a parent directory, and rejects it if that workspace does not list it.
 #[test]
 fn a_crate_below_a_workspace_builds_on_its_own() {
