@@ -138,7 +138,8 @@ pub(super) fn complain(text: &str) {
 pub(super) fn write(path: &Path, text: &str) -> Result<(), CommandError> {
     let refuse = |error: io::Error| CommandError::usage(format!("cannot write `{}`: {error}", path.display()));
     let file = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
-    if file.exists() && !file.is_file() {
+    // A link remains only if its target is missing, so there is no old text that a failure could damage.
+    if file.is_symlink() || (file.exists() && !file.is_file()) {
         return fs::write(&file, text).map_err(refuse);
     }
     let mut partial = file.clone().into_os_string();

@@ -143,6 +143,19 @@ fn links_are_followed_and_devices_kept() {
     assert!(fs::metadata("/dev/null").expect("the device").file_type().is_char_device());
 }
 
+#[cfg(unix)]
+#[test]
+fn a_link_to_a_missing_file_is_not_replaced() {
+    let scratch = Scratch::new("dangling-links");
+    for (link, target, exit) in [("new", "new.dot", 0), ("lost", "missing/lost.dot", 2), ("loop", "loop", 2)] {
+        let link = scratch.path(link);
+        std::os::unix::fs::symlink(target, &link).expect("a link");
+        assert_eq!(run(&["graph", "loom_agent", "--output", &link]).exit, exit, "{target}");
+        assert!(fs::symlink_metadata(&link).expect("the link").is_symlink(), "{target}");
+    }
+    assert_eq!(scratch.read("new.dot"), run(&["graph", "loom_agent"]).out);
+}
+
 /// If stdout is full, the report was not delivered, so the exit code is an error.
 #[cfg(target_os = "linux")]
 #[test]
