@@ -191,12 +191,40 @@ fn trace_controller(args: &TraceArgs) -> Result<Exit, CommandError> {
         (TraceFormat::Json, []) => reconcile::AgentTrace::json,
         _ => return Err(CommandError::usage("the trace of a controller has only `--format text` and `--format json`")),
     };
+    // Releases have accepted these options here, so they are no error.
+    for option in given_options_of_logs(args) {
+        output::complain(&format!("warning: `{option}` has no effect on the trace of a controller: leave it out"));
+    }
 
     let (log, watch) = open_watched(args).map_err(|error| unreadable_log(args, &error))?;
     let traced = reconcile::trace(BufReader::new(WholeLines::new(log, &watch)), &[])?;
     let traced = traced.interrupted(watch.is_interrupted());
     output::print(&render(&traced, &args.log))?;
     Ok(if watch.is_interrupted() { Exit::Interrupted } else { traced.verdict().exit() })
+}
+
+/// The given options that say how to read and follow the log of a declaration.
+fn given_options_of_logs(args: &TraceArgs) -> impl Iterator<Item = &'static str> {
+    let options = [
+        ("--entity", args.entity.is_some()),
+        ("--column", !args.column.is_empty()),
+        ("--value", !args.value.is_empty()),
+        ("--where", !args.conditions.is_empty()),
+        ("--before", args.before.is_some()),
+        ("--deletion", !args.deletion.is_empty()),
+        ("--newest-first", args.newest_first),
+        ("--sort", args.sort),
+        ("--ties", args.ties.is_some()),
+        ("--date-order", args.date_order.is_some()),
+        ("--time-zone", args.time_zone.is_some()),
+        ("--tolerance", args.tolerance.is_some()),
+        ("--succeeded", args.succeeded),
+        ("--coalesced", args.coalesced.is_some()),
+        ("--gaps", args.gaps),
+        ("--midway", args.midway),
+        ("--reordered", args.reordered > 0),
+    ];
+    options.into_iter().filter_map(|(name, is_given)| is_given.then_some(name))
 }
 
 fn unreadable_log(args: &TraceArgs, error: &io::Error) -> CommandError {

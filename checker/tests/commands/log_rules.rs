@@ -1,7 +1,7 @@
 //! `selvedge trace` never passes what it has not examined, and accuses nobody of what it could not read.
 
 use super::log_cases::assert_exit;
-use super::support::{Scratch, selvedge};
+use super::support::{Scratch, run_in, selvedge};
 use serde_json::{Value, json};
 use std::io::{self, BufRead, BufReader, Write};
 use std::process::Stdio;
@@ -225,6 +225,37 @@ fn a_signal_ends_the_check_of_an_agent_with_a_partial_report() -> io::Result<()>
     assert_eq!((ended.status.code(), &report["verdict"]), (Some(130), &json!("incomplete")));
     assert!(report["rounds"].as_u64() > Some(0) && report["interrupted"] == true, "{report}");
     Ok(())
+}
+
+/// The options come from `--help`, so a new one is tested too.
+#[test]
+fn the_check_of_an_agent_ignores_no_option_silently() {
+    let scratch = Scratch::new("trace-agent-options");
+    scratch.file("log", include_str!("../../../released/format-2/reconcile-trace.jsonl"));
+    let trace = |options: &[&str]| run_in(scratch.directory(), &[&["trace", "reconcile", "log"], options].concat());
+    let plain = trace(&[]);
+    assert_eq!(plain.err, "");
+
+    let help = trace(&["--help"]).out;
+    let mut tested = 0;
+    for line in help.lines().map(str::trim).filter(|line| line.starts_with("--")) {
+        let (option, placeholder) = line.split_once(' ').unwrap_or((line, ""));
+        let value: &[&str] = match (option, placeholder) {
+            ("--color" | "--follow" | "--format" | "--report", _) => continue,
+            (_, "") => &[],
+            ("--ties", _) => &["ordered"],
+            ("--date-order", _) => &["dmy"],
+            (_, "<ZONE>") => &["UTC"],
+            (_, "<DURATION>") => &["1s"],
+            (_, "<STEPS>" | "<LINES>") => &["1"],
+            _ => &["a=b"],
+        };
+        let ran = trace(&[&[option], value].concat());
+        assert_eq!((ran.exit, &ran.out), (plain.exit, &plain.out), "{option}: {}", ran.err);
+        assert!(ran.err.contains(&format!("`{option}` has no effect")), "{option}: {}", ran.err);
+        tested += 1;
+    }
+    assert!(tested >= 17, "{help}");
 }
 
 /// A stay cannot begin with `left_at`, so only a row that existed before the log can have it in its first line.
