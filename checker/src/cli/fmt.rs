@@ -30,20 +30,22 @@ pub(super) fn fmt(args: &FmtArgs, output: &Output) -> Result<Exit, CommandError>
             Ok(FileFormatting::Rewritten) => stdout += &format!("{path}: formatted\n"),
             Ok(FileFormatting::Differs { line }) => {
                 stdout += &format!("{path}:{line}: not formatted: run `selvedge fmt {path}`\n");
-                if exit == Exit::Holds {
-                    exit = Exit::Violated;
-                }
+                exit = graver(exit, Exit::Violated);
             }
             Err(error) => {
                 output::complain(&error.message);
-                if exit != Exit::Usage {
-                    exit = error.exit;
-                }
+                exit = graver(exit, error.exit);
             }
         }
     }
     output::print(&stdout)?;
     Ok(exit)
+}
+
+/// The exit code for two files together, which does not depend on their order.
+fn graver(one: Exit, other: Exit) -> Exit {
+    let gravest_first = [Exit::Usage, Exit::Internal, Exit::Invalid, Exit::Violated];
+    gravest_first.into_iter().find(|exit| [one, other].contains(exit)).unwrap_or(Exit::Holds)
 }
 
 /// The result of formatting one file.
@@ -103,4 +105,20 @@ fn format_text(path: &str, text: &str, output: &Output) -> Result<String, Comman
         };
         CommandError { message: message.trim_end().to_owned(), exit }
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// No known file makes the formatter fail, so the command cannot show this.
+    #[test]
+    fn no_later_file_hides_a_graver_failure() {
+        let rising = [Exit::Holds, Exit::Violated, Exit::Invalid, Exit::Internal, Exit::Usage];
+        for (index, grave) in rising.into_iter().enumerate() {
+            for mild in &rising[..=index] {
+                assert_eq!([graver(grave, *mild), graver(*mild, grave)], [grave; 2]);
+            }
+        }
+    }
 }
