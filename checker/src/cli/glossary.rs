@@ -117,7 +117,7 @@ pub(super) const TERMS: &[(&[&str], &str)] = &[
     (&["verdict"], "The result for a rule or a whole check: holds, violated, incomplete or vacuous."),
     (
         &["headline"],
-        "The first line of a report. It has the verdict, and counts what is left out, not examined, not proved or not finished.",
+        "The first line of a report. It has the verdict, and counts what is left out, not examined, not proved, not finished, or false after a very long run.",
     ),
     (&["next"], "The line `Next:` of an incomplete or vacuous report proposes an option or a change to try."),
     (&["holds", "hold"], "The rule is true wherever the report says that it looked. Exit code 0."),

@@ -130,6 +130,31 @@ fn after_an_interruption_in_any_method_the_next_step_is_to_let_the_check_finish(
     }
 }
 
+/// The stand-in never answers, so the time always ends in the solver or before it.
+#[cfg(unix)]
+#[test]
+fn after_a_timeout_in_the_solver_the_next_step_is_a_longer_one() {
+    use std::os::unix::fs::PermissionsExt;
+    let scratch = Scratch::new("silent-solver");
+    let guarded = HOTEL.replace("came when absent", "came when absent && input.room > 0");
+    scratch.file("a.life", with_items(&guarded, &["always paid: sum(g.room for g in Guest) >= 0;"]));
+    let solver = scratch.file("solver", "#!/bin/sh\nwhile read -r _; do :; done\n");
+    std::fs::set_permissions(&solver, std::fs::Permissions::from_mode(0o755)).expect("an executable file");
+
+    let ran = run_in(scratch.directory(), &["check", "a.life", "--solver", "./solver", "--timeout", "2"]);
+    assert!(ran.exit == 4 && ran.out.contains("Next: check again with `--timeout 20`"), "{}", ran.out);
+}
+
+#[cfg(unix)]
+#[test]
+fn a_link_to_a_missing_proof_file_is_named() {
+    let scratch = Scratch::new("dangling-proofs");
+    scratch.file("a.life", with_items(STACK, &[]));
+    std::os::unix::fs::symlink("moved.proof", scratch.path("a.proof")).expect("a link");
+    let ran = run_in(scratch.directory(), &["check", "a.life", "--solver", "./no-solver"]);
+    assert!(ran.out.contains("cannot read `a.proof`"), "{}", ran.out);
+}
+
 #[test]
 fn a_proof_that_covers_only_the_first_rows_of_one_bound_says_so() {
     need!(Z3);
