@@ -2,6 +2,7 @@
 
 use super::{Change, Compared, Concern};
 use selvedge_engine::checklist::{Checklist, Finding};
+use selvedge_engine::support::numbers::plural;
 use selvedge_engine::verdict::Verdict;
 use serde::Serialize;
 use std::fmt::Write as _;
@@ -16,13 +17,14 @@ pub fn text(compared: &Compared, old: &str, new: &str) -> String {
     let breaking = changes.iter().filter(|change| change.breaking).count();
     let gaps = checklist.gaps().unwrap_or_default();
     let mut out = format!("{old} -> {new}: ");
+    let all = plural(changes.len(), "change");
     let _ = match (checklist.verdict(), changes.len()) {
         (Verdict::Holds, 0) => writeln!(out, "no change for clients"),
-        (Verdict::Holds, count) => writeln!(out, "compatible ({count} changes)"),
-        (Verdict::Violated, count) if gaps.is_empty() => writeln!(out, "breaking ({breaking} of {count} changes)"),
-        (Verdict::Violated, count) => writeln!(out, "breaking ({breaking} of {count} changes), {gaps}"),
+        (Verdict::Holds, _) => writeln!(out, "compatible ({all})"),
+        (Verdict::Violated, _) if gaps.is_empty() => writeln!(out, "breaking ({breaking} of {all})"),
+        (Verdict::Violated, _) => writeln!(out, "breaking ({breaking} of {all}), {gaps}"),
         (_, 0) => writeln!(out, "no change found, but not everything could be compared"),
-        (_, count) => writeln!(out, "undecided ({count} compatible changes), {gaps}"),
+        (_, count) => writeln!(out, "undecided ({}), {gaps}", plural(count, "compatible change")),
     };
     for change in changes {
         let kind = if change.breaking { "breaking" } else { "compatible" };

@@ -116,10 +116,8 @@ fn addressed(headers: &[(String, &str)], port: u16) -> Result<(), Refusal> {
 }
 
 fn is_here(host: &str, port: u16) -> bool {
-    match host.to_ascii_lowercase().rsplit_once(':') {
-        Some((name, given)) => matches!(name, "127.0.0.1" | "localhost") && given == port.to_string(),
-        None => port == 80 && matches!(host, "127.0.0.1" | "localhost"),
-    }
+    let (name, given_port) = host.rsplit_once(':').unwrap_or((host, "80"));
+    (name == "127.0.0.1" || name.eq_ignore_ascii_case("localhost")) && given_port == port.to_string()
 }
 
 /// The decoded value of a form field; `None` if it is missing or no UTF-8 text.
@@ -155,6 +153,9 @@ mod tests {
         }
         for host in ["127.0.0.1", "127.0.0.1:80", "evil.example:7878", "127.0.0.1:7878@evil.example", ""] {
             assert_eq!(asked(&format!("GET / HTTP/1.1\r\nHost: {host}")), Err(Refusal::OtherHost), "{host}");
+        }
+        for host in ["127.0.0.1", "localhost", "LOCALHOST", "LOCALHOST:80"] {
+            assert!(is_here(host, 80), "{host}");
         }
         let twice = "GET / HTTP/1.1\r\nHost: 127.0.0.1:7878\r\nHost: evil.example";
         assert_eq!(asked(twice), Err(Refusal::OtherHost));

@@ -50,7 +50,8 @@ pub(super) fn mutants(system: &System) -> Vec<Mutant> {
     mutants
 }
 
-/// Returns true if some outcome deletes rows of the entity.
+/// Returns true if some outcome deletes its own row of the entity. These faults do not remember a row that an `also`
+/// deletes.
 fn deletes(system: &System, entity: EntityId) -> bool {
     outcomes_of(system)
         .any(|outcome_ref| outcome_ref.command.entity == entity && matches!(outcome_ref.outcome.effect, Effect::Delete))
