@@ -4,7 +4,8 @@
 //! that a solver suggests may be unreachable.
 //!
 //! The prover gets two conditions: `accepts`, that the new command accepts what the old one rejected, which is
-//! compatible, and `breaks`, that the results differ in any other way.
+//! compatible, and `breaks`, that the results differ in any other way. If a limit on amounts rises from 100 to 200,
+//! `breaks` is proved never to hold, and a search finds an amount such as 101 as an example of `accepts`.
 
 use super::logic::{FALSE, TRUE, all, any, differ};
 use super::notes::{Grounds, Notes};
@@ -13,8 +14,9 @@ use super::outcomes::Differences;
 use super::proof::{ProofMeans, ProofResult, ScopedCondition};
 use super::timers::runs_unasked;
 use super::translate::{Gap, Translator};
-use super::walk::DifferenceSearch;
+use super::walk::{DifferenceSearch, Sought};
 use super::{Paired, VersionComparison, Versions, paired};
+use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Command, CommandId, Entity, Expr, Root, Slot, System, View};
 
 pub(super) fn command<'a>(
@@ -39,9 +41,6 @@ pub(super) fn command<'a>(
     let subject = ComparedItem::Command(id_in(old, before), id_in(new, before));
     let goal = conditions.as_ref().ok().map(|conditions| &conditions.breaks);
     settle(comparison, subject, goal, &proofs, notes);
-    if !proofs.may_break() && proofs.may_accept() && notes.changes.is_empty() {
-        notes.fits(format!("`{}` may accept what was rejected, although no example was found", before.name), None);
-    }
 }
 
 /// The two conditions for the prover.
@@ -57,12 +56,13 @@ struct ChangeProofs {
 }
 
 impl ChangeProofs {
-    fn may_break(&self) -> bool {
-        !matches!(self.breaks, ProofResult::Never(_))
-    }
-
-    fn may_accept(&self) -> bool {
-        !matches!(self.accepts, ProofResult::Never(_))
+    /// The values of fields with which Z3 has satisfied each condition. A search tries them as inputs.
+    fn hints(&self) -> Vec<&[(String, Value)]> {
+        let hints = [&self.breaks, &self.accepts].into_iter().filter_map(|answer| match answer {
+            ProofResult::Possible(values) => Some(values.as_slice()),
+            ProofResult::Never(_) | ProofResult::Unknown(_) => None,
+        });
+        hints.collect()
     }
 }
 
@@ -129,8 +129,8 @@ fn normal_filter(versions: Versions<'_>, system: &System, view: &View) -> Result
     view.filter.as_ref().map_or(Ok(TRUE), |filter| translator.condition(filter))
 }
 
-/// Searches for examples of what the proofs left open, and notes what remains open after that. `goal` is the condition
-/// under which a command breaks clients, if the subject is a command and has a translation.
+/// Notes what the proofs establish, and searches for examples of what they leave open. `goal` is the condition under
+/// which a command breaks clients, if the subject is a command and has a translation.
 fn settle<'a>(
     comparison: &VersionComparison<'a>,
     subject: ComparedItem<'a>,
@@ -138,26 +138,45 @@ fn settle<'a>(
     proofs: &ChangeProofs,
     notes: &mut Notes,
 ) {
-    let ChangeProofs { breaks, accepts } = proofs;
-    if let ProofResult::Never(means) = breaks {
-        notes.grounds = Grounds::Proof(*means);
-        if let ProofResult::Never(other_means) = accepts {
+    let search = |sought: Sought, notes: &mut Notes| -> String {
+        DifferenceSearch::new(comparison, subject, sought).run(goal, &proofs.hints(), notes)
+    };
+
+    match (&proofs.breaks, &proofs.accepts) {
+        // Nothing has changed.
+        (ProofResult::Never(means), ProofResult::Never(other_means)) => {
             notes.grounds = Grounds::Proof(*means.max(other_means));
-            return;
+        }
+        // No client breaks, but a command may accept more.
+        (ProofResult::Never(means), _) => {
+            notes.grounds = Grounds::Proof(*means);
+            search(Sought::CompatibleChange, notes);
+            if notes.changes.is_empty()
+                && let ComparedItem::Command(old_id, _) = subject
+            {
+                let name = &comparison.versions.old.command(old_id).name;
+                notes.fits(format!("`{name}` may accept what was rejected, although no example was found"), None);
+            }
+        }
+        // In the other two cases clients may break, and only an example can decide that.
+        (ProofResult::Possible(_), _) => {
+            let why_search_ended = search(Sought::BreakingChange, notes);
+            let why_unproved = "Z3 does not exclude a difference, perhaps only in worlds that no run reaches";
+            leave_undecided_unless_refuted(why_search_ended, why_unproved, notes);
+        }
+        (ProofResult::Unknown(why_unproved), _) => {
+            let why_search_ended = search(Sought::BreakingChange, notes);
+            leave_undecided_unless_refuted(why_search_ended, why_unproved, notes);
         }
     }
-    let hints = [breaks, accepts].into_iter().filter_map(|answer| match answer {
-        ProofResult::Possible(values) => Some(values.as_slice()),
-        ProofResult::Never(_) | ProofResult::Unknown(_) => None,
-    });
-    let end_of_search =
-        DifferenceSearch::new(comparison, subject, proofs.may_break()).run(goal, &hints.collect::<Vec<_>>(), notes);
-    let unproved = match breaks {
-        ProofResult::Never(_) => return,
-        ProofResult::Possible(_) => "Z3 does not exclude a difference, perhaps only in worlds that no run reaches",
-        ProofResult::Unknown(cause) => cause,
-    };
-    // A breaking example, if the search has noted one, takes precedence over this cause. The two texts are equal if
-    // one limit has ended both the proof and the search.
-    notes.undecided(if unproved == end_of_search { end_of_search } else { format!("{end_of_search}; {unproved}") });
+}
+
+fn leave_undecided_unless_refuted(why_search_ended: String, why_unproved: &str, notes: &mut Notes) {
+    if notes.changes.iter().any(|change| change.breaking) {
+        return;
+    }
+
+    // The two texts are equal if one limit has ended both the proof and the search.
+    let is_one_cause = why_search_ended == why_unproved;
+    notes.undecided(if is_one_cause { why_search_ended } else { format!("{why_search_ended}; {why_unproved}") });
 }

@@ -25,9 +25,8 @@ pub(super) fn not(condition: Expr) -> Expr {
     }
 }
 
-/// States that a condition has a value.
-pub(super) fn has_value(condition: Expr, value: bool) -> Expr {
-    if value { condition } else { not(condition) }
+pub(super) fn negated_unless(is_kept: bool, condition: Expr) -> Expr {
+    if is_kept { condition } else { not(condition) }
 }
 
 pub(super) fn all(parts: impl IntoIterator<Item = Expr>) -> Expr {
@@ -85,7 +84,7 @@ pub(super) fn compare(comparison: Comparison, left: Expr, right: Expr) -> Expr {
         (Comparison::Ge, left, right) => compare(Comparison::Le, right, left),
         (_, left, right) if left == right => TRUE,
         (Comparison::Eq, Expr::Literal(Literal::Bool(value)), other)
-        | (Comparison::Eq, other, Expr::Literal(Literal::Bool(value))) => has_value(other, value),
+        | (Comparison::Eq, other, Expr::Literal(Literal::Bool(value))) => negated_unless(value, other),
         (Comparison::Eq, left, right) if left > right => Expr::Compare(comparison, Box::new(right), Box::new(left)),
         (Comparison::Le, Expr::Literal(Literal::Int(low)), right) if low > i64::MIN => {
             not(compare(Comparison::Le, right, Expr::Literal(Literal::Int(low - 1))))

@@ -48,24 +48,31 @@ struct LeaderRun<'a> {
     now: i64,
 }
 
+/// The kind of difference whose first example lets a search end early. The search notes every kind that it meets.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Sought {
+    BreakingChange,
+    /// It is proved that no change is breaking, so any difference will do.
+    CompatibleChange,
+}
+
 pub(super) struct DifferenceSearch<'a> {
     versions: Versions<'a>,
     paths: &'a [KnownPaths; 2],
     deadline: DiffDeadline<'a>,
     subject: ComparedItem<'a>,
-    /// False if it is proved that only compatible changes can be found.
-    may_break: bool,
+    sought: Sought,
     /// The number of worlds that the search may still visit. The first example cuts it to [`FURTHER_WORLDS`].
     worlds_left: usize,
-    /// True once `try_subject` has found a breaking difference, or any difference if none can be breaking.
+    /// True once `try_subject` has found what is sought.
     has_example: bool,
 }
 
 impl<'a> DifferenceSearch<'a> {
-    pub(super) fn new(comparison: &VersionComparison<'a>, subject: ComparedItem<'a>, may_break: bool) -> Self {
+    pub(super) fn new(comparison: &VersionComparison<'a>, subject: ComparedItem<'a>, sought: Sought) -> Self {
         let &VersionComparison { versions, paths, deadline, .. } = comparison;
         let worlds_left = deadline.options.limits.worlds.unwrap_or(DEFAULT_WORLDS);
-        Self { versions, paths, deadline, subject, may_break, worlds_left, has_example: false }
+        Self { versions, paths, deadline, subject, sought, worlds_left, has_example: false }
     }
 
     /// Notes the differences that it finds, and returns the reason why it ended. `goal` is the condition for a breaking
@@ -183,7 +190,7 @@ impl<'a> DifferenceSearch<'a> {
                 self.follow(old, path, notes);
             }
         }
-        if self.may_break
+        if self.sought == Sought::BreakingChange
             && !self.has_example
             && let (ComparedItem::Command(id, _), Some(goal)) = (self.subject, goal)
         {
@@ -239,7 +246,7 @@ impl<'a> DifferenceSearch<'a> {
             return;
         }
 
-        if seen.breaking || !self.may_break {
+        if seen.breaking || self.sought == Sought::CompatibleChange {
             self.has_example = true;
             self.worlds_left = self.worlds_left.min(FURTHER_WORLDS);
         }

@@ -13,19 +13,17 @@
 //!
 //! Here [`Differences::accepts`] holds for the amounts from 101 to 200, and no amount satisfies [`Differences::breaks`].
 //! With the versions exchanged, those amounts satisfy `breaks`.
+//!
+//! `translation` writes what an outcome does as a [`NormalResult`], and `results` states when two of those differ.
 
 mod results;
+mod translation;
 
 use super::Versions;
 use super::logic::{FALSE, TRUE, all, any, not};
-use super::observe::entity_named;
-use super::translate::{Gap, Translator, Types};
-use super::type_likeness::Likeness;
+use super::translate::{Gap, Translator};
 use results::results_differ;
-use selvedge_spec::ir::{
-    Assignment, Change, Command, Effect, Emission, EntityId, Expr, Field, FieldId, ListEdit, Lookup, Outcome, Path,
-    Payload, RelatedChange, StateId, System, Target, TypeKind, ValueExpr,
-};
+use selvedge_spec::ir::{Command, EntityId, Expr, FieldId, ListEdit, Path, Payload, StateId, System, Target};
 use std::collections::BTreeMap;
 
 /// The conditions on world and input under which the new command differs from the old one.
@@ -110,7 +108,7 @@ struct NormalResult<'a> {
     addressed: RowResult<'a>,
     /// The error, if the outcome rejects.
     error: Option<NormalPayload<'a>>,
-    /// The changes of other rows, sorted by [`ChangeOrder`].
+    /// The changes of other rows, sorted so that equal changes of both versions have equal positions.
     related: Vec<RelatedResult<'a>>,
 }
 
@@ -118,20 +116,6 @@ struct NormalResult<'a> {
 struct RelatedResult<'a> {
     target: Target,
     row: RowResult<'a>,
-}
-
-/// The sort key of a change of other rows.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum ChangeOrder {
-    /// A change with events. The sort is stable, so these keep their order.
-    AsDeclared,
-    ByTarget(EntityId, TargetOrder),
-}
-
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum TargetOrder {
-    Each(Expr),
-    One(Lookup),
 }
 
 /// The change of one row, and its events.
@@ -170,142 +154,4 @@ enum WrittenValue {
     },
     Record(Vec<Self>),
     List(Box<Self>, Vec<(ListEdit, Self)>),
-}
-
-impl<'a> Translator<'a> {
-    fn result(&self, entity: EntityId, outcome: &Outcome) -> Result<NormalResult<'a>, Gap> {
-        let Outcome { effect, sets, clears, also, emits, more_emits, guard: _, wire: _, name: _, docs: _, guard_at: _ } =
-            outcome;
-        let addressed = self.row_result(Change { entity, effect, sets, clears }, emits.iter().chain(more_emits))?;
-        let error = match effect {
-            Effect::Reject { error: id, payload } => {
-                Some(self.payload(&self.versions.old.errors, &self.source.errors[id.0], payload)?)
-            }
-            _ => None,
-        };
-        let mut related = also.iter().map(|also| self.related(also)).collect::<Result<Vec<_>, _>>()?;
-        // All values are read before the step, so the order of changes shows only in the order of their events.
-        related.sort_by_cached_key(|RelatedResult { target, row }| match target {
-            _ if !row.events.is_empty() => ChangeOrder::AsDeclared,
-            Target::One(lookup) => ChangeOrder::ByTarget(row.entity, TargetOrder::One(lookup.clone())),
-            Target::Each { condition, .. } => ChangeOrder::ByTarget(row.entity, TargetOrder::Each(condition.clone())),
-        });
-        Ok(NormalResult { addressed, error, related })
-    }
-
-    fn related(&self, also: &RelatedChange) -> Result<RelatedResult<'a>, Gap> {
-        let RelatedChange { target, emits, effect: _, sets: _, clears: _, at: _ } = also;
-        Ok(match target {
-            Target::One(lookup) => {
-                RelatedResult { target: Target::One(self.lookup(lookup)?), row: self.row_result(also.change(), emits)? }
-            }
-            Target::Each { entity, condition } => {
-                let inner = self.bind(*entity);
-                let old = self.entity(*entity)?;
-                if !emits.is_empty() {
-                    // The events come in the order of the keys.
-                    let keys = Types { old: self.versions.old.identity(old), source: self.source.identity(*entity) };
-                    self.require(keys, Likeness::Layout)?;
-                }
-                let target = Target::Each { entity: old, condition: inner.condition(condition)? };
-                RelatedResult { target, row: inner.row_result(also.change(), emits)? }
-            }
-        })
-    }
-
-    fn row_result<'e>(
-        &self,
-        Change { entity: id, effect, sets, clears }: Change<'_>,
-        emits: impl IntoIterator<Item = &'e Emission>,
-    ) -> Result<RowResult<'a>, Gap> {
-        let Versions { old, new } = self.versions;
-        let entity = self.entity(id)?;
-        let source = self.source.entity(id);
-        let (existence, state) = match effect {
-            Effect::Create | Effect::CreateIn(_) => (Existence::Created, Some(source.created_in(effect))),
-            Effect::Move(taken) => (Existence::Unchanged, Some(source.move_(*taken).to)),
-            Effect::Update | Effect::Keep | Effect::Reject { .. } => (Existence::Unchanged, None),
-            Effect::Delete => (Existence::Deleted, None),
-        };
-        let state = state.map(|state| self.state(id, state)).transpose()?;
-
-        let new_fields = entity_named(new, source.name.as_str()).map_or(&[][..], |id| &new.entity(id).fields);
-        let cleared = clears.iter().map(|field| (*field, &ValueExpr::Absent));
-        let mut fields = BTreeMap::new();
-        for (field, value) in cleared.chain(sets.iter().map(|Assignment { field, value, at: _ }| (*field, value))) {
-            let field = source.field(field);
-            let is_same = |other: &Field| other.wire == field.wire;
-            // Only the fields that both declarations store are compared.
-            if let Some(index) = old.entity(entity).fields.iter().position(is_same)
-                && new_fields.iter().any(is_same)
-            {
-                let types = Types { old: &old.entity(entity).fields[index].ty, source: &field.ty };
-                fields.insert(FieldId(index), self.written_value(value, types)?);
-            }
-        }
-
-        let mut events = Vec::new();
-        for Emission { event, payload } in emits {
-            events.push(self.payload(&old.events, &self.source.events[event.0], payload)?);
-        }
-        Ok(RowResult { entity, existence, state, fields, events })
-    }
-
-    /// Translates an event or an error of the source to its namesake among `old_payloads`.
-    fn payload(
-        &self,
-        old_payloads: &'a [Payload],
-        source: &'a Payload,
-        values: &[ValueExpr],
-    ) -> Result<NormalPayload<'a>, Gap> {
-        let old = old_payloads.iter().find(|old| old.name.text == source.name.text);
-        let old = old.ok_or_else(|| Gap::Unknown(format!("`{}`", source.name)))?;
-        Ok(NormalPayload { declared: old, values: self.written_values(&old.fields, &source.fields, values)? })
-    }
-
-    /// Translates the values of the source's fields to one value for each old field.
-    fn written_values(
-        &self,
-        old: &'a [Field],
-        source: &'a [Field],
-        values: &[ValueExpr],
-    ) -> Result<Vec<WrittenValue>, Gap> {
-        let written = old.iter().map(|field| match source.iter().position(|other| other.wire == field.wire) {
-            Some(index) => self.written_value(&values[index], Types { old: &field.ty, source: &source[index].ty }),
-            None => Ok(WrittenValue::Absent),
-        });
-        written.collect()
-    }
-
-    /// Translates a value that is written to a place with these types.
-    fn written_value(&self, value: &ValueExpr, types: Types<'a>) -> Result<WrittenValue, Gap> {
-        // The types of a built record are compared field by field below, and an absent value fits any type.
-        if !matches!(value, ValueExpr::Record(..) | ValueExpr::Absent) {
-            self.require(types, Likeness::Meaning)?;
-        }
-        Ok(match value {
-            ValueExpr::Absent => WrittenValue::Absent,
-            ValueExpr::Literal(literal) => WrittenValue::Value(Expr::Literal(self.literal(literal, types.old)?)),
-            ValueExpr::Number(condition) if condition.is_condition() => WrittenValue::Value(self.condition(condition)?),
-            ValueExpr::Number(number) => WrittenValue::Value(self.operand(number)?),
-            ValueExpr::Path(path) => match self.value_for(path, types.old) {
-                Ok(place) => WrittenValue::Read { path: place.path, optional: place.optional },
-                Err(Gap::NotSent) => WrittenValue::Absent,
-                Err(gap) => return Err(gap),
-            },
-            ValueExpr::Record(id, values) => {
-                match (self.versions.old.underlying_kind(types.old), &self.source.type_def(*id).kind) {
-                    (Some(TypeKind::Record(old)), TypeKind::Record(source)) => {
-                        WrittenValue::Record(self.written_values(old, source, values)?)
-                    }
-                    _ => return Err(self.other_type(types.source)),
-                }
-            }
-            ValueExpr::List(list, edits) => {
-                let item = self.item_types(types)?;
-                let edits = edits.iter().map(|(edit, element)| Ok((*edit, self.written_value(element, item)?)));
-                WrittenValue::List(Box::new(self.written_value(list, types)?), edits.collect::<Result<_, Gap>>()?)
-            }
-        })
-    }
 }

@@ -1,5 +1,7 @@
 //! Writes the conditions of either declaration in normal form, with the ids of the old one.
 //!
+//! The *source* is the declaration that a condition comes from, which may be the old one itself.
+//!
 //! Entities and variants are matched by their names, and states and fields by their names on the wire. Names of types and
 //! the order of declarations play no part. The result describes what the source does with rows and inputs that the old
 //! declaration can encode.
@@ -12,11 +14,21 @@
 //! ```
 //!
 //! A condition that reads a new stored field has no translation, and gives a [`Gap`].
+//!
+//! Two types can agree to two degrees ([`Likeness`]). The enums `{ Low, High }` and `{ High, Low }` have one *meaning*,
+//! because JSON has the names of variants. They differ in *layout*, because `Low` has another index. The use of a path
+//! decides how much its translation demands:
+//!
+//! | use of the path | method | demands |
+//! |---|---|---|
+//! | a test for presence | `path` | nothing of its type |
+//! | its value is read | `read_value` | the same meaning in the source as in the old declaration |
+//! | its value is compared with another place, or written to one | `read_value_as` | also the layout of that place |
 
 mod places;
 
 use super::Versions;
-use super::logic::{FALSE, all, any, compare, compute, constant, has_value, not, some_row};
+use super::logic::{FALSE, all, any, compare, compute, constant, negated_unless, not, some_row};
 use super::type_likeness::{Likeness, are_alike};
 use selvedge_spec::internal::PathRoots;
 use selvedge_spec::ir::{
@@ -113,14 +125,19 @@ impl<'a> Translator<'a> {
             Expr::All(parts) => all(each(parts)?),
             Expr::Any(parts) => any(each(parts)?),
             Expr::Implies(premise, conclusion) => any([not(self.condition(premise)?), self.condition(conclusion)?]),
-            Expr::Is(path, some) => match self.path(path) {
-                Ok(TranslatedPath { path, optional: true, .. }) => has_value(Expr::Is(path, true), *some),
-                Ok(_) => constant(*some),
-                Err(Gap::NotSent) => constant(!some),
+            // `asks_for_some` is true in `x is some`, and false in `x is none`.
+            Expr::Is(path, asks_for_some) => match self.path(path) {
+                Ok(TranslatedPath { path, optional: true, .. }) => negated_unless(*asks_for_some, Expr::Is(path, true)),
+                // The value is always present.
+                Ok(TranslatedPath { optional: false, .. }) => constant(*asks_for_some),
+                // The value is always absent.
+                Err(Gap::NotSent) => constant(!asks_for_some),
                 Err(gap) => return Err(gap),
             },
             atom => match self.operand(atom) {
-                // A test for presence keeps the atom from being evaluated, so any constant will do.
+                // A declaration reads an optional input only behind a test for presence, as in
+                // `input.coupon is some && input.coupon > 3`. That test alone decides for an input that is not sent,
+                // so any constant will do for the comparison.
                 Err(Gap::NotSent) => FALSE,
                 translated => translated?,
             },
@@ -131,7 +148,7 @@ impl<'a> Translator<'a> {
     pub(super) fn operand(&self, operand: &Expr) -> Result<Expr, Gap> {
         Ok(match operand {
             Expr::Literal(literal) => Expr::Literal(base(literal).clone()),
-            Expr::Path(path) => Expr::Path(self.value_at(path)?.path),
+            Expr::Path(path) => Expr::Path(self.read_value(path)?.path),
             Expr::Convert(_, inner) => self.operand(inner)?,
             Expr::Arithmetic(operator, left, right) => compute(*operator, self.operand(left)?, self.operand(right)?),
             Expr::Compare(comparison, left, right) => self.comparison(*comparison, left, right)?,
@@ -140,7 +157,7 @@ impl<'a> Translator<'a> {
                 // No row that the old declaration encodes is in a state that it lacks.
                 Expr::In(root, states.iter().filter_map(|state| self.state(entity, *state).ok()).collect())
             }
-            Expr::Exists(root, exists) => has_value(Expr::Exists(self.root(root)?.0, true), *exists),
+            Expr::Exists(root, exists) => negated_unless(*exists, Expr::Exists(self.root(root)?.0, true)),
             Expr::Gone => Expr::Gone,
             // A record occurs only as a key, and `Self::key` translates that, because it knows the old type.
             Expr::Record(id, _) => return Err(self.other_type(&Type::Named(*id))),
@@ -156,13 +173,14 @@ impl<'a> Translator<'a> {
                 gap.map_or(Ok(Expr::Time(time)), Err)?
             }
             Expr::Quantified { all, entity, body } => {
+                let body = self.bind(*entity).condition(body)?;
+                let entity = self.entity(*entity)?;
                 // The normal form has only `some`: `all x: p` is `!(some x: !p)`.
-                let body = has_value(self.bind(*entity).condition(body)?, !all);
-                has_value(some_row(self.entity(*entity)?, body), !all)
+                if *all { not(some_row(entity, not(body))) } else { some_row(entity, body) }
             }
             Expr::Count(rows) => Expr::Count(self.rows(rows)?),
-            Expr::Sum(path, rows) => Expr::Sum(self.bind(rows.entity).value_at(path)?.path, self.rows(rows)?),
-            Expr::Unique(path, rows) => Expr::Unique(self.bind(rows.entity).value_at(path)?.path, self.rows(rows)?),
+            Expr::Sum(path, rows) => Expr::Sum(self.bind(rows.entity).read_value(path)?.path, self.rows(rows)?),
+            Expr::Unique(path, rows) => Expr::Unique(self.bind(rows.entity).read_value(path)?.path, self.rows(rows)?),
             Expr::Elements(elements) => self.over_elements(elements)?,
             Expr::Not(_) | Expr::All(_) | Expr::Any(_) | Expr::Implies(..) | Expr::Is(..) => self.condition(operand)?,
         })
@@ -176,7 +194,7 @@ impl<'a> Translator<'a> {
         Ok(match (left, right) {
             (Expr::Literal(_), Expr::Path(_)) => self.comparison(comparison.mirrored(), right, left)?,
             (Expr::Path(path), Expr::Literal(literal)) => {
-                let translated = self.value_at(path)?;
+                let translated = self.read_value(path)?;
                 match self.literal(literal, translated.types.old) {
                     Ok(literal) => compare(comparison, Expr::Path(translated.path), Expr::Literal(literal)),
                     // No old value equals a variant that the old enum lacks.
@@ -184,8 +202,8 @@ impl<'a> Translator<'a> {
                 }
             }
             (Expr::Path(left), Expr::Path(right)) => {
-                let left = self.value_at(left)?;
-                let right = self.value_for(right, left.types.old)?;
+                let left = self.read_value(left)?;
+                let right = self.read_value_as(right, left.types.old)?;
                 compare(comparison, Expr::Path(left.path), Expr::Path(right.path))
             }
             _ => compare(comparison, self.operand(left)?, self.operand(right)?),
@@ -193,7 +211,7 @@ impl<'a> Translator<'a> {
     }
 
     fn over_elements(&self, Elements { query, list, condition }: &Elements) -> Result<Expr, Gap> {
-        let list = self.value_at(list)?;
+        let list = self.read_value(list)?;
         // The length of a text is written as a count of its elements, but a text has no type of items.
         if [self.versions.old.underlying_type(list.types.old), self.source.underlying_type(list.types.source)]
             == [&Type::String; 2]
@@ -208,7 +226,7 @@ impl<'a> Translator<'a> {
         let over = |query, condition| Expr::from(Elements { query, list: list.path.clone(), condition });
         Ok(match query {
             ListQuery::All => not(over(ListQuery::Some, not(condition))),
-            ListQuery::Sum(summand) => over(ListQuery::Sum(inner.value_at(summand)?.path), condition),
+            ListQuery::Sum(summand) => over(ListQuery::Sum(inner.read_value(summand)?.path), condition),
             ListQuery::First => {
                 // The first element of a set depends on the order of variants.
                 self.require(item, Likeness::Layout)?;
@@ -257,7 +275,7 @@ impl<'a> Translator<'a> {
         let system = self.versions.old;
         Ok(match key {
             Expr::Literal(literal) => Expr::Literal(self.literal(literal, old)?),
-            Expr::Path(path) => Expr::Path(self.value_for(path, old)?.path),
+            Expr::Path(path) => Expr::Path(self.read_value_as(path, old)?.path),
             Expr::Record(id, values) => {
                 let source = Type::Named(*id);
                 let (Type::Named(old_id), Some(TypeKind::Record(fields))) =
@@ -279,19 +297,19 @@ impl<'a> Translator<'a> {
 
     pub(super) fn lookup(&self, Lookup { entity, key }: &Lookup) -> Result<Lookup, Gap> {
         let entity = self.entity(*entity)?;
-        Ok(Lookup { entity, key: self.value_for(key, self.versions.old.identity(entity))?.path })
+        Ok(Lookup { entity, key: self.read_value_as(key, self.versions.old.identity(entity))?.path })
     }
 
     /// Translates a path whose value is compared with, or written to, a place of an old type.
-    pub(super) fn value_for(&self, path: &Path, old: &Type) -> Result<TranslatedPath<'a>, Gap> {
-        let translated = self.value_at(path)?;
+    pub(super) fn read_value_as(&self, path: &Path, old: &Type) -> Result<TranslatedPath<'a>, Gap> {
+        let translated = self.read_value(path)?;
         let system = self.versions.old;
         let is_alike = are_alike((system, translated.types.old), (system, old), Likeness::Layout);
         if is_alike { Ok(translated) } else { Err(self.other_type(translated.types.source)) }
     }
 
     /// Translates a path whose value is read.
-    fn value_at(&self, path: &Path) -> Result<TranslatedPath<'a>, Gap> {
+    fn read_value(&self, path: &Path) -> Result<TranslatedPath<'a>, Gap> {
         let translated = self.path(path)?;
         self.require(translated.types, Likeness::Meaning)?;
         Ok(translated)

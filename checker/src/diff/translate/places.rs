@@ -19,7 +19,7 @@ struct TranslatedStep<'a> {
 }
 
 impl<'a> Translator<'a> {
-    /// Translates a path. The two types at its end may differ; [`Self::value_at`] also compares them.
+    /// Translates a path. The two types at its end may differ; [`Self::read_value`] also compares them.
     pub(super) fn path(&self, Path { root, steps }: &Path) -> Result<TranslatedPath<'a>, Gap> {
         let (root, entity) = self.root(root)?;
         let first_step = steps[0];
