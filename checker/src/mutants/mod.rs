@@ -8,6 +8,8 @@
 //! declaration -> mutants (a file for each family) -> compare (equivalent?) -> runner (which rule finds it?) -> render
 //! ```
 //!
+//! Without a bound, `random_runs` seeks the rule, and nothing is explored side by side.
+//!
 //! A mutant is named `operator:place`. The operator is the kind of fault, and the place says where it is: in
 //! `set-dropped:Pay.paid/total`, the outcome `paid` of the command `Pay` does not write the field `total`.
 //!
@@ -24,6 +26,7 @@ mod moves;
 mod outcomes;
 mod own_rules;
 mod planted;
+mod random_runs;
 mod render;
 mod rewrite;
 mod run;

@@ -106,7 +106,7 @@ fn survey(
     let mutants = mutants_of(&declaration.system);
     let results = for_each_mutant(declaration, &mutants, threads, observer, &|declaration, mutant| {
         let runner = MutantRunner { declaration, without, watch: observer.watch };
-        bounds.map_or_else(|| runner.check_without_bound(mutant), |bounds| runner.check(bounds, mutant))
+        bounds.map_or_else(|| runner.check_in_own_runs(mutant), |bounds| runner.check(bounds, mutant))
     })?;
     let mut results: Vec<_> = results.into_iter().map(|result| result.unwrap_or(MutantResult::Interrupted)).collect();
     if bounds.is_none() {

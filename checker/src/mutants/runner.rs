@@ -1,11 +1,15 @@
 //! Finds the rule that kills a mutant, or shows that the mutant is equivalent to the system.
 //!
-//! A *mutant* is the system with a seeded fault, and a rule that it violates *kills* it. The method depends on the
-//! system:
+//! A *mutant* is the system with a seeded fault, and a rule that it violates *kills* it. This file checks mutants
+//! within bounds, and `random_runs` checks those of a system that has none. A mutant that no rule kills gets one of
+//! these results:
 //!
-//! - With a bound, the mutant is compared with the system, and the rules are checked where they differ.
-//! - With a bound and time, only the rules are checked.
-//! - Without a bound, the mutant executes random runs.
+//! | result | meaning |
+//! |---|---|
+//! | `Equivalent` | a comparison with the system has ended without a difference |
+//! | `Survived` | it differs from the system, so a rule is missing |
+//! | `Undecided` | a comparison or a search has reached its limit, or the bound leaves out a command |
+//! | `Unnoticed` | the system has time, so the two were not compared, and only the rules were checked |
 
 use super::bounds::{Bounds, SurveyBound};
 use super::compare::{ComparisonResult, DifferingPlaces, compare};
@@ -18,13 +22,9 @@ use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::limits::Limits;
 use selvedge_engine::progress::Watch;
 use selvedge_engine::report::{Report, RuleReport};
-use selvedge_engine::unbounded::internal::{ChangedCommands, RunEffort, seek_violation, seek_violations_together};
 use selvedge_engine::verdict::Verdict;
 use std::collections::BTreeSet;
 use std::sync::Arc;
-
-/// The name of the bound in a result that comes from random runs.
-pub(super) const NO_BOUND: &str = "none";
 
 /// The maximum number of steps in the comparison of a mutant with the system.
 pub(super) const MAX_STEPS: usize = 20_000_000;
@@ -114,16 +114,9 @@ impl MutantRunner<'_> {
         Ok(MutantResult::Unnoticed { bound })
     }
 
-    /// Executes a mutant in random runs, and tries to prove it equivalent if they show no difference.
-    pub(super) fn check_without_bound(&self, mutant: &Mutant) -> Result<MutantResult, CommandError> {
-        let result = self.check_in_runs(Some(mutant))?;
-        let is_equivalent = matches!(result, MutantResult::Unnoticed { .. }) && self.is_proved_equivalent(mutant);
-        Ok(if is_equivalent { MutantResult::Equivalent(Vec::new()) } else { result })
-    }
-
     /// Returns true if a mutant is proved equivalent without a bound: it changes no view, and each of its commands has
-    /// the declared results. A wrong `false` is harmless, because the mutant then stays undecided.
-    fn is_proved_equivalent(&self, mutant: &Mutant) -> bool {
+    /// the declared results. A wrong `false` is harmless, because it only leaves the question open.
+    pub(super) fn is_proved_equivalent(&self, mutant: &Mutant) -> bool {
         let FaultKind::Declaration(change) = &mutant.seed else { return false };
         if mutant.operator.starts_with("view-") {
             return false;
@@ -137,68 +130,8 @@ impl MutantRunner<'_> {
         command_likenesses(declared, &changed, &options).iter().all(|it| *it == CommandLikeness::Equal)
     }
 
-    /// Executes a mutant, or the unchanged system, in random runs.
-    pub(super) fn check_in_runs(&self, mutant: Option<&Mutant>) -> Result<MutantResult, CommandError> {
-        let subject = self.subject_for_runs(mutant);
-        // A mutant that changes commands gets its long runs later, from `check_in_shared_runs`.
-        let effort = if subject.changed_commands().is_empty() { RunEffort::Longest } else { RunEffort::First };
-
-        let options = Options { watch: Arc::clone(self.watch), ..Options::default() };
-        let make = subject.for_runs();
-        let report = seek_violation(self.declaration, &options, &make, &|rule| !self.without.contains(rule), effort)?;
-        Ok(self.killed_or_survived(&report, NO_BOUND).unwrap_or(MutantResult::Unnoticed { bound: NO_BOUND.to_owned() }))
-    }
-
-    /// Gives many further runs to the mutants that no rule has killed, and updates their `results`, which are in the
-    /// order of `mutants`. The runs are drawn once for all, and a mutant executes only those that its changed commands
-    /// affect.
-    pub(super) fn check_in_shared_runs(
-        &self,
-        mutants: &[Mutant],
-        results: &mut [MutantResult],
-    ) -> Result<(), CommandError> {
-        let mut open: Vec<_> = mutants.iter().zip(results).collect();
-        open.retain(|(_, result)| matches!(result, MutantResult::Unnoticed { .. } | MutantResult::Survived { .. }));
-        if open.is_empty() {
-            return Ok(());
-        }
-
-        let subjects: Vec<_> = open.iter().map(|(mutant, _)| self.subject_for_runs(Some(mutant))).collect();
-        let makers: Vec<_> = subjects.iter().map(MutatedSystem::for_runs).collect();
-        let mut changed = Vec::new();
-        for (subject, make) in subjects.iter().zip(&makers) {
-            changed.push(ChangedCommands { system: &subject.system, commands: subject.changed_commands(), make });
-        }
-
-        // Returns true if the mutant is killed, so that it needs no more runs.
-        let mut record_result = |index: usize, report: &Report| {
-            let Some(result) = self.killed_or_survived(report, NO_BOUND) else { return false };
-            let is_killed = matches!(result, MutantResult::Killed { .. });
-            *open[index].1 = result;
-            is_killed
-        };
-        let options = Options { watch: Arc::clone(self.watch), ..Options::default() };
-        seek_violations_together(
-            self.declaration,
-            &options,
-            &changed,
-            &|rule| !self.without.contains(rule),
-            &mut record_result,
-        )
-    }
-
-    /// A mutant, or the unchanged system. It has no commands yet: each run supplies its own.
-    fn subject_for_runs(&self, mutant: Option<&Mutant>) -> MutatedSystem {
-        let system = &self.declaration.system;
-        let sound = MutatedSystem::for_commands(system.declared.as_ref().unwrap_or(system), [].into());
-        match mutant {
-            Some(mutant) => sound.with_fault_of(mutant),
-            None => sound,
-        }
-    }
-
     /// Returns `Killed` if a rule is violated, `Survived` if only ignored rules have a counterexample, and else `None`.
-    fn killed_or_survived(&self, report: &Report, bound: &str) -> Option<MutantResult> {
+    pub(super) fn killed_or_survived(&self, report: &Report, bound: &str) -> Option<MutantResult> {
         self.killed_in_report(report, bound).or_else(|| {
             let violated = report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated);
             let length = violated.filter_map(|rule| rule.path.as_ref().map(Vec::len)).min()?;
@@ -208,6 +141,9 @@ impl MutantRunner<'_> {
 
     /// Evaluates the rules where the first difference shows, which kills nearly all mutants. No counterexample is
     /// shorter, because the mutant behaves like the system until then.
+    ///
+    /// Returns `None` if no rule is violated there. That is also the result if the worlds of the bound were not
+    /// explored in advance, because a comparison then does not say where the difference shows.
     fn killed_at_first_difference(
         &self,
         within: &SurveyBound,
@@ -215,8 +151,8 @@ impl MutantRunner<'_> {
         depth: u32,
         at: &DifferingPlaces,
     ) -> Option<MutantResult> {
-        let mut rules =
-            within.reachable.as_ref()?.violated_rules(MutatedSystem::new(within, mutant), &at.worlds, &at.steps);
+        let Some(reachable) = &within.reachable else { return None };
+        let mut rules = reachable.violated_rules(MutatedSystem::new(within, mutant), &at.worlds, &at.steps);
         rules.retain(|rule| !self.without.contains(rule));
         if rules.is_empty() {
             return None;

@@ -4,21 +4,22 @@
 //! because rules read nothing else.
 //!
 //! Most faults have no state of their own, so up to its first difference such a mutant has the worlds of the system. If
-//! these worlds have been explored in advance, the mutant is compared in them. In every other case a search executes
-//! each command on pairs of worlds, one of the *sound* (unchanged) system and one of the mutant.
+//! these worlds have been explored in advance, `known_worlds` compares the mutant in them. In every other case a search
+//! executes each command on pairs of worlds, one of the *sound* (unchanged) system and one of the mutant.
 //!
-//! Both go breadth first. If a mutant drops the event of `Ship`, and the shortest path to that is `Place`, `Pay`, `Ship`,
-//! the result is `Differs(3, ..)`.
+//! Both go breadth first. If a mutant drops the event of `Ship`, and the shortest path to that is `Place`, `Pay`,
+//! `Ship`, the result is `Differs(3, ..)`.
+
+mod known_worlds;
 
 use super::bounds::SurveyBound;
-use super::subject::{MutantWorld, MutatedSystem, Suspects};
+use super::subject::{MutantWorld, MutatedSystem};
 use selvedge_engine::progress::Watch;
-use selvedge_engine::search::{ReachableRows, StepAt};
+use selvedge_engine::search::StepAt;
 use selvedge_engine::state_graph::WorldId;
 use selvedge_engine::subject::Subject;
 use selvedge_engine::support::fast_map::Set;
 use selvedge_spec::interpret::{World, can_be_sent};
-use std::collections::BTreeSet;
 
 /// The result of a comparison.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,7 +28,8 @@ pub(super) enum ComparisonResult {
     Equal(usize),
     /// The first difference shows after this many steps.
     Differs(u32, DifferingPlaces),
-    /// Equal so far, but there are too many pairs to compare, or more messages than the bound holds, or an interruption came.
+    /// Equal so far, but there are too many pairs to compare, or more messages than the bound holds, or an interruption
+    /// came.
     Unfinished,
 }
 
@@ -54,87 +56,8 @@ pub(super) fn compare(
     watch: &Watch,
 ) -> ComparisonResult {
     match within.reachable.as_ref().zip(mutant.suspects()) {
-        Some((reachable, suspects)) => compare_in_worlds(within, reachable, mutant, &suspects, max_steps, watch),
+        Some((reachable, suspects)) => known_worlds::compare(within, reachable, mutant, &suspects, max_steps, watch),
         None => compare_pairs(within, mutant, max_steps, watch),
-    }
-}
-
-/// Compares a mutant without a state of its own in the known worlds of the system, level by level. A level has the
-/// worlds at one depth, and a command is an index into the commands of the bound.
-///
-/// Executing every command in every world would be slow, so `suspects` selects the steps:
-///
-/// - If a command reads only what its declaration says, only its *deciding steps* are tried: the first with each
-///   combination of the data that it reads. A later step that reads the same has the same result.
-/// - A *suspected* command may read anything, so it is tried in every world. Only these steps count towards
-///   `max_steps`.
-fn compare_in_worlds(
-    within: &SurveyBound,
-    reachable: &ReachableRows,
-    mutant: &MutatedSystem,
-    suspects: &Suspects<'_>,
-    max_steps: usize,
-    watch: &Watch,
-) -> ComparisonResult {
-    let systems = SystemPair { sound: MutatedSystem::sound(within), mutant };
-    let pair_at = |id| WorldPair::with_rows(reachable.rows(id));
-
-    let (deciding_steps, suspected_id) = match suspects {
-        Suspects::Declared(system) => (Some(reachable.deciding_steps(system)), None),
-        Suspects::Command(id) => (None, Some(*id)),
-    };
-    let mut deciding_steps = deciding_steps.into_iter().flatten().peekable();
-    let suspected: BTreeSet<usize> =
-        (0..within.commands.len()).filter(|command| Some(within.commands[*command].0) == suspected_id).collect();
-    let has_other_views = !mutant.has_views_of(&systems.sound);
-
-    let mut found = DifferingPlaces::default();
-    let mut steps_left = max_steps;
-    let mut depth = 0;
-    for level in reachable.levels() {
-        let worlds = || level.clone().take_while(|_| !watch.is_interrupted());
-        if has_other_views {
-            found.worlds.extend(worlds().filter(|id| !systems.are_observed_equal(&pair_at(*id))));
-        }
-        // Differing steps are noticed here, one round after they were found. They lead to this level, so they show at
-        // the same `depth` as its differing views.
-        if !found.is_empty() {
-            break;
-        }
-
-        // No earlier level has a difference, so a command that differs in this one does so in a deciding step.
-        let mut to_try = suspected.clone();
-        while let Some((id, command)) = deciding_steps.next_if(|(id, _)| *id < level.end && !watch.is_interrupted()) {
-            if !to_try.contains(&command) && systems.step_differs(&pair_at(id), command) {
-                to_try.insert(command);
-            }
-        }
-
-        let suspected_steps = level.len() * suspected.len();
-        if suspected_steps > steps_left {
-            return ComparisonResult::Unfinished;
-        }
-        steps_left -= suspected_steps;
-
-        // A rule may break at only some of the steps that differ, so all those of this level are collected.
-        if !to_try.is_empty() {
-            for id in worlds() {
-                let pair = pair_at(id);
-                let differing = to_try.iter().filter(|command| systems.step_differs(&pair, **command));
-                found.steps.extend(differing.map(|command| (id, *command)));
-            }
-        }
-        depth += 1;
-    }
-
-    if watch.is_interrupted() {
-        ComparisonResult::Unfinished
-    } else if !found.is_empty() {
-        ComparisonResult::Differs(depth, found)
-    } else if reachable.is_complete() {
-        ComparisonResult::Equal(reachable.levels().iter().map(ExactSizeIterator::len).sum())
-    } else {
-        ComparisonResult::Unfinished
     }
 }
 

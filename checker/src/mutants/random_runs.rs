@@ -1,0 +1,95 @@
+//! Checks the mutants of a system without a bound, by executing them in random runs.
+//!
+//! A *mutant* is the system with a seeded fault, and a rule that it violates *kills* it. A survey makes two passes:
+//!
+//! 1. [`MutantRunner::check_in_own_runs`] gives each mutant runs of its own.
+//! 2. [`MutantRunner::check_in_shared_runs`] gives many more to those that are left and that change a command.
+//!
+//! A mutant that no rule kills has `Survived` if it violates an ignored rule, which shows that it differs from the
+//! system. It is `Equivalent` if a proof says so, and otherwise `Unnoticed`, because runs cannot show that there is no
+//! difference.
+
+use super::runner::MutantRunner;
+use super::subject::MutatedSystem;
+use super::{Mutant, MutantResult};
+use selvedge_engine::check::Options;
+use selvedge_engine::declaration::CommandError;
+use selvedge_engine::report::Report;
+use selvedge_engine::unbounded::internal::{ChangedCommands, RunEffort, seek_violation, seek_violations_together};
+use std::sync::Arc;
+
+/// The name of the bound in a result that comes from random runs.
+pub(super) const NO_BOUND: &str = "none";
+
+impl MutantRunner<'_> {
+    /// Executes a mutant in random runs, and tries to prove it equivalent if they show no difference.
+    pub(super) fn check_in_own_runs(&self, mutant: &Mutant) -> Result<MutantResult, CommandError> {
+        let result = self.check_in_runs(Some(mutant))?;
+        let is_equivalent = matches!(result, MutantResult::Unnoticed { .. }) && self.is_proved_equivalent(mutant);
+        Ok(if is_equivalent { MutantResult::Equivalent(Vec::new()) } else { result })
+    }
+
+    /// Executes a mutant, or the unchanged system, in random runs.
+    pub(super) fn check_in_runs(&self, mutant: Option<&Mutant>) -> Result<MutantResult, CommandError> {
+        let subject = self.subject_for_runs(mutant);
+        // The second pass reaches only mutants that change a command, so the others need their long runs here.
+        let effort = if subject.changed_commands().is_empty() { RunEffort::Longest } else { RunEffort::First };
+
+        let options = Options { watch: Arc::clone(self.watch), ..Options::default() };
+        let make = subject.for_runs();
+        let report = seek_violation(self.declaration, &options, &make, &|rule| !self.without.contains(rule), effort)?;
+        Ok(self.killed_or_survived(&report, NO_BOUND).unwrap_or(MutantResult::Unnoticed { bound: NO_BOUND.to_owned() }))
+    }
+
+    /// Gives many further runs to the mutants that no rule has killed, and updates their `results`, which are in the
+    /// order of `mutants`. The runs are drawn once for all, and a mutant executes only those that its changed commands
+    /// affect.
+    pub(super) fn check_in_shared_runs(
+        &self,
+        mutants: &[Mutant],
+        results: &mut [MutantResult],
+    ) -> Result<(), CommandError> {
+        let open = mutants.iter().zip(results);
+        let open =
+            open.filter(|(_, result)| matches!(result, MutantResult::Unnoticed { .. } | MutantResult::Survived { .. }));
+        let (subjects, mut open_results): (Vec<_>, Vec<_>) =
+            open.map(|(mutant, result)| (self.subject_for_runs(Some(mutant)), result)).unzip();
+        if subjects.is_empty() {
+            return Ok(());
+        }
+
+        // The engine borrows a function for each mutant, which creates it for the commands of one run.
+        let makers: Vec<_> = subjects.iter().map(MutatedSystem::for_runs).collect();
+        let mut changed = Vec::new();
+        for (subject, make) in subjects.iter().zip(&makers) {
+            changed.push(ChangedCommands { system: &subject.system, commands: subject.changed_commands(), make });
+        }
+
+        // The engine calls this after a run, with the mutant's index in `changed`, which is also that in
+        // `open_results`. It returns true if the mutant is killed, so that it needs no more runs.
+        let mut record_result = |index: usize, report: &Report| {
+            let Some(result) = self.killed_or_survived(report, NO_BOUND) else { return false };
+            let is_killed = matches!(result, MutantResult::Killed { .. });
+            *open_results[index] = result;
+            is_killed
+        };
+        let options = Options { watch: Arc::clone(self.watch), ..Options::default() };
+        seek_violations_together(
+            self.declaration,
+            &options,
+            &changed,
+            &|rule| !self.without.contains(rule),
+            &mut record_result,
+        )
+    }
+
+    /// A mutant, or the unchanged system. It has no commands yet: each run supplies its own.
+    fn subject_for_runs(&self, mutant: Option<&Mutant>) -> MutatedSystem {
+        let system = &self.declaration.system;
+        let sound = MutatedSystem::for_commands(system.declared.as_ref().unwrap_or(system), [].into());
+        match mutant {
+            Some(mutant) => sound.with_fault_of(mutant),
+            None => sound,
+        }
+    }
+}
