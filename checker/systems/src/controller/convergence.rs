@@ -73,8 +73,8 @@ impl<C: Controller> Explorer<'_, C> {
                 break never;
             }
 
-            let round = self.round(idle)?;
-            if round == idle {
+            let next = self.after_round(idle)?;
+            if next == idle {
                 let end = if self.is_goal(&idle)? { End::Goal } else { End::Wedged };
                 let converged = Convergence { end, rounds: 0, kinds };
                 self.convergences.converged.insert(idle, converged);
@@ -82,7 +82,7 @@ impl<C: Controller> Explorer<'_, C> {
             }
 
             open.push(idle);
-            idle = self.after_pending_work(round)?;
+            idle = self.after_pending_work(next)?;
         };
 
         // Each world on the way has the same end, one round later than the next.
@@ -140,7 +140,7 @@ impl<C: Controller> Explorer<'_, C> {
     }
 
     /// The world after an undisturbed round.
-    pub(super) fn round(&mut self, idle: IdleState) -> Result<IdleState, String> {
+    pub(super) fn after_round(&mut self, idle: IdleState) -> Result<IdleState, String> {
         let listed = self.rows.listed(&idle.rows);
         let decided = self.plans.decide(self.config, &mut self.rows, listed, idle.wanted, idle.memory)?;
         let mut position = self.plans.first(decided.plan);
@@ -174,13 +174,13 @@ impl<C: Controller> Explorer<'_, C> {
             let progress = self.pending_work(&idle.rows)?;
             acts.extend(progress.into_iter().map(LoopStep::Happens));
             idle = self.after_pending_work(idle)?;
-            let round = self.round(idle)?;
-            if round == idle || seen.contains(&idle) {
+            let next = self.after_round(idle)?;
+            if next == idle || seen.contains(&idle) {
                 return Ok(acts);
             }
             seen.push(idle);
             acts.extend(self.acts_of_round(idle)?);
-            idle = round;
+            idle = next;
         }
     }
 

@@ -62,7 +62,7 @@ pub(super) struct Explorer<'a, C: Controller> {
     pub(super) steps: u64,
     /// Worlds keep the stale listing on which a plan was based, because a claim reads it.
     keeps_listing: bool,
-    /// The maximum number of rounds that a world needed to reach the goal. `judge` raises it.
+    /// The maximum number of rounds that a world needed to reach the goal. `within_rounds` raises it.
     pub(super) most_rounds: u16,
     /// The first limit that `explore` has reached.
     pub(super) stop: Option<Stop>,

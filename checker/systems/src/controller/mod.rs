@@ -3,7 +3,7 @@
 //!
 //! ```text
 //! declaration with actors + controller -> rows (cached transitions of each row) -> explore (every interleaving)
-//!   -> convergence, schedule (final states after faults stop) -> judge (rules) -> report
+//!   -> convergence, schedule (final states after faults stop) -> judge, common_rules (rules) -> report
 //! ```
 //!
 //! A controller has to be pure: the same desired state, view and memory give the same decision. A decision is a list of
@@ -73,6 +73,7 @@
 //! ```
 
 mod begins;
+mod common_rules;
 mod convergence;
 mod explore;
 mod judge;

@@ -1,4 +1,8 @@
 //! The bounds within which the agent's loop is explored.
+//!
+//! The agent keeps the containers of each *workload* as a desired state demands, while other actors disturb them. A new
+//! bound needs its name in [`BOUNDS`], an arm in `scope`, and its desired states in `hosts`. `claims` selects the
+//! claims by the bound's name.
 
 use super::super::{Bound, Loop, Parts, Permits};
 use super::agent::{Agent, Ids, Planner};
@@ -15,13 +19,45 @@ pub const BOUNDS: [&str; 7] = ["small", "stale", "joint", "full", "exclusive", "
 /// The content of a bound.
 struct Scope {
     bound: Bound,
+    /// The ids that the containers of each workload can have, which limits their number.
     ids: &'static [Ids],
+    /// The desired states with their names. Any of them can replace another at any time.
     wanted: Vec<(String, DesiredState)>,
+    environment: Environment,
+    /// How several workloads are explored. A bound with parts also checks that the plan for a workload does not depend
+    /// on the others.
     parts: Option<Parts<Agent>>,
     rounds: NeededRounds,
 }
 
-/// For each policy, the number of rounds that it needs to reach the goal from every world once faults stop.
+/// What the other actors do to containers.
+#[derive(Clone, Copy)]
+enum Environment {
+    /// Containers can crash, exit and fall sick, and a person can pause, remove and add them.
+    AnyFault,
+    /// Containers only crash, while something that they need is away, and become healthy once it is back.
+    Outage,
+}
+
+impl Environment {
+    fn commands(self, ids: &[Ids]) -> Vec<Command> {
+        match self {
+            Self::AnyFault => any_fault(ids),
+            Self::Outage => outage(ids),
+        }
+    }
+
+    /// The exceptions from the rules that a policy gets. Both policies need theirs only for paused containers.
+    fn permits(self, policy: Policy) -> Permits<Agent> {
+        match self {
+            Self::AnyFault => policy.permits(),
+            Self::Outage => Permits::NONE,
+        }
+    }
+}
+
+/// For each policy, the number of rounds that it needs to reach the goal from every world once faults stop. The
+/// numbers are measured: the report of the rule `within_rounds` says "rounds needed: 5".
 struct NeededRounds {
     published: u16,
     steady: u16,
@@ -29,28 +65,32 @@ struct NeededRounds {
 
 /// The loop of an agent with this planner, checked against the rules of this policy.
 ///
+/// The goal is that of the planner's own policy, because it plans for no other. `policy` gives the
+/// claims, the permitted hazards and the number of rounds. The two differ if one policy is tested against the other's
+/// rules.
+///
 /// # Panics
 /// If there is no such bound.
 #[must_use]
 pub fn reconcile_loop(planner: Planner, policy: Policy, bound: &str) -> Loop<Agent> {
-    let Scope { bound, ids, wanted, parts, rounds } = scope(bound);
+    let Scope { bound, ids, wanted, environment, parts, rounds } = scope(bound);
     let specs = wanted.iter().flat_map(|(_, host)| host.workloads.clone()).collect();
     Loop {
         goal: claims::is_goal(planner.policy),
         controller: Agent { planner, ids, specs },
         agent: "agent",
+        // After faults stop, the container engine still finishes the builds and starts that it has begun.
         carries_on: &["engine"],
         // A container of no workload, which the agent has to leave alone.
         first: vec![by_hand("x", None)],
-        others: if bound.name == "outage" { outage(ids) } else { others(ids) },
+        others: environment.commands(ids),
         wanted,
         parts,
         rounds: match policy {
             Policy::Published => rounds.published,
             Policy::Steady => rounds.steady,
         },
-        // Nobody pauses a container during an outage, and both policies need their exceptions only for that.
-        permits: if bound.name == "outage" { Permits::NONE } else { policy.permits() },
+        permits: environment.permits(policy),
         claims: claims::claims(policy, bound.name),
         bound,
     }
@@ -67,7 +107,7 @@ pub fn reconcile_alone(planner: Planner, policy: Policy, bound: &str, workload: 
     let ids = &whole.controller.ids[place..=place];
     let wanted = whole.wanted.into_iter().map(|(name, host)| (name, hosts::alone(&host, workload))).collect();
     let controller = Agent { ids, ..whole.controller };
-    Loop { controller, wanted, others: others(ids), parts: None, ..whole }
+    Loop { controller, wanted, others: any_fault(ids), parts: None, ..whole }
 }
 
 fn scope(name: &str) -> Scope {
@@ -81,6 +121,7 @@ fn scope(name: &str) -> Scope {
             },
             ids: &[("w", &["a", "b"])],
             wanted: hosts::small(),
+            environment: Environment::AnyFault,
             parts: None,
             rounds: NeededRounds { published: 5, steady: 5 },
         },
@@ -93,6 +134,7 @@ fn scope(name: &str) -> Scope {
             },
             ids: &[("w", &["a", "b"])],
             wanted: hosts::stale(),
+            environment: Environment::AnyFault,
             parts: None,
             rounds: NeededRounds { published: 5, steady: 5 },
         },
@@ -105,7 +147,8 @@ fn scope(name: &str) -> Scope {
             },
             ids: &[("w", &["a", "b"]), ("v", &["c", "d"])],
             wanted: hosts::joint(),
-            parts: Some(Parts { count: 1, ..together::parts() }),
+            environment: Environment::AnyFault,
+            parts: Some(together::single_part()),
             rounds: NeededRounds { published: 2, steady: 4 },
         },
         "full" => Scope {
@@ -115,10 +158,11 @@ fn scope(name: &str) -> Scope {
                 faults: Some(2),
                 stale: false,
             },
-            // The workloads are explored one by one, each under the name `w`.
+            // The workloads are explored one by one, each under the name `w`, so they share one list of ids.
             ids: &[("w", &["a", "b", "c"])],
             wanted: hosts::by_workload(&hosts::full()),
-            parts: Some(together::parts()),
+            environment: Environment::AnyFault,
+            parts: Some(together::part_for_each_workload()),
             rounds: NeededRounds { published: 5, steady: 5 },
         },
         "exclusive" => Scope {
@@ -130,6 +174,7 @@ fn scope(name: &str) -> Scope {
             },
             ids: &[("w", &["a", "b"])],
             wanted: hosts::exclusive(),
+            environment: Environment::AnyFault,
             parts: None,
             rounds: NeededRounds { published: 5, steady: 5 },
         },
@@ -142,6 +187,7 @@ fn scope(name: &str) -> Scope {
             },
             ids: &[("w", &["a", "b"])],
             wanted: hosts::replicas(),
+            environment: Environment::AnyFault,
             parts: None,
             rounds: NeededRounds { published: 5, steady: 5 },
         },
@@ -154,6 +200,7 @@ fn scope(name: &str) -> Scope {
             },
             ids: &[("w", &["a"])],
             wanted: hosts::outage(),
+            environment: Environment::Outage,
             parts: None,
             rounds: NeededRounds { published: 61, steady: 61 },
         },
@@ -172,7 +219,7 @@ fn outage(ids: &[Ids]) -> Vec<Command> {
 }
 
 /// The commands of other actors on the containers of these workloads.
-fn others(ids: &[Ids]) -> Vec<Command> {
+fn any_fault(ids: &[Ids]) -> Vec<Command> {
     let mut others = Vec::new();
     for (workload, ids) in ids {
         others.push(by_hand(ids[0], Some(workload)));

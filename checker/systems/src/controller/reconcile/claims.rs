@@ -6,12 +6,13 @@
 
 use super::super::{Claim, Moment};
 use super::Policy;
-use super::agent::{Agent, containers};
+use super::agent::Agent;
 use super::conditions::{
     LeftInSlot, breaks, ends_the_last, has_beyond_wanted, leaves_two_down, loses_the_healthy, plans_a_slot_twice,
-    rolls_the_unchanged, runs, stacks_the_old, starts_beside_the_current, starts_beside_the_unended,
-    touches_the_paused,
+    rolls_the_unchanged, runs, stacks_the_old, touches_the_paused,
 };
+use super::failed_end::{starts_beside_the_current, starts_beside_the_unended};
+use super::listing::containers;
 use selvedge_engine::rules::Kind;
 use selvedge_model::container::Containers;
 use selvedge_model::reconcile::{self, Container, DesiredState};

@@ -1,13 +1,19 @@
-//! Conditions of the agent's claims, evaluated on listed containers and plans. Each returns `None` where its claim does
-//! not apply.
+//! Conditions of the agent's claims, evaluated on listed containers and plans. `Some(true)` is the bad case, and `None`
+//! means that the claim does not apply.
 //!
-//! `Some(true)` is the bad case. A *spec* describes a desired workload, which has one *slot* for each replica.
-//! A container *serves* if it runs and is healthy. A `legacy` container has no label that names its slot.
+//! A *spec* describes a desired workload, which has one *slot* for each replica. By a user's mistake a workload can
+//! have two specs: `wanted.workloads` has both, and `wanted.distinct()` only the first, which the agent follows. A
+//! container *serves* if it runs and is healthy. A `legacy` container has no label that names its slot.
+//!
+//! A condition gets a [`Seen`]: the desired state (`wanted`), the containers (`listed`) and the plan (`steps`). A step
+//! has a text (`says`), such as `roll w/0 (a)`, and the id of the container that it addresses (`row`), here `a`.
 
 use super::super::Seen;
-use super::agent::{Agent, containers};
-use selvedge_model::container::{Command, Containers};
-use selvedge_model::reconcile::{self, Action, Container, ContainerState, DesiredState, WorkloadId, WorkloadSpec};
+use super::super::rules::SeenStep;
+use super::agent::Agent;
+use super::listing::containers;
+use selvedge_model::container::Containers;
+use selvedge_model::reconcile::{self, Container, ContainerState, DesiredState, WorkloadId, WorkloadSpec};
 
 /// Returns whether no workload has two specs.
 pub(super) fn is_well_formed(desired: &DesiredState) -> bool {
@@ -15,21 +21,36 @@ pub(super) fn is_well_formed(desired: &DesiredState) -> bool {
     specs.iter().enumerate().all(|(place, spec)| !specs[..place].iter().any(|earlier| earlier.id == spec.id))
 }
 
-/// Returns whether a container that `Published` never touches keeps a slot: it is paused, has the desired
-/// image and version, and is listed first for its slot.
-pub(super) fn keeps_the_stuck(desired: &DesiredState, listed: &Containers) -> bool {
+/// Returns whether a paused container keeps a slot, so that the policy `Published` never fills it: the container has
+/// the desired image and version, and is listed first for its slot.
+pub(super) fn is_slot_kept_by_paused(desired: &DesiredState, listed: &Containers) -> bool {
     let all = containers(listed);
     desired.distinct().any(|spec| {
-        let kept = |slot| all.iter().find(|it| is_in(it, spec, slot));
+        let first_in = |slot| all.iter().find(|it| is_labelled_for(it, spec, slot));
         (0..spec.replicas)
-            .filter_map(kept)
-            .any(|kept| kept.state == ContainerState::Unknown && !kept.is_stale(&spec.image, &spec.version()))
+            .filter_map(first_in)
+            .any(|first| first.paused && !first.is_stale(&spec.image, &spec.version()))
     })
 }
 
-/// Returns whether a container was created for this slot.
-fn is_in(container: &Container, spec: &WorkloadSpec, slot: i32) -> bool {
-    !container.legacy && container.workload == spec.id && container.replica == slot
+/// Returns whether a container fills this slot. A legacy container fills slot 0.
+fn occupies(container: &Container, spec: &WorkloadSpec, slot: i32) -> bool {
+    container.workload == spec.id && container.replica == slot
+}
+
+/// Returns whether a container was created for this slot, which no legacy container was.
+fn is_labelled_for(container: &Container, spec: &WorkloadSpec, slot: i32) -> bool {
+    !container.legacy && occupies(container, spec, slot)
+}
+
+/// Returns whether a step starts a new container. Every other step addresses a listed one.
+fn is_start(step: &SeenStep<'_>) -> bool {
+    step.row.is_none()
+}
+
+/// Returns whether the plan has a step that ends this container.
+pub(super) fn plans_to_end(seen: &Seen<'_, Agent>, container: &Container) -> bool {
+    seen.steps.iter().any(|step| step.ends && step.row == Some(container.id.as_str()))
 }
 
 /// Returns whether the container runs, healthy or not.
@@ -37,7 +58,7 @@ pub(super) fn runs(container: &Container) -> bool {
     matches!(container.state, ContainerState::Running | ContainerState::Starting)
 }
 
-/// Returns whether the plan breaks one of the model's own rules for plans.
+/// Returns whether the plan breaks one of the agent's own rules for plans. `seen.breaks` names that rule.
 pub(super) fn breaks(seen: &Seen<'_, Agent>) -> Option<bool> {
     (!seen.steps.is_empty()).then_some(seen.breaks.is_some())
 }
@@ -54,8 +75,7 @@ pub(super) fn has_beyond_wanted(seen: &Seen<'_, Agent>, is_counted: fn(&Containe
 
 /// The listed containers that the plan ends, and the remaining ones.
 fn ended(seen: &Seen<'_, Agent>) -> (Vec<Container>, Vec<Container>) {
-    let is_ended = |it: &Container| seen.steps.iter().any(|step| step.ends && step.row == Some(it.id.as_str()));
-    containers(seen.listed).into_iter().partition(is_ended)
+    containers(seen.listed).into_iter().partition(|it| plans_to_end(seen, it))
 }
 
 /// The containers that stay in a slot after its healthy one has ended.
@@ -78,9 +98,7 @@ pub(super) fn loses_the_healthy(
     let mut in_slots = in_slots.filter(|(_, spec)| applies_to(spec)).peekable();
     in_slots.peek()?;
     Some(in_slots.any(|(it, spec)| {
-        // A container without the slot label belongs to the first slot.
-        let is_in_same_slot = |other: &&Container| other.workload == spec.id && other.replica == it.replica;
-        let remaining: Vec<&Container> = left.iter().filter(is_in_same_slot).collect();
+        let remaining: Vec<&Container> = left.iter().filter(|other| occupies(other, spec, it.replica)).collect();
         match left_in_slot {
             LeftInSlot::Nothing => remaining.is_empty(),
             LeftInSlot::OnlyUnhealthy => !remaining.is_empty() && remaining.iter().all(|other| !other.serves()),
@@ -90,7 +108,7 @@ pub(super) fn loses_the_healthy(
 
 /// The spec whose slots include the container's.
 fn slot_of<'d>(desired: &'d DesiredState, container: &Container) -> Option<&'d WorkloadSpec> {
-    desired.workloads.iter().find(|spec| (0..spec.replicas).any(|slot| is_in(container, spec, slot)))
+    desired.workloads.iter().find(|spec| (0..spec.replicas).any(|slot| is_labelled_for(container, spec, slot)))
 }
 
 /// Returns whether the plan ends a healthy container of the desired version that is alone in its slot.
@@ -100,7 +118,8 @@ pub(super) fn rolls_the_unchanged(seen: &Seen<'_, Agent>) -> Option<bool> {
     in_slots.peek()?;
     let is_unchanged = |it: &Container, spec: &WorkloadSpec| it.version == Some(spec.version());
     let alone = |it: &Container, spec| {
-        it.serves() && !left.iter().chain(&ended).any(|other| other.id != it.id && is_in(other, spec, it.replica))
+        it.serves()
+            && !left.iter().chain(&ended).any(|other| other.id != it.id && is_labelled_for(other, spec, it.replica))
     };
     Some(in_slots.any(|(it, spec)| is_unchanged(it, spec) && alone(it, spec)))
 }
@@ -117,23 +136,22 @@ pub(super) fn ends_the_last(seen: &Seen<'_, Agent>) -> Option<bool> {
     Some(surplus.any(|it| !left.iter().any(|other| other.workload == it.workload && other.serves())))
 }
 
-/// Returns whether the plan takes at least `least` replicas down, and two or more are down then. A replica whose
-/// successor is healthy already does not count.
+/// Returns whether the plan takes at least `least` replicas of a workload down, and two or more are down then. `least`
+/// is positive. A replica whose successor is healthy already does not count. `None` if the plan takes no replica down
+/// in a workload that has several.
 pub(super) fn leaves_two_down(seen: &Seen<'_, Agent>, least: usize) -> Option<bool> {
     let (ended, left) = ended(seen);
-    let serves = |among: &[Container], spec: &WorkloadSpec, slot: i32| {
-        among.iter().any(|it| it.workload == spec.id && it.replica == slot && it.serves())
-    };
-    let mut several = seen.wanted.distinct().filter(|spec| spec.replicas > 1).peekable();
-    several.peek()?;
-    let mut takes_any_down = false;
-    let broken = several.any(|spec| {
-        let up: Vec<i32> = (0..spec.replicas).filter(|slot| serves(&left, spec, *slot)).collect();
-        let taken_down = (0..spec.replicas).filter(|slot| !up.contains(slot) && serves(&ended, spec, *slot)).count();
-        takes_any_down |= taken_down > 0;
-        taken_down >= least && up.len() + 1 < spec.slots()
-    });
-    takes_any_down.then_some(broken)
+    let mut applies = false;
+    for spec in seen.wanted.distinct().filter(|spec| spec.replicas > 1) {
+        let is_served_by = |among: &[Container], slot| among.iter().any(|it| occupies(it, spec, slot) && it.serves());
+        let down_after: Vec<i32> = (0..spec.replicas).filter(|slot| !is_served_by(&left, *slot)).collect();
+        let taken_down = down_after.iter().filter(|slot| is_served_by(&ended, **slot)).count();
+        if taken_down >= least && down_after.len() >= 2 {
+            return Some(true);
+        }
+        applies |= taken_down > 0;
+    }
+    if applies { Some(false) } else { None }
 }
 
 pub(super) fn has_paused(listed: &Containers) -> bool {
@@ -150,43 +168,9 @@ pub(super) fn touches_the_paused(seen: &Seen<'_, Agent>) -> Option<bool> {
 
 /// Returns whether two specs of one workload make the plan start the same slot twice.
 pub(super) fn plans_a_slot_twice(seen: &Seen<'_, Agent>) -> Option<bool> {
-    let starts: Vec<&str> = seen.steps.iter().filter(|step| step.row.is_none()).map(|step| step.says).collect();
+    let starts: Vec<&str> = seen.steps.iter().filter(|step| is_start(step)).map(|step| step.says).collect();
     let applies = !is_well_formed(seen.wanted) && !starts.is_empty();
-    applies.then(|| starts.iter().enumerate().any(|(place, says)| starts[..place].contains(says)))
-}
-
-/// The container that still runs in the slot in which the plan starts another one, because the step that should have
-/// ended it failed. `None` if the slot has several containers.
-fn unended(seen: &Seen<'_, Agent>) -> Option<Container> {
-    // A step names its slot only in its text, such as `start w/0`, so texts are compared.
-    let (step_index, _) = seen.begins?;
-    let begins = seen.steps[step_index].says;
-    let is_in_started_slot = |it: &Container| {
-        let start = reconcile::Step { action: Action::Start, container: None, ..reconcile::Step::stop(it) };
-        !it.legacy && start.to_string() == begins
-    };
-    let mut in_slot = containers(seen.listed).into_iter().filter(is_in_started_slot);
-    let (only, None) = (in_slot.next()?, in_slot.next()) else { return None };
-    let was_to_end = seen.steps.iter().any(|step| step.ends && step.row == Some(only.id.as_str()));
-    (was_to_end && runs(&only)).then_some(only)
-}
-
-pub(super) fn starts_beside_the_unended(seen: &Seen<'_, Agent>) -> Option<bool> {
-    seen.begins?;
-    Some(unended(seen).is_some())
-}
-
-/// The condition of `Steady`: the container also has the version that is being started, and the plan was based on it.
-/// `Steady` deliberately runs containers of two versions side by side. An id that has passed to another container since
-/// the listing does not count, because only the small bound reuses ids.
-pub(super) fn starts_beside_the_current(seen: &Seen<'_, Agent>) -> Option<bool> {
-    let (_, Command::CreateContainer(create)) = seen.begins? else { return None };
-    let is_current = |it: &Container| it.version.as_ref().is_some_and(|mine| mine.as_str() == create.version.as_str());
-    let is_planned_on = |it: &Container| {
-        let same = |then: &Container| then.id == it.id && then.version == it.version;
-        seen.planned_on.is_none_or(|on| containers(on).iter().any(same))
-    };
-    Some(unended(seen).is_some_and(|it| is_current(&it) && is_planned_on(&it)))
+    if applies { Some(starts.iter().enumerate().any(|(place, says)| starts[..place].contains(says))) } else { None }
 }
 
 /// Returns whether a slot has several outdated containers although one of them is dispensable: two are unhealthy, or

@@ -4,7 +4,10 @@ mod agent;
 mod bounds;
 mod claims;
 mod conditions;
+mod failed_end;
 mod hosts;
+mod listing;
+mod recorder;
 mod together;
 mod trace;
 
@@ -66,8 +69,8 @@ impl Policy {
                 wedged: Some(
                     "A paused container keeps its slot, and our agent leaves it alone until its workload changes.",
                 ),
-                reaches_from: |wanted, listed| !conditions::keeps_the_stuck(wanted, listed),
-                same_end_from: |wanted, listed| !conditions::keeps_the_stuck(wanted, listed),
+                reaches_from: |wanted, listed| !conditions::is_slot_kept_by_paused(wanted, listed),
+                same_end_from: |wanted, listed| !conditions::is_slot_kept_by_paused(wanted, listed),
                 ..Permits::NONE
             },
         }

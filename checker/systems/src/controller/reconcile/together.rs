@@ -2,24 +2,31 @@
 //! workloads has to consist of their separate plans, with all ends before all starts. The test runs on the planner
 //! under check.
 //!
-//! An *observation* ([`Met`]) is an input that the planner got in the search. Observations of different workloads
-//! (`part`) with the same desired state of the host (`number`) can be merged into one host. The test samples these
-//! combinations, so it is no proof.
+//! An *observation* ([`Met`]) is an input that the planner got in the search. Observations of different workloads for
+//! the same desired state of the host can be merged into one host. There are too many combinations, so each observation
+//! is merged only with *representatives*: the first observations that led to each distinct plan. The test is thus no
+//! proof.
 
 use super::super::{AllMet, Met, Parts, Tried};
-use super::agent::{Agent, Planner, containers};
+use super::agent::{Agent, Planner};
 use super::hosts;
+use super::listing::containers;
 use selvedge_model::reconcile::{Container, ContainerId, DesiredState, Memory, Plan, Step, WorkloadId};
 use std::collections::BTreeMap;
 
-/// The workloads of a host as parts.
-pub(super) fn parts() -> Parts<Agent> {
+/// Lets the search explore each workload of a host by itself.
+pub(super) fn part_for_each_workload() -> Parts<Agent> {
     Parts {
         count: u8::try_from(hosts::NAMES.len()).unwrap_or(u8::MAX),
         says: "The plan, its order and the memory for a workload do not depend on the other workloads of the host, and the goal \
                holds if it holds for each workload.",
         try_together,
     }
+}
+
+/// Lets the search explore all workloads at once. An observation is then a whole host already, and is tested as it is.
+pub(super) fn single_part() -> Parts<Agent> {
+    Parts { count: 1, ..part_for_each_workload() }
 }
 
 /// The input of a planner.
@@ -30,57 +37,97 @@ struct Host {
     memory: Memory,
 }
 
-/// Merges each observation with one representative of every other workload, and compares the plans.
-///
-/// The representatives take turns. An observation that is itself a representative gets enough turns to meet all those
-/// of the other workloads. With only one part, an observation is a whole host already, and is compared as it is.
-fn try_together(agent: &Agent, met: &dyn AllMet<Agent>) -> Tried {
-    let representatives = representatives(&agent.planner, met);
-    let mut count = 0;
-    for place in 0..met.count() {
-        let mine = met.get(place);
-        let others = representatives.iter().filter(|((number, part), _)| *number == mine.number && *part != mine.part);
-        let others: Vec<&[Representative]> = others.map(|(_, representatives)| representatives.as_slice()).collect();
-        let is_representative =
-            representatives[&(mine.number, mine.part)].iter().any(|representative| representative.place == place);
-        let turns = if is_representative {
-            others.iter().map(|representatives| representatives.len()).max().unwrap_or(1)
-        } else {
-            1
-        };
-        let host = Host::of(&mine);
-        for turn in place..place + turns {
-            let companions = others.iter().map(|representatives| &representatives[turn % representatives.len()].host);
-            count += 1;
-            if let Some(departs) = companions.fold(host.clone(), Host::merged).departs(&agent.planner) {
-                return Tried { count, says: String::new(), departs: Some((place, departs)) };
+/// Merges each observation with those of other workloads, and compares the plans up to the first difference.
+fn try_together(agent: &Agent, observations: &dyn AllMet<Agent>) -> Tried {
+    let representatives = Representatives::among(observations, &agent.planner);
+    let mut comparisons = 0;
+    for index in 0..observations.count() {
+        for host in representatives.merged_with(index, &observations.get(index)) {
+            comparisons += 1;
+            if let Some(difference) = host.difference_from_separate_plans(&agent.planner) {
+                return Tried { count: comparisons, says: String::new(), departs: Some((index, difference)) };
             }
         }
     }
-    let plans: usize = representatives.values().map(Vec::len).sum();
-    let says = format!("{count} plans for all workloads at once, of {} observations with {plans} plans", met.count());
-    Tried { count, says, departs: None }
+
+    let summary = format!(
+        "{comparisons} plans for all workloads at once, of {} observations with {} plans",
+        observations.count(),
+        representatives.count()
+    );
+    Tried { count: comparisons, says: summary, departs: None }
 }
 
-/// The first observation that led to a plan.
+/// The observations of one workload for one desired state of the host. Both are numbered from 0.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Group {
+    desired_state: u8,
+    workload: u8,
+}
+
+impl Group {
+    fn of(observation: &Met<'_, Agent>) -> Self {
+        Self { desired_state: observation.number, workload: observation.part }
+    }
+
+    fn can_merge_with(self, other: Self) -> bool {
+        self.desired_state == other.desired_state && self.workload != other.workload
+    }
+}
+
+/// The first observation of its group that led to a plan.
 struct Representative {
-    place: usize,
+    /// Its index among all observations.
+    index: usize,
     host: Host,
 }
 
-/// For each desired state and part, the first observation of each distinct plan.
-fn representatives(planner: &Planner, met: &dyn AllMet<Agent>) -> BTreeMap<(u8, u8), Vec<Representative>> {
-    let mut made = BTreeMap::new();
-    for place in 0..met.count() {
-        let mine = met.get(place);
-        let host = Host::of(&mine);
-        made.entry((mine.number, mine.part, host.plan(planner).0)).or_insert(Representative { place, host });
+struct Representatives {
+    by_group: BTreeMap<Group, Vec<Representative>>,
+}
+
+impl Representatives {
+    fn among(observations: &dyn AllMet<Agent>, planner: &Planner) -> Self {
+        let mut by_plan = BTreeMap::new();
+        for index in 0..observations.count() {
+            let observation = observations.get(index);
+            let host = Host::of(&observation);
+            let (plan, _) = host.plan(planner);
+            by_plan.entry((Group::of(&observation), plan)).or_insert(Representative { index, host });
+        }
+
+        let mut by_group: BTreeMap<Group, Vec<Representative>> = BTreeMap::new();
+        for ((group, _), representative) in by_plan {
+            by_group.entry(group).or_default().push(representative);
+        }
+        Self { by_group }
     }
-    let mut representatives: BTreeMap<(u8, u8), Vec<Representative>> = BTreeMap::new();
-    for ((number, part, _), representative) in made {
-        representatives.entry((number, part)).or_default().push(representative);
+
+    fn count(&self) -> usize {
+        self.by_group.values().map(Vec::len).sum()
     }
-    representatives
+
+    /// The hosts in which the observation with this index is tested. Each has one representative of every other
+    /// workload.
+    ///
+    /// The representatives take turns, and the index says whose turn it is. If the other workload has the
+    /// representatives A and B, observation 6 is merged with A, and observation 7 with B. An observation that is itself
+    /// a representative meets them all: number 7 would be merged with B, and then with A.
+    fn merged_with(&self, index: usize, observation: &Met<'_, Agent>) -> impl Iterator<Item = Host> {
+        let own_group = Group::of(observation);
+        let other_groups = self.by_group.iter().filter(|(group, _)| own_group.can_merge_with(**group));
+        let other_groups: Vec<&[Representative]> = other_groups.map(|(_, members)| members.as_slice()).collect();
+
+        let is_representative = self.by_group[&own_group].iter().any(|member| member.index == index);
+        let turns =
+            if is_representative { other_groups.iter().map(|members| members.len()).max().unwrap_or(1) } else { 1 };
+
+        let own_host = Host::of(observation);
+        (index..index + turns).map(move |turn| {
+            let companions = other_groups.iter().map(|members| &members[turn % members.len()].host);
+            companions.fold(own_host.clone(), Host::merged)
+        })
+    }
 }
 
 impl Host {
@@ -128,16 +175,18 @@ impl Host {
     fn alone(&self, workload: &WorkloadId) -> Self {
         let actual: Vec<_> = self.actual.iter().filter(|it| it.workload == *workload).cloned().collect();
         let has = |id: &ContainerId| actual.iter().any(|it| it.id == *id);
-        let memory = self.memory.renamed(|id| has(id).then(|| id.clone()));
+        let memory = self.memory.renamed(|id| if has(id) { Some(id.clone()) } else { None });
         Self { desired: hosts::alone(&self.desired, workload.as_str()), actual, memory }
     }
 
     /// Describes a difference between the plan for all workloads and the plans for each of them.
-    fn departs(&self, planner: &Planner) -> Option<String> {
+    fn difference_from_separate_plans(&self, planner: &Planner) -> Option<String> {
         let (plan, next) = self.plan(planner);
         let policy = planner.policy;
 
-        let (mut unmatched_steps, mut memory, mut is_goal) = (plan.steps.len(), Memory::default(), true);
+        let mut unmatched_steps = plan.steps.len();
+        let mut memory = Memory::default();
+        let mut is_goal = true;
         for spec in self.desired.distinct() {
             let alone = self.alone(&spec.id);
             let (expected, remembered) = alone.plan(planner);
@@ -167,7 +216,10 @@ impl Host {
         }
 
         let is_met = policy.check_goal(&self.desired, &self.actual).is_ok();
-        (is_met != is_goal).then(|| "the goal for the host differs from the goals of its workloads".to_owned())
+        if is_met != is_goal {
+            return Some("the goal for the host differs from the goals of its workloads".to_owned());
+        }
+        None
     }
 }
 

@@ -1,0 +1,53 @@
+//! Conditions of the claim that the agent starts no container beside one that it has failed to end.
+//!
+//! A workload has one *slot* for each replica; `w/0` is the first slot of `w`. Suppose that the plan is
+//! `roll w/0 (a), start w/0`, and the first step fails to end the container `a`. These conditions are evaluated when
+//! the second step begins, and `a` is then the *unended* container.
+//!
+//! `seen.begins` has the index of the step that begins, and its first command. `Some(true)` is the bad case, and `None`
+//! means that the claim does not apply.
+
+use super::super::Seen;
+use super::agent::Agent;
+use super::conditions::{plans_to_end, runs};
+use super::listing::containers;
+use selvedge_model::container::Command;
+use selvedge_model::reconcile::{Action, Container, Step};
+
+/// Returns whether a container starts beside an unended one. This is the condition for the policy `Published`.
+pub(super) fn starts_beside_the_unended(seen: &Seen<'_, Agent>) -> Option<bool> {
+    seen.begins?;
+    Some(unended(seen).is_some())
+}
+
+/// Returns whether a container starts beside an unended one of the same version. This is the condition for the policy
+/// `Steady`, which deliberately runs containers of two versions side by side.
+pub(super) fn starts_beside_the_current(seen: &Seen<'_, Agent>) -> Option<bool> {
+    let (_, Command::CreateContainer(create)) = seen.begins? else { return None };
+    let has_started_version =
+        |it: &Container| it.version.as_ref().is_some_and(|version| version.as_str() == create.version.as_str());
+    Some(unended(seen).is_some_and(|it| has_started_version(&it) && was_known_to_planner(seen, &it)))
+}
+
+/// Returns false if the plan is based on a stale listing that lacks this container. Its id may have passed to it from
+/// another container since then. That does not count, because only the small bound reuses ids.
+fn was_known_to_planner(seen: &Seen<'_, Agent>, container: &Container) -> bool {
+    let Some(stale_listing) = seen.planned_on else { return true };
+    containers(stale_listing).iter().any(|then| then.id == container.id && then.version == container.version)
+}
+
+/// The container that still runs in the slot in which the plan starts another one, although the plan should have ended
+/// it. `None` if the slot has several containers.
+fn unended(seen: &Seen<'_, Agent>) -> Option<Container> {
+    // A step names its slot only in its text, so that is compared with the text of a start in the container's slot.
+    let (step_index, _) = seen.begins?;
+    let text = seen.steps[step_index].says;
+    let is_in_started_slot = |it: &Container| {
+        let start = Step { action: Action::Start, container: None, ..Step::stop(it) };
+        !it.legacy && start.to_string() == text
+    };
+
+    let mut in_slot = containers(seen.listed).into_iter().filter(is_in_started_slot);
+    let (only, None) = (in_slot.next()?, in_slot.next()) else { return None };
+    if plans_to_end(seen, &only) && runs(&only) { Some(only) } else { None }
+}
