@@ -2,19 +2,26 @@
 //!
 //! A path names no bound, and does not say which of two equal messages it delivers. So a step is refused only if it is
 //! impossible in every bound, whichever of the equal messages is meant.
+//!
+//! The messages of one row wait in a *queue*, unless their event is `unordered` or comes from an outside system.
+//! Suppose that a row emits `Picked`, `Billed`, and an equal `Picked`, and nothing is delivered yet. A delivery of
+//! `Billed` is refused, because the first `Picked` waits ahead of it. One of `Picked` is not, because it may mean the
+//! first.
 
 use selvedge_core::internal::deliveries;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, Value, World, due_at};
-use selvedge_spec::ir::{CommandId, EntityId, EventId, System};
+use selvedge_spec::ir::{Command, CommandId, EntityId, EventId, System};
 use std::collections::BTreeMap;
 
+/// A command with its input. Two messages are *equal* if they make the same request.
 type Request = (CommandId, Input);
 
 /// A command that an event has sent.
 struct SentCommand {
     request: Request,
-    /// Identifies the emission: the commands from one event share this number, and later events have greater ones.
+    /// Identifies the emission. The commands from one event are adjacent in `Pending::sent`, and this is the index of
+    /// the first.
     message: usize,
     /// The row in whose queue it waits, if it keeps an order.
     queue: Option<(EntityId, Value)>,
@@ -34,6 +41,7 @@ struct RunningTimer {
 /// The messages and timers along a path. For each step, call `wait`, then `refusal` and `execute` if it has a command.
 pub(super) struct Pending<'a> {
     system: &'a System,
+    /// In the order of their events. A command stays after its delivery, because it can be delivered again.
     sent: Vec<SentCommand>,
     /// By command and key. `wait` computes them from the rows, and `execute` removes a timer that fires.
     timers: BTreeMap<(CommandId, Value), RunningTimer>,
@@ -46,34 +54,49 @@ impl<'a> Pending<'a> {
 
     /// Says why a command cannot come now, if it cannot.
     pub(super) fn refusal(&self, request: &Request) -> Option<String> {
-        let event = &self.system.command(request.0).from.as_ref()?.name;
+        let (id, _) = request;
+        // A command without `from` is no delivery, and can always come.
+        let event = &self.system.command(*id).from.as_ref()?.name;
 
-        let mut refusal = format!("delivers an event `{event}` that no step before it has emitted");
-        for own in self.sent.iter().filter(|sent| sent.request == *request) {
-            // If nothing waits ahead of one of the equal messages, `?` accepts the delivery.
-            let earlier =
-                self.possible_blockers(own).find(|other| other.message < own.message && !other.is_accepted)?;
-            let name = &self.system.command(earlier.request.0).name;
-            refusal = format!("delivers `{event}` while an earlier message of its row waits for `{name}`");
+        let mut last_blocker = None;
+        for candidate in self.equal_to(request) {
+            match self.predecessors(candidate).find(|earlier| !earlier.is_accepted) {
+                Some(blocker) => last_blocker = Some(blocker),
+                // The step may mean this message, and nothing waits ahead of it.
+                None => return None,
+            }
         }
-        Some(refusal)
+
+        Some(match last_blocker {
+            Some(blocker) => {
+                let name = &self.command_of(blocker).name;
+                format!("delivers `{event}` while an earlier message of its row waits for `{name}`")
+            }
+            None => format!("delivers an event `{event}` that no step before it has emitted"),
+        })
     }
 
     /// Notes a command and its events.
     pub(super) fn execute(&mut self, request: &Request, reply: &Reply, now: i64) {
-        let command = self.system.command(request.0);
-        let Some(key) = &request.1.0[command.key_input] else { return };
-        self.timers.remove(&(request.0, key.clone()));
-
-        let queues: Vec<_> = self.sent.iter().filter(|it| it.request == *request).map(|it| it.queue.clone()).collect();
-        for sent in self.sent.iter_mut().filter(|sent| queues.contains(&sent.queue)) {
-            sent.since = now;
-            sent.is_accepted |= sent.request == *request && reply.error.is_none();
-        }
+        let (id, Input(inputs)) = request;
+        let command = self.system.command(*id);
+        let Some(key) = &inputs[command.key_input] else { return };
+        self.timers.remove(&(*id, key.clone()));
+        self.note_delivery(request, reply.error.is_none(), now);
 
         let more = reply.more_events.iter().map(|more| (more.row.clone(), &more.event));
         for (row, event) in reply.event.iter().map(|event| (None, event)).chain(more) {
             self.emit(row.unwrap_or_else(|| (command.entity, key.clone())), event, now);
+        }
+    }
+
+    /// Notes an attempt to deliver a message, after which the delays in its queue start again. The step may mean any of
+    /// the equal messages, so it counts for all of them.
+    fn note_delivery(&mut self, request: &Request, is_accepted: bool, now: i64) {
+        let queues: Vec<_> = self.equal_to(request).map(|sent| sent.queue.clone()).collect();
+        for sent in self.sent.iter_mut().filter(|sent| queues.contains(&sent.queue)) {
+            sent.since = now;
+            sent.is_accepted |= sent.request == *request && is_accepted;
         }
     }
 
@@ -110,23 +133,39 @@ impl<'a> Pending<'a> {
         Some(format!("waits longer than the `delay` of `{}`", self.system.command(late).name))
     }
 
-    /// The other commands from the same event, and those before it in its queue.
-    fn possible_blockers<'s>(&'s self, own: &'s SentCommand) -> impl Iterator<Item = &'s SentCommand> {
-        self.sent.iter().filter(move |other| {
-            let is_before = other.message < own.message && own.queue.is_some() && other.queue == own.queue;
-            is_before || other.message == own.message && other.request != own.request
-        })
-    }
-
     /// Returns true if a command is certainly ready for delivery, so that its `delay` counts. There is no certainty among
     /// equal messages, or behind a command to an outside system, because a path does not show when that system answers.
     fn is_certainly_ready(&self, own: &SentCommand) -> bool {
-        let is_single = |sent: &SentCommand| self.sent.iter().filter(|it| it.request == sent.request).count() == 1;
-        let is_out_of_the_way = |other: &SentCommand| {
-            !self.system.is_outside(self.system.command(other.request.0).entity)
-                && (other.message == own.message || other.is_accepted && is_single(other))
-        };
-        !own.is_accepted && is_single(own) && self.possible_blockers(own).all(is_out_of_the_way)
+        let is_single = |sent: &SentCommand| self.equal_to(&sent.request).count() == 1;
+        let is_for_service = |sent: &SentCommand| !self.system.is_outside(self.command_of(sent).entity);
+        let is_certainly_done = |sent: &SentCommand| is_for_service(sent) && sent.is_accepted && is_single(sent);
+
+        !own.is_accepted
+            && is_single(own)
+            && self.predecessors(own).all(is_certainly_done)
+            // The service gets an event only after the outside systems have accepted it.
+            && self.siblings(own).all(is_for_service)
+    }
+
+    /// The sent commands that make this request.
+    fn equal_to(&self, request: &Request) -> impl Iterator<Item = &SentCommand> {
+        self.sent.iter().filter(move |sent| sent.request == *request)
+    }
+
+    /// The commands from earlier events in the same queue.
+    fn predecessors(&self, own: &SentCommand) -> impl Iterator<Item = &SentCommand> {
+        self.sent[..own.message].iter().filter(|earlier| own.queue.is_some() && earlier.queue == own.queue)
+    }
+
+    /// The other commands from the same event.
+    fn siblings(&self, own: &SentCommand) -> impl Iterator<Item = &SentCommand> {
+        let of_event = self.sent[own.message..].iter().take_while(|other| other.message == own.message);
+        of_event.filter(|other| other.request != own.request)
+    }
+
+    fn command_of(&self, sent: &SentCommand) -> &Command {
+        let (id, _) = sent.request;
+        self.system.command(id)
     }
 
     /// The greatest delay of a command with the skew of its actor, if every bound limits it.
