@@ -40,3 +40,29 @@ fn a_path_ends_where_an_order_or_a_delay_rules_it_out() {
         assert_eq!(ran.out.contains("   violates"), exit == 0, "{}", ran.out);
     }
 }
+
+/// The rule is false only if `Send` comes after 50 s, and `Write` is still missing after 90 s. Neither wait lasts a
+/// minute, but both together do.
+#[test]
+fn a_delivery_does_not_restart_the_delay_of_an_unrelated_message() {
+    let late = "always late: all p in Parcel: all o in Order: \
+        p.at == o.at + 50s && Bill[o.id] is none implies now <= o.at + 90s;";
+    let timed = POST
+        .replace("entity Parcel { key id: Int;", "entity Parcel { key id: Int; at: Timestamp;")
+        .replace("sent when absent => create", "sent when absent => create, set { at = now }")
+        .replace("always in_order:", &format!("{late} always in_order:"));
+
+    for picked in ["event Picked", "event Picked unordered"] {
+        let scratch = Scratch::new("replay-unrelated");
+        let old = timed.replace("event Picked", picked);
+        scratch.file("old.life", &old);
+        let check = ["check", "old.life", "--bound", "one", "--rule", "late", "--format", "json"];
+        scratch.file("report.json", run_in(scratch.directory(), &check).out);
+
+        for (delay, exit, words) in [("1min", 1, "longer than the `delay` of `Write`"), ("2min", 0, "violates late")] {
+            scratch.file("new.life", old.replace("Order: 1;", &format!("Order: 1; Write.delay: {delay};")));
+            let ran = run_in(scratch.directory(), &["replay", "report.json", "--against", "new.life"]);
+            assert!(ran.exit == exit && ran.out.contains(words), "{picked}, {delay}: {}", ran.text());
+        }
+    }
+}

@@ -90,11 +90,15 @@ impl<'a> Pending<'a> {
         }
     }
 
-    /// Notes an attempt to deliver a message, after which the delays in its queue start again. The step may mean any of
-    /// the equal messages, so it counts for all of them.
+    /// Notes an attempt to deliver a message, after which the delays of its event and of its queue start again. The
+    /// step may mean any of the equal messages, so it counts for all of them.
     fn note_delivery(&mut self, request: &Request, is_accepted: bool, now: i64) {
-        let queues: Vec<_> = self.equal_to(request).map(|sent| sent.queue.clone()).collect();
-        for sent in self.sent.iter_mut().filter(|sent| queues.contains(&sent.queue)) {
+        let messages: Vec<_> = self.equal_to(request).map(|sent| sent.message).collect();
+        let queues: Vec<_> = self.equal_to(request).filter_map(|sent| sent.queue.clone()).collect();
+        let is_concerned = |sent: &SentCommand| {
+            messages.contains(&sent.message) || sent.queue.as_ref().is_some_and(|queue| queues.contains(queue))
+        };
+        for sent in self.sent.iter_mut().filter(|sent| is_concerned(sent)) {
             sent.since = now;
             sent.is_accepted |= sent.request == *request && is_accepted;
         }
