@@ -38,6 +38,15 @@ fn workloads_reach_the_same_worlds_alone_and_together() {
     }
 }
 
+#[test]
+fn the_only_workload_of_a_bound_has_the_same_environment_alone() {
+    let planner = || Planner::of(Policy::Steady.model());
+    for bound in ["small", "stale", "full", "exclusive", "replicas", "outage"] {
+        let whole = reconcile_loop(planner(), Policy::Steady, bound);
+        assert_eq!(reconcile_alone(planner(), Policy::Steady, bound, "w").others, whole.others, "{bound}");
+    }
+}
+
 /// Makes the plan for one workload depend on another workload.
 type Spoil = fn(&DesiredState, &[Container], &Memory, &mut Plan, &mut Memory);
 

@@ -107,7 +107,7 @@ pub fn reconcile_alone(planner: Planner, policy: Policy, bound: &str, workload: 
     let ids = &whole.controller.ids[place..=place];
     let wanted = whole.wanted.into_iter().map(|(name, host)| (name, hosts::alone(&host, workload))).collect();
     let controller = Agent { ids, ..whole.controller };
-    Loop { controller, wanted, others: any_fault(ids), parts: None, ..whole }
+    Loop { controller, wanted, others: scope(bound).environment.commands(ids), parts: None, ..whole }
 }
 
 fn scope(name: &str) -> Scope {
