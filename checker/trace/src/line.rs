@@ -1,6 +1,14 @@
 //! The content of a line: a command with its reply, an observed row, or a deletion.
 //!
 //! A *tie* is a run of consecutive lines with one instant, which may have happened in any order.
+//!
+//! A line reports *steps*, which are executions of commands. Its timestamp may be later than its step, for two reasons:
+//! the line was written late, by up to `--tolerance`, or it has only a date. With `--tolerance 2s`:
+//!
+//! | the line has | `at` | `span` | `lag` | the step was between |
+//! |---|---|---|---|---|
+//! | 10:00:05 | 10:00:05 | 0 | 2 s | 10:00:03 and `at` |
+//! | 3 May | the last millisecond of 3 May | a day | a day and 2 s | 23:59:58 on 2 May and `at` |
 
 use selvedge_engine::rules::facts::contradiction;
 use selvedge_engine::support::fast_map::Map;
@@ -20,8 +28,9 @@ pub(crate) enum RowScope {
     Row(RowId),
 }
 
-/// The least time in milliseconds by which `at` may be later than the step, where lines are reordered.
-const LEAST_LAG: i64 = 60_000;
+/// The milliseconds by which `--reordered` takes a line to be written late, unless `--tolerance` is greater. A log
+/// whose lines are out of order has inexact timestamps too, even if the user states no tolerance.
+const LEAST_TOLERANCE: i64 = 60_000;
 
 /// The time of a line: an instant, or a whole day.
 #[derive(Clone, Copy)]
@@ -31,28 +40,36 @@ pub(crate) struct LineTime {
     pub(crate) span: i64,
 }
 
-/// The content of a line, with its number and its timestamp.
+/// The content of a line, with its number and its timestamp. Three stages fill in its fields.
 pub(crate) struct LogLine {
+    // These fields are set when the line is read.
     pub(crate) number: u64,
     pub(crate) record: LogRecord,
     /// The claim of the line about its row before the change.
     pub(crate) before: Option<ClaimedBefore>,
+    /// The timestamp. For a date without a time, it is the end of that day.
     pub(crate) at: Option<jiff::Timestamp>,
-    /// The milliseconds by which `at` may be later than the step.
-    pub(crate) lag: i64,
-    /// The part of `lag` that is due to a date without a time. `at` is then the end of the day.
+    /// The length in milliseconds of the day that ends with `at`, or 0 if the line has a time of day.
     pub(crate) span: i64,
+    /// The milliseconds by which `at` may be later than the step: `--tolerance` plus `span`.
+    pub(crate) lag: i64,
     /// True if the line may be reordered among the lines with the same instant.
     pub(crate) may_tie: bool,
-    /// Set at the end of a tie that has several lines of this row. They all get the `window` of the first, which then
-    /// applies only to the line that is taken first.
-    pub(crate) shares_window: bool,
     /// True if the line is read as a deletion, but may only report a count, as `"deleted": 3` may.
     pub(crate) may_be_count: bool,
-    /// The instants of the steps that the line shows. `Timeline::place` sets this field and `waited_until`.
+
+    // `Timeline::place` sets these from the earlier lines, if the declaration reads the clock.
+    /// The instants at which the steps of the line may have happened. A row may have changed at any time since its
+    /// previous line: if it is shown at 10:00 and at 10:05, the second line has the window from 10:00 to 10:05.
     pub(crate) window: Window,
-    /// An instant until which the rows were certainly as the lines before this one have left them, if no step is hidden.
+    /// For a command, the earliest instant of its step, if all earlier steps were certainly over by then. In a log that
+    /// shows every step, the rows were still as those steps left them, so rules that read `now` can be evaluated there.
     pub(crate) waited_until: Option<i64>,
+
+    // This is set when the tie of the line ends.
+    /// True if the tie has several lines that show this row. Any of them may have come first, so each has the `window`
+    /// that reaches back to the row's line before the tie. A search uses that only for the one that it puts first.
+    pub(crate) shares_window: bool,
 }
 
 impl LogLine {
@@ -90,9 +107,13 @@ impl LogLine {
     }
 
     /// Returns true if the timestamps show that the step of this line came after that of another line of its row.
+    ///
+    /// The other step was no later than its `at`. So only this line's lateness matters: the gap must be greater.
     pub(crate) fn is_clearly_after(&self, other: &Self, system: &System) -> bool {
         let gap = self.at.zip(other.at).map(|(at, other)| at.as_millisecond() - other.as_millisecond());
-        gap.is_some_and(|gap| gap > (self.lag - self.span).max(LEAST_LAG))
+        // The span is left out, so that a later date counts as later.
+        let tolerance = self.lag - self.span;
+        gap.is_some_and(|gap| gap > tolerance.max(LEAST_TOLERANCE))
             && self.record.row(system) == other.record.row(system)
     }
 }
@@ -192,6 +213,7 @@ pub(crate) struct Window {
     pub(crate) last: i64,
 }
 
+/// The window of a line without a time, which has all instants.
 impl Default for Window {
     fn default() -> Self {
         Self { first: FIRST, last: LAST }
@@ -208,8 +230,10 @@ impl Window {
         (self.first == self.last).then_some(self.last)
     }
 
-    /// The instants at which the line shows its rows: the last one, and `span` milliseconds before it.
+    /// The instants at which the line shows its rows: the last one, and `span` milliseconds before it. A window
+    /// without an end stays as it is, because the time of its line is unknown.
     pub(crate) fn end(self, span: i64) -> Self {
-        if self.last == LAST { self } else { Self { first: self.last - span, ..self } }
+        let has_end = self.last != LAST;
+        if has_end { Self { first: self.last - span, ..self } } else { self }
     }
 }
