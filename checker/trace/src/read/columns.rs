@@ -2,10 +2,15 @@
 //!
 //! For example, with the header `id,status,note` and `--column state=status`, the key is cell 0 and the state cell 1 of
 //! every line. Unless the declaration has a `note`, cell 2 is skipped.
+//!
+//! The *general reader*, in `parse`, finds the parts anew in each line, by their names. [`RowColumns`] is a short cut
+//! for a header in which that reader would heed only the key, the state, the fields and `at`. So it refuses
+//! `id,state,new_state`, where the general reader compares the two states.
 
 use super::envelope::WRAPPERS;
 use super::lenient::PassedOver;
-use super::mapping::{fields, is_line_key};
+use super::line_key::is_line_key;
+use super::mapping::fields;
 use super::members::{Member, Members, Quotes};
 use super::reading::Reading;
 use super::spelling::{is_field, is_same_name, is_slip};
@@ -19,10 +24,32 @@ use std::cell::RefCell;
 /// The greatest number of spellings of states that are remembered.
 const MAX_SPELLINGS: usize = 64;
 
-/// Returns true if the cells of a column can have a meaning, or raise a doubt.
+/// The lines in which a column has a meaning, whatever the declaration is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Reserved {
+    /// Also those that are rows: `state`, a key of the line such as `at`, or a later state such as `new_state`.
+    EvenInRows,
+    /// Only the others: the `outcome` of a command, or a logger's key such as `message`.
+    OutsideRows,
+}
+
+impl Reserved {
+    /// Returns `None` for a name to which only the declaration or an option can give a meaning.
+    fn of(column: &str) -> Option<Self> {
+        let is_called = |name| is_same_name(name, column);
+        if is_called("state") || is_line_key(column) || RESULTS.into_iter().any(is_called) {
+            Some(Self::EvenInRows)
+        } else if is_called("outcome") || WRAPPERS.into_iter().any(is_called) {
+            Some(Self::OutsideRows)
+        } else {
+            None
+        }
+    }
+}
+
+/// Returns true if the cells of a column can have a meaning, or raise a doubt. All other cells are skipped.
 pub(crate) fn is_relevant(Reading { system, mapping, .. }: Reading, column: &str) -> bool {
-    is_line_key(column)
-        || ["state", "outcome"].into_iter().chain(RESULTS).chain(WRAPPERS).any(|name| is_same_name(name, column))
+    Reserved::of(column).is_some()
         || mapping.mentions(column)
         || system.entities.iter().any(|entity| is_stored_state(entity, column) || is_other_key(entity, column))
         || fields(system).any(|field| may_hold_field(system, field, column))
@@ -40,12 +67,18 @@ fn may_hold_field(system: &System, field: &Field, column: &str) -> bool {
         || table::stored_parts(system, field).iter().any(|name| is_same_name(name, column))
 }
 
-/// Returns true if the general reader may give a meaning to a column that is no part of the row, or object to it.
-fn needs_general_reader(entity: &Entity, column: &str) -> bool {
-    is_line_key(column)
-        || is_other_key(entity, column)
-        || RESULTS.iter().chain(&["state"]).any(|name| is_same_name(name, column))
-        || entity.fields.iter().any(|field| is_slip(column, &field.wire))
+/// Returns true if the general reader may give a meaning to a column for which [`RowColumns`] has no position, or
+/// object to it. These columns are `left_over`.
+fn needs_general_reader(system: &System, entity: &Entity, left_over: &Members) -> bool {
+    let is_heeded = |column: &str| {
+        Reserved::of(column) == Some(Reserved::EvenInRows)
+            || is_other_key(entity, column)
+            || entity.fields.iter().any(|field| is_slip(column, &field.wire))
+    };
+    // A field is left over if it has two columns, another name than on the wire, or a column for each of its parts.
+    let mut declared = entity.fields.iter().chain([&entity.key]);
+    left_over.0.iter().any(|(column, _)| is_heeded(column))
+        || declared.any(|field| table::has_field(system, field, left_over))
 }
 
 /// Returns true for a column such as `order_id`, which a history table may have as the key instead of `id`.
@@ -53,8 +86,8 @@ fn is_other_key(entity: &Entity, column: &str) -> bool {
     is_same_name(column, &format!("{}{}", entity.name, entity.key.name))
 }
 
-/// The positions of the parts of a row among the cells of a line. This is only a short cut: for any unusual header or
-/// cell it gives up, and the general reader, in `parse`, reads the line or says what is wrong.
+/// The positions of the parts of a row among the cells of a line. For any unusual header or cell it gives up, and the
+/// general reader reads the line or says what is wrong.
 pub(crate) struct RowColumns<'a> {
     reading: Reading<'a>,
     entity: EntityId,
@@ -74,29 +107,24 @@ impl<'a> RowColumns<'a> {
         let id = reading.entity(None).ok()?;
         let entity = system.entity(id);
         // `--column` may name a path within a cell, or join several cells. Neither has one position.
-        if mapping.columns.iter().any(|pair| !pair.text.is_empty() && line.get(&pair.text).is_none()) {
+        let mut named_columns = mapping.columns.iter().map(|option| &option.text);
+        if named_columns.any(|column| !column.is_empty() && line.get(column).is_none()) {
             return None;
         }
 
-        // The content of each cell is replaced by its position, and the cells are renamed as the general reader would.
-        // The content under a declared name then says where that part is.
-        let numbered = line.0.iter().enumerate();
-        let numbered =
-            numbered.map(|(index, (name, _))| (name.clone(), Member::Cell(index.to_string().into(), Quotes::None)));
-        let mut members = Members(numbered.collect());
-        mapping.rename_in_line(system, &mut members);
-        table::rename(entity, &mut members, |name| mapping.column(name).is_some());
-
+        let mut members = positions_by_declared_name(reading, entity, line);
         let mut take_position = |name: &str| members.take(name)?.text().parse().ok();
         let key = take_position(&entity.key.wire)?;
         let state = take_position("state")?;
         let fields = entity.fields.iter().map(|field| take_position(&field.wire)).collect();
         let at = take_position("at");
 
-        let mut declared = entity.fields.iter().chain([&entity.key]);
-        let is_plain = !members.0.iter().any(|(left_over, _)| needs_general_reader(entity, left_over))
-            && !declared.any(|field| table::has(system, field, &members) || is_line_key(&field.wire));
-        is_plain.then_some(Self { reading, entity: id, key, state, fields, at, spellings: RefCell::default() })
+        // Only the general reader tells a field called `at`, say, from the time of the line.
+        let shadows_line_key = entity.fields.iter().chain([&entity.key]).any(|field| is_line_key(&field.wire));
+        if shadows_line_key || needs_general_reader(system, entity, &members) {
+            return None;
+        }
+        Some(Self { reading, entity: id, key, state, fields, at, spellings: RefCell::default() })
     }
 
     /// The record of a line, and its instant.
@@ -154,4 +182,16 @@ impl<'a> RowColumns<'a> {
         passed_over.convert_field(self.reading, field, &mut json).ok()?;
         wire::decode_value(system, &field.ty, &json).ok()
     }
+}
+
+/// Renames the cells of a line as the general reader does, but with the position of each in place of its content.
+/// With `--column state=status`, the line `id=7 status=Paid` gives `id=0 state=1`.
+fn positions_by_declared_name<'m>(reading: Reading<'m>, entity: &'m Entity, line: &Members<'m>) -> Members<'m> {
+    let position = |index: usize| Member::Cell(index.to_string().into(), Quotes::None);
+    let numbered = line.0.iter().enumerate().map(|(index, (name, _))| (name.clone(), position(index)));
+
+    let mut members = Members(numbered.collect());
+    reading.mapping.rename_in_line(reading.system, &mut members);
+    table::rename(entity, &mut members, reading.mapping);
+    members
 }

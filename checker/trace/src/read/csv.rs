@@ -47,7 +47,7 @@ impl<'r> Header<'r> {
         let is_padded = line.split(separator).skip(1).all(|name| name.starts_with(' '));
         let is_one_name = !line.is_empty()
             && line.chars().all(|character| character.is_alphabetic() || matches!(character, '_' | '"'));
-        let has_enough_names = count > 1 || (is_one_name && ImpliedKey::of(reading).is_some());
+        let has_enough_names = count > 1 || (is_one_name && may_lack_keys(reading));
         let is_json = columns.iter().any(|name| name.contains("\":"));
         let is_header = has_enough_names && !is_json;
         is_header.then_some(Self {
@@ -86,14 +86,24 @@ impl<'r> Header<'r> {
         let Reading { system, mapping, .. } = self.reading;
         let has_state = system.entities.iter().any(|entity| table::state(entity, names).is_some());
         let has_record = has_state || names.get("command").is_some() || mapping.column("row").is_some();
+        if !has_record {
+            return false;
+        }
 
+        // A header such as `id,state` is accepted in any line.
         let mut key_inputs = system.commands.iter().map(|command| &command.inputs[command.key_input]);
-        let has_key = system.entities.iter().any(|entity| table::has(system, &entity.key, names))
+        let has_key = system.entities.iter().any(|entity| table::has_field(system, &entity.key, names))
             || key_inputs.any(|input| names.0.iter().any(|(name, _)| is_field(name, input)));
-        let has_only_names = self.columns.iter().all(|name| !name.contains(['{', ':', '=']));
-        let needs_no_key = self.columns.len() > 1 && ImpliedKey::of(self.reading).is_some();
-        // Without a key, a line of other output could pass for a header, so more must speak for it.
-        has_record && (has_key || ((is_first || needs_no_key) && has_only_names))
+        if has_key {
+            return true;
+        }
+
+        // Without a key, other output could pass for a header, as `INFO: saved name, state` would.
+        if self.columns.iter().any(|name| name.contains(['{', ':', '='])) {
+            return false;
+        }
+        // A header such as `at,state` is accepted as the first line. Below a title, that needs a log without keys.
+        is_first || (self.columns.len() > 1 && may_lack_keys(self.reading))
     }
 
     pub(crate) fn unread_columns(&self) -> impl Iterator<Item = &String> {
@@ -104,13 +114,24 @@ impl<'r> Header<'r> {
         visit_cells(line.trim_end_matches(['\r', '\n']), self.separator, self.is_padded, |_| false, |_, _| {})
     }
 
-    /// Returns true if a line has all cells, and a state or a command among them. It is then no part of a quoted text.
-    pub(crate) fn is_record(&self, line: &str) -> bool {
-        // Where the quoted text is in the first column, its last line has all cells too.
-        let mut cells = line.split(self.separator);
-        self.count_cells(line) == Ok(self.columns.len())
-            && !cells.clone().next().is_some_and(|first| first.ends_with('"'))
-            && cells.any(|cell| self.is_state_or_command(cell))
+    /// Returns true if a line is a record by itself, and so does not continue a quote that an earlier line has left
+    /// open. It then has all cells, and a state or a command among them. With the header `note,id,state`:
+    ///
+    /// ```text
+    /// "stray quote,1,Open
+    /// fine,2,Paid               a whole record, so the quote above it is never closed
+    /// "a note in
+    /// two lines",3,Paid         it has all cells too, but the first one ends a quoted text
+    /// ```
+    pub(crate) fn is_whole_record(&self, line: &str) -> bool {
+        if self.count_cells(line) != Ok(self.columns.len()) {
+            return false;
+        }
+
+        // These pieces keep their quotes, unlike the cells of `visit_cells`.
+        let mut pieces = line.split(self.separator);
+        let ends_quoted_text = pieces.clone().next().is_some_and(|first| first.ends_with('"'));
+        !ends_quoted_text && pieces.any(|piece| self.is_state_or_command(piece))
     }
 
     fn is_state_or_command(&self, text: &str) -> bool {
@@ -152,6 +173,11 @@ impl<'r> Header<'r> {
     }
 }
 
+/// Returns true if the log may be that of a single machine, whose lines need no key.
+fn may_lack_keys(reading: Reading) -> bool {
+    ImpliedKey::of(reading).is_some()
+}
+
 /// Passes the wanted cells of a line to a function, and counts all. A quote opens a cell only at its start. Such a cell
 /// may have separators and line ends, and `""` for a quote.
 fn visit_cells<'l>(
@@ -180,6 +206,8 @@ fn visit_cells<'l>(
             Some(_) if !plain.is_empty() => return Err(Misquoted::Partly(index)),
             _ if !is_wanted(index) => {}
             Some(text) => each(index, Member::Cell(text, Quotes::Own)),
+            // In `1, "Paid"`, the space keeps the quote from opening the cell, so the quotes would become a part of its
+            // value. That does no harm in a cell that is skipped or only counted.
             None if plain.starts_with(" \"") => return Err(Misquoted::Partly(index)),
             None => each(index, Member::Cell(plain.into(), Quotes::None)),
         }

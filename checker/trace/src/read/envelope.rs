@@ -1,9 +1,12 @@
 //! Finds the record in a line as loggers, container runtimes and databases write it: behind a prefix, inside a wrapper,
 //! or as a bare row. A line without a record is *ordinary*.
 //!
-//! A *wrapper* is a key under which a logger puts the program's output, and a *bare row* is a line whose own keys are
-//! the fields. Ordinary lines are skipped, so a line that only seems to have a record must be a [`Problem`] instead.
-//! `plain` and `columns` are short cuts, which must give the same record as the general way through `parse`.
+//! A *record* is a command, a row or a deletion. A *wrapper* is a key under which a logger puts the program's output,
+//! and a *bare row* is a line whose own keys are the fields. Ordinary lines are skipped, so a line that only seems to
+//! have a record must be a [`Problem`] instead.
+//!
+//! The general way is to split a line into its members, to find its [`RecordShape`], and to decode it with `parse`.
+//! `plain` and `columns` are short cuts, which must give the same record.
 //!
 //! Each of these lines has the same record:
 //!
@@ -17,20 +20,22 @@
 mod doubts;
 
 use super::columns::RowColumns;
-use super::forms::{Form, content, is_suspect, ordinary, shows_row, split};
-use super::keyless::ImpliedKey;
+use super::forms::{Form, content, split};
 use super::lenient::PassedOver;
 use super::mapping::Ties;
 use super::members::{Member, Members};
-use super::parse::{Decoder, RecordShape};
+use super::parse::{self, Decoded, EXPECTED, Problem};
+use super::plain;
 use super::precision::ComputedInstants;
 use super::reading::Reading;
 use super::selection::LineSelection;
+use super::shape::{RecordShape, has_key_and_field, has_labelled_object};
 use super::spelling::is_same_name;
-use super::{plain, table};
-use crate::line::{ClaimedBefore, LineTime, LogLine, LogRecord, RowId};
+use super::style::LogStyle;
+use super::suspect::{has_remains, shows_row};
+use crate::line::{ClaimedBefore, LineTime, LogLine, LogRecord};
 use doubts::Doubts;
-use selvedge_spec::ir::{Entity, EntityId, System};
+use selvedge_spec::ir::EntityId;
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
@@ -43,19 +48,6 @@ const MAX_WRAPPERS: usize = 4;
 /// The keys that describe a record, but are no part of it.
 const ABOUT_RECORD: [&str; 3] = ["at", "uid", "entity"];
 
-/// The reason why a line is invalid, and the row that it is about, if that much is clear.
-pub(crate) struct Problem {
-    pub(crate) words: String,
-    pub(crate) row: Option<RowId>,
-    pub(crate) at: Option<LineTime>,
-}
-
-impl From<String> for Problem {
-    fn from(words: String) -> Self {
-        Self { words, row: None, at: None }
-    }
-}
-
 /// The record of a line, or `None` for an ordinary one.
 pub(crate) type LineRecord = Result<Option<LogLine>, Problem>;
 
@@ -66,25 +58,20 @@ struct ChangeMarks<'m> {
 }
 
 /// Reads the lines of one log.
-#[expect(clippy::struct_excessive_bools, reason = "they are independent facts about a log")]
 pub(crate) struct LineReader<'a> {
     reading: Reading<'a>,
     computed: ComputedInstants,
+    /// The deviations from the wire format in all valid lines so far.
     pub(crate) passed_over: PassedOver,
+    /// The columns of each entity that may be misread.
     pub(crate) doubts: BTreeMap<EntityId, Doubts>,
     pub(crate) selection: LineSelection<'a>,
     /// True if the column of `--before` was read in some line.
     pub(crate) has_before: bool,
     /// The places of a row among the cells, once a line has been read in the general way.
     columns: OnceCell<Option<RowColumns<'a>>>,
-    /// True if a line had the key `row` or `command`. Then a bare row is more likely a quotation than a record.
-    has_keyed_records: bool,
-    /// True once a bare row was decoded. From then on, CSV lines try the short cut `columns`.
-    pub(crate) has_bare_rows: bool,
-    /// The key of lines that have none, until a line has its own.
-    implied_key: Option<ImpliedKey<'a>>,
-    /// True once a line has been given `implied_key`.
-    pub(crate) is_keyless: bool,
+    /// What the lines so far have shown about the log. It decides how a doubtful line is read.
+    pub(crate) style: LogStyle<'a>,
 }
 
 impl<'a> LineReader<'a> {
@@ -97,10 +84,7 @@ impl<'a> LineReader<'a> {
             selection: LineSelection::new(&reading.mapping.conditions),
             has_before: false,
             columns: OnceCell::new(),
-            has_keyed_records: false,
-            has_bare_rows: false,
-            implied_key: ImpliedKey::of(reading),
-            is_keyless: false,
+            style: LogStyle::new(reading),
         }
     }
 
@@ -110,8 +94,8 @@ impl<'a> LineReader<'a> {
             return self.read_within(number, text, 0, &Members::default());
         };
 
-        self.has_keyed_records = true;
-        self.demand_keys()?;
+        self.style.note_labelled_record();
+        self.style.note_own_key()?;
         Ok(Some(self.line(number, record, at)))
     }
 
@@ -125,7 +109,8 @@ impl<'a> LineReader<'a> {
         }
         let marks = self.take_marks(&mut members);
 
-        if self.has_bare_rows
+        // The short cut is tried only after the general way has accepted a row.
+        if self.style.has_bare_rows()
             && !marks.is_deletion
             && let Some(columns) = self.columns.get_or_init(|| RowColumns::of(self.reading, &members))
             && let Some((record, at)) = columns.decode(&members, &mut self.passed_over)
@@ -159,7 +144,7 @@ impl<'a> LineReader<'a> {
         {
             let at = line.at.map(|last| LineTime { last, span: line.span });
             let problem = |words| Problem { words, row: Some((seen.entity, seen.key.clone())), at };
-            line.before = Decoder::earlier(self.reading, seen.entity, member).map_err(problem)?;
+            line.before = parse::claimed_before(self.reading, seen.entity, member).map_err(problem)?;
             if let Some(ClaimedBefore::Row(row)) = &mut line.before {
                 self.computed.round_row(seen.entity, row);
             }
@@ -176,7 +161,10 @@ impl<'a> LineReader<'a> {
     {
         let Reading { system, mapping, .. } = self.reading;
         let parts = if depth <= MAX_WRAPPERS { split(self.reading, text, depth)? } else { None };
-        let Some((mut members, form)) = parts else { return ordinary(self.reading, text) };
+        let Some((mut members, form)) = parts else {
+            check_ordinary_text(self.reading, text)?;
+            return Ok(None);
+        };
         if depth == 0 && !self.selection.selects(&members)? {
             return Ok(None);
         }
@@ -197,88 +185,52 @@ impl<'a> LineReader<'a> {
             return self.with_before(line, &marks);
         }
 
-        if self.has_bare_rows && system.entities.iter().any(|entity| has_key_and_field(system, entity, &members)) {
-            return Err("it has the key and a field of a row, but no `state`".to_owned().into());
-        }
-
-        // With `--column deleted=`, the key `deleted` is no trace of a record, so the line is judged without it.
-        let ignores_deleted = mapping.denies_column("deleted");
-        if ignores_deleted && !shows_row(self.reading, text) && !is_suspect(system, &text.replace("deleted", "")) {
-            return Ok(None);
-        }
-        ordinary(self.reading, text)
+        self.check_ordinary(text, &members)?;
+        Ok(None)
     }
 
-    /// Finds the place of the record, and gives it a key if the log is that of one machine.
+    /// Refuses a line in which no record was found, if it seems to have one. `members` are those of its `text`.
+    fn check_ordinary(&self, text: &str, members: &Members) -> Result<(), String> {
+        let Reading { system, mapping, .. } = self.reading;
+        // Among bare rows, `id=1 total=5` is a row that has lost its state.
+        if self.style.has_bare_rows() && has_key_and_field(system, members) {
+            return Err("it has the key and a field of a row, but no `state`".to_owned());
+        }
+
+        // The key in `{"deleted": 3}` counts as the remains of a record. But `--column deleted=` says that it has
+        // another meaning, so the line passes if nothing else in it is suspect.
+        if mapping.denies_column("deleted")
+            && !shows_row(self.reading, text)
+            && !has_remains(system, &text.replace("deleted", ""))
+        {
+            return Ok(());
+        }
+        check_ordinary_text(self.reading, text)
+    }
+
+    /// Finds the place of the record, if the line itself has one. Adds a key if the log is that of one machine.
     fn shape_with_key(
         &mut self,
         members: &mut Members,
         form: Form,
         marks: &ChangeMarks,
     ) -> Result<Option<RecordShape>, String> {
-        let is_supplied = self.implied_key.as_ref().is_some_and(|key| key.supply(members, form, self.is_keyless));
-        let shape = self.shape(members, form, marks);
+        let is_key_supplied = self.style.supply_key(members, form);
+        let shape = if marks.is_deletion {
+            Some(RecordShape::Deletion)
+        } else {
+            RecordShape::of(self.reading, members, form, &self.style)
+        };
+
         match shape {
-            Some(_) if is_supplied => self.is_keyless = true,
-            Some(_) => self.demand_keys()?,
+            Some(_) if is_key_supplied => self.style.note_supplied_key(),
+            Some(_) => self.style.note_own_key()?,
             None => {}
         }
         Ok(shape)
     }
 
-    /// Notes a line with a key of its own. All later lines need one too.
-    fn demand_keys(&mut self) -> Result<(), String> {
-        if self.implied_key.take().is_some() && self.is_keyless {
-            return Err("it has a key, unlike the lines before it: give every line one".to_owned());
-        }
-        Ok(())
-    }
-
-    /// The place of the record, if the line itself has one.
-    fn shape(&self, members: &Members, form: Form, marks: &ChangeMarks) -> Option<RecordShape> {
-        if marks.is_deletion {
-            return Some(RecordShape::Deletion);
-        }
-
-        let system = self.reading.system;
-        if members.has_object("command") || members.has_object("row") {
-            return Some(RecordShape::Keyed);
-        }
-        if system.entities.iter().any(|entity| self.is_bare_row(entity, members, form)) {
-            return Some(RecordShape::BareRow);
-        }
-
-        // Other programs log commands too, but not with the key of a row.
-        if let Some(name) = members.get("command").filter(|name| name.is_text() && !name.is_null())
-            && (self.reading.command(&name.text()).is_some() || form == Form::Csv || has_any_key(system, members))
-        {
-            return Some(RecordShape::Activity);
-        }
-
-        // A fragment of a record counts too, so that the decoder reports it and the line is not skipped.
-        let has_part = members.get("deleted").is_some()
-            || members.has_object("reply")
-            || ["command", "row"].iter().any(|key| members.get(key).is_some_and(Member::is_null))
-            || members.get("effect").is_some_and(|effect| effect.text() == "unknown");
-        (has_part && form != Form::Logfmt).then_some(RecordShape::Keyed)
-    }
-
-    fn is_bare_row(&self, entity: &Entity, members: &Members, form: Form) -> bool {
-        let system = self.reading.system;
-        let Some(state) = table::state(entity, members) else { return false };
-        if !table::has(system, &entity.key, members) {
-            return false;
-        }
-        // The line is a row even if its state is undeclared, so that the decoder reports it.
-        if form == Form::Csv || (form == Form::Json && members.get("state").is_some()) {
-            return true;
-        }
-
-        // Many messages have an `id` and a `status`.
-        let has_fields = entity.fields.iter().all(|field| field.optional || table::has(system, field, members));
-        self.reading.state(entity, &state.text()).is_some() || (has_fields && !self.has_keyed_records)
-    }
-
+    /// Decodes a line whose shape is known, and notes what it shows about the log.
     fn decode(
         &mut self,
         number: u64,
@@ -288,7 +240,7 @@ impl<'a> LineReader<'a> {
         marks: &ChangeMarks,
     ) -> LineRecord {
         let is_bare = shape == RecordShape::BareRow;
-        if is_bare && self.has_keyed_records {
+        if is_bare && self.style.has_labelled_records() {
             return Err("it has a row outside `row`, unlike the lines before it".to_owned().into());
         }
         if is_bare {
@@ -298,18 +250,16 @@ impl<'a> LineReader<'a> {
             self.note_lacking_input(&members);
         }
 
-        self.has_keyed_records |= members.has_object("row") || members.has_object("command");
+        if has_labelled_object(&members) {
+            self.style.note_labelled_record();
+        }
         let may_be_count = self.may_count_deletions(&members);
 
-        let mut decoder = Decoder::new(self.reading);
-        decoder.before.clone_from(&marks.before);
-        let (record, at) = decoder.line(members, shape).map_err(|words| Problem {
-            words,
-            row: decoder.row.take(),
-            at: decoder.moment().ok().flatten(),
-        })?;
-        self.has_bare_rows |= is_bare;
-        self.passed_over.add(&decoder.passed_over);
+        let Decoded { record, at, passed_over } = parse::decode(self.reading, members, shape, marks.before.as_ref())?;
+        self.passed_over.add(&passed_over);
+        if is_bare {
+            self.style.note_bare_row();
+        }
 
         let may_be_count = may_be_count && matches!(&record, LogRecord::Row(seen) if seen.row.is_none());
         self.with_before(LogLine { may_be_count, ..self.line(number, record, at) }, marks)
@@ -317,10 +267,11 @@ impl<'a> LineReader<'a> {
 
     /// Returns true unless the records have the form in which a service writes them, one after another.
     pub(crate) fn is_export(&self) -> bool {
-        !self.has_keyed_records || self.reading.mapping.column("row").is_some()
+        !self.style.has_labelled_records() || self.reading.mapping.column("row").is_some()
     }
 
-    /// Makes a line of a record: rounds its computed instants, and decides whether it may be part of a tie.
+    /// Makes a line of a record: rounds its computed instants, and decides whether it may *tie*, which means that it
+    /// may have happened in any order among the adjacent lines with its instant.
     pub(crate) fn line(&self, number: u64, mut record: LogRecord, at: Option<LineTime>) -> LogLine {
         let mapping = self.reading.mapping;
         self.computed.round(&mut record);
@@ -332,6 +283,7 @@ impl<'a> LineReader<'a> {
             LogRecord::Unreadable(None) => false,
             _ => mapping.ties.map_or_else(|| self.is_export(), |ties| ties == Ties::Unordered),
         };
+        // The step may be earlier than `last` by `--tolerance`, and by the `span` of a day if the line has only a date.
         let lag = mapping.tolerance.unwrap_or(0) + span;
         LogLine { at: Some(last), lag, span, may_tie, ..LogLine::new(number, record) }
     }
@@ -369,13 +321,10 @@ impl<'a> LineReader<'a> {
     }
 }
 
-fn has_key_and_field(system: &System, entity: &Entity, members: &Members) -> bool {
-    table::has(system, &entity.key, members) && entity.fields.iter().any(|field| table::has(system, field, members))
-}
-
-/// Returns true if a line has the key of some row, under its name in an entity or in a command.
-fn has_any_key(system: &System, members: &Members) -> bool {
-    let mut inputs = system.commands.iter().map(|command| &command.inputs[command.key_input]);
-    system.entities.iter().any(|entity| table::has(system, &entity.key, members))
-        || inputs.any(|input| table::has(system, input, members))
+/// Refuses a text in which no record was found, if it has signs of one.
+fn check_ordinary_text(reading: Reading, text: &str) -> Result<(), String> {
+    if has_remains(reading.system, text) || shows_row(reading, text) {
+        return Err(format!("it seems to have a record in another form: {EXPECTED}"));
+    }
+    Ok(())
 }

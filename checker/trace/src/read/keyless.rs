@@ -1,6 +1,7 @@
 //! Gives a key to the lines of a log that is about one machine, and so has none.
 //!
-//! For example, the line `state=Open` is read as `id=0 state=Open`.
+//! A *machine* is a declaration in the short form, which has one entity and need not declare a key. For example, if
+//! its key is `id`, the line `state=Open` is read as `id=0 state=Open`.
 
 use super::forms::Form;
 use super::members::{Member, Members, Quotes, parsed};
@@ -10,24 +11,50 @@ use super::table;
 use selvedge_spec::internal::{has_added_key, is_machine};
 use selvedge_spec::ir::{Field, Type};
 
+/// What is known about the key of a machine before its log is read.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum KeyStatus {
+    /// The machine declares no key, so its lines are expected to lack one.
+    Undeclared,
+    /// The user says that the log lacks the key, as with `--column id=`.
+    Waived,
+    /// The machine declares a key. A line without it is some other message, unless the log is CSV.
+    Declared,
+    /// The user names the column that has the key, as with `--column id=door`. Every line needs it.
+    InColumn,
+}
+
+impl KeyStatus {
+    fn of(Reading { system, mapping, .. }: Reading, key: &Field) -> Self {
+        if mapping.denies_column(key.name.as_str()) {
+            Self::Waived
+        } else if mapping.names_column_of(key) {
+            Self::InColumn
+        } else if has_added_key(system) {
+            Self::Undeclared
+        } else {
+            Self::Declared
+        }
+    }
+}
+
 /// The key of the only machine.
+#[derive(Clone, Copy)]
 pub(crate) struct ImpliedKey<'a> {
     reading: Reading<'a>,
     field: &'a Field,
     /// The value that every line gets, as JSON.
     json: &'static str,
-    /// True if the machine declares a key, and no `--column KEY=` says that the log lacks it. Outside CSV, a line
-    /// without the key is then some other message.
-    is_declared: bool,
+    status: KeyStatus,
 }
 
 impl<'a> ImpliedKey<'a> {
     /// Returns `None` if every line needs its own key.
     pub(crate) fn of(reading: Reading<'a>) -> Option<Self> {
-        let Reading { system, mapping, .. } = reading;
+        let system = reading.system;
         let field = &system.entities.first()?.key;
-        let is_waived = mapping.denies_column(field.name.as_str());
-        if !is_machine(system) || (mapping.names_column_of(field) && !is_waived) {
+        let status = KeyStatus::of(reading, field);
+        if !is_machine(system) || status == KeyStatus::InColumn {
             return None;
         }
 
@@ -36,13 +63,14 @@ impl<'a> ImpliedKey<'a> {
             Type::String => "\"0\"",
             _ => return None,
         };
-        Some(Self { reading, field, json, is_declared: !is_waived && !has_added_key(system) })
+        Some(Self { reading, field, json, status })
     }
 
-    /// Adds the key to a line that has a record without one, and returns true then.
+    /// Adds the key to a line that has a record without one, and returns true then. `follows_keyless_lines` is true if
+    /// an earlier record of the log has been given the key.
     pub(crate) fn supply(&self, members: &mut Members, form: Form, follows_keyless_lines: bool) -> bool {
-        let reading @ Reading { system, .. } = self.reading;
-        if (self.is_declared && form != Form::Csv) || table::has(system, self.field, members) {
+        let may_lack_key = self.status != KeyStatus::Declared || form == Form::Csv;
+        if !may_lack_key || table::has_field(self.reading.system, self.field, members) {
             return false;
         }
 
@@ -57,16 +85,24 @@ impl<'a> ImpliedKey<'a> {
             }
         }
 
-        // Other messages have a `state` or a `command` too. But among records, an undeclared one must not be skipped.
-        let takes_any = follows_keyless_lines || form == Form::Csv;
-        let entity = &system.entities[0];
-        let has_record = table::state(entity, members)
-            .is_some_and(|name| takes_any || reading.state(entity, &name.text()).is_some())
-            || members.get("command").is_some_and(|name| takes_any || reading.command(&name.text()).is_some());
-        if has_record && let Ok(raw) = serde_json::from_str(self.json) {
+        // Any other record has its state or its command among the line's own keys, and gets the key beside them.
+        let is_record = self.is_flat_record(members, follows_keyless_lines || form == Form::Csv);
+        if is_record && let Ok(raw) = serde_json::from_str(self.json) {
             members.0.push((self.field.wire.clone().into(), Member::Json(raw)));
         }
-        has_record
+        is_record
+    }
+
+    /// Returns true if a line names a state or a command of the machine.
+    ///
+    /// Other messages have the keys `state` and `command` too, so `state=Bogus` is skipped as a first line. But among
+    /// records, as after `state=Open`, any name counts, so that a wrong one is reported.
+    fn is_flat_record(&self, members: &Members, is_among_records: bool) -> bool {
+        let reading = self.reading;
+        let entity = &reading.system.entities[0];
+        table::state(entity, members)
+            .is_some_and(|name| is_among_records || reading.state(entity, &name.text()).is_some())
+            || members.get("command").is_some_and(|name| is_among_records || reading.command(&name.text()).is_some())
     }
 
     /// Adds the key to the JSON of a row or a command. Returns `None` if it has one already, or is no such object.

@@ -3,6 +3,7 @@
 //! For example, with `--column state=status --value Paid=P`, the line `id=7 status=P` is read as `id=7 state=Paid`.
 //! In each [`Pair`] of these two options, the `name` is the declaration's, and the `text` is the log's.
 
+use super::line_key::{LineKey, is_line_key};
 use super::members::{Member, Members};
 use super::selection::Condition;
 use super::spelling::{DateOrder, is_field, is_same_name};
@@ -13,9 +14,6 @@ use selvedge_spec::storage::record_fields;
 use std::borrow::Cow;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
-
-/// The keys that describe a line, and are no part of a row.
-pub(crate) const LINE_KEYS: [&str; 8] = ["command", "reply", "row", "deleted", "uid", "entity", "effect", "at"];
 
 /// The meaning of the order of lines that have equal instants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
@@ -183,7 +181,7 @@ impl Mapping {
         self.rename(system, members, false);
     }
 
-    /// Gives the members of a nested row their declared names. The options for [`LINE_KEYS`] do not apply there.
+    /// Gives the members of a nested row their declared names. The options for a [`LineKey`] do not apply there.
     pub(crate) fn rename_in_row<'a>(&'a self, system: &System, members: &mut Members<'a>) {
         self.rename(system, members, true);
     }
@@ -216,10 +214,6 @@ impl Mapping {
 fn replaces(system: &System, column: &Pair, key: &str) -> bool {
     is_same_name(key, &column.name)
         || (is_same_name(key, &column.text) && !fields(system).any(|field| is_field(key, field)))
-}
-
-pub(crate) fn is_line_key(key: &str) -> bool {
-    LINE_KEYS.iter().any(|line_key| is_same_name(line_key, key))
 }
 
 /// The keys and fields of all entities, and the inputs of all commands.
@@ -256,7 +250,8 @@ fn record_parts(system: &System) -> Vec<String> {
 
 /// The names that `--column` accepts.
 fn column_names<'n>(system: &'n System, record_parts: &'n [String]) -> Vec<AcceptedName<'n>> {
-    let keys = LINE_KEYS.into_iter().chain(["state"]).chain(record_parts.iter().map(String::as_str));
+    let line_keys = LineKey::ALL.map(LineKey::name);
+    let keys = line_keys.into_iter().chain(["state"]).chain(record_parts.iter().map(String::as_str));
     let fields = fields(system).map(|field| AcceptedName::new(field.name.as_str(), &field.wire));
     keys.map(AcceptedName::plain).chain(fields).collect()
 }

@@ -4,8 +4,8 @@
 //! |---|---|
 //! | get the bytes, and split them into lines | `tail`, `gzip`, `records` |
 //! | split a line into keys and values | `members`, `forms`, `csv` |
-//! | decide which key is what, and which lines count | `mapping`, `table`, `keyless`, `selection` |
-//! | find the command or the row in a line | `envelope` |
+//! | decide which key is what, and which lines count | `line_key`, `mapping`, `table`, `keyless`, `selection` |
+//! | find the command or the row in a line | `envelope`, `shape`, `style`, `suspect` |
 //! | decode it, or say what is wrong | `parse`, `lenient`, `unread`, `problems` |
 //!
 //! `plain` and `columns` are short cuts for the most common lines.
@@ -20,6 +20,7 @@ pub(crate) mod forms;
 mod gzip;
 pub(crate) mod keyless;
 pub(crate) mod lenient;
+mod line_key;
 pub(crate) mod mapping;
 pub(crate) mod members;
 pub(crate) mod parse;
@@ -29,7 +30,10 @@ pub(crate) mod problems;
 pub(crate) mod reading;
 pub(crate) mod records;
 pub(crate) mod selection;
+mod shape;
 pub(crate) mod spelling;
+mod style;
+mod suspect;
 pub(crate) mod table;
 pub(crate) mod tail;
 mod unread;

@@ -217,7 +217,7 @@ fn quoted_lines(log: &mut impl BufRead, header: &Header, first: &[u8], ahead: &m
         let line = String::from_utf8_lossy(bytes);
         length += line.len();
         further += 1;
-        if line.is_empty() || length > LONGEST || header.is_record(&line) {
+        if line.is_empty() || length > LONGEST || header.is_whole_record(&line) {
             break;
         }
 

@@ -3,6 +3,7 @@
 //! A field whose type is a record may have a column for each of its *parts*: `address_city` as a table stores it, or
 //! `address.city` as a flat export or `--column` names it.
 
+use super::mapping::Mapping;
 use super::members::{Member, Members};
 use super::spelling::{is_field, is_same_name};
 use selvedge_spec::ir::{Entity, Field, SqlType, System, TypeKind};
@@ -24,14 +25,14 @@ pub(crate) fn state<'m, 'a>(entity: &Entity, members: &'m Members<'a>) -> Option
 }
 
 /// Returns true if a line has a field, under its declared name or in its columns.
-pub(crate) fn has(system: &System, field: &Field, members: &Members) -> bool {
+pub(crate) fn has_field(system: &System, field: &Field, members: &Members) -> bool {
     members.0.iter().any(|(key, _)| is_field(key, field) || column(field).is_some_and(|name| is_same_name(key, name)))
         || part_columns(system, field, members).is_some()
 }
 
-/// Gives the columns of a row their declared names, except where `is_named` says that `--column` is given.
+/// Gives the columns of a row their declared names, except those for which `--column` is given.
 /// For example, if the table stores the state in `status`, the member `status` becomes `state`.
-pub(crate) fn rename<'a>(entity: &'a Entity, members: &mut Members<'a>, is_named: impl Fn(&str) -> bool) {
+pub(crate) fn rename<'a>(entity: &'a Entity, members: &mut Members<'a>, mapping: &Mapping) {
     if entity.table.is_none() {
         return;
     }
@@ -43,7 +44,7 @@ pub(crate) fn rename<'a>(entity: &'a Entity, members: &mut Members<'a>, is_named
         // The table may store the field `a` in a column `b`, while `b` is a field too. A line that has `a` itself is
         // then in the wire format, and its `b` is that other field.
         let is_wire = members.get(name).is_some() && fields().any(|field| is_field(column, field));
-        if !is_wire && !is_named(name) {
+        if !is_wire && mapping.column(name).is_none() {
             found.extend(members.take(column).map(|member| (name.into(), member)));
         }
     }

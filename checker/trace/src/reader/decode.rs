@@ -7,7 +7,8 @@
 use super::LogReader;
 use crate::follow::LogFinding;
 use crate::line::{LogLine, LogRecord, RowId};
-use crate::read::envelope::{LineRecord, Problem};
+use crate::read::envelope::LineRecord;
+use crate::read::parse::Problem;
 use crate::read::records::{LONGEST, RecordEnd};
 use selvedge_spec::ir::{Effect, System};
 use std::borrow::Cow;

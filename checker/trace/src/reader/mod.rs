@@ -138,8 +138,8 @@ fn conclude(mut reader: LogReader, claims: Claims, reading: Reading) -> Traced {
     // A service writes the wire format. The columns of any other source may have been misread.
     let may_need_options = header.is_some()
         || (traced.read > 0 && lines.is_export())
-        || lines.has_bare_rows
-        || lines.is_keyless
+        || lines.style.has_bare_rows()
+        || lines.style.is_keyless()
         || !mapping.columns.is_empty();
     if may_need_options || traced.is_of_another_system() || !traced.unreadable.is_empty() {
         advise(&sample, reading, options, &coverage, &mut traced);
@@ -211,7 +211,7 @@ impl LogReader<'_> {
         coverage.unselected = self.lines.selection.excluded;
         coverage.assumptions = self.search.assumptions();
         coverage.lacks_creations = self.setup.lacks_creations.get();
-        coverage.is_keyless = self.lines.is_keyless;
+        coverage.is_keyless = self.lines.style.is_keyless();
         coverage.has_exported_lines = self.lines.is_export();
         coverage.deviating_keys = self.counter.deviating_keys();
 

@@ -31,7 +31,8 @@ impl LineReader<'_> {
 
         let doubts = self.doubts.entry(id).or_insert_with(|| {
             let fields = entity.fields.iter().filter(|field| field.optional && form == Form::Csv);
-            let lacking = fields.filter(|field| !table::has(system, field, members) && !mapping.names_column_of(field));
+            let lacking =
+                fields.filter(|field| !table::has_field(system, field, members) && !mapping.names_column_of(field));
             Doubts { lacking: lacking.map(|field| field.name.text.clone()).collect(), ..Doubts::default() }
         });
 
@@ -61,7 +62,7 @@ impl LineReader<'_> {
             .filter(|(index, input)| input.optional && tests_presence(command, *index));
         let mut optional = tested.map(|(_, input)| input);
         if let Some(input) =
-            optional.find(|input| !table::has(system, input, members) && !mapping.names_column_of(input))
+            optional.find(|input| !table::has_field(system, input, members) && !mapping.names_column_of(input))
         {
             let doubts = self.doubts.entry(command.entity).or_default();
             doubts.lacking_input.get_or_insert_with(|| input.name.text.clone());

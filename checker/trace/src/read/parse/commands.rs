@@ -1,57 +1,136 @@
-//! Decodes commands and replies.
+//! Decodes a command with its reply.
+//!
+//! A [`Problem`] names the addressed row if the line has a valid key, so that an invalid input leaves the other rows
+//! known. The key is therefore decoded alone, before the other inputs.
 
-use super::{Decoder, with_value};
-use crate::read::members::{Members, parsed};
+use super::values::with_value;
+use super::{Decoder, Problem};
+use crate::line::{Exchange, LogRecord, RowId};
+use crate::read::line_key::LineKey;
+use crate::read::members::{Member, Members, parsed};
 use crate::read::problems::not_a;
+use crate::read::spelling::{LONGEST_VALUE, abridged};
+use crate::read::{table, unread};
 use selvedge_spec::interpret::Input;
 use selvedge_spec::interpret::wire::{self, Reply};
-use selvedge_spec::ir::{Command, CommandId};
+use selvedge_spec::ir::{CommandId, EntityId};
 use selvedge_spec::spelling::nearest;
-use serde_json::Value as Json;
+use serde_json::{Map, Value as Json};
 
 impl Decoder<'_> {
-    pub(super) fn command(&mut self, text: &str) -> Result<(CommandId, Input), String> {
+    /// Decodes a line such as `{"command": {"Pay": {"id": 7}}, "reply": ...}`. `text` is the object under `command`.
+    pub(super) fn labelled_command(&mut self, text: &str, reply: Option<Member>) -> Result<LogRecord, Problem> {
         let system = self.reading.system;
-        if let Some(command) = self.strictly(text, |json| wire::decode_command(system, json)) {
-            return Ok(command);
+        if let Some((id, input)) = self.decode_strictly(text, |json| wire::decode_command(system, json)) {
+            return self.exchange(id, input, reply);
         }
 
         let json = parsed(system, text).map_err(|problem| self.not_a_command(&problem))?;
-        // The row is noted first, so that an invalid input leaves the other rows known.
-        if let Ok((members, _)) = Members::of_json(text)
-            && let [(name, input)] = &members.0[..]
-            && let Some(Command { entity, inputs, key_input, .. }) = self.reading.command(name)
-            && let Ok((input, _)) = Members::of_json(&input.text())
-        {
-            self.note_row(*entity, &inputs[*key_input], &input);
-        }
-        self.command_of_json(json)
+        let row = self.addressed_row(text);
+        let (id, input) = self.command_of_json(json).map_err(|words| Problem::about(row, words))?;
+        self.exchange(id, input, reply)
     }
 
-    pub(super) fn command_of_json(&mut self, mut json: Json) -> Result<(CommandId, Input), String> {
+    /// Finds row 7 in `{"Pay": {"id": 7}}`, whatever the other inputs are.
+    fn addressed_row(&mut self, text: &str) -> Option<RowId> {
+        let (members, _) = Members::of_json(text).ok()?;
+        let [(name, inputs)] = &members.0[..] else { return None };
+        let command = self.reading.command(name)?;
+        let inputs = inputs.text();
+        let (inputs, _) = Members::of_json(&inputs).ok()?;
+        self.row_id(command.entity, &command.inputs[command.key_input], &inputs)
+    }
+
+    /// Decodes a line such as `command=Pay id=7`, which has the inputs beside the name of the command.
+    pub(super) fn activity(&mut self) -> Result<LogRecord, Problem> {
+        let name = self.parts.take(LineKey::Command).map(|name| name.text()).unwrap_or_default();
+        let Some(command) = self.reading.command(&name) else { return Err(self.unknown_activity(&name)) };
+
+        let mut members = self.parts.others.clone();
+        table::rename(self.reading.system.entity(command.entity), &mut members, self.reading.mapping);
+        let row = self.row_id(command.entity, &command.inputs[command.key_input], &members);
+
+        let inputs: Vec<_> = command.inputs.iter().collect();
+        let object = self.json_object(members, &inputs).map_err(|problem| self.not_a_command(&problem));
+        let (id, input) = object
+            .and_then(|object| self.command_of_json(Map::from_iter([(command.name.text.clone(), object)]).into()))
+            .map_err(|words| Problem::about(row, words))?;
+        let reply = self.parts.take_unless_null(LineKey::Reply, &mut self.passed_over);
+        self.exchange(id, input, reply)
+    }
+
+    fn unknown_activity(&mut self, name: &str) -> Problem {
+        let system = self.reading.system;
+        // With only one entity, even an unknown command shows which row it is about.
+        let row = if let [entity] = &system.entities[..] {
+            let mut members = self.parts.others.clone();
+            table::rename(entity, &mut members, self.reading.mapping);
+            self.row_id(EntityId(0), &entity.key, &members)
+        } else {
+            None
+        };
+
+        let quoted = Json::from(name).to_string();
+        let detail = format!("{}{}", abridged(&quoted, LONGEST_VALUE), self.propose_command(name));
+        Problem::about(row, not_a("command", &system.name, detail))
+    }
+
+    fn command_of_json(&mut self, mut json: Json) -> Result<(CommandId, Input), String> {
         let converted = self.passed_over.convert_command(self.reading, &mut json);
         let command = converted
             .and_then(|()| wire::decode_command(self.reading.system, &json).map_err(|error| with_value(&error, &json)));
 
         command.map_err(|problem| {
             let name = json.as_object().and_then(|object| object.keys().next());
-            self.not_a_command(&(problem + &name.map_or_else(String::new, |name| self.similar(name))))
+            self.not_a_command(&(problem + &name.map_or_else(String::new, |name| self.propose_command(name))))
         })
     }
 
-    pub(super) fn not_a_command(&self, problem: &str) -> String {
+    fn not_a_command(&self, problem: &str) -> String {
         self.with_unknown_keys(&not_a("command", &self.reading.system.name, problem))
     }
 
-    /// Proposes a command whose name is similar to an unknown one.
-    pub(super) fn similar(&self, name: &str) -> String {
+    /// Proposes a command whose name is similar to an unknown one. The text is empty if there is none.
+    fn propose_command(&self, name: &str) -> String {
         let near = nearest(name, self.reading.system.commands.iter().map(|command| command.name.as_str()));
         near.filter(|near| *near != name).map_or_else(String::new, |near| format!(", did you mean `{near}`?"))
     }
 
-    pub(super) fn reply(&mut self, text: &str) -> Result<Reply, String> {
+    /// Makes the record of a valid command, with its reply and its `effect`.
+    fn exchange(&mut self, id: CommandId, input: Input, reply: Option<Member>) -> Result<LogRecord, Problem> {
+        let command = self.reading.system.command(id);
+        let entity = command.entity;
+        let about_row = |words| Problem::about(input.0[command.key_input].clone().map(|key| (entity, key)), words);
+
+        let reply = match reply {
+            Some(reply) => self.reply(&reply.text()).map(Some),
+            None => self.misplaced_reply(),
+        };
+        let reply = reply.map_err(about_row)?;
+        if let Some(reply) = reply.as_ref().filter(|reply| reply.command != id) {
+            let answered = &self.reading.system.command(reply.command).name;
+            return Err(about_row(format!("the command is `{}`, and the reply belongs to `{answered}`", command.name)));
+        }
+
+        let is_uncertain = self.take_effect(reply.is_none()).map_err(about_row)?;
+        let has_succeeded = self.reading.mapping.has_only_successes && reply.is_none() && !is_uncertain;
+        Ok(LogRecord::Command(Exchange { command: id, entity, input, reply, is_uncertain, has_succeeded }))
+    }
+
+    /// Reads an object with an outcome under another key than `reply`, such as `response`.
+    fn misplaced_reply(&mut self) -> Result<Option<Reply>, String> {
+        let Some((key, text)) = unread::object_with_outcome(&self.parts.others) else {
+            return unread::refuse_outcome(self.reading.system, &self.parts.others).map(|()| None);
+        };
+
+        self.passed_over.keys.remove(&key);
+        self.passed_over.note_spelling(&key, "reply");
+        self.reply(&text).map(Some).map_err(|problem| format!("`{key}`: {problem}"))
+    }
+
+    fn reply(&mut self, text: &str) -> Result<Reply, String> {
         let system = self.reading.system;
-        if let Some(reply) = self.strictly(text, |json| wire::decode_reply(system, json)) {
+        if let Some(reply) = self.decode_strictly(text, |json| wire::decode_reply(system, json)) {
             return Ok(reply);
         }
 

@@ -1,19 +1,103 @@
-//! Decodes rows: after a change, before it, and in a line that marks their deletion.
+//! Decodes a line that shows a row, or its deletion.
+//!
+//! The columns of a row get their declared names in two steps. `Mapping::rename_in_row` applies the user's `--column`
+//! to a row inside an object; the line's own keys have had that already. Then `table::rename` applies the names of
+//! columns that the declaration's `table` item states.
+//!
+//! A [`Problem`] names its row if the key is valid, so that the other rows stay known.
 
-use super::{Decoder, with_value};
-use crate::line::{ClaimedBefore, LogRecord};
+use super::values::with_value;
+use super::{Decoder, Problem};
+use crate::line::{LogRecord, ObservedRow};
+use crate::read::line_key::LineKey;
 use crate::read::members::{Member, Members, Quotes};
 use crate::read::problems::not_a;
 use crate::read::reading::Reading;
-use crate::read::spelling::{LONGEST_VALUE, abridged};
+use crate::read::spelling::is_same_name;
 use crate::read::{table, unread};
-use selvedge_spec::interpret::{Row, wire};
-use selvedge_spec::ir::{Entity, EntityId, StateId};
+use selvedge_spec::interpret::{Row, Value, wire};
+use selvedge_spec::ir::EntityId;
+use std::rc::Rc;
 
 impl<'a> Decoder<'a> {
-    pub(super) fn row_of_text(&mut self, entity: EntityId, text: &str) -> Result<Row, String> {
+    /// Decodes a line such as `{"row": {"id": 7, "state": "Paid"}}`. `text` is the object under `row`.
+    pub(super) fn labelled_row(&mut self, text: &str) -> Result<LogRecord, Problem> {
+        let id = self.take_entity()?;
+        let row = self.row_of_object(id, text)?;
+        // If a key such as `after` has another state, then `row` is the row before the change.
+        unread::refuse_later_state(self.reading.system.entity(id), row.state, &self.parts.others)
+            .map_err(|words| Problem::about(Some((id, row.key.clone())), words))?;
+        self.observation(id, row.key.clone(), Some(row))
+    }
+
+    /// Decodes a line such as `id=7 state=Paid`, whose own keys are the fields.
+    pub(super) fn bare_row(&mut self) -> Result<LogRecord, Problem> {
+        // To pass over these two keys could hide a deletion or an outcome.
+        for key in [LineKey::Deleted, LineKey::Reply] {
+            let name = key.name();
+            let is_mark = self.reading.mapping.deletions.iter().any(|mark| is_same_name(&mark.name, name));
+            if self.parts.take_unless_null(key, &mut self.passed_over).is_some() && !is_mark {
+                let help = format!("put the row under `row`, or pass over the key with `--column {name}=`");
+                return Err(format!("it is a bare row with the key `{name}`: {help}").into());
+            }
+        }
+        for key in [LineKey::Command, LineKey::Row, LineKey::Effect] {
+            if self.parts.take(key).is_some() {
+                self.passed_over.note_key(key.name());
+            }
+        }
+
+        let id = self.take_entity()?;
+        let members = std::mem::take(&mut self.parts.others);
+        let row = self.row_of_members(id, members)?;
+        self.observation(id, row.key.clone(), Some(row))
+    }
+
+    /// Decodes a line such as `{"deleted": 7}`. `key` is the value under `deleted`.
+    pub(super) fn labelled_deletion(&mut self, key: &Member) -> Result<LogRecord, Problem> {
+        let system = self.reading.system;
+        let id = self.take_entity()?;
+        let entity = system.entity(id);
+
+        let key = key.json(system, Some(&entity.key)).and_then(|json| self.field_value(&entity.key, json));
+        let key = key.map_err(|problem| format!("it is not an identity of {}: {problem}", entity.name))?;
+        self.observation(id, key, None)
+    }
+
+    /// Decodes a line such as `op=D id=7` with `--deletion op=D`. `before` is the column that `--before` names.
+    pub(super) fn marked_deletion(&mut self, before: Option<&Member<'a>>) -> Result<LogRecord, Problem> {
         let Reading { system, mapping, .. } = self.reading;
-        if let Some(row) = self.strictly(text, |json| wire::decode_row(system, entity, json)) {
+        let id = self.take_entity()?;
+        let entity = system.entity(id);
+
+        // The key is sought in the row, in the old row, and last in the line, whose `id` may only number the lines.
+        let objects = [self.parts.take(LineKey::Row).as_ref(), before].map(|member| member?.object());
+        let mut places = Vec::new();
+        for text in objects.iter().flatten() {
+            let Ok((mut members, _)) = Members::of_json(text) else { continue };
+            mapping.rename_in_row(system, &mut members);
+            places.push(members);
+        }
+        places.push(self.parts.others.clone());
+
+        for mut members in places {
+            table::rename(entity, &mut members, mapping);
+            if let Some((_, key)) = self.row_id(id, &entity.key, &members) {
+                return self.observation(id, key, None);
+            }
+        }
+        Err(format!("it marks a deletion, and has no key of {}", entity.name).into())
+    }
+
+    fn take_entity(&mut self) -> Result<EntityId, String> {
+        let name = self.parts.take_text(LineKey::Entity)?;
+        self.reading.entity(name.as_deref())
+    }
+
+    /// Decodes the text of a JSON object, such as `{"id": 7, "state": "Paid"}`.
+    pub(super) fn row_of_object(&mut self, id: EntityId, text: &str) -> Result<Row, Problem> {
+        let Reading { system, mapping, .. } = self.reading;
+        if let Some(row) = self.decode_strictly(text, |json| wire::decode_row(system, id, json)) {
             return Ok(row);
         }
 
@@ -21,96 +105,58 @@ impl<'a> Decoder<'a> {
             serde_json::from_str(text).map_err(|error| format!("its row is not JSON: {error}"))?;
         mapping.rename_in_row(system, &mut members);
 
-        // A key can stand outside the row, as in the metadata of Kubernetes.
-        for (key, member) in &self.rest.0 {
+        // `--column` can name a value that the line has outside the object, as in the metadata of Kubernetes.
+        for (key, member) in &self.parts.others.0 {
             if mapping.column(key).is_some() && members.get(key).is_none() {
                 members.0.push((key.clone(), member.clone()));
             }
         }
-        self.row_of_members(entity, members)
+        self.row_of_members(id, members)
     }
 
-    pub(super) fn row_of_members<'m>(&mut self, id: EntityId, mut members: Members<'m>) -> Result<Row, String>
+    /// Decodes a row from its key, its state and its fields, in any spelling. `--column` has been applied to them.
+    fn row_of_members<'m>(&mut self, id: EntityId, mut members: Members<'m>) -> Result<Row, Problem>
     where
         'a: 'm,
     {
         let Reading { system, mapping, .. } = self.reading;
         let entity = system.entity(id);
-        table::rename(entity, &mut members, |name| mapping.column(name).is_some());
-
-        // An export that puts a state in quotes does so with every text.
-        if matches!(members.get("state"), Some(Member::Cell(_, Quotes::Own))) {
-            for (_, member) in &mut members.0 {
-                if let Member::Cell(_, quotes @ Quotes::Own) = member {
-                    *quotes = Quotes::Everywhere;
-                }
-            }
-        }
+        table::rename(entity, &mut members, mapping);
+        mark_needless_quotes(&mut members);
 
         let fields: Vec<_> = entity.fields.iter().chain([&entity.key]).collect();
-        let row = self.object(members.clone(), &fields).and_then(|mut json| {
+        let row = self.json_object(members.clone(), &fields).and_then(|mut json| {
             self.passed_over.convert_row(self.reading, entity, &mut json)?;
             wire::decode_row(system, id, &json).map_err(|error| with_value(&error, &json))
         });
         let row = row.map_err(|problem| self.with_unknown_keys(&not_a("row", &entity.name, problem)));
 
+        // If a column such as `new_state` has another state, then this is the row before the change.
         let row = row.and_then(|row| unread::refuse_later_state(entity, row.state, &members).map(|()| row));
-        row.inspect_err(|_| self.note_row(id, &entity.key, &members))
+        row.map_err(|words| Problem::about(self.row_id(id, &entity.key, &members), words))
     }
 
-    pub(super) fn deletion(&mut self) -> Result<LogRecord, String> {
-        let Reading { system, mapping, .. } = self.reading;
-        let id = self.entity()?;
-        let entity = system.entity(id);
-
-        // The key is sought in the row, in the old row, and last in the line, whose `id` may only number the lines.
-        let objects = [self.take("row"), self.before.clone()].map(|member| member?.object());
-        let mut places = Vec::new();
-        for text in objects.iter().flatten() {
-            let Ok((mut members, _)) = Members::of_json(text) else { continue };
-            mapping.rename_in_row(system, &mut members);
-            places.push(members);
-        }
-        places.push(self.rest.clone());
-
-        for mut members in places {
-            table::rename(entity, &mut members, |name| mapping.column(name).is_some());
-            self.note_row(id, &entity.key, &members);
-            if let Some((_, key)) = self.row.clone() {
-                return self.observation(id, key, None);
-            }
-        }
-        Err(format!("it marks a deletion, and has no key of {}", entity.name))
-    }
-
-    /// Decodes the column of `--before`. An object that is no whole row gives only its state, or `None` if it has none.
-    pub(crate) fn earlier(
-        reading: Reading<'a>,
-        id: EntityId,
-        member: &Member,
-    ) -> Result<Option<ClaimedBefore>, String> {
-        if member.is_null() {
-            return Ok(Some(ClaimedBefore::Empty));
-        }
-        let entity = reading.system.entity(id);
-
-        let Some(object) = member.object() else { return earlier_state(reading, entity, &member.text()).map(Some) };
-        if let Ok(row) = Self::new(reading).row_of_text(id, &object) {
-            return Ok(Some(ClaimedBefore::Row(row.into())));
-        }
-
-        let (mut members, _) =
-            Members::of_json(&object).map_err(|error| format!("`--before`: it is not JSON: {error}"))?;
-        reading.mapping.rename_in_row(reading.system, &mut members);
-        let state = table::state(entity, &members).filter(|state| !state.is_null());
-        state.map(|state| earlier_state(reading, entity, &state.text())).transpose()
+    /// Makes the record of a valid row, or of a deletion if `row` is `None`.
+    fn observation(&mut self, entity: EntityId, key: Value, row: Option<Row>) -> Result<LogRecord, Problem> {
+        let about_row = |words| Problem::about(Some((entity, key.clone())), words);
+        // Only a command may have an `effect`.
+        self.take_effect(false).map_err(about_row)?;
+        let uid = self.parts.take_text(LineKey::Uid).map_err(about_row)?.map(|uid| Rc::from(&*uid));
+        Ok(LogRecord::Row(ObservedRow { entity, key, row, uid }))
     }
 }
 
-fn earlier_state(reading: Reading, entity: &Entity, text: &str) -> Result<ClaimedBefore, String> {
-    let Some(index) = reading.state(entity, text) else {
-        let shown = abridged(&format!("{text:?}"), LONGEST_VALUE);
-        return Err(format!("`--before`: {shown} is no state of {}", entity.name));
-    };
-    Ok(ClaimedBefore::State(StateId(index)))
+/// Marks the quotes of all cells as meaningless if the state has quotes, since such an export quotes every text.
+///
+/// In `7,Paid,""`, the quotes show that the optional text at the end is empty. In `7,"Paid",""` it may also be absent,
+/// so that cell is refused when it is decoded.
+fn mark_needless_quotes(members: &mut Members) {
+    if !matches!(members.get("state"), Some(Member::Cell(_, Quotes::Own))) {
+        return;
+    }
+    for (_, member) in &mut members.0 {
+        if let Member::Cell(_, quotes @ Quotes::Own) = member {
+            *quotes = Quotes::Everywhere;
+        }
+    }
 }

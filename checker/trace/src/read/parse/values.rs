@@ -1,0 +1,96 @@
+//! The steps that the decoding of commands and of rows has in common.
+//!
+//! A text in the wire format is decoded directly, by `decode_strictly`. Any other takes the *lenient way*: it becomes a
+//! JSON value, the module `lenient` converts that to the wire format, and the result passes the same strict decoder.
+
+use super::{Decoder, UNDECLARED_STATE};
+use crate::line::RowId;
+use crate::read::lenient::unknown_keys;
+use crate::read::members::Members;
+use crate::read::spelling::{LONGEST_VALUE, abridged, is_field, is_same_name};
+use crate::read::table;
+use selvedge_spec::interpret::Value;
+use selvedge_spec::interpret::wire::{self, WireError};
+use selvedge_spec::ir::{EntityId, Field};
+use serde_json::{Map, Value as Json};
+
+type JsonText<'t> = serde_json::Deserializer<serde_json::de::StrRead<'t>>;
+
+impl Decoder<'_> {
+    /// Decodes a text in the wire format, in one pass. Returns `None` if it needs the lenient way.
+    pub(super) fn decode_strictly<T>(
+        &self,
+        text: &str,
+        decode: impl FnOnce(&mut JsonText) -> Result<T, WireError>,
+    ) -> Option<T> {
+        if !self.reading.mapping.keeps_wire_format() {
+            return None;
+        }
+        let mut json = serde_json::Deserializer::from_str(text);
+        let part = decode(&mut json).ok()?;
+        json.end().is_ok().then_some(part)
+    }
+
+    /// Makes an object of the members, for the lenient way. An undeclared member becomes `true` or `null`, because
+    /// only its name and its presence are needed to report it.
+    pub(super) fn json_object(&self, mut members: Members, fields: &[&Field]) -> Result<Json, String> {
+        let system = self.reading.system;
+        let mut object = Map::new();
+        for field in fields {
+            let record = table::take_record(system, field, &mut members)?;
+            object.extend(record.map(|record| (field.wire.clone(), record)));
+        }
+
+        for (key, member) in members.0 {
+            let field = fields.iter().copied().find(|field| is_field(&key, field));
+            if field.is_none() && !is_same_name(&key, "state") {
+                object.insert(key.into_owned(), if member.is_null() { Json::Null } else { true.into() });
+                continue;
+            }
+
+            if object.contains_key(&*key) {
+                return Err(format!("the key `{key}` occurs twice"));
+            }
+            let value = member.json(system, field).map_err(|problem| format!("{key}: {problem}"))?;
+            object.insert(key.into_owned(), value);
+        }
+        Ok(object.into())
+    }
+
+    /// Decodes the value of one field in the lenient way.
+    pub(super) fn field_value(&mut self, field: &Field, mut json: Json) -> Result<Value, String> {
+        self.passed_over.convert_field(self.reading, field, &mut json)?;
+        wire::decode_value(self.reading.system, &field.ty, &json).map_err(|error| error.to_string())
+    }
+
+    /// Decodes only the key among the members. Returns `None` unless they have it once, and it is valid.
+    pub(super) fn row_id(&mut self, entity: EntityId, key: &Field, members: &Members) -> Option<RowId> {
+        let system = self.reading.system;
+        let mut candidates = members.0.iter().filter(|(name, _)| is_field(name, key));
+
+        let json = match (table::take_record(system, key, &mut members.clone()), candidates.next(), candidates.next()) {
+            // The key is a record, with a column for each of its fields.
+            (Ok(Some(record)), ..) => record,
+            (_, Some((_, member)), None) => member.json(system, Some(key)).ok()?,
+            _ => return None,
+        };
+        Some((entity, self.field_value(key, json).ok()?))
+    }
+
+    /// Adds the unknown keys to a problem, because one of them may be misspelt.
+    pub(super) fn with_unknown_keys(&self, problem: &str) -> String {
+        if self.passed_over.keys.is_empty() || problem.contains(UNDECLARED_STATE) {
+            return problem.to_owned();
+        }
+        format!("{problem} ({})", unknown_keys(&self.passed_over))
+    }
+}
+
+/// An error that says what is expected, with the text or the number that was found instead.
+pub(super) fn with_value(error: &WireError, json: &Json) -> String {
+    let found = error.path.split('.').try_fold(json, |outer, key| outer.get(key));
+    match found.filter(|found| error.words.ends_with("expected") && (found.is_string() || found.is_number())) {
+        Some(found) => format!("{error}, not {}", abridged(&found.to_string(), LONGEST_VALUE)),
+        None => error.to_string(),
+    }
+}
