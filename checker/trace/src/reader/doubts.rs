@@ -2,7 +2,6 @@
 
 use super::LogReader;
 use crate::follow::why::Deviation;
-use crate::line::RowScope;
 use crate::read::spelling::for_shell;
 
 impl LogReader<'_> {
@@ -13,7 +12,7 @@ impl LogReader<'_> {
             return Some(format!("{}: {help}", deviation.why.found));
         }
 
-        if self.unplaced.contains(&RowScope::All) || self.unplaced.contains(&RowScope::Row(deviation.row.clone())) {
+        if self.sorting.may_lack_line_of(&deviation.row) {
             return Some("a line that `--sort` cannot place may come before it".to_owned());
         }
 

@@ -1,9 +1,15 @@
-//! Hands the records of a log to the reader, the oldest first.
+//! Hands the records of a log to the reader, the oldest first, and ends the check in the way in which the log ends.
 //!
-//! To *settle* a line is to explain it and report its findings. With `--reordered N`, that waits for N further lines.
-//! A *tie* is a run of lines with one instant, which are checked together.
+//! A record can wait in four places, in this order:
 //!
-//! With `--newest-first`, all records are *kept* until the log ends, and are then checked from the last to the first.
+//! | place | when | until |
+//! |---|---|---|
+//! | `kept` | with `--newest-first` | the log ends; lines 1, 2, 3 are then taken as 3, 2, 1 |
+//! | `sorting` | with `--sort` | the log ends |
+//! | `tie` | if lines with one instant may have happened in any order | another instant comes |
+//! | `search` | with `--reordered N`, which excludes the other three | N further lines are read |
+//!
+//! To *settle* the lines up to a number is to end their wait in `search`, and to report all findings so far.
 
 use super::LogReader;
 use crate::follow::LogFinding;
@@ -20,6 +26,30 @@ struct KeptRecord {
     end: RecordEnd,
 }
 
+/// The way in which the reading of a log ends.
+enum Ending {
+    /// All of the log was read and checked.
+    Complete,
+    /// The user has stopped the check.
+    Interrupted,
+    /// The data ends too early, as a truncated gzip file does, but after some valid lines.
+    Cut(io::Error),
+    /// The log cannot be read, so there is no result.
+    Failed(io::Error),
+}
+
+impl Ending {
+    fn of(read: io::Result<()>, watch: &Watch, has_valid_lines: bool) -> Self {
+        match read {
+            // An interruption cuts compressed data, which is no fault of the log.
+            _ if watch.is_interrupted() => Self::Interrupted,
+            Err(error) if error.kind() == ErrorKind::UnexpectedEof && has_valid_lines => Self::Cut(error),
+            Err(error) => Self::Failed(error),
+            Ok(()) => Self::Complete,
+        }
+    }
+}
+
 impl LogReader<'_> {
     /// Checks the records of a log until it ends, is cut, or `watch` is interrupted.
     pub(super) fn read_all(
@@ -29,11 +59,10 @@ impl LogReader<'_> {
         notify: &mut dyn FnMut(&LogFinding),
     ) -> io::Result<()> {
         let reading = Reading::new(self.setup.system, self.mapping);
-        let reordered = self.setup.options.reordered;
         let mut last_number = 0;
         let mut kept = Vec::new();
 
-        let ending = records::read(log, &|line, is_first| Header::of(reading, line, is_first), &mut |bytes, end| {
+        let read = records::read(log, &|line, is_first| Header::of(reading, line, is_first), &mut |bytes, end| {
             if watch.is_interrupted() {
                 return;
             }
@@ -52,51 +81,65 @@ impl LogReader<'_> {
                     self.take_record(last_number, bytes, end);
                 }
             }
-            self.settle(last_number.saturating_sub(reordered), notify);
+            self.settle(self.last_to_settle(last_number), notify);
         });
 
-        self.end_input(ending, kept, last_number, watch, notify)
-    }
+        let checked = if read.is_ok() {
+            self.check_held_lines(kept, last_number, watch, notify)
+        } else {
+            self.stop_early(self.last_to_settle(last_number), notify)
+        };
 
-    /// Checks the lines that are still held back, or notes why the check stops early. `ending` is that of the input.
-    fn end_input(
-        &mut self,
-        ending: io::Result<()>,
-        kept: Vec<KeptRecord>,
-        last_number: u64,
-        watch: &Watch,
-        notify: &mut dyn FnMut(&LogFinding),
-    ) -> io::Result<()> {
-        let reordered = self.setup.options.reordered;
-        // `settled` is the last line that counts as checked if the log stops early. With `--reordered`, the lines after
-        // it may depend on lines that were not read.
-        let mut settled = last_number.saturating_sub(reordered);
-        if ending.is_ok() {
-            settled = self.take_backwards(kept, watch, notify).unwrap_or(settled);
-            self.take_sorted(watch, notify);
-        }
-
-        // If the log stops early, its last tie may lack lines, and is not checked. A single line does not count as a tie.
-        let is_read_to_end = ending.is_ok() && !watch.is_interrupted();
-        if self.tie.len() == 1 || is_read_to_end {
-            self.end_tie();
-            self.settle(settled, notify);
-        } else if let Some(first) = self.tie.first().or(self.unsorted.first()) {
-            settled = first.number - 1;
-        }
-
-        match ending {
-            // An interruption cuts compressed data, which is no fault of the log.
-            _ if watch.is_interrupted() => self.coverage.stop = Some(format!("interrupted after line {settled}")),
-            Err(error) if error.kind() == ErrorKind::UnexpectedEof && self.traced.read > 0 => {
-                self.coverage.stop = Some(format!("the log is cut after line {settled}"));
+        match Ending::of(read, watch, self.traced.read > 0) {
+            Ending::Complete => self.finish(last_number, notify),
+            Ending::Interrupted => self.coverage.stop = Some(format!("interrupted after line {checked}")),
+            Ending::Cut(error) => {
+                self.coverage.stop = Some(format!("the log is cut after line {checked}"));
                 self.search.findings.push(LogFinding::Unchecked(last_number + 1, error.to_string()));
-                self.settle(settled, notify);
+                self.settle(checked, notify);
             }
-            Err(error) => return Err(error),
-            Ok(()) => self.finish(last_number, notify),
+            Ending::Failed(error) => return Err(error),
         }
         Ok(())
+    }
+
+    /// The last line that can be settled once the line of this number is read. Later ones may depend on unread lines.
+    fn last_to_settle(&self, last_read: u64) -> u64 {
+        last_read.saturating_sub(self.setup.options.reordered)
+    }
+
+    /// Checks the lines that have waited for the end of the log, unless `watch` interrupts that. Returns the number of
+    /// the last line that counts as checked.
+    fn check_held_lines(
+        &mut self,
+        kept: Vec<KeptRecord>,
+        last_read: u64,
+        watch: &Watch,
+        notify: &mut dyn FnMut(&LogFinding),
+    ) -> u64 {
+        let reached = self.take_backwards(kept, watch, notify).unwrap_or(self.last_to_settle(last_read));
+        self.take_sorted(watch, notify);
+        if watch.is_interrupted() {
+            return self.stop_early(reached, notify);
+        }
+
+        self.end_tie();
+        self.settle(reached, notify);
+        reached
+    }
+
+    /// Ends a check that has only reached the line of this number. Returns the last line that counts as checked.
+    fn stop_early(&mut self, reached: u64, notify: &mut dyn FnMut(&LogFinding)) -> u64 {
+        // A single line does not count as a tie.
+        if self.tie.len() == 1 {
+            self.end_tie();
+            self.settle(reached, notify);
+            return reached;
+        }
+
+        // The lines of a tie, and those that wait for `--sort`, stay unchecked: a missing line may belong among them.
+        let first_unchecked = self.tie.first().or(self.sorting.first_held());
+        first_unchecked.map_or(reached, |line| line.number - 1)
     }
 
     /// Checks records from the last to the first. Returns the number of the record that was checked last.

@@ -1,56 +1,20 @@
-//! Hands the lines to the searches in the order of their instants, and those of a tie together.
+//! Hands the lines to the searches for explanations, and those of a tie together.
 //!
-//! A line that may be part of a tie is held until a line with another instant comes. With `--sort`, all lines are.
+//! A *tie* is a run of lines with one instant, which may have happened in any order. A line that may be part of one is
+//! held in `tie` until a line comes that does not continue it. The *window* of a line is the range of instants at which
+//! its step may have read the clock.
 //!
-//! A *tie* is a run of lines with one instant, which may have happened in any order. The *window* of a line is the
-//! range of instants at which its step may have read the clock.
+//! The main search, `search`, explains the lines. A second one, `for_rules`, may evaluate the rules over several rows.
+//! That exists only with `--reordered`, where there are no ties.
 
 use super::LogReader;
 use crate::follow::LogFinding;
-use crate::line::{LogLine, LogRecord, RowScope, Window, positions_by_row};
-use selvedge_core::internal::sort_by_key;
-use selvedge_engine::progress::Watch;
+use crate::line::{LogLine, LogRecord, Window, positions_by_row};
 use std::rc::Rc;
 
 impl LogReader<'_> {
-    /// Takes the next line of the file.
-    pub(super) fn enqueue(&mut self, line: LogLine) {
-        if self.mapping.sorts {
-            self.unsorted.push(line);
-        } else {
-            self.take_in_order(line);
-        }
-    }
-
-    /// Takes the lines that `--sort` has kept. A line without a comparable time is reported, and counts as unreadable.
-    pub(super) fn take_sorted(&mut self, watch: &Watch, notify: &mut dyn FnMut(&LogFinding)) {
-        let mut lines = std::mem::take(&mut self.unsorted);
-        // Dates alone can be sorted, but not among times of day.
-        let has_times = lines.iter().any(|line| line.at.is_some() && line.span == 0);
-        for line in lines.iter_mut().filter(|line| line.at.is_none() || (has_times && line.span > 0)) {
-            let row = line.row_id(self.setup.system);
-            if !matches!(line.record, LogRecord::Unreadable(_)) {
-                let problem = match line.at {
-                    Some(_) => "`--sort` cannot place a date among times of day: add its time",
-                    None => "`--sort` needs its `at`: fill it in, or name it with `--column at=COLUMN`",
-                };
-                self.search.findings.push(LogFinding::Unchecked(line.number, problem.to_owned()));
-                line.record = LogRecord::Unreadable(row.clone());
-            }
-            let affected =
-                if self.search.relates_rows() { RowScope::All } else { row.map_or(RowScope::All, RowScope::Row) };
-            self.unplaced.insert(affected);
-        }
-
-        sort_by_key(&mut lines, |line| (line.at.is_none(), line.at));
-        for line in lines.into_iter().take_while(|_| !watch.is_interrupted()) {
-            self.take_in_order(line);
-            self.settle(u64::MAX, notify);
-        }
-    }
-
     /// Takes the line that comes next in time. Holds it if it may be part of a tie, and else hands it to the searches.
-    fn take_in_order(&mut self, mut line: LogLine) {
+    pub(super) fn take_in_order(&mut self, mut line: LogLine) {
         // `--reordered` has its own search of orders.
         line.may_tie &= self.setup.options.reordered == 0;
         if self.tie.last().is_some_and(|last| !last.ties_with(&line)) {
@@ -59,7 +23,8 @@ impl LogReader<'_> {
 
         if !matches!(line.record, LogRecord::Unreadable(_)) {
             self.count_line(&line);
-            if !self.timeline.place(&mut line) {
+            let has_window = self.timeline.place(&mut line);
+            if !has_window {
                 let problem = "it has no `at`, and the declaration reads `now`".to_owned();
                 self.search.findings.push(LogFinding::Unchecked(line.number, problem));
             }
@@ -73,6 +38,7 @@ impl LogReader<'_> {
 
     /// Hands the lines that are held to the searches. If rows are independent, each row gets a tie of its own.
     pub(super) fn end_tie(&mut self) {
+        // A later line with the same instant is then apart from its tie, which shows that the log needs sorting.
         self.chronology.end_tie();
         if self.tie.len() <= 1 {
             if let Some(line) = self.tie.pop() {
@@ -96,7 +62,8 @@ impl LogReader<'_> {
         }
     }
 
-    /// Hands a line or a tie to the searches. Delays are checked on the rows before it, and updated from those after it.
+    /// Hands a line or a tie to the searches. Overdue timers and messages are sought before it, on the old rows, and
+    /// after it, on the new ones.
     fn add_to_searches(&mut self, lines: &[Rc<LogLine>]) {
         let mut overdue = self.timeline.before(&lines[0], self.search.certain());
         overdue.extend(self.messages.before(&lines[0]));
@@ -119,6 +86,9 @@ impl LogReader<'_> {
 }
 
 /// Gives the tied lines of one row the window of the first, because any of them may have been the first.
+///
+/// For example, a row is shown at 10:00, and twice at 10:05. The first tied line has the window from 10:00 to 10:05,
+/// and the second would have only 10:05. Commands need no sharing, since their windows do not depend on earlier lines.
 fn share_window(lines: &mut [LogLine], positions: &[usize]) {
     let window = lines[positions[0]].window;
     let has_only_rows = positions.iter().all(|position| matches!(lines[*position].record, LogRecord::Row(_)));

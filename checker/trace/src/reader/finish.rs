@@ -1,0 +1,106 @@
+//! Does the work that needs the whole log: evaluates the rules on the last rows, and makes the result.
+
+use super::LogReader;
+use crate::advice::advise;
+use crate::findings::Traced;
+use crate::findings::claims::Claims;
+use crate::follow::LogFinding;
+use crate::read::csv::Header;
+use crate::read::reading::Reading;
+
+impl LogReader<'_> {
+    /// Ends the check of a log that was read to its end. `last` is the number of its last line.
+    pub(super) fn finish(&mut self, last: u64, notify: &mut dyn FnMut(&LogFinding)) {
+        // The last rows are known only when no line waits for its explanation.
+        self.settle(last, notify);
+        if self.traced.read > 0 {
+            self.report_missing_columns(last);
+        }
+        self.judge_last_rows(last);
+        // This only passes on the findings of the two calls above.
+        self.settle(last, notify);
+    }
+
+    /// Reports each column that an option names and no line has had.
+    fn report_missing_columns(&mut self, last: u64) {
+        let mut missing = self.mapping.missing_columns();
+        if let Some(column) = &self.mapping.before
+            && !self.lines.has_before
+        {
+            missing.push(format!("no line has a state or a row in the column `{column}`: correct `--before`"));
+        }
+        self.search.findings.extend(missing.into_iter().map(|words| LogFinding::Unchecked(last, words)));
+    }
+
+    /// Evaluates the rules on the rows that the log leaves.
+    fn judge_last_rows(&mut self, last: u64) {
+        let judge = self.setup.judge;
+        let is_reordered = self.setup.options.reordered > 0;
+        // Both searches share the judge, so it is prepared first. A rule that was too costly gets one more try.
+        judge.grant_last_budget();
+        // The last rows are those at the latest instant, whichever line was tried last.
+        if is_reordered {
+            judge.window.set(self.timeline.until_latest());
+        }
+
+        // This is asked before `Search::finish`, which ends the last step.
+        self.coverage.ends_within_step = !is_reordered && self.search.is_within_step();
+        if let Some(instant) = self.timeline.last_true_instant() {
+            self.search.judge_idle_rows(instant);
+        }
+        self.search.finish();
+
+        if let Some(for_rules) = &mut self.for_rules {
+            for_rules.finish();
+            // If that search had too many orders to try, its rules are evaluated on the rows of the main search.
+            if for_rules.is_cut() {
+                for_rules.judge_last_rows(&self.search, last);
+            }
+        }
+    }
+
+    /// Adds the facts that are known only after the last line.
+    fn complete_coverage(&mut self) {
+        let coverage = &mut self.coverage;
+        coverage.unselected = self.lines.selection.excluded;
+        coverage.assumptions = self.search.assumptions();
+        coverage.lacks_creations = self.setup.lacks_creations.get();
+        coverage.is_keyless = self.lines.style.is_keyless();
+        coverage.has_exported_lines = self.lines.is_export();
+        coverage.deviating_keys = self.counter.deviating_keys();
+
+        let unsorted = self.counter.deviating_rows().filter(|row| self.chronology.is_unsorted(row)).count();
+        coverage.needs_sorting = self.chronology.goes_back || unsorted > 0;
+        coverage.deviates_only_unsorted = unsorted > 0 && unsorted == coverage.deviating_keys.len();
+    }
+}
+
+/// Makes the result after the last line: the totals, the advice, and then the checklist, which depends on both.
+pub(super) fn conclude(mut reader: LogReader, claims: Claims, reading: Reading) -> Traced {
+    let Reading { system, mapping, .. } = reading;
+    let judge = reader.setup.judge;
+    let options = reader.setup.options;
+    reader.complete_coverage();
+    let LogReader { mut traced, coverage, search, mut lines, header, sample, timeline, messages, counter, .. } = reader;
+    let (last_rows, moves) = search.totals();
+    traced.summary = counter.finish(&last_rows, &moves);
+    if traced.read > 0 {
+        header.iter().flat_map(Header::unread_columns).for_each(|column| lines.passed_over.note_key(column));
+    }
+    traced.summary.notes = lines.selection.idle_conditions();
+    traced.summary.notes.extend(coverage.notes(system));
+    // A service writes the wire format. The columns of any other source may have been misread.
+    let may_need_options = header.is_some()
+        || (traced.read > 0 && lines.is_export())
+        || lines.style.has_bare_rows()
+        || lines.style.is_keyless()
+        || !mapping.columns.is_empty();
+    if may_need_options || traced.is_of_another_system() || !traced.unreadable.is_empty() {
+        advise(&sample, reading, options, &coverage, &mut traced);
+    }
+
+    let checklist = claims.conclude(&traced, &coverage, &judge.standings, &timeline, &messages);
+    let skipped_world_rules = judge.rules.iter().any(|rule| judge.standings.get(rule.id).was_skipped);
+    let has_overdue_message = !messages.overdue.is_empty();
+    Traced { has_overdue_message, skipped_world_rules, checklist, passed_over: lines.passed_over, ..traced }
+}
