@@ -43,6 +43,25 @@ fn a_date_is_any_instant_of_its_day() {
 }
 
 #[test]
+fn reordered_lines_change_places_unless_their_dates_and_times_forbid_it() {
+    let [morning, noon] = ["2026-05-03T09:00:00Z", "2026-05-03T12:00:00Z"];
+    let [day, next_day] = ["2026-05-03", "2026-05-04"];
+    for (shipped, paid, exit) in [
+        (noon, morning, 0),
+        (morning, noon, 1),
+        (noon, day, 0),
+        (noon, next_day, 1),
+        (day, noon, 0),
+        (day, "2026-05-04T09:00:00Z", 1),
+        (day, day, 0),
+        (day, next_day, 1),
+    ] {
+        let log = format!("id,state,at\n1,placed,2026-05-01\n1,shipped,{shipped}\n1,paid,{paid}");
+        assert_exit(MACHINE, &[&log], &["--reordered", "1"], exit);
+    }
+}
+
+#[test]
 fn a_tie_has_any_order_unless_its_sequence_is_known() {
     let log = "id,state,at\n1,paid,2026-01-01\n1,placed,2026-01-01";
     assert_followed(MACHINE, log, &[], 0, "reordered in 1 place");

@@ -111,10 +111,10 @@ impl LogLine {
     /// The other step was no later than its `at`. So only this line's lateness matters: the gap must be greater.
     pub(crate) fn is_clearly_after(&self, other: &Self, system: &System) -> bool {
         let gap = self.at.zip(other.at).map(|(at, other)| at.as_millisecond() - other.as_millisecond());
-        // The span is left out, so that a later date counts as later.
-        let tolerance = self.lag - self.span;
-        gap.is_some_and(|gap| gap > tolerance.max(LEAST_TOLERANCE))
-            && self.record.row(system) == other.record.row(system)
+        let tolerance = (self.lag - self.span).max(LEAST_TOLERANCE);
+        // A date may mean the start of its day. But of two dates the later counts as later, although their days touch.
+        let span = if other.span == 0 { self.span } else { 0 };
+        gap.is_some_and(|gap| gap > tolerance + span) && self.record.row(system) == other.record.row(system)
     }
 }
 
