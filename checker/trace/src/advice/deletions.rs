@@ -5,7 +5,9 @@
 //! A proposal alone leaves the verdict as it is. If some line has the mark, a *doubt* also keeps the check from
 //! establishing anything until the user has decided.
 
-use super::Guess;
+use super::hints::Hints;
+use super::layout::Layout;
+use super::log::Log;
 use super::sample::{LinePair, LogColumn};
 use crate::read::spelling::{for_shell, is_same_name};
 use selvedge_spec::ir::Entity;
@@ -27,50 +29,68 @@ const CONVENTIONS: [&[&str]; 5] = [
 /// The columns of Hibernate Envers and of Debezium's flat events, with their marks.
 const KNOWN_COLUMNS: [(&str, &str); 2] = [("revtype", "2"), ("__deleted", "true")];
 
-impl Guess<'_> {
-    /// Proposes `--deletion` for the first column that has a plausible mark.
-    pub(super) fn guess_deletions(&mut self, entity: &Entity, state: &LogColumn) {
-        if !self.reading.mapping.deletions.is_empty() {
-            return;
-        }
-        // The events of Kubernetes have a fixed mark.
-        if self.is_watch() {
-            return self.propose("--deletion", "type=DELETED");
-        }
+/// A value that may mark a deletion, by the strength of the evidence.
+enum Mark<'a> {
+    /// The column follows a convention with this mark, but none of the first lines has it.
+    Unseen(&'a str),
+    /// Some lines have the mark, and nothing suggests another meaning.
+    Seen(&'a str),
+    /// Only some lines with the mark change the state. For example, `action=remove` takes one order from `Open` to
+    /// `Canceled`, and leaves another one `Paid`.
+    Ambiguous(&'a str),
+}
 
-        let steps = self.steps();
-        for column in self.unassigned.clone() {
-            let conventional = conventional_mark(column);
-            let Some(mark) = conventional.or_else(|| word_for_deletion(column)) else { continue };
+/// Proposes `--deletion` for the first column that has a plausible mark. `state` is the column with the state.
+pub(super) fn guess_deletions(log: &Log, entity: &Entity, state: &LogColumn, layout: &Layout, hints: &mut Hints) {
+    if !log.reading.mapping.deletions.is_empty() {
+        return;
+    }
+    // The events of Kubernetes have a fixed mark.
+    if log.is_kubernetes_watch() {
+        return hints.propose("--deletion", "type=DELETED");
+    }
 
-            // Outside a convention, a line that changes the state is a step, whatever it is called.
-            let marked_moves = if conventional.is_some() {
-                0
-            } else {
-                steps
-                    .iter()
-                    .filter(|step| column.at(step.newer) == Some(mark) && enters_another_state(state, **step))
-                    .count()
-            };
-            let marked = column.count(|value| value == mark);
-            // A mark that is a state, or always comes with a change of state, names a step and not a deletion.
-            let always_moves = marked_moves > 0 && marked_moves == marked;
-            if self.reading.state(entity, mark).is_some() || always_moves {
-                continue;
-            }
-
-            if marked > 0 {
-                // Any `--deletion` settles the doubt, so a value that no line has says that there are no deletions.
-                let [yes, no] = [mark, "never"].map(|mark| for_shell(&deletion_argument(column, mark)));
-                self.doubt.get_or_insert(format!(
-                    "some lines may be deletions: add `--deletion {yes}`, or else `--deletion {no}`"
-                ));
-            }
-            if marked_moves == 0 {
-                self.propose("--deletion", &deletion_argument(column, mark));
-            }
-            return;
+    let with_mark = |column| Some((column, mark_in(column, log, entity, state, &layout.pairs)?));
+    let Some((column, mark)) = layout.unassigned.iter().find_map(with_mark) else { return };
+    match mark {
+        Mark::Unseen(mark) => hints.propose("--deletion", &deletion_argument(column, mark)),
+        Mark::Seen(mark) => {
+            hints.propose("--deletion", &deletion_argument(column, mark));
+            hints.doubt(doubt_about(column, mark));
         }
+        Mark::Ambiguous(mark) => hints.doubt(doubt_about(column, mark)),
+    }
+}
+
+/// Finds the mark of a deletion in a column. `pairs` are the pairs of consecutive lines of each row.
+fn mark_in<'a>(
+    column: &'a LogColumn,
+    log: &Log,
+    entity: &Entity,
+    state: &LogColumn,
+    pairs: &[LinePair],
+) -> Option<Mark<'a>> {
+    let conventional = conventional_mark(column);
+    let mark = conventional.or_else(|| word_for_deletion(column))?;
+    // A mark that is a declared state, such as `Deleted`, names the step to that state.
+    if log.reading.state(entity, mark).is_some() {
+        return None;
+    }
+
+    let marked_lines = column.count(|value| value == mark);
+    if conventional.is_some() {
+        return Some(if marked_lines == 0 { Mark::Unseen(mark) } else { Mark::Seen(mark) });
+    }
+
+    // Outside a convention, a line that changes the state is a step, whatever it is called.
+    let marked_pairs = pairs.iter().filter(|pair| column.at(pair.newer) == Some(mark));
+    let marked_steps = marked_pairs.filter(|pair| enters_another_state(state, **pair)).count();
+    if marked_steps == 0 {
+        Some(Mark::Seen(mark))
+    } else if marked_steps < marked_lines {
+        Some(Mark::Ambiguous(mark))
+    } else {
+        None
     }
 }
 
@@ -92,8 +112,14 @@ fn word_for_deletion(column: &LogColumn) -> Option<&str> {
     column.values().find(|value| DELETIONS.iter().any(|word| is_same_name(word, value)) && column.has_word(&OPERATIONS))
 }
 
-fn enters_another_state(state: &LogColumn, step: LinePair) -> bool {
-    state.at(step.newer).is_some() && state.changes_in(step)
+fn enters_another_state(state: &LogColumn, pair: LinePair) -> bool {
+    state.at(pair.newer).is_some() && state.changes_in(pair)
+}
+
+fn doubt_about(column: &LogColumn, mark: &str) -> String {
+    // Any `--deletion` settles the doubt, so a value that no line has says that there are no deletions.
+    let [yes, no] = [mark, "never"].map(|mark| for_shell(&deletion_argument(column, mark)));
+    format!("some lines may be deletions: add `--deletion {yes}`, or else `--deletion {no}`")
 }
 
 fn deletion_argument(column: &LogColumn, mark: &str) -> String {

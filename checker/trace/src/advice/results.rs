@@ -3,7 +3,9 @@
 //! A log with the columns `id,command` probably lists only what happened, so it gets `--succeeded`. In one with
 //! `id,command,result`, that option would accuse each line that says `refused`, so it also gets `--where result!=refused`.
 
-use super::Guess;
+use super::hints::Hints;
+use super::layout::Unassigned;
+use super::log::Log;
 use super::sample::LogColumn;
 use crate::read::spelling::is_same_name;
 use selvedge_spec::ir::{Outcome, System};
@@ -21,33 +23,31 @@ const RESULTS: [&str; 7] = ["result", "outcome", "status", "response", "reply", 
 const YES: [&str; 5] = ["true", "t", "yes", "y", "1"];
 const NO: [&str; 5] = ["false", "f", "no", "n", "0"];
 
-impl Guess<'_> {
-    /// Proposes the options that tell the commands which took place from the others.
-    pub(super) fn guess_results(&mut self) {
-        let coverage = self.coverage;
-        if coverage.without_reply < coverage.commands || !coverage.has_exported_lines {
-            return;
-        }
-
-        let exclusions = self.exclusions();
-        let is_needed = coverage.assumptions.rejected.count > 0 || !exclusions.is_empty();
-        if is_needed && !self.reading.mapping.has_only_successes {
-            self.options.push("--succeeded".to_owned());
-        }
-        for exclusion in exclusions {
-            self.propose("--where", &exclusion);
-        }
+/// Proposes the options that tell the commands which took place from the others.
+pub(super) fn guess_results(log: &Log, unassigned: &Unassigned, hints: &mut Hints) {
+    let coverage = log.coverage;
+    if coverage.without_reply < coverage.commands || !coverage.has_exported_lines {
+        return;
     }
 
-    /// Lists the arguments of `--where` that leave out the lines which report a refusal.
-    fn exclusions(&self) -> Vec<String> {
-        let mut exclusions = Vec::new();
-        for column in &self.unassigned {
-            let refusals = column.values().filter(|value| is_refusal(self.reading.system, column, value));
-            exclusions.extend(refusals.map(|value| format!("{}!={value}", column.name)));
-        }
-        exclusions
+    let exclusions = exclusions(log.reading.system, unassigned);
+    let is_needed = coverage.assumptions.rejected.count > 0 || !exclusions.is_empty();
+    if is_needed && !log.reading.mapping.has_only_successes {
+        hints.propose_flag("--succeeded");
     }
+    for exclusion in exclusions {
+        hints.propose("--where", &exclusion);
+    }
+}
+
+/// Lists the arguments of `--where` that leave out the lines which report a refusal.
+fn exclusions(system: &System, unassigned: &Unassigned) -> Vec<String> {
+    let mut exclusions = Vec::new();
+    for column in unassigned.iter() {
+        let refusals = column.values().filter(|value| is_refusal(system, column, value));
+        exclusions.extend(refusals.map(|value| format!("{}!={value}", column.name)));
+    }
+    exclusions
 }
 
 /// Returns true if a value says that its command was refused, as `refused=true`, `ok=false` and `result=denied` do.

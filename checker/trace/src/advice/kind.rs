@@ -1,0 +1,98 @@
+//! Decides whether the lines of a log are rows or commands.
+//!
+//! It compares the column that has a declared state in the most lines with the one that has a declared command in the
+//! most lines. For example, if `status` has a state in 90 lines and `action` has a command in 40, the log has rows.
+
+use super::log::Log;
+use super::names::STATE_NAMES;
+use super::sample::LogColumn;
+use crate::read::reading::Reading;
+use crate::read::table;
+use selvedge_spec::ir::Entity;
+
+/// The usual names of a column with the command, the likeliest first.
+const COMMAND_NAMES: [&str; 4] = ["command", "activity", "concept:name", "action"];
+
+/// What the lines of a log are about.
+pub(super) enum LogKind<'a> {
+    /// Each line shows a row of this entity.
+    Rows { entity: &'a Entity, likeliest_state: &'a LogColumn },
+    /// Each line names a command. A column may have states too, but in fewer lines.
+    Commands { command: &'a LogColumn, likeliest_state: Option<&'a LogColumn> },
+    /// The log has replies, or both rows and commands, and the check has read all its lines. It needs no advice.
+    FineAsItIs,
+    /// No column seems to have states or commands.
+    Unknown,
+}
+
+impl<'a> LogKind<'a> {
+    pub(super) fn of(log: &Log<'a>) -> Self {
+        // A state in a log with replies is that of an event or an error, and does not make it a log of rows.
+        if log.all_lines_parse && log.columns.iter().any(is_within_command_or_reply) {
+            return Self::FineAsItIs;
+        }
+
+        let commands = best_column(log, "command", &COMMAND_NAMES, |value| log.reading.command(value).is_some());
+        let Some((states, entity)) = best_state_column(log) else {
+            return match commands {
+                Some(commands) => Self::Commands { command: commands.column, likeliest_state: None },
+                None => Self::Unknown,
+            };
+        };
+        let Some(commands) = commands.filter(|commands| commands.fitting_lines > states.fitting_lines) else {
+            return Self::Rows { entity, likeliest_state: states.column };
+        };
+
+        if log.all_lines_parse && states.fitting_lines > 0 {
+            Self::FineAsItIs
+        } else {
+            Self::Commands { command: commands.column, likeliest_state: Some(states.column) }
+        }
+    }
+}
+
+/// A column that may have the states or the commands.
+#[derive(Clone, Copy)]
+struct CandidateColumn<'a> {
+    column: &'a LogColumn,
+    /// The number of lines in which its value is a declared state, or a declared command.
+    fitting_lines: usize,
+}
+
+/// The column that has the states of one entity in the most lines, with that entity.
+fn best_state_column<'a>(log: &Log<'a>) -> Option<(CandidateColumn<'a>, &'a Entity)> {
+    let reading @ Reading { system, mapping, .. } = log.reading;
+    let entities =
+        system.entities.iter().filter(|entity| mapping.entity.as_ref().is_none_or(|name| entity.name.text == *name));
+
+    // `max_by_key` takes the last of equals, so `rev` prefers the first.
+    let candidates = entities.rev().filter_map(|entity| {
+        let names = [table::state_column(entity).as_slice(), &STATE_NAMES].concat();
+        Some((best_column(log, "state", &names, |value| reading.state(entity, value).is_some())?, entity))
+    });
+    candidates.max_by_key(|(states, _)| states.fitting_lines)
+}
+
+/// The column that the user has named, or else the one with the most fitting lines, or else one with a usual name.
+fn best_column<'a>(
+    log: &Log<'a>,
+    name: &str,
+    usual_names: &[&str],
+    fits: impl Fn(&str) -> bool,
+) -> Option<CandidateColumn<'a>> {
+    if log.reading.mapping.denies_column(name) {
+        return None;
+    }
+
+    // The likeliest name has the highest rank.
+    let rank = |column: &LogColumn| usual_names.iter().rev().position(|usual| column.is_called(usual));
+    let best = log.columns.iter().rev().max_by_key(|column| (column.count(&fits), rank(column)));
+    let plausible = best.filter(|column| column.count(&fits) > 0 || rank(column).is_some());
+    let column = log.named_by_user(name).pop().or(plausible)?;
+    Some(CandidateColumn { column, fitting_lines: column.count(&fits) })
+}
+
+/// Returns true for a column such as `command.id` or `reply.error.state`.
+fn is_within_command_or_reply(column: &LogColumn) -> bool {
+    column.name.split('.').rev().skip(1).any(|key| ["command", "reply"].contains(&key))
+}
