@@ -1,0 +1,111 @@
+//! Gives each line its *window*: the instants at which its steps may have read the clock. All instants are
+//! milliseconds.
+//!
+//! A timestamp is inexact in three ways. The clock of an actor may be wrong by its *skew*. A line may be written after
+//! its step, by up to the *tolerance* that the user gives. A date without a time stands for a whole day, whose length
+//! is the *span* of the line. The `lag` of a line is the sum of the tolerance and the span.
+//!
+//! For example, with a tolerance of 2 seconds, a command with the timestamp 10:00:00 has the window from 9:59:58 to
+//! 10:00:00. A line that only shows a row does not say when that changed. If the row has lines at 10:00:00 and
+//! 10:05:00, the first has a window without a start, and the second has the window from 9:59:58 to 10:05:00.
+
+use super::instants::{LineInstant, millis};
+use crate::line::{LogLine, LogRecord, ObservedRow, RowId, Window};
+use selvedge_spec::ir::{Command, Rule, System};
+use std::collections::BTreeMap;
+
+/// What the timestamps so far say about the steps of the next line.
+pub(super) struct Windows<'a> {
+    system: &'a System,
+    /// True if a command or a rule reads `now`.
+    reads_clock: bool,
+    /// The greatest skew of any actor, plus the tolerance.
+    skew_and_tolerance: i64,
+    /// The longest span of a line so far.
+    longest_span: i64,
+    /// The greatest instant that a line has shown.
+    greatest_shown: Option<i64>,
+    /// For each row that exists, the instant of its last line. For a date, that is the start of the day.
+    last_seen: BTreeMap<RowId, i64>,
+}
+
+impl<'a> Windows<'a> {
+    pub(super) fn new(system: &'a System, tolerance: i64) -> Self {
+        let greatest_skew = system.bounds.iter().flat_map(|bound| &bound.skew).copied().max().unwrap_or(0);
+        Self {
+            system,
+            reads_clock: system.commands.iter().any(Command::reads_clock) || system.rules.iter().any(Rule::uses_time),
+            skew_and_tolerance: greatest_skew + tolerance,
+            longest_span: 0,
+            greatest_shown: None,
+            last_seen: BTreeMap::new(),
+        }
+    }
+
+    /// Sets the `window` and `waited_until` of a line. Returns false if it needs an instant and has none.
+    pub(super) fn place(&mut self, line: &mut LogLine) -> bool {
+        if !self.reads_clock {
+            return true;
+        }
+        let Some(now) = millis(line) else { return false };
+        self.longest_span = self.longest_span.max(line.span);
+
+        // The rows have stayed as they are until this command ran. A rule that reads `now` may break in that time, so
+        // the tracker evaluates it at the earliest instant of the command.
+        if matches!(&line.record, LogRecord::Command(exchange) if !exchange.is_uncertain) {
+            let earliest = LineInstant::of(self.system, line).map(|instant| instant.earliest);
+            line.waited_until = earliest.filter(|earliest| self.is_after_all_steps(*earliest));
+        }
+
+        self.greatest_shown = self.greatest_shown.max(Some(now));
+        line.window = match &line.record {
+            // A command of unknown effect may have been executed at any later instant.
+            LogRecord::Command(exchange) if exchange.is_uncertain => {
+                Window { first: now - line.lag, ..Window::default() }
+            }
+            LogRecord::Row(seen) => self.next_window_of_row(line, seen, now),
+            _ => Window { first: now - line.lag, last: now },
+        };
+        true
+    }
+
+    /// Returns the window of a line that shows a row at `now`, and remembers that instant for the row's next line.
+    fn next_window_of_row(&mut self, line: &LogLine, seen: &ObservedRow, now: i64) -> Window {
+        let row = (seen.entity, seen.key.clone());
+        let start_of_span = now - line.span;
+        let previous =
+            if seen.row.is_some() { self.last_seen.insert(row, start_of_span) } else { self.last_seen.remove(&row) };
+
+        let tolerance = line.lag - line.span;
+        let first = match previous {
+            // The steps came after those of the row's previous line, which may have been written late too.
+            Some(previous) if previous <= now => previous - tolerance,
+            // There is no previous line, or its timestamp is later than this one and so gives no start.
+            _ => Window::default().first,
+        };
+        Window { first, last: now }
+    }
+
+    /// The greatest error of any timestamp so far.
+    fn clock_error(&self) -> i64 {
+        self.skew_and_tolerance + self.longest_span
+    }
+
+    /// Returns true if the steps of all lines so far came before this instant of the next line. An exact timestamp is
+    /// that of the next step itself, so it always does. Otherwise an earlier step may have been later than its line
+    /// says.
+    fn is_after_all_steps(&self, instant: i64) -> bool {
+        let error = self.clock_error();
+        error == 0 || self.greatest_shown.is_some_and(|latest| latest + error <= instant)
+    }
+
+    /// The instant of the latest line, if no clock can be wrong.
+    pub(super) fn last_true_instant(&self) -> Option<i64> {
+        if self.clock_error() == 0 { self.greatest_shown } else { None }
+    }
+
+    /// All instants up to that of the latest line.
+    pub(super) fn until_latest(&self) -> Window {
+        self.greatest_shown.map_or_else(Window::default, |last| Window { last, ..Window::default() })
+    }
+}
