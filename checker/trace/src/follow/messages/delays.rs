@@ -1,141 +1,144 @@
-//! Watches the delays of *owed* messages: those whose row has no earlier message that still waits.
-//! A *delivery* is one command that a message sends, and its *limit* is the last instant that its `delay` allows.
+//! Watches the `delay` of each *owed* delivery: a command whose message has no earlier message waiting before it.
 //!
-//! To remove a delivery from `by_limit`, `unwatch` computes its limit again from its entry in `waiting`. So it must be
-//! called while that entry exists. To *excuse* a delivery is to stop watching it, noting the reason for the report.
+//! The *limit* of a delivery is the last instant that its `delay` allows. To *excuse* a delivery is not to watch it,
+//! because the log cannot show whether it is late. The report gives one such reason for each command.
 //!
-//! A rejected attempt is rolled back, and may have no line. So a delivery that may have been rejected is excused: it
-//! may have been tried in time.
+//! For example, a delivery with a `delay` of one minute is owed from 10:00, so `start` gives it the limit 10:01. Unless
+//! `end` is called for it, `pop_overdue` returns it at the first line after 10:01.
 
-use super::{Excuse, MessageDelivery, Messages, Origin, Queued, Waiting};
-use crate::follow::knowledge::Knowledge;
-use crate::follow::timeline::{LineInstant, instant};
-use crate::line::{LogLine, LogRecord};
-use selvedge_spec::interpret::step_at;
-use selvedge_spec::ir::{Command, Outcome};
-use selvedge_spec::print::duration;
-use std::collections::VecDeque;
+use super::MessageDelivery;
+use crate::follow::timeline::{LineInstant, Tolerance};
+use selvedge_spec::ir::{Command, CommandId, Outcome, System};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The greatest number of owed deliveries that are tested for a rejection after each line. Further ones are excused.
 const MAX_REJECTABLE: usize = 100;
 
-impl Messages<'_> {
-    /// Finds the messages that were not delivered in time before a command.
-    pub(crate) fn before(&mut self, line: &LogLine) -> Vec<String> {
-        let mut found = Vec::new();
-        if self.watched.is_empty() || !matches!(line.record, LogRecord::Command(_)) {
-            return found;
-        }
-        let Some(now) = LineInstant::of(self.system, line) else { return found };
+/// The reason why some message of a command was not watched.
+#[derive(Clone, Copy)]
+pub(super) enum Excuse {
+    /// It may have waited for a delivery that the log does not show.
+    HeldBack,
+    /// An equal message waited at the same time, and a line may belong to either.
+    Equal,
+    /// An attempt may have been rejected and rolled back without a line.
+    Rejectable,
+}
 
-        while self.by_limit.first().is_some_and(|(limit, _)| *limit < now.earliest) {
-            let Some((_, delivery)) = self.by_limit.pop_first() else { break };
-            self.rejectable.remove(&delivery);
-            found.extend(self.report(&delivery, line.number, now));
-        }
-        found
+/// The way in which a delivery can be watched. A rejected attempt is rolled back and may have no line, so a delivery
+/// that may have been rejected may have been tried in time.
+enum Watch {
+    /// No command of its message can reject.
+    UntilLimit,
+    /// Its command can reject, but only the rows decide that. So a test after each line shows whether it would.
+    WhileAcceptable,
+    /// It may be rejected without any test showing that.
+    Impossible,
+}
+
+/// The limits of the watched deliveries, and the excuses for the others.
+pub(super) struct Delays<'a> {
+    system: &'a System,
+    /// The commands whose delay is watched.
+    tolerances: BTreeMap<CommandId, Tolerance>,
+    /// The watched deliveries, by their limits.
+    by_limit: BTreeSet<(i64, MessageDelivery)>,
+    /// Those of them that are watched [while they are acceptable](Watch::WhileAcceptable).
+    rejectable: BTreeSet<MessageDelivery>,
+    excuses: BTreeMap<CommandId, Excuse>,
+}
+
+impl<'a> Delays<'a> {
+    pub(super) fn new(system: &'a System, tolerances: BTreeMap<CommandId, Tolerance>) -> Self {
+        Self { system, tolerances, by_limit: BTreeSet::new(), rejectable: BTreeSet::new(), excuses: BTreeMap::new() }
     }
 
-    /// Gives up all delays at a line without an instant. The report names that line.
-    pub(super) fn stop_watching(&mut self, line: u64) {
-        self.timeless_at.get_or_insert(line);
-        self.watched.clear();
+    /// Returns true if the delay of any command is watched.
+    pub(super) fn is_watching(&self) -> bool {
+        !self.tolerances.is_empty()
+    }
+
+    /// Gives up all delays for the rest of the log.
+    pub(super) fn stop_watching(&mut self) {
+        self.tolerances.clear();
         self.by_limit.clear();
         self.rejectable.clear();
     }
 
-    /// Starts the delays of the first message of a row, unless they run already.
-    pub(super) fn owe_first(&mut self, origin: &Origin, now: LineInstant) {
-        let Some(Queued::Shown(deliveries)) = self.queues.get(origin).and_then(VecDeque::front) else { return };
-        let system = self.system;
-        let has_rejection = deliveries.iter().any(|delivery| can_reject(system.command(delivery.command)));
+    /// The time by which a command may be late, if it is watched.
+    pub(super) fn tolerance(&self, command: CommandId) -> Option<Tolerance> {
+        self.tolerances.get(&command).copied()
+    }
 
-        for delivery in deliveries {
-            let Some(waiting) = self.waiting.get_mut(delivery) else { continue };
-            if waiting.owed_since.is_some() {
-                continue;
-            }
-            waiting.owed_since = Some(now.latest);
-            let Some(tolerance) = self.watched.get(&delivery.command) else { continue };
+    /// Starts the delay of a delivery. `message` has all deliveries that its message has left, including this one.
+    pub(super) fn start(&mut self, delivery: &MessageDelivery, message: &[MessageDelivery], owed_since: i64) {
+        let Some(tolerance) = self.tolerance(delivery.command) else { return };
+        match self.way_to_watch(message) {
+            Watch::UntilLimit => {}
+            Watch::WhileAcceptable => _ = self.rejectable.insert(delivery.clone()),
+            Watch::Impossible => return self.note_excuse(delivery.command, Excuse::Rejectable),
+        }
+        self.by_limit.insert((tolerance.limit(owed_since), delivery.clone()));
+    }
 
-            // `after` tests at each line whether the command would reject. That covers the time between two lines only
-            // if the command does not read the clock, and the whole message only if that sends no other command.
-            let is_predictable = deliveries.len() == 1 && !system.command(delivery.command).reads_clock();
-            if has_rejection && (!is_predictable || self.rejectable.len() == MAX_REJECTABLE) {
-                self.excuses.entry(delivery.command).or_insert(Excuse::Rejectable);
-                continue;
-            }
-            if has_rejection {
-                self.rejectable.insert(delivery.clone());
-            }
-            self.by_limit.insert((tolerance.limit(now.latest), delivery.clone()));
+    fn way_to_watch(&self, message: &[MessageDelivery]) -> Watch {
+        let command = |delivery: &MessageDelivery| self.system.command(delivery.command);
+        if !message.iter().map(command).any(can_reject) {
+            return Watch::UntilLimit;
+        }
+
+        // A test after each line covers the time between two lines only if the command does not read the clock. It
+        // covers the whole message only if that sends no other command.
+        let is_predictable = matches!(message, [only] if !command(only).reads_clock());
+        if is_predictable && self.rejectable.len() < MAX_REJECTABLE {
+            Watch::WhileAcceptable
+        } else {
+            Watch::Impossible
         }
     }
 
-    /// Returns true if a command accepts its message late, while the only other command of the event still rejects it.
-    ///
-    /// The two should run in one transaction, so that a rejection by one delays the other and excuses it. But here one
-    /// is accepted without the other. So the logged program runs them apart, and the rejections were no reason to wait.
-    pub(super) fn is_late_alone(&self, delivery: &MessageDelivery, now: LineInstant, rows: Option<&Knowledge>) -> bool {
-        let Some(Waiting { origin, owed_since: Some(since) }) = self.waiting.get(delivery) else { return false };
-        let is_late =
-            self.watched.get(&delivery.command).is_some_and(|tolerance| tolerance.limit(*since) < now.earliest);
-        if !is_late || can_reject(self.system.command(delivery.command)) {
-            return false;
-        }
-
-        let Some(Queued::Shown(deliveries)) = self.queues.get(origin).and_then(VecDeque::front) else { return false };
-        let others: Vec<_> = deliveries.iter().filter(|other| *other != delivery).collect();
-        matches!(others[..], [other] if self.rejects(other, now, rows) == Some(true))
-    }
-
-    /// Returns true if the command would reject the delivery now; `None` if that depends on unknown rows.
-    pub(super) fn rejects(
-        &self,
-        delivery: &MessageDelivery,
-        now: LineInstant,
-        rows: Option<&Knowledge>,
-    ) -> Option<bool> {
-        let rows = rows.filter(|rows| rows.knows_all())?;
-        let step = step_at(self.system, &rows.world, delivery.command, &delivery.input, now.shown).ok()?;
-        Some(step.error.is_some())
-    }
-
-    pub(super) fn excuse(&mut self, delivery: &MessageDelivery, excuse: Excuse) {
-        self.unwatch(delivery);
-        self.excuses.entry(delivery.command).or_insert(excuse);
-    }
-
-    pub(super) fn unwatch(&mut self, delivery: &MessageDelivery) {
+    /// Stops watching a delivery. `owed_since` is the instant that `start` got, or `None` if it was never owed.
+    pub(super) fn end(&mut self, delivery: &MessageDelivery, owed_since: Option<i64>) {
         self.rejectable.remove(delivery);
-        if let Some(Waiting { owed_since: Some(since), .. }) = self.waiting.get(delivery)
-            && let Some(tolerance) = self.watched.get(&delivery.command)
+        if let Some(since) = owed_since
+            && let Some(tolerance) = self.tolerance(delivery.command)
         {
-            self.by_limit.remove(&(tolerance.limit(*since), delivery.clone()));
+            self.by_limit.remove(&(tolerance.limit(since), delivery.clone()));
         }
     }
 
-    /// Describes a message that is overdue, if it is the first of its command.
-    pub(super) fn report(&mut self, delivery: &MessageDelivery, line: u64, now: LineInstant) -> Option<String> {
-        let id = &delivery.command;
-        if self.overdue.contains_key(id) {
+    /// Returns a delivery whose limit has certainly passed, and stops watching it.
+    pub(super) fn pop_overdue(&mut self, now: LineInstant) -> Option<MessageDelivery> {
+        let (limit, _) = self.by_limit.first()?;
+        if *limit >= now.earliest {
             return None;
         }
+        let (_, delivery) = self.by_limit.pop_first()?;
+        self.rejectable.remove(&delivery);
+        Some(delivery)
+    }
 
-        let since = self.waiting.get(delivery)?.owed_since?;
-        let words = format!(
-            "at line {line} `{}` is overdue for {}: its message has waited for {}, since {}, and {}",
-            self.system.command(*id).name,
-            self.row_name(delivery)?,
-            duration(now.earliest - since),
-            instant(since),
-            self.watched[id].words(),
-        );
-        self.overdue.insert(*id, words.clone());
-        Some(words)
+    /// The deliveries that have to be excused as soon as their command may reject them.
+    pub(super) fn rejectable(&self) -> &BTreeSet<MessageDelivery> {
+        &self.rejectable
+    }
+
+    /// The reason that the report gives for a command.
+    pub(super) fn excuse_of(&self, command: CommandId) -> Option<Excuse> {
+        self.excuses.get(&command).copied()
+    }
+
+    /// Notes the reason for the report, unless the command has one.
+    pub(super) fn note_excuse(&mut self, command: CommandId, excuse: Excuse) {
+        self.excuses.entry(command).or_insert(excuse);
+    }
+
+    /// Notes the reason for the report, in place of an earlier one. Either is true, so only the words differ.
+    pub(super) fn replace_excuse(&mut self, command: CommandId, excuse: Excuse) {
+        self.excuses.insert(command, excuse);
     }
 }
 
-fn can_reject(command: &Command) -> bool {
+pub(super) fn can_reject(command: &Command) -> bool {
     command.outcomes.iter().any(Outcome::is_rejection)
 }

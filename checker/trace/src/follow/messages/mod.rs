@@ -6,8 +6,9 @@
 //! does not say which of two equal messages a delivery belongs to. Wherever that could excuse a late message, the
 //! message is not watched, and the report says so.
 //!
-//! `queues` follows the messages from their emission to their acceptance, and `delays` watches the owed ones. A
-//! delivery that waits is either in `waiting` and in the queue that this names, or counted in `unplaced`.
+//! A *delivery* is one command that a message sends. [`Queues`] follows the deliveries from their emission to their
+//! acceptance, and [`Delays`] watches the owed ones. This file feeds the lines to both, and puts their faults into
+//! words.
 //!
 //! For example, a row emits the messages A and B at 10:00, and the bounds allow each a `delay` of one minute. A is owed
 //! at once. If it is accepted at 10:00:50, B is owed from then on, and is overdue after 10:01:50. Accepting B before A
@@ -17,11 +18,16 @@ mod delays;
 mod queues;
 
 use super::knowledge::Knowledge;
-use super::timeline::{LineInstant, Tolerance};
-use crate::line::{LogLine, LogRecord};
-use selvedge_spec::interpret::{Input, Value, wire};
-use selvedge_spec::ir::{Command, CommandId, EntityId, System};
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use super::timeline::{LineInstant, Tolerance, instant};
+use crate::line::{Exchange, LogLine, LogRecord};
+use delays::{Delays, Excuse, can_reject};
+use queues::{Message, Misdelivery, Origin, Queues};
+use selvedge_core::internal::deliveries;
+use selvedge_spec::interpret::wire::{self, Reply};
+use selvedge_spec::interpret::{Input, Value, step_at};
+use selvedge_spec::ir::{Command, CommandId, EventId, System};
+use selvedge_spec::print::duration;
+use std::collections::BTreeMap;
 
 /// A command that a message sends.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,66 +36,35 @@ struct MessageDelivery {
     input: Input,
 }
 
-/// The state of a delivery that a queue shows.
-struct Waiting {
-    origin: Origin,
-    /// `None` while earlier messages hold it back.
-    owed_since: Option<i64>,
-}
+impl MessageDelivery {
+    /// The command and the row, in words.
+    fn name(&self, system: &System) -> Option<String> {
+        Some(format!("`{}` for {}", system.command(self.command).name, self.row_name(system)?))
+    }
 
-/// The queue of a message.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-enum Origin {
-    /// The queue of the row that has emitted the message.
-    Row(EntityId, Value),
-    /// A separate queue for the messages of an `unordered` event that send these commands.
-    Unordered(Vec<MessageDelivery>),
-}
+    /// The entity and the key that it addresses, in words.
+    fn row_name(&self, system: &System) -> Option<String> {
+        let command = system.command(self.command);
+        let entity = system.entity(command.entity);
+        let key = wire::encode_value(system, &entity.key.ty, self.input.0[command.key_input].as_ref()?);
+        Some(format!("{} {key}", entity.name))
+    }
 
-/// A place in the queue of a row.
-#[derive(PartialEq, Eq)]
-enum Queued {
-    /// A message, with its deliveries that are not accepted yet.
-    Shown(Vec<MessageDelivery>),
-    /// Messages of which the log does not show when they are accepted.
-    Hidden,
-}
-
-impl Queued {
-    fn shows(&self, delivery: &MessageDelivery) -> bool {
-        matches!(self, Self::Shown(deliveries) if deliveries.contains(delivery))
+    /// Returns true if the command would reject it on these rows; `None` if that depends on something unknown.
+    fn would_be_rejected(&self, system: &System, now: LineInstant, rows: Option<&Knowledge>) -> Option<bool> {
+        let rows = rows.filter(|rows| rows.knows_all())?;
+        let step = step_at(system, &rows.world, self.command, &self.input, now.shown).ok()?;
+        Some(step.error.is_some())
     }
 }
 
-/// The reason why some message of a command was not watched.
-#[derive(Clone, Copy)]
-enum Excuse {
-    /// It may have waited for a delivery that the log does not show.
-    HeldBack,
-    /// An equal message waited at the same time, and a line may belong to either.
-    Equal,
-    /// An attempt may have been rejected and rolled back without a line.
-    Rejectable,
-}
-
+/// The outbox according to the lines so far, and the faults that they have shown.
 pub(crate) struct Messages<'a> {
     system: &'a System,
     /// False if the log cannot show which messages wait.
     is_tracking: bool,
-    /// The commands whose delay is watched.
-    watched: BTreeMap<CommandId, Tolerance>,
-    queues: BTreeMap<Origin, VecDeque<Queued>>,
-    /// The deliveries that the queues show.
-    waiting: BTreeMap<MessageDelivery, Waiting>,
-    /// The owed deliveries that are watched, by the last instant at which each may come.
-    by_limit: BTreeSet<(i64, MessageDelivery)>,
-    /// The deliveries of `by_limit` whose command has a rejection.
-    rejectable: BTreeSet<MessageDelivery>,
-    /// The waiting deliveries that no queue shows, each with its number of copies.
-    unplaced: BTreeMap<MessageDelivery, u64>,
-    /// True if `unplaced` has ever had an entry. The order of such a delivery is not checked.
-    had_unplaced: bool,
-    excuses: BTreeMap<CommandId, Excuse>,
+    queues: Queues,
+    delays: Delays<'a>,
     /// The first line whose events are unknown. Nothing is tracked from there on.
     lost_at: Option<u64>,
     /// The first line without an instant. No delay is watched from there on.
@@ -118,14 +93,8 @@ impl<'a> Messages<'a> {
         Self {
             system,
             is_tracking: is_whole && system.commands.iter().any(has_own_event),
-            watched,
-            queues: BTreeMap::new(),
-            waiting: BTreeMap::new(),
-            by_limit: BTreeSet::new(),
-            rejectable: BTreeSet::new(),
-            unplaced: BTreeMap::new(),
-            had_unplaced: false,
-            excuses: BTreeMap::new(),
+            queues: Queues::default(),
+            delays: Delays::new(system, watched),
             lost_at: None,
             timeless_at: None,
             misdelivery: None,
@@ -140,7 +109,7 @@ impl<'a> Messages<'a> {
             return Some(format!("evaluated only before line {line}, which does not show its events or its instant"));
         }
 
-        let which = match self.excuses.get(&command)? {
+        let which = match self.delays.excuse_of(command)? {
             Excuse::HeldBack => "that may have waited for a delivery which the log does not show",
             Excuse::Equal => "that is equal to another one",
             Excuse::Rejectable => "that may have been rejected",
@@ -154,7 +123,7 @@ impl<'a> Messages<'a> {
             return Some(format!("evaluated only before line {line}, which does not show its events"));
         }
         let words = "not evaluated for a message that waits together with an equal one, or also goes to another system";
-        if self.had_unplaced { Some(words.to_owned()) } else { None }
+        if self.queues.has_hidden_any() { Some(words.to_owned()) } else { None }
     }
 
     /// Returns the first misdelivery, once.
@@ -165,6 +134,20 @@ impl<'a> Messages<'a> {
         let words = self.misdelivery.as_ref()?;
         self.is_misdelivery_reported = true;
         Some(words.clone())
+    }
+
+    /// Finds the messages that were not delivered in time before a command.
+    pub(crate) fn before(&mut self, line: &LogLine) -> Vec<String> {
+        let mut found = Vec::new();
+        if !self.delays.is_watching() || !matches!(line.record, LogRecord::Command(_)) {
+            return found;
+        }
+        let Some(now) = LineInstant::of(self.system, line) else { return found };
+
+        while let Some(delivery) = self.delays.pop_overdue(now) {
+            found.extend(self.report_overdue(&delivery, line.number, now));
+        }
+        found
     }
 
     /// Takes the message that a line accepts, and those that it emits. `rows` are the rows after the line.
@@ -185,33 +168,96 @@ impl<'a> Messages<'a> {
             self.lose_track(line.number);
             return None;
         };
-        // Where no delay is watched, any instant serves.
+        // A line without an instant ends the watch of all delays, after which any instant serves.
         let now = LineInstant::of(self.system, line).unwrap_or_else(|| {
-            self.stop_watching(line.number);
+            self.timeless_at.get_or_insert(line.number);
+            self.delays.stop_watching();
             LineInstant::default()
         });
 
-        let mut found = None;
-        if reply.error.is_none() && has_own_event(self.system.command(exchange.command)) {
-            let delivery = MessageDelivery { command: exchange.command, input: exchange.input.clone() };
-            if self.is_late_alone(&delivery, now, rows) {
-                found = self.report(&delivery, line.number, now);
-            }
-            if self.misdelivery.is_none() {
-                self.misdelivery = self.fault(&delivery).map(|fault| format!("at line {} {fault}", line.number));
-            }
-            self.accept(&delivery, now);
-        }
-        self.emit_all(exchange, reply, now);
+        let is_delivery = reply.error.is_none() && has_own_event(self.system.command(exchange.command));
+        let overdue = if is_delivery { self.take_delivery(exchange, line.number, now, rows) } else { None };
+        self.emit_events(exchange, reply, now);
+        self.excuse_rejectable(now, rows);
+        overdue
+    }
 
-        // A rejected attempt is rolled back, and may have no line.
-        for delivery in self.rejectable.clone() {
-            let may_be_rejected = self.rejects(&delivery, now, rows).unwrap_or(true);
-            if may_be_rejected {
-                self.excuse(&delivery, Excuse::Rejectable);
+    /// Checks a delivery against its queue, and then removes it there. Returns a description if it is overdue.
+    fn take_delivery(
+        &mut self,
+        exchange: &Exchange,
+        line: u64,
+        now: LineInstant,
+        rows: Option<&Knowledge>,
+    ) -> Option<String> {
+        let delivery = MessageDelivery { command: exchange.command, input: exchange.input.clone() };
+        let is_overdue = self.is_late_without_sibling(&delivery, now, rows);
+        let overdue = if is_overdue { self.report_overdue(&delivery, line, now) } else { None };
+        if self.misdelivery.is_none() {
+            self.misdelivery = self.describe_misdelivery(&delivery, line);
+        }
+
+        self.queues.accept(&delivery, now.latest, &mut self.delays);
+        overdue
+    }
+
+    /// Returns true if a delivery is accepted late, while the only other delivery of its message is still rejected.
+    ///
+    /// For example, a message sends `Notify`, which cannot reject, and `Charge`, which can. They should run in one
+    /// transaction, so a rejected `Charge` would delay `Notify` too, and `before` reports neither. But now a line
+    /// accepts `Notify` an hour late, although `Charge` would still reject. So the logged program runs them apart, and
+    /// `Notify` had no reason to wait.
+    fn is_late_without_sibling(&self, delivery: &MessageDelivery, now: LineInstant, rows: Option<&Knowledge>) -> bool {
+        let Some(since) = self.queues.owed_since(delivery) else { return false };
+        let Some(tolerance) = self.delays.tolerance(delivery.command) else { return false };
+        let is_late = tolerance.limit(since) < now.earliest;
+        if !is_late || can_reject(self.system.command(delivery.command)) {
+            return false;
+        }
+
+        let message = self.queues.first_in_queue_of(delivery);
+        let siblings: Vec<_> = message.iter().filter(|other| *other != delivery).collect();
+        matches!(siblings[..], [sibling] if sibling.would_be_rejected(self.system, now, rows) == Some(true))
+    }
+
+    /// Queues the messages of the events in a reply, each at the row that has emitted it.
+    fn emit_events(&mut self, exchange: &Exchange, reply: &Reply, now: LineInstant) {
+        let addressed = Origin::Row(exchange.entity, exchange.key(self.system).clone());
+        if let Some((event, values)) = &reply.event {
+            self.emit(&addressed, *event, values, now);
+        }
+        for more in &reply.more_events {
+            let related = more.row.clone().map(|(entity, key)| Origin::Row(entity, key));
+            let (event, values) = &more.event;
+            self.emit(related.as_ref().unwrap_or(&addressed), *event, values, now);
+        }
+    }
+
+    /// Queues the message of an event, if it sends any command.
+    fn emit(&mut self, origin: &Origin, event: EventId, values: &[Option<Value>], now: LineInstant) {
+        let declared = self.system.as_declared();
+        let all = deliveries(declared, event, values).map(|(command, input)| MessageDelivery { command, input });
+        // The commands of other systems are numbered after those of the service.
+        let goes_to_service = |delivery: &MessageDelivery| delivery.command.0 < self.system.commands.len();
+        let (deliveries, outside): (Vec<_>, Vec<_>) = all.partition(goes_to_service);
+        if deliveries.is_empty() && outside.is_empty() {
+            return;
+        }
+
+        let is_unordered = declared.events[event.0].is_unordered;
+        let message = Message { deliveries, goes_outside: !outside.is_empty(), is_unordered };
+        self.queues.emit(origin, message, now.latest, &mut self.delays);
+    }
+
+    /// Stops watching the deliveries that their command may reject on these rows. A rejected attempt is rolled back and
+    /// may have no line, so they may have been tried in time.
+    fn excuse_rejectable(&mut self, now: LineInstant, rows: Option<&Knowledge>) {
+        for delivery in self.delays.rejectable().clone() {
+            if delivery.would_be_rejected(self.system, now, rows) != Some(false) {
+                self.delays.end(&delivery, self.queues.owed_since(&delivery));
+                self.delays.note_excuse(delivery.command, Excuse::Rejectable);
             }
         }
-        found
     }
 
     /// Stops tracking at a line that may have emitted or accepted any message.
@@ -230,17 +276,37 @@ impl<'a> Messages<'a> {
         };
     }
 
-    /// The command and the row of a delivery, in words.
-    fn name(&self, delivery: &MessageDelivery) -> Option<String> {
-        Some(format!("`{}` for {}", self.system.command(delivery.command).name, self.row_name(delivery)?))
+    /// Describes why the outbox cannot make this delivery now, if that is so.
+    fn describe_misdelivery(&self, delivery: &MessageDelivery, line: u64) -> Option<String> {
+        let fault = match self.queues.misdelivery(delivery)? {
+            Misdelivery::NotWaiting => {
+                "accepts a message that does not wait: it came twice, or was never emitted".to_owned()
+            }
+            Misdelivery::Overtakes(earlier) => {
+                format!("comes before {}, whose message the same row has emitted earlier", earlier.name(self.system)?)
+            }
+        };
+        Some(format!("at line {line} {} {fault}", delivery.name(self.system)?))
     }
 
-    /// The entity and the key that a delivery addresses, in words.
-    fn row_name(&self, delivery: &MessageDelivery) -> Option<String> {
-        let command = self.system.command(delivery.command);
-        let entity = self.system.entity(command.entity);
-        let key = wire::encode_value(self.system, &entity.key.ty, delivery.input.0[command.key_input].as_ref()?);
-        Some(format!("{} {key}", entity.name))
+    /// Records and describes a message that is overdue, if it is the first of its command.
+    fn report_overdue(&mut self, delivery: &MessageDelivery, line: u64, now: LineInstant) -> Option<String> {
+        let id = delivery.command;
+        if self.overdue.contains_key(&id) {
+            return None;
+        }
+
+        let since = self.queues.owed_since(delivery)?;
+        let words = format!(
+            "at line {line} `{}` is overdue for {}: its message has waited for {}, since {}, and {}",
+            self.system.command(id).name,
+            delivery.row_name(self.system)?,
+            duration(now.earliest - since),
+            instant(since),
+            self.delays.tolerance(id)?.words(),
+        );
+        self.overdue.insert(id, words.clone());
+        Some(words)
     }
 }
 

@@ -1,157 +1,224 @@
-//! Follows the queues of the outbox, and finds deliveries that do not fit them.
+//! Follows the queues of the outbox, and tells [`Delays`] when the delay of a delivery starts and ends.
 //!
-//! A message is *hidden* if the log cannot show when it is accepted: it also goes to another system, or an equal
-//! delivery waits at the same time. Its deliveries are then *unplaced*: they are counted, and may come in any order.
-//! While delays are watched, [`Queued::Hidden`] keeps its place, so that the messages behind it are not owed.
+//! A message sends one or more commands, its *deliveries*. It waits in the queue of the row that has emitted it, and is
+//! *owed* once it is the first there. A message is *hidden* if the log cannot show when it is accepted: it also goes to
+//! another system, or an equal delivery waits at the same time. Its deliveries are only counted, and may come in any
+//! order.
 //!
-//! A *delivery* is one command that a message sends. The first message of a queue is *owed*: its `delay` runs. An
-//! *excuse* is the reason, given in the report, why a delay was not checked.
+//! For example, row 1 emits the messages A and B, so its queue is `[A, B]`. Then row 2 emits a message equal to A. A
+//! line that accepts A may belong to either, so both are hidden. If delays are watched, the queues are `[Hidden, B]`
+//! and `[Hidden]`, and A is counted twice. Nobody knows when B becomes owed, so its delay is *excused*: the report says
+//! that it was not watched.
 
-use super::{Excuse, MessageDelivery, Messages, Origin, Queued, Waiting};
-use crate::follow::timeline::LineInstant;
-use crate::line::Exchange;
-use selvedge_core::internal::deliveries;
+use super::MessageDelivery;
+use super::delays::{Delays, Excuse};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::interpret::wire::Reply;
-use selvedge_spec::ir::EventId;
+use selvedge_spec::ir::EntityId;
+use std::collections::{BTreeMap, VecDeque};
 
-impl Messages<'_> {
-    /// Describes why the outbox cannot make this delivery now.
-    pub(super) fn fault(&self, delivery: &MessageDelivery) -> Option<String> {
-        if self.unplaced.contains_key(delivery) {
+/// The queue of a message.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Origin {
+    /// The queue of the row that has emitted the message.
+    Row(EntityId, Value),
+    /// A separate queue for the message of an `unordered` event that sends these commands.
+    Unordered(Vec<MessageDelivery>),
+}
+
+/// A message that a line emits.
+pub(super) struct Message {
+    /// Its deliveries to the logged service.
+    pub(super) deliveries: Vec<MessageDelivery>,
+    /// True if it also goes to another system.
+    pub(super) goes_outside: bool,
+    pub(super) is_unordered: bool,
+}
+
+/// The reason why the outbox cannot make a delivery now.
+pub(super) enum Misdelivery<'q> {
+    NotWaiting,
+    /// This delivery of an earlier message still waits in the same queue.
+    Overtakes(&'q MessageDelivery),
+}
+
+/// A place in a queue.
+#[derive(PartialEq, Eq)]
+enum Queued {
+    /// A message, with its deliveries that are not accepted yet.
+    Shown(Vec<MessageDelivery>),
+    /// Hidden messages. They keep the later ones from being owed, so they have a place only while delays are watched.
+    Hidden,
+}
+
+impl Queued {
+    fn deliveries(&self) -> &[MessageDelivery] {
+        match self {
+            Self::Shown(deliveries) => deliveries,
+            Self::Hidden => &[],
+        }
+    }
+}
+
+/// The state of a delivery that a queue shows.
+struct Placed {
+    origin: Origin,
+    /// `None` while earlier messages hold it back.
+    owed_since: Option<i64>,
+}
+
+/// The deliveries that wait. Each is either in `placed`, and then in the queue that this names, or in `hidden`.
+#[derive(Default)]
+pub(super) struct Queues {
+    by_origin: BTreeMap<Origin, VecDeque<Queued>>,
+    placed: BTreeMap<MessageDelivery, Placed>,
+    /// The deliveries of hidden messages, each with its number of copies.
+    hidden: BTreeMap<MessageDelivery, u64>,
+    has_hidden_any: bool,
+}
+
+impl Queues {
+    /// Returns true if a delivery was ever hidden. The order of such a delivery is not checked.
+    pub(super) fn has_hidden_any(&self) -> bool {
+        self.has_hidden_any
+    }
+
+    /// The instant from which a delivery is owed, if it is.
+    pub(super) fn owed_since(&self, delivery: &MessageDelivery) -> Option<i64> {
+        self.placed.get(delivery)?.owed_since
+    }
+
+    /// The deliveries that the first message in the queue of this delivery has left.
+    pub(super) fn first_in_queue_of(&self, delivery: &MessageDelivery) -> &[MessageDelivery] {
+        let first = self.placed.get(delivery).and_then(|placed| self.by_origin.get(&placed.origin)?.front());
+        first.map_or(&[], Queued::deliveries)
+    }
+
+    /// Says why the outbox cannot make this delivery now, if that is so.
+    pub(super) fn misdelivery(&self, delivery: &MessageDelivery) -> Option<Misdelivery<'_>> {
+        if self.hidden.contains_key(delivery) {
             return None;
         }
-        let Some((origin, position)) = self.place_of(delivery) else {
-            let name = self.name(delivery)?;
-            return Some(format!("{name} accepts a message that does not wait: it came twice, or was never emitted"));
-        };
-
-        let overtaken = self.queues.get(&origin)?.range(..position).find_map(|queued| match queued {
-            Queued::Shown(deliveries) => deliveries.first(),
-            Queued::Hidden => None,
-        });
-        let earlier = self.name(overtaken?)?;
-        Some(format!("{} comes before {earlier}, whose message the same row has emitted earlier", self.name(delivery)?))
+        let Some((origin, position)) = self.place_of(delivery) else { return Some(Misdelivery::NotWaiting) };
+        let mut earlier = self.by_origin.get(&origin)?.range(..position);
+        earlier.find_map(|queued| queued.deliveries().first()).map(Misdelivery::Overtakes)
     }
 
-    pub(super) fn emit_all(&mut self, exchange: &Exchange, reply: &Reply, now: LineInstant) {
-        let addressed = Origin::Row(exchange.entity, exchange.key(self.system).clone());
-        if let Some((event, values)) = &reply.event {
-            self.emit(&addressed, *event, values, now);
-        }
-        for more in &reply.more_events {
-            let related = more.row.clone().map(|(entity, key)| Origin::Row(entity, key));
-            let (event, values) = &more.event;
-            self.emit(related.as_ref().unwrap_or(&addressed), *event, values, now);
-        }
-    }
-
-    /// Queues the message of an event, if it sends any command.
-    fn emit(&mut self, origin: &Origin, event: EventId, values: &[Option<Value>], now: LineInstant) {
-        let all = deliveries(self.system.as_declared(), event, values)
-            .map(|(command, input)| MessageDelivery { command, input });
-        // The commands of other systems are numbered after those of the service.
-        let goes_to_service = |delivery: &MessageDelivery| delivery.command.0 < self.system.commands.len();
-        let (deliveries, outside): (Vec<_>, Vec<_>) = all.partition(goes_to_service);
-        let mut is_hidden = !outside.is_empty();
-        if deliveries.is_empty() && !is_hidden {
-            return;
-        }
-
+    /// Adds a message that the row of `origin` has emitted at the instant `now`.
+    pub(super) fn emit(&mut self, origin: &Origin, message: Message, now: i64, delays: &mut Delays) {
+        let Message { deliveries, goes_outside, is_unordered } = message;
+        let mut has_equal = false;
         for delivery in &deliveries {
-            if self.waiting.contains_key(delivery) || self.unplaced.contains_key(delivery) {
-                self.hide(delivery);
-                self.excuse(delivery, Excuse::Equal);
-                is_hidden = true;
+            if self.placed.contains_key(delivery) || self.hidden.contains_key(delivery) {
+                self.hide_message_of(delivery, delays);
+                delays.note_excuse(delivery.command, Excuse::Equal);
+                has_equal = true;
             }
         }
 
-        let is_unordered = self.system.as_declared().events[event.0].is_unordered;
-        if is_hidden {
-            self.queue_hidden(origin, &deliveries, is_unordered);
+        if goes_outside || has_equal {
+            self.push_hidden(origin, &deliveries, is_unordered, delays);
         } else if is_unordered {
-            self.queue_shown(&Origin::Unordered(deliveries.clone()), deliveries, now);
+            self.push_shown(&Origin::Unordered(deliveries.clone()), deliveries, now, delays);
         } else {
-            self.queue_shown(origin, deliveries, now);
+            self.push_shown(origin, deliveries, now, delays);
         }
     }
 
     /// Counts the deliveries of a hidden message, and marks its place in the queue of its row.
-    fn queue_hidden(&mut self, origin: &Origin, deliveries: &[MessageDelivery], is_unordered: bool) {
-        deliveries.iter().for_each(|delivery| self.add_unplaced(delivery.clone()));
-        // Only delays depend on the place of such a message.
-        if self.watched.is_empty() {
+    fn push_hidden(
+        &mut self,
+        origin: &Origin,
+        deliveries: &[MessageDelivery],
+        is_unordered: bool,
+        delays: &mut Delays,
+    ) {
+        deliveries.iter().for_each(|delivery| self.count_hidden(delivery.clone()));
+        if !delays.is_watching() {
             return;
         }
 
         // An unordered message holds no other back.
         if !is_unordered {
-            let queue = self.queues.entry(origin.clone()).or_default();
+            let queue = self.by_origin.entry(origin.clone()).or_default();
             if queue.back() != Some(&Queued::Hidden) {
                 queue.push_back(Queued::Hidden);
             }
         }
         for delivery in deliveries {
-            self.excuses.entry(delivery.command).or_insert(Excuse::HeldBack);
+            delays.note_excuse(delivery.command, Excuse::HeldBack);
         }
     }
 
     /// Appends a message to its queue, and starts its delays if it is the first there.
-    fn queue_shown(&mut self, origin: &Origin, deliveries: Vec<MessageDelivery>, now: LineInstant) {
-        let queue = self.queues.entry(origin.clone()).or_default();
+    fn push_shown(&mut self, origin: &Origin, deliveries: Vec<MessageDelivery>, now: i64, delays: &mut Delays) {
+        let queue = self.by_origin.entry(origin.clone()).or_default();
         let is_held_back = queue.contains(&Queued::Hidden);
         for delivery in &deliveries {
             if is_held_back {
-                self.excuses.entry(delivery.command).or_insert(Excuse::HeldBack);
+                delays.note_excuse(delivery.command, Excuse::HeldBack);
             }
-            self.waiting.insert(delivery.clone(), Waiting { origin: origin.clone(), owed_since: None });
+            self.placed.insert(delivery.clone(), Placed { origin: origin.clone(), owed_since: None });
         }
 
         queue.push_back(Queued::Shown(deliveries));
-        self.owe_first(origin, now);
+        self.owe_first(origin, now, delays);
     }
 
-    fn add_unplaced(&mut self, delivery: MessageDelivery) {
-        *self.unplaced.entry(delivery).or_default() += 1;
-        self.had_unplaced = true;
+    /// Starts the delays of the first message of a queue, unless they run already.
+    fn owe_first(&mut self, origin: &Origin, now: i64, delays: &mut Delays) {
+        let Some(Queued::Shown(message)) = self.by_origin.get(origin).and_then(VecDeque::front) else { return };
+        for delivery in message {
+            if let Some(placed) = self.placed.get_mut(delivery)
+                && placed.owed_since.is_none()
+            {
+                placed.owed_since = Some(now);
+                delays.start(delivery, message, now);
+            }
+        }
     }
 
-    /// Stops tracking the waiting message with this delivery, because the next such line may be that of an equal one.
-    fn hide(&mut self, delivery: &MessageDelivery) {
+    fn count_hidden(&mut self, delivery: MessageDelivery) {
+        *self.hidden.entry(delivery).or_default() += 1;
+        self.has_hidden_any = true;
+    }
+
+    /// Hides the waiting message with this delivery, unless it is hidden already.
+    fn hide_message_of(&mut self, delivery: &MessageDelivery, delays: &mut Delays) {
         let Some((origin, position)) = self.place_of(delivery) else { return };
-        let Some(queue) = self.queues.get_mut(&origin) else { return };
+        // `place_of` has found this queue, and a shown message at this position.
+        let Some(queue) = self.by_origin.get_mut(&origin) else { return };
         let Queued::Shown(deliveries) = std::mem::replace(&mut queue[position], Queued::Hidden) else { return };
 
-        for later in queue.range(position..) {
-            let Queued::Shown(held_back) = later else { continue };
-            self.excuses.extend(held_back.iter().map(|other| (other.command, Excuse::HeldBack)));
+        for held_back in queue.range(position..).flat_map(Queued::deliveries) {
+            delays.replace_excuse(held_back.command, Excuse::HeldBack);
         }
-        // Only delays depend on the place of a hidden message.
-        if self.watched.is_empty() {
+        if !delays.is_watching() {
             queue.remove(position);
             if queue.is_empty() {
-                self.queues.remove(&origin);
+                self.by_origin.remove(&origin);
             }
         }
 
         for delivery in deliveries {
-            self.excuse(&delivery, Excuse::Equal);
-            self.waiting.remove(&delivery);
-            self.add_unplaced(delivery);
+            self.unplace(&delivery, delays);
+            delays.note_excuse(delivery.command, Excuse::Equal);
+            self.count_hidden(delivery);
         }
     }
 
-    /// Removes an accepted delivery, and its message if that has no other.
-    pub(super) fn accept(&mut self, delivery: &MessageDelivery, now: LineInstant) {
-        if let Some(copies) = self.unplaced.remove(delivery).filter(|copies| *copies > 1) {
-            self.unplaced.insert(delivery.clone(), copies - 1);
+    /// Removes a delivery that is accepted at the instant `now`, and its message if that has no other.
+    pub(super) fn accept(&mut self, delivery: &MessageDelivery, now: i64, delays: &mut Delays) {
+        match self.hidden.get_mut(delivery) {
+            Some(1) => _ = self.hidden.remove(delivery),
+            Some(copies) => *copies -= 1,
+            None => {}
         }
 
+        // A hidden delivery has no place, and neither has one that does not wait.
         let Some((origin, position)) = self.place_of(delivery) else { return };
-        self.unwatch(delivery);
-        self.waiting.remove(delivery);
+        self.unplace(delivery, delays);
 
-        let Some(queue) = self.queues.get_mut(&origin) else { return };
+        let Some(queue) = self.by_origin.get_mut(&origin) else { return };
         if let Queued::Shown(deliveries) = &mut queue[position] {
             deliveries.retain(|other| other != delivery);
             if deliveries.is_empty() {
@@ -166,15 +233,21 @@ impl Messages<'_> {
         }
 
         if queue.is_empty() {
-            self.queues.remove(&origin);
+            self.by_origin.remove(&origin);
         }
-        self.owe_first(&origin, now);
+        self.owe_first(&origin, now, delays);
     }
 
-    /// The queue of a waiting delivery, and the position of its message there.
+    /// Removes a delivery from `placed`, and ends its delay. The caller removes it from its queue.
+    fn unplace(&mut self, delivery: &MessageDelivery, delays: &mut Delays) {
+        let owed_since = self.placed.remove(delivery).and_then(|placed| placed.owed_since);
+        delays.end(delivery, owed_since);
+    }
+
+    /// The queue of a placed delivery, and the position of its message there.
     fn place_of(&self, delivery: &MessageDelivery) -> Option<(Origin, usize)> {
-        let origin = &self.waiting.get(delivery)?.origin;
-        let position = self.queues.get(origin)?.iter().position(|queued| queued.shows(delivery))?;
+        let origin = &self.placed.get(delivery)?.origin;
+        let position = self.by_origin.get(origin)?.iter().position(|queued| queued.deliveries().contains(delivery))?;
         Some((origin.clone(), position))
     }
 }
