@@ -197,7 +197,7 @@ impl<'a> Judge<'a> {
             } else {
                 rule.is_paused.set(false);
             }
-            self.metered(rule, line, |meter| knowledge.refresh(self.system, rule.indexes.clone(), meter));
+            self.metered(rule, line, |meter| knowledge.refresh_indexes(self.system, rule.indexes.clone(), meter));
         }
     }
 

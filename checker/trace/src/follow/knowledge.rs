@@ -9,15 +9,18 @@
 //!
 //! - The true content of a row must stay among its possibilities. So the limits on memory only ever forget.
 //! - `note_change` comes before each change of a row, because the indexes and the moves need its old content.
-//! - Only the row in [focus](Knowledge::focus) may be changed while others are parked.
+//!
+//! *Parking* is a shortcut for systems in which no row depends on another. Their tracker calls [`Knowledge::focus`]
+//! before each line, so that `world` has at most the row of that line, and all other known rows are in `parked`. A
+//! parked row can be looked up with `row`, listed and counted. It must get the focus before it is changed, or read
+//! through `world` or `possibilities`, which would take it for absent.
 
-use super::index::{IndexPlans, Indexes, Meter};
-use super::symbolic::{Possibility, RowRef, TermEvaluator, Variables};
+use super::index::{IndexPlans, Indexes};
+use super::symbolic::{Possibility, RowRef, Variables};
 use selvedge_engine::support::fast_map::Map;
 use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::{EntityId, StateId, System};
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -99,9 +102,10 @@ impl<'a> Knowledge<'a> {
         }
     }
 
-    /// Moves this row into `world`, and *parks* the previous one in a hash map. Only for systems in which no row depends
-    /// on another. In a long history, searching the ordered rows of `world` would take half of the time.
+    /// Moves this row into `world`, and parks the one that was there. In a long history, searching the ordered rows of
+    /// `world` would take half of the time, whereas `parked` is a hash map.
     pub(crate) fn focus(&mut self, entity: EntityId, key: &Value) {
+        // Only the row in focus is ever stored in `world`, so its first row is its only one.
         let last = self.world.shared_rows().next().map(|(last_entity, row)| (last_entity, Arc::clone(row)));
         if let Some((last_entity, row)) = last {
             if last_entity == entity && row.key == *key {
@@ -117,7 +121,6 @@ impl<'a> Knowledge<'a> {
     }
 
     /// Copies all that another explanation knows of a row. The copy does not count in `moves`.
-    /// No index may depend on the row.
     pub(crate) fn copy_row(&mut self, system: &System, from: &Self, entity: EntityId, key: &Value) {
         let moves = std::mem::take(&mut self.moves);
         match from.row(entity, key) {
@@ -136,21 +139,6 @@ impl<'a> Knowledge<'a> {
     /// Returns true if rows of the entity may exist that are listed nowhere.
     pub(crate) fn is_open(&self, entity: EntityId) -> bool {
         self.entities[entity.0].is_open
-    }
-
-    /// Computes the stale rows of these indexes again, as far as the meter allows. Inner indexes come first, so each row
-    /// reads only indexes that are up to date.
-    pub(crate) fn refresh(&mut self, system: &System, positions: Range<usize>, meter: &Meter) {
-        for position in positions {
-            while let Some((plan, key)) = self.indexes.next_stale(position) {
-                let outside = TermEvaluator::new(system, Some(self), &[], RowRef::Unknown).with_meter(meter);
-                let place = outside.place(plan, self.row(plan.entity, &key));
-                if !meter.pay(1) {
-                    return;
-                }
-                self.indexes.put(position, &key, place, meter.take_sources());
-            }
-        }
     }
 
     /// Returns true if every row of the entity is known.
@@ -203,6 +191,7 @@ impl<'a> Knowledge<'a> {
         (0..self.entities.len()).map(|entity| self.listed(EntityId(entity))).sum()
     }
 
+    /// The possible contents of a row that is not parked.
     pub(crate) fn possibilities(&self, system: &System, entity: EntityId, key: &Value) -> Rc<[Possibility]> {
         match self.entities[entity.0].partial.get(key) {
             Some(possibilities) => Rc::clone(possibilities),
@@ -304,7 +293,9 @@ pub(crate) fn add_moves(sum: &mut Moves, more: &Moves) {
 
 /// Returns true if rows of the entity exist although no command creates them. They exist from the start.
 pub(crate) fn has_first_rows(system: &System, entity: EntityId) -> bool {
-    !system.creates_rows(entity) && system.entity(entity).facts.iter().any(Option::is_some)
+    // A state has facts only if some row can be in it.
+    let has_possible_state = || system.entity(entity).facts.iter().any(Option::is_some);
+    !system.creates_rows(entity) && has_possible_state()
 }
 
 /// The possibilities of an unknown row.

@@ -1,20 +1,24 @@
 //! Feeds the lines of a log to its possible explanations: to those of each row, or to those of all rows together.
 //!
 //! Rows are *independent* if nothing relates them. The lines are divided into *partitions*, each with its own
-//! [`Histories`]. A log that is in order has one partition, [`RowScope::All`]. With `--reordered`, each independent row
-//! has its own, so that the orders of different rows do not multiply.
+//! [`Histories`], so that the orders of different rows do not multiply. A *tie* is a run of lines with one instant.
 //!
-//! A *tie* is a run of lines with one instant. The tie of an independent row is searched apart for the same reason.
-//! For example, two lines with one instant give row 7 the prices 1 and 2, so either may be its last. The row is then
-//! *lent*: it has histories of its own, and the shared tracker forgets it. Once a later line shows its price, those
-//! histories agree again, and the row is *taken back*.
+//! | log | rows | partitions | lines that may have another order |
+//! |---|---|---|---|
+//! | in order | related | [`RowScope::All`] | a tie is searched there |
+//! | in order | independent | [`RowScope::All`] | the tie of each row is searched apart, by [`LentRows`] |
+//! | `--reordered` | related | [`RowScope::All`] | each line waits until `settle` explains it |
+//! | `--reordered` | independent | one for each row | likewise; a partition is dropped once its row is gone |
+//!
+//! With `--reordered`, rows that only rules relate get a search of each kind: one for the lines, and one for those
+//! rules.
 
 use super::LogFinding;
 use super::knowledge::{Knowledge, Moves, add_moves};
-use super::order::Histories;
+use super::order::{Histories, LentRows};
 use super::track::assumptions::Assumptions;
 use super::track::{SearchPurpose, TraceSetup, Tracker};
-use crate::line::{LogLine, LogRecord, RowId, RowScope};
+use crate::line::{LogLine, LogRecord, RowScope};
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
@@ -24,18 +28,24 @@ struct WaitingLine {
     partition: RowScope,
 }
 
+/// What the summary needs of the partitions that were dropped.
+#[derive(Default)]
+struct DroppedPartitions {
+    moves: Moves,
+    assumptions: Assumptions,
+}
+
+/// The explanations of a log, by partition.
 pub(crate) struct Search<'a> {
     setup: &'a TraceSetup<'a>,
-    /// The setup for a row without the others, if commands or rules relate rows.
+    /// The setup for searching the tie of one row without the others. It is given exactly if rows are related.
     row_setup: Option<&'a TraceSetup<'a>>,
-    /// The independent rows that a tie has left with several explanations.
-    lent: BTreeMap<RowId, Histories<'a>>,
     histories: BTreeMap<RowScope, Histories<'a>>,
+    /// The independent rows that a tie has left with several explanations. They are missing in [`RowScope::All`].
+    lent: LentRows<'a>,
+    /// With `--reordered`, the lines that `settle` has not reached.
     waiting: VecDeque<WaitingLine>,
-    /// The changes of state in the partitions that were dropped, because their row no longer exists.
-    past_moves: Moves,
-    /// The assumptions of the dropped partitions.
-    past_assumptions: Assumptions,
+    dropped: DroppedPartitions,
     /// The findings since the reader last emptied this list. The reader adds its own too.
     pub(crate) findings: Vec<LogFinding>,
 }
@@ -45,11 +55,10 @@ impl<'a> Search<'a> {
         Self {
             setup,
             row_setup,
-            lent: BTreeMap::new(),
             histories: BTreeMap::new(),
+            lent: LentRows::default(),
             waiting: VecDeque::new(),
-            past_moves: Moves::new(),
-            past_assumptions: Assumptions::default(),
+            dropped: DroppedPartitions::default(),
             findings: Vec::new(),
         }
     }
@@ -58,16 +67,11 @@ impl<'a> Search<'a> {
     pub(crate) fn add(&mut self, line: &Rc<LogLine>) {
         let setup = self.setup;
         self.note_command(line);
-        if !self.lent.is_empty() {
-            match line.row_id(setup.system) {
-                Some(row) if let Some(mut row_histories) = self.lent.remove(&row) => {
-                    row_histories.add_to_row(line, &mut self.findings);
-                    return self.lend_or_take_back(row, row_histories);
-                }
-                Some(_) => {}
-                // An unreadable line may have changed any row, including the lent ones.
-                None => self.take_back_all(),
-            }
+        if !self.lent.is_empty()
+            && let Some(shared) = self.histories.get_mut(&RowScope::All)
+            && self.lent.try_add(line, shared, &mut self.findings)
+        {
+            return;
         }
 
         let partition = match (setup.purpose, line.record.row(setup.system)) {
@@ -92,14 +96,11 @@ impl<'a> Search<'a> {
     pub(crate) fn add_tie(&mut self, lines: &[Rc<LogLine>]) {
         lines.iter().for_each(|line| self.note_command(line));
         let lines: Vec<&LogLine> = lines.iter().map(Rc::as_ref).collect();
+        let are_rows_independent = !self.relates_rows();
         let shared = self.histories.entry(RowScope::All).or_insert_with(|| Histories::new(self.setup));
 
         match lines[0].row_id(self.setup.system) {
-            Some(row) if self.row_setup.is_none() => {
-                let mut row_histories = self.lent.remove(&row).unwrap_or_else(|| shared.of_row(&row));
-                row_histories.add_tie(lines, None, &mut self.findings);
-                self.lend_or_take_back(row, row_histories);
-            }
+            Some(row) if are_rows_independent => self.lent.add_tie(row, lines, shared, &mut self.findings),
             _ => shared.add_tie(lines, self.row_setup, &mut self.findings),
         }
     }
@@ -117,24 +118,6 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Takes a row back if its histories agree, and else keeps them apart.
-    fn lend_or_take_back(&mut self, row: RowId, row_histories: Histories<'a>) {
-        let Some(shared) = self.histories.get_mut(&RowScope::All) else { return };
-        if row_histories.certain().is_some() {
-            shared.take_back(&row, row_histories);
-        } else {
-            shared.only().lend(&row, row_histories.first());
-            self.lent.insert(row, row_histories);
-        }
-    }
-
-    fn take_back_all(&mut self) {
-        let Some(shared) = self.histories.get_mut(&RowScope::All) else { return };
-        for (row, row_histories) in std::mem::take(&mut self.lent) {
-            shared.take_back(&row, row_histories);
-        }
-    }
-
     /// Explains the waiting lines up to this number.
     pub(crate) fn settle(&mut self, last: u64) {
         while let Some(WaitingLine { number, partition }) = self.waiting.pop_front_if(|line| line.number <= last) {
@@ -142,8 +125,8 @@ impl<'a> Search<'a> {
             histories.explain(number, &mut self.findings);
             // With `--midway`, a row without a history would be unknown again instead of absent.
             if partition != RowScope::All && !self.setup.options.midway && histories.is_empty() {
-                add_moves(&mut self.past_moves, &histories.first().knowledge.moves);
-                self.past_assumptions.merge(histories.first().assumptions);
+                add_moves(&mut self.dropped.moves, &histories.first().knowledge.moves);
+                self.dropped.assumptions.merge(histories.first().assumptions);
                 self.histories.remove(&partition);
             }
         }
@@ -153,7 +136,7 @@ impl<'a> Search<'a> {
     pub(crate) fn judge_idle_rows(&mut self, instant: i64) {
         self.histories
             .values_mut()
-            .chain(self.lent.values_mut())
+            .chain(self.lent.histories_mut())
             .for_each(|histories| histories.judge_idle_rows(instant));
     }
 
@@ -161,9 +144,11 @@ impl<'a> Search<'a> {
     pub(crate) fn finish(&mut self) {
         self.histories
             .values_mut()
-            .chain(self.lent.values_mut())
+            .chain(self.lent.histories_mut())
             .for_each(|histories| histories.finish(&mut self.findings));
-        self.take_back_all();
+        if let Some(shared) = self.histories.get_mut(&RowScope::All) {
+            self.lent.take_back_all(shared);
+        }
     }
 
     /// Evaluates the rules over several rows on the last contents that a search of each row has found. This is the
@@ -199,14 +184,14 @@ impl<'a> Search<'a> {
     /// The rows in the explanations that follow the log most closely, and their moves.
     pub(crate) fn totals(&self) -> (Vec<&Knowledge<'a>>, Moves) {
         let parts: Vec<_> = self.histories.values().map(|histories| &histories.first().knowledge).collect();
-        let mut moves = self.past_moves.clone();
+        let mut moves = self.dropped.moves.clone();
         parts.iter().for_each(|part| add_moves(&mut moves, &part.moves));
         (parts, moves)
     }
 
     /// The assumptions of the explanations that follow the log most closely.
     pub(crate) fn assumptions(&self) -> Assumptions {
-        let mut sum = self.past_assumptions;
+        let mut sum = self.dropped.assumptions;
         self.histories.values().for_each(|histories| sum.merge(histories.first().assumptions));
         sum
     }

@@ -11,8 +11,8 @@
 
 use super::explain::{ChangeCause, Explainer, own_change};
 use super::knowledge::Knowledge;
-use super::symbolic::{Possibility, Satisfiable, Solver, Term, TermEvaluator, Variables};
-use crate::line::ObservedRow;
+use super::symbolic::{Possibility, Satisfiable, Selection, Solver, Term, TermEvaluator, UnknownParts, Variables};
+use crate::line::{ObservedRow, Window};
 use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{EntityId, RelatedChange, Target};
 
@@ -25,8 +25,33 @@ pub(crate) struct WholeStep {
     pub(crate) partial: Satisfiable,
 }
 
-/// Searches for steps. All observed rows were known before, and the first one has changed.
-pub(crate) fn search(explainer: &Explainer, knowledge: &Knowledge, shown: &[ObservedRow]) -> WholeStep {
+impl WholeStep {
+    /// Adds the answers for one candidate. It solves only the questions that no earlier candidate has affirmed.
+    fn add(&mut self, step: &AssumedStep, solver: &mut Solver, unknown: UnknownParts) {
+        let addressed_is_settled = step.addressed_is_settled();
+        // If the addressed row needs a line, the step can only be partial. A second partial step adds nothing.
+        if self.partial == Satisfiable::Yes && addressed_is_settled.is(false) {
+            return;
+        }
+        let explains = step.explains_shown_lines();
+        if explains.is(false) {
+            return;
+        }
+
+        let is_complete = addressed_is_settled.and(|| step.other_rows_are_settled());
+        let is_partial = is_complete.clone().negated();
+        if self.complete != Satisfiable::Yes {
+            self.complete = self.complete.or(solver.solve_with(&is_complete.and(|| explains.clone()), unknown));
+        }
+        if self.partial != Satisfiable::Yes {
+            self.partial = self.partial.or(solver.solve_with(&is_partial.and(|| explains.clone()), unknown));
+        }
+    }
+}
+
+/// Searches for steps that have read the clock within `window`. All shown rows were known before, and the first one has
+/// changed. So the candidates are the causes of that change, each with every row that its command may have addressed.
+pub(crate) fn search(explainer: &Explainer, knowledge: &Knowledge, shown: &[ObservedRow], window: Window) -> WholeStep {
     let system = explainer.system;
     let first = &shown[0];
     let before = knowledge.world.row(first.entity, &first.key);
@@ -35,39 +60,23 @@ pub(crate) fn search(explainer: &Explainer, knowledge: &Knowledge, shown: &[Obse
     let mut variables = Variables::new(system);
     let mut found = WholeStep { complete: Satisfiable::No, partial: Satisfiable::No };
 
-    // The step has changed the first row, so it is among the causes of that change.
-    let causes = explainer.leading(before.into(), first);
+    let causes = explainer.causes_of_move(before.into(), first);
     for cause in causes.filter(|cause| cause.explains_unset_fields(before, after)) {
-        solver.is_strict = cause.is_determined_by(knowledge);
-        let candidates = addressed_rows(explainer, knowledge, &mut variables, cause, shown);
-        for AddressedRow { key, content: addressed } in candidates {
-            let input = cause.input(&mut variables, key.clone(), after);
-            let evaluator =
-                TermEvaluator::new(system, Some(knowledge), &input, addressed.row()).during(explainer.window.get());
-            let step = AssumedStep { knowledge, shown, cause, evaluator, key: key.value(), addressed: &addressed };
+        let unknown = cause.unknown_parts(Some(knowledge));
+        for addressed in addressed_rows(explainer, knowledge, &mut variables, cause, shown) {
+            // The inputs that the change copies to the first row have its values, and the others are variables.
+            let input = cause.input(&mut variables, addressed.key.clone(), after);
+            let evaluator = TermEvaluator::new(system, Some(knowledge), &input, addressed.content.row()).during(window);
+            let step = AssumedStep {
+                knowledge,
+                shown,
+                cause,
+                evaluator,
+                addressed_key: addressed.key.value(),
+                addressed_content: &addressed.content,
+            };
 
-            let addressed_is_settled = step.addressed_is_settled();
-            // If the addressed row needs a line, the step can only be partial. A second partial step adds nothing.
-            if found.partial == Satisfiable::Yes && addressed_is_settled.is(false) {
-                continue;
-            }
-
-            let explains = Term::all(shown.iter().map(|seen| step.leaves(seen.entity, &seen.key, seen.row.as_ref())))
-                .and(|| evaluator.answers(cause.command, cause.id))
-                .and(|| addressed.condition.clone());
-            if explains.is(false) {
-                continue;
-            }
-
-            let targets = cause.outcome().also.iter().map(|also| step.targets_are_settled(also));
-            let is_complete = addressed_is_settled.and(|| Term::all(targets));
-            let is_partial = is_complete.clone().negated();
-            if found.complete != Satisfiable::Yes {
-                found.complete = found.complete.max(solver.solve(&is_complete.and(|| explains.clone())));
-            }
-            if found.partial != Satisfiable::Yes {
-                found.partial = found.partial.max(solver.solve(&is_partial.and(|| explains.clone())));
-            }
+            found.add(&step, &mut solver, unknown);
             if found.complete == Satisfiable::Yes && found.partial == Satisfiable::Yes {
                 return found;
             }
@@ -79,6 +88,7 @@ pub(crate) fn search(explainer: &Explainer, knowledge: &Knowledge, shown: &[Obse
 
 /// A row that the command may have addressed, as it was before the step.
 struct AddressedRow {
+    /// A constant, or the variable that stands for all keys which no line has shown.
     key: Term,
     content: Possibility,
 }
@@ -99,7 +109,7 @@ fn addressed_rows(
 ) -> Vec<AddressedRow> {
     let id = cause.command.entity;
     let world = &knowledge.world;
-    if cause.also.is_none() {
+    if cause.via_also.is_none() {
         // The cause changes the addressed row, and it is a cause of the first line.
         return vec![AddressedRow::known(knowledge, id, &shown[0].key)];
     }
@@ -119,7 +129,7 @@ fn addressed_rows(
         rows.push(AddressedRow { key: key.clone(), content });
     }
 
-    rows.retain(|row| cause.command.answers.at(row.content.row().state()).contains(&cause.id));
+    rows.retain(|row| cause.command.answers.at(row.content.row().state()).contains(&cause.outcome_id));
     rows
 }
 
@@ -129,27 +139,39 @@ struct AssumedStep<'a> {
     shown: &'a [ObservedRow],
     cause: &'a ChangeCause<'a>,
     evaluator: TermEvaluator<'a>,
-    /// The addressed key, if a line has shown it.
-    key: Option<Value>,
-    addressed: &'a Possibility,
+    /// `None` if the key is one that no line has shown.
+    addressed_key: Option<Value>,
+    addressed_content: &'a Possibility,
 }
 
 impl AssumedStep<'_> {
+    /// The condition under which the outcome answers, and leaves each shown row as its line has it.
+    fn explains_shown_lines(&self) -> Term {
+        Term::all(self.shown.iter().map(|seen| self.when_leaves(seen.entity, &seen.key, seen.row.as_ref())))
+            .and(|| self.evaluator.answers(self.cause.command, self.cause.outcome_id))
+            .and(|| self.addressed_content.condition.clone())
+    }
+
+    /// The condition under which no `also` of the outcome changes a row that needs a further line.
+    fn other_rows_are_settled(&self) -> Term {
+        Term::all(self.cause.outcome().also.iter().map(|also| self.targets_are_settled(also)))
+    }
+
     /// The condition under which the step leaves `after` in a known row.
-    fn leaves(&self, entity: EntityId, key: &Value, after: Option<&Row>) -> Term {
+    fn when_leaves(&self, entity: EntityId, key: &Value, after: Option<&Row>) -> Term {
         let before = self.knowledge.world.row(entity, key);
         let outcome = self.cause.outcome();
-        if entity == self.cause.command.entity && self.key.as_ref() == Some(key) {
-            return self.evaluator.leaves(own_change(self.cause.command, outcome), before.into(), after);
+        if entity == self.cause.command.entity && self.addressed_key.as_ref() == Some(key) {
+            return self.evaluator.when_leaves(own_change(self.cause.command, outcome), before.into(), after);
         }
 
         // Either some `also` selects the row and leaves `after`, or none selects it and it stays as it was.
         let mut untouched = Term::Bool(before == after);
         let mut changed = Vec::new();
         for also in outcome.also.iter().filter(|also| also.entity() == entity) {
-            let (selected, inner) = self.evaluator.selects(also, &key.into(), before.into());
-            untouched = untouched.and(|| selected.clone().negated());
-            changed.push(selected.and(|| inner.leaves(also.change(), before.into(), after)));
+            let Selection { is_selected, in_clause } = self.evaluator.select(also, &key.into(), before.into());
+            untouched = untouched.and(|| is_selected.clone().negated());
+            changed.push(is_selected.and(|| in_clause.when_leaves(also.change(), before.into(), after)));
         }
         Term::any(changed.into_iter().chain([untouched]))
     }
@@ -159,7 +181,7 @@ impl AssumedStep<'_> {
         if self.shown.iter().any(|seen| seen.entity == entity && seen.key == *key) {
             Term::Bool(true)
         } else if self.knowledge.knows_row(entity, key) {
-            self.leaves(entity, key, self.knowledge.world.row(entity, key))
+            self.when_leaves(entity, key, self.knowledge.world.row(entity, key))
         } else {
             Term::Unknown
         }
@@ -168,12 +190,14 @@ impl AssumedStep<'_> {
     /// The condition under which the addressed row needs no further line.
     fn addressed_is_settled(&self) -> Term {
         let command = self.cause.command;
-        match &self.key {
+        match &self.addressed_key {
             Some(key) => self.is_settled(command.entity, key),
             // All rows are known and none has the key, so the row was absent. It needs a line unless it stays so.
-            None if self.knowledge.knows(command.entity) => {
-                self.evaluator.leaves(own_change(command, self.cause.outcome()), self.addressed.row(), None)
-            }
+            None if self.knowledge.knows(command.entity) => self.evaluator.when_leaves(
+                own_change(command, self.cause.outcome()),
+                self.addressed_content.row(),
+                None,
+            ),
             None => Term::Unknown,
         }
     }

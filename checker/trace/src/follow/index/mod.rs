@@ -14,6 +14,7 @@
 
 mod plan;
 mod reads;
+mod refresh;
 
 pub(crate) use plan::{IndexPlan, IndexPlans, Summary};
 pub(crate) use reads::Reads;

@@ -1,53 +1,52 @@
-//! Searches for an order of the lines that the declaration explains.
+//! Keeps all explanations of a log that are still possible.
 //!
 //! A line can have several explanations, and it can stand too early. Each possibility is a *history*: the rows that it
 //! leaves, and the lines that it has not explained yet.
 //!
 //! A line is unexplained, or a rule broken, only if that is so in every history. So a limit that drops or skips a
-//! history must set `is_cut` or `has_untried_ties`, after which both are reported as not decided.
+//! history must set `is_cut` or `has_untried_ties`. `doubt` reads them, and both findings are then "not decided".
 //!
-//! For example, with `--reordered 1`, line 1 ships a parcel and line 2 packs it. Both wait. Line 1 does not fit the
-//! new parcel, but line 2 does, which gives a second history in which only line 1 waits. There it fits, which gives a
-//! third. Only that one has explained line 1, so the other two are dropped.
+//! For example, a command `Pay` of unknown effect gives two histories, in which the order is `Open` and `Paid`. If the
+//! next line ships the order, only the second explains it, and the first is dropped.
+//!
+//! | module | job |
+//! |---|---|
+//! | this one | adds a line that is in order |
+//! | `reordered` | adds a line that may be too early, with `--reordered` |
+//! | `ties` | adds a *tie*, which is a run of lines with one instant, without `--reordered` |
+//! | `permutations`, `likely_order` | try all orders of a tie, or one if that costs too much |
+//! | `lent` | keeps the histories of an independent row apart |
+//! | `report` | reports what is true of every history |
 
+mod lent;
+mod likely_order;
 mod permutations;
+mod reordered;
 mod report;
 mod ties;
+
+pub(crate) use lent::LentRows;
 
 use super::LogFinding;
 use super::knowledge::Knowledge;
 use super::standing::Doubt;
-use super::track::{FirstBreach, LineResult, SearchPurpose, TraceSetup, Tracker};
+use super::track::{FirstBreach, LineResult, TraceSetup, Tracker};
 use crate::line::LogLine;
 use selvedge_core::internal::sort_by_key;
-use selvedge_spec::ir::System;
 use std::rc::Rc;
 
-/// The greatest number of histories that are followed at the same time.
+/// The greatest number of histories that are followed at the same time. Dropping a further one sets `is_cut`.
 const MAX_HISTORIES: usize = 500;
 
-/// With this many histories or more, only the oldest waiting line is tried.
-const MAX_REORDERED: usize = MAX_HISTORIES / 2;
-
-/// The greatest number of histories that a search of orders hands on to the next line.
-const MAX_KEPT: usize = MAX_HISTORIES / 4;
-
 /// A command of unknown effect doubles the histories: it was executed or not. With more histories than this, each
-/// keeps both cases among the possible contents of its rows instead.
+/// keeps both cases among the possible contents of its rows instead, which loses no explanation.
 const MAX_DOUBLED: usize = 16;
-
-/// The greatest number of related rows with which more than one order is tried.
-const MAX_ROWS: usize = 1_000;
-
-/// Replaces [`MAX_ROWS`] if only rules relate the rows. Their lines fit in any order, which gives more histories.
-/// It is also the greatest number of rows with which all orders of a tie are searched.
-const MAX_INDEPENDENT_ROWS: usize = 100;
 
 /// One way to explain the log so far.
 #[derive(Clone)]
 struct History<'a> {
     tracker: Tracker<'a>,
-    /// The lines that wait for an explanation, in the order of the log.
+    /// The lines that wait for an explanation, in the order of the log. Only `--reordered` lets lines wait.
     waiting: Vec<Rc<LogLine>>,
 }
 
@@ -68,13 +67,6 @@ impl<'a> Histories<'a> {
 
     fn starting_with(setup: &'a TraceSetup<'a>, tracker: Tracker<'a>) -> Self {
         Self { setup, all: vec![History { tracker, waiting: Vec::new() }], is_cut: false, has_untried_ties: false }
-    }
-
-    /// Returns true if the histories can be dropped: they have no waiting line, no row, and no doubt to report.
-    pub(crate) fn is_empty(&self) -> bool {
-        !self.is_cut
-            && self.all.iter().all(History::is_empty)
-            && self.all.iter().any(|history| history.tracker.first_breach.is_none())
     }
 
     pub(crate) fn is_cut(&self) -> bool {
@@ -146,9 +138,15 @@ impl<'a> Histories<'a> {
         self.report_common(findings);
     }
 
-    /// Keeps the histories that explain a line. If none does, it keeps all and returns false.
+    /// Returns true if there is room for a second history after a command of unknown effect.
+    fn may_branch(&self) -> bool {
+        self.all.len() <= MAX_DOUBLED
+    }
+
+    /// Keeps the histories that explain a line. If none does, it keeps all and returns false. A tracker does not apply
+    /// a line that it cannot explain, so the line can then be tried again later.
     fn try_line(&mut self, line: &LogLine) -> bool {
-        let may_branch = self.all.len() <= MAX_DOUBLED;
+        let may_branch = self.may_branch();
         let mut branches = Vec::new();
         let failed = self.all.extract_if(.., |history| match history.tracker.check_line(line, may_branch) {
             LineResult::Explained => false,
@@ -173,105 +171,10 @@ impl<'a> Histories<'a> {
         true
     }
 
-    /// Adds a line that may be too early.
-    pub(crate) fn add_waiting(&mut self, line: &Rc<LogLine>) {
-        self.all.iter_mut().for_each(|history| history.waiting.push(Rc::clone(line)));
-    }
-
-    /// Explains the oldest waiting line, which has this number. Other waiting lines may be explained before it.
-    /// Keeps the histories in which that succeeds, and reports the line if there are none.
-    pub(crate) fn explain(&mut self, number: u64, findings: &mut Vec<LogFinding>) {
-        let rows = self.all[0].tracker.knowledge.size();
-        let is_for_rules = self.setup.purpose == SearchPurpose::ForRules;
-        let is_too_costly = rows > MAX_ROWS || (is_for_rules && (rows > MAX_INDEPENDENT_ROWS || self.is_cut));
-        if is_too_costly {
-            // One history goes on, if possible one that keeps all rules.
-            self.is_cut = true;
-            sort_by_key(&mut self.all, |history| history.tracker.first_breach.is_some());
-            self.all.truncate(1);
-            self.all[0].explain_as_they_come(self.setup.system);
-        } else {
-            self.search_orders(number);
-        }
-
-        if self.all.iter().any(|history| history.has_explained(number)) {
-            self.all.retain(|history| history.has_explained(number));
-        } else {
-            let line = Rc::clone(&self.all[0].waiting[0]);
-            for history in &mut self.all {
-                history.waiting.remove(0);
-            }
-            self.report_and_accept(&line, self.doubt(), findings);
-        }
-        self.report_common(findings);
-    }
-
-    /// Adds the histories that result from explaining waiting lines in any order, up to the line of this number.
-    fn search_orders(&mut self, number: u64) {
-        let may_branch = self.all.len() <= MAX_DOUBLED;
-        let most_waiting = self.all.iter().map(|history| history.waiting.len()).max().unwrap_or_default();
-        // Breadth-first: equal histories have equally many waiting lines, so they are merged before they are continued.
-        for count in (1..=most_waiting).rev() {
-            let mut open = Vec::new();
-            for (index, history) in self.all.iter().enumerate() {
-                if history.waiting.len() == count && !history.has_explained(number) {
-                    open.push(index);
-                }
-            }
-            self.advance(&open, count, may_branch);
-        }
-
-        // The histories that follow the order of the log most closely come first.
-        sort_by_key(&mut self.all, |history| {
-            (!history.has_explained(number), std::cmp::Reverse(history.waiting.len()))
-        });
-        // Only histories that have explained the line count against the limit, because `explain` drops the others.
-        if self.all.get(MAX_KEPT).is_some_and(|history| history.has_explained(number)) {
-            self.is_cut = true;
-            self.all.truncate(MAX_KEPT);
-        }
-    }
-
-    /// Adds the histories that explain one more line than those at the indexes `open`. In each of those, `count` lines
-    /// wait. The indexes stay valid, because `insert` only merges or appends.
-    fn advance(&mut self, open: &[usize], count: usize, may_branch: bool) {
-        // Every history tries its oldest line first, so that a limit drops the orders that differ from the log.
-        for position in 0..count {
-            for &index in open {
-                let is_full = self.all.len() == MAX_HISTORIES;
-                if is_full || (position > 0 && self.all.len() >= MAX_REORDERED) {
-                    self.is_cut = true;
-                    return;
-                }
-                if !may_come_first(self.setup.system, &self.all[index].waiting, position) {
-                    continue;
-                }
-
-                let mut next = self.all[index].clone();
-                let line = next.waiting.remove(position);
-                match next.tracker.check_line(&line, may_branch) {
-                    LineResult::Explained => {}
-                    LineResult::Ambiguous(branch) => {
-                        self.insert(History { tracker: *branch, waiting: next.waiting.clone() });
-                    }
-                    LineResult::Unexplained => continue,
-                }
-                self.insert(next);
-            }
-        }
-    }
-
-    /// Adds a history, or merges it with one that has the same rows and waiting lines. Either may be the true one, so
-    /// the result assumes as little as the better of them, and breaks only the rules that both break.
+    /// Adds a history, or merges it with one that has the same rows and waiting lines.
     fn insert(&mut self, history: History<'a>) {
-        if let Some(History { tracker, .. }) = self.all.iter_mut().find(|other| other.is_same(&history)) {
-            if history.tracker.rank() < tracker.rank() {
-                tracker.assumptions = history.tracker.assumptions;
-                tracker.knowledge.moves.clone_from(&history.tracker.knowledge.moves);
-            }
-            tracker.merge_breaches(&history.tracker);
-            // `None` is the least: one history that assumes nothing is enough.
-            tracker.undecided = tracker.undecided.min(history.tracker.undecided);
+        if let Some(same) = self.all.iter_mut().find(|other| other.is_same(&history)) {
+            same.tracker.merge(&history.tracker);
         } else if self.all.len() < MAX_HISTORIES {
             self.all.push(history);
         } else {
@@ -281,38 +184,9 @@ impl<'a> Histories<'a> {
 }
 
 impl History<'_> {
-    fn is_empty(&self) -> bool {
-        self.waiting.is_empty() && self.tracker.knowledge.size() == 0
-    }
-
-    /// Returns true if no line up to this number waits.
-    fn has_explained(&self, number: u64) -> bool {
-        self.waiting.first().is_none_or(|line| line.number > number)
-    }
-
     fn is_same(&self, other: &Self) -> bool {
         let number = |line: &Rc<LogLine>| line.number;
         self.waiting.iter().map(number).eq(other.waiting.iter().map(number))
             && self.tracker.has_same_rows(&other.tracker)
     }
-
-    /// Explains the first waiting line that can be explained, as long as there is one.
-    fn explain_as_they_come(&mut self, system: &System) {
-        while let Some(position) = self.apply_first_fitting(system) {
-            self.waiting.remove(position);
-        }
-    }
-
-    /// Applies the first waiting line that can be explained, and returns its position.
-    fn apply_first_fitting(&mut self, system: &System) -> Option<usize> {
-        (0..self.waiting.len()).find(|&position| {
-            may_come_first(system, &self.waiting, position)
-                && !matches!(self.tracker.check_line(&self.waiting[position], false), LineResult::Unexplained)
-        })
-    }
-}
-
-/// Returns true unless the timestamps forbid a waiting line to come before the earlier ones.
-fn may_come_first(system: &System, waiting: &[Rc<LogLine>], position: usize) -> bool {
-    !waiting[..position].iter().any(|earlier| waiting[position].is_clearly_after(earlier, system))
 }

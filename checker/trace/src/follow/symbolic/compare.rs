@@ -33,7 +33,7 @@ impl Term {
             (Self::Absent, Self::Absent) => Self::Bool(comparison == Eq),
             (Self::Absent, _) | (_, Self::Absent) => Self::Bool(comparison == Ne),
             (Self::Node(Operator::Time(TimeOperator::Instant), number), _) => {
-                number[0].compare_as_instant(comparison, other)
+                Self::compare_converted(&number[0], comparison, other)
             }
             _ if self.is_constant() && !other.is_constant() => other.compare(comparison.mirrored(), self),
             (Self::Variable(left), Self::Variable(right)) if left == right => {
@@ -93,7 +93,7 @@ impl Term {
     /// `self <= number` as a condition on the operands, if the result grows with them.
     fn at_most(&self, number: i128) -> Option<Self> {
         if let Self::Node(Operator::Time(TimeOperator::Millis), instant) = self {
-            return Some(instant[0].is_until(number));
+            return Some(Self::millis_at_most(&instant[0], number));
         }
         let Self::Node(Operator::Arithmetic(operator), sides) = self else { return None };
         let at_most = |side: &Self, number| side.compare(Le, &Self::Int(number));

@@ -7,20 +7,25 @@
 //! For example, a guard says that the input `amount` is at most the field `balance`, which is 10. If the log shows the
 //! amount 3, the guard is `Bool(true)`. If the amount is the variable `x`, it is the term `x <= 10`. If the row is
 //! unknown, it is `Unknown`.
+//!
+//! This file evaluates conditions and paths. `changes` evaluates effects, `aggregates` quantifiers and sums over rows,
+//! and `lists` the elements of lists.
 
 mod aggregates;
+mod changes;
 mod lists;
 
-use super::row::{Possibility, RowRef, SymbolicRow};
+pub(crate) use changes::Selection;
+
+use super::row::RowRef;
 use super::term::Term;
 use super::time::TimeOperator;
 use crate::follow::index::{IndexSource, Meter};
 use crate::follow::knowledge::Knowledge;
 use crate::line::Window;
-use selvedge_spec::interpret::{Row, Value};
+use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
-    Change, Command, Effect, Expr, FieldId, Lookup, OutcomeId, Path, RelatedChange, Root, Slot, StateId, Step, System,
-    Target, Time, ValueExpr,
+    Command, Expr, Lookup, OutcomeId, Path, RelatedChange, Root, Slot, Step, System, Target, Time,
 };
 
 /// The rows and the input that a condition can read.
@@ -130,17 +135,6 @@ impl<'a> TermEvaluator<'a> {
         command.outcome(outcome).guard.as_ref().map_or(Term::Bool(true), |guard| self.holds(guard))
     }
 
-    /// The condition under which `also` changes this row, and the evaluator for the values that it writes.
-    pub(crate) fn selects(&'a self, also: &'a RelatedChange, key: &Term, row: RowRef<'a>) -> (Term, Self) {
-        match &also.target {
-            Target::One(lookup) => (self.path(&lookup.key).equals(key), self.with_target(also, row)),
-            Target::Each { condition, .. } => {
-                let inner = self.with_bound(row);
-                (Term::Bool(row.state().is_some()).and(|| inner.holds(condition)), inner)
-            }
-        }
-    }
-
     /// Lets conditions read the row that `also` finds by its key.
     pub(crate) fn with_target(&self, also: &'a RelatedChange, row: RowRef<'a>) -> Self {
         match &also.target {
@@ -149,92 +143,8 @@ impl<'a> TermEvaluator<'a> {
         }
     }
 
-    /// Returns true if a change leads from one state, or absence, to the other.
-    #[inline]
-    pub(crate) fn leads(system: &System, change: Change, from: Option<StateId>, to: Option<StateId>) -> bool {
-        let entity = system.entity(change.entity);
-        match (change.effect, from) {
-            (Effect::Keep | Effect::Reject { .. }, _) | (Effect::Update, Some(_)) => from == to,
-            (Effect::Create | Effect::CreateIn(_), None) => to == Some(entity.created_in(change.effect)),
-            (Effect::Delete, Some(_)) => to.is_none(),
-            (Effect::Move(id), Some(from)) => {
-                to == Some(entity.move_(*id).to) && entity.move_(*id).from.contains(&from)
-            }
-            _ => false,
-        }
-    }
-
-    /// The row after a change. `None` if the change is impossible.
-    pub(crate) fn apply(&self, change: Change, key: &Term, before: RowRef, condition: Term) -> Option<Possibility> {
-        let entity = self.system.entity(change.entity);
-        if condition.is(false) {
-            return None;
-        }
-
-        let mut states_or_absent = entity.state_ids().map(Some).chain([None]);
-        let state = states_or_absent.find(|to| Self::leads(self.system, change, before.state(), *to))?;
-        let fields = (0..entity.fields.len()).map(|index| self.written(change, before, FieldId(index)));
-        let row = state.map(|state| SymbolicRow { key: key.clone(), state, fields: fields.collect() });
-        Some(Possibility { row, condition })
-    }
-
-    /// The condition under which a change leaves the observed row.
-    pub(crate) fn leaves(&self, change: Change, before: RowRef, after: Option<&Row>) -> Term {
-        if !Self::leads(self.system, change, before.state(), after.map(|row| row.state)) {
-            return Term::Bool(false);
-        }
-
-        let fields = after.map_or(&[][..], |row| &row.fields).iter().enumerate();
-        let equal = fields.map(|(index, value)| match change.sets.iter().find(|set| set.field.0 == index) {
-            Some(set) => self.gives(&set.value, value.as_ref()),
-            None => self.written(change, before, FieldId(index)).equals(&value.into()),
-        });
-        Term::all(equal)
-    }
-
-    /// The condition under which the fields that a change sets get the values of the observed row.
-    pub(crate) fn sets(&self, change: Change, after: Option<&Row>) -> Term {
-        let Some(after) = after else { return Term::Bool(true) };
-        Term::all(change.sets.iter().map(|set| self.gives(&set.value, after.fields[set.field.0].as_ref())))
-    }
-
-    /// The condition under which a source has the observed value.
-    fn gives(&self, source: &ValueExpr, value: Option<&Value>) -> Term {
-        match (source, value) {
-            (ValueExpr::Record(_, sources), Some(Value::Record(fields))) => {
-                Term::all(sources.iter().zip(fields.iter()).map(|(source, field)| self.gives(source, field.as_ref())))
-            }
-            (ValueExpr::List(list, edits), Some(result)) if edits.len() == 1 => {
-                let (edit, element) = &edits[0];
-                self.edit_gives(list, *edit, element, result)
-            }
-            _ => self.source(source).equals(&value.map_or(Term::Absent, Term::from)),
-        }
-    }
-
-    /// The value of a field after a change.
-    fn written(&self, change: Change, before: RowRef, field: FieldId) -> Term {
-        match change.sets.iter().find(|set| set.field == field) {
-            Some(set) => self.source(&set.value),
-            None if change.clears.contains(&field) => Term::Absent,
-            None => before.slot(Slot::Field(field)),
-        }
-    }
-
-    pub(crate) fn source(&self, source: &ValueExpr) -> Term {
-        match source {
-            ValueExpr::Literal(literal) => (&Value::from(literal)).into(),
-            ValueExpr::Path(path) => self.path(path),
-            ValueExpr::Record(_, fields) => Term::record(fields.iter().map(|field| self.source(field)).collect()),
-            ValueExpr::Number(condition) if condition.is_condition() => {
-                self.holds(condition).choose(Term::Bool(true), Term::Bool(false))
-            }
-            ValueExpr::Number(number) => self.term(number),
-            ValueExpr::List(list, edits) => self.edited(list, edits),
-            ValueExpr::Absent => Term::Absent,
-        }
-    }
-
+    /// The condition under which an expression is true. A Boolean field is no condition yet: it may be absent, or have
+    /// several cases. Comparing it with `true` resolves both, and leaves a term that is a condition already as it is.
     pub(crate) fn holds(&self, condition: &Expr) -> Term {
         match self.term(condition) {
             known @ Term::Bool(_) => known,
@@ -288,7 +198,7 @@ impl<'a> TermEvaluator<'a> {
     }
 
     fn now(&self) -> Term {
-        self.clock.map_or(Term::Unknown, |StepClock { window, step }| window.now(step))
+        self.clock.map_or(Term::Unknown, |StepClock { window, step }| window.now_millis(step))
     }
 
     /// The value at a path, if that leads into a field of a known row. This shortcut copies no record on the way.
@@ -311,18 +221,21 @@ impl<'a> TermEvaluator<'a> {
         }
     }
 
+    /// The value at a path. The root and the first step together name a value, and each further step selects a field
+    /// of a record. In `self.address.city`, they name the field `address` of the row, from which `city` is selected.
     pub(crate) fn path(&self, path: &Path) -> Term {
         if let Some(value) = self.known_value(path) {
             return value.into();
         }
-        let first = match (&path.root, path.steps.first()) {
+        let start = match (&path.root, path.steps.first()) {
             (Root::Input, Some(Step::Input(index))) => self.input[*index].clone(),
+            // These two roots are values themselves. Their first step, `Step::Element` or `Slot::Key`, selects nothing.
             (Root::Element(depth), _) => self.elements[*depth].into(),
             (Root::Key(_, key), _) => self.term(key),
             (root, Some(Step::Slot(slot))) => self.read(root, |row| row.slot(*slot)),
             _ => Term::Unknown,
         };
-        path.steps.iter().skip(1).fold(first, |value, step| match step {
+        path.steps.iter().skip(1).fold(start, |value, step| match step {
             Step::Field(index) => value.field(*index),
             _ => Term::Unknown,
         })

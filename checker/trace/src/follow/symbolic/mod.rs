@@ -6,6 +6,7 @@
 //! The solver is our own, because an external one would be too slow for each line. If the log has shown all rows that a
 //! command reads, the interpreter executes it instead, unless an index answers its guards faster.
 
+mod candidates;
 mod compare;
 mod evaluate;
 mod row;
@@ -13,7 +14,7 @@ mod solve;
 mod term;
 mod time;
 
-pub(crate) use evaluate::TermEvaluator;
+pub(crate) use evaluate::{Selection, TermEvaluator};
 pub(crate) use row::{Possibility, RowRef, Variables};
-pub(crate) use solve::{Satisfiable, Solver};
+pub(crate) use solve::{Satisfiable, Solver, UnknownParts};
 pub(crate) use term::Term;

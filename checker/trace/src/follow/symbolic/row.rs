@@ -7,7 +7,7 @@
 //! For example, the fields `[x, y]` with the condition `x == 3 && y > 0 && z < 5` are normalised to `[3, v0]` with
 //! `v0 > 0`: `x` is determined, and `z` does not concern the row.
 
-use super::term::{Term, Variable, VariableDomain};
+use super::term::{Split, Term, Variable, VariableDomain};
 use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{Comparison, Entity, Fact, Field, Known, Presence, Slot, StateId, System, Type, TypeKind};
 
@@ -136,7 +136,7 @@ impl Possibility {
         // The conjuncts that are dropped share no variable with the rest and are satisfiable, so they exclude no row.
         let mut variables = Vec::new();
         row.fields.iter().for_each(|field| field.add_variables(&mut variables));
-        let (parts, _) = condition.split(&mut variables);
+        let Split { variables, dependent: parts, .. } = condition.split(variables);
 
         let renamed: Vec<_> =
             (0..).zip(variables).map(|(id, old)| (old, Term::Variable(Variable { id, ..old }))).collect();

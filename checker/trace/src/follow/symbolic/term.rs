@@ -63,6 +63,14 @@ pub(crate) enum Operator {
     Time(TimeOperator),
 }
 
+/// The conjuncts of a condition, in two groups that share no variable.
+pub(super) struct Split {
+    /// The variables that were asked for, and then the others that `dependent` mentions.
+    pub(super) variables: Vec<Variable>,
+    pub(super) dependent: Vec<Term>,
+    pub(super) rest: Vec<Term>,
+}
+
 /// The condition and the value of each case, given the parts of an [`Operator::Cases`].
 pub(super) fn each_case(parts: &[Term]) -> impl Iterator<Item = &[Term; 2]> {
     let (pairs, _) = parts.as_chunks();
@@ -317,19 +325,19 @@ impl Term {
     }
 
     /// Splits a condition into the conjuncts that depend on these variables, also through other conjuncts, and the rest.
-    /// Adds the variables of the former.
-    pub(super) fn split(&self, variables: &mut Vec<Variable>) -> (Vec<Self>, Vec<Self>) {
+    pub(super) fn split(&self, mut variables: Vec<Variable>) -> Split {
         // Repeat until a pass adds no variable.
         let mut count = 0;
         while count < variables.len() {
             count = variables.len();
             for part in self.conjuncts() {
-                if part.mentions_any(variables) {
-                    part.add_variables(variables);
+                if part.mentions_any(&variables) {
+                    part.add_variables(&mut variables);
                 }
             }
         }
-        self.conjuncts().iter().cloned().partition(|part| part.mentions_any(variables))
+        let (dependent, rest) = self.conjuncts().iter().cloned().partition(|part| part.mentions_any(&variables));
+        Split { variables, dependent, rest }
     }
 
     fn mentions_any(&self, variables: &[Variable]) -> bool {

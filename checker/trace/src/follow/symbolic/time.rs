@@ -1,4 +1,11 @@
-//! Terms for instants. A `Timestamp` is a constant or a variable of its own kind, and arithmetic uses its milliseconds.
+//! Terms for time, which has two representations.
+//!
+//! A *timestamp* is the value of a field or an input of type `Timestamp`, and may lie between two milliseconds.
+//! *Millis* are an integer term: the milliseconds since 1970. `now` and all arithmetic use millis, and [`TimeOperator`]
+//! converts between the two. Timestamps end at [`FIRST`] and [`LAST`], whereas a computed number can lie beyond them.
+//!
+//! For example, `self.sent + 1s <= now` is `Millis(sent) + 1000 <= now`. If `now` is 5000, that becomes
+//! `Millis(sent) <= 4000`, and then a comparison of `sent` with the timestamp of 4000, which the solver can decide.
 
 use super::term::{Operator, Term, Variable, VariableDomain, each_case};
 use crate::line::Window;
@@ -7,28 +14,29 @@ use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Arithmetic, Comparison};
 
 impl Window {
-    /// The instant of a step. Steps with different numbers have different variables.
-    pub(super) fn now(self, step: u32) -> Term {
+    /// The value of `now` in a step, in millis. Steps with different numbers have different variables.
+    pub(super) fn now_millis(self, step: u32) -> Term {
         // These ids count down from the top, far from those of inputs and fields.
         let variable = Variable { id: u32::MAX - step, domain: VariableDomain::Int(self.first, self.last) };
         self.exact().map_or(Term::Variable(variable), |now| Term::Int(now.into()))
     }
 }
 
-/// The functions of [`Time`](selvedge_spec::ir::Time). The last operand of `Next` is `now`.
+/// The functions of [`Time`](selvedge_spec::ir::Time).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum TimeOperator {
-    /// Converts an instant to its milliseconds since 1970.
+    /// From a timestamp to millis, rounded up.
     Millis,
-    /// Converts milliseconds to the nearest instant.
+    /// From millis to the nearest timestamp, so a number beyond the first or the last timestamp is clamped.
     Instant,
-    /// Adds a number of months to an anchor.
+    /// From an anchor in millis and a number of months to the millis that many months later.
     Months,
-    /// The next time of a cycle with an anchor and a period.
+    /// From an anchor, a period and `now`, all in millis, to the millis of the next time in that cycle.
     Next,
 }
 
 impl Term {
+    /// Applies an operator, and computes the result as far as the operands are known.
     pub(super) fn time(operator: TimeOperator, operands: Vec<Self>) -> Self {
         use TimeOperator::{Instant, Millis, Months, Next};
         match (operator, &operands[..]) {
@@ -36,7 +44,9 @@ impl Term {
             (Millis, [Self::Constant(instant)]) => {
                 instant.millis().map_or(Self::Unknown, |millis| Self::Int(millis.into()))
             }
-            (Millis, [Self::Node(Operator::Time(Instant), number)]) => number[0].clone(),
+            // The two conversions cancel. This leaves out the clamp, so it is exact only within the range of
+            // timestamps.
+            (Millis, [Self::Node(Operator::Time(Instant), millis)]) => millis[0].clone(),
             (Millis, [Self::Node(Operator::Cases, cases)]) => Self::cases(
                 each_case(cases).map(|[condition, value]| (condition.clone(), Self::time(Millis, vec![value.clone()]))),
             ),
@@ -49,29 +59,26 @@ impl Term {
         }
     }
 
-    /// Compares the instant that is nearest to this number with another instant.
-    pub(super) fn compare_as_instant(&self, comparison: Comparison, other: &Self) -> Self {
-        let other_millis = Self::time(TimeOperator::Millis, vec![other.clone()]);
-        // A number after the last instant stands for that instant, and likewise for the first. With any instant in
-        // between, the number compares the same either way, so it is clamped only for a comparison with those two.
-        let clamped = match other_millis {
-            Self::Int(limit) if limit == LAST.into() => {
-                Self::compute(Arithmetic::Min, self.clone(), other_millis.clone())
-            }
-            Self::Int(limit) if limit == FIRST.into() => {
-                Self::compute(Arithmetic::Max, self.clone(), other_millis.clone())
-            }
-            _ => self.clone(),
+    /// Compares `Instant(millis)` with a timestamp, by comparing the millis of both.
+    pub(super) fn compare_converted(millis: &Self, comparison: Comparison, timestamp: &Self) -> Self {
+        let other = Self::time(TimeOperator::Millis, vec![timestamp.clone()]);
+        // The clamp of `Instant` changes the result only if the timestamp is the first or the last of all, and it
+        // hinders the solver. So it is applied only where the timestamp is known to be one of those two.
+        let clamped = match other {
+            Self::Int(limit) if limit == LAST.into() => Self::compute(Arithmetic::Min, millis.clone(), other.clone()),
+            Self::Int(limit) if limit == FIRST.into() => Self::compute(Arithmetic::Max, millis.clone(), other.clone()),
+            _ => millis.clone(),
         };
-        clamped.compare(comparison, &other_millis)
+        clamped.compare(comparison, &other)
     }
 
-    /// The condition that this instant, rounded up, is at most a number of milliseconds.
-    pub(super) fn is_until(&self, millis: i128) -> Self {
-        if !(FIRST.into()..LAST.into()).contains(&millis) {
-            // The number is either before all instants, and negative, or at least the last one.
-            return Self::Bool(millis > 0);
+    /// Expresses `Millis(timestamp) <= limit` as a condition on the timestamp. `Millis` rounds up, so that holds
+    /// exactly if the timestamp is not after the whole millisecond `limit`.
+    pub(super) fn millis_at_most(timestamp: &Self, limit: i128) -> Self {
+        if !(FIRST.into()..LAST.into()).contains(&limit) {
+            // The limit is either before all timestamps, and negative, or at least the last one.
+            return Self::Bool(limit > 0);
         }
-        self.compare(Comparison::Le, &Self::Constant(Value::instant(millis)))
+        timestamp.compare(Comparison::Le, &Self::Constant(Value::instant(limit)))
     }
 }

@@ -1,8 +1,6 @@
 //! The things that an explanation assumes and its log does not say. Of two explanations, a report describes the one
 //! that assumes less.
 
-use super::Tracker;
-
 /// A number of lines, with the first of them.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct LineCount {
@@ -37,22 +35,5 @@ impl Assumptions {
         self.rejected.merge(other.rejected);
         self.reordered.merge(other.reordered);
         self.has_started_machine |= other.has_started_machine;
-    }
-}
-
-impl Tracker<'_> {
-    /// The key by which the best explanation sorts first: one that breaks no rule, and then one that assumes less.
-    pub(crate) fn rank(&self) -> (bool, Assumptions) {
-        (self.first_breach.is_some(), self.assumptions)
-    }
-
-    /// Returns true if no further lines can make the other explanation better than this one.
-    pub(crate) fn subsumes(&self, other: &Self) -> bool {
-        self.rank() <= other.rank()
-            && self.undecided <= other.undecided
-            && self.breaches.iter().all(|(rule, ours)| {
-                other.breaches.get(rule).is_some_and(|theirs| ours.doubt == theirs.doubt && ours.rows == theirs.rows)
-            })
-            && self.has_same_rows(other)
     }
 }

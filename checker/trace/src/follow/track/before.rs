@@ -11,11 +11,27 @@ use crate::line::{BrokenChain, ClaimedBefore, ObservedRow};
 use selvedge_spec::interpret::Row;
 use selvedge_spec::ir::StateId;
 
+/// What the lines so far have shown about the way in which the log is written.
+#[derive(Clone, Copy, Default)]
+pub(super) struct LogHabits {
+    /// True if a line with `New`, or with an empty `--before`, has created a row.
+    pub(super) shows_creations: bool,
+    /// True once a line has had a state in the column of `--before`.
+    shows_old_states: bool,
+}
+
+impl LogHabits {
+    pub(super) fn merge(&mut self, other: Self) {
+        self.shows_creations |= other.shows_creations;
+        self.shows_old_states |= other.shows_old_states;
+    }
+}
+
 impl Tracker<'_> {
     /// The row as its last line shows it, including a first observation that is not stored yet.
     fn last_shown(&self, seen: &ObservedRow) -> RowRef<'_> {
-        match self.sighted.get(&(seen.entity, seen.key.clone())) {
-            Some(earlier) => earlier.seen.row.as_ref().into(),
+        match self.pending.sighting(&(seen.entity, seen.key.clone())) {
+            Some(earlier) => earlier.row.as_ref().into(),
             None => self.knowledge.row(seen.entity, &seen.key),
         }
     }
@@ -32,14 +48,16 @@ impl Tracker<'_> {
             // The column is empty. Some sources never fill it, so that claims nothing. But once the log has shown old
             // states, it claims a creation, which contradicts a row that exists in another state.
             let moves = known.state().zip(seen.row.as_ref()).is_some_and(|(state, row)| state != row.state);
-            let is_broken = moves && self.shows_old_states;
+            let is_broken = moves && self.habits.shows_old_states;
             return is_broken.then_some(BrokenChain { left: known.state(), claimed: None });
         };
 
         let agrees = match (known, row) {
             (RowRef::Unknown, _) => true,
             // Many tables record changes, but no creations. The first change of a row then begins in an initial state.
-            (RowRef::Absent, _) => !self.shows_creations && self.setup.system.entity(seen.entity).is_initial(state),
+            (RowRef::Absent, _) => {
+                !self.habits.shows_creations && self.setup.system.entity(seen.entity).is_initial(state)
+            }
             (RowRef::Known(known), Some(row)) => known == row,
             _ => known.state() == Some(state),
         };
@@ -49,8 +67,8 @@ impl Tracker<'_> {
     /// Notes whether the log shows old states and creations, which `broken_chain` needs for later lines.
     pub(super) fn note_kind_of_claim(&mut self, seen: &ObservedRow, before: &ClaimedBefore) {
         match before {
-            ClaimedBefore::Empty => self.shows_creations |= self.knowledge.is_absent(seen.entity, &seen.key),
-            ClaimedBefore::State(_) => self.shows_old_states = true,
+            ClaimedBefore::Empty => self.habits.shows_creations |= self.knowledge.is_absent(seen.entity, &seen.key),
+            ClaimedBefore::State(_) => self.habits.shows_old_states = true,
             ClaimedBefore::Row(_) => {}
         }
     }

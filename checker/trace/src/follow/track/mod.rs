@@ -1,18 +1,31 @@
 //! Tracks the rows of a system along its log, and checks whether the next line fits them.
 //!
-//! A [`Tracker`] is one explanation of the lines so far; `order` keeps several. `commands` and `rows` check the two
-//! kinds of lines, `before` checks the column of `--before`, and `rules` evaluates the rules on the result.
+//! A [`Tracker`] is one explanation of the lines so far; `order` keeps several.
 //!
 //! `check_line` must not apply an unexplained line, because `why` describes it from the rows before it, and another
-//! order may try it again. Only `accept` applies it.
+//! order may try it again. Only `accept` applies it. What the line says about the time *before* its step stays in any
+//! case: that a machine has started, that an earlier step has ended, or what `--before` claims for an unknown row.
 //!
 //! A *tie* is a run of lines with one instant, which may have happened in any order. The *window* of a line is the
 //! range of instants at which its step may have read the clock.
+//!
+//! | module | job |
+//! |---|---|
+//! | `rows`, `before` | check a line that shows a row, and its column of `--before` |
+//! | `grouped`, `pending` | check and hold the lines of a step that changes several rows |
+//! | `commands`, `replies`, `start` | check a line with a command |
+//! | `rules`, `transactions`, `end` | evaluate the rules on the result, and after the last line |
+//! | `assumptions`, `merge` | compare and merge explanations |
+//! | `one_row` | follows one row apart from the others |
 
 pub(crate) mod assumptions;
 mod before;
 mod commands;
+mod end;
+mod grouped;
+mod merge;
 mod one_row;
+mod pending;
 mod replies;
 mod rows;
 mod rules;
@@ -28,6 +41,8 @@ use super::symbolic::Satisfiable;
 use super::why::{self, Deviation};
 use crate::line::{LogLine, LogRecord, ObservedRow, RowId, Window};
 use assumptions::Assumptions;
+use before::LogHabits;
+use pending::PendingLines;
 use rules::Breach;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::EntityId;
@@ -52,14 +67,6 @@ pub(crate) enum LineResult<'a> {
     Unexplained,
 }
 
-/// An observation of a row whose content was not known.
-#[derive(Clone, PartialEq, Eq)]
-struct FirstSighting {
-    /// The value of [`Tracker::checked_lines`] at its line. `None` with `--reordered`, where the order is unknown.
-    position: Option<u64>,
-    seen: ObservedRow,
-}
-
 /// The first rule that an explanation breaks. Hazards do not count.
 #[derive(Clone, Copy)]
 pub(crate) struct FirstBreach {
@@ -72,30 +79,33 @@ pub(crate) struct FirstBreach {
 #[derive(Clone)]
 pub(crate) struct Tracker<'a> {
     setup: &'a TraceSetup<'a>,
+
+    // The state of the system.
+    /// The rows after the last step that has ended.
     pub(crate) knowledge: Knowledge<'a>,
-    /// The lines of a step that changes further rows. `knowledge` is the world before that step.
-    shown: Vec<ObservedRow>,
-    /// The lines since the last step that show a row whose content was not known. Such a line may show the result of
-    /// the step in progress, so its row stays unknown in `knowledge` until that step ends.
-    sighted: BTreeMap<(EntityId, Value), FirstSighting>,
+    /// The lines since then, which are not in `knowledge` yet.
+    pending: PendingLines,
     transactions: Transactions,
-    /// An instant until which the rows were as they are before the current line. `check_line` sets it.
-    waited_until: Option<i64>,
-    pub(crate) assumptions: Assumptions,
-    /// The window for the further lines of each row that has had a line in the current tie.
+    /// For each row that has had a line in the current tie, the window of its further lines there.
     pub(crate) tied_rows: BTreeMap<RowId, Window>,
-    /// The number of the current line. `check_line` and `accept` set it first.
+
+    // The current line.
+    /// Its number in the log.
     pub(crate) line: u64,
-    /// The number of lines that were checked.
+    window: Window,
+    /// An instant until which the rows were as they are before it.
+    waited_until: Option<i64>,
+
+    // The lines so far.
     checked_lines: u64,
-    /// True if a line with `New`, or with an empty `--before`, has created a row.
-    shows_creations: bool,
-    /// True once a line has had a state in the column of `--before`.
-    shows_old_states: bool,
-    /// The rules that this explanation breaks and that are not reported yet.
+    habits: LogHabits,
+
+    // The merits of this explanation.
+    pub(crate) assumptions: Assumptions,
+    /// The rules that it breaks and that are not reported yet, by their positions in the declaration.
     pub(crate) breaches: BTreeMap<usize, Breach>,
     pub(crate) first_breach: Option<FirstBreach>,
-    /// The first line that this explanation assumes, because the solver could not decide it.
+    /// The first line that it accepts although the solver could not decide it.
     pub(crate) undecided: Option<u64>,
 }
 
@@ -104,58 +114,32 @@ impl<'a> Tracker<'a> {
         Self {
             setup,
             knowledge: Knowledge::new(setup.system, setup.plans, setup.options.midway),
-            shown: Vec::new(),
-            sighted: BTreeMap::new(),
+            pending: PendingLines::default(),
             transactions: Transactions::default(),
-            waited_until: None,
-            assumptions: Assumptions::default(),
             tied_rows: BTreeMap::new(),
             line: 0,
+            window: Window::default(),
+            waited_until: None,
             checked_lines: 0,
-            shows_creations: false,
-            shows_old_states: false,
+            habits: LogHabits::default(),
+            assumptions: Assumptions::default(),
             breaches: BTreeMap::new(),
             first_breach: None,
             undecided: None,
         }
     }
 
-    /// Returns true if both trackers explain the same further lines.
-    pub(crate) fn has_same_rows(&self, other: &Self) -> bool {
-        self.shown == other.shown
-            && self.sighted == other.sighted
-            && self.transactions.is_same(&other.transactions)
-            && self.knowledge == other.knowledge
-    }
-
+    /// Returns true if a step that changes several rows still lacks some of their lines.
     pub(crate) fn is_within_step(&self) -> bool {
-        !self.shown.is_empty()
-    }
-
-    /// Gives the window of a line to the explainer and the judge. All trackers share those, so each use of a line
-    /// begins with this call.
-    fn set_clock(&self, line: &LogLine) {
-        let setup = self.setup;
-        let row = if line.shares_window { line.row_id(setup.system) } else { None };
-        let window = row.and_then(|row| self.tied_rows.get(&row).copied()).unwrap_or(line.window);
-        setup.explainer.window.set(window);
-        setup.judge.window.set(window);
-        setup.judge.span.set(line.span);
+        !self.pending.step_lines().is_empty()
     }
 
     /// Checks a line, and updates the rows if it is explained. With `may_branch`, a command of unknown effect is ambiguous.
     pub(crate) fn check_line(&mut self, line: &LogLine, may_branch: bool) -> LineResult<'a> {
-        self.line = line.number;
+        self.turn_to(line);
         self.checked_lines += 1;
-        self.set_clock(line);
-        if self.setup.reads_one_row
-            && let Some((entity, key)) = line.record.row(self.setup.system)
-        {
-            self.knowledge.focus(entity, key);
-        }
-        self.start_machine(line);
-        self.knowledge.refresh(self.setup.system, self.setup.guard_indexes.clone(), &Meter::new(usize::MAX));
         self.waited_until = if self.setup.shows_each_step(line.number) { line.waited_until } else { None };
+        self.prepare_rows(line);
         self.leave_transaction(&line.record);
 
         match &line.record {
@@ -170,7 +154,41 @@ impl<'a> Tracker<'a> {
         }
     }
 
+    /// Makes a line the current one. All trackers share the judge, so it has to get the window each time.
+    fn turn_to(&mut self, line: &LogLine) {
+        self.line = line.number;
+        self.window = self.window_of(line);
+        self.setup.judge.window.set(self.window);
+        self.setup.judge.span.set(line.span);
+    }
+
+    /// Makes the rows ready for a line to read them. Each call needs the result of the one before.
+    fn prepare_rows(&mut self, line: &LogLine) {
+        let setup = self.setup;
+        // If no row reads another, only the row of the line is kept at hand.
+        if setup.reads_one_row
+            && let Some((entity, key)) = line.record.row(setup.system)
+        {
+            self.knowledge.focus(entity, key);
+        }
+        // The first command for a machine implies that its row was created.
+        self.start_machine(line);
+        // Guards decide whether the line is explained, so their indexes have no budget, unlike those of rules.
+        self.knowledge.refresh_indexes(setup.system, setup.guard_indexes.clone(), &Meter::new(usize::MAX));
+    }
+
+    /// The window of a line in this explanation. The lines of one row in a tie share a window, which is right only for
+    /// the one that is taken first.
+    ///
+    /// For example, a row has a line at 9:00 and two at 10:00. Whichever of the two is taken first has the window from
+    /// 9:00 to 10:00. The steps of the other came after it, so they can only have been at 10:00.
+    fn window_of(&self, line: &LogLine) -> Window {
+        let row = if line.shares_window { line.row_id(self.setup.system) } else { None };
+        row.and_then(|row| self.tied_rows.get(&row).copied()).unwrap_or(line.window)
+    }
+
     fn check_row_line(&mut self, line: &LogLine, seen: &ObservedRow) -> LineResult<'a> {
+        // `--before` names a column in which the line claims what the row was before its change.
         if let Some(before) = &line.before {
             if self.broken_chain(seen, before).is_some() {
                 return LineResult::Unexplained;
@@ -181,11 +199,7 @@ impl<'a> Tracker<'a> {
 
         let result = self.observe(seen);
         if line.shares_window && !matches!(result, LineResult::Unexplained) {
-            // The row's next line in this tie shows steps after this one. But `timeline` forgets the instant of a
-            // deleted row, so the window after a deletion has no start here either.
-            let unlimited = Window { last: line.window.last, ..Window::default() };
-            let window = if seen.row.is_some() { line.window.end(line.lag) } else { unlimited };
-            self.tied_rows.insert((seen.entity, seen.key.clone()), window);
+            self.tied_rows.insert((seen.entity, seen.key.clone()), window_after(line, seen));
         }
         result
     }
@@ -202,14 +216,13 @@ impl<'a> Tracker<'a> {
             let moves = std::mem::take(&mut self.knowledge.moves);
             self.knowledge = Knowledge::new(setup.system, setup.plans, true);
             self.knowledge.moves = moves;
-            self.shown.clear();
-            self.sighted.clear();
+            self.pending = PendingLines::default();
         }
     }
 
     /// Describes why a line is unexplained. A line that could not be read accuses nobody.
     pub(crate) fn why(&self, line: &LogLine) -> Option<Deviation> {
-        self.set_clock(line);
+        let window = self.window_of(line);
         let explainer = self.setup.explainer;
         let max_steps = self.setup.max_steps(line.number);
         if let LogRecord::Row(seen) = &line.record
@@ -219,21 +232,20 @@ impl<'a> Tracker<'a> {
             return Some(why::other_start(self.setup.system, seen, chain));
         }
 
-        Some(match (self.shown.first(), &line.record) {
+        Some(match (self.pending.step_lines().first(), &line.record) {
             (_, LogRecord::Unreadable(_)) => return None,
             (Some(first), _) => why::unfinished_step(explainer, &self.knowledge, first),
-            (_, LogRecord::Row(seen)) => why::no_step(explainer, &self.knowledge, seen, max_steps),
+            (_, LogRecord::Row(seen)) => why::no_step(explainer, &self.knowledge, seen, window, max_steps),
             (_, LogRecord::Command(exchange)) => {
-                why::other_reply(explainer, &self.knowledge, exchange, self.knows_all_for(exchange))
+                why::other_reply(explainer, &self.knowledge, exchange, window, self.knows_all_for(exchange))
             }
         })
     }
 
     /// Accepts an unexplained line, so that later lines are checked against it.
     pub(crate) fn accept(&mut self, line: &LogLine) -> Acceptance {
-        self.line = line.number;
-        self.set_clock(line);
-        self.store_waiting_lines();
+        self.turn_to(line);
+        self.store_pending_lines();
         match &line.record {
             LogRecord::Row(seen) => self.accept_row(seen),
             LogRecord::Command(exchange) => self.accept_exchange(exchange),
@@ -246,17 +258,15 @@ impl<'a> Tracker<'a> {
 
     /// The rows that guards read besides their own.
     fn others(&self) -> Option<&Knowledge<'a>> {
-        if self.setup.ignores_others { None } else { Some(&self.knowledge) }
+        if self.setup.are_other_rows_unknown { None } else { Some(&self.knowledge) }
     }
 
-    /// Gives a line the benefit of the doubt: returns true unless the solver has refuted it. An undecided line is noted
-    /// for the report.
-    fn assume(&mut self, answer: Satisfiable) -> bool {
+    /// Notes the current line for the report if the solver could not decide it. Such a line counts as explained.
+    fn note_if_undecided(&mut self, answer: Satisfiable) {
         // With `--gaps`, even a refuted line would be accepted, so an undecided one needs no report.
         if answer == Satisfiable::Undecided && !self.setup.options.gaps {
             self.undecided.get_or_insert(self.line);
         }
-        answer != Satisfiable::No
     }
 
     fn store(&mut self, seen: ObservedRow) {
@@ -265,12 +275,20 @@ impl<'a> Tracker<'a> {
     }
 
     /// Stores the observations that have waited for the end of a step.
-    fn store_waiting_lines(&mut self) {
-        while let Some(seen) = self.shown.pop() {
+    fn store_pending_lines(&mut self) {
+        while let Some(seen) = self.pending.pop() {
             self.store(seen);
         }
-        while let Some((_, sighting)) = self.sighted.pop_last() {
-            self.store(sighting.seen);
-        }
+    }
+}
+
+/// The window for the next line of a row in the same tie.
+fn window_after(line: &LogLine, seen: &ObservedRow) -> Window {
+    if seen.row.is_some() {
+        // Its steps came after this line's, which may have been up to `lag` before their common timestamp.
+        line.window.end(line.lag)
+    } else {
+        // Outside a tie, the line that creates a deleted row again has a window without a start. So it has here.
+        Window { last: line.window.last, ..Window::default() }
     }
 }

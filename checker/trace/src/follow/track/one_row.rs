@@ -2,47 +2,56 @@
 //!
 //! `of_row` makes a tracker for the row. While several such trackers disagree, the shared tracker *lends* the row,
 //! which means that it treats the row as unknown. `take_back` copies the result into the shared tracker.
+//!
+//! Only independent rows are lent. Their steps change one row each, so the shared tracker then has no pending lines.
 
 use super::{TraceSetup, Tracker};
 use crate::follow::knowledge::add_moves;
 use crate::line::RowId;
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::EntityId;
 
 impl<'a> Tracker<'a> {
     /// A tracker that has only this row, as its last line has left it.
     pub(crate) fn of_row(&self, setup: &'a TraceSetup<'a>, row @ (entity, key): &RowId) -> Self {
         let mut row_tracker = Self::new(setup);
-        row_tracker.shows_creations = self.shows_creations;
-        row_tracker.shows_old_states = self.shows_old_states;
+        row_tracker.habits = self.habits;
         row_tracker.knowledge.copy_row(setup.system, &self.knowledge, *entity, key);
 
-        let shown = self.shown.iter().find(|seen| seen.entity == *entity && seen.key == *key);
-        if let Some(seen) = shown.or(self.sighted.get(row).map(|sighting| &sighting.seen)) {
+        // A line that waits for the end of a step of several rows is newer than `knowledge`.
+        if let Some(seen) = self.pending.line_of(row) {
             row_tracker.store(seen.clone());
         }
         row_tracker
     }
 
     /// Forgets a row while its own trackers disagree on it. `row_tracker` is one of them.
-    pub(crate) fn lend(&mut self, row @ (entity, key): &RowId, row_tracker: &Self) {
-        self.turn_to(row, row_tracker);
+    pub(crate) fn lend(&mut self, (entity, key): &RowId, row_tracker: &Self) {
+        self.catch_up_with(row_tracker);
+        self.focus(*entity, key);
         self.knowledge.forget(self.setup.system, *entity, key);
     }
 
     /// Takes over a row from its own tracker.
-    pub(crate) fn take_back(&mut self, row @ (entity, key): &RowId, row_tracker: &Self) {
-        self.turn_to(row, row_tracker);
+    pub(crate) fn take_back(&mut self, (entity, key): &RowId, row_tracker: &Self) {
+        self.catch_up_with(row_tracker);
+        self.focus(*entity, key);
         self.knowledge.copy_row(self.setup.system, &row_tracker.knowledge, *entity, key);
+        // These are sums. The row's tracker began at zero, and this is its end, so they are added exactly once.
         add_moves(&mut self.knowledge.moves, &row_tracker.knowledge.moves);
         self.assumptions.merge(row_tracker.assumptions);
     }
 
-    /// Prepares a change of a row, and takes over what its tracker has learnt of the log.
-    fn turn_to(&mut self, (entity, key): &RowId, row_tracker: &Self) {
-        if self.setup.reads_one_row {
-            self.knowledge.focus(*entity, key);
-        }
+    /// Takes over what the row's tracker has learnt of the log, because the lines of other rows need it at once.
+    fn catch_up_with(&mut self, row_tracker: &Self) {
         self.line = self.line.max(row_tracker.line);
-        self.shows_creations |= row_tracker.shows_creations;
-        self.shows_old_states |= row_tracker.shows_old_states;
+        self.habits.merge(row_tracker.habits);
+    }
+
+    /// Lets `knowledge` change this row, in a system of which it keeps only one row at hand.
+    fn focus(&mut self, entity: EntityId, key: &Value) {
+        if self.setup.reads_one_row {
+            self.knowledge.focus(entity, key);
+        }
     }
 }

@@ -60,5 +60,5 @@ fn emits<'e>(
 }
 
 fn equal(step: &TermEvaluator, sources: &[ValueExpr], values: &[Option<Value>]) -> Term {
-    Term::all(sources.iter().zip(values).map(|(source, value)| step.source(source).equals(&value.into())))
+    Term::all(sources.iter().zip(values).map(|(source, value)| step.value_of(source).equals(&value.into())))
 }

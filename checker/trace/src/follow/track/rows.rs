@@ -1,26 +1,22 @@
 //! Checks a line that shows a row or its absence.
 //!
-//! Usually each line is checked alone: the row is unchanged, or one step leads to it, or a path of several.
+//! Usually each line is checked alone: the row is unchanged, or one step leads to it, or a path of several. `max_steps`
+//! is the greatest length of that path: 1 by default, more with `--coalesced`, and 0 in a log that has a line for each
+//! command. If a step can change several rows, `grouped` checks their lines together instead.
 //!
-//! Lines are *grouped* if a step can change several rows and the log shows each change. Then `knowledge` must stay the
-//! world before the current step until that ends. Meanwhile the lines of known rows wait in `shown`, where
-//! `whole_step` explains them together, and those of other rows wait in `sighted`.
-//!
-//! For example, one step cancels a show and its only booking. The line of the show waits in `shown`, because no step
-//! changes the show alone. The line of the booking completes the step. Only then are both stored and the rules over
-//! several rows evaluated, so no rule sees a cancelled show with a held booking.
+//! For example, an order was `Open`, and its line says `Shipped`. No single step leads there, so the line is
+//! unexplained. With `--coalesced 2`, the path through `Paid` explains it.
 
 use super::rules::LineKind;
-use super::{Acceptance, FirstSighting, LineResult, Tracker};
-use crate::follow::judge::{Failures, JudgedStep};
+use super::{Acceptance, LineResult, Tracker};
+use crate::follow::judge::JudgedStep;
 use crate::follow::symbolic::{Possibility, Satisfiable, Solver, Term};
-use crate::follow::whole_step;
 use crate::line::ObservedRow;
 use selvedge_spec::interpret::Row;
 
 /// The result of comparing the `uid` of a line with the last one of its row.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Incarnation {
+pub(super) enum Incarnation {
     /// The row was not deleted in between.
     Same,
     /// It was deleted and created again.
@@ -29,72 +25,69 @@ enum Incarnation {
     Unknown,
 }
 
-/// The result of explaining the line of one row alone.
-struct RowExplanation {
-    answer: Satisfiable,
-    /// True if the change is a single step. Rules over steps are not evaluated on the two ends of a path.
-    is_step: bool,
+/// The result of comparing a line with what is known of its row.
+#[derive(Clone, Copy)]
+pub(super) enum Difference<'k> {
+    Unchanged,
+    /// The row had this other content, or was absent.
+    ChangedFrom(Option<&'k Row>),
+    /// The old content is not fully known, or was that of another incarnation.
+    NoKnownStart,
+}
+
+/// The step on which the rules over steps are evaluated.
+pub(super) enum StepToJudge {
+    /// The row is unchanged, or the line is the end of a path, or its entity has no such rules.
+    Nothing,
+    /// One step has changed the row from this content, or from its absence.
+    From(Option<Row>),
 }
 
 impl<'a> Tracker<'a> {
     /// Checks an observation, and applies it if it is explained.
     pub(super) fn observe(&mut self, seen: &ObservedRow) -> LineResult<'a> {
-        let setup = self.setup;
-        let entity = seen.entity;
-        let key = &seen.key;
-        let max_steps = setup.max_steps(self.line);
-        let is_grouped = setup.explainer.has_also && max_steps == 1 && !setup.ignores_others;
-        if is_grouped {
-            let row_id = (entity, key.clone());
-            let repeats_waiting_line =
-                self.sighted.get(&row_id).is_some_and(|earlier| earlier.seen == *seen) || self.shown.contains(seen);
-            if repeats_waiting_line {
-                return LineResult::Explained;
-            }
-            if let Some(earlier) = self.sighted.remove(&row_id) {
-                self.store_sightings_up_to(earlier);
-            }
+        let max_steps = self.setup.max_steps(self.line);
+        if self.groups_lines(max_steps) {
+            return self.observe_grouped(seen);
         }
 
         let incarnation = self.incarnation(seen);
-        let is_known = self.knowledge.knows_row(entity, key) && incarnation != Incarnation::New;
-        let before = self.knowledge.world.row(entity, key);
-        let is_unchanged = is_known && before == seen.row.as_ref();
-        // A changed row begins a step or continues one. Within a step, even an unchanged row has to fit that step.
-        if is_grouped && is_known && (!is_unchanged || self.is_within_step()) {
-            return self.continue_step(seen);
-        }
-
-        let RowExplanation { answer, is_step } = if is_unchanged {
-            RowExplanation { answer: Satisfiable::Yes, is_step: false }
-        } else if is_known && max_steps > 0 {
-            self.explain_change(before, seen, max_steps, incarnation)
-        } else {
-            RowExplanation { answer: self.search_paths(seen, max_steps, incarnation), is_step: false }
+        let (answer, step) = match self.difference(seen, incarnation) {
+            Difference::Unchanged => (Satisfiable::Yes, StepToJudge::Nothing),
+            Difference::ChangedFrom(before) if max_steps > 0 => {
+                self.explain_change(before, seen, max_steps, incarnation)
+            }
+            _ => (self.search_paths(seen, max_steps, incarnation), StepToJudge::Nothing),
         };
-
-        // Only rules over steps need a copy of the old row.
-        let old_row = if is_step && setup.judge.has_step_rules(entity) { before.cloned() } else { None };
-        if !self.assume(answer) {
+        if answer == Satisfiable::No {
             return LineResult::Unexplained;
         }
 
-        self.judge_row(seen);
-        if is_grouped && !is_known {
-            let position = if setup.options.reordered == 0 { Some(self.checked_lines) } else { None };
-            self.sighted.insert((entity, key.clone()), FirstSighting { position, seen: seen.clone() });
-            return LineResult::Explained;
-        }
+        self.note_if_undecided(answer);
+        self.apply_row(seen, &step);
+        LineResult::Explained
+    }
 
+    /// Stores an explained row, and records the rules that it breaks.
+    pub(super) fn apply_row(&mut self, seen: &ObservedRow, step: &StepToJudge) {
+        self.record_row_rules(seen);
         self.store(seen.clone());
-        let mut failures = self.judge_world();
-        if is_step {
-            let step =
-                JudgedStep { entity, before: old_row.as_ref().into(), after: seen.row.as_ref().into(), command: None };
-            setup.judge.step(self.line, &self.knowledge, step, &mut failures);
+
+        let mut failures = self.world_failures();
+        if let StepToJudge::From(before) = step {
+            let after = seen.row.as_ref().into();
+            let step = JudgedStep { entity: seen.entity, before: before.as_ref().into(), after, command: None };
+            self.setup.judge.step(self.line, &self.knowledge, step, &mut failures);
         }
         self.record(failures, LineKind::Row);
-        LineResult::Explained
+    }
+
+    pub(super) fn difference(&self, seen: &ObservedRow, incarnation: Incarnation) -> Difference<'_> {
+        if incarnation == Incarnation::New || !self.knowledge.knows_row(seen.entity, &seen.key) {
+            return Difference::NoKnownStart;
+        }
+        let before = self.knowledge.world.row(seen.entity, &seen.key);
+        if before == seen.row.as_ref() { Difference::Unchanged } else { Difference::ChangedFrom(before) }
     }
 
     /// Explains the change of a known row: by one command that addresses it, which is cheap, or else by a path.
@@ -104,31 +97,22 @@ impl<'a> Tracker<'a> {
         seen: &ObservedRow,
         max_steps: u32,
         incarnation: Incarnation,
-    ) -> RowExplanation {
+    ) -> (Satisfiable, StepToJudge) {
         let setup = self.setup;
-        let answer = setup.explainer.one_step(self.others(), before, seen);
+        let answer = setup.explainer.one_step(self.others(), before, seen, self.window);
 
         // `one_step` tries only commands that address the row. If the `also` of a command on another row may have
         // changed it, even a single step needs the search for paths.
         let must_be_one_step = max_steps == 1 && !setup.options.gaps && !setup.explainer.has_also;
-        if must_be_one_step || answer == Satisfiable::Yes {
-            return RowExplanation { answer, is_step: true };
+        if !must_be_one_step && answer != Satisfiable::Yes {
+            return (self.search_paths(seen, max_steps, incarnation), StepToJudge::Nothing);
         }
-        RowExplanation { answer: self.search_paths(seen, max_steps, incarnation), is_step: false }
+
+        let has_rules = setup.judge.has_step_rules(seen.entity);
+        (answer, if has_rules { StepToJudge::From(before.cloned()) } else { StepToJudge::Nothing })
     }
 
-    /// Stores a sighting whose row has got a second line, and all sightings before it. A step has only one line for
-    /// each row, so the current step began after them. With `--reordered` they have no order, so only `last` is stored.
-    fn store_sightings_up_to(&mut self, last: FirstSighting) {
-        let earlier: Vec<_> = self.sighted.extract_if(.., |_, sighting| sighting.position < last.position).collect();
-        for (_, sighting) in earlier {
-            self.store(sighting.seen);
-        }
-        self.store(last.seen);
-        self.judge_observed();
-    }
-
-    fn incarnation(&self, seen: &ObservedRow) -> Incarnation {
+    pub(super) fn incarnation(&self, seen: &ObservedRow) -> Incarnation {
         match (&seen.uid, self.knowledge.uid(seen.entity, &seen.key)) {
             (Some(new), Some(old)) if new == old => Incarnation::Same,
             (Some(_), Some(_)) => Incarnation::New,
@@ -137,7 +121,7 @@ impl<'a> Tracker<'a> {
     }
 
     /// Decides whether the row can have the observed content after at most `max_steps` steps.
-    fn search_paths(&self, seen: &ObservedRow, max_steps: u32, incarnation: Incarnation) -> Satisfiable {
+    pub(super) fn search_paths(&self, seen: &ObservedRow, max_steps: u32, incarnation: Incarnation) -> Satisfiable {
         let system = self.setup.system;
         let explainer = self.setup.explainer;
         if seen.contradiction(system).is_some() {
@@ -145,7 +129,13 @@ impl<'a> Tracker<'a> {
         }
         if incarnation == Incarnation::New {
             // One step deleted the row, and the others made a new one.
-            return explainer.steps(&[Possibility::certain(None)], seen, max_steps.saturating_sub(1), false);
+            return explainer.steps(
+                &[Possibility::certain(None)],
+                seen,
+                self.window,
+                max_steps.saturating_sub(1),
+                false,
+            );
         }
 
         let from = self.knowledge.possibilities(system, seen.entity, &seen.key);
@@ -153,62 +143,12 @@ impl<'a> Tracker<'a> {
         let may_delete = incarnation == Incarnation::Unknown;
         match Solver::default().solve(&is_unchanged) {
             Satisfiable::Yes => Satisfiable::Yes,
-            unchanged => unchanged.max(explainer.steps(&from, seen, max_steps, may_delete)),
+            unchanged => unchanged.or(explainer.steps(&from, seen, self.window, max_steps, may_delete)),
         }
     }
 
-    /// Adds a line to those of the current step. The step may end with it, or change further rows.
-    fn continue_step(&mut self, seen: &ObservedRow) -> LineResult<'a> {
-        self.shown.push(seen.clone());
-        let found = whole_step::search(self.setup.explainer, &self.knowledge, &self.shown);
-        if found.complete == Satisfiable::No && found.partial == Satisfiable::No {
-            self.shown.pop();
-            return LineResult::Unexplained;
-        }
-        self.judge_row(seen);
-        if found.complete == Satisfiable::No {
-            self.assume(found.partial);
-            return LineResult::Explained;
-        }
-
-        // This tracker ends the step. If it may also go on, a copy waits for its further lines.
-        let mut result = LineResult::Explained;
-        if found.partial != Satisfiable::No {
-            let mut unfinished = Box::new(self.clone());
-            unfinished.assume(found.partial);
-            result = LineResult::Ambiguous(unfinished);
-        }
-        self.assume(found.complete);
-        let failures = self.finish_step();
-        self.record(failures, LineKind::Row);
-        result
-    }
-
-    /// Stores the lines of the current step, and evaluates the rules on it.
-    pub(super) fn finish_step(&mut self) -> Failures<'a> {
-        let mut changes = Vec::new();
-        for seen in &self.shown {
-            let before = self.knowledge.world.row(seen.entity, &seen.key);
-            if before != seen.row.as_ref() {
-                changes.push((seen.entity, before.cloned(), seen.row.clone()));
-            }
-        }
-
-        self.store_waiting_lines();
-        let mut failures = self.judge_world();
-        for (entity, before, after) in &changes {
-            let step = JudgedStep {
-                entity: *entity,
-                before: before.as_ref().into(),
-                after: after.as_ref().into(),
-                command: None,
-            };
-            self.setup.judge.step(self.line, &self.knowledge, step, &mut failures);
-        }
-        failures
-    }
-
-    fn judge_row(&mut self, seen: &ObservedRow) {
+    /// Evaluates the rules about each row alone on the row of a line, and records their failures.
+    pub(super) fn record_row_rules(&mut self, seen: &ObservedRow) {
         let mut failures = Vec::new();
         self.setup.judge.row(self.line, seen.entity, seen.row.as_ref().into(), &mut failures);
         self.record(failures, LineKind::Row);
@@ -219,9 +159,9 @@ impl<'a> Tracker<'a> {
         self.store(seen.clone());
         let is_gap = self.setup.options.gaps && seen.contradiction(self.setup.system).is_none();
         // A rule about one row needs no explanation of the step.
-        self.judge_row(seen);
+        self.record_row_rules(seen);
         if is_gap {
-            self.judge_observed();
+            self.record_world_rules();
             return Acceptance::Gap;
         }
         Acceptance::Forced

@@ -11,10 +11,9 @@
 use super::{FirstBreach, SearchPurpose, Tracker};
 use crate::follow::judge::{Failures, RuleFailure, RuleSubject, Watched};
 use crate::follow::standing::Doubt;
-use crate::follow::symbolic::TermEvaluator;
-use crate::line::{Exchange, LogRecord, ObservedRow, RowId};
+use crate::line::{Exchange, LogRecord, RowId};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Change, EntityId, Outcome, System, Target};
+use selvedge_spec::ir::EntityId;
 use std::collections::BTreeSet;
 
 /// The place at which an explanation breaks a rule.
@@ -37,8 +36,9 @@ pub(super) enum LineKind {
 }
 
 impl<'a> Tracker<'a> {
-    /// Evaluates the rules over several rows after rows have changed. Rules over steps can be evaluated afterwards.
-    pub(super) fn judge_world(&mut self) -> Failures<'a> {
+    /// Returns the failures of the rules over several rows, after rows have changed. It also brings the indexes up to
+    /// date, so rules over steps can be evaluated afterwards.
+    pub(super) fn world_failures(&mut self) -> Failures<'a> {
         let mut failures = Vec::new();
         if self.setup.purpose != SearchPurpose::EachRow {
             self.setup.judge.prepare(&mut self.knowledge, self.line);
@@ -47,9 +47,9 @@ impl<'a> Tracker<'a> {
         failures
     }
 
-    /// Evaluates the rules over several rows after lines that are no step.
-    pub(super) fn judge_observed(&mut self) {
-        let failures = self.judge_world();
+    /// Evaluates the rules over several rows after lines that are no step, and records their failures.
+    pub(super) fn record_world_rules(&mut self) {
+        let failures = self.world_failures();
         self.record(failures, LineKind::Row);
     }
 
@@ -102,10 +102,12 @@ impl<'a> Tracker<'a> {
         self.record(failures, LineKind::Command);
     }
 
-    /// Records the deferred breaches of an open transaction as doubtful, unless the next line continues a transaction.
+    /// Records the deferred breaches as doubtful, unless the next line continues a transaction. The commands that one
+    /// event sends run in one transaction, and a breach between their lines is *deferred*, because a later one may
+    /// repair it.
     pub(super) fn leave_transaction(&mut self, next: &LogRecord) {
-        let continues = matches!(next, LogRecord::Command(exchange) if self.transactions.lack(exchange.command));
-        if !self.transactions.is_within() || continues {
+        let continues = matches!(next, LogRecord::Command(exchange) if self.transactions.awaits(exchange.command));
+        if !self.transactions.is_deferring() || continues {
             return;
         }
 
@@ -123,7 +125,7 @@ impl<'a> Tracker<'a> {
     }
 
     /// The reason why a failure of the rule at this kind of line would prove nothing.
-    fn doubt(&self, rule: &Watched, line_kind: LineKind) -> Option<Doubt> {
+    pub(super) fn doubt(&self, rule: &Watched, line_kind: LineKind) -> Option<Doubt> {
         let options = self.setup.options;
         let may_be_wrong = match (line_kind, rule.subject) {
             (LineKind::UncertainCommand, _) => return Some(Doubt::UnknownEffect),
@@ -131,15 +133,18 @@ impl<'a> Tracker<'a> {
             (_, RuleSubject::World(_)) if self.transactions.is_any_open() => return Some(Doubt::OpenTransaction),
             // The line shows the whole row, so the system has had it, whichever lines are missing.
             (LineKind::Row, RuleSubject::Row(..)) => false,
-            // A command shows its own step, unless a missing line has changed the row before it.
+            // A command shows its own step, unless a missing line has changed the row before it. Only `--gaps` lets a
+            // log of commands lack lines: `--coalesced` concerns the steps before a line that shows a row.
             (LineKind::Command, _) if !rule.relates => options.gaps,
+            // The rule also reads what the line does not show: other rows, or the old content of an observed row. With
+            // `--gaps` or `--coalesced`, steps without a line may have changed that.
             _ => options.hides_steps(),
         };
         may_be_wrong.then_some(Doubt::MissingLines)
     }
 
     /// Records a failure as an unknown value, as a deferred breach, or as a breach of this explanation.
-    fn record_one(&mut self, failure: RuleFailure, doubt: Option<Doubt>) {
+    pub(super) fn record_one(&mut self, failure: RuleFailure, doubt: Option<Doubt>) {
         let RuleFailure { rule, is_broken, row } = failure;
         let belongs_to_other_search = match self.setup.purpose {
             SearchPurpose::Everything => false,
@@ -154,7 +159,7 @@ impl<'a> Tracker<'a> {
             return;
         }
         // Nobody sees the rows within a transaction, and its other commands may still repair the rule.
-        if self.transactions.is_within() && matches!(rule.subject, RuleSubject::World(_)) {
+        if self.transactions.is_deferring() && matches!(rule.subject, RuleSubject::World(_)) {
             self.transactions.defer_breach(rule.id, self.line);
             return;
         }
@@ -173,74 +178,4 @@ impl<'a> Tracker<'a> {
             self.first_breach.get_or_insert(FirstBreach { rule: rule.id, line: self.line });
         }
     }
-
-    /// Evaluates the rules on the rows after the last line, including those that waited for the end of a step.
-    pub(crate) fn finish(&mut self) {
-        // The deferred breaches are not needed: `finish_step` evaluates the rules on the same rows again.
-        self.transactions.leave();
-
-        let missing = self.possibly_missing_changes();
-        for failure in self.finish_step() {
-            let rule = failure.rule;
-            let may_be_repaired = missing.iter().any(|change| rule.may_notice(*change));
-            let doubt = self.doubt(rule, LineKind::Row).or(may_be_repaired.then_some(Doubt::UnfinishedStep));
-            self.record_one(failure, doubt);
-        }
-    }
-
-    /// The changes whose lines may be missing, because the log ends within a step. The lines that may belong to that
-    /// step are those in `shown`, and the last sighting. With `--reordered`, any sighting may be the last.
-    fn possibly_missing_changes(&self) -> Vec<Change<'a>> {
-        let last_position = self.sighted.values().map(|sighting| sighting.position).max();
-        let last_sightings = self.sighted.values().filter(|sighting| Some(sighting.position) == last_position);
-        let lines_of_step = self.shown.iter().chain(last_sightings.map(|sighting| &sighting.seen));
-        lines_of_step.flat_map(|seen| self.other_changes(seen)).collect()
-    }
-
-    /// The changes of other rows in all steps that can leave this row. An `also each` that leaves it is among them,
-    /// because it may change further rows.
-    fn other_changes(&self, seen: &ObservedRow) -> Vec<Change<'a>> {
-        let system = self.setup.system;
-
-        let mut others = Vec::new();
-        for command in &system.commands {
-            for outcome in &command.outcomes {
-                let changes = || outcome.changes(command.entity).enumerate();
-                for (seen_position, _) in changes().filter(|(_, change)| can_leave(system, *change, seen)) {
-                    for (position, change) in changes() {
-                        if position != seen_position || changes_several_rows(outcome, seen_position) {
-                            others.push(change);
-                        }
-                    }
-                }
-            }
-        }
-        others
-    }
-
-    /// Merges with an explanation that has the same rows. Either may be true, so only their common breaches remain.
-    pub(crate) fn merge_breaches(&mut self, other: &Self) {
-        self.breaches.retain(|rule, breach| {
-            let Some(other) = other.breaches.get(rule) else { return false };
-            breach.doubt = breach.doubt.or(other.doubt);
-            breach.line = breach.line.max(other.line);
-            breach.rows.retain(|row| other.rows.contains(row));
-            true
-        });
-        if other.first_breach.is_none() {
-            self.first_breach = None;
-        }
-    }
-}
-
-/// Returns true if a change leads to the observed state of a row from any state, or from its absence.
-fn can_leave(system: &System, change: Change, seen: &ObservedRow) -> bool {
-    let to = seen.row.as_ref().map(|row| row.state);
-    let mut starts = system.entity(seen.entity).state_ids().map(Some).chain([None]);
-    change.entity == seen.entity && starts.any(|from| TermEvaluator::leads(system, change, from, to))
-}
-
-/// Returns true if the change at this position is that of an `also each`. Change 0 is that of the addressed row.
-fn changes_several_rows(outcome: &Outcome, position: usize) -> bool {
-    position > 0 && matches!(outcome.also[position - 1].target, Target::Each { .. })
 }

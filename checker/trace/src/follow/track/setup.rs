@@ -33,12 +33,14 @@ pub(crate) struct TraceSetup<'a> {
     pub(super) guard_indexes: Range<usize>,
     pub(crate) options: TraceOptions,
     pub(crate) purpose: SearchPurpose,
-    /// True if rows may have changed since their last line, or are tracked elsewhere.
-    pub(super) ignores_others: bool,
+    /// True if a guard must take all rows but its own to be unknown: steps without a line may have changed them, or
+    /// other trackers follow them.
+    pub(super) are_other_rows_unknown: bool,
     /// True if the lines are in order, and nothing reads another row than that of the line.
     pub(super) reads_one_row: bool,
     pub(super) is_machine: bool,
     /// The budget for ordering lines with equal instants. Each such line adds to it, and each try of a line costs 1.
+    /// While it is 0, only one likely order is followed.
     pub(crate) tries_left: Cell<usize>,
     /// The number of the first line with a command.
     first_command: Cell<Option<u64>>,
@@ -65,7 +67,7 @@ impl<'a> TraceSetup<'a> {
             guard_indexes,
             options,
             purpose,
-            ignores_others: purpose == SearchPurpose::EachRow || options.hides_steps(),
+            are_other_rows_unknown: purpose == SearchPurpose::EachRow || options.hides_steps(),
             reads_one_row: options.reordered == 0
                 && !explainer.relates_rows()
                 && judge.relating().next().is_none()
@@ -95,16 +97,23 @@ impl<'a> TraceSetup<'a> {
         self.options.is_complete() && self.max_steps(line) == 0
     }
 
-    /// The greatest number of steps that may lead to the row of this line.
+    /// The greatest number of steps that may lead to the row of this line. The user sets it with `--coalesced`.
+    ///
+    /// The default is 1 in a log of rows. From the first command on it is 0: each step has its own line, and a row only
+    /// confirms the result. So it is 1, 0 and 0 for the three lines of a row, a command and a row.
     pub(crate) fn max_steps(&self, line: u64) -> u32 {
-        let precedes_commands = match self.first_command.get() {
-            None => true,
-            // Without `--reordered`, each line is checked as it comes, so this one comes after the command. Its number
-            // may still be smaller, as with `--sort`.
-            Some(first) => self.options.reordered > 0 && line < first,
-        };
-        // The default is 1 for a log of rows. From the first command on it is 0: each step has its own line, and a row
-        // only confirms the result.
-        self.options.coalesced.unwrap_or(u32::from(precedes_commands))
+        self.options.coalesced.unwrap_or_else(|| u32::from(self.precedes_all_commands(line)))
+    }
+
+    /// Returns true if no command comes before the line that is being checked, which has this number.
+    fn precedes_all_commands(&self, line: u64) -> bool {
+        let Some(first_command) = self.first_command.get() else { return true };
+        if self.options.reordered == 0 {
+            // Each line is checked as it comes, so this one follows the command, even if `--sort` gives it a lower
+            // number.
+            return false;
+        }
+        // The line has waited while later ones were read, and the command may be one of those.
+        line < first_command
     }
 }

@@ -18,7 +18,7 @@ impl Tracker<'_> {
         if !setup.is_machine {
             return;
         }
-        self.shows_creations |= exchange.command == NEW;
+        self.habits.shows_creations |= exchange.command == NEW;
 
         // A store rejects commands for a machine that it does not have yet.
         let key = exchange.key(setup.system);
@@ -26,7 +26,7 @@ impl Tracker<'_> {
             is_implicit_refusal(setup.system, reply.command, reply.outcome)
                 || is_not_due(setup.system.command(reply.command), reply.outcome)
         });
-        if self.shows_creations || is_refused || !self.knowledge.is_absent(exchange.entity, key) {
+        if self.habits.shows_creations || is_refused || !self.knowledge.is_absent(exchange.entity, key) {
             return;
         }
 

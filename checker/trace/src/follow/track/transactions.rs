@@ -19,7 +19,7 @@ pub(super) struct Transactions {
     /// For each command, the number of open transactions that lack its line.
     lacking: BTreeMap<CommandId, u64>,
     /// True from a line that leaves its transaction open until the next call of `add` or `leave`.
-    is_within: bool,
+    is_deferring: bool,
     /// The breaches that were deferred during that time.
     deferred: DeferredBreaches,
 }
@@ -28,21 +28,22 @@ impl Transactions {
     /// Returns true if both defer and doubt the same breaches from here on.
     pub(super) fn is_same(&self, other: &Self) -> bool {
         self.lacking == other.lacking
-            && self.is_within == other.is_within
+            && self.is_deferring == other.is_deferring
             && self.deferred.keys().eq(other.deferred.keys())
     }
 
+    /// Returns true if any transaction lacks a line, even if other lines have come since.
     pub(super) fn is_any_open(&self) -> bool {
         !self.lacking.is_empty()
     }
 
-    /// Returns true if the last line has left its transaction open.
-    pub(super) fn is_within(&self) -> bool {
-        self.is_within
+    /// Returns true if the last line has left its transaction open, so that breaches are deferred.
+    pub(super) fn is_deferring(&self) -> bool {
+        self.is_deferring
     }
 
     /// Returns true if an open transaction needs a line of this command.
-    pub(super) fn lack(&self, command: CommandId) -> bool {
+    pub(super) fn awaits(&self, command: CommandId) -> bool {
         self.lacking.contains_key(&command)
     }
 
@@ -53,13 +54,13 @@ impl Transactions {
 
     /// Stops deferring, and returns the deferred breaches. The transaction stays open: its other lines may follow.
     pub(super) fn leave(&mut self) -> DeferredBreaches {
-        self.is_within = false;
+        self.is_deferring = false;
         std::mem::take(&mut self.deferred)
     }
 
     /// Records the line of a command. Drops the deferred breaches, since the rules are evaluated again after the line.
     pub(super) fn add(&mut self, system: &System, exchange: &Exchange) {
-        self.is_within = false;
+        self.is_deferring = false;
         self.deferred.clear();
         let Some(event) = system.command(exchange.command).from.as_ref().and_then(|from| from.event) else { return };
         // A rejected attempt is rolled back, so its message still waits. Only the accepted attempt counts.
@@ -81,6 +82,6 @@ impl Transactions {
                 self.lacking.insert(exchange.command, count - 1);
             }
         }
-        self.is_within = siblings.any(|sibling| self.lack(sibling));
+        self.is_deferring = siblings.any(|sibling| self.awaits(sibling));
     }
 }

@@ -1,24 +1,26 @@
 //! Describes why a line of a log is unexplained, and which changes were possible instead.
 //!
-//! The search has refuted the line already; nothing here explains it after all. `rows` describes observed rows, and
-//! `replies` describes commands. The summary groups deviations by their `kind`, so that text has no key or value.
+//! The search has refuted the line already; nothing here explains it after all. `rows` describes observed rows,
+//! `closest` the outcome that nearly explains one, and `replies` commands. The summary groups deviations by their
+//! `kind`, so that text has no key or value.
 //!
 //! For example, for order 7, `found` may be "it was Open and is now Shipped: no step leads there". Its `kind` is then
 //! "Open -> Shipped, which is not declared".
 
+mod closest;
 mod replies;
 mod rows;
 
 pub(crate) use replies::other_reply;
 pub(crate) use rows::{no_step, other_start, unfinished_step};
 
-use super::explain::Explainer;
+use super::explain::{ChangeCause, Explainer};
 use super::knowledge::{Knowledge, StateChange};
 use super::symbolic::TermEvaluator;
 use super::timeline::instant;
-use crate::line::RowId;
+use crate::line::{RowId, Window};
 use selvedge_spec::interpret::{self, Row, Value, wire};
-use selvedge_spec::ir::{Change, Command, CommandId, EntityId, StateId, System};
+use selvedge_spec::ir::{Change, Command, CommandId, EntityId, Field, StateId, System};
 use selvedge_spec::print::duration;
 use serde::Serialize;
 use std::collections::BTreeSet;
@@ -91,11 +93,11 @@ impl Deviation {
     }
 }
 
-/// Describes a timer that becomes due only after the current line.
-fn early_timer(explainer: &Explainer, command: &Command, row: Option<&Row>) -> Option<String> {
+/// Describes a timer that becomes due only after the window of a line.
+fn early_timer(explainer: &Explainer, command: &Command, row: Option<&Row>, window: Window) -> Option<String> {
     let id = explainer.system.commands.iter().position(|declared| declared.name.text == command.name.text)?;
     let due = interpret::due_at(explainer.system, CommandId(id), row?).ok()??;
-    let gap = due - explainer.window.get().last;
+    let gap = due - window.last;
     if gap <= 0 {
         return None;
     }
@@ -118,6 +120,14 @@ fn possible_states(system: &System, knowledge: &Knowledge, entity: EntityId, key
 fn state_name_after(system: &System, change: Change, before: Option<StateId>) -> Option<String> {
     let mut states_or_absent = system.entity(change.entity).state_ids().map(Some).chain([None]);
     states_or_absent
-        .find(|to| TermEvaluator::leads(system, change, before, *to))
+        .find(|to| TermEvaluator::can_lead(system, change, before, *to))
         .map(|to| state_name(system, change.entity, to))
+}
+
+fn value_text(system: &System, field: &Field, value: Option<&Value>) -> String {
+    value.map_or("absent".to_owned(), |value| wire::encode_value(system, &field.ty, value).to_string())
+}
+
+fn outcome_name(cause: &ChangeCause) -> String {
+    format!("{}.{}", cause.command.name, cause.outcome().name)
 }

@@ -7,7 +7,7 @@ use super::{Deviation, Instead, early_timer, possible_states, state_name_after};
 use crate::follow::explain::{Explainer, own_change};
 use crate::follow::knowledge::Knowledge;
 use crate::follow::timeline::instant;
-use crate::line::Exchange;
+use crate::line::{Exchange, Window};
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::interpret::wire::{self, Reply};
 use selvedge_spec::ir::{Expr, OutcomeId, Root};
@@ -19,6 +19,7 @@ pub(crate) fn other_reply(
     explainer: &Explainer,
     knowledge: &Knowledge,
     exchange: &Exchange,
+    window: Window,
     is_known: bool,
 ) -> Deviation {
     let system = explainer.system;
@@ -45,7 +46,7 @@ pub(crate) fn other_reply(
 
     let logged_reply = wire::encode_reply(system, logged);
     let logged_name = &command.outcome(logged.outcome).wire;
-    let required = if is_known { explainer.interpret(knowledge, exchange).ok() } else { None };
+    let required = if is_known { explainer.interpret(knowledge, exchange, window).ok() } else { None };
     let Some(required) = required else {
         let words = format!("it was {was}, and no row that fits the earlier lines gives the reply {logged_reply}");
         return new_deviation(&format!(" answers `{logged_name}`"), words);
@@ -66,10 +67,10 @@ pub(crate) fn other_reply(
     };
 
     let why = &mut deviation.why;
-    if let Some(words) = early_timer(explainer, command, knowledge.world.row(command.entity, key)) {
+    if let Some(words) = early_timer(explainer, command, knowledge.world.row(command.entity, key), window) {
         let _ = write!(why.found, ": {words}");
     }
-    why.nearest = false_guard(explainer, knowledge, exchange, logged.outcome);
+    why.nearest = false_guard(explainer, knowledge, exchange, window, logged.outcome);
     let from = knowledge.row(command.entity, key).state();
     let to = state_name_after(system, own_change(command, required_outcome), from);
     why.instead.extend(to.map(|to| Instead { to, by: vec![format!("{name}.{}", required_outcome.name)] }));
@@ -78,12 +79,18 @@ pub(crate) fn other_reply(
 
 /// Describes the first false part of an outcome's guard, with the numbers that it compares. `None` if there is none, or
 /// if it only tests the row's state, which the reason has already.
-fn false_guard(explainer: &Explainer, knowledge: &Knowledge, exchange: &Exchange, id: OutcomeId) -> Option<String> {
+fn false_guard(
+    explainer: &Explainer,
+    knowledge: &Knowledge,
+    exchange: &Exchange,
+    window: Window,
+    id: OutcomeId,
+) -> Option<String> {
     let system = explainer.system;
     let command = system.command(exchange.command);
     let row = knowledge.world.row(command.entity, exchange.key(system));
     let mut scope = Scope::guard(system, &knowledge.world, command, &exchange.input, row);
-    if let Some(now) = explainer.window.get().exact() {
+    if let Some(now) = window.exact() {
         scope = scope.at(now);
     }
 

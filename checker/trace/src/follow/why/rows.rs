@@ -1,23 +1,36 @@
-//! Describes an observed row that no step explains, and finds the outcome that comes closest.
+//! Describes an observed row that no step explains. The `kind` of the deviation says how far it is from a step:
 //!
-//! For example, an order goes from `Open` to `Paid`, and its `total` changes too. An outcome `Pay.paid` makes that move
-//! but does not set `total`. It is the closest, with the [`Mismatch`] "it leaves `total` 5, but the log has 7".
+//! | case | example of `kind` |
+//! |---|---|
+//! | an unknown row is impossible in its state | ``Paid as no run leaves it, with another `paid` `` |
+//! | no outcome makes the move | `Open -> Shipped, which is not declared` |
+//! | the row had to stay as it was, but a field has changed | ``Paid -> Paid, with another `total` `` |
+//! | an outcome makes the move, but leaves other fields | ``Open -> Paid, with another `total` `` |
+//! | an outcome makes the move, but its guard fails | `Open -> Paid, which no outcome allows there` |
+//! | an outcome would fit, but a log of commands has no line for it | `Open -> Paid without a command` |
 
-use super::{Deviation, Instead, early_timer, possible_states, state_name, state_name_after};
+use super::closest::{Mismatch, closest_cause};
+use super::{Deviation, Instead, outcome_name, possible_states, state_name, state_name_after, value_text};
 use crate::follow::explain::{ChangeCause, Explainer};
 use crate::follow::knowledge::{Knowledge, StateChange};
-use crate::follow::symbolic::{Satisfiable, Solver, TermEvaluator, Variables};
-use crate::line::{BrokenChain, ObservedRow};
-use selvedge_spec::interpret::{Row, Value, wire};
-use selvedge_spec::ir::{Change, EntityId, Field, Presence, StateId, System, Type};
+use crate::line::{BrokenChain, ObservedRow, Window};
+use selvedge_spec::interpret::{Row, Value};
+use selvedge_spec::ir::{EntityId, Field, Presence, StateId, System, Type};
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 /// The milliseconds that usually suffice for a service to log a step after it has read its clock.
 const USUAL_LAG: i64 = 1_000;
 
-/// The reason for an observed row to which no step leads. `max_steps` is the greatest number of steps that were allowed.
-pub(crate) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &ObservedRow, max_steps: u32) -> Deviation {
+/// The reason for an observed row to which no step leads. `max_steps` is the greatest number of steps that were
+/// allowed, which is 0 in a log of commands. `window` has the instants at which they may have read the clock.
+pub(crate) fn no_step(
+    explainer: &Explainer,
+    knowledge: &Knowledge,
+    seen: &ObservedRow,
+    window: Window,
+    max_steps: u32,
+) -> Deviation {
     let system = explainer.system;
     let entity = seen.entity;
     let key = &seen.key;
@@ -46,15 +59,15 @@ pub(crate) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &Obser
 
     let before = knowledge.row(entity, key);
     deviation.why.instead = possible_next_states(explainer, entity, before.state());
-    let has_cause = explainer.leading(before, seen).next().is_some();
-    if !has_cause && before.state() != state {
+    let is_move_declared = explainer.causes_of_move(before, seen).next().is_some();
+    if !is_move_declared && before.state() != state {
         deviation.kind.push_str(", which is not declared");
         deviation.undeclared = Some(StateChange { entity, from: before.state(), to: state });
         return deviation;
     }
 
     // Where no step is possible, the row has to be as it was.
-    let has_no_step = max_steps == 0 || !has_cause;
+    let has_no_step = max_steps == 0 || !is_move_declared;
     if has_no_step
         && let Some(old) = knowledge.world.row(entity, key)
         && let Some(new) = &seen.row
@@ -63,24 +76,16 @@ pub(crate) fn no_step(explainer: &Explainer, knowledge: &Knowledge, seen: &Obser
         return with_changed_fields(deviation, system, old, new, max_steps);
     }
 
-    with_closest_outcome(deviation, explainer, knowledge, seen, max_steps)
+    with_closest_cause(deviation, system, closest_cause(explainer, knowledge, seen, window), max_steps)
 }
 
-/// Adds the outcome that comes closest to explaining the change of a known row.
-fn with_closest_outcome(
+/// Adds the outcome that comes closest to explaining the change of a known row, with the reason why it does not.
+fn with_closest_cause(
     mut deviation: Deviation,
-    explainer: &Explainer,
-    knowledge: &Knowledge,
-    seen: &ObservedRow,
+    system: &System,
+    closest: Option<(&ChangeCause, Mismatch)>,
     max_steps: u32,
 ) -> Deviation {
-    let system = explainer.system;
-    let before = knowledge.row(seen.entity, &seen.key);
-
-    // The closest outcome differs in the fewest fields. A reason other than fields counts as one field.
-    let mismatches =
-        explainer.leading(before, seen).filter_map(|cause| Some((cause, mismatch(explainer, knowledge, cause, seen)?)));
-    let closest = mismatches.min_by_key(|(_, mismatch)| mismatch.fields.len().max(1));
     let Some((cause, Mismatch { fields, words })) = closest else {
         deviation.kind.push_str(if max_steps == 0 { " without a command" } else { ", which no outcome allows there" });
         return deviation;
@@ -144,125 +149,20 @@ fn lacking_fields(system: &System, seen: &ObservedRow) -> Vec<usize> {
     (0..row.fields.len()).filter(is_lacking).collect()
 }
 
-fn value_text(system: &System, field: &Field, value: Option<&Value>) -> String {
-    value.map_or("absent".to_owned(), |value| wire::encode_value(system, &field.ty, value).to_string())
-}
-
 /// The reason for a line that interrupts a step which changes several rows. `first` is the first line of that step.
 pub(crate) fn unfinished_step(explainer: &Explainer, knowledge: &Knowledge, first: &ObservedRow) -> Deviation {
-    let causes = explainer.leading(knowledge.row(first.entity, &first.key), first);
+    let causes = explainer.causes_of_move(knowledge.row(first.entity, &first.key), first);
     let names: BTreeSet<String> = causes.filter(|cause| !cause.outcome().also.is_empty()).map(outcome_name).collect();
     let names = names.into_iter().collect::<Vec<_>>().join(" or ");
     let found = format!("the step that changed it ({names}) changes further rows, and this line shows no such change");
     Deviation::new(explainer.system, first.entity, &first.key, format!("only a part of the step {names}"), found)
 }
 
-fn outcome_name(cause: &ChangeCause) -> String {
-    format!("{}.{}", cause.command.name, cause.outcome().name)
-}
-
-/// The reason why a cause does not explain an observation.
-struct Mismatch {
-    /// The positions of the fields that differ.
-    fields: Vec<usize>,
-    words: String,
-}
-
-/// Finds the first reason among these: a field that the cause does not set, a timer that is not due, another outcome
-/// that answers instead, and a field that it sets. For an `also`, only the fields that it does not set are compared.
-fn mismatch(explainer: &Explainer, knowledge: &Knowledge, cause: &ChangeCause, seen: &ObservedRow) -> Option<Mismatch> {
-    let system = explainer.system;
-    let before = knowledge.world.row(seen.entity, &seen.key);
-    let after = seen.row.as_ref();
-    if let Some(mismatch) = unset_fields_mismatch(system, cause, before, seen) {
-        return Some(mismatch);
-    }
-    if cause.also.is_some() {
-        return None;
-    }
-
-    let input = cause.input(&mut Variables::new(system), (&seen.key).into(), after);
-    let step = TermEvaluator::new(system, Some(knowledge), &input, before.into()).during(explainer.window.get());
-    let writes = step.leaves(cause.change, before.into(), after);
-    let mut solver = Solver::default();
-    // The outcomes that answer for some input with which the cause would write the observed values.
-    let mut answering = Vec::new();
-    for id in cause.command.outcome_ids() {
-        let condition = writes.clone().and(|| step.answers(cause.command, id));
-        if solver.solve(&condition) != Satisfiable::No {
-            answering.push(id);
-        }
-    }
-
-    if let Some(words) = early_timer(explainer, cause.command, before) {
-        return Some(Mismatch { fields: Vec::new(), words });
-    }
-    if answering.contains(&cause.id) {
-        return None;
-    }
-
-    // Outcomes are tried in order, so the last one that answers is the closest.
-    if let Some(closest) = answering.last() {
-        let closest = &cause.command.outcome(*closest).name;
-        let words = format!("`{closest}` answers instead, with every input that writes these values");
-        return Some(Mismatch { fields: Vec::new(), words });
-    }
-
-    set_fields_mismatch(system, &mut solver, &step, cause, seen)
-}
-
-/// Describes the fields that a cause does not set, and that the line shows with another value than it leaves.
-fn unset_fields_mismatch(
-    system: &System,
-    cause: &ChangeCause,
-    before: Option<&Row>,
-    seen: &ObservedRow,
-) -> Option<Mismatch> {
-    let after = seen.row.as_ref();
-    let fields: Vec<_> = cause.unexplained_fields(before, after).collect();
-    if fields.is_empty() {
-        return None;
-    }
-
-    let mut sentences = Vec::new();
-    for &index in &fields {
-        let field = &system.entity(seen.entity).fields[index];
-        let kept = value_text(system, field, cause.unset_value(before, index));
-        let shown = value_text(system, field, after.and_then(|row| row.fields[index].as_ref()));
-        sentences.push(format!("it leaves `{}` {kept}, but the log has {shown}", field.name));
-    }
-    Some(Mismatch { fields, words: sentences.join("; ") })
-}
-
-/// Describes the fields that a cause sets, and to which no input gives their observed value. If each value is possible
-/// alone, no field is named.
-fn set_fields_mismatch(
-    system: &System,
-    solver: &mut Solver,
-    step: &TermEvaluator,
-    cause: &ChangeCause,
-    seen: &ObservedRow,
-) -> Option<Mismatch> {
-    let after = seen.row.as_ref();
-    let mut fields = Vec::new();
-    let mut values = Vec::new();
-    for set in cause.change.sets {
-        let alone = Change { sets: std::slice::from_ref(set), ..cause.change };
-        if solver.solve(&step.sets(alone, after)) == Satisfiable::No {
-            let field = system.entity(seen.entity).field(set.field);
-            fields.push(set.field.0);
-            values.push(format!("`{}` {}", field.name, value_text(system, field, after?.fields[set.field.0].as_ref())));
-        }
-    }
-    let impossible =
-        if values.is_empty() { "writes these values".to_owned() } else { format!("leaves {}", values.join(", ")) };
-    Some(Mismatch { fields, words: format!("no input {impossible}") })
-}
-
 /// The possible next states of a row.
 fn possible_next_states(explainer: &Explainer, entity: EntityId, before: Option<StateId>) -> Vec<Instead> {
     let mut ways: Vec<Instead> = Vec::new();
-    let answers = |cause: &&ChangeCause| cause.also.is_some() || cause.command.answers.at(before).contains(&cause.id);
+    let answers =
+        |cause: &&ChangeCause| cause.via_also.is_some() || cause.command.answers.at(before).contains(&cause.outcome_id);
     for cause in explainer.causes(entity).iter().filter(answers) {
         let Some(to) = state_name_after(explainer.system, cause.change, before) else { continue };
         match ways.iter_mut().find(|way| way.to == to) {

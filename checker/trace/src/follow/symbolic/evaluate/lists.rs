@@ -39,17 +39,23 @@ impl TermEvaluator<'_> {
 
     pub(super) fn edited(&self, list: &ValueExpr, edits: &[(ListEdit, ValueExpr)]) -> Term {
         let edits: Option<Vec<_>> =
-            edits.iter().map(|(edit, element)| Some((*edit, self.source(element).value()?))).collect();
-        edits.and_then(|edits| self.source(list).value()?.edited(edits)).map_or(Term::Unknown, Term::Constant)
+            edits.iter().map(|(edit, element)| Some((*edit, self.value_of(element).value()?))).collect();
+        edits.and_then(|edits| self.value_of(list).value()?.edited(edits)).map_or(Term::Unknown, Term::Constant)
     }
 
     /// The condition on the element under which one edit of a known list gives the observed result.
-    pub(super) fn edit_gives(&self, list: &ValueExpr, edit: ListEdit, element: &ValueExpr, result: &Value) -> Term {
-        let Some(list) = self.source(list).value() else { return Term::Unknown };
+    pub(super) fn when_edit_gives(
+        &self,
+        list: &ValueExpr,
+        edit: ListEdit,
+        element: &ValueExpr,
+        result: &Value,
+    ) -> Term {
+        let Some(list) = self.value_of(list).value() else { return Term::Unknown };
         let Value::List(before) = &list else { return Term::Unknown };
         let Value::List(after) = result else { return Term::Unknown };
 
-        let is_member = || Term::any(before.iter().map(|item| self.gives(element, Some(item))));
+        let is_member = || Term::any(before.iter().map(|item| self.when_gives(element, Some(item))));
         let longer = match edit {
             ListEdit::Insert if before == after => return is_member(),
             ListEdit::Remove if before == after => return is_member().negated(),
@@ -61,6 +67,6 @@ impl TermEvaluator<'_> {
         let common_length = before.iter().zip(after.iter()).take_while(|(old, new)| old == new).count();
         let Some(candidate) = longer.get(common_length) else { return Term::Bool(false) };
         let gives_result = list.edited([(edit, candidate.clone())]).as_ref() == Some(result);
-        if gives_result { self.gives(element, Some(candidate)) } else { Term::Bool(false) }
+        if gives_result { self.when_gives(element, Some(candidate)) } else { Term::Bool(false) }
     }
 }

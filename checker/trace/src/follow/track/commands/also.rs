@@ -6,21 +6,30 @@
 //! For example, one possible execution cancels the bookings 1 and 2, and another is a rejection. Afterwards each is
 //! held or cancelled, which makes four worlds, although the command has cancelled both or neither.
 
-use super::{Execution, OtherRow};
-use crate::follow::symbolic::{Possibility, RowRef, Satisfiable, Solver, Term};
+use super::executions::Execution;
+use crate::follow::symbolic::{Possibility, RowRef, Satisfiable, Selection, Solver, Term};
 use crate::follow::track::Tracker;
 use crate::follow::track::rules::LineKind;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, Target};
 use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// A row that a command may have changed with `also`.
+pub(super) struct OtherRow {
+    pub(super) entity: EntityId,
+    pub(super) key: Value,
+    pub(super) before: Rc<[Possibility]>,
+}
 
 impl Tracker<'_> {
-    /// Applies the `also` clauses of the possible executions. Returns the rows that they may have changed.
+    /// Applies the `also` clauses of the possible executions. Returns the rows that they may have changed. With
+    /// `may_be_unchanged`, it is also possible that none of the executions took place.
     pub(super) fn change_others(
         &mut self,
         input: &[Term],
         executions: &[Execution],
-        is_optional: bool,
+        may_be_unchanged: bool,
     ) -> Vec<OtherRow> {
         let system = self.setup.system;
         let mut rows = BTreeSet::new();
@@ -44,7 +53,8 @@ impl Tracker<'_> {
         }
 
         // All results are computed before any is stored, because effects read the rows from before the step.
-        let results = rows.iter().map(|(entity, key)| self.other_row(input, executions, *entity, key, is_optional));
+        let results =
+            rows.iter().map(|(entity, key)| self.other_row(input, executions, *entity, key, may_be_unchanged));
         let results: Vec<_> = results.collect();
         let mut others = Vec::new();
         for ((entity, key), after) in rows.into_iter().zip(results) {
@@ -71,21 +81,21 @@ impl Tracker<'_> {
         executions: &[Execution],
         entity: EntityId,
         key: &Value,
-        is_optional: bool,
+        may_be_unchanged: bool,
     ) -> Vec<Possibility> {
         let system = self.setup.system;
         let all = self.knowledge.possibilities(system, entity, key);
         let key = Term::from(key);
-        let mut after = if is_optional { all.to_vec() } else { Vec::new() };
+        let mut after = if may_be_unchanged { all.to_vec() } else { Vec::new() };
         for execution in executions {
             for before in all.iter() {
                 let step = self.evaluator(input, execution.before.foreign());
                 let mut untouched = before.clone();
                 for also in execution.outcome.also.iter().filter(|also| also.entity() == entity) {
-                    let (selected, inner) = step.selects(also, &key, before.row());
-                    untouched.condition = untouched.condition.and(|| selected.clone().negated());
-                    let condition = before.condition.clone().and(|| selected);
-                    after.extend(inner.apply(also.change(), &key, before.row(), condition));
+                    let Selection { is_selected, in_clause } = step.select(also, &key, before.row());
+                    untouched.condition = untouched.condition.and(|| is_selected.clone().negated());
+                    let condition = before.condition.clone().and(|| is_selected);
+                    after.extend(in_clause.apply(also.change(), &key, before.row(), condition));
                 }
                 after.push(untouched);
             }

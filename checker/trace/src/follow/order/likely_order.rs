@@ -1,0 +1,162 @@
+//! Follows one likely order of a *tie* (lines with one instant) that has too many orders to try.
+//!
+//! The lines of each row are first ordered alone, which is cheap. Then every line is taken as soon as it fits. If all
+//! fit, that is an explanation like any other. If one does not, the order may be at fault. So that line is unexplained
+//! only if its row is *refuted*: the lines of that row fit no order, whatever the other rows are.
+//!
+//! For example, one day has the lines of 500 parcels. Parcel 1 is `Shipped` and `Packed`, which fits the other way
+//! round. Parcel 2 is `Shipped` and never `Packed`, so it is refuted, and its line is unexplained. Parcel 3 fits alone,
+//! but its guard finds no free van. Another order of the rows may have left one, so its line is only "not decided".
+
+use super::Histories;
+use super::permutations::Permutations;
+use crate::follow::LogFinding;
+use crate::follow::judge::RuleSubject;
+use crate::follow::standing::Doubt;
+use crate::follow::track::TraceSetup;
+use crate::line::{LogLine, LogRecord, RowId, positions_by_row};
+use std::collections::BTreeMap;
+
+/// The greatest number of times that a likely order returns to the lines that did not fit.
+const MAX_PASSES: usize = 8;
+
+/// The result of searching the orders of one row's lines, whatever the other rows are.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum RowResult {
+    /// Some orders fit, and all of them leave the same known content.
+    OneContent,
+    /// Some orders fit, but the content that they leave is not certain.
+    UncertainContent,
+    /// No order fits.
+    Refuted,
+    /// Not all orders were tried.
+    NotSearched,
+}
+
+/// The results for the rows whose steps may depend on the order. That excludes a row whose only line shows its content.
+type OrderDependentRows = BTreeMap<RowId, RowResult>;
+
+impl<'a> Histories<'a> {
+    /// Applies the lines of a tie in a likely order, and reports those that are left over. If rows are related,
+    /// `row_setup` is the setup in which a row knows nothing of the others.
+    pub(super) fn follow_likely_order(
+        &mut self,
+        mut lines: Vec<&LogLine>,
+        row_setup: Option<&'a TraceSetup<'a>>,
+        findings: &mut Vec<LogFinding>,
+    ) {
+        let logged_order: Vec<_> = lines.iter().map(|line| line.number).collect();
+        let has_only_rows = lines.iter().all(|line| matches!(line.record, LogRecord::Row(_)));
+        // With `also`, a command changes rows that its line does not name, so no row can be searched alone.
+        let can_search_alone = has_only_rows || self.setup.loses_only_its_row();
+        let alone = if can_search_alone { row_setup } else { None };
+
+        let dependent = self.order_each_row(&mut lines, alone);
+        self.take_fitting_lines(&mut lines, &logged_order);
+
+        let mut are_contents_uncertain =
+            dependent.values().any(|result| matches!(result, RowResult::UncertainContent | RowResult::NotSearched));
+        for line in lines {
+            if self.try_line(line) {
+                continue;
+            }
+            let is_refuted = match line.row_id(self.setup.system) {
+                Some(row) if let Some(result) = dependent.get(&row) => {
+                    // The line is accepted after the others of its row. If it really came earlier, the row may differ.
+                    are_contents_uncertain |= *result != RowResult::Refuted;
+                    *result == RowResult::Refuted
+                }
+                // The row has only this line, so `order_each_row` has not searched it.
+                Some(row) => self.search_row(&row, &[line], alone).is_some_and(|found| found.complete.is_empty()),
+                None => false,
+            };
+            self.report_and_accept(line, if is_refuted { self.doubt() } else { Some(Doubt::TooManyTies) }, findings);
+        }
+
+        self.doubt_breaches(&dependent, has_only_rows);
+        self.report_common(findings);
+        // This comes last, because it puts only later lines in doubt.
+        self.has_untried_ties |= are_contents_uncertain || self.is_within_step();
+    }
+
+    /// Puts the lines of each row into an order that fits the row alone.
+    fn order_each_row(&self, lines: &mut [&LogLine], alone: Option<&'a TraceSetup<'a>>) -> OrderDependentRows {
+        let mut dependent = OrderDependentRows::new();
+        for positions in positions_by_row(self.setup.system, lines.iter().copied()) {
+            let row_lines: Vec<_> = positions.iter().map(|position| lines[*position]).collect();
+            let Some(row) = row_lines[0].row_id(self.setup.system) else { continue };
+            // A single line that shows the whole row leaves that row in any order.
+            if matches!(row_lines[..], [LogLine { record: LogRecord::Row(_), .. }]) {
+                continue;
+            }
+
+            let Some(found) = self.search_row(&row, &row_lines, alone) else {
+                dependent.insert(row, RowResult::NotSearched);
+                continue;
+            };
+            let Some(best) = found.complete.iter().min_by_key(|order| order.tracker.rank()) else {
+                dependent.insert(row, RowResult::Refuted);
+                continue;
+            };
+
+            // The row keeps its positions in the tie, and its lines fill them in the best order.
+            for (in_tie, in_row) in positions.iter().zip(&best.positions) {
+                lines[*in_tie] = row_lines[*in_row];
+            }
+            let (entity, key) = &row;
+            let is_certain = best.tracker.knowledge.knows_row(*entity, key)
+                && found.complete.iter().all(|other| other.tracker.has_same_rows(&best.tracker));
+            dependent.insert(row, if is_certain { RowResult::OneContent } else { RowResult::UncertainContent });
+        }
+        dependent
+    }
+
+    /// Searches the orders of one row's lines in the setup `alone`. Returns `None` if there is no such setup, or if not
+    /// all orders were tried.
+    fn search_row(
+        &self,
+        row: &RowId,
+        lines: &[&LogLine],
+        alone: Option<&'a TraceSetup<'a>>,
+    ) -> Option<Permutations<'a>> {
+        let alone = alone?;
+        let starts = self.all.iter().map(|history| history.tracker.of_row(alone, row));
+        Some(Permutations::search(alone, starts, lines)).filter(|found| !found.is_cut)
+    }
+
+    /// Applies and removes the lines that fit, in several passes. Notes a reordering if all fit, but not as logged.
+    fn take_fitting_lines(&mut self, lines: &mut Vec<&LogLine>, logged_order: &[u64]) {
+        let mut taken_order = Vec::new();
+        for _ in 0..MAX_PASSES {
+            let taken_before = taken_order.len();
+            taken_order.extend(lines.extract_if(.., |line| self.try_line(line)).map(|line| line.number));
+            if taken_order.len() == taken_before {
+                break;
+            }
+        }
+        if lines.is_empty() && taken_order != logged_order {
+            self.all.iter_mut().for_each(|history| history.tracker.assumptions.reordered.add(logged_order[0]));
+        }
+    }
+
+    /// Puts in doubt the breaches that another order may avoid.
+    ///
+    /// For example, a line that shows a negative price breaks a rule about each row in any order, so that breach stays.
+    /// Two prices of one row break a rule that prices never fall only in one order, so that breach is doubted.
+    fn doubt_breaches(&mut self, dependent: &OrderDependentRows, has_only_rows: bool) {
+        for rule in &self.setup.judge.rules {
+            for breach in self.all.iter_mut().filter_map(|history| history.tracker.breaches.get_mut(&rule.id)) {
+                // Another order may give a row other steps. But the contents that its lines show stay the same.
+                if !matches!(rule.subject, RuleSubject::Row(..)) {
+                    breach.rows.retain(|row| !dependent.contains_key(row));
+                }
+                // What a command leaves, and which contents of different rows meet, depends on the order too. So a
+                // breach is certain only if lines show the rows, the rule reads one row, and such a row is left.
+                let is_certain = has_only_rows && !rule.relates && !breach.rows.is_empty();
+                if !is_certain {
+                    breach.doubt.get_or_insert(Doubt::TooManyTies);
+                }
+            }
+        }
+    }
+}

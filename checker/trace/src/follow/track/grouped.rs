@@ -1,0 +1,114 @@
+//! Checks the lines of rows together, if one step can change several rows and the log shows each change.
+//!
+//! `knowledge` must stay the world before the current step until that ends. Meanwhile the lines wait in `pending`.
+//! Those of known rows are *step lines*, which `whole_step` explains together. Those of other rows are *sightings*,
+//! which are explained alone.
+//!
+//! For example, one step cancels a show and its only booking. The line of the show waits, because no step changes the
+//! show alone. The line of the booking completes the step. Only then are both stored and the rules over several rows
+//! evaluated, so no rule sees a cancelled show with a held booking.
+
+use super::rows::{Difference, Incarnation, StepToJudge};
+use super::rules::LineKind;
+use super::{LineResult, Tracker};
+use crate::follow::judge::{Failures, JudgedStep};
+use crate::follow::symbolic::Satisfiable;
+use crate::follow::whole_step;
+use crate::line::ObservedRow;
+
+impl<'a> Tracker<'a> {
+    /// Returns true if lines are checked together. That needs a line for each change, and the other rows as they are.
+    pub(super) fn groups_lines(&self, max_steps: u32) -> bool {
+        self.setup.explainer.has_also && max_steps == 1 && !self.setup.are_other_rows_unknown
+    }
+
+    /// Checks an observation as a part of a step, and holds or applies it if it is explained.
+    pub(super) fn observe_grouped(&mut self, seen: &ObservedRow) -> LineResult<'a> {
+        let row = (seen.entity, seen.key.clone());
+        let is_repetition = self.pending.sighting(&row) == Some(seen) || self.pending.step_lines().contains(seen);
+        if is_repetition {
+            return LineResult::Explained;
+        }
+        // A step has only one line for each row. So if this row was sighted, the current step began after that.
+        if let Some(sightings) = self.pending.take_sightings_up_to(&row) {
+            sightings.for_each(|earlier| self.store(earlier));
+            self.record_world_rules();
+        }
+
+        let incarnation = self.incarnation(seen);
+        match self.difference(seen, incarnation) {
+            Difference::NoKnownStart => self.add_sighting(seen, incarnation),
+            Difference::Unchanged if !self.is_within_step() => {
+                self.apply_row(seen, &StepToJudge::Nothing);
+                LineResult::Explained
+            }
+            // A changed row begins a step or continues one. Within a step, even an unchanged row has to fit that step.
+            Difference::Unchanged | Difference::ChangedFrom(_) => self.continue_step(seen),
+        }
+    }
+
+    /// Holds the line of a row whose content was not known, if at most one step can have left it so.
+    fn add_sighting(&mut self, seen: &ObservedRow, incarnation: Incarnation) -> LineResult<'a> {
+        let answer = self.search_paths(seen, 1, incarnation);
+        if answer == Satisfiable::No {
+            return LineResult::Unexplained;
+        }
+
+        self.note_if_undecided(answer);
+        self.record_row_rules(seen);
+        let position = if self.setup.options.reordered == 0 { Some(self.checked_lines) } else { None };
+        self.pending.add_sighting(seen.clone(), position);
+        LineResult::Explained
+    }
+
+    /// Adds a line to those of the current step. The step may end with it, or change further rows.
+    fn continue_step(&mut self, seen: &ObservedRow) -> LineResult<'a> {
+        self.pending.push_step_line(seen.clone());
+        let found = whole_step::search(self.setup.explainer, &self.knowledge, self.pending.step_lines(), self.window);
+        if found.complete == Satisfiable::No && found.partial == Satisfiable::No {
+            self.pending.retract_step_line();
+            return LineResult::Unexplained;
+        }
+        self.record_row_rules(seen);
+        if found.complete == Satisfiable::No {
+            self.note_if_undecided(found.partial);
+            return LineResult::Explained;
+        }
+
+        // This tracker ends the step. If it may also go on, a copy waits for its further lines.
+        let mut result = LineResult::Explained;
+        if found.partial != Satisfiable::No {
+            let mut unfinished = Box::new(self.clone());
+            unfinished.note_if_undecided(found.partial);
+            result = LineResult::Ambiguous(unfinished);
+        }
+        self.note_if_undecided(found.complete);
+        let failures = self.finish_step();
+        self.record(failures, LineKind::Row);
+        result
+    }
+
+    /// Stores the pending lines, and returns the failures of the rules on their step.
+    pub(super) fn finish_step(&mut self) -> Failures<'a> {
+        let mut changes = Vec::new();
+        for seen in self.pending.step_lines() {
+            let before = self.knowledge.world.row(seen.entity, &seen.key);
+            if before != seen.row.as_ref() {
+                changes.push((seen.entity, before.cloned(), seen.row.clone()));
+            }
+        }
+
+        self.store_pending_lines();
+        let mut failures = self.world_failures();
+        for (entity, before, after) in &changes {
+            let step = JudgedStep {
+                entity: *entity,
+                before: before.as_ref().into(),
+                after: after.as_ref().into(),
+                command: None,
+            };
+            self.setup.judge.step(self.line, &self.knowledge, step, &mut failures);
+        }
+        failures
+    }
+}

@@ -1,0 +1,55 @@
+//! Compares and merges explanations that have taken the same lines, possibly in different orders.
+//!
+//! For example, two orders leave the same rows. One breaks the rules A and B, and the other breaks only B. Either may
+//! be the true one, so the merged explanation breaks only B.
+
+use super::Tracker;
+use super::assumptions::Assumptions;
+
+impl Tracker<'_> {
+    /// The key by which the best explanation sorts first: one that breaks no rule, and then one that assumes less.
+    pub(crate) fn rank(&self) -> (bool, Assumptions) {
+        (self.first_breach.is_some(), self.assumptions)
+    }
+
+    /// Returns true if no further lines can make the other explanation better than this one.
+    pub(crate) fn subsumes(&self, other: &Self) -> bool {
+        self.rank() <= other.rank()
+            && self.undecided <= other.undecided
+            && self.breaches.iter().all(|(rule, ours)| {
+                other.breaches.get(rule).is_some_and(|theirs| ours.doubt == theirs.doubt && ours.rows == theirs.rows)
+            })
+            && self.has_same_rows(other)
+    }
+
+    /// Returns true if both have left the system in the same state, including a step or a transaction in progress.
+    /// The other fields are about the log or the merits of an explanation, and are not compared.
+    pub(crate) fn has_same_rows(&self, other: &Self) -> bool {
+        self.pending == other.pending
+            && self.transactions.is_same(&other.transactions)
+            && self.knowledge == other.knowledge
+    }
+
+    /// Merges with an explanation that has the same rows. The result accuses the system of no more than either does.
+    pub(crate) fn merge(&mut self, other: &Self) {
+        // The summary describes the better of the two, with the moves that it has counted.
+        if other.rank() < self.rank() {
+            self.assumptions = other.assumptions;
+            self.knowledge.moves.clone_from(&other.knowledge.moves);
+        }
+
+        self.breaches.retain(|rule, breach| {
+            let Some(other) = other.breaches.get(rule) else { return false };
+            breach.doubt = breach.doubt.or(other.doubt);
+            breach.line = breach.line.max(other.line);
+            breach.rows.retain(|row| other.rows.contains(row));
+            true
+        });
+        if other.first_breach.is_none() {
+            self.first_breach = None;
+        }
+
+        // `None` is the least: one explanation without an undecided line is enough.
+        self.undecided = self.undecided.min(other.undecided);
+    }
+}
