@@ -1,23 +1,28 @@
-//! Lets the commands of both versions share the events of the new one, so that each can receive the messages of the other.
+//! Lets the commands of both versions share the events of the new one, so that each can receive the messages of the
+//! other.
+//!
+//! The [`Union`] of both versions has no events. Each of its commands keeps the `EventId`s of its own version, although
+//! its types and fields have the ids of the union. A *message* is an emitted event from which some command comes.
 
 use super::renumber::Renumber;
 use super::union::Union;
 use selvedge_spec::ir::{Command, Emission, EventId, Field, Outcome, Target, TypeKind};
 use std::collections::BTreeSet;
 
-/// Returns an old command of the union that emits and receives the events of the new version.
-pub(super) fn with_new_events(union: &Union<'_>, index: usize) -> Result<Command, String> {
-    let mut command = union.system.commands[index].clone();
+/// Returns the old command at an index of the union, with the ids of the new version's events. Fails with the reason if
+/// one of its messages has no equal there.
+pub(super) fn with_new_events(union: &Union<'_>, old_command: usize) -> Result<Command, String> {
+    let mut command = union.system.commands[old_command].clone();
     if let Some(event) = command.from.as_mut().and_then(|from| from.event.as_mut()) {
         *event = new_event(union, *event)?;
     }
 
     for outcome in &mut command.outcomes {
-        let mut emissions = messages(union, outcome.own_emissions())?.into_iter();
+        let mut emissions = as_new_messages(union, outcome.own_emissions())?.into_iter();
         outcome.emits = emissions.next();
         outcome.more_emits = emissions.collect();
         for also in &mut outcome.also {
-            also.emits = messages(union, also.emits.iter())?;
+            also.emits = as_new_messages(union, also.emits.iter())?;
         }
     }
     Ok(command)
@@ -25,6 +30,8 @@ pub(super) fn with_new_events(union: &Union<'_>, index: usize) -> Result<Command
 
 /// Returns true if an outcome emits each message at most once. The engine relies on that, and the analysis ensures it
 /// only for the commands of the same version.
+///
+/// The outcome must have the ids of new events: it is one of a new command, or comes from [`with_new_events`].
 pub(super) fn has_single_messages(union: &Union<'_>, outcome: &Outcome) -> bool {
     let is_message = |emission: &&Emission| union.sends_command(&union.new.events[emission.event.0].name);
     let for_each_row = outcome.also.iter().filter(|also| matches!(also.target, Target::Each { .. }));
@@ -35,7 +42,10 @@ pub(super) fn has_single_messages(union: &Union<'_>, outcome: &Outcome) -> bool 
 }
 
 /// Keeps the old emissions that send a command in either version, with the ids of the new events.
-fn messages<'e>(union: &Union<'_>, emissions: impl Iterator<Item = &'e Emission>) -> Result<Vec<Emission>, String> {
+fn as_new_messages<'e>(
+    union: &Union<'_>,
+    emissions: impl Iterator<Item = &'e Emission>,
+) -> Result<Vec<Emission>, String> {
     let mut kept = Vec::new();
     for emission in emissions {
         if union.sends_command(&union.old.events[emission.event.0].name) {
@@ -46,8 +56,8 @@ fn messages<'e>(union: &Union<'_>, emissions: impl Iterator<Item = &'e Emission>
 }
 
 /// Finds the new event whose fields have the positions and the values of an old one's.
-fn new_event(union: &Union<'_>, id: EventId) -> Result<EventId, String> {
-    let old = &union.old.events[id.0];
+fn new_event(union: &Union<'_>, old_event: EventId) -> Result<EventId, String> {
+    let old = &union.old.events[old_event.0];
     let found = union.new.events.iter().position(|new| {
         new.name.text == old.name.text
             && new.fields.len() == old.fields.len()
