@@ -13,8 +13,11 @@
 //!
 //! Rules are not judged in `Written`, which no transaction can see. `selvedge-sql-schema` refuses the conversions for
 //! which triggers that fire row by row could end otherwise than one conversion after the command.
+//!
+//! All results have the ids of the [`Union`], in which new ids are valid as they are. [`Renumber`] translates the
+//! conditions and values of a conversion, which have old ids.
 
-use super::conversion::Conversion;
+use super::conversion::StepBuilder;
 use super::influence::Cone;
 use super::legal::{all_rows, field_has_type, field_path};
 use super::renumber::Renumber;
@@ -29,19 +32,30 @@ use selvedge_sql_schema::{DefaultValue, RowConversion};
 /// The first words in the name of a command that converts one row.
 pub(super) const ROW_COMMAND: &str = "the backfill converts";
 
+/// The row of a condition about all rows of an entity.
 const ROW: Root = Root::Bound(0);
 
-/// One command for each backfilled entity, which converts the addressed row. `template` has one input, and its last
-/// outcome changes nothing.
-pub(super) fn row_commands(union: &Union<'_>, system: &mut System, template: &Command) -> Result<Vec<Command>, String> {
+/// One command for each backfilled entity, which converts the addressed row. For the default `fee=5` it is:
+///
+/// ```text
+/// the backfill converts Order(key)
+///     converted   when the row exists, is in Open, and has no fee   => set fee = 5
+///     ...         the same for each other state
+///     otherwise                                                     => keep
+/// ```
+///
+/// The moves of these commands are added to `phased`. `template` is any command whose only input is its key, and whose
+/// last outcome changes nothing.
+pub(super) fn row_commands(union: &Union<'_>, phased: &mut System, template: &Command) -> Result<Vec<Command>, String> {
     let otherwise = template.outcomes.last().expect("the template has outcomes");
     let mut commands = Vec::new();
     for conversion in union.backfilled() {
         let mut command = Command { entity: conversion.new, outcomes: Vec::new(), ..template.clone() };
-        let entity = system.entity(conversion.new);
+        let entity = phased.entity(conversion.new);
         command.name.text = format!("{ROW_COMMAND} {}", entity.name);
         command.inputs[0].ty = entity.key.ty.clone();
-        for change in Conversion::of_addressed_row(union, system).changes_of(conversion)? {
+        for change in StepBuilder::of_addressed_row(union, phased).changes_of(conversion)? {
+            // The condition of such a change reads the addressed row, so it serves as a guard.
             let Target::Each { condition, .. } = change.target else { unreachable!("a conversion has conditions") };
             let guard = Some(Expr::All(vec![Expr::Exists(Root::Row, true), condition]));
             let mut outcome = Outcome { guard, effect: change.effect, sets: change.sets, ..otherwise.clone() };
@@ -68,19 +82,24 @@ pub(super) fn settled(union: &Union<'_>) -> Option<Expr> {
     of_entities.into_iter().reduce(|first, second| Expr::All(vec![first, second]))
 }
 
-/// For each split, the condition that it would not move a row: an earlier split of the same state takes precedence, or
-/// the split does not apply.
+/// For each split, the condition that it would not move a row. If `Open` becomes `Held` if `big`, and else `Done` if
+/// `paid`, they are:
+///
+/// ```text
+///                      !(in Open && big)
+/// (in Open && big)  || !(in Open && paid)
+/// ```
 fn settled_states(union: &Union<'_>, conversion: &RowConversion) -> Vec<Expr> {
-    let renumber = Renumber::new(union).bind(conversion.old);
+    let renumber = Renumber::of_conversion(union, conversion);
     let mut parts = Vec::new();
     for (index, split) in conversion.splits.iter().enumerate() {
-        let from = union.entities[conversion.old.0].states[split.from.0];
+        let from = union.ids.state_in_union(conversion.old, split.from);
         // No legal row is in a state that the new version lacks.
-        if from != split.to && conversion.states[split.from.0] == Some(from) {
+        if from != split.to && union.keeps_state(conversion, split.from) {
+            let applies = |condition| Expr::All(vec![Expr::In(ROW, [from].into()), renumber.expr(condition)]);
             let earlier = conversion.splits[..index].iter().filter(|it| it.from == split.from);
-            let applies = Expr::All(vec![Expr::In(ROW, [from].into()), renumber.expr(&split.condition)]);
-            let others = earlier.map(|it| Expr::All(vec![Expr::In(ROW, [from].into()), renumber.expr(&it.condition)]));
-            parts.push(Expr::Any(others.chain([not(applies)]).collect()));
+            let earlier_applies = earlier.map(|it| applies(&it.condition));
+            parts.push(Expr::Any(earlier_applies.chain([not(applies(&split.condition))]).collect()));
         }
     }
     parts
@@ -102,7 +121,7 @@ fn settled_field(union: &Union<'_>, conversion: &RowConversion, id: FieldId) -> 
     if !is_recomputed && !field.optional {
         return Vec::new();
     }
-    let renumber = Renumber::new(union).bind(conversion.old);
+    let renumber = Renumber::of_conversion(union, conversion);
     let path = field_path(&ROW, id);
     let mut parts = Vec::new();
     let mut earlier_applies = Vec::new();
@@ -137,7 +156,7 @@ pub(super) fn guesses(union: &Union<'_>) -> Vec<Expr> {
             let mut claims =
                 vec![field_has_type(union.new, union.new.entity(conversion.new).field(default.field), &path)];
             if let (DefaultValue::Computed(value, _), None) = (&default.value, &default.condition) {
-                let value = Renumber::new(union).bind(conversion.old).expr(value);
+                let value = Renumber::of_conversion(union, conversion).expr(value);
                 claims.push(compare(Comparison::Eq, Expr::Path(path.clone()), value));
             }
             let if_present = |claim| all_rows(conversion.new, Expr::Any(vec![Expr::Is(path.clone(), false), claim]));
@@ -155,8 +174,7 @@ pub(super) fn reads_converted_columns(union: &Union<'_>, rule: &Rule) -> bool {
     // The cone of a rule over steps always has the state of its entity, so only the condition shows whether it is read.
     let mut names_states = step.condition.contains(|part| matches!(part, Expr::In(..)));
     step.condition.visit_paths(&mut |path| names_states |= path.steps[0] == Step::Slot(Slot::State));
-    let mut cone = Cone::new(union);
-    cone.add_rule(rule);
+    let cone = Cone::of_rule(union, rule);
     union.backfilled().any(|conversion| {
         let is_read = |slot| cone.has(conversion.new, slot);
         let reads_converted_state = names_states && is_read(Slot::State) && !union.keeps_states(conversion);

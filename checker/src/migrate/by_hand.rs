@@ -1,12 +1,19 @@
-//! The rows that no command creates, such as plans or rooms. Somebody enters them by hand, also after the step.
+//! The rows that no command creates, such as plans or rooms. Somebody enters them by hand, also after the migration.
 //!
-//! An induction gets commands that enter any row, so it does not take such a table to stay as it is. A search gives a
-//! new table the first rows of the bound.
+//! An induction gets commands that enter any row, so it does not take such a table to stay as it is. If a room starts
+//! in `Open`, and a bound also has first rooms in `Closed`, these commands are:
+//!
+//! ```text
+//! enter Room(key, each field)             when absent    => create, and set each field to its input
+//! enter Room in Closed(key, each field)   when in Open   => move to Closed
+//! ```
+//!
+//! A search needs no such commands: it gives a new table the first rows of the bound.
 
+use super::phases::add_move;
 use super::union::Union;
 use selvedge_spec::ir::{
-    Assignment, Command, Effect, EntityId, Expr, FieldId, Move, MoveId, Outcome, Path, Root, SpanId, StateId, Step,
-    System, ValueExpr,
+    Assignment, Command, Effect, EntityId, Expr, FieldId, Outcome, Path, Root, SpanId, StateId, Step, System, ValueExpr,
 };
 use std::collections::BTreeSet;
 
@@ -17,30 +24,27 @@ impl Union<'_> {
     }
 }
 
-/// The commands that enter such rows whenever a condition holds. `template` has one input, and its last outcome changes
-/// nothing.
-pub(super) fn commands(union: &Union<'_>, system: &mut System, template: &Command, when: &Expr) -> Vec<Command> {
+/// Returns the commands that enter such rows while `may_enter` holds, and adds their moves to `phased`, the system of
+/// the migration. The ids of the new version are valid there.
+///
+/// `template` is any command whose first input is its key, and whose last outcome changes nothing.
+pub(super) fn commands(union: &Union<'_>, phased: &mut System, template: &Command, may_enter: &Expr) -> Vec<Command> {
     let mut commands = Vec::new();
     for id in union.entered_by_hand() {
         let entity = union.new.entity(id);
         let inputs: Vec<_> = std::iter::once(&entity.key).chain(&entity.fields).cloned().collect();
         let blank = Command { entity: id, inputs, ..template.clone() };
 
-        let is_absent = Expr::All(vec![when.clone(), Expr::Exists(Root::Row, false)]);
+        let is_absent = Expr::All(vec![may_enter.clone(), Expr::Exists(Root::Row, false)]);
         let sets = (0..entity.fields.len()).map(copy_from_input).collect();
         commands.push(entering(&blank, format!("enter {}", entity.name), is_absent, Effect::Create, sets));
 
         // A row is created in the initial state, so one that is entered in another takes a second step.
         for state in first_states(union.new, id).into_iter().filter(|state| *state != entity.initial) {
-            // Any move will do as a template. The entity of the phase, which follows those of the union, always has
-            // one.
-            let move_of_phase = system.entities[union.system.entities.len()].moves[0].clone();
-            let moves = &mut system.entities[id.0].moves;
-            moves.push(Move { from: [entity.initial].into(), to: state, ..move_of_phase });
-
+            let to_state = add_move(union, phased, id, [entity.initial, state]);
             let name = format!("enter {} in {}", entity.name, entity.state(state).name);
-            let is_initial = Expr::All(vec![when.clone(), Expr::In(Root::Row, [entity.initial].into())]);
-            commands.push(entering(&blank, name, is_initial, Effect::Move(MoveId(moves.len() - 1)), Vec::new()));
+            let is_initial = Expr::All(vec![may_enter.clone(), Expr::In(Root::Row, [entity.initial].into())]);
+            commands.push(entering(&blank, name, is_initial, Effect::Move(to_state), Vec::new()));
         }
     }
     commands

@@ -2,8 +2,8 @@
 //!
 //! A *split* sends the rows of an old state that satisfy a condition to another new state.
 //!
-//! Rows are divided by their state, then by the splits of that state, and then by the default that applies to each field.
-//! For a new field with the defaults `fee=0 if self.total > 50` and `fee=5`, the state `Open` gives two changes:
+//! Rows are divided by their state, then by the splits of that state, and then by the default that applies to each
+//! field. For a new field with the defaults `fee=0 if self.total > 50` and `fee=5`, the state `Open` gives two changes:
 //!
 //! ```text
 //! each row in Open with total > 50       set fee = 0
@@ -11,15 +11,19 @@
 //! ```
 //!
 //! A *backfill* converts rows while the old code runs, so it can meet a row several times.
+//!
+//! The changes have the ids of the union. A [`RowConversion`] has ids of both versions: its new ids are valid in the
+//! union as they are, and its old ones are translated.
 
 use super::legal::{all_rows, field_path};
+use super::phases::add_move;
 use super::renumber::Renumber;
 use super::samples::literal;
 use super::union::Union;
 use selvedge_spec::internal::{compare, not};
 use selvedge_spec::ir::{
-    Assignment, Comparison, Effect, EntityId, Expr, FieldId, Literal, MoveId, RelatedChange, Root, SpanId, StateId,
-    System, Target, Type, ValueExpr,
+    Assignment, Comparison, Effect, EntityId, Expr, FieldId, Literal, RelatedChange, Root, SpanId, StateId, System,
+    Target, Type, ValueExpr,
 };
 use selvedge_sql_schema::{DefaultValue, FieldDefault, RowConversion};
 
@@ -43,16 +47,44 @@ impl ConversionCase {
     }
 }
 
-/// The step under construction. It adds moves and fields to a copy of the union.
-pub(super) struct Conversion<'a> {
+/// The step under construction.
+pub(super) struct StepBuilder<'a> {
     union: &'a Union<'a>,
-    system: &'a mut System,
-    /// The converted row: that of an `also each`, or the addressed one.
-    row: Root,
+    /// The phased system, to which the builder adds the moves and the extra fields that the changes need.
+    phased: &'a mut System,
+    rows: ConvertedRows,
     pass: ConversionPass,
-    sums: SumEncoding,
     /// The equations that `name_sums` has collected.
     equations: Vec<Expr>,
+}
+
+/// The rows that one outcome converts.
+#[derive(Clone, Copy)]
+enum ConvertedRows {
+    /// All rows, by an `also each`.
+    All(SumEncoding),
+    /// The row that the command addresses.
+    Addressed,
+}
+
+impl ConvertedRows {
+    /// The root by which an expression reads the converted row.
+    fn root(self) -> Root {
+        match self {
+            Self::All(_) => Root::Bound(0),
+            Self::Addressed => Root::Row,
+        }
+    }
+}
+
+/// What becomes of the value that a field has before the conversion.
+enum StoredValue {
+    /// It stays, because no default applies, or because the field is never absent.
+    AlwaysKept,
+    /// It stays if there is one. The defaults apply where the field is absent.
+    KeptIfPresent,
+    /// The field has no value yet, or is recomputed. It gets a default, or else is absent.
+    Overwritten,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -81,14 +113,19 @@ pub(super) struct ConversionStep {
     pub(super) equations: Expr,
 }
 
-impl<'a> Conversion<'a> {
-    pub(super) fn new(union: &'a Union<'a>, system: &'a mut System, pass: ConversionPass, sums: SumEncoding) -> Self {
-        Self { union, system, row: Root::Bound(0), pass, sums, equations: Vec::new() }
+impl<'a> StepBuilder<'a> {
+    pub(super) fn of_all_rows(
+        union: &'a Union<'a>,
+        phased: &'a mut System,
+        pass: ConversionPass,
+        sums: SumEncoding,
+    ) -> Self {
+        Self { union, phased, rows: ConvertedRows::All(sums), pass, equations: Vec::new() }
     }
 
     /// The conversion of the row that a command addresses.
-    pub(super) fn of_addressed_row(union: &'a Union<'a>, system: &'a mut System) -> Self {
-        Self { row: Root::Row, ..Self::new(union, system, ConversionPass::Repeated, SumEncoding::Inline) }
+    pub(super) fn of_addressed_row(union: &'a Union<'a>, phased: &'a mut System) -> Self {
+        Self { union, phased, rows: ConvertedRows::Addressed, pass: ConversionPass::Repeated, equations: Vec::new() }
     }
 
     pub(super) fn into_step(mut self) -> Result<ConversionStep, String> {
@@ -104,29 +141,30 @@ impl<'a> Conversion<'a> {
     /// Returns the changes of one entity, whose conditions exclude each other.
     pub(super) fn changes_of(&mut self, conversion: &RowConversion) -> Result<Vec<RelatedChange>, String> {
         let mut changes = Vec::new();
-        let states = &self.union.entities[conversion.old.0].states;
-        for (index, from) in states.iter().enumerate() {
-            let mut unsplit = vec![Expr::In(self.row.clone(), [*from].into())];
-            for split in conversion.splits.iter().filter(|split| split.from.0 == index) {
-                let condition = self.renumbered(conversion, &split.condition);
+        for old_state in self.union.old.entity(conversion.old).state_ids() {
+            let from = self.union.ids.state_in_union(conversion.old, old_state);
+            let mut unsplit = vec![Expr::In(self.rows.root(), [from].into())];
+            for split in conversion.splits.iter().filter(|split| split.from == old_state) {
+                let condition = self.translate(conversion, &split.condition);
                 let selected = [&unsplit[..], std::slice::from_ref(&condition)].concat();
-                changes.extend(self.convert(conversion, selected, [*from, split.to])?);
+                changes.extend(self.convert(conversion, selected, [from, split.to])?);
                 unsplit.push(not(condition));
             }
-            let to = conversion.states[index].unwrap_or_else(|| self.illegal_state(conversion, *from));
-            changes.extend(self.convert(conversion, unsplit, [*from, to])?);
+            let to = conversion.states[old_state.0].unwrap_or_else(|| self.illegal_state(conversion, from));
+            changes.extend(self.convert(conversion, unsplit, [from, to])?);
         }
         Ok(changes)
     }
 
     /// The target for rows whose state is removed: a state that only the old version has, so that the rows are illegal.
-    /// Such states follow the new ones in the union.
+    /// Such states follow the new ones in the union, and the removed state is one of them.
     fn illegal_state(&self, conversion: &RowConversion, from: StateId) -> StateId {
         let first_old = self.union.new.entity(conversion.new).states.len();
         if from.0 >= first_old { from } else { StateId(first_old) }
     }
 
-    /// The changes that take the rows with these conditions from one state to another, one for each combination of defaults.
+    /// The changes that take the rows with these conditions from one state to another, one for each combination of
+    /// defaults.
     fn convert(
         &mut self,
         conversion: &RowConversion,
@@ -141,7 +179,11 @@ impl<'a> Conversion<'a> {
             }
             cases = cases.iter().flat_map(|case| of_field.iter().map(move |more| case.and(more))).collect();
         }
-        let effect = if from == to { Effect::Update } else { Effect::Move(self.add_move(conversion.new, from, to)) };
+        let effect = if from == to {
+            Effect::Update
+        } else {
+            Effect::Move(add_move(self.union, self.phased, conversion.new, [from, to]))
+        };
         // A case that neither moves nor sets anything needs no change.
         cases.retain(|case| from != to || !case.sets.is_empty());
         let changes = cases.into_iter().map(|case| RelatedChange {
@@ -155,38 +197,28 @@ impl<'a> Conversion<'a> {
         Ok(changes.collect())
     }
 
-    fn add_move(&mut self, entity: EntityId, from: StateId, to: StateId) -> MoveId {
-        // Any move will do as a template. The last entity is that of the phase, which always has one.
-        let mut added = self.system.entities.last().expect("the entity of the phase").moves[0].clone();
-        added.from = [from].into();
-        added.to = to;
-        let moves = &mut self.system.entities[entity.0].moves;
-        moves.push(added);
-        MoveId(moves.len() - 1)
-    }
-
     /// The cases for one field of rows that end in a state. Exactly one applies to each row.
     fn field_cases(&mut self, conversion: &RowConversion, field: FieldId, state: StateId) -> Vec<ConversionCase> {
         let set = |value| vec![Assignment { field, value, at: SpanId::default() }];
-        let source = conversion.sources[field.0].map(|id| self.union.old.entity(conversion.old).field(id));
         let applies = |it: &&FieldDefault| it.field == field && it.state.is_none_or(|only| only == state);
         let defaults: Vec<_> = conversion.defaults.iter().filter(applies).collect();
         let mut cases = Vec::new();
         let mut no_earlier_case = Vec::new();
-        // A field that may have a value already keeps it. The defaults apply only where it is absent.
-        if source.is_some() || self.may_be_backfilled(conversion, field) {
-            if defaults.is_empty() || source.is_some_and(|source| !source.optional) {
-                return vec![ConversionCase { conditions: Vec::new(), sets: Vec::new() }];
+        match self.stored_value(conversion, field, &defaults) {
+            StoredValue::AlwaysKept => return vec![ConversionCase { conditions: Vec::new(), sets: Vec::new() }],
+            StoredValue::KeptIfPresent => {
+                let is_present = |truth| Expr::Is(field_path(&self.rows.root(), field), truth);
+                cases.push(ConversionCase { conditions: vec![is_present(true)], sets: Vec::new() });
+                no_earlier_case.push(is_present(false));
             }
-            let is_present = |truth| Expr::Is(field_path(&self.row, field), truth);
-            cases.push(ConversionCase { conditions: vec![is_present(true)], sets: Vec::new() });
-            no_earlier_case.push(is_present(false));
+            StoredValue::Overwritten => {}
         }
+
         for default in defaults {
-            let condition = default.condition.as_ref().map(|it| self.renumbered(conversion, it));
+            let condition = default.condition.as_ref().map(|it| self.translate(conversion, it));
             let value = match &default.value {
                 DefaultValue::Constant(_) => constant_default(self.union, conversion, default),
-                DefaultValue::Computed(value, _) => match self.renumbered(conversion, value) {
+                DefaultValue::Computed(value, _) => match self.translate(conversion, value) {
                     Expr::Path(path) => ValueExpr::Path(path),
                     number => ValueExpr::Number(number.into()),
                 },
@@ -203,6 +235,18 @@ impl<'a> Conversion<'a> {
         cases
     }
 
+    /// Decides the fate of a field's value in rows to which these defaults can apply.
+    fn stored_value(&self, conversion: &RowConversion, field: FieldId, defaults: &[&FieldDefault]) -> StoredValue {
+        // The source is the old field whose data this field keeps.
+        let source = conversion.sources[field.0].map(|id| self.union.old.entity(conversion.old).field(id));
+        match source {
+            None if !self.may_be_backfilled(conversion, field) => StoredValue::Overwritten,
+            Some(source) if !source.optional => StoredValue::AlwaysKept,
+            _ if defaults.is_empty() => StoredValue::AlwaysKept,
+            _ => StoredValue::KeptIfPresent,
+        }
+    }
+
     /// Returns true if a new field may have a value that the conversion must keep. A backfill may have filled the field
     /// from its defaults, and in a repeated pass new code may have written it. A recomputed field is overwritten.
     fn may_be_backfilled(&self, conversion: &RowConversion, field: FieldId) -> bool {
@@ -213,22 +257,25 @@ impl<'a> Conversion<'a> {
     }
 
     /// Rewrites an expression of a split or a default, which has the ids of the old version, for the converted row.
-    fn renumbered(&mut self, conversion: &RowConversion, expr: &Expr) -> Expr {
-        if self.row == Root::Row {
-            return Renumber::addressing(self.union, conversion.old).expr(expr);
+    /// That can add extra fields to the system.
+    fn translate(&mut self, conversion: &RowConversion, expr: &Expr) -> Expr {
+        match self.rows {
+            ConvertedRows::Addressed => Renumber::addressing(self.union, conversion.old).expr(expr),
+            ConvertedRows::All(sums) => {
+                let mut renumbered = Renumber::of_conversion(self.union, conversion).expr(expr);
+                if sums == SumEncoding::ExtraField {
+                    self.name_sums(conversion.new, &mut renumbered);
+                }
+                renumbered
+            }
         }
-        let mut renumbered = Renumber::new(self.union).bind(conversion.old).expr(expr);
-        if self.sums == SumEncoding::ExtraField {
-            self.name_sums(conversion.new, &mut renumbered);
-        }
-        renumbered
     }
 
     /// Replaces each count and sum by a new field of the entity, and records the equation of the two.
     fn name_sums(&mut self, entity: EntityId, expr: &mut Expr) {
         match expr {
             Expr::Count(_) | Expr::Sum(..) => {
-                let extended = &mut self.system.entities[entity.0];
+                let extended = &mut self.phased.entities[entity.0];
                 let mut field = extended.key.clone();
                 field.name.text = format!("sum {}", extended.fields.len());
                 field.wire.clone_from(&field.name.text);
@@ -236,8 +283,10 @@ impl<'a> Conversion<'a> {
                 field.optional = true;
                 extended.fields.push(field);
                 // As a computed number, it is never absent.
-                let named =
-                    Expr::Convert(None, Expr::Path(field_path(&self.row, FieldId(extended.fields.len() - 1))).into());
+                let named = Expr::Convert(
+                    None,
+                    Expr::Path(field_path(&self.rows.root(), FieldId(extended.fields.len() - 1))).into(),
+                );
                 let sum = std::mem::replace(expr, named.clone());
                 let equation = all_rows(entity, compare(Comparison::Eq, named, sum));
                 self.equations.push(equation);

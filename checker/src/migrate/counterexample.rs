@@ -4,10 +4,29 @@
 //! move from `Old` to `Converted` reads `before.sql changes Order[1] (paid = false)`.
 
 use super::backfill::ROW_COMMAND;
+use super::evidence::{Conclusion, RefutingRun};
 use super::phases::MIGRATION;
 use super::union::Union;
 use selvedge_engine::report::internal::{PathPart, folded};
 use selvedge_engine::report::{ChangedRow, RuleReport, StepReport, first_rows_text, skew_text};
+use selvedge_spec::ir::EntityId;
+
+/// The conclusion from a counterexample of a phased system. Its text begins with `words`.
+pub(super) fn refuted(words: &str, union: &Union<'_>, rule: &RuleReport) -> Conclusion {
+    Conclusion::Refuted { example: example_text(words, union, rule), run: RefutingRun::AcrossMigration }
+}
+
+/// The conclusion from a counterexample in the check of the new version.
+pub(super) fn refuted_alone(union: &Union<'_>, rule: &RuleReport) -> Conclusion {
+    let example = example_text("violated by the new version alone", union, rule);
+    Conclusion::Refuted { example, run: RefutingRun::NewVersionAlone }
+}
+
+fn example_text(words: &str, union: &Union<'_>, rule: &RuleReport) -> String {
+    let path = describe(union, rule);
+    let separator = if path.is_empty() || path.starts_with('\n') { "" } else { ": " };
+    format!("{words}{separator}{path}")
+}
 
 /// Describes the counterexample of a rule: its explanation, and a line for each step.
 pub(super) fn describe(union: &Union<'_>, rule: &RuleReport) -> String {
@@ -89,9 +108,15 @@ fn describe_row(union: &Union<'_>, row: &ChangedRow) -> Option<String> {
 /// The name that the old version has for the state of a row before its conversion. A report has the name from the
 /// union, which is the new one for a renamed state.
 fn old_state_name<'a>(union: &Union<'a>, row: &ChangedRow) -> Option<&'a str> {
-    union.entities.iter().zip(&union.old.entities).find_map(|(place, old)| {
-        let entity = Some(union.system.entity(place.id)).filter(|it| it.name.text == row.entity)?;
-        let index = place.states.iter().position(|state| entity.state(*state).name.text == row.from)?;
-        Some(old.states[index].name.as_str())
+    union.old.entities.iter().enumerate().find_map(|(index, old)| {
+        let old_entity = EntityId(index);
+        let entity = union.system.entity(union.ids.entity_in_union(old_entity));
+        if entity.name.text != row.entity {
+            return None;
+        }
+
+        let name_in_union = |old_state| &entity.state(union.ids.state_in_union(old_entity, old_state)).name.text;
+        let old_state = old.state_ids().find(|old_state| *name_in_union(*old_state) == row.from)?;
+        Some(old.state(old_state).name.as_str())
     })
 }

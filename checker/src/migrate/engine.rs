@@ -1,15 +1,15 @@
-//! Runs the searches and the induction of the engine on phased systems, within one time limit.
+//! The model checker, set up for one migration: all its searches and proofs share one time limit.
 //!
-//! A *phased system* executes old commands, then the *step* that converts the stored rows, and then new commands. A
-//! *goal* is a rule to be proved. A *lemma* is a guess that the same induction proves before it relies on it.
+//! It is given three kinds of system:
+//!
+//! - The *phased system* executes old commands, converts the stored rows, and executes new commands.
+//! - The *mixed system* has both versions at once, with their messages and outside systems.
+//! - One version alone, as in a new database.
 
-use super::bounds::{BoundBuilder, BoundChoice, empty_bound};
+use super::bounds::{BoundBuilder, BoundChoice};
 use super::counterexample;
 use super::influence::Cone;
-use super::lemmas::InferredInvariants;
 use super::phases::Phases;
-use super::premises::needs_test;
-use super::senders::with_any_inputs;
 use super::union::{CodeVersion, Union};
 use crate::diff::KnownPaths;
 use selvedge_engine::check::{CheckPlan, Options, PlanProgress, check_interpreted};
@@ -18,20 +18,15 @@ use selvedge_engine::internal::{reset_progress, with_kept_paths_only};
 use selvedge_engine::limits::{Limits, Stop};
 use selvedge_engine::report::Report;
 use selvedge_engine::report::internal::{proof_text, with_proof_text, with_rules, with_system};
-use selvedge_engine::unbounded::Induction;
-use selvedge_engine::unbounded::internal::{Inference, ProofTask, Proofs, all_invariants, prove_with_invariants};
-use selvedge_spec::ir::{Expr, Rule, RuleKind, System};
+use selvedge_engine::unbounded::internal::{ProofTask, Proofs, prove_with_invariants};
+use selvedge_spec::ir::{Rule, System};
 use std::cell::OnceCell;
-use std::collections::BTreeSet;
 use std::time::Instant;
-
-/// The number of extra lemmas up to which a first attempt without them is not worth its time.
-const FEW_LEMMAS: usize = 4;
 
 /// A function that gets the name of each method that begins, and the rules for which it runs.
 pub(crate) type MethodObserver<'a> = &'a dyn Fn(&str, &[&str]);
 
-/// The model checker, set up for one migration.
+/// Both versions, and the limits for all work on them.
 pub(super) struct MigrationEngine<'a> {
     /// The services of both versions as one system.
     pub(super) union: &'a Union<'a>,
@@ -41,9 +36,8 @@ pub(super) struct MigrationEngine<'a> {
     new: &'a Declaration,
     /// The known paths of the old version, and those of the new one.
     pub(super) paths: [KnownPaths; 2],
-    /// The proof file that the check of the new version would write. `check_new_version` sets it, and later inductions
-    /// take their first guesses from it.
-    checked_proofs: OnceCell<String>,
+    /// The text of a proof file for the new version. Each induction takes its first guesses from it.
+    proof_file: String,
     pub(super) options: &'a Options,
     observer: MethodObserver<'a>,
     started: Instant,
@@ -59,26 +53,11 @@ pub(super) struct SearchExtent<'a> {
     pub(super) numbers: &'a [i64],
 }
 
-/// The lemmas that a further induction adds.
-#[derive(Clone, Copy)]
-enum LemmaSource {
-    NewInvariants,
-    OldInvariants,
-    Guesses,
-}
-
-/// The result of an induction over one version by itself.
-#[derive(Default)]
-struct VersionProofs {
-    invariants: Vec<Expr>,
-    /// The names of the rules that stay open.
-    unproved: BTreeSet<String>,
-}
-
-/// The names of the rules that have no proof.
-fn unproved(rules: &[Rule], proofs: &Proofs) -> BTreeSet<String> {
-    let failed = rules.iter().zip(&proofs.rules).filter(|(_, result)| **result != Induction::Proved);
-    failed.map(|(rule, _)| rule.name.to_string()).collect()
+/// The result of checking the new version alone.
+pub(super) struct NewVersionCheck {
+    pub(super) report: Result<Report, String>,
+    /// The proof file that the check would write, with the invariants that it has inferred.
+    pub(super) proof_file: Option<String>,
 }
 
 fn reason(error: &CommandError) -> String {
@@ -100,7 +79,7 @@ impl<'a> MigrationEngine<'a> {
             old,
             new,
             paths,
-            checked_proofs: OnceCell::new(),
+            proof_file: proof_text(new).unwrap_or_default().to_owned(),
             options,
             observer,
             started: Instant::now(),
@@ -126,20 +105,30 @@ impl<'a> MigrationEngine<'a> {
         Options { bound: None, limits, ..self.options.clone() }
     }
 
-    /// The entries that are known for the new version, as the text of a proof file.
-    pub(super) fn known_proofs(&self) -> &str {
-        match self.checked_proofs.get() {
-            Some(text) => text,
-            None => proof_text(self.new).unwrap_or_default(),
+    pub(super) fn has_proof_file(&self) -> bool {
+        !self.proof_file.is_empty()
+    }
+
+    /// Lets all later inductions start from this proof file.
+    pub(super) fn set_proof_file(&mut self, text: String) {
+        self.proof_file = text;
+    }
+
+    /// The declaration of the new version with another system, and with the current proof file.
+    pub(super) fn declaration(&self, system: System) -> Declaration {
+        with_proof_text(with_system(self.new, system), &self.proof_file)
+    }
+
+    /// The declaration of a version with another system, and with the proof file of that version.
+    pub(super) fn declaration_of(&self, version: CodeVersion, system: System) -> Declaration {
+        match version {
+            CodeVersion::Old => with_system(self.old, system),
+            CodeVersion::New => self.declaration(system),
         }
     }
 
-    pub(super) fn declaration(&self, system: System) -> Declaration {
-        with_proof_text(with_system(self.new, system), self.known_proofs())
-    }
-
     /// Builds a phased system with these rules, and with the bound of a search.
-    fn phased(
+    pub(super) fn phased(
         &self,
         phases: &Phases<'_>,
         rules: Vec<Rule>,
@@ -173,148 +162,21 @@ impl<'a> MigrationEngine<'a> {
         }
     }
 
-    /// Returns a result for each goal, or the reason why Z3 did not answer. It tries more and more lemmas: the rules
-    /// of both versions, the invariants of the new version, those of the old one, and guesses about both.
-    ///
-    /// `is_listed` selects the new rules from which goals were made. These need no lemma.
-    pub(super) fn prove(
-        &self,
-        phases: &Phases<'_>,
-        goals: &[Rule],
-        is_listed: &dyn Fn(&Rule) -> bool,
-    ) -> Result<Proofs, String> {
-        let lemmas = phases.lemmas(is_listed, &InferredInvariants::default());
-
-        // Each lemma needs a proof of its own, and most are about rules that the migration does not touch. So the first
-        // attempt has only the old rules with the names of the goals.
-        let old_namesakes = phases.old_namesakes(goals);
-        if lemmas.len() > old_namesakes.len() + FEW_LEMMAS {
-            let proofs = self.induction(phases, goals, old_namesakes, Inference::None)?;
-            if unproved(goals, &proofs).is_empty() {
-                return Ok(proofs);
-            }
-        }
-        let proofs = self.induction(phases, goals, lemmas, Inference::None)?;
-        Ok(self.retry_with_invariants(phases, goals, is_listed, proofs))
-    }
-
-    /// Retries the goals that `proofs` leaves open, with each [`LemmaSource`] in turn. Returns the best attempt.
-    fn retry_with_invariants(
-        &self,
-        phases: &Phases<'_>,
-        goals: &[Rule],
-        is_listed: &dyn Fn(&Rule) -> bool,
-        mut proofs: Proofs,
-    ) -> Proofs {
-        // The runs across a migration include those of a new database, so a rule without a proof there has none here.
-        let mut wanted = unproved(goals, &proofs);
-        let in_new_database = self.prove_version(CodeVersion::New, &wanted);
-        wanted.retain(|name| !in_new_database.unproved.contains(name));
-        let mut inferred = InferredInvariants { old: Vec::new(), new: in_new_database.invariants };
-
-        for source in [LemmaSource::NewInvariants, LemmaSource::OldInvariants, LemmaSource::Guesses] {
-            let open = unproved(goals, &proofs);
-            wanted.retain(|name| open.contains(name));
-            if wanted.is_empty() {
-                break;
-            }
-            let inference = match source {
-                LemmaSource::NewInvariants => Inference::None,
-                LemmaSource::OldInvariants => {
-                    inferred.old = self.prove_version(CodeVersion::Old, &wanted).invariants;
-                    if inferred.old.is_empty() {
-                        continue;
-                    }
-                    Inference::None
-                }
-                LemmaSource::Guesses => Inference::Plain,
-            };
-
-            // A limit that ends this attempt leaves the earlier proofs.
-            let Ok(next) = self.induction(phases, goals, phases.lemmas(is_listed, &inferred), inference) else { break };
-            if unproved(goals, &next).len() <= open.len() {
-                proofs = next;
-            }
-        }
-        proofs
-    }
-
-    /// Runs one induction over the goals and the lemmas together. The result has an entry only for each goal.
-    fn induction(
-        &self,
-        phases: &Phases<'_>,
-        goals: &[Rule],
-        lemmas: Vec<Rule>,
-        inference: Inference,
-    ) -> Result<Proofs, String> {
-        // The bound only gives the first worlds.
-        let extent = SearchExtent { bound: BoundChoice::Small(1), worlds: None, numbers: &[] };
-        let declaration = match self.phased(phases, [goals.to_vec(), lemmas].concat(), &Cone::new(self.union), extent) {
-            Ok(declaration) => declaration,
-            Err(reason) => return Ok(Proofs::none(goals.len(), reason)),
-        };
-
-        let goal_of = |rule: &Rule| goals.iter().position(|goal| goal.name.text == rule.name.text);
-        let task = ProofTask {
-            is_goal: &|it| goal_of(it).is_some(),
-            is_costly: &|it| needs_test(self.union, it),
-            ..ProofTask::new(inference)
-        };
-        let mut proofs = prove_with_invariants(&declaration, &self.remaining_options(None), task)?;
-
-        // The goals come first among the rules. Of the others, a copy for an old command has the name of its goal, and
-        // the goal is proved only with all its copies. The rest are lemmas.
-        let others = declaration.system.rules[goals.len()..].iter().zip(proofs.rules.split_off(goals.len()));
-        for (rule, result) in others {
-            if let (Some(goal), Induction::Failed { .. }) = (goal_of(rule), &result) {
-                proofs.rules[goal] = result;
-            }
-        }
-        Ok(proofs)
-    }
-
     /// Proves the rules of a mixed system. The invariants of both versions are its first guesses.
     pub(super) fn prove_with_messages(&self, system: System, task: ProofTask<'_>) -> Result<Proofs, String> {
-        let both = [self.known_proofs(), proof_text(self.old).unwrap_or_default()].join("\n");
+        let both = [self.proof_file.as_str(), proof_text(self.old).unwrap_or_default()].join("\n");
         prove_with_invariants(&with_proof_text(self.declaration(system), &both), &self.remaining_options(None), task)
     }
 
-    /// One version by itself, for an induction.
-    fn alone(&self, version: CodeVersion) -> Declaration {
-        let mut system = with_any_inputs(self.union.version(version));
-        system.rules.retain(|rule| matches!(rule.kind, RuleKind::Always | RuleKind::Never) && rule.within.is_empty());
-        if system.bounds.is_empty() {
-            system.bounds.push(empty_bound(&system));
-        }
-        match version {
-            CodeVersion::Old => with_system(self.old, system),
-            CodeVersion::New => self.declaration(system),
-        }
-    }
-
-    /// Proves some rules of one version as `selvedge check` does.
-    fn prove_version(&self, version: CodeVersion, names: &BTreeSet<String>) -> VersionProofs {
-        let declaration = self.alone(version);
-        let rules = &declaration.system.rules;
-        let is_goal = |rule: &Rule| names.contains(rule.name.as_str());
-        if !rules.iter().any(is_goal) {
-            return VersionProofs::default();
-        }
-
-        let task = ProofTask { is_goal: &is_goal, ..ProofTask::new(Inference::Wide) };
-        let Ok(proofs) = prove_with_invariants(&declaration, &self.remaining_options(None), task) else {
-            return VersionProofs::default();
-        };
-        VersionProofs { unproved: unproved(rules, &proofs), invariants: proofs.invariants }
-    }
-
-    /// All wanted invariants of the old version that can be inferred, or the reason why Z3 did not answer.
-    pub(super) fn old_invariants(&self, is_wanted: &dyn Fn(&Expr) -> bool) -> Result<Vec<Expr>, String> {
-        all_invariants(&self.alone(CodeVersion::Old), &self.remaining_options(None), is_wanted)
-    }
-
     /// Checks some rules of the new version as `selvedge check` does, for a new database.
-    pub(super) fn check_new_version(&self, rules: &[String]) -> Result<Report, String> {
+    pub(super) fn check_new_version(&self, rules: &[String]) -> NewVersionCheck {
+        let proof_file = OnceCell::new();
+        let report = self.report_on_new_version(rules, &|text| _ = proof_file.set(text.to_owned()));
+        NewVersionCheck { report, proof_file: proof_file.into_inner() }
+    }
+
+    /// Runs that check. `keeper` gets the text of the proof file, if the check makes one.
+    fn report_on_new_version(&self, rules: &[String], keeper: &dyn Fn(&str)) -> Result<Report, String> {
         if let Some(stop) = self.stop() {
             return Err(stop.reason().to_owned());
         }
@@ -332,10 +194,9 @@ impl<'a> MigrationEngine<'a> {
         let observer = |state: &PlanProgress<'_>| {
             (self.observer)(&format!("check of the new version: {}", state.method), &state.open_rules());
         };
-        let keeper = |text: &str| _ = self.checked_proofs.set(text.to_owned());
         let mut plan = CheckPlan::new().only_rules(rules).observed_by(&observer);
         if declaration.system.rules.iter().any(|rule| rules.contains(&rule.name.text)) {
-            plan = plan.keeping_proofs(&keeper);
+            plan = plan.keeping_proofs(keeper);
         } else {
             // Only built-in rules are asked for. The check would still prove the declared rules and their invariants,
             // as lemmas, so these are removed.

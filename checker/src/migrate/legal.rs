@@ -1,6 +1,7 @@
 //! The constraints of a schema as a condition of the language.
 //!
-//! If an order has an optional `payer`, which the analysis finds absent in `Placed` and present in `Paid`, a row is legal if:
+//! If an order has an optional `payer`, which the analysis finds absent in `Placed` and present in `Paid`, a row is
+//! legal if:
 //!
 //! ```text
 //! (in Placed && payer is none) || (in Paid && payer is some)
@@ -37,6 +38,11 @@ pub(super) fn all_rows(entity: EntityId, body: Expr) -> Expr {
 
 pub(super) fn field_path(root: &Root, field: FieldId) -> Path {
     Path { root: root.clone(), steps: vec![Step::Slot(Slot::Field(field))] }
+}
+
+/// Wraps an expression as a path, so that a lookup can take it as the key of a row.
+pub(super) fn computed_key(entity: EntityId, key: Expr) -> Path {
+    Path { root: Root::Key(entity, key.into()), steps: vec![Step::Slot(Slot::Key)] }
 }
 
 /// The condition that a row has its types and facts. It also states what is true of every row of this system, because

@@ -45,12 +45,12 @@ impl Phases<'_> {
     }
 
     /// Lists the lemmas: the rules of both versions, their inferred invariants, and the equations of computed defaults.
-    /// `is_listed` selects the new rules that are goals already.
-    pub(super) fn lemmas(&self, is_listed: &dyn Fn(&Rule) -> bool, inferred: &InferredInvariants) -> Vec<Rule> {
+    /// `is_goal` selects the new rules that are goals already.
+    pub(super) fn lemmas(&self, is_goal: &dyn Fn(&Rule) -> bool, inferred: &InferredInvariants) -> Vec<Rule> {
         let renumber = Renumber::new(self.union);
         let old_claims = claims_of(self.union.old, &inferred.old, &|_| false);
         let old_claims: Vec<_> = old_claims.iter().map(|claim| renumber.expr(claim)).collect();
-        let new_claims = claims_of(self.union.new, &inferred.new, is_listed);
+        let new_claims = claims_of(self.union.new, &inferred.new, is_goal);
 
         let before_step = self.claims_before_step(&old_claims, &inferred.new);
         let mut lemmas: Vec<_> = before_step.iter().map(|claim| self.lemma_in(OLD, claim.clone())).collect();
@@ -130,7 +130,7 @@ fn default_equations(union: &Union<'_>) -> Vec<Expr> {
         for default in conversion.defaults.iter().filter(|it| it.condition.is_none() && it.state.is_none()) {
             let DefaultValue::Computed(value, _) = &default.value else { continue };
             let field = Expr::Path(field_path(&Root::Bound(0), default.field));
-            let value = Renumber::new(union).bind(conversion.old).expr(value);
+            let value = Renumber::of_conversion(union, conversion).expr(value);
             equations.push(all_rows(conversion.new, Expr::Compare(Comparison::Eq, field.into(), value.into())));
         }
     }

@@ -7,19 +7,19 @@
 //! The step may also fill new fields, if no rule or invariant of a proof reads them. Filling then makes none of these
 //! conditions false, and the induction has allowed each legal value in those fields.
 //!
-//! A real run ends with new commands only, so it is fair to the commands, timers and messages of this system. Old timers
-//! are ordinary commands here, and no `delay` is assumed.
+//! A real run ends with new commands only, so it is fair to the commands, timers and messages of this system. Old
+//! timers are ordinary commands here, and no `delay` is assumed.
 //!
 //! Suppose that only the guard of `Ship` changes. The mixed system is then the new version and one more command,
 //! `old Ship`, whose messages go to the same receivers.
 
 use super::analysis::forget_analysis;
-use super::bounds::{BoundBuilder, BoundChoice, empty_bound};
+use super::bounds::{BoundBuilder, BoundChoice, empty_bound, first_worlds};
 use super::conversion::assigned_value;
 use super::events::{has_single_messages, with_new_events};
 use super::influence::{Cone, changed_commands};
 use super::namesakes::{Namesake, namesake};
-use super::phases::Purpose;
+use super::phases::{Purpose, phase_entity};
 use super::samples::literal;
 use super::senders::has_sender;
 use super::union::{Union, as_old};
@@ -36,6 +36,8 @@ pub(super) struct MixedSystem<'a> {
     union: &'a Union<'a>,
     /// The system, without rules and bounds.
     system: System,
+    /// The index in the union of each command of `system`: all new commands, and then the changed old ones.
+    union_indices: Vec<usize>,
     /// The commands of the union that the other version lacks in this form.
     changed: Vec<usize>,
 }
@@ -67,7 +69,9 @@ impl<'a> MixedSystem<'a> {
         }
 
         let changed = changed_commands(union);
+        let mut union_indices: Vec<_> = (0..new.commands.len()).collect();
         for index in changed.iter().filter(|index| union.is_old(**index)) {
+            union_indices.push(*index);
             system.commands.push(old_command(union, *index)?);
         }
 
@@ -75,9 +79,11 @@ impl<'a> MixedSystem<'a> {
             return Err("one version emits several messages at once for a command of the other".to_owned());
         }
 
+        // The static analysis has seen only the commands of one version.
         forget_analysis(&mut system);
+        // The engine would check `rows_come_back` for a resettable entity, and this system is not asked for that rule.
         system.entities.iter_mut().for_each(|entity| entity.is_resettable = false);
-        Ok(Self { union, system, changed })
+        Ok(Self { union, system, union_indices, changed })
     }
 
     /// Returns true if something reads a field that the step fills.
@@ -86,24 +92,20 @@ impl<'a> MixedSystem<'a> {
         conversions.any(|it| it.defaults.iter().any(|default| reads.has(it.new, Slot::Field(default.field))))
     }
 
-    /// Returns a safety rule, and its copies for the old command that it judges too; `None` if a proof in this system would
-    /// not establish it.
+    /// Returns a safety rule, and its copies for the old command that it judges too; `None` if a proof in this system
+    /// would not establish it.
     pub(super) fn goals(&self, rule: &Rule) -> Option<Vec<Rule>> {
-        let mut reads = Cone::new(self.union);
-        reads.add_rule(rule);
-        if self.reads_filled_field(&reads) {
+        if self.reads_filled_field(&Cone::of_rule(self.union, rule)) {
             return None;
         }
 
         let mut goals = vec![rule.clone()];
         let RuleBody::Step(step) = &rule.body else { return Some(goals) };
-        let mut old_commands = self.changed.iter().filter(|index| self.union.is_old(**index));
+        // The rule itself covers an unchanged old command, which this system does not have a second time.
         if let Some(Namesake { command, outcomes }) = namesake(self.union, rule).ok()?
-            && let Some(position) = old_commands.position(|index| *index == command.0)
+            && let Some(position) = self.union_indices.iter().position(|index| *index == command.0)
         {
-            // In this system, only the changed old commands follow the new ones. The rule itself covers an
-            // unchanged one.
-            let command = Some(CommandId(self.union.new.commands.len() + position));
+            let command = Some(CommandId(position));
             let copies = outcomes.into_iter().map(|it| StepBody { command, outcome: Some(it), ..step.clone() });
             goals.extend(copies.map(|copy| Rule { body: RuleBody::Step(copy), ..rule.clone() }));
         }
@@ -117,12 +119,14 @@ impl<'a> MixedSystem<'a> {
             return Err(format!("no command creates the rows of `{}`", self.system.entity(entity).name));
         }
 
-        // The invariants must hold in a new database. The first rows of a bound only help the runs to get far.
+        // The invariants must hold in a new database. The first rows of the first bound only help the prover's runs to
+        // get far.
         let mut start = vec![Start { at: SpanId::default(), rows: Vec::new() }];
         if !self.union.new.bounds.is_empty() {
-            start.extend(self.bound(0, &Cone::new(self.union)).start);
+            let of_first_bound = first_worlds(self.union, &self.union.system, BoundChoice::Declared(0), Purpose::Runs);
+            start.extend(without_phase(self.union, of_first_bound));
         }
-        let bound = Bound { skew: self.union.skews(BoundChoice::Small(1)), start, ..empty_bound(&self.system) };
+        let bound = Bound { skew: self.union.skews(BoundChoice::FOR_UNBOUNDED), start, ..empty_bound(&self.system) };
         let mut system = System { rules, bounds: vec![bound], ..self.system.clone() };
 
         // The facts of the new version's static analysis help the induction, which proves or drops each. The stored
@@ -160,19 +164,19 @@ impl<'a> MixedSystem<'a> {
         let choice = BoundChoice::Declared(index);
         let mut bound = BoundBuilder { union, choice, purpose: Purpose::Runs, cone, numbers: &[] }.build(&union.system);
 
-        let entities = self.system.entities.len();
-        bound.keys.truncate(entities);
-        bound.start.iter_mut().for_each(|start| start.rows.retain(|row| row.entity.0 < entities));
+        bound.keys.remove(phase_entity(union).0);
+        bound.start = without_phase(union, bound.start);
         bound.late.clone_from(&declared.late);
 
-        // The bound of a phased system gives a command with a sender no values, so that takes the declared ones.
         let mut inputs = Vec::new();
-        for command in (0..union.system.commands.len()).filter(|it| !union.is_old(*it) || self.changed.contains(it)) {
+        for command in self.union_indices.iter().copied() {
+            // The bound of a phased system gives a command with a sender no values, so that takes the declared ones.
             let source = if union.new.commands.get(command).is_some_and(has_sender) { declared } else { &bound };
             inputs.push(source.inputs[command].clone());
         }
         bound.inputs = inputs;
 
+        // The old commands follow the new ones, and get no room for messages.
         bound.messages.clone_from(&declared.messages);
         bound.messages.resize(bound.inputs.len(), 0);
         bound.delay = vec![None; bound.inputs.len()];
@@ -180,7 +184,16 @@ impl<'a> MixedSystem<'a> {
     }
 }
 
-/// Returns true if an old row is a new one as it is, once its new fields are filled.
+/// Removes the row of the phase from the first worlds of a phased system.
+fn without_phase(union: &Union<'_>, mut starts: Vec<Start>) -> Vec<Start> {
+    for start in &mut starts {
+        start.rows.retain(|row| row.entity != phase_entity(union));
+    }
+    starts
+}
+
+/// Returns true if an old row is a new one as it is, once its new fields are filled. That includes a row that old code
+/// has just created, which must be in the new initial state.
 fn keeps_rows(union: &Union<'_>, conversion: &RowConversion) -> bool {
     let filled = filled_fields(conversion);
     let mut fields = union.new.entity(conversion.new).fields.iter().zip(&conversion.sources).enumerate();

@@ -17,13 +17,13 @@
 //! | `legal`, `conversion`, `phases` | the constraints, the step, and the order of events |
 //! | `backfill` | the conversion of rows while the old code runs |
 //! | `namesakes` | the old steps that a rule about one command judges |
-//! | `time` | timers, and the assumptions about them |
+//! | `time`, `timer_changes` | the assumptions about timers, and the text on those that change |
 //! | `senders`, `by_hand` | commands with `from` or `reads`, and rows that no command creates |
-//! | `events`, `mixed`, `with_messages` | both versions at once with their messages, for the rules that need these |
+//! | `outside`, `events`, `mixed`, `with_messages` | both versions at once with their messages, for the rules that need these |
 //! | `samples`, `bounds` | the bound of a search |
 //! | `spliced` | runs across the migration, from the paths of both versions |
 //! | `influence`, `inputs`, `untouched` | rules that the migration cannot affect |
-//! | `engine`, `lemmas`, `claim`, `rules` | the searches and the induction, and the finding for each rule |
+//! | `engine`, `induction`, `lemmas`, `claim`, `rules` | the searches and the induction, and the finding for each rule |
 //! | `evidence` | the only ways to establish a claim |
 //! | `premises`, `old_rows` | what the findings assume of the stored rows, which the first step tests |
 //! | `counterexample`, `render` | the text of a run, and that of the verdict |
@@ -38,6 +38,7 @@ mod counterexample;
 mod engine;
 mod events;
 mod evidence;
+mod induction;
 mod influence;
 mod inputs;
 mod legal;
@@ -45,6 +46,7 @@ mod lemmas;
 mod mixed;
 mod namesakes;
 mod old_rows;
+mod outside;
 mod phases;
 mod premises;
 mod render;
@@ -54,6 +56,7 @@ mod samples;
 mod senders;
 mod spliced;
 mod time;
+mod timer_changes;
 mod union;
 mod untouched;
 mod with_messages;
@@ -236,7 +239,7 @@ pub(crate) fn judge_observed(
         steps = plan_migration(&old.system, &new.system, request, options.dialect)?;
     }
 
-    let timers = time::changed_timers(&old.system, &new.system, options.migration.offline);
+    let timers = timer_changes::changed_timers(&old.system, &new.system, options.migration.offline);
     Ok(JudgedMigration {
         steps,
         checklist,

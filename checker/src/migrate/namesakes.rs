@@ -1,7 +1,7 @@
-//! Rules over the steps of one command. In an online migration, clients send that command to the old code too, so the rule
-//! also judges its *namesake*: the old command of the same name.
+//! Rules over the steps of one command. In an online migration, clients send that command to the old code too, so the
+//! rule also judges its *namesake*: the old command of the same name.
 
-use super::union::Union;
+use super::union::{CodeVersion, Union};
 use selvedge_spec::ir::{Command, CommandId, Expr, Field, OutcomeId, Root, Rule, RuleBody, Step};
 
 /// The steps of an old command that a rule of the new version judges.
@@ -22,8 +22,7 @@ pub(super) fn namesake(union: &Union<'_>, rule: &Rule) -> Result<Option<Namesake
         return Ok(None);
     }
     let Some(new) = step.command.map(|id| union.new.command(id)) else { return Ok(None) };
-    let Some(index) = union.old.commands.iter().position(|old| old.name.text == new.name.text) else { return Ok(None) };
-    let command = CommandId(union.old_command_index(index));
+    let Some(command) = union.command_named(CodeVersion::Old, &new.name).map(CommandId) else { return Ok(None) };
     let old = union.system.command(command);
     let is_judged = |id: &OutcomeId| step.outcome.is_none_or(|named| new.outcome(named).wire == old.outcome(*id).wire);
     let outcomes: Vec<_> = old.outcome_ids().filter(is_judged).collect();

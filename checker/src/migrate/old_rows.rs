@@ -1,7 +1,9 @@
-//! Rewrites a condition of a phased system as one of the old version, for the time before the first step.
+//! Rewrites a condition of a phased system as one of the old version, for the time before the *step*, the SQL
+//! that converts the stored rows.
 //!
 //! A [phased system](super::phases) has the entities and fields of both versions, and an extra row with the key 1,
-//! whose state is the *phase* of the migration.
+//! whose state is the *phase* of the migration. Its ids are those of the [`Union`] of both versions. So each method
+//! here takes ids of the union, and returns ids of the old version.
 //!
 //! Before the step the phase is `Old`, new entities have no rows, and new fields are absent. Tests of these are
 //! constant.
@@ -15,12 +17,13 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
-use super::phases::OLD;
+use super::legal::computed_key;
+use super::phases::{OLD, PHASE_KEY, phase_entity};
 use super::union::Union;
 use selvedge_spec::internal::{compare, compute, implies};
 use selvedge_spec::ir::{
-    Comparison, Elements, EntityId, Expr, FieldId, ListQuery, Literal, Lookup, Path, Root, Rows, Slot, StateId, Step,
-    Type, TypeId,
+    Comparison, Elements, EntityId, Expr, ListQuery, Literal, Lookup, Path, Root, Rows, Slot, StateId, Step, Type,
+    TypeId,
 };
 use selvedge_spec::storage::record_fields;
 use std::collections::BTreeSet;
@@ -70,8 +73,9 @@ impl<'a> OldRows<'a> {
     pub(super) fn expr(&self, expr: &Expr) -> Option<Expr> {
         Some(match expr {
             Expr::Literal(literal) => Expr::Literal(self.literal(literal)?),
+            // This path only wraps a computed key. `row` wraps the result again where a lookup needs a path.
             Expr::Path(Path { root: Root::Key(_, key), .. }) => self.expr(key)?,
-            Expr::Path(path) if self.is_key_of_phase(path) => number(1),
+            Expr::Path(path) if self.is_key_of_phase(path) => number(PHASE_KEY),
             Expr::Path(path) => Expr::Path(self.stored(path)?.0),
             Expr::Compare(comparison, left, right) => self.compare(*comparison, left, right)?,
             Expr::Is(path, is_some) => match self.place(path)? {
@@ -112,7 +116,7 @@ impl<'a> OldRows<'a> {
 
         let mut old_fields = Vec::new();
         for (index, field) in fields.iter().enumerate() {
-            if self.old_member(old, index) != Some(index) {
+            if self.union.ids.old_member(old, index) != Some(index) {
                 return None;
             }
             old_fields.push(match field {
@@ -123,24 +127,13 @@ impl<'a> OldRows<'a> {
         Some(Expr::Record(old, old_fields))
     }
 
-    fn is_phase(&self, entity: EntityId) -> bool {
-        entity.0 == self.union.system.entities.len()
+    fn is_phase(&self, union_entity: EntityId) -> bool {
+        union_entity == phase_entity(self.union)
     }
 
-    fn old_entity(&self, entity: EntityId) -> Option<EntityId> {
-        self.union.entities.iter().position(|place| place.id == entity).map(EntityId)
-    }
-
-    fn old_type(&self, id: TypeId) -> Option<TypeId> {
-        self.union.types.iter().position(|place| place.id == id).map(TypeId)
-    }
-
-    /// The index of a variant or a field in an old type, if it has that member.
-    fn old_member(&self, old: TypeId, index: usize) -> Option<usize> {
-        match &self.union.types[old.0].members {
-            Some(members) => members.iter().position(|member| *member == index),
-            None => Some(index),
-        }
+    /// The first of the old types for which a type of the union stands.
+    fn old_type(&self, union_type: TypeId) -> Option<TypeId> {
+        self.union.ids.old_types(union_type).next()
     }
 
     fn bind(&self, binding: OldBinding) -> Self {
@@ -151,9 +144,10 @@ impl<'a> OldRows<'a> {
 
     fn literal(&self, literal: &Literal) -> Option<Literal> {
         match literal {
-            Literal::Variant(id, index) => {
-                let mut merged = (0..self.union.types.len()).map(TypeId).filter(|it| self.union.types[it.0].id == *id);
-                merged.find_map(|old| Some(Literal::Variant(old, self.old_member(old, *index)?)))
+            // If the old enums `A` and `B` both become `C`, a variant of `C` may be one that only `B` has.
+            Literal::Variant(union_type, index) => {
+                let mut old_types = self.union.ids.old_types(*union_type);
+                old_types.find_map(|old| Some(Literal::Variant(old, self.union.ids.old_member(old, *index)?)))
             }
             Literal::Newtype(id, base) => {
                 let base = self.literal(base)?;
@@ -222,14 +216,14 @@ impl<'a> OldRows<'a> {
 
     /// Rewrites `all` or `any`. The entity of the phase has exactly one row, so the body alone decides. A new entity
     /// has none, so `all` is true and `any` is false.
-    fn quantified(&self, all: bool, entity: EntityId, body: &Expr) -> Option<Expr> {
-        if self.is_phase(entity) {
+    fn quantified(&self, all: bool, union_entity: EntityId, body: &Expr) -> Option<Expr> {
+        if self.is_phase(union_entity) {
             return self.bind(OldBinding::Phase).expr(body);
         }
-        let Some(entity) = self.old_entity(entity) else { return Some(constant(all)) };
+        let Some(old_entity) = self.union.ids.old_entity(union_entity) else { return Some(constant(all)) };
 
-        let body = self.bind(OldBinding::Stored(entity)).expr(body)?;
-        Some(if body == constant(all) { body } else { Expr::Quantified { all, entity, body: body.into() } })
+        let body = self.bind(OldBinding::Stored(old_entity)).expr(body)?;
+        Some(if body == constant(all) { body } else { Expr::Quantified { all, entity: old_entity, body: body.into() } })
     }
 
     /// Rewrites `expr`, which is a count, a sum or a test of uniqueness over `rows`.
@@ -244,10 +238,10 @@ impl<'a> OldRows<'a> {
                 (_, condition) => (condition == FALSE).then_some(of_no_rows),
             };
         }
-        let Some(entity) = self.old_entity(rows.entity) else { return Some(of_no_rows) };
+        let Some(old_entity) = self.union.ids.old_entity(rows.entity) else { return Some(of_no_rows) };
 
-        let inner = self.bind(OldBinding::Stored(entity));
-        let rows = Rows { entity, condition: inner.expr(&rows.condition)?.into() };
+        let inner = self.bind(OldBinding::Stored(old_entity));
+        let rows = Rows { entity: old_entity, condition: inner.expr(&rows.condition)?.into() };
         Some(match expr {
             _ if *rows.condition == FALSE => of_no_rows,
             Expr::Sum(path, _) => Expr::Sum(inner.stored(path)?.0, rows),
@@ -278,11 +272,11 @@ impl<'a> OldRows<'a> {
 
     fn is_in(&self, root: &Root, states: &BTreeSet<StateId>) -> Option<Expr> {
         Some(match self.row(root)? {
-            OldRow::Stored(root, entity) => {
-                let places = &self.union.entities[entity.0].states;
-                let old: BTreeSet<_> =
-                    (0..places.len()).filter(|it| states.contains(&places[*it])).map(StateId).collect();
-                if old.is_empty() { FALSE } else { Expr::In(root, old) }
+            OldRow::Stored(root, old_entity) => {
+                let is_listed =
+                    |old_state: &StateId| states.contains(&self.union.ids.state_in_union(old_entity, *old_state));
+                let old_states: BTreeSet<_> = self.union.old.entity(old_entity).state_ids().filter(is_listed).collect();
+                if old_states.is_empty() { FALSE } else { Expr::In(root, old_states) }
             }
             OldRow::Phase(exists) if states.contains(&OLD) => exists,
             OldRow::Phase(_) | OldRow::Missing => FALSE,
@@ -293,9 +287,9 @@ impl<'a> OldRows<'a> {
     fn row(&self, root: &Root) -> Option<OldRow> {
         let lookup = match root {
             Root::Bound(depth) => {
-                let OldBinding::Stored(entity) = self.bound[*depth] else { return Some(OldRow::Phase(TRUE)) };
+                let OldBinding::Stored(old_entity) = self.bound[*depth] else { return Some(OldRow::Phase(TRUE)) };
                 let old_depth = self.bound[..*depth].iter().filter(|outer| **outer != OldBinding::Phase).count();
-                return Some(OldRow::Stored(Root::Bound(old_depth), entity));
+                return Some(OldRow::Stored(Root::Bound(old_depth), old_entity));
             }
             Root::Other(lookup) => lookup,
             Root::Input | Root::Row | Root::Before | Root::After | Root::Basis | Root::Key(..) | Root::Element(_) => {
@@ -303,15 +297,16 @@ impl<'a> OldRows<'a> {
             }
         };
         if self.is_phase(lookup.entity) {
-            return self.compare(Comparison::Eq, &Expr::Path(lookup.key.clone()), &number(1)).map(OldRow::Phase);
+            let exists = self.compare(Comparison::Eq, &Expr::Path(lookup.key.clone()), &number(PHASE_KEY))?;
+            return Some(OldRow::Phase(exists));
         }
-        let Some(entity) = self.old_entity(lookup.entity) else { return Some(OldRow::Missing) };
+        let Some(old_entity) = self.union.ids.old_entity(lookup.entity) else { return Some(OldRow::Missing) };
 
         let key = match self.expr(&Expr::Path(lookup.key.clone()))? {
             Expr::Path(path) => path,
-            computed => Path { root: Root::Key(entity, computed.into()), steps: vec![Step::Slot(Slot::Key)] },
+            computed => computed_key(old_entity, computed),
         };
-        Some(OldRow::Stored(Root::Other(Lookup { entity, key }.into()), entity))
+        Some(OldRow::Stored(Root::Other(Lookup { entity: old_entity, key }.into()), old_entity))
     }
 
     fn is_key_of_phase(&self, path: &Path) -> bool {
@@ -329,13 +324,12 @@ impl<'a> OldRows<'a> {
         let (root, first_step, mut ty) = match (&path.root, path.steps[0]) {
             (Root::Element(depth), step) => (path.root.clone(), step, self.elements[*depth]),
             (root, step) => match (self.row(root)?, step) {
-                (OldRow::Stored(root, entity), Step::Slot(Slot::Key)) => (root, step, old.identity(entity)),
-                (OldRow::Stored(root, entity), Step::Slot(Slot::Field(field))) => {
-                    let fields = &self.union.entities[entity.0].fields;
-                    let Some(old_field) = fields.iter().position(|it| *it == field).map(FieldId) else {
+                (OldRow::Stored(root, old_entity), Step::Slot(Slot::Key)) => (root, step, old.identity(old_entity)),
+                (OldRow::Stored(root, old_entity), Step::Slot(Slot::Field(union_field))) => {
+                    let Some(old_field) = self.union.ids.old_field(old_entity, union_field) else {
                         return Some(OldPlace::Absent);
                     };
-                    (root, Step::Slot(Slot::Field(old_field)), &old.entity(entity).field(old_field).ty)
+                    (root, Step::Slot(Slot::Field(old_field)), &old.entity(old_entity).field(old_field).ty)
                 }
                 (OldRow::Missing, _) => return Some(OldPlace::Absent),
                 _ => return None,
@@ -345,7 +339,7 @@ impl<'a> OldRows<'a> {
         let mut steps = vec![first_step];
         for step in &path.steps[1..] {
             let (Step::Field(index), Type::Named(record)) = (step, old.underlying_type(ty)) else { return None };
-            let Some(index) = self.old_member(*record, *index) else { return Some(OldPlace::Absent) };
+            let Some(index) = self.union.ids.old_member(*record, *index) else { return Some(OldPlace::Absent) };
             ty = &record_fields(old, ty).get(index)?.ty;
             steps.push(Step::Field(index));
         }

@@ -3,19 +3,21 @@
 //! An id is a position. If the old fields are `note, total` and the new ones are `total, tax`, the union has
 //! `total, tax, old note`. So an old guard that reads field 1 must read field 0 there.
 
-use super::union::{EntityPlace, Union};
+use super::union::{IdMap, Union};
 use selvedge_spec::internal::PathRoots;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
     ActorId, Assignment, Command, CommandId, Effect, Elements, Emission, EntityId, Expr, Field, FieldId, ListQuery,
-    Literal, Lookup, MoveId, Path, Root, Rows, RuleBody, Slot, Step, Target, Type, TypeId, TypeKind, ValueExpr,
+    Literal, Lookup, Path, Root, Rows, RuleBody, Slot, Step, Target, Type, TypeId, TypeKind, ValueExpr,
 };
 use selvedge_spec::storage::record_fields;
+use selvedge_sql_schema::RowConversion;
 
 /// The scope of an expression, with the ids of the old version.
 #[derive(Clone)]
 pub(super) struct Renumber<'a> {
     union: &'a Union<'a>,
+    ids: &'a IdMap,
     roots: PathRoots,
     inputs: &'a [Field],
     /// The old type of each element that a condition over a list binds, the outermost first.
@@ -28,6 +30,7 @@ impl<'a> Renumber<'a> {
     pub(super) fn new(union: &'a Union<'a>) -> Self {
         Self {
             union,
+            ids: &union.ids,
             roots: PathRoots::new(None, None),
             inputs: &[],
             elements: Vec::new(),
@@ -36,7 +39,7 @@ impl<'a> Renumber<'a> {
     }
 
     /// Binds another row, as a quantifier does.
-    pub(super) fn bind(&self, entity: EntityId) -> Self {
+    fn bind(&self, entity: EntityId) -> Self {
         Self { roots: self.roots.bind(entity), ..self.clone() }
     }
 
@@ -45,25 +48,18 @@ impl<'a> Renumber<'a> {
         Self { addresses_first_bound: true, ..Self::new(union).bind(entity) }
     }
 
-    fn place(&self, entity: EntityId) -> &'a EntityPlace {
-        &self.union.entities[entity.0]
-    }
-
-    fn type_id(&self, id: TypeId) -> TypeId {
-        self.union.types[id.0].id
-    }
-
-    /// The position in the union of a variant or a field of an old type.
-    fn member(&self, id: TypeId, index: usize) -> usize {
-        self.union.types[id.0].members.as_ref().map_or(index, |members| members[index])
+    /// The scope of a condition or a value in the conversion of an entity, which reads the converted row as the
+    /// outermost bound one.
+    pub(super) fn of_conversion(union: &'a Union<'a>, conversion: &RowConversion) -> Self {
+        Self::new(union).bind(conversion.old)
     }
 
     pub(super) fn ty(&self, ty: &Type) -> Type {
         match ty {
             Type::List(item) => Type::List(self.ty(item).into()),
             Type::Set(item) => Type::Set(self.ty(item).into()),
-            Type::Named(id) => Type::Named(self.type_id(*id)),
-            Type::Ref(entity) => Type::Ref(self.place(*entity).id),
+            Type::Named(id) => Type::Named(self.ids.type_in_union(*id)),
+            Type::Ref(entity) => Type::Ref(self.ids.entity_in_union(*entity)),
             base => base.clone(),
         }
     }
@@ -71,13 +67,13 @@ impl<'a> Renumber<'a> {
     /// Arranges the fields of an old record as its type in the union has them. The fields that only the new record has
     /// get `absent`.
     fn arranged<T: Clone>(&self, id: TypeId, fields: impl ExactSizeIterator<Item = T>, absent: T) -> Vec<T> {
-        let count = match self.union.new.types.get(self.type_id(id).0).map(|def| &def.kind) {
+        let count = match self.union.new.types.get(self.ids.type_in_union(id).0).map(|def| &def.kind) {
             Some(TypeKind::Record(merged)) => merged.len(),
             // A record that is not merged with a new one keeps its fields.
             _ => fields.len(),
         };
         let mut all = vec![absent; count];
-        fields.enumerate().for_each(|(index, field)| all[self.member(id, index)] = field);
+        fields.enumerate().for_each(|(index, field)| all[self.ids.member_in_union(id, index)] = field);
         all
     }
 
@@ -92,13 +88,15 @@ impl<'a> Renumber<'a> {
 
     fn literal(&self, literal: &Literal) -> Literal {
         match literal {
-            Literal::Variant(id, index) => Literal::Variant(self.type_id(*id), self.member(*id, *index)),
-            Literal::Newtype(id, base) => Literal::Newtype(self.type_id(*id), self.literal(base).into()),
+            Literal::Variant(id, index) => {
+                Literal::Variant(self.ids.type_in_union(*id), self.ids.member_in_union(*id, *index))
+            }
+            Literal::Newtype(id, base) => Literal::Newtype(self.ids.type_in_union(*id), self.literal(base).into()),
             Literal::Record(id, fields) => {
                 let ty = Type::Named(*id);
                 let each = record_fields(self.union.old, &ty).iter().zip(fields);
                 let fields = each.map(|(field, value)| value.as_ref().map(|it| self.literal_of(&field.ty, it)));
-                Literal::Record(self.type_id(*id), self.arranged(*id, fields, None))
+                Literal::Record(self.ids.type_in_union(*id), self.arranged(*id, fields, None))
             }
             Literal::List(items) => Literal::List(items.iter().map(|item| self.literal(item)).collect()),
             base => base.clone(),
@@ -108,14 +106,14 @@ impl<'a> Renumber<'a> {
     fn root(&self, root: &Root) -> Root {
         match root {
             Root::Other(lookup) => Root::Other(self.lookup(lookup).into()),
-            Root::Key(entity, key) => Root::Key(self.place(*entity).id, self.expr(key).into()),
+            Root::Key(entity, key) => Root::Key(self.ids.entity_in_union(*entity), self.expr(key).into()),
             Root::Bound(depth) if self.addresses_first_bound => depth.checked_sub(1).map_or(Root::Row, Root::Bound),
             same => same.clone(),
         }
     }
 
     fn lookup(&self, lookup: &Lookup) -> Lookup {
-        Lookup { entity: self.place(lookup.entity).id, key: self.path(&lookup.key) }
+        Lookup { entity: self.ids.entity_in_union(lookup.entity), key: self.path(&lookup.key) }
     }
 
     fn path(&self, path: &Path) -> Path {
@@ -135,13 +133,13 @@ impl<'a> Renumber<'a> {
                 Step::Slot(Slot::Key) => ty = old.identity(entity),
                 Step::Slot(Slot::Field(id)) => {
                     ty = &old.entity(entity).field(*id).ty;
-                    *id = self.place(entity).fields[id.0];
+                    *id = self.ids.field_in_union(entity, *id);
                 }
                 Step::Input(index) => ty = &self.inputs[*index].ty,
                 Step::Field(index) => {
                     let Type::Named(record) = old.underlying_type(ty) else { continue };
                     ty = &record_fields(old, ty)[*index].ty;
-                    *index = self.member(*record, *index);
+                    *index = self.ids.member_in_union(*record, *index);
                 }
                 Step::Slot(Slot::State) | Step::Element => {}
             }
@@ -150,7 +148,10 @@ impl<'a> Renumber<'a> {
     }
 
     fn rows(&self, rows: &Rows) -> Rows {
-        Rows { entity: self.place(rows.entity).id, condition: self.bind(rows.entity).expr(&rows.condition).into() }
+        Rows {
+            entity: self.ids.entity_in_union(rows.entity),
+            condition: self.bind(rows.entity).expr(&rows.condition).into(),
+        }
     }
 
     pub(super) fn expr(&self, expr: &Expr) -> Expr {
@@ -161,14 +162,14 @@ impl<'a> Renumber<'a> {
             Expr::Compare(comparison, left, right) => Expr::Compare(*comparison, inner(left), inner(right)),
             Expr::Is(path, some) => Expr::Is(self.path(path), *some),
             Expr::In(root, states) => {
-                let place = self.place(self.roots.entity_of(root));
-                Expr::In(self.root(root), states.iter().map(|state| place.states[state.0]).collect())
+                let entity = self.roots.entity_of(root);
+                Expr::In(self.root(root), states.iter().map(|state| self.ids.state_in_union(entity, *state)).collect())
             }
             Expr::Exists(root, exists) => Expr::Exists(self.root(root), *exists),
             Expr::Gone => Expr::Gone,
             Expr::Record(id, fields) => {
                 let fields = fields.iter().map(|field| field.as_ref().map(|field| self.expr(field)));
-                Expr::Record(self.type_id(*id), self.arranged(*id, fields, None))
+                Expr::Record(self.ids.type_in_union(*id), self.arranged(*id, fields, None))
             }
             Expr::Time(time) => Expr::Time(time.map_operands(|operand| self.expr(operand))),
             Expr::Not(part) => Expr::Not(inner(part)),
@@ -177,14 +178,14 @@ impl<'a> Renumber<'a> {
             Expr::Implies(premise, conclusion) => Expr::Implies(inner(premise), inner(conclusion)),
             Expr::Quantified { all, entity, body } => Expr::Quantified {
                 all: *all,
-                entity: self.place(*entity).id,
+                entity: self.ids.entity_in_union(*entity),
                 body: self.bind(*entity).expr(body).into(),
             },
             Expr::Count(rows) => Expr::Count(self.rows(rows)),
             Expr::Sum(path, rows) => Expr::Sum(self.bind(rows.entity).path(path), self.rows(rows)),
             Expr::Unique(path, rows) => Expr::Unique(self.bind(rows.entity).path(path), self.rows(rows)),
             Expr::Arithmetic(operation, left, right) => Expr::Arithmetic(*operation, inner(left), inner(right)),
-            Expr::Convert(id, number) => Expr::Convert(id.map(|id| self.type_id(id)), inner(number)),
+            Expr::Convert(id, number) => Expr::Convert(id.map(|id| self.ids.type_in_union(id)), inner(number)),
             Expr::Elements(elements) => self.elements(elements).into(),
         }
     }
@@ -207,7 +208,7 @@ impl<'a> Renumber<'a> {
             ValueExpr::Path(path) => ValueExpr::Path(self.path(path)),
             ValueExpr::Record(id, fields) => {
                 let fields = fields.iter().map(|field| self.value(field));
-                ValueExpr::Record(self.type_id(*id), self.arranged(*id, fields, ValueExpr::Absent))
+                ValueExpr::Record(self.ids.type_in_union(*id), self.arranged(*id, fields, ValueExpr::Absent))
             }
             ValueExpr::Number(number) => ValueExpr::Number(self.expr(number).into()),
             ValueExpr::Absent => ValueExpr::Absent,
@@ -220,18 +221,18 @@ impl<'a> Renumber<'a> {
 
     /// Rewrites the change of a row of an old entity in place.
     fn change(&self, entity: EntityId, effect: &mut Effect, sets: &mut [Assignment], clears: &mut [FieldId]) {
-        let place = self.place(entity);
         if let Effect::Move(id) = effect {
-            *id = MoveId(place.first_move + id.0);
+            *id = self.ids.move_in_union(entity, *id);
         } else if effect.creates() {
             // A plain `Create` would mean the initial state of the new version.
-            *effect = Effect::CreateIn(place.states[self.union.old.entity(entity).created_in(effect).0]);
+            *effect =
+                Effect::CreateIn(self.ids.state_in_union(entity, self.union.old.entity(entity).created_in(effect)));
         }
         for set in sets {
-            set.field = place.fields[set.field.0];
+            set.field = self.ids.field_in_union(entity, set.field);
             set.value = self.value(&set.value);
         }
-        clears.iter_mut().for_each(|field| *field = place.fields[field.0]);
+        clears.iter_mut().for_each(|field| *field = self.ids.field_in_union(entity, *field));
     }
 
     fn emission(&self, emission: &mut Emission) {
@@ -241,10 +242,10 @@ impl<'a> Renumber<'a> {
     /// Rewrites a command, except for its errors and the ids of its events.
     pub(super) fn command(&self, command: &'a Command) -> Command {
         let scope = Self { roots: PathRoots::new(Some(command.entity), None), inputs: &command.inputs, ..self.clone() };
-        let mut renumbered = Command { entity: self.place(command.entity).id, ..command.clone() };
+        let mut renumbered = Command { entity: self.ids.entity_in_union(command.entity), ..command.clone() };
         renumbered.actor = command.actor.map(|actor| ActorId(self.union.new.actors.len() + actor.0));
         renumbered.inputs.iter_mut().for_each(|input| input.ty = self.ty(&input.ty));
-        renumbered.reads.iter_mut().for_each(|(_, field)| *field = self.place(command.entity).fields[field.0]);
+        renumbered.reads.iter_mut().for_each(|(_, field)| *field = self.ids.field_in_union(command.entity, *field));
         if let Some(due) = &mut renumbered.due {
             (due.instant, due.condition) = (scope.expr(&due.instant), scope.expr(&due.condition));
         }
@@ -261,7 +262,7 @@ impl<'a> Renumber<'a> {
                     Target::Each { condition, .. } => {
                         let inner = scope.bind(entity);
                         let condition = inner.expr(condition);
-                        (inner, Target::Each { entity: self.place(entity).id, condition })
+                        (inner, Target::Each { entity: self.ids.entity_in_union(entity), condition })
                     }
                 };
                 inner.change(entity, &mut also.effect, &mut also.sets, &mut also.clears);
@@ -282,14 +283,14 @@ impl<'a> Renumber<'a> {
                 let inputs = step.command.map_or(&[][..], |id| &self.union.old.command(id).inputs);
                 let roots = PathRoots::new(Some(step.entity), None);
                 step.condition = Self { roots, inputs, ..self.clone() }.expr(&step.condition);
-                step.entity = self.place(step.entity).id;
+                step.entity = self.ids.entity_in_union(step.entity);
                 step.command = step.command.map(shifted);
             }
             RuleBody::Run(run) => {
                 let scope = run.entity.map_or_else(|| self.clone(), |entity| self.bind(entity));
                 let nested = run.nested.iter_mut().flat_map(|it| it.trigger.iter_mut().chain([&mut it.condition]));
                 run.premise.iter_mut().chain(nested).chain([&mut run.goal]).for_each(|it| *it = scope.expr(it));
-                run.entity = run.entity.map(|entity| self.place(entity).id);
+                run.entity = run.entity.map(|entity| self.ids.entity_in_union(entity));
                 for fair in &mut run.fair {
                     fair.command = shifted(fair.command);
                     fair.alternatives.iter_mut().for_each(|(command, _)| *command = shifted(*command));

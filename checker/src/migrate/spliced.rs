@@ -5,12 +5,12 @@
 //! `new ChargeLateFee`. The engine skips the commands that are not possible, so a result that makes no sense does no harm.
 
 use super::influence::changed_commands;
-use super::phases::RunSystem;
+use super::phases::{PHASE_KEY, RunSystem};
 use super::union::{CodeVersion, Union};
 use crate::diff::convert_input;
 use selvedge_engine::unbounded::internal::{TimedCommand, TimedRun};
 use selvedge_spec::interpret::{Input, Value};
-use selvedge_spec::ir::{CommandId, System};
+use selvedge_spec::ir::System;
 use std::collections::BTreeSet;
 
 /// The maximum number of places of the step in one path, apart from its beginning.
@@ -47,6 +47,7 @@ fn without_prefixes(mut runs: Vec<TimedRun>) -> Vec<TimedRun> {
 
 struct Splicer<'a> {
     union: &'a Union<'a>,
+    /// The system that executes the runs: old commands, the step, and new commands.
     phased: &'a RunSystem,
     /// The version whose paths are spliced.
     version: &'a System,
@@ -94,25 +95,23 @@ impl Splicer<'_> {
         path.commands.iter().map(|command| self.command(command, executor)).collect()
     }
 
+    /// Translates a command of the path's version in two steps: to its namesake in the executing version, which must
+    /// accept the input as it is declared there, and on to the phased system.
     fn command(&self, command: &TimedCommand, executor: CodeVersion) -> Option<TimedCommand> {
-        let code = self.union.version(executor);
-        let name = &self.version.command(command.id).name.text;
-        let namesake = CommandId(code.commands.iter().position(|it| it.name.text == *name)?);
-        let in_union = match executor {
-            CodeVersion::Old => self.union.old_command_index(namesake.0),
-            CodeVersion::New => namesake.0,
-        };
-        let id = self.phased.command_ids[in_union]?;
+        let union_index = self.union.command_named(executor, &self.version.command(command.id).name)?;
+        let (_, executor_id) = self.union.locate(union_index);
+        let phased_id = self.phased.command_for(union_index)?;
 
-        // The executing version must accept the input as it is declared there. Then it gets the ids of the union.
-        let input = convert_input((self.version, command.id), &command.input, (code, namesake))?;
-        let input = convert_input((code, namesake), &input, (&self.phased.system, id))?;
-        Some(TimedCommand { at: command.at, id, input })
+        let in_executor = (self.union.version(executor), executor_id);
+        let input = convert_input((self.version, command.id), &command.input, in_executor)?;
+        let input = convert_input(in_executor, &input, (&self.phased.system, phased_id))?;
+        Some(TimedCommand { at: command.at, id: phased_id, input })
     }
 
-    /// The command that advances the phase. No time passes for it.
+    /// The command that advances the phase of the migration. Its input is the key of the row that holds the phase. No
+    /// time passes for it.
     fn advance(&self) -> TimedCommand {
-        let id = self.phased.command_ids[self.union.system.commands.len()].expect("the migration itself has no sender");
-        TimedCommand { at: self.phased.system.clock_start, id, input: Input(vec![Some(Value::Int(1))]) }
+        let input = Input(vec![Some(Value::Int(PHASE_KEY))]);
+        TimedCommand { at: self.phased.system.clock_start, id: self.phased.advance(self.union), input }
     }
 }

@@ -1,24 +1,18 @@
-//! Time in a phased system, and the timers that a migration changes.
+//! Time in a *phased system*, which executes old commands, converts the stored rows, and executes new commands.
 //!
 //! The timers of a version start and stop with its code, which a `due` cannot say. So a phased system has no timers:
 //! they are ordinary commands, whose outcome `not_due` keeps them from being early. That allows every `delay`, so what
 //! holds there holds in the real system. A path counts only if no timer in it is too late ([`punctual`]).
 //!
-//! A *phased system* executes old commands, then the *step* that converts the stored rows, and then new commands. The
-//! *union* is one system with the items of both versions. A *skew* is the error that a bound allows the clock of an
-//! actor.
+//! Delays and skews come from the bounds of both versions. A *skew* is the error that a bound allows the clock of an
+//! actor. A *small* bound is one that nobody has declared, so it takes these assumptions from the declared ones. The
+//! *union* is one system with the items of both versions.
 
 use super::bounds::{BoundChoice, bound_or_first};
 use super::legal::all_rows;
 use super::union::{CodeVersion, Union};
-use crate::diff::{FALSE, in_state};
-use selvedge_engine::rules::TimerRule;
 use selvedge_spec::internal::{compare, compute, implies};
-use selvedge_spec::ir::{
-    Arithmetic, Bound, CommandId, Comparison, Due, Effect, Expr, Literal, Name, Root, Rule, RuleBody, RuleKind,
-    StepBody, System, Time,
-};
-use selvedge_spec::print::Printer;
+use selvedge_spec::ir::{Arithmetic, Bound, Comparison, Due, Expr, Literal, Root, System, Time};
 use std::collections::BTreeMap;
 
 /// A bound of each version that has one.
@@ -60,7 +54,8 @@ struct TimeAssumption {
 }
 
 impl<'a> Union<'a> {
-    /// The bounds of the new and the old version whose assumptions about time apply.
+    /// The declared bounds whose delays apply. For a small bound, the new one is that of `--bound`, or else the first.
+    /// The old one has its name, or else is the first.
     pub(super) fn assuming_bounds(&self, choice: BoundChoice) -> VersionBounds<'a> {
         let new = match choice {
             BoundChoice::Declared(index) => self.new.bounds.get(index),
@@ -69,8 +64,8 @@ impl<'a> Union<'a> {
         VersionBounds { old: bound_or_first(self.old, new.map(|bound| bound.name.as_str())), new }
     }
 
-    /// The skew of each actor of the union. A declared bound gives its own. With a small bound, which a proof uses too,
-    /// an actor gets its greatest skew in any bound of its version.
+    /// The skew of each actor of the union. A declared bound gives its own. With a small bound, an actor gets its
+    /// greatest skew in any bound of its version: a proof uses these skews, and has to cover all bounds.
     pub(super) fn skews(&self, choice: BoundChoice) -> Vec<i64> {
         let mut skews = Vec::new();
         let VersionBounds { old, new } = self.assuming_bounds(choice);
@@ -129,6 +124,10 @@ impl<'a> Union<'a> {
 }
 
 /// The condition that no timer of one version is later than its `delay`, whichever clock judges that.
+///
+/// With a `delay` of 60 s and a greatest skew of 5 s, it demands `now <= due + 55 s`: a clock that is 5 s ahead then
+/// shows at most `due + 60 s`. The margin can be negative. Too strict a condition is harmless, because it only drops
+/// paths.
 pub(super) fn punctual(union: &Union<'_>, choice: BoundChoice, version: CodeVersion) -> Expr {
     let skew = union.skews(choice).into_iter().max().unwrap_or(0);
     let timers = union.delays(choice).into_iter().filter(|timer| timer.version == version);
@@ -142,8 +141,8 @@ pub(super) fn punctual(union: &Union<'_>, choice: BoundChoice, version: CodeVers
     Expr::All(conditions.collect())
 }
 
-/// Lets each timer with `due months(anchor, count)` fire from its anchor on, or at any time if `count` is negative,
-/// because induction does not cover the calendar.
+/// Prepares a phased system for an induction. Lets each timer with `due months(anchor, count)` fire from its anchor
+/// on, or at any time if `count` is negative, because induction does not cover the calendar.
 ///
 /// That only adds worlds. It takes away steps of `not_due`, so it does not suit rules over steps.
 pub(super) fn without_calendar(union: &Union<'_>, system: &mut System) {
@@ -159,7 +158,7 @@ pub(super) fn without_calendar(union: &Union<'_>, system: &mut System) {
 }
 
 /// Rewrites a part of a timer, which reads nothing but `self`, for another row.
-fn of_row(expr: &Expr, row: &Root) -> Expr {
+pub(super) fn of_row(expr: &Expr, row: &Root) -> Expr {
     let mut rewritten = expr.map_children(|child, _| of_row(child, row));
     match &mut rewritten {
         Expr::Path(path) | Expr::Is(path, _) if path.root == Root::Row => path.root = row.clone(),
@@ -167,87 +166,4 @@ fn of_row(expr: &Expr, row: &Root) -> Expr {
         _ => {}
     }
     rewritten
-}
-
-/// States `timers_advance` as a rule over steps, for each outcome of a timer that may leave its condition true.
-pub(super) fn advancing_timers(system: &System) -> Vec<Rule> {
-    let mut rules = Vec::new();
-    for (index, command) in system.commands.iter().enumerate() {
-        let Some(due) = &command.due else { continue };
-        let [before, after] = [Root::Before, Root::After].map(|row| of_row(&due.instant, &row));
-        let condition = implies(of_row(&due.condition, &Root::After), compare(Comparison::Lt, before, after));
-
-        for outcome in command.outcome_ids().filter(|outcome| *outcome != Due::NOT_DUE) {
-            let ends_timer = match command.outcome(outcome).effect {
-                Effect::Delete => true,
-                Effect::Move(id) => in_state(&due.condition, Some(system.entity(command.entity).move_(id).to)) == FALSE,
-                _ => false,
-            };
-            if ends_timer {
-                continue;
-            }
-
-            let step = StepBody {
-                entity: command.entity,
-                command: Some(CommandId(index)),
-                outcome: Some(outcome),
-                condition: condition.clone(),
-            };
-            let name = Name { text: TimerRule::TimersAdvance.name().to_owned(), at: command.name.at };
-            rules.push(Rule {
-                name,
-                docs: String::new(),
-                kind: RuleKind::Always,
-                within: Vec::new(),
-                body: RuleBody::Step(step),
-            });
-        }
-    }
-    rules
-}
-
-/// Describes each timer that is new, changed or removed.
-pub(super) fn changed_timers(old: &System, new: &System, offline: bool) -> Vec<String> {
-    let mut names: Vec<_> = new.commands.iter().map(|command| command.name.as_str()).collect();
-    let removed: Vec<_> = old.commands.iter().map(|it| it.name.as_str()).filter(|it| !names.contains(it)).collect();
-    names.extend(removed);
-    let online = |words| if offline { "" } else { words };
-    let lines = names.into_iter().filter_map(|name| {
-        let change = match (timer_text(old, name), timer_text(new, name)) {
-            (before, after) if before == after => return None,
-            (None, Some(TimerText { due, .. })) => {
-                format!("new, `{due}`; it fires for old rows too, at once if they are due")
-            }
-            (Some(TimerText { due: before, .. }), Some(TimerText { due: after, .. })) if before != after => {
-                format!(
-                    "was `{before}` and is `{after}`, for old rows too{}",
-                    online("; both fire until the old code stops")
-                )
-            }
-            (_, Some(_)) => {
-                format!("has other outcomes{}", online("; either version fires it until the old code stops"))
-            }
-            (_, None) => format!("removed{}", online("; it fires until the old code stops")),
-        };
-        Some(format!("timer `{name}`: {change}"))
-    });
-    lines.collect()
-}
-
-/// A timer in printed form, which is comparable between the versions.
-#[derive(PartialEq, Eq)]
-struct TimerText {
-    due: String,
-    /// The declared outcomes, which follow `not_due`.
-    outcomes: Vec<String>,
-}
-
-/// Prints the command with this name, if it has a timer.
-fn timer_text(system: &System, name: &str) -> Option<TimerText> {
-    let command = system.commands.iter().find(|command| command.name.text == name)?;
-    let printer = Printer::new(system).in_command(command);
-    let outcomes = command.outcomes[1..]
-        .iter()
-        .map(|it| format!("{} {:?}", printer.guard(it.guard.as_ref()), printer.effects_in_full(it)));
-    Some(TimerText { due: printer.due(command.due.as_ref()?), outcomes: outcomes.collect() })
 }

@@ -7,25 +7,26 @@
 //! do the same to these columns. Then the runs across the migration show in the cone exactly what the old version's
 //! runs show. That is so from any stored rows, so it needs no test of them.
 //!
-//! Commands do the same if they have the same text within the cone, or if `diff` proves it. A client's command that only
-//! rejects more takes runs away, so it keeps each rule about worlds.
+//! Commands do the same if they have the same text within the cone, or if `diff` proves it. A client's command that
+//! only rejects more takes runs away, so it keeps each rule about worlds.
 //!
 //! It is harmless to miss an unaffected rule: the other methods then judge it.
 
-use super::influence::{CommandInput, Cone};
+use super::influence::{CommandInput, Cone, Leniency};
 use super::renumber::Renumber;
-use super::union::Union;
+use super::union::{CodeVersion, Union};
 use crate::diff::{CommandLikeness, covers_bound};
 use selvedge_spec::ir::{EntityId, Rule, RuleBody};
 use selvedge_spec::print::Printer;
 use selvedge_sql_schema::RowConversion;
+use std::collections::BTreeSet;
 
 /// The differences within a cone that do not count.
 #[derive(Clone, Copy)]
 pub(super) enum Tolerated<'l> {
     Nothing,
-    /// The instants at which timers are due, if nothing else in the cone reads the clock or has a `delay`. The old version
-    /// can then take the same steps in the same order: it only waits before each timer until that is due.
+    /// The instants at which timers are due, if nothing else in the cone reads the clock or has a `delay`. The old
+    /// version can then take the same steps in the same order: it only waits before each timer until that is due.
     Deadlines,
     /// Changed commands that are proved to add no step to the old ones. There is an entry for each new command.
     LikeCommands(&'l [CommandLikeness]),
@@ -33,27 +34,19 @@ pub(super) enum Tolerated<'l> {
 
 /// Returns true if a migration changes nothing on which a rule of the new version depends.
 pub(super) fn is_unaffected(union: &Union<'_>, rule: &Rule, tolerated: Tolerated<'_>) -> bool {
-    let mut cone = Cone::new(union);
-    cone.add_rule(rule);
-    match tolerated {
-        Tolerated::Nothing => {}
-        // Rules over steps and runs notice a timer that is not due.
-        Tolerated::Deadlines => cone.ignores_deadlines = matches!(rule.body, RuleBody::World(_)),
-        Tolerated::LikeCommands(likenesses) => add_stand_ins(&mut cone, union, likenesses, rule),
-    }
-
-    add_inputs_of_namesake(&mut cone, union, rule);
-
     let is_old_rule =
         union.old.rules.iter().any(|old| says_the_same(union, old, rule) && covers_bounds(union, old, rule));
     if !is_old_rule {
         return false;
     }
 
-    let slices = cone.close();
-    // Only the closed cone shows whether the deadlines were rightly ignored.
-    let ignored_deadlines_matter = cone.ignores_deadlines && cone.is_timed;
-    cone.is_unchanged(&slices) && !ignored_deadlines_matter
+    let leniency = match tolerated {
+        // Rules over steps and runs notice a timer that is not due.
+        Tolerated::Deadlines if matches!(rule.body, RuleBody::World(_)) => Leniency::Deadlines,
+        Tolerated::Nothing | Tolerated::Deadlines => Leniency::None,
+        Tolerated::LikeCommands(likenesses) => Leniency::StandIns(stand_ins(union, likenesses, rule)),
+    };
+    reads_in_both_versions(union, rule).survives_migration(&leniency)
 }
 
 /// Returns true if an old and a new rule have the same kind, conditions and fairness, whatever their names are.
@@ -69,7 +62,8 @@ fn fairness_text(printer: &Printer<'_>, body: &RuleBody) -> String {
     if let RuleBody::Run(run) = body { printer.fairness(run) } else { String::new() }
 }
 
-/// Returns true if an old rule is claimed wherever a new one is. With `within`, it speaks only for what its bounds allow.
+/// Returns true if an old rule is claimed wherever a new one is. With `within`, it speaks only for what its bounds
+/// allow.
 fn covers_bounds(union: &Union<'_>, old: &Rule, new: &Rule) -> bool {
     if old.within.is_empty() {
         return true;
@@ -85,34 +79,45 @@ fn covers_bounds(union: &Union<'_>, old: &Rule, new: &Rule) -> bool {
     })
 }
 
-/// A rule about one command reads inputs of the new command. This adds the inputs with those names of the old command,
-/// so that their values are compared. The cone must have only what the rule itself reads.
-fn add_inputs_of_namesake(cone: &mut Cone<'_>, union: &Union<'_>, rule: &Rule) {
+/// What a rule reads itself. A rule about one command reads inputs of the new command. The result also has the inputs
+/// with those names of the old command, so that their values are compared.
+fn reads_in_both_versions<'a>(union: &'a Union<'a>, rule: &Rule) -> Cone<'a> {
+    let mut cone = Cone::of_rule(union, rule);
     if let RuleBody::Step(step) = &rule.body
         && let Some(new) = step.command.map(|id| union.new.command(id))
-        && let Some(old_index) = union.old.commands.iter().position(|old| old.name.text == new.name.text)
+        && let Some(old) = union.command_named(CodeVersion::Old, &new.name)
     {
-        let read_names: Vec<_> = cone.inputs.iter().map(|read| new.inputs[read.position].name.as_str()).collect();
-        for (position, input) in union.old.commands[old_index].inputs.iter().enumerate() {
+        let read_names: Vec<_> = cone.inputs().iter().map(|read| new.inputs[read.position].name.as_str()).collect();
+        for (position, input) in union.declared_command(old).inputs.iter().enumerate() {
             if read_names.contains(&input.name.as_str()) {
-                cone.inputs.insert(CommandInput { command: union.old_command_index(old_index), position });
+                cone.add_input(CommandInput { command: old, position });
             }
         }
     }
+    cone
 }
 
-/// Lets old commands stand in for the new ones of which enough is proved, and which get the same inputs.
-fn add_stand_ins<'a>(cone: &mut Cone<'a>, union: &Union<'a>, likenesses: &[CommandLikeness], rule: &Rule) {
+/// The names of the new commands for which the old ones can *stand in*, so that the two need not be compared. If the
+/// new `Pay` only has a further guard that rejects, the old `Pay` stands in for it in a rule about worlds.
+fn stand_ins<'a>(union: &Union<'a>, likenesses: &[CommandLikeness], rule: &Rule) -> BTreeSet<&'a str> {
+    let mut names = BTreeSet::new();
     for (index, (new, likeness)) in union.new.commands.iter().zip(likenesses).enumerate() {
-        let Some(old) = union.old.commands.iter().position(|old| old.name.text == new.name.text) else { continue };
+        let Some(old) = union.command_named(CodeVersion::Old, &new.name) else { continue };
 
-        // A rejected timer or message waits, and rules over steps and runs see rejections.
-        let may_reject = new.due.is_none() && new.from.is_none() && matches!(rule.body, RuleBody::World(_));
-        let least = if may_reject { CommandLikeness::Stricter } else { CommandLikeness::Equal };
-        if *likeness >= least && union.sending(index) == union.sending(union.old_command_index(old)) {
-            cone.stand_ins.insert(new.name.as_str());
+        let adds_no_step = match likeness {
+            CommandLikeness::Equal => true,
+            // It rejects more. But a rejected timer or message waits, and rules over steps and runs see rejections.
+            CommandLikeness::Stricter => {
+                new.due.is_none() && new.from.is_none() && matches!(rule.body, RuleBody::World(_))
+            }
+            CommandLikeness::Unknown => false,
+        };
+        // Both must also come at the same times, and with the same inputs.
+        if adds_no_step && union.sending(index) == union.sending(old) {
+            names.insert(new.name.as_str());
         }
     }
+    names
 }
 
 /// Returns true if a migration changes nothing that decides whether rows can return to their initial state.
@@ -125,8 +130,7 @@ pub(super) fn keeps_resettable(union: &Union<'_>) -> bool {
             return false;
         }
     }
-    let slices = cone.close();
-    cone.is_unchanged(&slices)
+    cone.survives_migration(&Leniency::None)
 }
 
 /// Returns true if the old entity was resettable, and each of its states is initial or final exactly if its new one is.

@@ -1,10 +1,10 @@
 //! Judges the rules that need messages or outside systems, in the [mixed system](super::mixed).
 //!
 //! That system runs the commands of both versions at once. Not all its runs are real, so a violation there only leaves
-//! a claim *open*, which means without a finding.
+//! a claim *open*, which means without a finding. The *step* is the SQL that converts the stored rows.
 
 use super::bounds::BoundChoice;
-use super::claim::{ClaimSubject, RuleClaim};
+use super::claim::RuleClaim;
 use super::engine::MigrationEngine;
 use super::evidence::{ClaimEvidence, Conclusion};
 use super::influence::Cone;
@@ -14,7 +14,7 @@ use super::union::Union;
 use selvedge_engine::unbounded::Induction;
 use selvedge_engine::unbounded::internal::{Inference, ProofTask, Proofs};
 use selvedge_engine::verdict::Verdict;
-use selvedge_spec::ir::{Rule, RuleBody, RuleKind};
+use selvedge_spec::ir::{Expr, Rule, RuleBody, RuleKind};
 use std::collections::BTreeMap;
 
 /// What a search assumes. Tests of the stored rows alone would not show that they fit the rest.
@@ -28,92 +28,135 @@ struct SearchGoal<'c, 'a> {
     rule: Rule,
 }
 
+/// The part that a claim has in an induction.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ProofRole {
+    /// An open safety rule that needs messages.
+    Goal,
+    /// Another safety rule that is open or established. It may help to prove a goal.
+    Lemma,
+    Unused,
+}
+
+impl ProofRole {
+    fn of(claim: &RuleClaim<'_>) -> Self {
+        let is_safety_rule = claim.rule().is_some_and(|rule| matches!(rule.kind, RuleKind::Always | RuleKind::Never));
+        match claim.finding {
+            _ if !is_safety_rule || claim.has_within() => Self::Unused,
+            None if claim.needs_messages() => Self::Goal,
+            None | Some(Conclusion::Established(_)) => Self::Lemma,
+            Some(_) => Self::Unused,
+        }
+    }
+}
+
+fn is_goal(claim: &RuleClaim<'_>) -> bool {
+    ProofRole::of(claim) == ProofRole::Goal
+}
+
+/// The methods that work on the mixed system. Each adds to `premises` what its findings assume of the stored data.
 pub(super) struct MessageJudge<'j> {
     pub(super) engine: &'j MigrationEngine<'j>,
     /// The union of both versions with their outside items.
     pub(super) with_outside: &'j Union<'j>,
-    pub(super) premises: &'j mut RowPremises,
-    /// A result of `prove`: true once it has proved the built-in rule `timers_advance` for the new timers.
-    pub(super) timers_advance: bool,
 }
 
 impl MessageJudge<'_> {
-    /// Proves some open safety rules, and gives the others a reason.
-    pub(super) fn prove(&mut self, claims: &mut [RuleClaim<'_>], inference: Inference) {
+    /// Proves some goals, and gives the others a reason. Returns the proofs if an induction has run.
+    pub(super) fn prove(
+        &self,
+        claims: &mut [RuleClaim<'_>],
+        premises: &mut RowPremises,
+        inference: Inference,
+    ) -> Option<Proofs> {
         if !claims.iter().any(is_goal) {
-            return;
+            return None;
         }
         self.engine.announce("induction with messages", claims.iter().filter(|it| is_goal(it)).map(RuleClaim::name));
 
-        if let Err(reason) = self.induction(claims, inference) {
-            claims.iter_mut().filter(|claim| is_goal(claim)).for_each(|claim| give_up(claim, &reason));
-        }
-    }
-
-    /// Establishes some open claims within their bounds, and gives the others a reason.
-    pub(super) fn search_bounds(&mut self, claims: &mut [RuleClaim<'_>]) {
-        let mut bounded: Vec<_> = claims.iter_mut().filter_map(search_goal).collect();
-        // A bound establishes a safety rule only if the user asks for that, by `within` or `--bound`.
-        // `claims_safety` is false for a rule with `within`, so such a rule always stays.
-        bounded.retain(|goal| !goal.claim.claims_safety() || self.engine.options.bound.is_some());
-
-        let mut by_bound: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        bounded.into_iter().for_each(|goal| by_bound.entry(goal.claim.bound).or_default().push(goal));
-        for (bound, mut open) in by_bound {
-            if let Err(reason) = self.search(bound, &mut open) {
-                open.iter_mut().for_each(|goal| give_up(goal.claim, &reason));
+        let (rules, proofs) = match self.induction(claims, inference) {
+            Ok(results) => results,
+            Err(reason) => {
+                claims.iter_mut().filter(|claim| is_goal(claim)).for_each(|claim| give_up(claim, &reason));
+                return None;
             }
+        };
+        for claim in claims {
+            record_induction(claim, &rules, &proofs);
         }
+
+        premises.add_proof(self.with_outside, &proofs);
+        // These invariants read messages or outside rows, as "each charge at the provider has an order" does. The
+        // database has neither, so they cannot be tested.
+        proofs.beyond_service.iter().for_each(|invariant| premises.assume(format!("`{invariant}`")));
+        Some(proofs)
     }
 
-    /// Tries all safety rules. Those that are no goals serve as lemmas.
-    fn induction(&mut self, claims: &mut [RuleClaim<'_>], inference: Inference) -> Result<(), String> {
+    /// Runs one induction over the goals and the lemmas. Returns its rules, and the proofs with a result for each.
+    fn induction(&self, claims: &[RuleClaim<'_>], inference: Inference) -> Result<(Vec<Rule>, Proofs), String> {
         let mixed = MixedSystem::new(self.with_outside)?;
-        let rules: Vec<_> =
-            claims.iter().filter_map(safety_rule).filter_map(|rule| mixed.goals(rule)).flatten().collect();
-        let is_wanted = |rule: &Rule| claims.iter().any(|claim| is_goal(claim) && claim.name() == rule.name.text);
-        if !rules.iter().any(is_wanted) {
+        let used = claims.iter().filter(|claim| ProofRole::of(claim) != ProofRole::Unused).filter_map(RuleClaim::rule);
+        // The mixed system declines a rule that a proof in it would not establish. The error names the two causes.
+        let rules: Vec<_> = used.filter_map(|rule| mixed.goals(rule)).flatten().collect();
+        let is_rule_of_goal = |rule: &Rule| claims.iter().any(|claim| is_goal(claim) && claim.name() == rule.name.text);
+        if !rules.iter().any(is_rule_of_goal) {
             return Err("it reads a field that the step fills, or an input that the old command lacks".to_owned());
         }
 
-        // Each invariant of a proof becomes a premise about the stored data. The prover tries to do without the costly
-        // ones, which takes twice as long as the proof. So an invariant counts as costly only in three cases.
-        // 1. The user skips rules. Any invariant may be one of those rules.
-        let skips_rules = !self.with_outside.options.skipped_rules.is_empty();
-        // 2. No goal is about outside rows. A smaller proof may then need no premise about such rows at all.
-        let has_outside_goal = claims.iter().any(|claim| is_goal(claim) && claim.is_outside);
-        let are_all_costly = skips_rules || !has_outside_goal;
+        let has_outside_goal = claims.iter().any(|claim| is_goal(claim) && claim.is_outside());
         let task = ProofTask {
             inference,
-            is_goal: &is_wanted,
-            // 3. The invariant is an obstacle: it is about stored rows, but no SQL can test it.
-            is_costly: &|invariant| are_all_costly || is_obstacle(self.with_outside, invariant),
+            is_goal: &is_rule_of_goal,
+            is_costly: &|invariant| self.is_costly(invariant, has_outside_goal),
+            // The mixed system does not model the filling of new fields, which could make such an invariant false.
             is_forbidden: &|invariant| mixed.reads_filled_field(&Cone::of_condition(self.with_outside, invariant)),
         };
         let proofs = self.engine.prove_with_messages(mixed.for_induction(rules.clone())?, task)?;
-
-        for claim in claims {
-            // A rule can have copies for old commands, and needs a proof of each. `false` sorts first, so a failure
-            // wins.
-            let results = rules.iter().zip(&proofs.rules).filter(|(rule, _)| rule.name.text == claim.name());
-            if let Some((_, weakest)) = results.min_by_key(|(_, result)| **result == Induction::Proved) {
-                record(claim, weakest, &proofs);
-            }
-        }
-        self.timers_advance |= proofs.timers_advance;
-        self.premises.add_proof(self.with_outside, &proofs);
-        proofs.beyond_service.iter().for_each(|invariant| self.premises.assume(format!("`{invariant}`")));
-        Ok(())
+        Ok((rules, proofs))
     }
 
-    fn search(&mut self, bound: Option<usize>, open: &mut [SearchGoal<'_, '_>]) -> Result<(), String> {
+    /// Returns true if the prover should try to do without an invariant, which would become a premise about the stored
+    /// data. Trying takes twice as long as the proof, so it needs a reason.
+    fn is_costly(&self, invariant: &Expr, has_outside_goal: bool) -> bool {
+        // Any invariant may be one of the rules that the user skips.
+        if !self.with_outside.options.skipped_rules.is_empty() {
+            return true;
+        }
+        // A smaller proof may need no premise about outside rows at all.
+        if !has_outside_goal {
+            return true;
+        }
+        // It is about stored rows, but no SQL can test it.
+        is_obstacle(self.with_outside, invariant)
+    }
+
+    /// Establishes some open claims within their bounds, and gives the others a reason.
+    pub(super) fn search_bounds(&self, claims: &mut [RuleClaim<'_>], premises: &mut RowPremises) {
+        let mut by_bound: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for goal in claims.iter_mut().filter_map(search_goal) {
+            // A bound establishes a safety rule only if the user asks for that, by `within` or `--bound`.
+            if !goal.claim.is_unbounded_safety() || self.engine.options.bound.is_some() {
+                by_bound.entry(goal.claim.bound).or_default().push(goal);
+            }
+        }
+
+        for (bound, mut open) in by_bound {
+            if let Err(reason) = self.search(bound, &mut open) {
+                open.iter_mut().for_each(|goal| give_up(goal.claim, &reason));
+            } else if open.iter().any(|goal| goal.claim.finding.is_some()) {
+                premises.assume(SEARCH_PREMISE.to_owned());
+            }
+        }
+    }
+
+    fn search(&self, bound: Option<usize>, open: &mut [SearchGoal<'_, '_>]) -> Result<(), String> {
         let mixed = MixedSystem::new(self.with_outside)?;
         let bound = bound.ok_or("the new version has no bound; `selvedge check` prints one")?;
         let choice = BoundChoice::Declared(bound);
         let within = choice.describe(self.with_outside.new);
         let mut cone = Cone::new(self.with_outside);
         open.iter().for_each(|goal| cone.add_rule(&goal.rule));
-        cone.close();
+        let cone = cone.closed();
 
         self.engine.announce(&within, open.iter().map(|goal| goal.claim.name()));
         let system = mixed.for_search(rules_of(open), bound, &cone)?;
@@ -121,9 +164,7 @@ impl MessageJudge<'_> {
         for SearchGoal { claim, .. } in open.iter_mut() {
             let verdict = report.rules.iter().find(|rule| rule.name == claim.name()).map(|rule| rule.verdict);
             let failure = match (verdict, &report.incomplete) {
-                (Some(Verdict::Holds), None)
-                    if let Some(reason) = claim.gap_in_bound(self.engine, self.with_outside, choice) =>
-                {
+                (Some(Verdict::Holds), None) if let Some(reason) = claim.gap_in_bound(self.with_outside, choice) => {
                     reason
                 }
                 // The only success: the claim gets a finding instead of a failure.
@@ -140,46 +181,36 @@ impl MessageJudge<'_> {
                 (Some(Verdict::Vacuous), None) => format!("its premise never holds within {within}"),
                 (Some(Verdict::Incomplete) | None, None) => format!("the search within {within} does not decide it"),
             };
-            claim.mixed_failure = Some(failure);
-        }
-
-        if open.iter().any(|goal| goal.claim.finding.is_some()) {
-            self.premises.assume(SEARCH_PREMISE.to_owned());
+            claim.failures.mixed = Some(failure);
         }
         Ok(())
     }
 }
 
-/// Returns the rule of a claim that an induction may prove, as a goal or a lemma.
-fn safety_rule<'a>(claim: &RuleClaim<'a>) -> Option<&'a Rule> {
-    let ClaimSubject::Rule(rule) = claim.subject else { return None };
-    let is_suitable = matches!(rule.kind, RuleKind::Always | RuleKind::Never) && !claim.has_within();
-    (is_suitable && matches!(claim.finding, None | Some(Conclusion::Established(_)))).then_some(rule)
-}
+/// Records in a claim what an induction over these rules has shown about it, if anything.
+fn record_induction(claim: &mut RuleClaim<'_>, rules: &[Rule], proofs: &Proofs) {
+    // A rule can have copies for old commands, and needs a proof of each. `false` sorts first, so a failure wins.
+    let results = rules.iter().zip(&proofs.rules).filter(|(rule, _)| rule.name.text == claim.name());
+    let Some((_, result)) = results.min_by_key(|(_, result)| **result == Induction::Proved) else { return };
 
-fn is_goal(claim: &RuleClaim<'_>) -> bool {
-    claim.finding.is_none() && claim.needs_messages() && safety_rule(claim).is_some()
-}
-
-/// Records the result of an induction for a claim, which was a goal or a lemma.
-fn record(claim: &mut RuleClaim<'_>, result: &Induction, proofs: &Proofs) {
     claim.is_inductive |= *result == Induction::Proved;
     if !is_goal(claim) {
         return;
     }
 
+    // The verdict mentions the messages only if the proof assumes something about them or about outside rows.
     let conclusion = if proofs.beyond_service.is_empty() { Conclusion::Established } else { established_with_messages };
     claim.finding = ClaimEvidence::of_induction(result).map(conclusion);
     if let Induction::Failed { reason, .. } = result
         && !reason.is_empty()
     {
-        claim.mixed_failure = Some(format!("with the commands of both versions at once, {reason}"));
+        claim.failures.mixed = Some(format!("with the commands of both versions at once, {reason}"));
     }
 }
 
 /// Selects a claim that a search of the mixed system can establish.
 fn search_goal<'c, 'a>(claim: &'c mut RuleClaim<'a>) -> Option<SearchGoal<'c, 'a>> {
-    let ClaimSubject::Rule(rule) = claim.subject else { return None };
+    let rule = claim.rule()?;
 
     // The system does not know when the rows are converted, so the rule must hold from every point of a run on. A rule
     // about single commands (`RuleBody::Step`) would not see the old commands.
@@ -188,7 +219,7 @@ fn search_goal<'c, 'a>(claim: &'c mut RuleClaim<'a>) -> Option<SearchGoal<'c, 'a
         RuleBody::Run(run) => run.premise.is_some() && run.nested.is_empty(),
         RuleBody::Step(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => false,
     };
-    if is_suitable && claim.needs_messages() && claim.finding.is_none() {
+    if is_suitable && claim.needs_messages() && claim.is_open() {
         Some(SearchGoal { claim, rule: Rule { within: Vec::new(), ..rule.clone() } })
     } else {
         None
@@ -204,5 +235,5 @@ fn established_with_messages(evidence: ClaimEvidence) -> Conclusion {
 }
 
 fn give_up(claim: &mut RuleClaim<'_>, reason: &str) {
-    claim.mixed_failure = Some(format!("its messages are not followed across this migration: {reason}"));
+    claim.failures.mixed = Some(format!("its messages are not followed across this migration: {reason}"));
 }

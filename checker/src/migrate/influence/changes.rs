@@ -3,6 +3,7 @@
 //! The *slice* of a command is a text that describes what it does to a set of columns, the *cone*. Here the cone has
 //! all columns, so equal slices mean equal effects.
 
+use super::slice::{Deadlines, slice};
 use super::{Cone, Union};
 use selvedge_spec::ir::RuleBody;
 
@@ -17,8 +18,8 @@ pub(in crate::migrate) fn changed_commands(union: &Union<'_>) -> Vec<usize> {
         }
     }
 
-    let commands = &union.system.commands;
-    let slices: Vec<_> = commands.iter().enumerate().map(|(index, command)| cone.slice(index, command)).collect();
+    let commands = 0..union.system.commands.len();
+    let slices: Vec<_> = commands.map(|index| slice(&mut cone, index, Deadlines::Described)).collect();
     let (new, old) = slices.split_at(union.new.commands.len());
 
     let mut changed = Vec::new();

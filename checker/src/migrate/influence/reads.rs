@@ -1,20 +1,39 @@
-//! Adds the columns and inputs that an expression reads to a cone.
+//! The columns and inputs that an expression reads.
 
-use super::{CommandInput, Cone};
 use selvedge_spec::internal::PathRoots;
-use selvedge_spec::ir::{EntityId, Expr, Path, Root, Step};
+use selvedge_spec::ir::{EntityId, Expr, Path, Root, Slot, Step};
 
-impl Cone<'_> {
-    pub(super) fn read(&mut self, expr: &Expr, scope: &PathRoots) {
+/// What one expression reads. The lists are in the order of reading, and have an entry for each read.
+#[derive(Default)]
+pub(super) struct ExprReads {
+    /// The slot `Key` stands for the existence of a row.
+    pub(super) columns: Vec<(EntityId, Slot)>,
+    /// The positions of inputs in their command.
+    pub(super) inputs: Vec<usize>,
+    pub(super) reads_clock: bool,
+}
+
+impl ExprReads {
+    pub(super) fn of(expr: &Expr, scope: &PathRoots) -> Self {
+        let mut reads = Self::default();
+        reads.read(expr, scope);
+        reads
+    }
+
+    fn read(&mut self, expr: &Expr, scope: &PathRoots) {
         match expr {
             Expr::Literal(_) | Expr::Gone => {}
             Expr::Record(_, fields) => fields.iter().flatten().for_each(|field| self.read(field, scope)),
             Expr::Time(time) => {
-                self.is_timed |= expr.reads_clock();
+                self.reads_clock |= expr.reads_clock();
                 time.operands().for_each(|operand| self.read(operand, scope));
             }
             Expr::Path(path) | Expr::Is(path, _) => self.read_path(path, scope),
-            Expr::In(root, _) => self.read_root(root, scope).into_iter().for_each(|entity| self.add_states(entity)),
+            Expr::In(root, _) => {
+                if let Some(entity) = self.read_root(root, scope) {
+                    self.columns.push((entity, Slot::State));
+                }
+            }
             Expr::Exists(root, _) => _ = self.read_root(root, scope),
             Expr::Compare(_, left, right) | Expr::Implies(left, right) | Expr::Arithmetic(_, left, right) => {
                 self.read(left, scope);
@@ -40,9 +59,8 @@ impl Cone<'_> {
         }
     }
 
-    pub(super) fn read_input(&mut self, command: usize, position: usize) {
-        self.inputs.insert(CommandInput { command, position });
-        self.reading_order.push(position);
+    fn add_rows(&mut self, entity: EntityId) {
+        self.columns.push((entity, Slot::Key));
     }
 
     /// Adds the key that a root looks up, and the existence of its row. Returns the entity if the root is a row.
@@ -64,8 +82,8 @@ impl Cone<'_> {
 
     fn read_path(&mut self, path: &Path, scope: &PathRoots) {
         match (self.read_root(&path.root, scope), path.steps[0]) {
-            (Some(entity), Step::Slot(slot)) => _ = self.columns.insert((entity, slot)),
-            (_, Step::Input(index)) => self.read_input(scope.command.0, index),
+            (Some(entity), Step::Slot(slot)) => self.columns.push((entity, slot)),
+            (_, Step::Input(index)) => self.inputs.push(index),
             _ => {}
         }
     }

@@ -1,25 +1,144 @@
-//! The texts of the parts of a [slice](super): changes of rows, events, values and expressions.
+//! The *slice* of a command: a text that describes what the command does to a *cone*, which is a set of columns.
 //!
-//! The texts are only compared between the old and the new version. Equal texts must have equal meanings; a needless
-//! difference only makes a command count as changed. Describing a part also adds what it reads to the cone.
+//! Take a cone with `balance`, and a command `Withdraw(id, amount, note)`:
+//!
+//! ```text
+//! outcome of the command                        what the slice has of it
+//! missing when absent              => reject    its name and guard
+//! paid when amount <= self.limit   => update    its name and guard, and the value for `balance`, but not for `note`
+//!     sets balance and note
+//! refused otherwise                => reject    nothing, because neither it nor a later outcome changes the cone
+//! ```
+//!
+//! The slice ends with the values of `id` and `amount`, and the assumptions about the command's time. Writing it adds
+//! all that it mentions to the cone, here `limit` and the two inputs.
+//!
+//! Slices are only compared between the old and the new version. Equal texts must have equal meanings, so they use the
+//! names of the union of both versions, which are distinct. A needless difference only makes a command count as
+//! changed.
 
-use super::Cone;
+use super::reads::ExprReads;
+use super::{CommandInput, Cone};
+use crate::migrate::inputs::values;
 use crate::migrate::legal::all_rows;
+use crate::migrate::union::Union;
 use selvedge_spec::internal::PathRoots;
-use selvedge_spec::ir::{Change, Effect, Emission, Expr, Root, Slot, Target, ValueExpr};
+use selvedge_spec::ir::{Change, Command, CommandId, Effect, Emission, Expr, Outcome, Root, Slot, Target, ValueExpr};
 use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
 
-impl Cone<'_> {
+/// Says whether the slice of a timer has the instant at which it is due.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Deadlines {
+    Described,
+    LeftOut,
+}
+
+/// Returns the slice of the command at an index of the union, and adds what it mentions to the cone. `None` if the
+/// command does not affect the cone.
+pub(super) fn slice(cone: &mut Cone<'_>, index: usize, deadlines: Deadlines) -> Option<String> {
+    let union = cone.union;
+    let command = &union.system.commands[index];
+    // The guards of the earlier outcomes decide whether a relevant one answers, so they count too.
+    let last = command.outcomes.iter().rposition(|outcome| affects(cone, index, outcome))?;
+
+    cone.add_rows(command.entity);
+    cone.has_messages |= command.from.is_some();
+    cone.has_time |= union.has_delay(index);
+    let writer = SliceWriter { cone, union, index, command, reading_order: Vec::new() };
+    Some(writer.write(&command.outcomes[..=last], deadlines))
+}
+
+/// Returns true if an outcome of the command at an index takes, emits or changes something of the cone.
+fn affects(cone: &Cone<'_>, index: usize, outcome: &Outcome) -> bool {
+    let command = &cone.union.system.commands[index];
+    let takes_message = cone.has_messages && command.from.is_some();
+    takes_message
+        || outcome.emissions().any(|emission| is_message(cone, index, emission))
+        || outcome.changes(command.entity).any(|change| is_relevant(cone, change))
+}
+
+/// Returns true if the cone depends on an event that the command at an index emits.
+fn is_message(cone: &Cone<'_>, index: usize, emission: &Emission) -> bool {
+    cone.has_messages && cone.union.sends_command(&cone.union.declaring_system(index).events[emission.event.0].name)
+}
+
+/// Returns true if a change writes a column of the cone, or if a rule judges each step of its entity.
+fn is_relevant(cone: &Cone<'_>, change: Change<'_>) -> bool {
+    let has = |slot| cone.has(change.entity, slot);
+    let mut fields = change.sets.iter().map(|set| &set.field).chain(change.clears);
+    cone.watched.contains(&change.entity)
+        || (matches!(change.effect, Effect::Create | Effect::CreateIn(_) | Effect::Delete) && has(Slot::Key))
+        || (matches!(change.effect, Effect::Move(_)) && has(Slot::State))
+        || fields.any(|field| has(Slot::Field(*field)))
+}
+
+/// The writer of one slice.
+struct SliceWriter<'c, 'a> {
+    cone: &'c mut Cone<'a>,
+    union: &'a Union<'a>,
+    /// The index of `command` in the union.
+    index: usize,
+    command: &'a Command,
+    /// The position of the input for each read so far. The text names an input by its first place in this list.
+    reading_order: Vec<usize>,
+}
+
+impl SliceWriter<'_, '_> {
+    fn write(mut self, mut outcomes: &[Outcome], deadlines: Deadlines) -> String {
+        let command = self.command;
+        let scope = PathRoots::new(Some(command.entity), Some(CommandId(self.index)));
+        self.read_input(command.key_input);
+        let mut parts =
+            vec![format!("{} on {:?} {}", command.name, command.entity, self.input_name(command.key_input))];
+
+        if deadlines == Deadlines::LeftOut
+            && let Some(timer) = self.union.timers.iter().find(|timer| timer.command == self.index)
+        {
+            // The first outcome, `not_due`, tests the timer's condition and its instant. Only the condition counts.
+            parts.push(self.describe_expr(&timer.due.condition, &scope));
+            outcomes = &outcomes[1..];
+        }
+        for outcome in outcomes {
+            parts.extend(self.describe_outcome(outcome, &scope));
+        }
+
+        let inputs = self.describe_inputs();
+        format!("{parts:?} {inputs:?} {}", self.union.timing(self.index))
+    }
+
+    /// Describes the guard of an outcome, and its changes that concern the cone.
+    fn describe_outcome(&mut self, outcome: &Outcome, scope: &PathRoots) -> Vec<String> {
+        let command = self.command;
+        let mut parts = vec![outcome.name.text.clone()];
+        parts.extend(outcome.guard.iter().map(|guard| self.describe_expr(guard, scope)));
+        // A rejected message comes again.
+        if command.from.is_some() && outcome.is_rejection() {
+            parts.push("rejects".to_owned());
+        }
+
+        // `changes` lists the addressed row and then each `also`, but lacks their targets and their events.
+        let addressed_row = (None, outcome.own_emissions().collect::<Vec<_>>());
+        let other_rows = outcome.also.iter().map(|also| (Some(&also.target), also.emits.iter().collect()));
+        let rows = [addressed_row].into_iter().chain(other_rows);
+        for (change, (target, mut emissions)) in outcome.changes(command.entity).zip(rows) {
+            emissions.retain(|emission| is_message(self.cone, self.index, emission));
+            if is_relevant(self.cone, change) || !emissions.is_empty() {
+                parts.push(self.describe_change(change, target, &emissions, scope));
+            }
+        }
+        parts
+    }
+
     /// Describes the change of the rows of a target, or without one, of the addressed row.
-    pub(super) fn describe_change(
+    fn describe_change(
         &mut self,
         change: Change<'_>,
         target: Option<&Target>,
         emissions: &[&Emission],
         outer: &PathRoots,
     ) -> String {
-        self.add_rows(change.entity);
+        self.cone.add_rows(change.entity);
         let (scope, rows) = match target {
             None => (outer.clone(), String::new()),
             Some(Target::One(lookup)) => {
@@ -35,14 +154,15 @@ impl Cone<'_> {
             Effect::Create | Effect::CreateIn(_) => {
                 format!("Create {:?}", self.union.system.entity(change.entity).created_in(change.effect))
             }
-            Effect::Update | Effect::Reject { .. } => "Keep".to_owned(),
-            other @ (Effect::Keep | Effect::Delete) => format!("{other:?}"),
+            // These leave the row in its state. What an update writes is listed below.
+            Effect::Update | Effect::Keep | Effect::Reject { .. } => "Keep".to_owned(),
+            Effect::Delete => "Delete".to_owned(),
         };
 
         let cleared = change.clears.iter().map(|field| (*field, &ValueExpr::Absent));
         let mut written = BTreeSet::new();
         for (field, value) in change.sets.iter().map(|set| (set.field, &set.value)).chain(cleared) {
-            if self.columns.contains(&(change.entity, Slot::Field(field))) {
+            if self.cone.has(change.entity, Slot::Field(field)) {
                 written.insert((field, self.describe_value(value, &scope)));
             }
         }
@@ -53,7 +173,7 @@ impl Cone<'_> {
 
     /// Describes an event with the fields that some command takes from it.
     fn describe_emission(&mut self, emission: &Emission, scope: &PathRoots) -> String {
-        let version = self.union.declaring_system(scope.command.0);
+        let version = self.union.declaring_system(self.index);
         let event = &version.events[emission.event.0];
 
         // A message that waits during the step meets the commands of the other version.
@@ -85,25 +205,58 @@ impl Cone<'_> {
         )
     }
 
-    /// Describes an expression, and adds what it reads. It is printed inside a quantifier for each row that the scope binds.
-    pub(super) fn describe_expr(&mut self, expr: &Expr, scope: &PathRoots) -> String {
-        self.read(expr, scope);
-        let system = &self.union.system;
-        let closed = scope.bound.iter().rev().fold(expr.clone(), |body, entity| all_rows(*entity, body));
-        // The printer takes the names of the inputs from a command, so it gets a copy with the names of the slice.
-        let mut command = system.commands[scope.command.0].with_only_guard(Expr::All(Vec::new()));
-        for (index, input) in command.inputs.iter_mut().enumerate() {
-            input.name.text = self.input_name(scope.command.0, index);
+    /// Describes an expression, and adds what it reads to the cone.
+    fn describe_expr(&mut self, expr: &Expr, scope: &PathRoots) -> String {
+        let reads = ExprReads::of(expr, scope);
+        self.cone.add_reads(&reads, scope.command);
+        self.reading_order.extend(reads.inputs);
+
+        // The printer knows a bound row only from its quantifier, so each row of the scope gets one.
+        let quantified = scope.bound.iter().rev().fold(expr.clone(), |body, entity| all_rows(*entity, body));
+        // It takes the names of the inputs from a command. This copy has only the inputs, with the names of the slice.
+        let mut command = self.command.with_only_guard(Expr::All(Vec::new()));
+        for (position, input) in command.inputs.iter_mut().enumerate() {
+            input.name.text = self.input_name(position);
         }
-        Printer::new(system).in_command(&command).expr(&closed)
+        Printer::new(&self.union.system).in_command(&command).expr(&quantified)
     }
 
-    /// Names an input by the order of reading, so that renaming it changes no slice. It keeps its declared name if a rule
-    /// over steps can refer to it.
-    pub(super) fn input_name(&self, command: usize, input: usize) -> String {
-        match self.reading_order.iter().position(|read| *read == input) {
-            Some(rank) if self.watched.is_empty() => rank.to_string(),
-            _ => self.union.system.commands[command].inputs[input].name.text.clone(),
+    /// Describes the values and the origin of each input of the command that is in the cone.
+    fn describe_inputs(&mut self) -> BTreeSet<String> {
+        // A sender that has read a value which the bound lacks sends nothing, so each input from `reads` counts.
+        let command = self.command;
+        for (position, field) in &command.reads {
+            self.read_input(*position);
+            self.cone.columns.insert((command.entity, Slot::Field(*field)));
+        }
+
+        let (version, declared) = self.union.declared(self.index);
+        let mut texts = BTreeSet::new();
+        for (position, input) in declared.inputs.iter().enumerate() {
+            if self.cone.inputs.contains(&CommandInput { command: self.index, position }) {
+                let name = self.input_name(position);
+                texts.insert(format!(
+                    "{name}: {} {:?}",
+                    values(version, input),
+                    self.union.origin(self.index, position)
+                ));
+            }
+        }
+        texts
+    }
+
+    fn read_input(&mut self, position: usize) {
+        self.cone.add_input(CommandInput { command: self.index, position });
+        self.reading_order.push(position);
+    }
+
+    /// Names an input by the order of reading, so that renaming it changes no slice. It keeps its declared name if the
+    /// cone is that of a rule over steps, which can refer to that name.
+    fn input_name(&self, position: usize) -> String {
+        let has_rule_over_steps = !self.cone.watched.is_empty();
+        match self.reading_order.iter().position(|read| *read == position) {
+            Some(rank) if !has_rule_over_steps => rank.to_string(),
+            _ => self.command.inputs[position].name.text.clone(),
         }
     }
 }

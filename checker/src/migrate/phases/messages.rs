@@ -1,30 +1,42 @@
-//! A phased system with messages and outside systems, for runs. Each of its runs is a real one, so it can refute a rule.
+//! A phased system with messages and outside systems, for runs. Each of its runs is a real one, so it can refute a
+//! rule.
 //!
-//! An outside system sends its messages in any order and any number of times, so the old and the new receiver can each get
-//! theirs as they like. The outbox is stricter: it hands a message to one version, and keeps it until that accepts. So the
-//! two receivers become one command, which has the old outcomes before the step and the new ones after it, and rejects in between.
-//! That leaves out the runs in which an old worker takes such a message after the step.
+//! An outside system sends its messages in any order and any number of times, so the old and the new receiver can each
+//! get theirs as they like. The outbox is stricter: it hands a message to one version, and keeps it until that accepts.
+//! So the two receivers become one command, which has the old outcomes before the step and the new ones after it, and
+//! rejects in between. That leaves out the runs in which an old worker takes such a message after the step.
 //!
 //! The *step* converts the stored rows. A *receiver* is a command with `from`. A *gate* is an extra first outcome,
 //! which answers while the code of its version does not run.
 
+use super::advance::advance_command;
 use super::{OLD, Phases, guarded};
 use crate::migrate::analysis::forget_analysis;
-use crate::migrate::bounds::{BoundBuilder, BoundChoice, empty_bound};
+use crate::migrate::bounds::{BoundChoice, empty_bound, first_worlds};
 use crate::migrate::events::{has_single_messages, with_new_events};
-use crate::migrate::influence::Cone;
 use crate::migrate::senders::has_sender;
 use crate::migrate::union::Union;
 use selvedge_spec::ir::{
     Bound, Command, CommandId, Effect, ErrorId, EventId, Expr, Name, Outcome, Payload, Rule, RuleBody, System,
 };
 
-/// A phased system for runs.
+/// A phased system for runs. It lacks some commands of the union, so the others have ids of their own.
 pub(in crate::migrate) struct RunSystem {
     pub(in crate::migrate) system: System,
-    /// The id in `system` of each command of the union, or `None` if it was removed. The next entry is the command that
-    /// advances the phase.
-    pub(in crate::migrate) command_ids: Vec<Option<CommandId>>,
+    /// The id in `system` for each command of the complete phased system, or `None` if it was removed.
+    command_ids: Vec<Option<CommandId>>,
+}
+
+impl RunSystem {
+    /// The command that executes the one at an index of the union, if there is one.
+    pub(in crate::migrate) fn command_for(&self, union_index: usize) -> Option<CommandId> {
+        self.command_ids[union_index]
+    }
+
+    /// The command that advances the phase.
+    pub(in crate::migrate) fn advance(&self, union: &Union<'_>) -> CommandId {
+        self.command_ids[advance_command(union).0].expect("only commands of the union are removed")
+    }
 }
 
 /// The commands of the union that take one message of the outbox in the two versions.
@@ -36,13 +48,7 @@ struct Receivers {
 impl Phases<'_> {
     /// Builds the system for runs. If the versions cannot share their messages, it delivers none.
     pub(in crate::migrate) fn for_runs(&self, rules: Vec<Rule>) -> Result<RunSystem, String> {
-        let union = self.union;
-        let Some((shared, receivers)) = with_messages(union) else {
-            let commands = 0..union.system.commands.len();
-            let removed: Vec<_> =
-                commands.filter(|it| has_sender(union.declared_command(*it)) || may_block_step(union, *it)).collect();
-            return Ok(self.without_commands(self.system(rules)?, &removed));
-        };
+        let Some((shared, receivers)) = with_messages(self.union) else { return self.without_deliveries(rules) };
 
         let mut system = self.add_phases(shared, rules)?;
         for pair in &receivers {
@@ -50,13 +56,24 @@ impl Phases<'_> {
         }
         forget_analysis(&mut system);
 
-        let mut runs = self.without_commands(system, &receivers.iter().filter_map(|it| it.old).collect::<Vec<_>>());
+        // The merged command takes the place of the old receiver too.
+        let old_receivers: Vec<_> = receivers.iter().filter_map(|pair| pair.old).collect();
+        let mut runs = self.without_commands(system, &old_receivers);
         for Receivers { new, old } in receivers {
             if let Some(old) = old {
                 runs.command_ids[old] = runs.command_ids[new];
             }
         }
         Ok(runs)
+    }
+
+    /// The system for runs in which no message is delivered. It lacks the commands that need a sender, and those whose
+    /// waiting messages could make the step fail.
+    fn without_deliveries(&self, rules: Vec<Rule>) -> Result<RunSystem, String> {
+        let union = self.union;
+        let is_removed = |index: &usize| has_sender(union.declared_command(*index)) || may_block_step(union, *index);
+        let removed: Vec<_> = (0..union.system.commands.len()).filter(is_removed).collect();
+        Ok(self.without_commands(self.system(rules)?, &removed))
     }
 
     /// Joins two receivers that have got their gates. The new outcomes keep their positions, by which rules name them:
@@ -74,18 +91,21 @@ impl Phases<'_> {
         let mut command = system.commands[receivers.new].clone();
         command.name = declared[receivers.new].name.clone();
 
-        // The last gate would swallow the message whenever the new code does not run. So it gets the same extra
-        // condition as the new outcomes, and never answers.
-        let last_gate = self.gate_count(system, CommandId(receivers.new)) - 1;
-        let gate_and_new_outcomes = command.outcomes.split_off(last_gate);
+        let new_outcomes = command.outcomes.split_off(self.gate_count(system, CommandId(receivers.new)));
+        let last_gate = command.outcomes.pop().expect("each command has a gate");
         let name = Name { text: "not executed, because the new code does not run yet".to_owned(), at: command.name.at };
-        let idle = Outcome { wire: name.text.clone(), name, guard: None, ..gate_and_new_outcomes[0].clone() };
-        command.outcomes.extend(gate_and_new_outcomes.iter().map(|outcome| only_if(self.is_running(), outcome)));
+        let idle = Outcome { wire: name.text.clone(), name, guard: None, ..last_gate.clone() };
+
+        // The last gate answers when the new code does not run, and would swallow the message. With the opposite
+        // condition added, it keeps its position and never answers.
+        command.outcomes.push(only_if(self.new_code_runs(), &last_gate));
+        command.outcomes.extend(new_outcomes.iter().map(|outcome| only_if(self.new_code_runs(), outcome)));
 
         let old_outcomes = match receivers.old {
             Some(old) => &system.commands[old].outcomes[self.gate_count(system, CommandId(old))..],
             None => std::slice::from_ref(&idle),
         };
+        // In a search without late timers, `assuming` adds that none is late.
         let is_before_step = self.assuming(self.is_in([OLD]), &[]);
         command.outcomes.extend(old_outcomes.iter().map(|outcome| only_if(is_before_step.clone(), outcome)));
         command.outcomes.push(Outcome { effect: REJECTION, ..idle });
@@ -94,10 +114,8 @@ impl Phases<'_> {
 
     /// Removes some commands with the rules about them, and adds a bound that has the first worlds.
     fn without_commands(&self, mut system: System, removed: &[usize]) -> RunSystem {
-        let union = self.union;
-        let cone = &Cone::new(union);
-        let builder = BoundBuilder { union, choice: BoundChoice::Small(1), purpose: self.purpose, cone, numbers: &[] };
-        let Bound { start, skew, .. } = builder.build(&system);
+        let start = first_worlds(self.union, &system, BoundChoice::FOR_UNBOUNDED, self.purpose);
+        let skew = self.union.skews(BoundChoice::FOR_UNBOUNDED);
 
         let mut command_ids = Vec::new();
         for (index, command) in std::mem::take(&mut system.commands).into_iter().enumerate() {
@@ -144,12 +162,15 @@ fn loses_receiver(union: &Union<'_>, event: EventId) -> bool {
     receivers.any(|old| !union.new.commands.iter().any(|new| new.name.text == old.name.text && new.from.is_some()))
 }
 
-/// Returns the union with the events of the new version, if it has senders and the old messages fit them.
+/// Returns the union with the events of the new version, and its receivers. `None` if there is no message to deliver,
+/// or if the old messages do not fit the new events and receivers.
 fn with_messages(union: &Union<'_>) -> Option<(System, Vec<Receivers>)> {
     let new = union.new;
-    union.system.command_with_sender()?;
-    // A removed entity follows the outside ones, and its messages would lose their order.
-    if new.boundary.is_some() && union.system.entities.len() > new.entities.len() {
+    let has_senders = union.system.command_with_sender().is_some();
+    // The entities from the boundary on count as outside. The union appends a removed entity, which would then count as
+    // outside too, and its messages would come in any order.
+    let has_misplaced_entity = new.boundary.is_some() && union.system.entities.len() > new.entities.len();
+    if !has_senders || has_misplaced_entity {
         return None;
     }
 
@@ -178,8 +199,8 @@ fn with_messages(union: &Union<'_>) -> Option<(System, Vec<Receivers>)> {
     Some((system, receivers))
 }
 
-/// Pairs the receivers of the outbox by their names; `None` if an old one has no successor with the same inputs, or their
-/// order changes.
+/// Pairs the receivers of the outbox by their names; `None` if an old one has no successor with the same inputs, or
+/// their order changes.
 fn receivers(union: &Union<'_>, system: &System) -> Option<Vec<Receivers>> {
     let of_outbox = (0..system.commands.len()).filter(|index| receives_from_outbox(system, &system.commands[*index]));
     let (old, new): (Vec<_>, Vec<_>) = of_outbox.partition(|index| union.is_old(*index));

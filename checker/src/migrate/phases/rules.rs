@@ -4,9 +4,18 @@
 //! command has *gates*: extra first outcomes, which answer while its code does not run and shift the ids of the
 //! declared outcomes.
 //!
-//! The new rules apply only from the step on: `always P` becomes `always (the step has happened implies P)`.
+//! ```text
+//! phases           Old  -step->  Converted  ->  Both  ->  New
+//! has_started                    |--------------------------|    rules about worlds apply
+//! new_code_runs                                 |-----------|    rules over steps and runs apply
+//! ```
+//!
+//! So `always P` becomes `always (has_started implies P)`. In `Converted` that counts only if the step can commit.
+//! With a backfill, an old command that writes in `Both` leads to the phase `Written`. The database then converts its
+//! rows, which leads back to `Converted`.
 
-use super::{BOTH, CONVERTED, JudgedSteps, Phases, SWITCHED, WRITTEN};
+use super::Phases;
+use super::advance::{BOTH, CONVERTED, SWITCHED_OUTCOME, WRITTEN, advance_command};
 use crate::migrate::backfill;
 use crate::migrate::legal::{invariant, legal_row};
 use crate::migrate::namesakes::{Namesake, namesake};
@@ -32,9 +41,9 @@ impl Phases<'_> {
     fn step_rule(&self, step: &StepBody, kind: RuleKind) -> StepBody {
         // With a backfill, an old command that writes ends in the phase `Written`.
         let is_judged = if self.union.has_backfill() {
-            Expr::Any(vec![self.is_running(), self.is_in([WRITTEN])])
+            Expr::Any(vec![self.new_code_runs(), self.is_in([WRITTEN])])
         } else {
-            self.is_running()
+            self.new_code_runs()
         };
         let mut premise = vec![is_judged];
         // The new code can have based a command only on a row that it can read.
@@ -48,36 +57,44 @@ impl Phases<'_> {
         StepBody { condition, outcome: step.outcome.map(|it| self.after_gates(it)), ..step.clone() }
     }
 
-    /// Lets the conditions of a rule about runs hold only while the new code runs. A run in which the step fails on an
-    /// illegal row never starts that code, so it counts as having reached the goal.
     fn run_rule(&self, run: &RunBody) -> RunBody {
-        let mut phased = run.clone();
-        let nested = phased.nested.iter_mut().flat_map(|it| it.trigger.iter_mut().chain([&mut it.condition]));
-        for condition in phased.premise.iter_mut().chain(nested).chain([&mut phased.goal]) {
-            *condition = Expr::All(vec![self.is_running(), condition.clone()]);
-        }
-        let has_failed = Expr::All(vec![self.is_in([CONVERTED]), Expr::Not(self.new_legal.clone().into())]);
-        phased.goal = Expr::Any(vec![phased.goal, has_failed]);
+        let mut phased = self.while_new_code_runs(run);
         for fair in &mut phased.fair {
             fair.outcome = fair.outcome.map(|it| self.after_gates(it));
             fair.alternatives.iter_mut().for_each(|(_, outcome)| *outcome = outcome.map(|it| self.after_gates(it)));
         }
-
-        // The migration does not stop halfway. Its command follows those of the union.
-        let advance = CommandId(self.union.system.commands.len());
-        let advances =
-            Fairness { strong: false, command: advance, outcome: None, alternatives: Vec::new(), any_row: false };
-        let stops = Fairness { strong: true, outcome: Some(SWITCHED), ..advances.clone() };
-        // A timer that stays due fires.
-        let timers = self.union.timers.iter().filter(|timer| !self.union.is_old(timer.command));
-        phased.fair.extend(timers.map(|timer| Fairness { command: CommandId(timer.command), ..advances.clone() }));
-        phased.fair.push(advances);
-        // With a backfill, the triggers after each old command advance the phase too, so that alone need never stop the
-        // old code. Stopping is possible only between the triggers and the next write, so it needs strong fairness.
-        if self.union.has_backfill() {
-            phased.fair.push(stops);
-        }
+        phased.fair.extend(self.fairness_of_migration());
         phased
+    }
+
+    /// Lets the conditions of a rule about runs hold only while the new code runs. A run in which the step fails on an
+    /// illegal row never starts that code, so it counts as having reached the goal.
+    fn while_new_code_runs(&self, run: &RunBody) -> RunBody {
+        let mut phased = run.clone();
+        let nested = phased.nested.iter_mut().flat_map(|it| it.trigger.iter_mut().chain([&mut it.condition]));
+        for condition in phased.premise.iter_mut().chain(nested).chain([&mut phased.goal]) {
+            *condition = Expr::All(vec![self.new_code_runs(), condition.clone()]);
+        }
+        let has_failed = Expr::All(vec![self.is_in([CONVERTED]), Expr::Not(self.new_legal.clone().into())]);
+        phased.goal = Expr::Any(vec![phased.goal, has_failed]);
+        phased
+    }
+
+    /// The fairness that each run has: a new timer that stays due fires, and the migration does not stop halfway.
+    fn fairness_of_migration(&self) -> Vec<Fairness> {
+        let weak =
+            |command| Fairness { strong: false, command, outcome: None, alternatives: Vec::new(), any_row: false };
+        let new_timers = self.union.timers.iter().filter(|timer| !self.union.is_old(timer.command));
+        let mut fair: Vec<_> = new_timers.map(|timer| weak(CommandId(timer.command))).collect();
+
+        let advance = advance_command(self.union);
+        fair.push(weak(advance));
+        // With a backfill, the phase can go round `Both`, `Written`, `Converted` for ever, and so keeps advancing. The
+        // old code can stop only in `Both`, which is not always the phase, so that needs strong fairness.
+        if self.union.has_backfill() {
+            fair.push(Fairness { strong: true, outcome: Some(SWITCHED_OUTCOME), ..weak(advance) });
+        }
+        fair
     }
 
     /// Copies each rule about one command, under the same name, for each outcome of the old command that it judges too.
@@ -111,16 +128,6 @@ impl Phases<'_> {
     /// The rule that the triggers of a backfill find nothing to convert, except after an old command.
     pub(in crate::migrate) fn settled(&self, name: &str) -> Option<Rule> {
         Some(always(name, self.has_started(), backfill::settled(self.union)?))
-    }
-}
-
-pub(super) fn judged_steps(rules: &[Rule]) -> JudgedSteps {
-    if rules.iter().any(|rule| matches!(&rule.body, RuleBody::Step(step) if step.command.is_none())) {
-        JudgedSteps::OfAllCommands
-    } else if rules.iter().any(|rule| matches!(rule.body, RuleBody::Step(_))) {
-        JudgedSteps::OfNamedCommands
-    } else {
-        JudgedSteps::None
     }
 }
 

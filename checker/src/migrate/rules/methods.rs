@@ -5,13 +5,26 @@
 //!
 //! The *phased system* executes old commands, converts the rows, and executes new commands. Its searches and proofs
 //! follow no messages. The *mixed system* has both versions at once, with their messages and outside systems.
+//!
+//! | method | claims | can |
+//! |---|---|---|
+//! | `keep_unaffected` | open | let it inherit its verdict |
+//! | the searches in bounds | open, mostly without messages | refute it, or note a passed search, which leaves it open |
+//! | `replay_known_paths`, `search_guided` | open or inherited, of safety | refute it |
+//! | `prove_in_phases` | open, of safety, not about outside items | establish it |
+//! | `check_new_version` | those that are not proved, refuted or left out | refute it, or reopen an inherited one |
+//! | the mixed system | open, with messages | establish it |
+//!
+//! A proof adds its invariants to `premises`: the conditions for which the migration tests the stored rows.
 
+use super::timers::TimersProof;
 use super::{RuleClaims, cone_of};
 use crate::diff::command_likenesses;
 use crate::migrate::backfill;
-use crate::migrate::claim::{ClaimSubject, RuleClaim};
+use crate::migrate::claim::{ClaimSubject, MessageNeed, RuleClaim};
 use crate::migrate::engine::MigrationEngine;
 use crate::migrate::evidence::{ClaimEvidence, Conclusion};
+use crate::migrate::induction::PhasedInduction;
 use crate::migrate::namesakes::namesake;
 use crate::migrate::phases::{Phases, Purpose};
 use crate::migrate::senders::sender_in;
@@ -34,12 +47,12 @@ const ORDINARY_NUMBERS: RangeInclusive<i64> = 0..=2;
 /// The maximum number of hints. An input gets only a few values, so more hints would displace the usual samples.
 const MAX_HINTS: usize = 2;
 
-impl RuleClaims<'_> {
+impl<'a> RuleClaims<'a> {
     /// Applies all methods. Where a comment says "must", correct verdicts depend on the order. Elsewhere the order
     /// decides only the time, how much is proved, and which path or reason is printed.
-    pub(super) fn decide(&mut self, engine: &MigrationEngine<'_>) {
+    pub(super) fn decide(&mut self, engine: &mut MigrationEngine<'_>) {
         // This must come first, or a search that delivers no message would establish a rule that depends on messages.
-        self.classify(engine);
+        self.classify(engine.union);
 
         // The search must precede `keep_unaffected`, to find short paths on which the old version breaks a rule.
         self.search_briefly(engine);
@@ -53,65 +66,73 @@ impl RuleClaims<'_> {
         self.search_small_bounds(engine, &hints);
         self.search_declared_bounds(engine);
 
-        // These two must follow `keep_unaffected`: they test the inherited verdicts, and can take them back.
-        self.check_new_version_and_use_its_invariants(engine);
+        // The proof file usually has all invariants, and the check of the new version skips what they prove.
+        let mut timers = TimersProof::Missing;
+        if engine.has_proof_file() {
+            timers = self.prove_in_mixed_system(engine, Inference::Kept);
+        }
+
+        // The check and the guided search must follow `keep_unaffected`: they test the inherited verdicts, and can take
+        // them back. The invariants that the check infers serve all later inductions.
+        if !self.can_skip_new_version()
+            && let Some(proof_file) = self.check_new_version(engine, timers)
+        {
+            engine.set_proof_file(proof_file);
+        }
+        timers = timers.or(self.prove_in_mixed_system(engine, Inference::Kept));
         self.search_guided(engine);
 
         // The guided search breaks a false rule far sooner than the solver gives up on it, so these proofs come last.
-        if !self.is_refused() {
-            // The other claims that need messages read outside items, which the phased system lacks.
-            self.prove_in_phases(engine, |claim| claim.sender.is_some());
+        // The claims about outside items are left to the mixed system, because the phased one lacks those items.
+        if !self.is_migration_refused() {
+            self.prove_in_phases(engine, RuleClaim::has_sender);
         }
-        self.judge_in_mixed_system(engine, |judge, claims| {
-            judge.prove(claims, Inference::Wide);
-            judge.search_bounds(claims);
-        });
-        self.judge_timers(engine);
-    }
+        timers = timers.or(self.prove_in_mixed_system(engine, Inference::Wide));
+        if let Some(judge) = self.message_judge(engine) {
+            judge.search_bounds(&mut self.all, &mut self.premises);
+        }
 
-    fn check_new_version_and_use_its_invariants(&mut self, engine: &MigrationEngine<'_>) {
-        // The proof file usually has all the invariants, and the check skips what is proved with them.
-        if !engine.known_proofs().is_empty() {
-            self.judge_in_mixed_system(engine, |judge, claims| judge.prove(claims, Inference::Kept));
-        }
-        // The check must run unless the migration is refused already. With messages, the check of a faulty version is
-        // long, and a refusal should not wait for further reasons.
-        if !self.is_refused() || !self.all.iter().any(RuleClaim::needs_messages) {
-            self.check_new_version(engine);
-        }
-        // The check has added the invariants that it inferred to `known_proofs`.
-        self.judge_in_mixed_system(engine, |judge, claims| judge.prove(claims, Inference::Kept));
-    }
-
-    /// Does nothing if the migration is refused already, or if the outside items of the versions cannot be merged.
-    fn judge_in_mixed_system(
-        &mut self,
-        engine: &MigrationEngine<'_>,
-        work: fn(&mut MessageJudge<'_>, &mut [RuleClaim<'_>]),
-    ) {
-        if let Some(with_outside) = engine.with_outside
-            && !self.is_refused()
-        {
-            let mut judge = MessageJudge { engine, with_outside, premises: &mut self.premises, timers_advance: false };
-            work(&mut judge, &mut self.all);
-            self.timers_advance |= judge.timers_advance;
+        if timers == TimersProof::Missing {
+            self.judge_timers(engine);
         }
     }
 
-    /// Sets the `sender` of each claim. Closes the claims that need no method, and the rules that the methods would
-    /// judge on the wrong steps.
-    fn classify(&mut self, engine: &MigrationEngine<'_>) {
-        for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none() && !claim.is_outside) {
-            claim.sender = sender_in(engine.union, &cone_of(engine.union, &[claim]));
+    /// With messages, the check of a faulty version is long, and a refusal should not wait for further reasons.
+    fn can_skip_new_version(&self) -> bool {
+        self.is_migration_refused() && self.all.iter().any(RuleClaim::needs_messages)
+    }
+
+    /// Tries induction over the mixed system for the claims that need messages. `inference` says whether it takes its
+    /// invariants only from the proof file (`Kept`), or guesses further ones (`Wide`).
+    fn prove_in_mixed_system(&mut self, engine: &MigrationEngine<'_>, inference: Inference) -> TimersProof {
+        let Some(judge) = self.message_judge(engine) else { return TimersProof::Missing };
+        match judge.prove(&mut self.all, &mut self.premises, inference) {
+            Some(proofs) if proofs.timers_advance => TimersProof::Found,
+            _ => TimersProof::Missing,
+        }
+    }
+
+    /// `None` if the migration is refused already, or if the outside items of the versions cannot be merged.
+    fn message_judge<'e>(&self, engine: &'e MigrationEngine<'e>) -> Option<MessageJudge<'e>> {
+        if self.is_migration_refused() {
+            None
+        } else {
+            Some(MessageJudge { engine, with_outside: engine.with_outside? })
+        }
+    }
+
+    /// Finds the claims that depend on a command with `from` or `reads`. Closes the claims that need no method, and the
+    /// rules that the methods would judge on the wrong steps.
+    fn classify(&mut self, union: &Union<'_>) {
+        for claim in self.all.iter_mut().filter(|claim| claim.is_open() && !claim.is_outside()) {
+            if let Some(command) = sender_in(union, &cone_of(union, &[claim])) {
+                claim.message_need = MessageNeed::Sender(command);
+            }
             claim.finding = match claim.subject {
-                ClaimSubject::Rule(rule) if backfill::reads_converted_columns(engine.union, rule) => {
-                    let cause = "it judges steps, and reads what the backfill converts; pass `--offline`".to_owned();
-                    Some(Conclusion::NotExamined { cause })
-                }
                 ClaimSubject::Rule(rule) => {
-                    namesake(engine.union, rule).err().map(|cause| Conclusion::NotExamined { cause })
+                    obstacle_to_judging(union, rule).map(|cause| Conclusion::NotExamined { cause })
                 }
-                ClaimSubject::Settled => ClaimEvidence::of_idle_triggers(engine.union).map(Conclusion::Established),
+                ClaimSubject::Settled => ClaimEvidence::of_idle_triggers(union).map(Conclusion::Established),
                 ClaimSubject::Resettable | ClaimSubject::LegalRows => None,
             };
         }
@@ -123,7 +144,7 @@ impl RuleClaims<'_> {
         let keeps_names = union.keeps_wire_names();
         let likenesses = LazyCell::new(|| command_likenesses(union.old, union.new, &self.options.check));
 
-        for claim in self.all.iter_mut().filter(|claim| claim.finding.is_none()) {
+        for claim in self.all.iter_mut().filter(|claim| claim.is_open()) {
             let evidence = match claim.subject {
                 ClaimSubject::Rule(rule) => {
                     let despite = |tolerated| ClaimEvidence::of_untouched_rule(union, rule, tolerated);
@@ -144,8 +165,8 @@ impl RuleClaims<'_> {
     ///
     /// Returns *hints*: numbers from the counterexamples to induction, for the searches in small bounds to try as
     /// inputs.
-    fn prove_in_phases(&mut self, engine: &MigrationEngine<'_>, is_due: fn(&RuleClaim<'_>) -> bool) -> Vec<i64> {
-        let open: Vec<_> = self.all.iter_mut().filter(|claim| claim.wants_proof() && is_due(claim)).collect();
+    fn prove_in_phases(&mut self, engine: &MigrationEngine<'_>, is_selected: fn(&RuleClaim<'a>) -> bool) -> Vec<i64> {
+        let open: Vec<_> = self.all.iter_mut().filter(|claim| claim.wants_proof() && is_selected(claim)).collect();
         if open.is_empty() {
             return Vec::new();
         }
@@ -155,9 +176,11 @@ impl RuleClaims<'_> {
         // The results come in the order of the goals, so a claim without a goal must leave the list too.
         let with_goals = open.into_iter().filter_map(|claim| claim.phased(&phases).map(|goal| (claim, goal)));
         let (claims, goals): (Vec<_>, Vec<_>) = with_goals.unzip();
-        let is_listed = |rule: &Rule| claims.iter().any(|claim| claim.name() == rule.name.text);
-        let proofs = engine.prove(&phases, &goals, &is_listed);
-        proofs.iter().for_each(|proofs| self.premises.add_proof(engine.union, proofs));
+        let names: Vec<_> = claims.iter().map(|claim| claim.name()).collect();
+        let proofs = PhasedInduction { engine, phases: &phases, goals: &goals, sources_of_goals: &names }.prove();
+        if let Ok(proofs) = &proofs {
+            self.premises.add_proof(engine.union, proofs);
+        }
 
         let mut hints = Vec::new();
         for (index, claim) in claims.into_iter().enumerate() {
@@ -167,10 +190,10 @@ impl RuleClaims<'_> {
                     claim.finding = ClaimEvidence::of_induction(proved).map(Conclusion::Established);
                 }
                 Ok(Induction::Failed { numbers, reason }) => {
-                    claim.proof_failure = Some(advice_after_induction(reason));
+                    claim.failures.proof = Some(advice_after_induction(reason));
                     hints.extend(numbers.iter().filter(|number| !ORDINARY_NUMBERS.contains(*number)));
                 }
-                Err(reason) => claim.proof_failure = Some(reason.clone()),
+                Err(reason) => claim.failures.proof = Some(reason.clone()),
             }
         }
         // Only two hints stay, so removing adjacent repeats is enough to make them differ.
@@ -178,6 +201,15 @@ impl RuleClaims<'_> {
         hints.truncate(MAX_HINTS);
         hints
     }
+}
+
+/// The reason why no method can judge a rule over steps as it is meant, if there is one.
+fn obstacle_to_judging(union: &Union<'_>, rule: &Rule) -> Option<String> {
+    if backfill::reads_converted_columns(union, rule) {
+        return Some("it judges steps, and reads what the backfill converts; pass `--offline`".to_owned());
+    }
+    // A rule about one command also judges the old command of that name. This fails if it cannot be evaluated there.
+    namesake(union, rule).err()
 }
 
 /// Tells the user what to do about an induction that has failed for this reason.

@@ -12,28 +12,38 @@
 //! An SQL constraint establishes no rule. A command that would break the constraint fails, and a message that sends
 //! that command then blocks the later messages of its row.
 //!
-//! This module lists the claims and records their findings. `methods` has the order of the work, and the reasons for it.
+//! This file lists the *claims*, which are mostly the rules, and concludes from what the methods have found.
+//!
+//! | module | job |
+//! |---|---|
+//! | `methods` | the order of the work, and the reasons for it |
+//! | `searches`, `search_result` | the searches within bounds, and what one shows about a claim |
+//! | `runs` | the search for counterexamples without a bound |
+//! | `new_version` | the check of the new version alone |
+//! | `timers` | the built-in rule `timers_advance` |
 
 mod methods;
 mod new_version;
 mod runs;
+mod search_result;
 mod searches;
 mod timers;
 
 use super::MigrateOptions;
 use super::bounds::BoundChoice;
-use super::claim::{ClaimSubject, RESETTABLE, RuleClaim};
+use super::claim::{ClaimSubject, MessageNeed, RESETTABLE, RuleClaim};
 use super::engine::{MethodObserver, MigrationEngine};
 use super::evidence::{ClaimEvidence, Conclusion, RefutingRun};
 use super::influence::Cone;
-use super::phases::Purpose;
+use super::outside::outside_conversions;
 use super::premises::RowPremises;
-use super::senders::outside_conversions;
 use super::union::Union;
 use selvedge_engine::checklist::{Checklist, EntryId};
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::rules::rules_of;
+use selvedge_spec::ir::Rule;
 use selvedge_sql_schema::Migration;
+use timers::TimersProof;
 
 /// The cause for a claim on which no further work was spent.
 pub(super) const REFUSED_ALREADY: &str = "the migration is refused already";
@@ -48,8 +58,6 @@ pub(super) struct RuleClaims<'a> {
     all: Vec<RuleClaim<'a>>,
     /// The findings about built-in rules, each with its subject. These have an entry only if they are not established.
     built_in_findings: Vec<(String, Conclusion)>,
-    /// True once an induction with messages has proved the built-in rule `timers_advance`.
-    timers_advance: bool,
     /// The problems that [`ClaimSubject::LegalRows`] takes over.
     undecided_rows: String,
     /// The assumptions of the findings about the stored rows. `examine` collects them.
@@ -73,7 +81,6 @@ impl<'a> RuleClaims<'a> {
             default_bound,
             all: Vec::new(),
             built_in_findings: Vec::new(),
-            timers_advance: false,
             undecided_rows: String::new(),
             premises: RowPremises::default(),
         };
@@ -106,36 +113,42 @@ impl<'a> RuleClaims<'a> {
     }
 
     fn add(&mut self, entry: EntryId, subject: ClaimSubject<'a>) {
-        let bound = self.default_bound;
-        let mut claim = RuleClaim {
-            entry,
-            subject,
-            bound,
-            finding: None,
-            passed_search: None,
-            is_inductive: false,
-            proof_failure: None,
-            is_outside: false,
-            sender: None,
-            mixed_failure: None,
-            search_failure: None,
+        let mut claim = match subject {
+            ClaimSubject::Rule(rule) => self.claim_of_rule(entry, rule),
+            _ => RuleClaim::new(entry, subject, self.default_bound, MessageNeed::None),
         };
-
-        if let ClaimSubject::Rule(rule) = subject {
-            claim.is_outside = self.new.system.outside_rules().any(|it| it.name.text == rule.name.text);
-            if let Some(evidence) = ClaimEvidence::of_kept_runs(rule) {
-                claim.finding = Some(Conclusion::Established(evidence));
-            } else if bound.is_some_and(|bound| !rule.is_decided_within(bound)) {
-                claim.bound = rule.within.first().copied();
-                let cause = "it names other bounds than `--bound`".to_owned();
-                claim.finding = self.options.check.bound.is_some().then_some(Conclusion::LeftOut { cause });
-            }
-        }
-
         if self.options.skipped_rules.iter().any(|name| name == claim.name()) {
             claim.finding = Some(skipped());
         }
         self.all.push(claim);
+    }
+
+    /// The claim for a rule. It has a finding from the start if no method needs to look at the rule.
+    fn claim_of_rule(&self, entry: EntryId, rule: &'a Rule) -> RuleClaim<'a> {
+        let is_outside = self.new.system.outside_rules().any(|it| it.name.text == rule.name.text);
+        let message_need = if is_outside { MessageNeed::OutsideItems } else { MessageNeed::None };
+        let mut claim = RuleClaim::new(entry, ClaimSubject::Rule(rule), self.default_bound, message_need);
+
+        // A rule that asks only for some run is safe, because a migration keeps all runs of a new database.
+        if let Some(evidence) = ClaimEvidence::of_kept_runs(rule) {
+            claim.finding = Some(Conclusion::Established(evidence));
+            return claim;
+        }
+
+        // A rule whose `within` excludes the default bound is searched in its own first bound, unless the user has
+        // chosen.
+        if self.default_bound.is_some_and(|bound| !rule.is_decided_within(bound)) {
+            claim.bound = rule.within.first().copied();
+            if self.bound_of_user().is_some() {
+                claim.finding = Some(Conclusion::LeftOut { cause: "it names other bounds than `--bound`".to_owned() });
+            }
+        }
+        claim
+    }
+
+    /// The index of the bound that `--bound` names, if that option is given.
+    fn bound_of_user(&self) -> Option<usize> {
+        if self.options.check.bound.is_some() { self.default_bound } else { None }
     }
 
     /// Records a finding for each claim. Returns true if one is established only within a bound.
@@ -146,23 +159,26 @@ impl<'a> RuleClaims<'a> {
         checklist: &mut Checklist,
         observer: MethodObserver<'_>,
     ) -> bool {
-        // A message can leave the service, and its answer come back.
+        // There are two unions of the versions: that of their services, and one that also has their outside systems.
+        // The rules that need messages use the second, because a message can leave the service, and its answer come
+        // back.
         let declared = [old.system.as_declared(), self.new.system.as_declared()];
         let conversions = [&steps.conversions[..], &outside_conversions(declared)].concat();
         let with_outside = Union::new(declared, &conversions, self.options).ok();
 
         match Union::new([&old.system, &self.new.system], &steps.conversions, self.options) {
             Ok(union) => {
-                let engine = MigrationEngine::new([old, self.new], &union, with_outside.as_ref(), observer);
-                self.decide(&engine);
+                let mut engine = MigrationEngine::new([old, self.new], &union, with_outside.as_ref(), observer);
+                self.decide(&mut engine);
                 self.add_premises_of_searches(&engine);
             }
             Err(reason) => {
                 // No system can hold the rows of both versions, so the claims stay open unless the new version alone
                 // refutes them. That check needs no conversions.
-                self.all.iter_mut().for_each(|claim| claim.search_failure = Some(reason.clone()));
+                self.all.iter_mut().for_each(|claim| claim.failures.search = Some(reason.clone()));
                 let apart = Union::new([&old.system, &self.new.system], &[], self.options).expect("no rows are merged");
-                self.check_new_version(&MigrationEngine::new([old, self.new], &apart, None, observer));
+                let engine = MigrationEngine::new([old, self.new], &apart, None, observer);
+                self.check_new_version(&engine, TimersProof::Missing);
             }
         }
 
@@ -173,11 +189,8 @@ impl<'a> RuleClaims<'a> {
     fn record_findings(&self, checklist: &mut Checklist) -> bool {
         let mut is_bounded = false;
         for claim in &self.all {
-            let within = self.sufficient_search(claim);
-            is_bounded |= within.is_some() || claim.is_bounded();
-            let finding = claim.finding.clone().or(within.map(Conclusion::Established));
-            let finding = if self.accepts_refutation(claim) { None } else { finding };
-            checklist.record(claim.entry, finding.unwrap_or_else(|| self.without_verdict(claim)).into());
+            is_bounded |= self.sufficient_search(claim).is_some() || claim.is_bounded();
+            checklist.record(claim.entry, self.conclusion_of(claim).into());
         }
         for (subject, finding) in &self.built_in_findings {
             let entry = checklist.add(subject.clone());
@@ -186,7 +199,22 @@ impl<'a> RuleClaims<'a> {
         is_bounded
     }
 
-    /// Returns true if a claim is refuted, and the user expects that.
+    /// The conclusion for a claim after all methods have run.
+    fn conclusion_of(&self, claim: &RuleClaim<'_>) -> Conclusion {
+        if self.accepts_refutation(claim) {
+            return self.without_verdict(claim);
+        }
+        if let Some(finding) = &claim.finding {
+            return finding.clone();
+        }
+        match self.sufficient_search(claim) {
+            Some(evidence) => Conclusion::Established(evidence.clone()),
+            None => self.without_verdict(claim),
+        }
+    }
+
+    /// Returns true if a claim is refuted, and the user expects that. `--unproved` accepts rows that can be illegal,
+    /// because the SQL of the migration fails on such a row. Nothing would stop a run that breaks a rule.
     fn accepts_refutation(&self, claim: &RuleClaim<'_>) -> bool {
         self.options.unproved
             && matches!((claim.subject, &claim.finding), (ClaimSubject::LegalRows, Some(Conclusion::Refuted { .. })))
@@ -198,7 +226,8 @@ impl<'a> RuleClaims<'a> {
         binding.flat_map(|claim| &claim.finding).chain(self.built_in_findings.iter().map(|(_, finding)| finding))
     }
 
-    fn is_refused(&self) -> bool {
+    /// Returns true if a counterexample has refused the migration, whatever further methods would find.
+    fn is_migration_refused(&self) -> bool {
         self.binding_findings().any(|finding| matches!(finding, Conclusion::Refuted { .. }))
     }
 
@@ -208,34 +237,36 @@ impl<'a> RuleClaims<'a> {
             .any(|finding| matches!(finding, Conclusion::Refuted { run: RefutingRun::NewVersionAlone, .. }))
     }
 
+    /// Lets the migration test the stored rows for the assumptions of each search that establishes a claim.
     fn add_premises_of_searches(&mut self, engine: &MigrationEngine<'_>) {
         let searched: Vec<_> = self.all.iter().filter(|claim| self.sufficient_search(claim).is_some()).collect();
-        if !searched.is_empty() && !self.is_refused() {
+        if !searched.is_empty() && !self.is_migration_refused() {
             let cone = cone_of(engine.union, &searched);
             self.premises.add_search(engine, &cone);
         }
     }
 
     /// The complete search that establishes a claim that has no other finding.
-    fn sufficient_search(&self, claim: &RuleClaim<'_>) -> Option<ClaimEvidence> {
-        if claim.finding.is_some() {
+    fn sufficient_search<'c>(&self, claim: &'c RuleClaim<'_>) -> Option<&'c ClaimEvidence> {
+        if !claim.is_open() {
             return None;
         }
 
         let suffices = match (claim.subject, claim.searched_bound()?) {
             // The stored rows can have values that no bound has.
             (ClaimSubject::LegalRows, _) => false,
-            // Induction proves no liveness, so without a declared bound there is no better evidence.
-            (_, BoundChoice::Small(_)) => claim.bound.is_none() && claim.purpose() == Purpose::Runs,
+            // A small bound is made up. But induction proves no liveness, so without a declared bound there is no
+            // better evidence for that.
+            (_, BoundChoice::Small(_)) => claim.bound.is_none() && claim.is_liveness(),
             // Where a proof is possible, only the user can settle for a bound.
-            (_, BoundChoice::Declared(_)) => !claim.wants_proof() || self.options.check.bound.is_some(),
+            (_, BoundChoice::Declared(_)) => !claim.wants_proof() || self.bound_of_user().is_some(),
         };
-        if suffices { claim.passed_search.clone() } else { None }
+        if suffices { claim.passed_search() } else { None }
     }
 
     /// The conclusion for a claim that no method has decided, with the reason of each.
     fn without_verdict(&self, claim: &RuleClaim<'_>) -> Conclusion {
-        if claim.needs_messages() && self.is_refused() {
+        if claim.needs_messages() && self.is_migration_refused() {
             return Conclusion::NotExamined { cause: REFUSED_ALREADY.to_owned() };
         }
 
@@ -254,12 +285,12 @@ impl<'a> RuleClaims<'a> {
 /// Says how far each method got with an open claim.
 fn open_reasons(claim: &RuleClaim<'_>) -> Vec<String> {
     let mut reasons = Vec::new();
-    reasons.extend(claim.passed_search.as_ref().map(|evidence| format!("it {}", evidence.scope())));
-    reasons.extend(claim.proof_failure.clone());
+    reasons.extend(claim.passed_search().map(|evidence| format!("it {}", evidence.scope())));
+    reasons.extend(claim.failures.proof.clone());
 
     // Small bounds grow until a search is incomplete. That failure is expected if a smaller search has passed.
-    let holds_in_small_bound = claim.bound.is_none() && claim.passed_search.is_some();
-    if let Some(failure) = &claim.search_failure
+    let holds_in_small_bound = claim.bound.is_none() && claim.passed_search().is_some();
+    if let Some(failure) = &claim.failures.search
         && !holds_in_small_bound
         && !reasons.contains(failure)
     {
@@ -272,14 +303,17 @@ fn open_reasons(claim: &RuleClaim<'_>) -> Vec<String> {
 
 /// Says why the methods with messages have not established a claim, if it needs them.
 fn reason_about_messages(claim: &RuleClaim<'_>) -> Option<String> {
-    if let Some(doubt) = &claim.mixed_failure {
-        Some(doubt.clone())
-    } else if let Some(name) = &claim.sender {
-        Some(format!("it depends on `{name}`, whose messages and reads were not followed for this rule"))
-    } else if claim.is_outside {
-        Some("it is about outside items, and the migration changes something that it depends on".to_owned())
-    } else {
-        None
+    if let Some(failure) = &claim.failures.mixed {
+        return Some(failure.clone());
+    }
+    match &claim.message_need {
+        MessageNeed::None => None,
+        MessageNeed::Sender(name) => {
+            Some(format!("it depends on `{name}`, whose messages and reads were not followed for this rule"))
+        }
+        MessageNeed::OutsideItems => {
+            Some("it is about outside items, and the migration changes something that it depends on".to_owned())
+        }
     }
 }
 
@@ -287,11 +321,10 @@ fn skipped() -> Conclusion {
     Conclusion::LeftOut { cause: "`--skip-rule` names it".to_owned() }
 }
 
-/// The cone of influence of some claims, with what the step reads.
+/// The columns and inputs on which some claims depend, with those on which the conversion of the rows depends.
 fn cone_of<'a>(union: &'a Union<'a>, claims: &[&RuleClaim<'_>]) -> Cone<'a> {
     let mut cone = Cone::new(union);
     claims.iter().for_each(|claim| claim.add_to(&mut cone));
     cone.add_conversions();
-    cone.close();
-    cone
+    cone.closed()
 }

@@ -4,8 +4,10 @@
 //! rule that induction has proved needs no check, since the runs across a migration include those of a new database.
 
 use super::RuleClaims;
-use crate::migrate::claim::{ClaimSubject, RuleClaim, refuted_alone};
-use crate::migrate::engine::MigrationEngine;
+use super::timers::TimersProof;
+use crate::migrate::claim::{ClaimSubject, RuleClaim};
+use crate::migrate::counterexample::refuted_alone;
+use crate::migrate::engine::{MigrationEngine, NewVersionCheck};
 use crate::migrate::evidence::Conclusion;
 use selvedge_engine::internal::is_about_coverage;
 use selvedge_engine::limits::Stop;
@@ -14,41 +16,41 @@ use selvedge_engine::rules::{Kind, TimerRule, rules_of};
 use selvedge_engine::verdict::Verdict;
 
 impl RuleClaims<'_> {
-    /// Refutes the rules that the new version breaks without any old row.
-    pub(super) fn check_new_version(&mut self, engine: &MigrationEngine<'_>) {
-        let due: Vec<_> = (0..self.all.len()).filter(|index| self.needs_check(&self.all[*index], engine)).collect();
+    /// Refutes the rules that the new version breaks without any old row. Returns the proof file that the check would
+    /// write.
+    pub(super) fn check_new_version(&mut self, engine: &MigrationEngine<'_>, timers: TimersProof) -> Option<String> {
+        let to_check: Vec<_> =
+            (0..self.all.len()).filter(|index| self.needs_check(&self.all[*index], engine)).collect();
         let mut built_in = self.built_in_rules();
-        if self.timers_advance && !has_first_rows(engine) {
+        if timers == TimersProof::Found && proofs_replace_check(engine) {
             built_in.retain(|name| name != TimerRule::TimersAdvance.name());
         }
-        let names = due.iter().map(|index| self.all[*index].name().to_owned()).chain(built_in.clone());
+        let names = to_check.iter().map(|index| self.all[*index].name().to_owned()).chain(built_in.clone());
 
-        let report = engine.check_new_version(&names.collect::<Vec<_>>());
-        let gap = match &report {
-            Ok(report) => stop_of(report, engine).map(|stop| stop.reason().to_owned()),
-            Err(reason) => Some(reason.clone()),
-        };
-        let gap = gap.map(|reason| format!("the new version was not checked to the end: {reason}"));
+        let NewVersionCheck { report, proof_file } = engine.check_new_version(&names.collect::<Vec<_>>());
+        let gap = gap_in_check(&report, engine);
+        let report = report.ok();
 
-        for index in due {
+        for index in to_check {
             let claim = &mut self.all[index];
-            if let Some(rule) = report.iter().find_map(|report| claim.violation(report)) {
-                claim.finding = Some(refuted_alone(engine, rule));
+            if let Some(rule) = report.as_ref().and_then(|report| claim.violation(report)) {
+                claim.finding = Some(refuted_alone(engine.union, rule));
             } else if claim.is_inherited() && gap.is_some() {
                 // Nothing has proved the rule for the old version, so an inherited verdict needs a finished check.
                 claim.finding = None;
-                claim.proof_failure.clone_from(&gap);
+                claim.failures.proof.clone_from(&gap);
             }
         }
 
-        for rule in report.iter().flat_map(|report| &report.rules) {
+        for rule in report.map(|report| report.rules).unwrap_or_default() {
             if rule.verdict == Verdict::Violated && built_in.contains(&rule.name) {
-                self.built_in_findings.push((format!("rule `{}`", rule.name), refuted_alone(engine, rule)));
+                self.built_in_findings.push((format!("rule `{}`", rule.name), refuted_alone(engine.union, &rule)));
             }
         }
         if let Some(cause) = gap {
             self.built_in_findings.push(("the built-in rules".to_owned(), self.undecided(cause)));
         }
+        proof_file
     }
 
     /// Lists the built-in rules that a path can break, and that are no claims.
@@ -60,22 +62,33 @@ impl RuleClaims<'_> {
     }
 
     fn needs_check(&self, claim: &RuleClaim<'_>, engine: &MigrationEngine<'_>) -> bool {
-        let chosen = if self.options.check.bound.is_some() { self.default_bound } else { None };
-
-        match (claim.subject, &claim.finding) {
-            (ClaimSubject::Rule(rule), _) if chosen.is_some_and(|bound| !rule.is_decided_within(bound)) => false,
-            (ClaimSubject::LegalRows | ClaimSubject::Settled, _)
-            | (_, Some(Conclusion::LeftOut { .. } | Conclusion::Refuted { .. })) => false,
-            _ => !claim.is_inductive || has_first_rows(engine),
-        }
+        let is_rule_of_check = match claim.subject {
+            // With `--bound`, the check has only that bound, and the rules that apply in it.
+            ClaimSubject::Rule(rule) => self.bound_of_user().is_none_or(|bound| rule.is_decided_within(bound)),
+            ClaimSubject::Resettable => true,
+            // These are about the conversion of rows, which a new database does not have.
+            ClaimSubject::LegalRows | ClaimSubject::Settled => false,
+        };
+        let is_final = matches!(claim.finding, Some(Conclusion::LeftOut { .. } | Conclusion::Refuted { .. }));
+        let is_proved = claim.is_inductive && proofs_replace_check(engine);
+        is_rule_of_check && !is_final && !is_proved
     }
 }
 
-/// Returns true if a bound of either version starts with rows. The induction starts from the old first rows and the
+/// Returns false if a bound of either version starts with rows. The induction starts from the old first rows and the
 /// check from the new ones, so a proof then does not replace the check.
-fn has_first_rows(engine: &MigrationEngine<'_>) -> bool {
-    let mut bounds = [engine.union.old, engine.union.new].into_iter().flat_map(|it| &it.as_declared().bounds);
-    bounds.any(|bound| bound.start.iter().any(|start| !start.rows.is_empty()))
+fn proofs_replace_check(engine: &MigrationEngine<'_>) -> bool {
+    let bounds = [engine.union.old, engine.union.new].into_iter().flat_map(|it| &it.as_declared().bounds);
+    bounds.flat_map(|bound| &bound.start).all(|start| start.rows.is_empty())
+}
+
+/// Says why the check has failed or ended early, if it has.
+fn gap_in_check(report: &Result<Report, String>, engine: &MigrationEngine<'_>) -> Option<String> {
+    let reason = match report {
+        Ok(report) => stop_of(report, engine)?.reason(),
+        Err(reason) => reason,
+    };
+    Some(format!("the new version was not checked to the end: {reason}"))
 }
 
 fn stop_of(report: &Report, engine: &MigrationEngine<'_>) -> Option<Stop> {

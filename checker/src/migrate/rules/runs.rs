@@ -1,48 +1,53 @@
 //! Seeks counterexamples in runs across the migration, with messages, any values and any number of rows.
 //!
 //! The runs begin as the paths that checks of the two versions have found, with the conversion of the rows [spliced
-//! in](crate::migrate::spliced). They can only refute a claim, so skipping them establishes nothing.
+//! in](crate::migrate::spliced). The path `Place, Ship` gives `old Place`, the conversion, `new Ship`, among others.
+//!
+//! A *claim* is mostly a rule of the new version. It is *inherited* if it is taken to hold as in the old version. Runs
+//! can only refute a claim, so skipping them establishes nothing.
 
 use super::RuleClaims;
 use crate::migrate::bounds::BoundChoice;
-use crate::migrate::claim::{ClaimSubject, RuleClaim, refuted};
+use crate::migrate::claim::{ClaimSubject, RuleClaim};
+use crate::migrate::counterexample::refuted;
 use crate::migrate::engine::MigrationEngine;
-use crate::migrate::influence::Cone;
+use crate::migrate::influence::{Cone, Leniency};
 use crate::migrate::phases::Phases;
 use crate::migrate::renumber::Renumber;
 use crate::migrate::senders::limits_delays;
 use crate::migrate::spliced::spliced_runs;
 use crate::migrate::union::Union;
 use selvedge_engine::report::Report;
-use selvedge_engine::unbounded::internal::{RunEffort, seek_violation_from};
-use selvedge_spec::ir::{Rule, Supplied};
+use selvedge_engine::unbounded::internal::{RunEffort, TimedRun, seek_violation_from};
+use selvedge_spec::ir::{Rule, Supplied, System};
 use std::collections::BTreeMap;
 
 impl RuleClaims<'_> {
     /// Replays the paths of both versions for the claims that no bounded search reaches, before any proof is tried.
     pub(super) fn replay_known_paths(&mut self, engine: &MigrationEngine<'_>) {
-        let selected = self.safety_claims(|claim| claim.finding.is_none() && claim.needs_messages());
+        let selected = self.safety_claims(|claim| claim.is_open() && claim.needs_messages());
         self.refute_by_runs(engine, &selected, RunEffort::First);
     }
 
-    /// Lets the guided search vary those paths, for the claims that are still undecided.
+    /// Lets the guided search vary those paths, for the claims that nothing establishes or refutes, and for those whose
+    /// inherited verdict is in doubt.
     pub(super) fn search_guided(&mut self, engine: &MigrationEngine<'_>) {
         let selected = self.safety_claims(|claim| {
-            claim.finding.is_none() && self.sufficient_search(claim).is_none()
-                || is_inherited_despite_changes(claim, engine)
+            let is_undecided = claim.is_open() && self.sufficient_search(claim).is_none();
+            is_undecided || is_inherited_despite_changes(claim, engine)
         });
         self.refute_by_runs(engine, &selected, RunEffort::Longest);
     }
 
     /// The indices in `all` of the claims of safety that are wanted.
     fn safety_claims<'c>(&'c self, is_wanted: impl Fn(&RuleClaim<'c>) -> bool) -> Vec<usize> {
-        let wanted = self.all.iter().enumerate().filter(|(_, claim)| claim.claims_safety() && is_wanted(claim));
+        let wanted = self.all.iter().enumerate().filter(|(_, claim)| claim.is_unbounded_safety() && is_wanted(claim));
         wanted.map(|(index, _)| index).collect()
     }
 
     /// Refutes those of the claims at the `selected` indices that some run breaks.
     fn refute_by_runs(&mut self, engine: &MigrationEngine<'_>, selected: &[usize], effort: RunEffort) {
-        if selected.is_empty() || self.is_refused() {
+        if selected.is_empty() || self.is_migration_refused() {
             return;
         }
         let make_rules =
@@ -52,7 +57,7 @@ impl RuleClaims<'_> {
         for index in selected {
             let claim = &mut self.all[*index];
             if let Some(rule) = claim.violation(&report) {
-                claim.finding = Some(refuted(&format!("{} in this run", claim.violation_words()), engine, rule));
+                claim.finding = Some(refuted(&format!("{} in this run", claim.violation_words()), engine.union, rule));
             }
         }
     }
@@ -67,10 +72,7 @@ fn is_inherited_despite_changes(claim: &RuleClaim<'_>, engine: &MigrationEngine<
 
 /// Returns true if the migration changes something on which a rule depends.
 pub(super) fn is_touched(union: &Union<'_>, rule: &Rule) -> bool {
-    let mut cone = Cone::new(union);
-    cone.add_rule(rule);
-    let slices = cone.close();
-    !cone.is_unchanged(&slices)
+    !Cone::of_rule(union, rule).survives_migration(&Leniency::None)
 }
 
 /// Executes runs until one of the rules from `make_rules` breaks. Returns `None` if a limit is reached, if the runs
@@ -80,27 +82,40 @@ pub(super) fn report_of_runs(
     make_rules: &dyn Fn(&Phases<'_>) -> Vec<Rule>,
     effort: RunEffort,
 ) -> Option<Report> {
-    let with_outside =
-        engine.with_outside.filter(|with_outside| has_real_runs(with_outside) && engine.stop().is_none())?;
-    let phases = Phases::punctual(with_outside, BoundChoice::Small(1));
+    // Runs go through the outside systems too, so they need the union that has the outside items of both versions.
+    let union = engine.with_outside?;
+    if !has_real_runs(union) || engine.stop().is_some() {
+        return None;
+    }
+
+    // A run with a timer that is later than its `delay` would refute nothing.
+    let phases = Phases::punctual(union, BoundChoice::FOR_UNBOUNDED);
     let rules = make_rules(&phases);
     let method = if effort == RunEffort::First { "paths of both versions" } else { "guided search" };
     engine.announce(method, rules.iter().map(|rule| rule.name.as_str()));
 
-    let mut phased = phases.for_runs(rules).ok()?;
+    let phased = phases.for_runs(rules).ok()?;
     let paths = engine.paths.each_ref().map(|paths| paths.to_outcomes(&engine.remaining_options(None)));
-    let seeds = spliced_runs(with_outside, &phased, paths);
+    let seeds = spliced_runs(union, &phased, paths);
+    seek_with_unique_names(engine, phased.system, &seeds, effort)
+}
 
-    // A report of runs knows a rule by its name, but a rule about one command shares its name with its copies for the
-    // old command. So the names are numbered for the search, and restored in its report.
+/// Seeks a violation from some runs. A report of runs knows a rule by its name, but a rule about one command shares its
+/// name with its copies for the old command. So the names are numbered for the search, and restored in its report.
+fn seek_with_unique_names(
+    engine: &MigrationEngine<'_>,
+    mut system: System,
+    seeds: &[TimedRun],
+    effort: RunEffort,
+) -> Option<Report> {
     let mut declared_names = BTreeMap::new();
-    for (index, rule) in phased.system.rules.iter_mut().enumerate() {
+    for (index, rule) in system.rules.iter_mut().enumerate() {
         let unique = format!("{} {index}", rule.name);
         declared_names.insert(unique.clone(), std::mem::replace(&mut rule.name.text, unique));
     }
+
     let mut report =
-        seek_violation_from(&engine.declaration(phased.system), &engine.remaining_options(None), &seeds, effort)
-            .ok()?;
+        seek_violation_from(&engine.declaration(system), &engine.remaining_options(None), seeds, effort).ok()?;
     for rule in &mut report.rules {
         if let Some(name) = declared_names.remove(&rule.name) {
             rule.name = name;

@@ -3,14 +3,18 @@
 //! A *claim* is a statement to be decided, mostly a rule. A *declared* bound comes from the new version. A *small*
 //! bound is made up: a few rows of each entity, and sample values for the inputs.
 
+use super::search_result::SearchResult;
 use super::{RuleClaims, cone_of};
 use crate::migrate::bounds::BoundChoice;
-use crate::migrate::claim::{ClaimSubject, RuleClaim, record_search};
+use crate::migrate::claim::{ClaimSubject, MessageNeed, RuleClaim};
 use crate::migrate::engine::{MigrationEngine, SearchExtent};
 use crate::migrate::influence::Cone;
 use crate::migrate::phases::{Phases, Purpose};
+use crate::migrate::senders::limits_delays;
+use crate::migrate::union::Union;
 use selvedge_engine::checklist::EntryId;
 use selvedge_engine::report::Report;
+use selvedge_spec::ir::{Rule, RuleBody};
 
 const NEEDS_DELAY: &str = "it breaks if a timer is late, and no `delay` is assumed across a migration";
 
@@ -21,14 +25,22 @@ const SMALL_WORLDS: usize = 50_000;
 /// The maximum number of rows of each entity in a small bound.
 const MAX_ROWS: usize = 4;
 
+/// The outcome of a search for one claim.
+struct SearchedClaim {
+    /// The index of the claim in the list of all claims.
+    claim: usize,
+    result: SearchResult,
+    /// True if the search has visited all worlds of its bound.
+    is_complete: bool,
+}
+
 impl RuleClaims<'_> {
     /// Seeks short counterexamples, before any proof is tried.
     pub(super) fn search_briefly(&mut self, engine: &MigrationEngine<'_>) {
-        let first = self.default_bound.map_or(BoundChoice::Small(2), BoundChoice::Declared);
         let default_bound = self.default_bound;
-        self.search(engine, SearchExtent { bound: first, worlds: Some(FIRST_WORLDS), numbers: &[] }, &|claim| {
-            claim.bound == default_bound
-        });
+        let bound = default_bound.map_or(BoundChoice::Small(2), BoundChoice::Declared);
+        let extent = SearchExtent { bound, worlds: Some(FIRST_WORLDS), numbers: &[] };
+        self.search_and_record(engine, extent, &|claim| claim.bound == default_bound);
     }
 
     /// Searches bounds with a few rows, whose inputs include these numbers.
@@ -38,14 +50,15 @@ impl RuleClaims<'_> {
         let max_rows = if engine.union.uses_time() { 2 } else { MAX_ROWS };
 
         // The bound of a claim grows as long as its searches are complete.
-        let mut completed = self.search(engine, small(2), &suits_small_bound);
+        let mut always_complete = self.search_and_record(engine, small(2), &suits_small_bound);
         for rows in 3..=max_rows {
-            completed = self.search(engine, small(rows), &|claim| completed.contains(&claim.entry));
+            always_complete = self.search_and_record(engine, small(rows), &|it| always_complete.contains(&it.entry));
         }
 
         // One row is the fallback for a claim that has outgrown the limit without passing any search.
-        self.search(engine, small(1), &|claim| {
-            suits_small_bound(claim) && claim.passed_search.is_none() && !completed.contains(&claim.entry)
+        self.search_and_record(engine, small(1), &|claim| {
+            let has_outgrown_limit = !always_complete.contains(&claim.entry);
+            suits_small_bound(claim) && has_outgrown_limit && claim.passed_search().is_none()
         });
     }
 
@@ -53,48 +66,92 @@ impl RuleClaims<'_> {
     pub(super) fn search_declared_bounds(&mut self, engine: &MigrationEngine<'_>) {
         for index in 0..self.new.system.bounds.len() {
             let bound = BoundChoice::Declared(index);
-            let is_due = |it: &RuleClaim<'_>| it.bound == Some(index) && it.searched_bound() != Some(bound);
-            self.search(engine, SearchExtent { bound, worlds: None, numbers: &[] }, &is_due);
+            let is_selected = |it: &RuleClaim<'_>| it.bound == Some(index) && it.searched_bound() != Some(bound);
+            self.search_and_record(engine, SearchExtent { bound, worlds: None, numbers: &[] }, &is_selected);
         }
-        if self.options.check.bound.is_none() {
+        if self.bound_of_user().is_none() {
             self.search_further_bounds(engine);
         }
     }
 
-    /// Seeks counterexamples in the other bounds that apply to a rule. As in a check, these need not be finished.
+    /// Seeks counterexamples in the other bounds that apply to a rule. As in a check, these need not be finished, so
+    /// nothing but a counterexample is recorded.
     fn search_further_bounds(&mut self, engine: &MigrationEngine<'_>) {
-        let failures: Vec<_> = self.all.iter().map(|claim| claim.search_failure.clone()).collect();
-        let passed: Vec<_> = self.all.iter().map(|claim| claim.passed_search.clone()).collect();
         for index in 0..self.new.system.bounds.len() {
-            let is_due = |claim: &RuleClaim<'_>| is_further_bound(claim, index);
-            let bound = BoundChoice::Declared(index);
-            self.search(engine, SearchExtent { bound, worlds: Some(SMALL_WORLDS), numbers: &[] }, &is_due);
-        }
-
-        // Only a counterexample counts here, so each claim gets back what the search of its own bound has shown.
-        for ((claim, failure), passed) in self.all.iter_mut().zip(failures).zip(passed) {
-            (claim.search_failure, claim.passed_search) = (failure, passed);
+            let extent = SearchExtent { bound: BoundChoice::Declared(index), worlds: Some(SMALL_WORLDS), numbers: &[] };
+            for searched in self.search(engine, extent, &|claim| is_further_bound(claim, index)) {
+                if let SearchResult::Refuted(conclusion) = searched.result {
+                    self.all[searched.claim].finding = Some(conclusion);
+                }
+            }
         }
     }
 
-    /// Searches for paths that refute the open claims that `is_due` selects. Returns the claims whose search visited
-    /// all worlds of the bound.
-    fn search(
+    /// Searches one bound for the selected claims, and records the results. Returns the claims whose search visited all
+    /// worlds of the bound.
+    fn search_and_record(
         &mut self,
         engine: &MigrationEngine<'_>,
         extent: SearchExtent<'_>,
-        is_due: &dyn Fn(&RuleClaim<'_>) -> bool,
+        is_selected: &dyn Fn(&RuleClaim<'_>) -> bool,
     ) -> Vec<EntryId> {
         let mut completed = Vec::new();
-        for purpose in [Purpose::Safety, Purpose::Runs] {
-            let open = self.all.iter_mut().filter(|claim| claim.can_be_searched(engine.union));
-            let due: Vec<_> = open.filter(|claim| claim.purpose() == purpose && is_due(claim)).collect();
-            if !due.is_empty() {
-                completed.extend(search_and_record(engine, extent, purpose, due));
+        for searched in self.search(engine, extent, is_selected) {
+            let claim = &mut self.all[searched.claim];
+            searched.result.record(claim);
+            if searched.is_complete {
+                completed.push(claim.entry);
             }
         }
         completed
     }
+
+    /// Searches one bound for those of the selected claims that are open and suit a search: once for the claims of
+    /// safety, and once for those of liveness.
+    fn search(
+        &self,
+        engine: &MigrationEngine<'_>,
+        extent: SearchExtent<'_>,
+        is_selected: &dyn Fn(&RuleClaim<'_>) -> bool,
+    ) -> Vec<SearchedClaim> {
+        let mut searched = Vec::new();
+        for purpose in [Purpose::Safety, Purpose::Runs] {
+            let open = self.all.iter().enumerate().filter(|(_, it)| it.is_open() && suits_search(it, engine.union));
+            let (indices, claims): (Vec<_>, Vec<_>) =
+                open.filter(|(_, it)| it.purpose() == purpose && is_selected(it)).unzip();
+            if claims.is_empty() {
+                continue;
+            }
+
+            let reports = SearchReports::new(engine, extent, purpose, &claims);
+            let is_complete = reports.any_delay.as_ref().is_ok_and(|report| report.incomplete.is_none());
+            for (index, claim) in indices.into_iter().zip(claims) {
+                let result = match reports.deciding(claim) {
+                    Ok(report) => SearchResult::of(claim, report, engine.union, extent.bound),
+                    Err(reason) => SearchResult::Undecided(reason),
+                };
+                searched.push(SearchedClaim { claim: index, result, is_complete });
+            }
+        }
+        searched
+    }
+}
+
+/// Returns true if a search, which sends no command with `from` or `reads`, is of use for a claim.
+fn suits_search(claim: &RuleClaim<'_>, union: &Union<'_>) -> bool {
+    match claim.message_need {
+        MessageNeed::None => true,
+        MessageNeed::OutsideItems => false,
+        // A path that delivers no message is not fair, and may exceed the `delay` of a message. So it refutes nothing.
+        MessageNeed::Sender(_) if claim.is_liveness() || limits_delays(union) => false,
+        // The guided search delivers messages, and so serves better, unless the claim needs a bound or commands in
+        // flight.
+        MessageNeed::Sender(_) => claim.has_within() || reads_basis(claim),
+    }
+}
+
+fn reads_basis(claim: &RuleClaim<'_>) -> bool {
+    matches!(claim.subject, ClaimSubject::Rule(Rule { body: RuleBody::Step(step), .. }) if step.reads_basis())
 }
 
 /// Returns true if a claim may be judged with sample values. A run often makes progress only with the declared values.
@@ -108,50 +165,56 @@ fn is_further_bound(claim: &RuleClaim<'_>, index: usize) -> bool {
     claim.bound != Some(index) && matches!(claim.subject, ClaimSubject::Rule(rule) if rule.is_decided_within(index))
 }
 
-/// Searches one bound for claims with the same purpose, and records the result in each. Returns these claims if the
-/// search was complete, and otherwise none.
-fn search_and_record(
-    engine: &MigrationEngine<'_>,
-    extent: SearchExtent<'_>,
-    purpose: Purpose,
-    due: Vec<&mut RuleClaim<'_>>,
-) -> Vec<EntryId> {
-    engine.announce(&extent.bound.describe(engine.union.new), due.iter().map(|claim| claim.name()));
-    let claims: Vec<_> = due.iter().map(|claim| &**claim).collect();
-    let cone = cone_of(engine.union, &claims);
-    let report = search_unless_stopped(engine, &Phases::new(engine.union, purpose), &claims, &cone, extent);
-
-    // A violation may need a timer that is later than its `delay`. So it counts only if a search without late timers
-    // finds one too. Only safety rules get that second search.
-    let has_delays = !engine.union.delays(extent.bound).is_empty();
-    let may_be_late = |claim: &RuleClaim<'_>| has_delays && report.iter().any(|it| claim.violation(it).is_some());
-    let punctual = if purpose == Purpose::Safety && claims.iter().any(|claim| may_be_late(claim)) {
-        search_unless_stopped(engine, &Phases::punctual(engine.union, extent.bound), &claims, &cone, extent)
-    } else {
-        Err(NEEDS_DELAY.to_owned())
-    };
-
-    let is_complete = report.as_ref().is_ok_and(|report| report.incomplete.is_none());
-    let completed = if is_complete { claims.iter().map(|claim| claim.entry).collect() } else { Vec::new() };
-    for claim in due {
-        let deciding = if may_be_late(claim) {
-            punctual.as_ref().map_err(String::clone).and_then(|report| confirming(claim, report))
-        } else {
-            report.as_ref().map_err(String::clone)
-        };
-        claim.search_failure = deciding.and_then(|report| record_search(claim, report, engine, extent.bound)).err();
-    }
-    completed
+/// The reports on one bound, or the reasons why there are none.
+///
+/// A search lets each timer be as late as it likes. If the bound gives a timer a `delay`, a violation may then be no
+/// real one. It counts only if a second search, without late timers, finds one too.
+struct SearchReports {
+    any_delay: Result<Report, String>,
+    has_delays: bool,
+    /// The second search. It runs only for claims of safety, and only if one of them needs it.
+    punctual: Option<Result<Report, String>>,
 }
 
-/// Returns the report of a search without late timers if it violates the claim too, or else why the claim stays open.
-fn confirming<'r>(claim: &RuleClaim<'_>, punctual: &'r Report) -> Result<&'r Report, String> {
-    if claim.violation(punctual).is_some() {
-        return Ok(punctual);
+impl SearchReports {
+    /// Runs the searches for claims with the same purpose.
+    fn new(
+        engine: &MigrationEngine<'_>,
+        extent: SearchExtent<'_>,
+        purpose: Purpose,
+        claims: &[&RuleClaim<'_>],
+    ) -> Self {
+        let union = engine.union;
+        engine.announce(&extent.bound.describe(union.new), claims.iter().map(|claim| claim.name()));
+        let cone = cone_of(union, claims);
+        let search = |phases: Phases<'_>| search_unless_stopped(engine, &phases, claims, &cone, extent);
+
+        let has_delays = !union.delays(extent.bound).is_empty();
+        let mut reports = Self { any_delay: search(Phases::new(union, purpose)), has_delays, punctual: None };
+        if purpose == Purpose::Safety && claims.iter().any(|claim| reports.may_rest_on_late_timer(claim)) {
+            reports.punctual = Some(search(Phases::punctual(union, extent.bound)));
+        }
+        reports
     }
-    match &punctual.incomplete {
-        Some(reason) => Err(format!("the search without late timers is incomplete: {reason}")),
-        None => Err(NEEDS_DELAY.to_owned()),
+
+    fn may_rest_on_late_timer(&self, claim: &RuleClaim<'_>) -> bool {
+        self.has_delays && self.any_delay.as_ref().is_ok_and(|report| claim.violation(report).is_some())
+    }
+
+    /// The report that counts for a claim, or the reason why none does.
+    fn deciding(&self, claim: &RuleClaim<'_>) -> Result<&Report, String> {
+        if !self.may_rest_on_late_timer(claim) {
+            return self.any_delay.as_ref().map_err(String::clone);
+        }
+
+        match &self.punctual {
+            Some(Ok(report)) if claim.violation(report).is_some() => Ok(report),
+            Some(Ok(Report { incomplete: Some(reason), .. })) => {
+                Err(format!("the search without late timers is incomplete: {reason}"))
+            }
+            Some(Ok(_)) | None => Err(NEEDS_DELAY.to_owned()),
+            Some(Err(reason)) => Err(reason.clone()),
+        }
     }
 }
 

@@ -1,29 +1,46 @@
 //! Decides the built-in rule `timers_advance` for the rows of the old version.
 //!
-//! Take a timer that sets `at = self.at + self.days * 1d`. The new commands may store only positive `days`, so the check
-//! of the new version passes. With `--default days=0`, the timer of each old row fires for ever.
+//! Take a timer that sets `at = self.at + self.days * 1d`. The new commands may store only positive `days`, so the
+//! check of the new version passes. With `--default days=0`, the timer of each old row fires for ever.
 
 use super::RuleClaims;
 use super::runs::{is_touched, report_of_runs};
-use crate::migrate::claim::refuted;
+use crate::diff::{FALSE, in_state};
+use crate::migrate::counterexample::refuted;
 use crate::migrate::engine::MigrationEngine;
 use crate::migrate::evidence::Conclusion;
+use crate::migrate::induction::PhasedInduction;
 use crate::migrate::phases::{Phases, Purpose};
-use crate::migrate::time::advancing_timers;
+use crate::migrate::time::of_row;
 use selvedge_engine::rules::TimerRule;
 use selvedge_engine::unbounded::Induction;
 use selvedge_engine::unbounded::internal::RunEffort;
 use selvedge_engine::verdict::Verdict;
-use selvedge_spec::ir::Rule;
+use selvedge_spec::internal::{compare, implies};
+use selvedge_spec::ir::{CommandId, Comparison, Due, Effect, Name, Root, Rule, RuleBody, RuleKind, StepBody, System};
 
 const UNPROVED: &str =
     "no induction proves that the new timers advance for old rows, and no run found one that stays due";
+
+/// Says whether an induction with messages has proved `timers_advance` along with its goals. The rule then needs no
+/// work of its own.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum TimersProof {
+    Found,
+    Missing,
+}
+
+impl TimersProof {
+    pub(super) fn or(self, other: Self) -> Self {
+        if self == Self::Found { self } else { other }
+    }
+}
 
 impl RuleClaims<'_> {
     /// Adds a finding unless the timers that the migration touches are proved to advance.
     pub(super) fn judge_timers(&mut self, engine: &MigrationEngine<'_>) {
         let name = TimerRule::TimersAdvance.name();
-        if self.timers_advance || self.is_refused() || self.options.skipped_rules.iter().any(|it| it == name) {
+        if self.is_migration_refused() || self.options.skipped_rules.iter().any(|it| it == name) {
             return;
         }
         let mut touched = advancing_timers(engine.union.new);
@@ -38,12 +55,15 @@ impl RuleClaims<'_> {
         self.built_in_findings.push((format!("rule `{name}`"), finding));
     }
 
+    /// Returns true if induction proves all these rules. The migration then tests the stored rows for its invariants.
     fn prove_timers(&mut self, engine: &MigrationEngine<'_>, rules: &[Rule]) -> bool {
         engine.announce("induction", [TimerRule::TimersAdvance.name()].into_iter());
         let phases = Phases::new(engine.union, Purpose::Induction);
-        let Ok(proofs) = engine.prove(&phases, &phased(rules, &phases), &|_| false) else { return false };
+        let goals = phased(rules, &phases);
+        let induction = PhasedInduction { engine, phases: &phases, goals: &goals, sources_of_goals: &[] };
+        let Ok(proofs) = induction.prove() else { return false };
 
-        let is_proved = proofs.rules[..rules.len()].iter().all(|result| *result == Induction::Proved);
+        let is_proved = proofs.rules.iter().all(|result| *result == Induction::Proved);
         if is_proved {
             self.premises.add_proof(engine.union, &proofs);
         }
@@ -51,14 +71,52 @@ impl RuleClaims<'_> {
     }
 }
 
+/// States `timers_advance` as a rule over steps, for each outcome of a timer that may leave its condition true.
+fn advancing_timers(system: &System) -> Vec<Rule> {
+    let mut rules = Vec::new();
+    for (index, command) in system.commands.iter().enumerate() {
+        let Some(due) = &command.due else { continue };
+        let [before, after] = [Root::Before, Root::After].map(|row| of_row(&due.instant, &row));
+        let condition = implies(of_row(&due.condition, &Root::After), compare(Comparison::Lt, before, after));
+
+        for outcome in command.outcome_ids().filter(|outcome| *outcome != Due::NOT_DUE) {
+            let ends_timer = match command.outcome(outcome).effect {
+                Effect::Delete => true,
+                Effect::Move(id) => in_state(&due.condition, Some(system.entity(command.entity).move_(id).to)) == FALSE,
+                _ => false,
+            };
+            if ends_timer {
+                continue;
+            }
+
+            let step = StepBody {
+                entity: command.entity,
+                command: Some(CommandId(index)),
+                outcome: Some(outcome),
+                condition: condition.clone(),
+            };
+            let name = Name { text: TimerRule::TimersAdvance.name().to_owned(), at: command.name.at };
+            rules.push(Rule {
+                name,
+                docs: String::new(),
+                kind: RuleKind::Always,
+                within: Vec::new(),
+                body: RuleBody::Step(step),
+            });
+        }
+    }
+    rules
+}
+
 /// Seeks a run in which a timer stays due.
 fn stuck_timer(engine: &MigrationEngine<'_>, rules: &[Rule]) -> Option<Conclusion> {
     let report = report_of_runs(engine, &|phases| phased(rules, phases), RunEffort::Longest)?;
     let name = TimerRule::TimersAdvance.name();
     let rule = report.rules.iter().find(|rule| rule.name == name && rule.verdict == Verdict::Violated)?;
-    Some(refuted("violated in this run", engine, rule))
+    Some(refuted("violated in this run", engine.union, rule))
 }
 
+/// Restricts rules of the new version to the time from the conversion of the rows on.
 fn phased(rules: &[Rule], phases: &Phases<'_>) -> Vec<Rule> {
     rules.iter().map(|rule| phases.rule(rule)).collect()
 }

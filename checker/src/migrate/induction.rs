@@ -1,0 +1,187 @@
+//! Proves rules of a phased system by induction, with more and more lemmas.
+//!
+//! A *phased system* executes old commands, converts the stored rows, and executes new commands. A *goal* is a rule to
+//! be proved. A *lemma* is a guess that the same induction proves before it relies on it. Each attempt costs more than
+//! the one before, and runs only if that leaves a goal open:
+//!
+//! | attempt | lemmas |
+//! |---|---|
+//! | 1 | the old rules with the names of the goals; skipped if attempt 2 has few more lemmas |
+//! | 2 | the rules of both versions |
+//! | 3 | also the invariants that prove the open goals in the new version alone |
+//! | 4 | also those that prove them in the old version alone |
+//! | 5 | also what the prover guesses about the phased system |
+
+use super::bounds::{BoundChoice, empty_bound};
+use super::engine::{MigrationEngine, SearchExtent};
+use super::influence::Cone;
+use super::lemmas::InferredInvariants;
+use super::phases::Phases;
+use super::premises::needs_test;
+use super::senders::with_any_inputs;
+use super::union::CodeVersion;
+use selvedge_engine::declaration::Declaration;
+use selvedge_engine::unbounded::Induction;
+use selvedge_engine::unbounded::internal::{Inference, ProofTask, Proofs, all_invariants, prove_with_invariants};
+use selvedge_spec::ir::{Expr, Rule, RuleKind};
+use std::collections::BTreeSet;
+use std::ops::ControlFlow;
+
+/// The number of extra lemmas up to which a first attempt without them is not worth its time.
+const FEW_LEMMAS: usize = 4;
+
+/// The task to prove some rules of a phased system.
+pub(super) struct PhasedInduction<'a> {
+    pub(super) engine: &'a MigrationEngine<'a>,
+    pub(super) phases: &'a Phases<'a>,
+    pub(super) goals: &'a [Rule],
+    /// The names of the new version's rules from which the goals were made. These would be useless as lemmas.
+    pub(super) sources_of_goals: &'a [&'a str],
+}
+
+/// The state between the attempts 3 to 5.
+struct RetryProgress {
+    /// The attempt that has left the fewest goals open.
+    best: Proofs,
+    /// The names of the goals that are worth a further attempt.
+    wanted: BTreeSet<String>,
+}
+
+impl PhasedInduction<'_> {
+    /// Returns exactly one result for each goal, or the reason why Z3 did not answer.
+    pub(super) fn prove(&self) -> Result<Proofs, String> {
+        let lemmas = self.lemmas(&InferredInvariants::default());
+
+        // Each lemma needs a proof of its own, and most are about rules that the migration does not touch.
+        let old_namesakes = self.phases.old_namesakes(self.goals);
+        if lemmas.len() > old_namesakes.len() + FEW_LEMMAS {
+            let proofs = self.attempt(old_namesakes, Inference::None)?;
+            if unproved(self.goals, &proofs).is_empty() {
+                return Ok(proofs);
+            }
+        }
+        let proofs = self.attempt(lemmas, Inference::None)?;
+
+        // The runs across a migration include those of a new database, so a rule without a proof there has none here.
+        let open = unproved(self.goals, &proofs);
+        let in_new_version = prove_alone(self.engine, CodeVersion::New, &open);
+        let mut progress = RetryProgress { best: proofs, wanted: &open - &in_new_version.unproved };
+        if !progress.wanted.is_empty() {
+            _ = self.retry_with_invariants(&mut progress, in_new_version.invariants);
+        }
+        Ok(progress.best)
+    }
+
+    /// Makes the attempts 3 to 5, as far as they are needed.
+    fn retry_with_invariants(&self, progress: &mut RetryProgress, new_invariants: Vec<Expr>) -> ControlFlow<()> {
+        let mut inferred = InferredInvariants { old: Vec::new(), new: new_invariants };
+        self.retry(progress, &inferred, Inference::None)?;
+
+        inferred.old = prove_alone(self.engine, CodeVersion::Old, &progress.wanted).invariants;
+        if !inferred.old.is_empty() {
+            self.retry(progress, &inferred, Inference::None)?;
+        }
+
+        self.retry(progress, &inferred, Inference::Plain)
+    }
+
+    /// Makes one further attempt. Breaks if no goal is wanted any more, or if Z3 does not answer, as at a limit.
+    fn retry(
+        &self,
+        progress: &mut RetryProgress,
+        inferred: &InferredInvariants,
+        inference: Inference,
+    ) -> ControlFlow<()> {
+        let Ok(proofs) = self.attempt(self.lemmas(inferred), inference) else { return ControlFlow::Break(()) };
+
+        let open = unproved(self.goals, &proofs);
+        if open.len() <= unproved(self.goals, &progress.best).len() {
+            progress.best = proofs;
+            progress.wanted.retain(|name| open.contains(name));
+        }
+        if progress.wanted.is_empty() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
+    }
+
+    fn lemmas(&self, inferred: &InferredInvariants) -> Vec<Rule> {
+        self.phases.lemmas(&|rule| self.sources_of_goals.contains(&rule.name.as_str()), inferred)
+    }
+
+    /// Runs one induction over the goals and the lemmas together. `inference` says which guesses the prover adds
+    /// itself.
+    fn attempt(&self, lemmas: Vec<Rule>, inference: Inference) -> Result<Proofs, String> {
+        let Self { engine, phases, goals, .. } = *self;
+        let extent = SearchExtent { bound: BoundChoice::FOR_UNBOUNDED, worlds: None, numbers: &[] };
+        let declaration =
+            match engine.phased(phases, [goals.to_vec(), lemmas].concat(), &Cone::new(engine.union), extent) {
+                Ok(declaration) => declaration,
+                Err(reason) => return Ok(Proofs::none(goals.len(), reason)),
+            };
+
+        let goal_of = |rule: &Rule| goals.iter().position(|goal| goal.name.text == rule.name.text);
+        let task = ProofTask {
+            is_goal: &|rule| goal_of(rule).is_some(),
+            // The migration has to test the stored rows for such an invariant, so the prover tries to do without it.
+            is_costly: &|invariant| needs_test(engine.union, invariant),
+            ..ProofTask::new(inference)
+        };
+        let mut proofs = prove_with_invariants(&declaration, &engine.remaining_options(None), task)?;
+
+        // The system has the goals, then the lemmas, and then copies of the goals that judge old commands too. A copy
+        // has the name of its goal, which is proved only with all its copies.
+        let others = declaration.system.rules[goals.len()..].iter().zip(proofs.rules.split_off(goals.len()));
+        for (rule, result) in others {
+            if let (Some(goal), Induction::Failed { .. }) = (goal_of(rule), &result) {
+                proofs.rules[goal] = result;
+            }
+        }
+        Ok(proofs)
+    }
+}
+
+/// The names of the rules that have no proof.
+fn unproved(rules: &[Rule], proofs: &Proofs) -> BTreeSet<String> {
+    let failed = rules.iter().zip(&proofs.rules).filter(|(_, result)| **result != Induction::Proved);
+    failed.map(|(rule, _)| rule.name.to_string()).collect()
+}
+
+/// The result of an induction over one version by itself.
+#[derive(Default)]
+struct VersionProofs {
+    invariants: Vec<Expr>,
+    /// The names of the rules that stay open.
+    unproved: BTreeSet<String>,
+}
+
+/// Proves some rules of one version as `selvedge check` does.
+fn prove_alone(engine: &MigrationEngine<'_>, version: CodeVersion, names: &BTreeSet<String>) -> VersionProofs {
+    let declaration = alone(engine, version);
+    let rules = &declaration.system.rules;
+    let is_goal = |rule: &Rule| names.contains(rule.name.as_str());
+    if !rules.iter().any(is_goal) {
+        return VersionProofs::default();
+    }
+
+    let task = ProofTask { is_goal: &is_goal, ..ProofTask::new(Inference::Wide) };
+    let Ok(proofs) = prove_with_invariants(&declaration, &engine.remaining_options(None), task) else {
+        return VersionProofs::default();
+    };
+    VersionProofs { unproved: unproved(rules, &proofs), invariants: proofs.invariants }
+}
+
+/// All wanted invariants of the old version that can be inferred, or the reason why Z3 did not answer.
+pub(super) fn old_invariants(
+    engine: &MigrationEngine<'_>,
+    is_wanted: &dyn Fn(&Expr) -> bool,
+) -> Result<Vec<Expr>, String> {
+    all_invariants(&alone(engine, CodeVersion::Old), &engine.remaining_options(None), is_wanted)
+}
+
+/// One version by itself, for an induction.
+fn alone(engine: &MigrationEngine<'_>, version: CodeVersion) -> Declaration {
+    let mut system = with_any_inputs(engine.union.version(version));
+    system.rules.retain(|rule| matches!(rule.kind, RuleKind::Always | RuleKind::Never) && rule.within.is_empty());
+    if system.bounds.is_empty() {
+        system.bounds.push(empty_bound(&system));
+    }
+    engine.declaration_of(version, system)
+}

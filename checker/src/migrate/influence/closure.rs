@@ -1,0 +1,85 @@
+//! Extends a cone by all that it depends on, and tests whether a migration changes any of that.
+//!
+//! A *cone* is a set of columns. The *slice* of a command is a text that describes what the command does to them.
+//! Writing a slice adds the columns that it mentions to the cone, and so further commands can get a slice. The cone is
+//! *closed* when a round over all commands adds nothing.
+//!
+//! A migration leaves a closed cone as it is if both versions have the same slices, and the *step*, which converts the
+//! stored rows, changes none of its columns.
+
+use super::Cone;
+use super::slice::{Deadlines, slice};
+use selvedge_spec::ir::{EntityId, Slot};
+use std::collections::BTreeSet;
+
+/// The differences between the commands of the two versions that a comparison overlooks.
+pub(in crate::migrate) enum Leniency<'a> {
+    None,
+    /// The instants at which timers are due, provided that nothing else in the cone depends on the time.
+    Deadlines,
+    /// All differences in the commands with these names. Each old one is proved to have every step of the new one, so
+    /// it *stands in* for that.
+    StandIns(BTreeSet<&'a str>),
+}
+
+/// The slices of the commands of each version.
+#[derive(Default)]
+struct VersionSlices {
+    old: BTreeSet<String>,
+    new: BTreeSet<String>,
+}
+
+impl Cone<'_> {
+    /// The cone with all that commands read to change it.
+    pub(in crate::migrate) fn closed(mut self) -> Self {
+        self.close(&Leniency::None);
+        self
+    }
+
+    /// Returns true if the migration changes nothing in this cone, and nothing on which it depends.
+    pub(in crate::migrate) fn survives_migration(mut self, leniency: &Leniency<'_>) -> bool {
+        let slices = self.close(leniency);
+        let ignored_deadlines_matter = matches!(leniency, Leniency::Deadlines) && self.has_time;
+
+        slices.old == slices.new && self.columns.iter().all(|column| self.is_kept(*column)) && !ignored_deadlines_matter
+    }
+
+    /// Closes the cone, and returns the slices of the last round.
+    fn close(&mut self, leniency: &Leniency<'_>) -> VersionSlices {
+        loop {
+            // A new input needs no further round: it shows only in the slice that has just added it.
+            let before = (self.columns.len(), self.has_messages);
+            let slices = self.slice_all_commands(leniency);
+            if before == (self.columns.len(), self.has_messages) {
+                return slices;
+            }
+        }
+    }
+
+    fn slice_all_commands(&mut self, leniency: &Leniency<'_>) -> VersionSlices {
+        let union = self.union;
+        let deadlines = if matches!(leniency, Leniency::Deadlines) { Deadlines::LeftOut } else { Deadlines::Described };
+
+        let mut slices = VersionSlices::default();
+        for (index, command) in union.system.commands.iter().enumerate() {
+            let has_stand_in = matches!(leniency, Leniency::StandIns(names) if names.contains(command.name.as_str()));
+            if !has_stand_in {
+                let of_version = if union.is_old(index) { &mut slices.old } else { &mut slices.new };
+                of_version.extend(slice(self, index, deadlines));
+            } else if union.is_old(index) {
+                // The text of a stand-in is not compared. But the proof that it is like the new command rests on what
+                // it reads, so that joins the cone, and the step must keep it.
+                slice(self, index, deadlines);
+            }
+        }
+        slices
+    }
+
+    /// Returns true if the old version has a column, and the step changes none of its values.
+    fn is_kept(&self, (entity, slot): (EntityId, Slot)) -> bool {
+        let Some(conversion) = self.union.conversions.iter().find(|it| it.new == entity) else { return false };
+        let Slot::Field(field) = slot else { return self.union.keeps_states(conversion) };
+        conversion.sources.get(field.0).is_some_and(Option::is_some)
+            && conversion.defaults.iter().all(|it| it.field != field)
+    }
+}

@@ -1,0 +1,155 @@
+//! The row that holds the phase of a migration, and the command that advances it.
+//!
+//! They follow the entities and the commands of the union of both versions. The *step* is the SQL that converts the
+//! stored rows. Each arrow is an outcome of the command, except for `write`, which an old command does:
+//!
+//! ```text
+//! Old --converted--> Converted --overlapping--> Both --switched--> New      online
+//! Old --converted--> Converted --switched--> New                            offline
+//! Both --write--> Written --converted again--> Converted                    with a backfill
+//! ```
+//!
+//! `converted` is the step. The arrows out of `Converted` are its commit, which needs rows that are legal in the new
+//! version. `converted again` is the triggers of a backfill, which convert what the old command has written.
+
+use super::{Phases, Purpose};
+use crate::migrate::conversion::{ConversionPass, ConversionStep, StepBuilder, SumEncoding};
+use crate::migrate::legal::all_rows;
+use crate::migrate::union::Union;
+use selvedge_spec::ir::{
+    Command, CommandId, Effect, Entity, EntityId, Expr, Move, MoveId, Name, Outcome, OutcomeId, Root, SpanId, State,
+    StateId, System,
+};
+use selvedge_spec::{declare_model, source};
+
+/// The entity of the phase and its command. The guards of the three moves only have to pass the static analysis:
+/// [`Phases::advance`] replaces them. The outcome `closed` is the pattern of all [gates](super::gates).
+const TEMPLATE: &str = "context phases {
+    entity Phase {
+        key id: Int;
+        states initial Old, Converted, Both, final New;
+        move convert: Old -> Converted;
+        move overlap: Converted -> Both;
+        move switch: {Converted, Both} -> New;
+    }
+    command Advance(id: Int) on Phase[id] {
+        created     when absent                       => create;
+        other       when input.id != 1                => keep;
+        converted   when in Old                       => move convert;
+        overlapping when in Converted && input.id > 0 => move overlap;
+        switched    when in {Converted, Both}         => move switch;
+        closed      otherwise                         => keep;
+    }
+}";
+
+/// The name of the entity of the phase, and of its command.
+pub(in crate::migrate) const MIGRATION: &str = "the migration";
+/// The key of the only row of that entity.
+pub(in crate::migrate) const PHASE_KEY: i64 = 1;
+
+// The states of `TEMPLATE`, and its outcome that stops the old code.
+pub(in crate::migrate) const OLD: StateId = StateId(0);
+pub(super) const CONVERTED: StateId = StateId(1);
+pub(super) const BOTH: StateId = StateId(2);
+pub(super) const NEW: StateId = StateId(3);
+pub(super) const SWITCHED_OUTCOME: OutcomeId = OutcomeId(4);
+
+// The state and the moves that `add_phase_written` appends to those of `TEMPLATE`.
+pub(in crate::migrate) const WRITTEN: StateId = StateId(4);
+pub(super) const WRITE_MOVE: MoveId = MoveId(3);
+const CONVERT_AGAIN_MOVE: MoveId = MoveId(4);
+
+fn add_phase_written(phase: &mut Entity) {
+    let name = Name { text: "Written".to_owned(), at: SpanId::default() };
+    phase.states.push(State { wire: name.text.clone(), name, ..phase.state(BOTH).clone() });
+    for (from, to) in [(BOTH, WRITTEN), (WRITTEN, CONVERTED)] {
+        phase.moves.push(Move { from: [from].into(), to, ..phase.moves[0].clone() });
+    }
+}
+
+/// The entity of the phase in a phased system.
+pub(in crate::migrate) fn phase_entity(union: &Union<'_>) -> EntityId {
+    EntityId(union.system.entities.len())
+}
+
+/// The command that advances the phase in a phased system.
+pub(super) fn advance_command(union: &Union<'_>) -> CommandId {
+    CommandId(union.system.commands.len())
+}
+
+/// Gives an entity of a phased system a further move.
+pub(in crate::migrate) fn add_move(
+    union: &Union<'_>,
+    phased: &mut System,
+    entity: EntityId,
+    [from, to]: [StateId; 2],
+) -> MoveId {
+    // Any move will do as a pattern, and the entity of the phase always has one.
+    let pattern = phased.entity(phase_entity(union)).moves[0].clone();
+    let moves = &mut phased.entities[entity.0].moves;
+    moves.push(Move { from: [from].into(), to, ..pattern });
+    MoveId(moves.len() - 1)
+}
+
+impl Phases<'_> {
+    /// Adds the entity of the phase to a system, with the moves and fields that the step needs. Returns the command
+    /// that advances the phase.
+    pub(super) fn add_phase_entity(&self, system: &mut System) -> Result<Command, String> {
+        let tokens = source::tokens(TEMPLATE).expect("the template consists of tokens");
+        let mut template = declare_model(tokens).system.expect("the template is a declaration");
+
+        let mut phase = template.entities.remove(0);
+        MIGRATION.clone_into(&mut phase.name.text);
+        if self.union.has_backfill() {
+            add_phase_written(&mut phase);
+        }
+        system.entities.push(phase);
+        self.advance(template.commands.remove(0), system)
+    }
+
+    /// Completes the template's command, which advances the phase. Its outcome `converted` is the step.
+    fn advance(&self, mut command: Command, system: &mut System) -> Result<Command, String> {
+        let sums = if self.purpose == Purpose::Induction { SumEncoding::ExtraField } else { SumEncoding::Inline };
+        let ConversionStep { changes, equations } =
+            StepBuilder::of_all_rows(self.union, system, ConversionPass::First, sums).into_step()?;
+
+        // The tables that the step creates have no rows before it.
+        let added = (0..self.union.new.entities.len()).map(EntityId);
+        let added = added.filter(|id| !self.union.has_old_rows(*id));
+        let added_are_empty = Expr::All(added.map(|id| all_rows(id, Expr::Any(Vec::new()))).collect());
+        let in_phase = |phase| Expr::In(Root::Row, [phase].into());
+        let commits = Expr::All(vec![in_phase(CONVERTED), self.new_legal.clone()]);
+
+        let [created, _, converted, overlapping, switched, _] = &mut command.outcomes[..] else {
+            unreachable!("the template has six outcomes")
+        };
+        // The first worlds have the row of the phase. Deleting it ends a run, which must then stay ended.
+        created.effect = Effect::Keep;
+        converted.guard = Some(self.assuming(in_phase(OLD), &[&self.old_legal, &added_are_empty, &equations]));
+        converted.also = changes;
+
+        let never = Expr::Any(Vec::new());
+        if self.union.offline {
+            overlapping.guard = Some(never);
+            switched.guard = Some(commits);
+        } else {
+            overlapping.guard = Some(commits);
+            // `Both` has all steps of `New`, so only a rule about runs needs the end of the old code.
+            switched.guard = Some(if self.purpose == Purpose::Runs { in_phase(BOTH) } else { never });
+        }
+
+        if self.union.has_backfill() {
+            let ConversionStep { changes: also, equations } =
+                StepBuilder::of_all_rows(self.union, system, ConversionPass::Repeated, sums).into_step()?;
+            let guard = Some(self.assuming(in_phase(WRITTEN), &[&self.old_legal, &equations]));
+            let wire = "converted again".to_owned();
+            let again = Outcome { guard, effect: Effect::Move(CONVERT_AGAIN_MOVE), also, wire, ..converted.clone() };
+            // It goes before the outcome `otherwise`, and after `switched`, which has to keep its number.
+            command.outcomes.insert(SWITCHED_OUTCOME.0 + 1, again);
+        }
+
+        command.entity = phase_entity(self.union);
+        MIGRATION.clone_into(&mut command.name.text);
+        Ok(command)
+    }
+}

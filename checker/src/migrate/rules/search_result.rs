@@ -1,0 +1,86 @@
+//! What one search within a bound shows about one claim.
+//!
+//! A *claim* is a statement to be decided, mostly a rule. The search is one of the *phased system*, which executes old
+//! commands, then the *step* that converts the stored rows, and then new commands. It delivers no message.
+
+use crate::migrate::bounds::BoundChoice;
+use crate::migrate::claim::{ClaimSubject, RuleClaim};
+use crate::migrate::counterexample::refuted;
+use crate::migrate::evidence::{ClaimEvidence, Conclusion};
+use crate::migrate::phases::MIGRATION;
+use crate::migrate::union::Union;
+use selvedge_engine::report::{Report, RuleReport};
+
+pub(super) enum SearchResult {
+    Refuted(Conclusion),
+    /// The search is complete, and the claim holds in it.
+    Passed(ClaimEvidence),
+    /// The claim depends on a command with `from` or `reads`, which the search never sends. So it means nothing that
+    /// the search has found no violation.
+    NoEvidence,
+    /// The search decides nothing, for this reason.
+    Undecided(String),
+}
+
+impl SearchResult {
+    /// Reads the result for a claim from the report of a search.
+    pub(super) fn of(claim: &RuleClaim<'_>, report: &Report, union: &Union<'_>, bound: BoundChoice) -> Self {
+        let within = bound.describe(union.new);
+        if let Some(violation) = claim.violation(report) {
+            return match doubt_about_violation(claim, violation, union, bound) {
+                Some(reason) => Self::Undecided(reason),
+                None => {
+                    Self::Refuted(refuted(&format!("{} within {within}", claim.violation_words()), union, violation))
+                }
+            };
+        }
+
+        if claim.has_sender() {
+            return Self::NoEvidence;
+        }
+        if let Some(reason) = &report.incomplete {
+            return Self::Undecided(format!("the search within {within} is incomplete: {reason}"));
+        }
+        let Some(evidence) = ClaimEvidence::of_search(report, claim.name(), bound, union.new) else {
+            return Self::Undecided(format!("its premise never holds within {within}"));
+        };
+        claim.gap_in_bound(union, bound).map_or(Self::Passed(evidence), Self::Undecided)
+    }
+
+    /// Enters the result in its claim. It replaces the failure of an earlier search.
+    pub(super) fn record(self, claim: &mut RuleClaim<'_>) {
+        claim.failures.search = None;
+        match self {
+            Self::Refuted(conclusion) => claim.finding = Some(conclusion),
+            Self::Passed(evidence) => claim.add_passed_search(evidence),
+            Self::NoEvidence => {}
+            Self::Undecided(reason) => claim.failures.search = Some(reason),
+        }
+    }
+}
+
+/// The reason why a violation in a phased system does not refute a claim, if there is one.
+fn doubt_about_violation(
+    claim: &RuleClaim<'_>,
+    violation: &RuleReport,
+    union: &Union<'_>,
+    bound: BoundChoice,
+) -> Option<String> {
+    // A path for `rows_come_back` can end before the step, at an old row that cannot return to its initial state. That
+    // refutes the claim only if the step surely succeeds and keeps all states, so that the row is stuck after it too.
+    let keeps_all_states = union.conversions.iter().all(|it| it.is_proved_legal && union.keeps_states(it));
+    if matches!(claim.subject, ClaimSubject::Resettable) && !keeps_all_states && !passes_conversion(violation) {
+        return Some("an old row cannot return to its initial state, unless the step converts it".to_owned());
+    }
+
+    if claim.has_within() && matches!(bound, BoundChoice::Declared(it) if union.new.end_of_runs(it).is_some()) {
+        let within = bound.describe(union.new);
+        return Some(format!("it fails within {within}, but the runs of a migration go on beyond `until`"));
+    }
+    None
+}
+
+/// Returns true if a counterexample gets past the conversion of the rows.
+fn passes_conversion(rule: &RuleReport) -> bool {
+    rule.path.iter().flatten().any(|step| step.entity == MIGRATION && step.from == "Converted")
+}
