@@ -85,6 +85,16 @@ fn a_second_reading_that_would_show_a_fault_is_named() {
 }
 
 #[test]
+fn the_lines_of_an_entity_are_found_whatever_its_name_ends_in() {
+    for (entity, table) in [("Order", "order"), ("Event", "event"), ("CalendarEvent", "calendar_event")] {
+        for suffix in ["", "s", "_event"] {
+            let log = format!("id,table,state\na,{table}{suffix},placed\na,users,shipped");
+            assert_followed(&ORDERS.replace("Order", entity), &log, &[], 0, &format!("--where table={table}{suffix}"));
+        }
+    }
+}
+
+#[test]
 fn a_key_can_have_several_columns() {
     let with_record =
         ORDERS.replace("id: String", "id: Key").replace("entity", "record Key { tenant: String, number: Int } entity");

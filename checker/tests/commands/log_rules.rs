@@ -210,6 +210,26 @@ fn a_signal_ends_the_check_with_a_partial_report() -> io::Result<()> {
     Ok(())
 }
 
+/// The log is longer than all buffers, so the reading has begun when the writing ends.
+#[test]
+fn a_signal_names_no_line_as_checked_while_all_are_held_back() -> io::Result<()> {
+    let scratch = Scratch::new("trace-signal-held");
+    scratch.file("hotel.life", hotel(UNIQUE));
+    for option in ["--sort", "--newest-first"] {
+        let mut command = selvedge(scratch.directory(), &["trace", "hotel.life", "-", option]);
+        let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
+        let mut log = child.stdin.take().expect("a pipe");
+        write!(log, "{}", (room(1, 1) + "\n").repeat(20_000))?;
+        selvedge_tests::send_signal(&child, "TERM");
+
+        let ended = child.wait_with_output()?;
+        let out = String::from_utf8_lossy(&ended.stdout);
+        assert_eq!(ended.status.code(), Some(130), "{option}: {out}");
+        assert!(out.contains("interrupted before all lines were checked"), "{option}: {out}");
+    }
+    Ok(())
+}
+
 /// The log is longer than all buffers, so the check has begun when the writing ends. Its last line is cut.
 #[test]
 fn a_signal_ends_the_check_of_an_agent_with_a_partial_report() -> io::Result<()> {

@@ -186,6 +186,18 @@ fn a_message_is_not_overdue_if_something_outside_the_log_excuses_it() {
 }
 
 #[test]
+fn equal_messages_excuse_a_later_one_only_if_it_may_wait_behind_them() {
+    let twice =
+        [(0, "Weigh 1 new Weighed"), (1, "Weigh 1 again Weighed"), (2, "Print 1 printed"), (3, "Print 1 known")];
+    let then_late = [&twice[..], &[(4, "Weigh 1 again Weighed"), (900, "Print 1 known")]].concat();
+    assert_traced(&parcels(""), &then_late, Holds, "equal to another");
+
+    let unordered = parcels("").replace("event Weighed", "event Weighed unordered");
+    assert_traced(&unordered, &twice, Holds, "equal to another");
+    assert_traced(&unordered, &then_late, Violated, "`Print` is overdue for Label 1");
+}
+
+#[test]
 fn a_rejection_excuses_another_command_only_if_they_share_the_transaction() {
     let text = parcels(
         "command Load(id: Int) on Van[id] from Weighed { early when absent => reject No; loaded otherwise => keep; }",

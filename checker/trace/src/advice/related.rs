@@ -149,7 +149,8 @@ fn names_entity_or_state(subject: &str, entity_name: &str) -> bool {
         return true;
     }
     let joined = words(subject).concat();
-    matches!(joined.trim_end_matches("event").strip_prefix(entity_name), Some("" | "s" | "es"))
+    let suffix = joined.strip_prefix(entity_name);
+    matches!(suffix.map(|suffix| suffix.trim_end_matches("event")), Some("" | "s" | "es"))
 }
 
 /// Returns true for `RushOrder` and `payment_status`, given `order`.

@@ -92,6 +92,10 @@ impl LogReader<'_> {
 
         match Ending::of(read, watch, self.traced.read > 0) {
             Ending::Complete => self.finish(last_number, notify),
+            // These lines are not checked in the order of their numbers, so no number says how far the check came.
+            Ending::Interrupted if self.mapping.sorts || self.mapping.is_newest_first => {
+                self.coverage.stop = Some("interrupted before all lines were checked".to_owned());
+            }
             Ending::Interrupted => self.coverage.stop = Some(format!("interrupted after line {checked}")),
             Ending::Cut(error) => {
                 self.coverage.stop = Some(format!("the log is cut after line {checked}"));

@@ -192,7 +192,8 @@ impl Queues {
         for held_back in queue.range(position..).flat_map(Queued::deliveries) {
             delays.replace_excuse(held_back.command, Excuse::HeldBack);
         }
-        if !delays.is_watching() {
+        // An unordered message holds no other back, so it needs no mark either.
+        if !delays.is_watching() || matches!(origin, Origin::Unordered(_)) {
             queue.remove(position);
             if queue.is_empty() {
                 self.by_origin.remove(&origin);
