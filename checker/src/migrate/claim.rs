@@ -45,11 +45,11 @@ pub(super) enum MessageNeed {
 /// The reasons why the methods have left a claim open. They are only printed, and decide nothing.
 #[derive(Default)]
 pub(super) struct MethodFailures {
-    /// Why induction did not prove the claim, or why its inherited verdict was withdrawn.
+    /// The reason why induction failed, or why an inherited verdict was withdrawn.
     pub(super) proof: Option<String>,
-    /// Why the last search does not count.
+    /// The reason why the last search does not count.
     pub(super) search: Option<String>,
-    /// Why the mixed system does not establish the claim.
+    /// The reason why the mixed system does not establish the claim.
     pub(super) mixed: Option<String>,
 }
 

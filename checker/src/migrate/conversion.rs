@@ -77,7 +77,7 @@ impl ConvertedRows {
     }
 }
 
-/// What becomes of the value that a field has before the conversion.
+/// The effect of the conversion on the value that a field already has.
 enum StoredValue {
     /// It stays, because no default applies, or because the field is never absent.
     AlwaysKept,

@@ -1,4 +1,4 @@
-//! What the verdicts assume of the stored rows, as conditions that the *first step* tests. That is the SQL script
+//! The verdicts' assumptions about stored rows, as conditions that the *first step* tests. That is the SQL script
 //! which converts the rows.
 //!
 //! Proofs and searches start in a new database of the old version. A real one may have been migrated, adopted or

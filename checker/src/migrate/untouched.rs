@@ -79,7 +79,7 @@ fn covers_bounds(union: &Union<'_>, old: &Rule, new: &Rule) -> bool {
     })
 }
 
-/// What a rule reads itself. A rule about one command reads inputs of the new command. The result also has the inputs
+/// A rule's direct reads. A rule about one command reads inputs of the new command. The result also has the inputs
 /// with those names of the old command, so that their values are compared.
 fn reads_in_both_versions<'a>(union: &'a Union<'a>, rule: &Rule) -> Cone<'a> {
     let mut cone = Cone::of_rule(union, rule);

@@ -66,7 +66,7 @@ impl<'a> Cone<'a> {
         Self { union, columns, inputs, watched, has_messages: false, has_time: false }
     }
 
-    /// What a rule of the new version reads itself.
+    /// The columns and inputs that a rule of the new version reads directly.
     pub(super) fn of_rule(union: &'a Union<'a>, rule: &Rule) -> Self {
         let mut cone = Self::new(union);
         cone.add_rule(rule);

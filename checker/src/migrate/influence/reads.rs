@@ -3,7 +3,7 @@
 use selvedge_spec::internal::PathRoots;
 use selvedge_spec::ir::{EntityId, Expr, Path, Root, Slot, Step};
 
-/// What one expression reads. The lists are in the order of reading, and have an entry for each read.
+/// The reads of one expression. The lists are in the order of reading, and have an entry for each read.
 #[derive(Default)]
 pub(super) struct ExprReads {
     /// The slot `Key` stands for the existence of a row.

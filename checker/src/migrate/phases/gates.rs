@@ -81,7 +81,7 @@ impl Phases<'_> {
         }
     }
 
-    /// The condition under which old code runs beside the new code.
+    /// The condition under which old and new code run concurrently.
     fn old_code_overlaps(&self) -> Expr {
         let mut overlaps = vec![self.is_in([BOTH])];
         if self.union.options.hold_back {

@@ -1,4 +1,4 @@
-//! What one search within a bound shows about one claim.
+//! The result of one bounded search for one claim.
 //!
 //! A *claim* is a statement to be decided, mostly a rule. The search is one of the *phased system*, which executes old
 //! commands, then the *step* that converts the stored rows, and then new commands. It delivers no message.

@@ -37,7 +37,7 @@ pub(super) enum CodeVersion {
 pub(super) struct Union<'a> {
     pub(super) old: &'a System,
     pub(super) new: &'a System,
-    /// What the step does to the rows of each entity that both versions have.
+    /// The conversion of the rows of each entity that both versions have.
     pub(super) conversions: &'a [RowConversion],
     pub(super) options: &'a MigrateOptions,
     /// True if the old code stops before the step.

@@ -40,7 +40,7 @@ pub(super) struct NextRound<S> {
     pub(super) plan: u32,
     /// A store with the rows that the controller sees.
     pub(super) listed: S,
-    /// Where the loop ends from here, and after how many rounds, if no fault comes.
+    /// The end that the loop reaches from here without faults, and its number of rounds.
     pub(super) converged: Convergence,
 }
 

@@ -13,7 +13,7 @@ use selvedge_spec::ir::Entity;
 /// The usual names of a column with the command, the likeliest first.
 const COMMAND_NAMES: [&str; 4] = ["command", "activity", "concept:name", "action"];
 
-/// What the lines of a log are about.
+/// The kind of record in the lines of a log.
 pub(super) enum LogKind<'a> {
     /// Each line shows a row of this entity.
     Rows { entity: &'a Entity, likeliest_state: &'a LogColumn },

@@ -7,7 +7,7 @@ use super::log::Log;
 use super::sample::{LinePair, LogColumn};
 use std::collections::BTreeMap;
 
-/// What is known about the columns once the key and the fields have been looked for.
+/// The roles of the columns, after the search for the key and the fields.
 pub(super) struct Layout<'a> {
     pub(super) key: RowKey<'a>,
     /// The pairs of all rows, in the direction that the user's options give. [`Self::reversed`] turns them round.
@@ -32,7 +32,7 @@ impl<'a> Layout<'a> {
     }
 }
 
-/// What tells the rows of a log apart.
+/// The key that identifies the rows of a log.
 pub(super) enum RowKey<'a> {
     /// The values of these columns together. There is at least one.
     Columns(Vec<&'a LogColumn>),

@@ -14,7 +14,7 @@ pub(super) struct Log<'a> {
     pub(super) reading: Reading<'a>,
     /// The options that say which lines may be missing or out of order.
     pub(super) given: TraceOptions,
-    /// What the check has found out about the whole log.
+    /// The facts that the check has collected about the whole log.
     pub(super) coverage: &'a LogCoverage,
     /// True if the check has read some line, and found none unreadable. Then no line lacks a required field.
     pub(super) all_lines_parse: bool,

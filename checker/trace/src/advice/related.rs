@@ -33,7 +33,7 @@ pub(super) struct RelatedLines {
     pub(super) is_selected: Vec<bool>,
 }
 
-/// What the values of a column say about a line.
+/// The way in which the values of a column classify a line.
 #[derive(Clone, Copy)]
 enum Classifier {
     /// They name a part of a database, as `table` does. Another part is a rival only if its name suggests it.

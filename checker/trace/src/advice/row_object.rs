@@ -20,7 +20,7 @@ use selvedge_spec::ir::Entity;
 enum RowObject {
     /// It is the object around the state, and the reader looks there already.
     Expected,
-    /// It is the object around the state, which has a key too. The reader must be told to look there.
+    /// It is the object around the state, which has a key too. The reader needs `--column row=` for it.
     Elsewhere,
     /// It is the whole line, and `--column` names the state by its path.
     WholeLine,

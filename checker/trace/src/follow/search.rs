@@ -28,7 +28,7 @@ struct WaitingLine {
     partition: RowScope,
 }
 
-/// What the summary needs of the partitions that were dropped.
+/// The totals of the dropped partitions, which the summary needs.
 #[derive(Default)]
 struct DroppedPartitions {
     moves: Moves,

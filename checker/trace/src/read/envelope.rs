@@ -70,7 +70,7 @@ pub(crate) struct LineReader<'a> {
     pub(crate) has_before: bool,
     /// The places of a row among the cells, once a line has been read in the general way.
     columns: OnceCell<Option<RowColumns<'a>>>,
-    /// What the lines so far have shown about the log. It decides how a doubtful line is read.
+    /// The style of the lines so far. It decides how a doubtful line is read.
     pub(crate) style: LogStyle<'a>,
 }
 

@@ -11,7 +11,7 @@ use super::table;
 use selvedge_spec::internal::{has_added_key, is_machine};
 use selvedge_spec::ir::{Field, Type};
 
-/// What is known about the key of a machine before its log is read.
+/// The status of a machine's key before its log is read.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum KeyStatus {
     /// The machine declares no key, so its lines are expected to lack one.
@@ -85,7 +85,7 @@ impl<'a> ImpliedKey<'a> {
             }
         }
 
-        // Any other record has its state or its command among the line's own keys, and gets the key beside them.
+        // Any other record has its state or its command among the line's own keys, and gets the key among them.
         let is_record = self.is_flat_record(members, follows_keyless_lines || form == Form::Csv);
         if is_record && let Ok(raw) = serde_json::from_str(self.json) {
             members.0.push((self.field.wire.clone().into(), Member::Json(raw)));

@@ -17,7 +17,7 @@ pub(crate) enum RecordShape {
     Labelled,
     /// The line itself is a row: `id=1 state=Paid`.
     BareRow,
-    /// The line has the name of a command, and the inputs beside it: `command=Pay id=1`.
+    /// The line has the name of a command, and its inputs as other members: `command=Pay id=1`.
     Activity,
     /// The line has the mark that `--deletion` names, and the key in any place: `op=D id=1`.
     Deletion,

@@ -13,7 +13,7 @@ use super::keyless::ImpliedKey;
 use super::members::Members;
 use super::reading::Reading;
 
-/// Whether the records have the keys of their rows. Those in the log of a single machine may all lack them.
+/// The source of the keys of the records. Those in the log of a single machine may all lack them.
 #[derive(Clone, Copy)]
 enum RowKeys<'a> {
     /// No record was read yet, and the first may lack its key.

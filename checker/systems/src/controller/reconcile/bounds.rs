@@ -24,13 +24,13 @@ struct Scope {
     /// The desired states with their names. Any of them can replace another at any time.
     wanted: Vec<(String, DesiredState)>,
     environment: Environment,
-    /// How several workloads are explored. A bound with parts also checks that the plan for a workload does not depend
+    /// The split into workloads, if any. A bound with parts also checks that the plan for a workload does not depend
     /// on the others.
     parts: Option<Parts<Agent>>,
     rounds: NeededRounds,
 }
 
-/// What the other actors do to containers.
+/// The actions of other actors on containers.
 #[derive(Clone, Copy)]
 enum Environment {
     /// Containers can crash, exit and fall sick, and a person can pause, remove and add them.

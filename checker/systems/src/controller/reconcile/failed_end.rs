@@ -1,4 +1,4 @@
-//! Conditions of the claim that the agent starts no container beside one that it has failed to end.
+//! Conditions of the claim that the agent starts no container in the slot of one that it has failed to end.
 //!
 //! A workload has one *slot* for each replica; `w/0` is the first slot of `w`. Suppose that the plan is
 //! `roll w/0 (a), start w/0`, and the first step fails to end the container `a`. These conditions are evaluated when
@@ -14,13 +14,13 @@ use super::listing::containers;
 use selvedge_model::container::Command;
 use selvedge_model::reconcile::{Action, Container, Step};
 
-/// Returns whether a container starts beside an unended one. This is the condition for the policy `Published`.
+/// Returns whether a container joins an unended one in its slot. This is the condition for the policy `Published`.
 pub(super) fn starts_beside_the_unended(seen: &Seen<'_, Agent>) -> Option<bool> {
     seen.begins?;
     Some(unended(seen).is_some())
 }
 
-/// Returns whether a container starts beside an unended one of the same version. This is the condition for the policy
+/// Returns whether a container joins an unended one of the same version. This is the condition for the policy
 /// `Steady`, which deliberately runs containers of two versions side by side.
 pub(super) fn starts_beside_the_current(seen: &Seen<'_, Agent>) -> Option<bool> {
     let (_, Command::CreateContainer(create)) = seen.begins? else { return None };

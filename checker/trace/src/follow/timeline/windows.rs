@@ -14,7 +14,7 @@ use crate::line::{LogLine, LogRecord, ObservedRow, RowId, Window};
 use selvedge_spec::ir::{Command, Rule, System};
 use std::collections::BTreeMap;
 
-/// What the timestamps so far say about the steps of the next line.
+/// The timestamps so far, which limit the window of the next line.
 pub(super) struct Windows<'a> {
     system: &'a System,
     /// True if a command or a rule reads `now`.

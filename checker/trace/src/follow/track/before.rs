@@ -11,7 +11,7 @@ use crate::line::{BrokenChain, ClaimedBefore, ObservedRow};
 use selvedge_spec::interpret::Row;
 use selvedge_spec::ir::StateId;
 
-/// What the lines so far have shown about the way in which the log is written.
+/// The conventions of the log, as far as its lines have shown them.
 #[derive(Clone, Copy, Default)]
 pub(super) struct LogHabits {
     /// True if a line with `New`, or with an empty `--before`, has created a row.

@@ -17,7 +17,7 @@ use crate::line::Exchange;
 use executions::Execution;
 use selvedge_spec::ir::{Command, Due, OutcomeId};
 
-/// What is known about the execution of a command.
+/// The certainty that a command was executed.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Certainty {
     Executed,

@@ -41,7 +41,7 @@ impl Decoder<'_> {
         self.row_id(command.entity, &command.inputs[command.key_input], &inputs)
     }
 
-    /// Decodes a line such as `command=Pay id=7`, which has the inputs beside the name of the command.
+    /// Decodes a line such as `command=Pay id=7`, whose other members are the inputs.
     pub(super) fn activity(&mut self) -> Result<LogRecord, Problem> {
         let name = self.parts.take(LineKey::Command).map(|name| name.text()).unwrap_or_default();
         let Some(command) = self.reading.command(&name) else { return Err(self.unknown_activity(&name)) };
