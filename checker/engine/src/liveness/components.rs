@@ -42,22 +42,20 @@ impl<'g, 'a> Components<'g, 'a> {
         }
     }
 
-    /// Returns the components of the subgraph of these worlds. Each component is sorted.
-    pub(super) fn find(&mut self, worlds: &[u32]) -> Vec<Vec<u32>> {
-        let mut components = Vec::new();
+    /// Passes each component of the subgraph of these worlds to `found`. Each component is sorted.
+    pub(super) fn for_each(&mut self, worlds: &[u32], mut found: impl FnMut(&[u32])) {
         worlds.iter().for_each(|world| self.order[*world as usize] = UNVISITED);
         self.visited = 0;
         for world in worlds {
             if self.order[*world as usize] == UNVISITED {
-                self.search_from(*world, &mut components);
+                self.search_from(*world, &mut found);
             }
         }
         worlds.iter().for_each(|world| self.order[*world as usize] = EXCLUDED);
-        components
     }
 
     /// Runs a depth-first search. An excluded world is neither unvisited nor on the stack, so it is passed over.
-    fn search_from(&mut self, root: u32, components: &mut Vec<Vec<u32>>) {
+    fn search_from(&mut self, root: u32, found: &mut impl FnMut(&[u32])) {
         self.visit(root);
         while let Some(&(world, start)) = self.path.last() {
             let next = if self.successors.len() > start { self.successors.pop() } else { None };
@@ -70,7 +68,9 @@ impl<'g, 'a> Components<'g, 'a> {
                     if let Some((parent, _)) = self.path.last() {
                         self.lower(*parent, self.low_link[world as usize]);
                     }
-                    components.extend(self.take_component(world));
+                    if self.low_link[world as usize] == self.order[world as usize] {
+                        self.take_component(world, found);
+                    }
                 }
             }
         }
@@ -92,15 +92,13 @@ impl<'g, 'a> Components<'g, 'a> {
         *current = low_link.min(*current);
     }
 
-    /// Removes and returns the component whose first visited world is `root`; `None` if the component began earlier.
-    fn take_component(&mut self, root: u32) -> Option<Vec<u32>> {
-        if self.low_link[root as usize] != self.order[root as usize] {
-            return None;
-        }
-        let start = self.stack.iter().rposition(|other| *other == root)?;
-        let mut component = self.stack.split_off(start);
+    /// Removes the component whose first visited world is `root` from the stack, and passes it to `found`.
+    fn take_component(&mut self, root: u32, found: &mut impl FnMut(&[u32])) {
+        let start = self.stack.iter().rposition(|other| *other == root).expect("the root is on the stack");
+        let component = &mut self.stack[start..];
         component.iter().for_each(|world| self.is_on_stack[*world as usize] = false);
         component.sort_unstable();
-        Some(component)
+        found(component);
+        self.stack.truncate(start);
     }
 }

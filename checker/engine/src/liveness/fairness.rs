@@ -215,24 +215,27 @@ pub(super) fn fair_components(
     let mut components = Components::new(graph);
     let mut open: Vec<Vec<u32>> = vec![graph.worlds().filter(|world| is_allowed[*world as usize]).collect()];
     while let Some(worlds) = open.pop() {
-        for component in components.find(&worlds) {
-            // A shortcut for the most common component, a single world. A run that stays there takes no step, so it is
-            // unfair if the world enables the command of any constraint.
-            if let [world] = component[..]
-                && graph.steps(world).any(|step| constraints.executed_by(step).next().is_some())
-            {
-                continue;
+        components.for_each(&worlds, |component| {
+            if is_unfair_stuttering(graph, component, constraints) {
+                return;
             }
-            let violated: Vec<usize> = status_of(graph, &component, constraints).violated().collect();
+            let violated: Vec<usize> = status_of(graph, component, constraints).violated().collect();
             if violated.is_empty() {
-                fair.push(component);
+                fair.push(component.to_vec());
             } else if violated.iter().all(|index| constraints.is_strong(*index)) {
-                let rest = component.into_iter().filter(|world| !constraints.enables_any(graph, *world, &violated));
-                open.push(rest.collect());
+                let rest = component.iter().filter(|world| !constraints.enables_any(graph, **world, &violated));
+                open.push(rest.copied().collect());
             }
-        }
+        });
     }
     fair
+}
+
+/// A shortcut for the most common component, a single world. A run that stays there takes no step, so it is unfair if
+/// the world enables the command of any constraint.
+fn is_unfair_stuttering(graph: &ProductGraph<'_>, component: &[u32], constraints: &FairnessConstraints<'_>) -> bool {
+    let [world] = *component else { return false };
+    graph.steps(world).any(|step| constraints.executed_by(step).next().is_some())
 }
 
 /// Returns the status of a cycle through all worlds and all inner steps of a component.

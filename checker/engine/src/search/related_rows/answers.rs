@@ -29,6 +29,7 @@
 use crate::search::related_rows::execute::{CommandSummary, Executor, LocalAction, QueryTally, Transition};
 use crate::search::related_rows::ground::Grounder;
 use crate::search::related_rows::identities::{ContentSet, Identity, IdentitySet, Packed, Unfit, Unpacked};
+use crate::search::related_rows::keys::{KeySettings, StutteringKey};
 use crate::search::related_rows::terms::{GroundTerm, Terms, narrow};
 use crate::state_graph::WorldId;
 use crate::support::fast_map::{Map, Set};
@@ -148,10 +149,14 @@ impl<'a> CachedAnswers<'a> {
 
     /// Builds the term of a query: the key, followed by the probes.
     fn term(&mut self, query: Query<'a>) -> GroundTerm {
-        let Executor { task, rules, identities, .. } = &self.executor;
+        let Executor { task, rules, identities, examples, .. } = &self.executor;
         let mut grounder = Grounder::new(&task.system, identities, &mut self.terms);
+        // Code under check may read more than its declaration, and a search that keeps examples repeats its executions
+        // with clocks, which its terms lack. So both need a stuttering step for each content of the row.
+        let needs_each_content = self.checks_code || examples.is_some();
+        let stuttering = if needs_each_content { StutteringKey::WholeRow } else { StutteringKey::UsedValues };
         let key = match query {
-            Query::Command(index) => grounder.command_key(task, rules, index),
+            Query::Command(index) => grounder.command_key(KeySettings { task, rules, stuttering }, index),
             Query::Rule(index, body) => grounder.conditions_key([body, &rules.premises[index]]),
             Query::View(row, filter) => grounder.view_key(filter, row),
         };
@@ -160,8 +165,8 @@ impl<'a> CachedAnswers<'a> {
         if self.checks_code
             && let Query::Command(index) = query
         {
-            let (command, _) = task.commands[index];
-            parts.extend(grounder.command_probes(task.system.command(command), key));
+            let sent = &task.commands[index];
+            parts.extend(grounder.with_command(sent, |it| it.command_probes(task.system.command(sent.0), key)));
         }
         grounder.tuple(&parts)
     }

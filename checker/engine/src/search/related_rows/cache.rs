@@ -1,15 +1,18 @@
 //! Finds the answers to all queries in a world.
 //!
 //! A *query* is a command, a rule or a view's filter. An *identity* is an entity with a key, such as `Seat[1]`. Its
-//! *content* in a world is its row, if there is one, and the commands in flight to it. A *transition* is a cached step,
-//! and a *tally* counts steps and exercised rules. Generated code must also be *tested*: it is executed again until it
-//! has given each outcome beside each content.
+//! *content* in a world is its row, if there is one, and the commands in flight to it. A world is packed into words, so
+//! a cached step, a *transition*, is the bits that it flips. A *tally* counts steps and exercised rules.
 //!
 //! Commands that address the same row read much the same rows, so they form a group with one decision diagram. A group
 //! whose diagram grows too large is split.
 //!
 //! For example, `Pay(1)` and `Cancel(1)` both address `Booking[1]`. If they read no other row, their diagram has one
 //! node, with an edge for each content of that booking. The leaf has the transitions of both commands.
+//!
+//! Generated code might read a row that its declaration does not name. So an answer counts only in worlds whose
+//! contents it was *tested* with: if `Pay(1)` has never answered `paid` while `Seat[2]` had its present content, the
+//! code is executed again, and must repeat the cached answer. The interpreter needs no such test.
 //!
 //! Threads share [`AnswerCache::look_up`], which only reads. Where it fails, one thread calls [`AnswerCache::fill`].
 //! After that the lookup must succeed in that world, until a group is split.
@@ -48,7 +51,7 @@ struct GroupAnswer {
     /// The identities that all of the commands may change; `None` if none has an answer.
     touched: Option<IdentitySet>,
     transitions: Box<[LeafTransition]>,
-    /// Contents with which the code under check has given each of the outcomes.
+    /// Contents with which all of the answers were tested.
     tested: ContentSet,
 }
 
@@ -68,7 +71,8 @@ impl QueryGroup {
         Self { queries: queries.to_vec(), has_commands, diagram: DecisionDiagram::new(terms, term), leaves: Vec::new() }
     }
 
-    /// Returns the answers in a world; `None` if they are unknown, or not yet tested with all of these contents.
+    /// Returns the answers in a world; `None` if they are unknown, or not yet tested with all of `contents`. These are
+    /// the contents of the world if code is checked, and none for the interpreter.
     #[inline]
     fn find(&self, world: &Unpacked, contents: &ContentSet) -> Option<&GroupAnswer> {
         self.leaves.get(self.diagram.find(world)?).filter(|leaf| contents.is_subset(&leaf.tested))
@@ -93,16 +97,9 @@ impl QueryGroup {
             self.leaves.push(GroupAnswer::new(cached, answers));
         }
 
-        // The leaf keeps the intersection of the contents with which its answers were tested.
         let leaf = &mut self.leaves[leaf_index];
         if !contents.is_subset(&leaf.tested) {
-            leaf.tested = ContentSet::ALL;
-            for answer in &leaf.answers {
-                if !contents.is_subset(cached.tested(*answer)) {
-                    cached.execute_again(*answer, world)?;
-                }
-                leaf.tested.retain(cached.tested(*answer));
-            }
+            leaf.test(cached, world, contents)?;
         }
         Ok(())
     }
@@ -124,6 +121,19 @@ impl GroupAnswer {
         let touched = answers.iter().filter_map(|answer| cached.get(*answer).touched.clone());
         let touched = touched.reduce(|common, next| common.and(&next));
         Self { answers, tally, touched, transitions: transitions.into(), tested: ContentSet::default() }
+    }
+
+    /// Executes the code again for each answer that was not yet tested with all contents of a world.
+    fn test(&mut self, cached: &mut CachedAnswers<'_>, world: &Unpacked, contents: &ContentSet) -> Result<(), Unfit> {
+        let mut tested_by_all = ContentSet::ALL;
+        for answer in &self.answers {
+            if !contents.is_subset(cached.tested(*answer)) {
+                cached.execute_again(*answer, world)?;
+            }
+            tested_by_all.retain(cached.tested(*answer));
+        }
+        self.tested = tested_by_all;
+        Ok(())
     }
 }
 

@@ -7,7 +7,7 @@
 
 use super::identities::{Packed, Unpacked};
 use super::symmetry::SymmetryMode;
-use super::{RelatedRows, with_all_identities};
+use super::{Purpose, RelatedRows, search_all};
 use crate::explored::Explored;
 use crate::rules::{RuleId, RuleRef};
 use crate::search::Observation;
@@ -70,8 +70,7 @@ impl<'a> ExampleSearch<'a> {
     /// If the search contradicts itself.
     pub(crate) fn run(task: &'a Task) -> Result<Option<(Self, Explored, Examples)>, String> {
         let mut mode = SymmetryMode::Undecided;
-        let search = with_all_identities(task, |keys| RelatedRows::search(task, keys, &mut mode, true));
-        let Some(mut search) = search else { return Ok(None) };
+        let Some(mut search) = search_all(task, Purpose::Examples, &mut mode) else { return Ok(None) };
 
         let explored = search.result(mode)?;
         let examples = search.cache.answers.executor.examples.take().unwrap_or_default();

@@ -120,18 +120,30 @@ pub(super) struct FindingKey {
 }
 
 /// A witness that decides a rule, or at which the rule cannot be evaluated. Nearer witnesses sort first.
-///
-/// | `action` | `after` | the witness |
-/// |---|---|---|
-/// | `None` | `None` | `world` itself |
-/// | `Some` | `None` | the step `action` from `world` |
-/// | `Some` | `Some` | the world `after` that step |
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct RuleFinding {
+    /// The world in which the query was answered.
     pub(super) world: WorldId,
-    pub(super) action: Option<LocalAction>,
-    pub(super) after: Option<Packed>,
+    pub(super) witness: WitnessAt,
     pub(super) detail: String,
+}
+
+/// The place of a witness, seen from the world of its [`RuleFinding`].
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum WitnessAt {
+    /// That world itself.
+    World,
+    /// A step from that world, or the world `after` the step if that is given.
+    Step { action: LocalAction, after: Option<Packed> },
+}
+
+impl WitnessAt {
+    pub(super) fn action(&self) -> Option<LocalAction> {
+        match self {
+            Self::World => None,
+            Self::Step { action, .. } => Some(*action),
+        }
+    }
 }
 
 /// A successor in the graph of one execution.
@@ -153,14 +165,14 @@ pub(super) struct Executor<'a> {
     pub(super) coverage: StateGraph,
     /// The steps of all answers that change the world.
     pub(super) transitions: Vec<Transition>,
-    /// The worlds in which something was executed. `RelatedRows::search` switches this on for an `ExampleSearch`.
+    /// The worlds in which something was executed. Only an `ExampleSearch` keeps them.
     pub(super) examples: Option<Examples>,
     /// The last world that was restored, with its store.
     restored: Option<(Packed, OpaqueWorld)>,
 }
 
 impl<'a> Executor<'a> {
-    pub(super) fn new(task: &'a Task, identities: Identities) -> Self {
+    pub(super) fn new(task: &'a Task, identities: Identities, examples: Option<Examples>) -> Self {
         // Each rule over worlds is a query of its own.
         let rules =
             Arc::new(CompiledRules { over_worlds: Vec::new(), ..CompiledRules::compile(&task.system, task.bound) });
@@ -173,7 +185,7 @@ impl<'a> Executor<'a> {
             findings: BTreeMap::new(),
             coverage: StateGraph::new(0),
             transitions: Vec::new(),
-            examples: None,
+            examples,
             restored: None,
         }
     }
@@ -221,7 +233,7 @@ impl<'a> Executor<'a> {
         let evaluation = evaluate(system.rules[index].kind, scope.holds(body), premise);
 
         let rule = RuleId::declared(index);
-        let finding = |detail| RuleFinding { world: id, action: None, after: None, detail };
+        let finding = |detail| RuleFinding { world: id, witness: WitnessAt::World, detail };
         let is_exercised = match evaluation {
             Evaluation::Meaningless(error) => {
                 let detail = format!("the rule cannot be evaluated here: {error}");
@@ -323,7 +335,8 @@ impl<'a> Executor<'a> {
                 let step_there = successor.map(|successor| successor.action);
                 let after = successor.map(|successor| successor.packed.clone());
                 let action = witness.act.map(|action| LocalAction::new(action, in_flight)).or(step_there);
-                let finding = RuleFinding { world: id, action, after, detail: record.detail.clone() };
+                let witness = action.map_or(WitnessAt::World, |action| WitnessAt::Step { action, after });
+                let finding = RuleFinding { world: id, witness, detail: record.detail.clone() };
                 self.record(FindingKey { rule, is_error }, finding);
             }
         }

@@ -73,7 +73,7 @@ impl WorldGraph for RelatedRows<'_> {
     }
 
     fn is_first(&self, id: WorldId) -> bool {
-        self.worlds.parent(id).is_none()
+        self.worlds.is_first(id)
     }
 
     fn is_expanded(&self, id: WorldId) -> bool {
@@ -82,7 +82,7 @@ impl WorldGraph for RelatedRows<'_> {
 
     fn edge(&self, from: WorldId, index: usize) -> Option<Edge> {
         let PackedEdge { to, transition } = *self.edges_from(from).get(index)?;
-        let transition = &self.cache.answers.executor.transitions[transition as usize];
+        let transition = &self.executor().transitions[transition as usize];
         Some(Edge { to, act: self.action_in(from, transition.action), answer: transition.answer })
     }
 
@@ -97,7 +97,7 @@ impl WorldGraph for RelatedRows<'_> {
     fn path_to(&self, id: WorldId) -> Vec<PathStep> {
         let steps = self.steps_to(id).into_iter().filter_map(|(from, to)| {
             let edge = self.edges_from(from).iter().find(|edge| edge.to == to)?;
-            let transition = &self.cache.answers.executor.transitions[edge.transition as usize];
+            let transition = &self.executor().transitions[edge.transition as usize];
             Some(self.path_step(from, transition.action, Some(to)))
         });
         steps.collect()

@@ -20,7 +20,7 @@ use crate::search::related_rows::identities::{Identities, Identity};
 use crate::search::related_rows::terms::{Combiner, GroundOp, GroundTerm, Terms, narrow};
 use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::{
-    Comparison, Elements, EntityId, Expr, ListQuery, Lookup, Path, Root, Rows, Slot, Step, System, ValueExpr,
+    CommandId, Comparison, Elements, EntityId, Expr, ListQuery, Lookup, Path, Root, Rows, Slot, Step, System, ValueExpr,
 };
 
 /// A row that a step may change.
@@ -41,21 +41,20 @@ pub(super) struct LookupTarget {
     pub(super) when: GroundTerm,
 }
 
-/// The scope in which expressions are grounded. Each query gets a new one, in which the function that builds its key
-/// (see `keys`) sets `input`, `row` and `writes`.
+/// The scope in which expressions are grounded. The methods `with_...` change it while a function runs.
 pub(super) struct Grounder<'a> {
     pub(super) system: &'a System,
     pub(super) identities: &'a Identities,
     pub(super) terms: &'a mut Terms,
-    pub(super) input: Option<&'a Input>,
+    input: Option<&'a Input>,
     /// The row that `self`, `before` and `after` name.
-    pub(super) row: Option<Identity>,
+    row: Option<Identity>,
     /// The rows that quantifiers bind, outermost first.
-    pub(super) bound: Vec<Identity>,
+    bound: Vec<Identity>,
     /// The number of enclosing expressions that bind an element of a list.
     element_depth: u32,
     /// The changes of the step, while a rule over steps is grounded. Such a rule reads the world after the step.
-    pub(super) writes: Vec<RowWrite>,
+    writes: Vec<RowWrite>,
 }
 
 impl<'a> Grounder<'a> {
@@ -70,6 +69,40 @@ impl<'a> Grounder<'a> {
             element_depth: 0,
             writes: Vec::new(),
         }
+    }
+
+    /// Runs `ground` in the scope of a command of the bound: with its inputs, and with its row as `self`.
+    pub(super) fn with_command<T>(&mut self, sent: &'a (CommandId, Input), ground: impl FnOnce(&mut Self) -> T) -> T {
+        self.input = Some(&sent.1);
+        self.row = self.identities.addressed(self.system, sent);
+        let result = ground(self);
+        self.input = None;
+        self.row = None;
+        result
+    }
+
+    /// Runs `ground` with this row as `self`, `before` and `after`.
+    pub(super) fn with_row<T>(&mut self, row: Identity, ground: impl FnOnce(&mut Self) -> T) -> T {
+        let outer = self.row.replace(row);
+        let result = ground(self);
+        self.row = outer;
+        result
+    }
+
+    /// Runs `ground` with this row as that of the innermost quantifier.
+    pub(super) fn with_bound<T>(&mut self, row: Identity, ground: impl FnOnce(&mut Self) -> T) -> T {
+        self.bound.push(row);
+        let result = ground(self);
+        self.bound.pop();
+        result
+    }
+
+    /// Runs `ground` in the world after these changes. Only `self`, `before` and `basis` still name the old row.
+    pub(super) fn with_writes<T>(&mut self, writes: Vec<RowWrite>, ground: impl FnOnce(&mut Self) -> T) -> T {
+        self.writes = writes;
+        let result = ground(self);
+        self.writes.clear();
+        result
     }
 
     /// Grounds a condition or an operand.
@@ -189,10 +222,8 @@ impl<'a> Grounder<'a> {
         let identities = self.identities.of_entity(entity);
         let mut results = Vec::with_capacity(identities.len());
         for identity in identities {
-            self.bound.push(identity);
             let exists = self.read_after_writes(GroundOp::Exists(identity));
-            results.push(ground(self, identity, exists));
-            self.bound.pop();
+            results.push(self.with_bound(identity, |this| ground(this, identity, exists)));
         }
         results
     }

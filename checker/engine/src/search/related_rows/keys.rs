@@ -20,7 +20,38 @@ use crate::search::related_rows::identities::Identity;
 use crate::search::related_rows::terms::{GroundOp, GroundTerm, narrow};
 use crate::task::Task;
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Change, CommandId, Effect, Expr, OutcomeId, RelatedChange, RuleBody, RunBody, Slot, Target};
+use selvedge_spec::ir::{
+    Change, CommandId, Effect, Expr, Outcome, OutcomeId, RelatedChange, RuleBody, RunBody, Slot, StepBody, Target,
+};
+
+/// The part of the addressed row that is in the key of a *stuttering* step: one that changes no row and emits no event.
+/// Most steps are such, because most commands are rejected in most worlds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum StutteringKey {
+    /// The whole content, as for every other step. So the code under check is executed on each content of the row.
+    WholeRow,
+    /// Only the state, and the values that the outcome and the rules over steps read. If the outcome 1 above is a
+    /// rejection, all bookings in one state share its answer. That suffices for the interpreter, which reads no more.
+    UsedValues,
+}
+
+/// The inputs of [`Grounder::command_key`] that are the same for all commands.
+#[derive(Clone, Copy)]
+pub(super) struct KeySettings<'a> {
+    pub(super) task: &'a Task,
+    pub(super) rules: &'a CompiledRules,
+    pub(super) stuttering: StutteringKey,
+}
+
+/// An outcome of a command that addresses a certain row.
+#[derive(Clone, Copy)]
+struct AddressedOutcome {
+    command: CommandId,
+    outcome: OutcomeId,
+    row: Identity,
+    /// True if the key has the whole content of that row whenever this outcome answers.
+    is_row_in_key: bool,
+}
 
 impl<'a> Grounder<'a> {
     pub(super) fn tuple(&mut self, parts: &[GroundTerm]) -> GroundTerm {
@@ -39,89 +70,112 @@ impl<'a> Grounder<'a> {
 
     /// Returns the key of the obligation of a liveness rule, for one row if the rule quantifies over rows.
     pub(super) fn obligation_key(&mut self, rule: &RunBody, row: Option<Identity>) -> GroundTerm {
-        self.bound.extend(row);
-        let exists = row.map_or(GroundTerm::TRUE, |row| self.terms.apply(GroundOp::Exists(row), &[]));
-        let values = self.conditions_key(rule.conditions());
+        let Some(row) = row else { return self.conditions_key(rule.conditions()) };
+        let exists = self.terms.apply(GroundOp::Exists(row), &[]);
+        let values = self.with_bound(row, |this| this.conditions_key(rule.conditions()));
         self.branch(exists, values, GroundTerm::ABSENT)
     }
 
     /// Returns the key of a row in a view: the row, and the operands of the view's filter.
     pub(super) fn view_key(&mut self, filter: &Expr, row: Identity) -> GroundTerm {
-        self.row = Some(row);
         let mut parts = vec![self.content(row)];
-        self.operands(filter, &mut parts);
+        self.with_row(row, |this| this.operands(filter, &mut parts));
         self.tuple(&parts)
     }
 
-    /// Returns the key of a command of the bound: the addressed row, the outcome that answers, and that outcome's key.
-    /// The grounder stays in the scope of this command, which `command_probes` needs.
-    pub(super) fn command_key(&mut self, task: &'a Task, rules: &CompiledRules, index: usize) -> GroundTerm {
-        let (id, input) = &task.commands[index];
-        self.input = Some(input);
-        self.row = self.identities.addressed(self.system, &task.commands[index]);
+    /// Returns the key of the bound's command with this index: the addressed row, the outcome that answers, and that
+    /// outcome's key.
+    pub(super) fn command_key(&mut self, settings: KeySettings<'a>, index: usize) -> GroundTerm {
+        let sent = &settings.task.commands[index];
         // If the bound gives no value to the input that names the row, the command fails alike in all worlds.
-        let Some(row) = self.row else { return GroundTerm::ERROR };
+        let Some(row) = self.identities.addressed(self.system, sent) else { return GroundTerm::ERROR };
+        self.with_command(sent, |this| this.key_in_scope(settings, sent.0, row))
+    }
+
+    /// Does the work of [`Grounder::command_key`], once the inputs and the addressed row are in scope.
+    fn key_in_scope(&mut self, settings: KeySettings<'_>, id: CommandId, row: Identity) -> GroundTerm {
+        let command = self.system.command(id);
+        // Whatever its outcome, issuing a command changes the content of its row, which has the commands in flight.
+        let can_be_in_flight = settings.task.late[command.entity.0] > 0;
+        let always_has_row = settings.stuttering == StutteringKey::WholeRow || can_be_in_flight;
 
         // The first outcome whose guard holds answers, so the chain of branches is built from the last.
         let mut of_answering_outcome = GroundTerm::ERROR;
-        for (position, outcome) in self.system.command(*id).outcomes.iter().enumerate().rev() {
+        for (position, outcome) in command.outcomes.iter().enumerate().rev() {
             let guard = outcome.guard.as_ref().map_or(GroundTerm::TRUE, |guard| self.expr(guard));
-            let mut parts = vec![self.terms.number(narrow(position))];
-            let writes = self.effects(*id, OutcomeId(position), row, &mut parts);
-            self.step_rules(task, rules, *id, OutcomeId(position), writes, &mut parts);
+            let is_row_in_key = always_has_row || !is_stuttering(outcome);
+            let addressed = AddressedOutcome { command: id, outcome: OutcomeId(position), row, is_row_in_key };
+
+            let mut parts = self.outcome_key(settings, addressed);
+            if is_row_in_key && !always_has_row {
+                parts.push(self.content(row));
+            }
             let of_outcome = self.tuple(&parts);
             of_answering_outcome = self.branch(guard, of_outcome, of_answering_outcome);
         }
-        let parts = [self.content(row), of_answering_outcome];
+
+        // Coverage counts the outcomes in each state. The state is absent if the row is.
+        let of_row = if always_has_row { GroundOp::Content(row) } else { GroundOp::Column(row, Slot::State) };
+        let parts = [self.terms.apply(of_row, &[]), of_answering_outcome];
         self.tuple(&parts)
     }
 
-    /// Adds to a key the values that an outcome reads and the rows that it changes. Returns the changes, that of the
-    /// addressed row first.
-    fn effects(
-        &mut self,
-        id: CommandId,
-        outcome: OutcomeId,
-        addressed: Identity,
-        key: &mut Vec<GroundTerm>,
-    ) -> Vec<RowWrite> {
-        let command = self.system.command(id);
-        let outcome = command.outcome(outcome);
+    /// Lists the parts of an outcome's key: its position, the values that it reads, the other rows that it changes,
+    /// and the values of the rules over steps.
+    fn outcome_key(&mut self, settings: KeySettings<'_>, addressed: AddressedOutcome) -> Vec<GroundTerm> {
+        let command = self.system.command(addressed.command);
+        let outcome = command.outcome(addressed.outcome);
+        let mut key = vec![self.terms.number(narrow(addressed.outcome.0))];
         key.extend(outcome.own_sources().map(|source| self.value(source)));
-        let own_change = outcome.changes(command.entity).take(1);
-        let mut writes: Vec<RowWrite> =
-            own_change.map(|change| self.write(change, addressed, GroundTerm::TRUE)).collect();
 
+        let own_change =
+            Change { entity: command.entity, effect: &outcome.effect, sets: &outcome.sets, clears: &outcome.clears };
+        let own_write = self.write(own_change, addressed.row, GroundTerm::TRUE);
+        let mut related_writes = Vec::new();
         for also in &outcome.also {
-            match &also.target {
-                Target::One(lookup) => {
-                    let (row_key, candidates) = self.candidates(lookup);
-                    key.push(row_key);
-                    writes.extend(candidates.iter().map(|row| self.related_write(also, row.identity, row.when)));
-                    // The values decide whether the creation of a row fails, also if its identity is not known yet.
-                    key.extend(also.sources().map(|source| self.value(source)));
-                }
-                Target::Each { entity, condition } => writes.extend(self.each_row(*entity, |this, row, exists| {
-                    let condition = this.expr(condition);
-                    let when = this.branch(exists, condition, GroundTerm::FALSE);
-                    this.related_write(also, row, when)
-                })),
-            }
+            related_writes.extend(self.related_writes(also, &mut key));
         }
+        key.extend(related_writes.iter().map(|write| self.write_key(write)));
 
-        // The first write is that of the addressed row, whose content `command_key` adds.
-        for write in &writes[1..] {
-            let values = write.values.iter().map(|(_, value)| *value).chain(write.sent.iter().copied());
-            let parts: Vec<GroundTerm> = values.chain([self.content(write.identity)]).collect();
-            let changed = self.tuple(&parts);
-            key.push(self.branch(write.when, changed, GroundTerm::ABSENT));
+        // A rule over steps reads the world after the step.
+        let related_rows: Vec<_> = related_writes.iter().map(|write| (write.identity, write.when)).collect();
+        let writes = std::iter::once(own_write).chain(related_writes).collect();
+        key.extend(self.with_writes(writes, |this| this.step_rules(settings, addressed, &related_rows)));
+        key
+    }
+
+    /// Returns the changes of all rows that an `also` may name. Adds the values that choose its row to `key`.
+    fn related_writes(&mut self, also: &RelatedChange, key: &mut Vec<GroundTerm>) -> Vec<RowWrite> {
+        match &also.target {
+            Target::One(lookup) => {
+                let (row_key, candidates) = self.candidates(lookup);
+                key.push(row_key);
+                let writes = candidates.iter().map(|row| self.related_write(also, row.identity, row.when)).collect();
+                // `also Seat[7] { create, set { ... } }` has no candidate until the search has met `Seat[7]`, so no
+                // write has its values. But they decide whether that creation fails.
+                key.extend(also.sources().map(|source| self.value(source)));
+                writes
+            }
+            Target::Each { entity, condition } => self.each_row(*entity, |this, row, exists| {
+                let condition = this.expr(condition);
+                let when = this.branch(exists, condition, GroundTerm::FALSE);
+                this.related_write(also, row, when)
+            }),
         }
-        writes
     }
 
     fn related_write(&mut self, also: &RelatedChange, identity: Identity, when: GroundTerm) -> RowWrite {
         let sent = also.emits.iter().flat_map(|emission| &emission.payload).map(|value| self.value(value)).collect();
         RowWrite { sent, ..self.write(also.change(), identity, when) }
+    }
+
+    /// Returns the key of a change: the new values and the old content of its row. It is absent unless the change
+    /// applies.
+    fn write_key(&mut self, write: &RowWrite) -> GroundTerm {
+        let values = write.values.iter().map(|(_, value)| *value).chain(write.sent.iter().copied());
+        let parts: Vec<GroundTerm> = values.chain([self.content(write.identity)]).collect();
+        let changed = self.tuple(&parts);
+        self.branch(write.when, changed, GroundTerm::ABSENT)
     }
 
     /// Grounds the columns that a change gives to a row. The change applies only if `when` holds.
@@ -148,45 +202,48 @@ impl<'a> Grounder<'a> {
         RowWrite { identity, when, values, sent: Vec::new() }
     }
 
-    /// Adds to a key the values of the rules over steps that read other rows, in the world after `writes`. The first
-    /// write is that of the addressed row. A rule that reads only its own row needs nothing, because the key has each
-    /// changed row.
+    /// Lists the values of the rules over steps, for each row that they judge. `related_rows` has the other rows that
+    /// the outcome may change, each with the condition under which it does.
     fn step_rules(
         &mut self,
-        task: &Task,
-        rules: &CompiledRules,
-        command: CommandId,
-        outcome: OutcomeId,
-        writes: Vec<RowWrite>,
-        key: &mut Vec<GroundTerm>,
-    ) {
-        self.writes = writes;
-        let addressed = self.row;
-        for (rule, premise) in self.system.rules.iter().zip(&rules.premises) {
+        settings: KeySettings<'_>,
+        addressed: AddressedOutcome,
+        related_rows: &[(Identity, GroundTerm)],
+    ) -> Vec<GroundTerm> {
+        let mut values = Vec::new();
+        for (rule, premise) in self.system.rules.iter().zip(&settings.rules.premises) {
             let RuleBody::Step(body) = &rule.body else { continue };
-            let applies = body.command.is_none_or(|id| id == command) && body.outcome.is_none_or(|id| id == outcome);
-            if !applies || !body.condition.relates_rows() {
+            // A key that has each changed row also decides each rule that reads only its own row.
+            let is_decided = addressed.is_row_in_key && !body.condition.relates_rows();
+            if is_decided || !applies_to(body, addressed) {
                 continue;
             }
 
-            let is_about_addressed_row = body.command.is_some() || body.reads_basis();
-            let judged_writes = if is_about_addressed_row { 0..1 } else { 0..self.writes.len() };
-            for index in judged_writes {
-                let RowWrite { identity, when, .. } = self.writes[index];
-                if self.identities.entity(identity) != body.entity {
+            // No command was issued on a related row, so a rule about a command or about its basis skips such rows.
+            let judges_related_rows = body.command.is_none() && !body.reads_basis();
+            let related = if judges_related_rows { related_rows } else { &[] };
+            for &(row, when) in [(addressed.row, GroundTerm::TRUE)].iter().chain(related) {
+                if self.identities.entity(row) != body.entity {
                     continue;
                 }
-                if body.reads_basis() && task.late[body.entity.0] > 0 {
+                if body.reads_basis() && settings.task.late[body.entity.0] > 0 {
                     // Terms cannot read the basis of a command in flight, so the whole world is the key.
-                    key.extend(self.identities.all().map(|identity| self.content(identity)));
+                    values.extend(self.identities.all().map(|identity| self.content(identity)));
                 } else {
-                    self.row = Some(identity);
-                    let values = self.conditions_key([&body.condition, premise]);
-                    key.push(self.branch(when, values, GroundTerm::ABSENT));
+                    let of_rule = self.with_row(row, |this| this.conditions_key([&body.condition, premise]));
+                    values.push(self.branch(when, of_rule, GroundTerm::ABSENT));
                 }
             }
         }
-        self.row = addressed;
-        self.writes.clear();
+        values
     }
+}
+
+fn is_stuttering(outcome: &Outcome) -> bool {
+    !outcome.changes_rows() && outcome.emissions().next().is_none()
+}
+
+/// Returns false if a rule over steps is about another command or another outcome.
+fn applies_to(rule: &StepBody, addressed: AddressedOutcome) -> bool {
+    rule.command.is_none_or(|id| id == addressed.command) && rule.outcome.is_none_or(|id| id == addressed.outcome)
 }

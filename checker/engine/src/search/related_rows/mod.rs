@@ -15,7 +15,7 @@
 //! |---|---|
 //! | `identities`, `bits`, `worlds`, `parents` | number contents, pack worlds, and keep the visited ones |
 //! | `keys`, `probes`, `ground` | derive terms over contents from the declaration |
-//! | `terms`, `simplify`, `diagram` | evaluate such terms with decision diagrams |
+//! | `terms`, `simplify`, `projections`, `diagram` | evaluate such terms with decision diagrams |
 //! | `cache`, `answers`, `execute` | find the answers in a world, and compute those that are missing |
 //! | `batch`, `expand`, `new_worlds` | visit many worlds at once, on all threads |
 //! | `symmetry` | visit only one of the worlds that differ by swapped keys; then the order is another |
@@ -44,6 +44,7 @@ mod nearest;
 mod new_worlds;
 mod parents;
 mod probes;
+mod projections;
 mod reachable;
 mod result;
 mod simplify;
@@ -83,11 +84,45 @@ const MAX_WORLDS: WorldId = WorldId::MAX / 2;
 /// terms anew, and a counter that names rows would bring only one key each time.
 const MAX_ATTEMPTS: usize = 64;
 
+/// The first batch has this many worlds. Early batches are small, because most of their answers are missing, and each
+/// world with a missing answer is looked up twice.
+const FIRST_BATCH: usize = 4;
+
+/// A later batch has one more world for every so many visited ones.
+const VISITED_PER_BATCH_WORLD: usize = 8;
+
+/// A world counts as at least this many steps of a batch, because it takes time and memory of its own.
+const MIN_STEPS_PER_WORLD: usize = 64;
+
+/// The result that a search is for. It decides what the search keeps besides its worlds.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Purpose {
+    /// The worlds, and paths to them. No liveness rule is checked, so the search keeps no edges.
+    Worlds,
+    /// A ruling on each rule.
+    Rulings,
+    /// The rulings, and the [`Examples`].
+    Examples,
+}
+
 /// Explores a system with related rows. Returns `None` if it does not fit this search.
 pub(super) fn explore(task: &Task) -> Option<Result<Explored, String>> {
     let mut mode = SymmetryMode::Undecided;
-    with_all_identities(task, |keys| RelatedRows::search(task, keys, &mut mode, false))
-        .map(|mut search| search.result(mode))
+    search_all(task, Purpose::Rulings, &mut mode).map(|mut search| search.result(mode))
+}
+
+/// Visits all worlds. Returns `None` if the system does not fit this search.
+///
+/// The search starts again whenever it asks for another use of symmetry reduction, and leaves the last one in `mode`.
+fn search_all<'a>(task: &'a Task, purpose: Purpose, mode: &mut SymmetryMode) -> Option<RelatedRows<'a>> {
+    with_all_identities(task, |keys| {
+        loop {
+            match RelatedRows::search_once(task, keys, purpose, mode) {
+                Err(Unfit::Symmetry(next_mode)) => *mode = next_mode,
+                result => return result,
+            }
+        }
+    })
 }
 
 /// Repeats a search until it knows all identities. Returns `None` if the system does not fit this search.
@@ -101,18 +136,25 @@ fn with_all_identities<T>(task: &Task, mut search: impl FnMut(&BTreeSet<RowKey>)
         match search(&keys) {
             Ok(found) => return Some(found),
             Err(Unfit::NewIdentities(more)) => keys.extend(more),
+            // Only `search_all` uses symmetry reduction, and it handles that error itself.
             Err(Unfit::System | Unfit::Symmetry(_)) => break,
         }
     }
     None
 }
 
-/// A search in progress.
+/// A search in progress. Its worlds have consecutive numbers, in three parts:
+///
+/// ```text
+/// 0 ...... level.start ...... level.end ...... worlds.len()
+///  visited        the rest of       the next level,
+///                 this level        as far as it is found
+/// ```
 struct RelatedRows<'a> {
     task: &'a Task,
     cache: AnswerCache<'a>,
     worlds: VisitedWorlds,
-    /// The search has taken all steps from this many worlds. They have the lowest numbers.
+    /// The number of worlds from which the search has taken all steps. It equals `level.start` until `stop` is set.
     expanded: WorldId,
     /// The steps to other worlds, if a rule needs them.
     edges: Vec<PackedEdge>,
@@ -132,8 +174,9 @@ struct RelatedRows<'a> {
 
 impl<'a> RelatedRows<'a> {
     /// Creates a search that has found the first worlds.
-    fn new(task: &'a Task, keys: &BTreeSet<RowKey>) -> Result<Self, Unfit> {
-        let mut executor = Executor::new(task, Identities::new(keys)?);
+    fn new(task: &'a Task, keys: &BTreeSet<RowKey>, purpose: Purpose) -> Result<Self, Unfit> {
+        let examples = if purpose == Purpose::Examples { Some(Examples::default()) } else { None };
+        let mut executor = Executor::new(task, Identities::new(keys)?, examples);
         let mut worlds = VisitedWorlds::new();
         for world in task.first_states() {
             let known = executor.identities.content_count();
@@ -146,7 +189,7 @@ impl<'a> RelatedRows<'a> {
             }
         }
         worlds.widen(executor.identities.width());
-        let keeps_edges = executor.rules.needs_edges;
+        let keeps_edges = purpose != Purpose::Worlds && executor.rules.needs_edges;
         let cache = AnswerCache::new(executor)?;
         task.watch.begin(Stage::Levels, None);
         task.watch.found(worlds.len().into(), 0);
@@ -168,42 +211,59 @@ impl<'a> RelatedRows<'a> {
     }
 
     /// Visits all worlds, level by level. After a limit, it still evaluates the rules in those that it has found.
-    fn run(mut self, mode: &mut SymmetryMode) -> Result<Self, Unfit> {
-        while self.visit_next_batch()? {
-            if self.stop.is_none() && !self.must_fail_fast() {
-                // If the search has become large enough for symmetry reduction, this error starts it again.
-                mode.decide(self.task, self.worlds.len())?;
+    ///
+    /// Fails with [`Unfit::Symmetry`] as soon as the search should use symmetry reduction in another way: at once if the
+    /// options ask for it, and else once the search has become large.
+    fn search_once(
+        task: &'a Task,
+        keys: &BTreeSet<RowKey>,
+        purpose: Purpose,
+        mode: &mut SymmetryMode,
+    ) -> Result<Self, Unfit> {
+        mode.decide(task, 0)?;
+        let mut search = Self::new_in_mode(task, keys, purpose, mode)?;
+        while search.visit_next_batch()? {
+            if search.stop.is_none() && !search.must_fail_fast() {
+                mode.decide(task, search.worlds.len())?;
             }
         }
-        self.find_real_paths()?;
-        self.buffers = BatchBuffers::default();
-        Ok(self)
+        search.find_real_paths()?;
+        search.buffers = BatchBuffers::default();
+        Ok(search)
+    }
+
+    fn executor(&self) -> &Executor<'a> {
+        &self.cache.answers.executor
+    }
+
+    fn executor_mut(&mut self) -> &mut Executor<'a> {
+        &mut self.cache.answers.executor
     }
 
     /// Visits some more worlds. Returns false if there are none.
     fn visit_next_batch(&mut self) -> Result<bool, Unfit> {
         let task = self.task;
-        let found = self.worlds.len();
-        let expanded = self.expanded;
-        if self.level.start == found {
+        let found_before = self.worlds.len();
+        let expanded_before = self.expanded;
+        if self.level.start == found_before {
             return Ok(false);
         }
         if self.level.is_empty() {
-            self.level.end = found;
+            self.level.end = found_before;
             self.depth += 1;
         }
 
         if self.stop.is_none() {
             self.stop = self.reason_to_stop();
         }
-        self.cache.split_large_groups(found);
+        self.cache.split_large_groups(found_before);
         self.reduction.iter_mut().for_each(Reduction::trim);
 
         let batch = self.level.start..self.level.start + terms::narrow(self.batch_size());
         self.level.start = batch.end;
         self.visit(batch)?;
-        task.watch.found((self.worlds.len() - found).into(), self.depth + 1);
-        task.watch.expanded((self.expanded - expanded).into());
+        task.watch.found((self.worlds.len() - found_before).into(), self.depth + 1);
+        task.watch.expanded((self.expanded - expanded_before).into());
         Ok(true)
     }
 
@@ -217,8 +277,8 @@ impl<'a> RelatedRows<'a> {
 
     fn batch_size(&self) -> usize {
         let task = self.task;
-        // Early batches are small, because most of their answers are missing.
-        let mut size = (self.level.start as usize / 8 + 4).min(MAX_BATCH_STEPS / task.commands.len().max(64));
+        let growing = FIRST_BATCH + self.level.start as usize / VISITED_PER_BATCH_WORLD;
+        let mut size = growing.min(MAX_BATCH_STEPS / task.commands.len().max(MIN_STEPS_PER_WORLD));
         if let (Some(limit), None) = (task.limits.worlds, self.stop) {
             // The limit applies before each world, so only the last world of a batch may reach it.
             size = size.min((limit - self.worlds.len() as usize) / self.max_successors());
@@ -236,7 +296,7 @@ impl<'a> RelatedRows<'a> {
 
     /// Returns true if a rule is violated and the task asks to stop then.
     fn must_fail_fast(&self) -> bool {
-        let Executor { rules, findings, .. } = &self.cache.answers.executor;
+        let Executor { rules, findings, .. } = self.executor();
         self.task.limits.fail_fast && findings.keys().any(|key| rules.is_violation(key.rule, key.is_error))
     }
 

@@ -2,11 +2,11 @@
 
 use crate::rules::RuleId;
 use crate::search::related_rows::diagram::DecisionDiagram;
-use crate::search::related_rows::execute::{FindingKey, RuleFinding};
+use crate::search::related_rows::execute::{FindingKey, RuleFinding, WitnessAt};
 use crate::search::related_rows::ground::Grounder;
 use crate::search::related_rows::identities::Unfit;
 use crate::search::related_rows::terms::Terms;
-use crate::search::related_rows::{RelatedRows, with_all_identities};
+use crate::search::related_rows::{Purpose, RelatedRows, with_all_identities};
 use crate::state_graph::{Action, ActionExt};
 use crate::task::Task;
 use selvedge_spec::interpret::Scope;
@@ -39,8 +39,7 @@ pub(crate) enum Goal<'a> {
 /// Finds the same path as a search without a cache. Returns `None` if the system does not fit this search.
 pub(crate) fn nearest(task: &Task, goal: Goal<'_>) -> Option<SearchResult> {
     with_all_identities(task, |keys| {
-        let mut search = RelatedRows::new(task, keys)?;
-        search.keeps_edges = false;
+        let mut search = RelatedRows::new(task, keys, Purpose::Worlds)?;
         let mut result = SearchResult { path: None, looked_at: 0, is_complete: false, meaningless: None, unread: 0 };
         let finding = match goal {
             Goal::World(condition) => search.seek_world(condition, &mut result.meaningless)?,
@@ -63,7 +62,7 @@ impl RelatedRows<'_> {
     /// Finds the nearest world or step that decides a rule. One at which the rule cannot be evaluated does not count.
     fn seek_finding(&mut self, rule: RuleId) -> Result<Option<RuleFinding>, Unfit> {
         while self.visit_next_batch()? {
-            if let Some(finding) = self.cache.answers.executor.findings.remove(&FindingKey { rule, is_error: false }) {
+            if let Some(finding) = self.executor_mut().findings.remove(&FindingKey { rule, is_error: false }) {
                 return Ok(Some(finding));
             }
         }
@@ -97,7 +96,7 @@ impl RelatedRows<'_> {
                 }
                 match &results[leaf] {
                     Ok(true) => {
-                        return Ok(Some(RuleFinding { world: id, action: None, after: None, detail: String::new() }));
+                        return Ok(Some(RuleFinding { world: id, witness: WitnessAt::World, detail: String::new() }));
                     }
                     Ok(false) => {}
                     Err(error) => {

@@ -20,7 +20,7 @@ use selvedge_spec::ir::{Command, Comparison, EntityId, Expr, Outcome, Path, Root
 
 impl Grounder<'_> {
     /// Returns the probes of a command with this key: for each guard that is evaluated, for the effects of the outcome
-    /// that answers, and for the order of the guards. `command_key` must have set the scope of this grounder.
+    /// that answers, and for the order of the guards. The command must be [in scope](Grounder::with_command).
     pub(super) fn command_probes(&mut self, command: &Command, key: GroundTerm) -> Vec<GroundTerm> {
         // The macro generates separate code for each state.
         let state = self.column(&Root::Row, Slot::State);

@@ -13,9 +13,10 @@ use crate::rules::{RuleId, rules_of};
 use crate::search::related_rows::diagram::DecisionDiagram;
 use crate::search::related_rows::ground::Grounder;
 use crate::search::related_rows::identities::{Identities, RowKey, Unfit, Unpacked};
+use crate::search::related_rows::keys::{KeySettings, StutteringKey};
 use crate::search::related_rows::terms::{GroundOp, GroundTerm, Terms};
 use crate::search::related_rows::worlds::VisitedWorlds;
-use crate::search::related_rows::{RelatedRows, with_all_identities};
+use crate::search::related_rows::{Purpose, RelatedRows, with_all_identities};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, SystemState, WorldId};
 use crate::step::Lockstep;
 use crate::subject::{Interpreted, Opaque, Subject};
@@ -119,8 +120,7 @@ impl ReachableRows {
 
     /// Searches with these identities until all worlds are found or a limit is reached.
     fn search(task: &Task, keys: &BTreeSet<RowKey>) -> Result<Self, Unfit> {
-        let mut search = RelatedRows::new(task, keys)?;
-        search.keeps_edges = false;
+        let mut search = RelatedRows::new(task, keys, Purpose::Worlds)?;
         let mut levels = vec![search.level.clone()];
         while search.stop.is_none() && search.visit_next_batch()? {
             // The next level is complete once every world of the current one is expanded.
@@ -200,7 +200,8 @@ impl ReachableRows {
     }
 
     fn key(&self, system: &System, terms: &mut Terms, command: usize) -> GroundTerm {
-        Grounder::new(system, &self.identities, terms).command_key(&self.task, &self.rules, command)
+        let settings = KeySettings { task: &self.task, rules: &self.rules, stuttering: StutteringKey::WholeRow };
+        Grounder::new(system, &self.identities, terms).command_key(settings, command)
     }
 
     /// Goes through the complete levels, and lists a step wherever the term of a tracked command has a new value.

@@ -8,11 +8,20 @@ use crate::limits::Stop;
 use crate::liveness::{self, LivenessResult};
 use crate::rules::{Builtin, RuleId, Ruling};
 use crate::search::related_rows::RelatedRows;
-use crate::search::related_rows::execute::{FindingKey, LocalAction, RuleFinding};
+use crate::search::related_rows::execute::{FindingKey, LocalAction, RuleFinding, WitnessAt};
 use crate::search::related_rows::identities::Packed;
 use crate::search::related_rows::symmetry::SymmetryMode;
 use crate::state_graph::{PathStep, StateGraph, WorldId};
+use selvedge_spec::interpret::World;
 use std::sync::Arc;
+
+/// The path to a finding.
+struct FindingPath {
+    /// The rows of the world in which the path starts.
+    first: Arc<World>,
+    steps: Vec<PathStep>,
+    detail: String,
+}
 
 impl RelatedRows<'_> {
     /// Checks the liveness rules, and returns the result of the search.
@@ -25,7 +34,7 @@ impl RelatedRows<'_> {
         };
         liveness.rulings.insert(Builtin::RowsComeBack.into(), liveness::check_resettable(&self.task.system, self));
         let mut rulings = Vec::new();
-        for rule in (0..self.cache.answers.executor.rules.count).map(RuleId) {
+        for rule in (0..self.executor().rules.count).map(RuleId) {
             rulings.push(match liveness.rulings.remove(&rule) {
                 Some(ruling) => ruling,
                 None => self.ruling(rule)?,
@@ -43,7 +52,7 @@ impl RelatedRows<'_> {
             (None, _) => (Method::Joined(executed), Vec::new()),
         };
 
-        let coverage = std::mem::replace(&mut self.cache.answers.executor.coverage, StateGraph::new(0));
+        let coverage = std::mem::replace(&mut self.executor_mut().coverage, StateGraph::new(0));
         Ok(Explored {
             worlds: saturated(self.counts.worlds),
             steps: self.counts.steps,
@@ -65,34 +74,46 @@ impl RelatedRows<'_> {
     fn ruling(&mut self, rule: RuleId) -> Result<Ruling, String> {
         let exercising = self.counts.exercised.iter().filter(|(rules, _)| rules.contains(rule));
         let exercised = saturated(exercising.map(|(_, worlds)| *worlds).fold(0, u128::saturating_add));
-        let mut ruling = Ruling { exercised, ..Ruling::default() };
 
-        // A failed evaluation comes last, so that its first world and its detail are shown.
-        for (is_error, path) in [(false, &mut ruling.decided), (true, &mut ruling.meaningless)] {
-            let key = FindingKey { rule, is_error };
-            let Some(finding) = self.cache.answers.executor.findings.remove(&key) else { continue };
-            // With symmetry reduction, parents are no real path. `find_real_paths` has stored one when the search
-            // ended.
-            let real = self.reduction.as_mut().and_then(|reduction| reduction.paths.remove(&key));
-            let steps =
-                real.or_else(|| self.path_to_finding(&finding)).ok_or("no cached step leads to a visited world")?;
-            let first = steps.first().map(|step| Arc::clone(&step.before));
-            ruling.first = Some(first.unwrap_or_else(|| self.rows_of(finding.world)));
-            ruling.detail = finding.detail;
-            *path = Some(steps);
-        }
-        Ok(ruling)
+        let decided = self.take_finding(FindingKey { rule, is_error: false })?;
+        let meaningless = self.take_finding(FindingKey { rule, is_error: true })?;
+        // A ruling has one first world and one detail. Those of a failed evaluation take precedence.
+        let shown = meaningless.as_ref().or(decided.as_ref());
+        Ok(Ruling {
+            exercised,
+            again: None,
+            first: shown.map(|path| Arc::clone(&path.first)),
+            detail: shown.map(|path| path.detail.clone()).unwrap_or_default(),
+            decided: decided.map(|path| path.steps),
+            meaningless: meaningless.map(|path| path.steps),
+        })
     }
 
-    /// Returns a shortest path to the world of a finding, followed by its step if the step itself is the witness.
-    pub(super) fn path_to_finding(&mut self, finding: &RuleFinding) -> Option<Vec<PathStep>> {
-        let (last, action) = match &finding.after {
-            Some(after) => (self.worlds.find(after.words())?, None),
-            None => (finding.world, finding.action),
+    /// Takes a finding out of the search, if there is one, and returns the path to it.
+    fn take_finding(&mut self, key: FindingKey) -> Result<Option<FindingPath>, String> {
+        let Some(finding) = self.executor_mut().findings.remove(&key) else { return Ok(None) };
+        let steps = match &mut self.reduction {
+            // The parents of representatives are no real path. `find_real_paths` has stored one for each finding.
+            Some(reduction) => reduction.paths.remove(&key),
+            None => self.path_to_finding(&finding),
         };
-        let mut path = self.shortest_path(last)?;
-        path.extend(action.map(|action| self.path_step(last, action, None)));
-        Some(path)
+        let steps = steps.ok_or("no cached step leads to a visited world")?;
+        let first = steps.first().map_or_else(|| self.rows_of(finding.world), |step| Arc::clone(&step.before));
+        Ok(Some(FindingPath { first, steps, detail: finding.detail }))
+    }
+
+    /// Returns a shortest path that ends with the witness of a finding.
+    pub(super) fn path_to_finding(&mut self, finding: &RuleFinding) -> Option<Vec<PathStep>> {
+        match &finding.witness {
+            WitnessAt::World => self.shortest_path(finding.world),
+            // The search has visited that world too, perhaps by an earlier step than this one.
+            WitnessAt::Step { after: Some(after), .. } => self.shortest_path(self.worlds.find(after.words())?),
+            WitnessAt::Step { action, after: None } => {
+                let mut path = self.shortest_path(finding.world)?;
+                path.push(self.path_step(finding.world, *action, None));
+                Some(path)
+            }
+        }
     }
 
     pub(super) fn shortest_path(&mut self, last: WorldId) -> Option<Vec<PathStep>> {
@@ -108,7 +129,7 @@ impl RelatedRows<'_> {
     fn first_action(&mut self, from: WorldId, to: WorldId) -> Option<LocalAction> {
         let target = Packed::from_words(self.worlds.get(to));
         let steps = self.successors(from).ok()?.into_iter().filter(|(world, _)| *world == target);
-        steps.map(|(_, transition)| self.cache.answers.executor.transitions[transition as usize].action).min()
+        steps.map(|(_, transition)| self.executor().transitions[transition as usize].action).min()
     }
 }
 

@@ -6,7 +6,18 @@
 //! only if `a` cannot fail, because the interpreter evaluates `a` first.
 //!
 //! Terms are evaluated one row at a time, and what remains after each row is a *residual*. A term is *known* if it
-//! reads no row any more, and *open* otherwise.
+//! reads neither a row nor an element of a list any more, and *open* otherwise.
+//!
+//! Two constants are special. `ERROR` is a failed evaluation, and `ABSENT` an optional value that is missing:
+//!
+//! | operator | an operand that is `ERROR` | one that is `ABSENT` |
+//! |---|---|---|
+//! | `Tuple` | is kept | is kept |
+//! | `Set`, `Multiset` | is kept | is left out |
+//! | `All`, `Any`, `If` | fails the term, if the evaluation reaches it | can only be a branch of `If` |
+//! | `Sum`, `Unique` | fails the term | is left out: it stands for a row that is not selected |
+//! | `IsSome`, `Record` | fails the term | is a value like any other |
+//! | all others | fails the term | does not occur, or fails the term |
 
 use crate::search::related_rows::terms::{Combiner, Constant, GroundOp, GroundTerm, Terms};
 use crate::support::fast_map::Map;
@@ -135,8 +146,8 @@ impl Terms {
             return *result;
         }
         let operator = self.operator(term);
-        // A rule may read a value that the step has computed with an `Each` of the same depth. That inner `Each`
-        // shadows the element, and reads none from outside.
+        // In `all e in after.list: e < after.total`, the step may have computed `total` as a sum over a list. That is an
+        // `Each` of the same depth, inside this one. It shadows the element, and reads none from outside.
         if self.is_known(term) || matches!(operator, GroundOp::Each(_, inner) if inner == depth) {
             return term;
         }
@@ -147,7 +158,7 @@ impl Terms {
         result
     }
 
-    /// Builds a sum with one constant, which comes last.
+    /// Builds a sum with one constant, which comes last. Each known operand is a number or `ABSENT`.
     fn sum(&mut self, operands: &[GroundTerm]) -> GroundTerm {
         let known = operands.iter().filter_map(|term| self.as_number(*term)).fold(0, i128::saturating_add);
         let mut open: Vec<GroundTerm> = operands.iter().copied().filter(|term| !self.is_known(*term)).collect();

@@ -10,6 +10,7 @@
 //! whatever its other fields are. A content of `b` with the stock 5 then leaves [`GroundTerm::TRUE`].
 
 use crate::search::related_rows::identities::{Identities, Identity};
+use crate::search::related_rows::projections::{Columns, Projections};
 use crate::support::fast_map::{Map, hash};
 use hashbrown::HashTable;
 use selvedge_spec::interpret::Value;
@@ -107,6 +108,8 @@ struct TermData {
     end: u32,
     /// The [`read_bit`] of each identity that the term reads.
     reads: u128,
+    /// The columns that the term reads.
+    columns: Columns,
     /// The identity that an evaluation from left to right reads first.
     first: Option<Identity>,
     may_fail: bool,
@@ -128,7 +131,7 @@ fn table_hash(half: u32) -> u64 {
 /// the term, so no search asks for this identity.
 const ELEMENT_IDENTITY: Identity = Identity::MAX;
 
-/// The number of residuals that [`Terms`] remembers. It forgets them all when there are more.
+/// The number of residuals and of projections that [`Terms`] remembers. It forgets all of a kind when there are more.
 const MAX_RESIDUALS: usize = 1 << 18;
 
 /// All terms of a search.
@@ -141,6 +144,7 @@ pub(super) struct Terms {
     constants: Vec<Constant>,
     by_constant: Map<Constant, GroundTerm>,
     residuals: Map<(GroundTerm, Identity, u32), GroundTerm>,
+    projections: Projections,
 }
 
 /// Converts an index. The memory limit ends a search long before it has 2^32 of anything.
@@ -223,16 +227,23 @@ impl Terms {
             GroundOp::Content(identity) | GroundOp::Exists(identity) | GroundOp::Column(identity, _) => Some(identity),
             _ => None,
         };
+        let columns = match operator {
+            GroundOp::Content(identity) => Columns::content(identity),
+            GroundOp::Column(identity, slot) => Columns::column(identity, slot),
+            _ => Columns::default(),
+        };
         let mut data = TermData {
             operator,
             start: narrow(self.operands.len()),
             end: narrow(self.operands.len() + operands.len()),
             reads: direct_read.map_or(0, read_bit),
+            columns,
             first: if matches!(operator, GroundOp::Element(_)) { Some(ELEMENT_IDENTITY) } else { direct_read },
             may_fail: matches!(operator, GroundOp::Edit(_) | GroundOp::Present | GroundOp::Record | GroundOp::Field(_)),
         };
         for operand in operands.iter().map(|operand| self.data(*operand)) {
             data.reads |= operand.reads;
+            data.columns.add(operand.columns);
             data.first = data.first.or(operand.first);
             data.may_fail |= operand.may_fail;
         }
@@ -253,9 +264,13 @@ impl Terms {
         identity: Identity,
         content: u32,
     ) -> GroundTerm {
-        if self.data(term).reads & read_bit(identity) == 0 {
+        let TermData { reads, columns, .. } = *self.data(term);
+        if reads & read_bit(identity) == 0 {
             return term;
         }
+
+        // Contents that agree in all columns that the term reads leave the same residual.
+        let content = self.projections.representative(identities, identity, content, columns);
         let known = self.residuals.get(&(term, identity, content)).copied();
         known.unwrap_or_else(|| self.substitute(term, identities, identity, content))
     }
@@ -291,6 +306,9 @@ impl Terms {
         };
         if self.residuals.len() >= MAX_RESIDUALS {
             self.residuals.clear();
+        }
+        if self.projections.len() >= MAX_RESIDUALS {
+            self.projections = Projections::default();
         }
         self.residuals.insert((term, identity, content), residual);
         residual

@@ -188,7 +188,11 @@ impl VisitedWorlds {
 
     /// Returns the world before this one on a shortest path; `None` for a first world.
     pub(super) fn parent(&self, id: WorldId) -> Option<WorldId> {
-        if id < self.first { None } else { Some(self.parents.get(id)) }
+        if self.is_first(id) { None } else { Some(self.parents.get(id)) }
+    }
+
+    pub(super) fn is_first(&self, id: WorldId) -> bool {
+        id < self.first
     }
 
     /// Returns the number of a world, which may have any number of words.

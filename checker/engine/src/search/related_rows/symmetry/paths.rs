@@ -83,7 +83,7 @@ fn repeat_finding(
     let task = executor.task;
     // The findings of the search are set aside, so that they do not hide the repeated one.
     let findings = std::mem::take(&mut executor.findings);
-    if let Some(action) = findings[&key].action {
+    if let Some(action) = findings[&key].witness.action() {
         // The real step has the same declared command, with renamed inputs.
         let (declared, _) = task.commands[action.command().get()];
         for command in (0..task.commands.len()).filter(|command| task.commands[*command].0 == declared) {
@@ -98,7 +98,7 @@ fn repeat_finding(
         executor.rule(index, body, RENAMED, world);
     }
     let repeated = std::mem::replace(&mut executor.findings, findings).remove(&key);
-    Ok(repeated.ok_or_else(not_real)?.action)
+    Ok(repeated.ok_or_else(not_real)?.witness.action())
 }
 
 /// Returns the error that starts the search again without the reduction.

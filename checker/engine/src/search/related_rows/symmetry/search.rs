@@ -1,8 +1,8 @@
 //! The parts of the search that only symmetry reduction has.
 //!
 //! Worlds that differ only by a *renaming*, a permutation of interchangeable keys or values, form a *class*. The search
-//! visits one *representative* of each class. Threads only read cached renamings of rows, so one thread has to *learn*
-//! them first.
+//! visits one *representative* of each class. To find it, the search renames the *content* of each key: its row, and
+//! the commands in flight to it. Threads only read cached results of that, so one thread has to *learn* them first.
 //!
 //! [`Unfit::Symmetry`] is no failure, but asks to start again in another mode: with the reduction once the search is
 //! large, with fewer renamings if representatives are too expensive, or without the reduction if the code is not
@@ -13,37 +13,21 @@ use super::{Reduction, SymmetryMode};
 use crate::search::related_rows::execute::Executor;
 use crate::search::related_rows::identities::{Packed, RowKey, Unfit};
 use crate::search::related_rows::worlds::VisitedWorlds;
-use crate::search::related_rows::{Examples, RelatedRows};
+use crate::search::related_rows::{Purpose, RelatedRows};
 use crate::state_graph::{PathStep, WorldId};
 use crate::task::Task;
 use std::collections::BTreeSet;
 
 impl<'a> RelatedRows<'a> {
-    /// Searches, and starts again whenever the use of the reduction changes.
-    pub(in crate::search::related_rows) fn search(
+    /// Creates a search. If the mode has the reduction, its first worlds are replaced by their representatives.
+    pub(in crate::search::related_rows) fn new_in_mode(
         task: &'a Task,
         keys: &BTreeSet<RowKey>,
-        mode: &mut SymmetryMode,
-        keeps_examples: bool,
+        purpose: Purpose,
+        mode: &SymmetryMode,
     ) -> Result<Self, Unfit> {
-        loop {
-            // The options may ask for the reduction before any world is found.
-            let attempt = mode.decide(task, 0).and_then(|()| {
-                let mut search = Self::start(task, keys, mode)?;
-                search.cache.answers.executor.examples = keeps_examples.then(Examples::default);
-                search.run(mode)
-            });
-            match attempt {
-                Err(Unfit::Symmetry(next_mode)) => *mode = next_mode,
-                result => return result,
-            }
-        }
-    }
-
-    /// Creates a search. With the reduction, its first worlds are replaced by their representatives.
-    fn start(task: &'a Task, keys: &BTreeSet<RowKey>, mode: &SymmetryMode) -> Result<Self, Unfit> {
-        let Some(mut reduction) = Reduction::new(task, mode) else { return Self::new(task, keys) };
-        let mut search = Self::new(task, &reduction.with_renamed_keys(keys))?;
+        let Some(mut reduction) = Reduction::new(task, mode) else { return Self::new(task, keys, purpose) };
+        let mut search = Self::new(task, &reduction.with_renamed_keys(keys), purpose)?;
         let first = std::mem::replace(&mut search.worlds, VisitedWorlds::new());
         let identities = &mut search.cache.answers.executor.identities;
         for id in 0..first.len() {
@@ -55,15 +39,23 @@ impl<'a> RelatedRows<'a> {
         Ok(Self { level: 0..search.worlds.len(), reduction: Some(reduction), ..search })
     }
 
-    /// Adds everything that threads need to expand a representative.
+    /// Adds everything that threads need to visit a representative: the answers in that world, and the renamed contents
+    /// that they will look up to find the size of its class and the representatives of its successors.
     pub(in crate::search::related_rows) fn fill_class(&mut self, id: WorldId) -> Result<(), Unfit> {
         let world = self.unpacked(id);
         let Some(reduction) = &mut self.reduction else { return Ok(()) };
-        reduction.fill(&mut self.cache, id, world.contents(), self.stop.is_none())?;
-        let successors = if self.stop.is_none() { self.cache.successors(id, &world)? } else { Vec::new() };
+
+        // After a limit, the search only evaluates the rules.
+        let takes_steps = self.stop.is_none();
+        reduction.fill(&mut self.cache, id, world.contents(), takes_steps)?;
+        let successors = if takes_steps { self.cache.successors(id, &world)? } else { Vec::new() };
+
+        // These are the lookups of `Reducer::reduce`. Here, whatever they lack is computed and cached.
         let Executor { identities, transitions, .. } = &mut self.cache.answers.executor;
         let canonical = reduction.learn(identities, world.contents(), ContentImages::canonical_image)?;
         for (successor, transition) in successors {
+            // If two seats are alike, selling the second leads into the same class as selling the first. Threads skip
+            // such a step.
             if !reduction.images.is_redundant(&canonical, &transitions[transition as usize]) {
                 reduction.learn_successor(identities, &self.worlds, successor.words())?;
             }
@@ -74,7 +66,7 @@ impl<'a> RelatedRows<'a> {
     /// Finds a real path to each finding. That may still show that the code under check is not symmetric.
     pub(in crate::search::related_rows) fn find_real_paths(&mut self) -> Result<(), Unfit> {
         let Some(mut reduction) = self.reduction.take() else { return Ok(()) };
-        let findings = self.cache.answers.executor.findings.iter();
+        let findings = self.executor().findings.iter();
         for (key, last) in findings.map(|(key, finding)| (*key, finding.world)).collect::<Vec<_>>() {
             let representatives = self.representatives_to(last);
             let path = reduction.real_path(&mut self.cache, &representatives, key)?;
@@ -96,6 +88,7 @@ impl<'a> RelatedRows<'a> {
         Some(path)
     }
 
+    /// Lists the representatives on the way to one, each as the numbers of its contents.
     fn representatives_to(&self, last: WorldId) -> Vec<Vec<u32>> {
         let classes = self.steps_to(last).into_iter().map(|(from, _)| from).chain([last]);
         classes.map(|id| self.unpacked(id).contents().to_vec()).collect()
@@ -106,7 +99,7 @@ impl<'a> RelatedRows<'a> {
 mod tests {
     use super::*;
     use crate::explored::Method;
-    use crate::search::related_rows::with_all_identities;
+    use crate::search::related_rows::search_all;
     use crate::search::schedules::seats;
     use selvedge_tests::schedules::on_all;
     use std::sync::Arc;
@@ -117,7 +110,7 @@ mod tests {
         on_all(|| {
             let task = seats(3).interpreted_task(1, &Arc::default());
             let explore = |mut mode: SymmetryMode| {
-                let search = with_all_identities(&task, |keys| RelatedRows::search(&task, keys, &mut mode, false));
+                let search = search_all(&task, Purpose::Rulings, &mut mode);
                 let found = search.expect("the system fits").result(mode).expect("no contradiction");
                 let rulings: Vec<_> =
                     found.rulings.iter().map(|it| (it.exercised, it.decided.as_ref().map(Vec::len))).collect();

@@ -1,0 +1,143 @@
+//! Finds contents that a term cannot tell apart, so that it is evaluated for only one of them.
+//!
+//! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
+//! the commands in flight to it. The *projection* of a content to some columns is the values of these columns.
+//!
+//! For example, `Seat[1]` has 40 contents, and a term reads only its field `is_sold`. The first sold seat and the first
+//! unsold one then stand for all that have a row.
+
+use crate::search::related_rows::identities::{Identities, Identity};
+use crate::support::fast_map::{Map, hash};
+use hashbrown::HashTable;
+use selvedge_spec::interpret::Row;
+use selvedge_spec::ir::Slot;
+
+/// A set of columns of any identities, with one bit for each. Several columns share a bit, so the set can have more
+/// members than were added, but never fewer.
+///
+/// Each identity uses the bits from some offset on, and wraps around: one for its whole content, one for its state, and
+/// one for each field. Its key is the same in all of its rows, and needs none.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct Columns(u64);
+
+const CONTENT_BIT: usize = 0;
+const STATE_BIT: usize = 1;
+const FIRST_FIELD_BIT: usize = 2;
+
+/// The distance between the offsets of consecutive identities. It is odd, so 64 identities have different offsets.
+const STRIDE: u32 = 13;
+
+impl Columns {
+    /// Returns the set that stands for the whole content of an identity.
+    pub(super) fn content(identity: Identity) -> Self {
+        Self::bit(identity, CONTENT_BIT)
+    }
+
+    pub(super) fn column(identity: Identity, slot: Slot) -> Self {
+        match slot {
+            Slot::Key => Self::default(),
+            Slot::State => Self::bit(identity, STATE_BIT),
+            Slot::Field(field) => Self::bit(identity, FIRST_FIELD_BIT + field.0),
+        }
+    }
+
+    fn bit(identity: Identity, position: usize) -> Self {
+        Self((1_u64 << (position % 64)).rotate_left(u32::from(identity) * STRIDE))
+    }
+
+    pub(super) fn add(&mut self, other: Self) {
+        self.0 |= other.0;
+    }
+
+    #[inline]
+    fn has(self, identity: Identity, position: usize) -> bool {
+        self.0 & Self::bit(identity, position).0 != 0
+    }
+
+    /// Removes the bits that no column of this row uses. Then terms that differ only in other rows have equal sets.
+    #[inline]
+    fn of_row(self, identity: Identity, row: &Row) -> Self {
+        let used = (FIRST_FIELD_BIT + row.fields.len()).min(64);
+        Self(self.0 & (u64::MAX >> (64 - used)).rotate_left(u32::from(identity) * STRIDE))
+    }
+}
+
+/// A content that has a row, and the columns to which it is projected.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+struct Projection {
+    identity: Identity,
+    columns: Columns,
+    content: u32,
+}
+
+impl Projection {
+    fn row(self, identities: &Identities) -> &Row {
+        identities.row(self.identity, self.content).expect("only contents with a row are projected")
+    }
+
+    /// Iterates over the indices of the fields among the columns.
+    fn fields(self, row: &Row) -> impl Iterator<Item = usize> {
+        (0..row.fields.len()).filter(move |field| self.columns.has(self.identity, FIRST_FIELD_BIT + field))
+    }
+
+    fn has_state(self) -> bool {
+        self.columns.has(self.identity, STATE_BIT)
+    }
+
+    fn hash_of_values(self, identities: &Identities) -> u64 {
+        let row = self.row(identities);
+        let state = if self.has_state() { Some(row.state) } else { None };
+        let of_state = hash((self.identity, self.columns, state));
+        self.fields(row).fold(of_state, |so_far, field| hash((so_far, &row.fields[field])))
+    }
+
+    fn has_values_of(self, other: Self, identities: &Identities) -> bool {
+        if (self.identity, self.columns) != (other.identity, other.columns) {
+            return false;
+        }
+        let row = self.row(identities);
+        let other_row = other.row(identities);
+        (!self.has_state() || row.state == other_row.state)
+            && self.fields(row).all(|field| row.fields[field] == other_row.fields[field])
+    }
+}
+
+/// The projections so far.
+#[derive(Debug, Default)]
+pub(super) struct Projections {
+    /// The result of [`Projections::representative`] for each earlier call.
+    results: Map<Projection, u32>,
+    /// One projection for each combination of values.
+    representatives: HashTable<Projection>,
+}
+
+impl Projections {
+    /// Returns a content of the identity that agrees with this one in the columns, and in whether it has a row.
+    #[inline]
+    pub(super) fn representative(
+        &mut self,
+        identities: &Identities,
+        identity: Identity,
+        content: u32,
+        columns: Columns,
+    ) -> u32 {
+        if columns.has(identity, CONTENT_BIT) {
+            return content;
+        }
+        let Some(row) = identities.row(identity, content) else { return content };
+
+        let projection = Projection { identity, columns: columns.of_row(identity, row), content };
+        *self.results.entry(projection).or_insert_with(|| {
+            let entry = self.representatives.entry(
+                projection.hash_of_values(identities),
+                |known| known.has_values_of(projection, identities),
+                |known| known.hash_of_values(identities),
+            );
+            entry.or_insert(projection).get().content
+        })
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.results.len()
+    }
+}
