@@ -1,14 +1,25 @@
 //! Arrangements: one world stands for all whose values relate in the same way to each other and to the constants.
 //!
 //! That world is their *representative*. Two worlds may share one only if no guard or rule can distinguish them.
-//! Fields and inputs (*places*) that are compared or copied form a [class](super::classes). Its values other than the
-//! constants are *symbolic*, and may be renamed. A *gap* is the range between two neighbouring constants.
 //!
 //! For example, if a declaration compares `price` and `limit` with each other and with 100, then (3, 5) and (10, 99)
 //! have one arrangement: `price < limit < 100`. Both (5, 3) and (3, 100) have others.
+//!
+//! Fields and inputs (*places*) that are compared or copied form a [class](super::value_class). The representative keeps
+//! only what the declaration can observe of each class:
+//!
+//! | use of the class | the declaration | a value becomes |
+//! |---|---|---|
+//! | `Copied` | only copies the values | a fixed example for its place |
+//! | `Equated` | tests them for equality | the next unused value of the class's *pool*, a fixed list |
+//! | `Ordered` | tests their order | one of evenly spaced numbers in its *gap*, the range between two constants |
+//! | `Exact` | computes with them | itself |
+//!
+//! The constants of an equated or ordered class stay as they are. Its other values are called *symbolic*.
 
-use super::classes::{ValueClasses, ValueGap, insert_sorted};
+use super::classes::ValueClasses;
 use super::usage::ValueUse;
+use super::value_class::insert_sorted;
 use selvedge_spec::internal::places::PlaceId;
 use selvedge_spec::internal::places::{FlatValues, PRESENT};
 use selvedge_spec::interpret::{Value, World};
@@ -38,6 +49,30 @@ pub(super) struct RenamedValue {
     pub(super) class: usize,
     pub(super) old: Value,
     pub(super) new: Value,
+}
+
+/// The replacements that have been chosen for one world so far. Equal values of a class get the same replacement.
+#[derive(Default)]
+struct Renaming(Vec<RenamedValue>);
+
+impl Renaming {
+    fn replacement(&self, class: usize, old: &Value) -> Option<Value> {
+        let known = self.0.iter().find(|known| known.class == class && known.old == *old)?;
+        Some(known.new.clone())
+    }
+
+    /// Returns the replacement of a value. If it has none yet, it gets the first value of the pool that is still free.
+    /// A pool has a value for each place that the rows can have, unless the type has no more values.
+    fn replacement_from_pool(&mut self, class: usize, old: Value, pool: &[Value]) -> Value {
+        if let Some(new) = self.replacement(class, &old) {
+            return new;
+        }
+
+        let taken = self.0.iter().filter(|known| known.class == class).count();
+        let new = pool[taken].clone();
+        self.0.push(RenamedValue { class, old, new: new.clone() });
+        new
+    }
 }
 
 impl ValueClasses<'_> {
@@ -92,57 +127,60 @@ impl ValueClasses<'_> {
         values
     }
 
-    /// Replaces the values of some rows by those of their representative.
+    /// Turns some rows into their representative, and returns the replacements of their symbolic values.
     ///
     /// The renaming keeps constants, exact values, equality and order within each class. Those are all that
     /// [`PlaceUsage`](super::usage::PlaceUsage) found the declaration to read, so no guard or rule changes its value.
     pub(super) fn normalise(&self, rows: &mut [FlatRow]) -> Vec<RenamedValue> {
-        let mut renamed = self.spread(rows);
+        let mut renaming = self.renaming_of_ordered_values(rows);
+        // Equated values are replaced in order of appearance, so the order of the rows has to be fixed first.
         self.sort_rows(rows);
         self.rewrite(rows, &mut |place, old| {
-            let index = self.index[place];
+            let class_index = self.index[place];
             let class = self.of(place);
-            if class.usage == ValueUse::Copied {
-                return Some(self.places.example(place, place.seed()));
-            }
-            if !class.is_symbolic(&old) {
-                return Some(old);
-            }
-            if let Some(known) = renamed.iter().find(|known| known.class == index && known.old == old) {
-                return Some(known.new.clone());
-            }
-            // `spread` has renamed all ordered values. Equated ones take those of the pool in order of appearance.
-            let used = renamed.iter().filter(|known| known.class == index).count();
-            let new = class.pool[used].clone();
-            renamed.push(RenamedValue { class: index, old, new: new.clone() });
-            Some(new)
+            Some(match class.usage {
+                ValueUse::Copied => self.places.example(place, place.seed()),
+                ValueUse::Equated if class.is_symbolic(&old) => {
+                    renaming.replacement_from_pool(class_index, old, &class.pool)
+                }
+                ValueUse::Ordered if class.is_symbolic(&old) => {
+                    renaming.replacement(class_index, &old).expect("each ordered value of these rows has a replacement")
+                }
+                ValueUse::Equated | ValueUse::Ordered | ValueUse::Exact => old,
+            })
         });
-        renamed
+        renaming.0
     }
 
-    /// Lists the replacements that would space the ordered values of each gap evenly. Between the constants 0 and 90, the
-    /// values 3 and 5 become about 30 and 60.
-    fn spread(&self, rows: &[FlatRow]) -> Vec<RenamedValue> {
-        let mut renamed = Vec::new();
-        for (index, of_class) in self.symbolic_values(rows).iter().enumerate() {
-            let class = &self.all[index];
+    /// Chooses replacements that space the symbolic values of each ordered class evenly within their gaps. Between the
+    /// constants 0 and 90, the values 3 and 5 get about 30 and 60.
+    fn renaming_of_ordered_values(&self, rows: &[FlatRow]) -> Renaming {
+        let mut renaming = Renaming::default();
+        for (class_index, of_class) in self.symbolic_values(rows).iter().enumerate() {
+            let class = &self.all[class_index];
             if class.usage != ValueUse::Ordered {
                 continue;
             }
+
+            // Each class is shifted by another amount, so that two classes rarely get the same numbers. Generated code
+            // that confuses two fields then differs from the interpreter.
+            let max_shift = class_index;
             for in_gap in of_class.chunk_by(|value, next| class.gap(value) == class.gap(next)) {
-                let ValueGap { low, high } = class.gap(&in_gap[0]);
-                let distance = (high - low) / (in_gap.len() as i128 + 1);
-                // Classes get different numbers, so that code which confuses two fields differs from the interpreter.
-                // The shift leaves enough room for inputs above the last value.
-                let shift = (distance - class.spacing()).min(index as i128);
-                let mut number = low + shift;
-                for old in in_gap {
-                    number += distance;
-                    renamed.push(RenamedValue { class: index, old: old.clone(), new: class.sort.value(number) });
+                let spaced = class.evenly_spaced(class.gap(&in_gap[0]), in_gap.len(), max_shift);
+                for (old, new) in in_gap.iter().zip(spaced) {
+                    renaming.0.push(RenamedValue { class: class_index, old: old.clone(), new });
                 }
             }
         }
-        renamed
+        renaming
+    }
+
+    /// Returns the key by which the search recognises a representative: its rows without the values that nothing reads,
+    /// not even to test their presence.
+    pub(super) fn identity(&self, rows: &[FlatRow]) -> Vec<FlatRow> {
+        let mut rows = rows.to_vec();
+        self.rewrite(&mut rows, &mut |place, value| if self.of(place).is_unread { None } else { Some(value) });
+        rows
     }
 
     /// Sorts rows by everything that renaming keeps. If two rows tie, an arrangement can get several representatives,
@@ -151,7 +189,7 @@ impl ValueClasses<'_> {
         if rows.len() < 2 {
             return;
         }
-        // The sort keys hide the values that the renaming will still change, apart from their presence.
+        // Renaming does not keep the order of copied and of equated values, so the keys have only their presence.
         let mut keys = self.identity(rows);
         self.rewrite(&mut keys, &mut |place, value| match self.of(place).usage {
             ValueUse::Equated if self.of(place).is_symbolic(&value) => Some(PRESENT),
@@ -167,12 +205,5 @@ impl ValueClasses<'_> {
                 at -= 1;
             }
         }
-    }
-
-    /// Returns the key by which the search recognises a representative: its rows without the values that nothing reads.
-    pub(super) fn identity(&self, rows: &[FlatRow]) -> Vec<FlatRow> {
-        let mut rows = rows.to_vec();
-        self.rewrite(&mut rows, &mut |place, value| if self.of(place).ignores_presence { None } else { Some(value) });
-        rows
     }
 }

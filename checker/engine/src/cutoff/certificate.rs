@@ -10,7 +10,8 @@
 
 use super::Cutoffs;
 use super::arrangement::FlatRow;
-use super::classes::{ValueClasses, ValueGap};
+use super::classes::ValueClasses;
+use super::gaps::ValueGap;
 use super::plan::SearchPlan;
 use super::search::ReachedArrangement;
 use super::usage::ValueUse;
@@ -20,7 +21,7 @@ use selvedge_smt::encoding::script::{RowFunction, SmtScript};
 use selvedge_smt::encoding::{and, has_value, integer, question};
 use selvedge_spec::internal::places::ValueSort;
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{EntityId, Rule, RuleBody, RuleKind};
+use selvedge_spec::ir::{CommandId, EntityId, OutcomeId, Rule, RuleBody, RuleKind};
 
 impl Cutoffs<'_, '_> {
     /// Adds the certificate of a complete search, or a note that it has none.
@@ -31,80 +32,116 @@ impl Cutoffs<'_, '_> {
             return;
         }
 
-        let mut script = SmtScript::new(self.setting.places, Some(&plan.rows));
-        let is_encoded = plan.basis.is_none() && script.unsupported.is_none() && !script.has_lists;
-        let is_single = plan.rows.iter().sum::<usize>() == 1 && is_encoded;
-        let starts_empty = self.setting.first_row_counts().iter().all(|rows| *rows == 0);
-        if is_single
-            && starts_empty
-            && let Some(entity) = plan.rows.iter().position(|rows| *rows == 1)
-            && has_enough_values(classes, entity)
-        {
-            define_invariant(&mut script, EntityId(entity), classes, reached);
-            self.ask_questions(&mut script, EntityId(entity), &rules, plan.builtin);
-            if script.unsupported.is_none() {
-                self.evidence.report.certificate += &format!("(reset)\n{}", script.text);
-                return;
-            }
+        if let Some(text) = self.certificate(plan, classes, reached, &rules) {
+            self.evidence.report.certificate += &format!("(reset)\n{text}");
+            return;
         }
         for rule in rules {
             self.evidence.report.notes.push(format!("The certificate does not cover `{}`.", rule.name));
         }
     }
 
-    /// Adds the questions about the first world, about each world of the invariant, and about each step from there.
-    fn ask_questions(&self, script: &mut SmtScript<'_>, entity: EntityId, rules: &[&Rule], with_facts: bool) {
-        let system = self.setting.places.system;
-        let key = script.named[entity.0][0].clone();
-        let invariant = invariant_at(script, entity, Moment::Before);
-        let absent = has_value(script.read(entity, RowFunction::Exists, &key, Moment::Before), false);
-        refute(
-            script,
-            &and(&[absent, has_value(invariant.clone(), false)]),
-            "the first world is outside the invariant",
-        );
+    /// Writes the invariant and all questions; `None` if the search or one of its formulas cannot be encoded.
+    fn certificate(
+        &self,
+        plan: &SearchPlan,
+        classes: &ValueClasses<'_>,
+        reached: &[ReachedArrangement],
+        rules: &[&Rule],
+    ) -> Option<String> {
+        let mut script = SmtScript::new(self.setting.places, Some(&plan.rows));
+        if script.unsupported.is_some() || script.has_lists {
+            return None;
+        }
+        let entity = self.certifiable_entity(plan, classes)?;
 
-        script.assert(&invariant);
-        if with_facts {
-            let broken = script.facts(entity, false, Moment::Before);
-            refute(script, &broken, "a world of the invariant breaks facts_hold");
+        define_invariant(&mut script, entity, classes, reached);
+        ask_about_worlds(&mut script, entity, rules, plan.builtin);
+        if script.unsupported.is_some() {
+            return None;
+        }
+
+        // Each step continues from a copy of the script, which knows all declarations but must not repeat their text.
+        let mut text = std::mem::take(&mut script.text);
+        for (id, command) in self.setting.places.system.commands_on(entity) {
+            for outcome in command.outcome_ids() {
+                let questions = self.questions_about_step(script.clone(), id, outcome, rules)?;
+                text += &format!("(push 1)\n{questions}(pop 1)\n");
+            }
+        }
+        Some(text)
+    }
+
+    /// Returns the entity of the only row of a search; `None` if an invariant about one row cannot describe the search.
+    fn certifiable_entity(&self, plan: &SearchPlan, classes: &ValueClasses<'_>) -> Option<EntityId> {
+        let has_one_row = plan.rows.iter().sum::<usize>() == 1;
+        let has_command_in_flight = plan.basis.is_some();
+        let starts_empty = self.setting.first_row_counts().iter().all(|rows| *rows == 0);
+        if !has_one_row || has_command_in_flight || !starts_empty {
+            return None;
+        }
+
+        let entity = plan.rows.iter().position(|rows| *rows == 1)?;
+        has_enough_values(classes, entity).then_some(EntityId(entity))
+    }
+
+    /// Writes the questions about one outcome in a world of the invariant; `None` if it has no exact encoding.
+    fn questions_about_step(
+        &self,
+        mut script: SmtScript<'_>,
+        id: CommandId,
+        outcome: OutcomeId,
+        rules: &[&Rule],
+    ) -> Option<String> {
+        let system = self.setting.places.system;
+        let command = system.command(id);
+        let name = format!("{}.{}", command.name, command.outcome(outcome).name);
+        let scope = script.step((id, outcome));
+        script.assert_answers(outcome, &scope);
+
+        // Assertions that contradict each other would prove everything, so an outcome that the check has reached must be
+        // possible. If rows read each other, it may have needed more rows than the one of this script.
+        if self.evidence.is_reached((id, outcome)) && !system.relates_rows() {
+            script.text += &question("sat", &format!("{name} answers"));
+        }
+
+        let leaves = has_value(invariant_at(&mut script, command.entity, Moment::After), false);
+        refute(&mut script, &leaves, &format!("{name} leaves the invariant"));
+        // The script assumes the types, and only a computed number could leave them.
+        if system.computes_numbers() {
+            let broken = script.breaks_types(command.entity);
+            refute(&mut script, &broken, &format!("{name} leaves the types"));
         }
         for rule in rules {
-            if let RuleBody::World(body) = &rule.body {
-                let broken = script.condition(body, rule.kind != RuleKind::Always, &TermScope::world(Moment::Before));
-                refute(script, &broken, &format!("a world of the invariant breaks {}", rule.name));
+            if let Some(broken) = script.breaks(rule, outcome, &scope) {
+                refute(&mut script, &broken, &format!("{name} breaks {}", rule.name));
             }
         }
 
-        // Each step gets a scope of its own, so its copy of the script has to start without text.
-        let mut text = std::mem::take(&mut script.text);
-        for (id, command) in system.commands_on(entity) {
-            for outcome in command.outcome_ids() {
-                let name = format!("{}.{}", command.name, command.outcome(outcome).name);
-                let mut step = script.clone();
-                let scope = step.step((id, outcome));
-                step.assert_answers(outcome, &scope);
-                // Assertions that contradict each other would prove everything.
-                if self.evidence.is_reached((id, outcome)) && !system.relates_rows() {
-                    step.text += &question("sat", &format!("{name} answers"));
-                }
-                let leaves = has_value(invariant_at(&mut step, entity, Moment::After), false);
-                refute(&mut step, &leaves, &format!("{name} leaves the invariant"));
-                // The script assumes the types, and only a computed number could leave them.
-                if system.computes_numbers() {
-                    let broken = step.breaks_types(entity);
-                    refute(&mut step, &broken, &format!("{name} leaves the types"));
-                }
-                for rule in rules {
-                    if let Some(broken) = step.breaks(rule, outcome, &scope) {
-                        refute(&mut step, &broken, &format!("{name} breaks {}", rule.name));
-                    }
-                }
-                script.unsupported = step.unsupported.or(step.approximated);
-                text += &format!("(push 1)\n{}(pop 1)\n", step.text);
-            }
+        let is_exact = script.unsupported.is_none() && script.approximated.is_none();
+        is_exact.then_some(script.text)
+    }
+}
+
+/// Adds the questions about the empty world and about each world of the invariant. The invariant stays asserted.
+fn ask_about_worlds(script: &mut SmtScript<'_>, entity: EntityId, rules: &[&Rule], with_facts: bool) {
+    let key = script.named[entity.0][0].clone();
+    let invariant = invariant_at(script, entity, Moment::Before);
+    let absent = has_value(script.read(entity, RowFunction::Exists, &key, Moment::Before), false);
+    refute(script, &and(&[absent, has_value(invariant.clone(), false)]), "the first world is outside the invariant");
+
+    script.assert(&invariant);
+    if with_facts {
+        let broken = script.facts(entity, false, Moment::Before);
+        refute(script, &broken, "a world of the invariant breaks facts_hold");
+    }
+    for rule in rules {
+        if let RuleBody::World(body) = &rule.body {
+            // An `always` is broken where its condition is false, and a `never` where it is true.
+            let breaking_value = rule.kind != RuleKind::Always;
+            let broken = script.condition(body, breaking_value, &TermScope::world(Moment::Before));
+            refute(script, &broken, &format!("a world of the invariant breaks {}", rule.name));
         }
-        script.text = text;
     }
 }
 
@@ -177,7 +214,7 @@ fn arrangement_terms(script: &mut SmtScript<'_>, classes: &ValueClasses<'_>, row
         let class = classes.of(at);
 
         if place.optional
-            && !class.ignores_presence
+            && !class.is_unread
             && place.parent.is_none_or(|record| row.values[record.offset_from(first)].is_some())
         {
             parts.push(has_value(parameter(script, entity, RowFunction::Has(at)), value.is_some()));

@@ -14,7 +14,8 @@
 //! the constants 0 and 100, the bids become 1, 2 and 3. Between 0 and 3 they would not fit: that is a [`NarrowGap`].
 
 use super::arrangement::RenamedValue;
-use super::classes::{ValueClasses, ValueGap};
+use super::classes::ValueClasses;
+use super::gaps::ValueGap;
 use super::usage::ValueUse;
 use selvedge_spec::internal::places::{EXAMPLE_INSTANT, FlatValues, SECOND, ValueSort};
 use selvedge_spec::interpret::{Input, Value};

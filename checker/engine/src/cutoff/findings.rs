@@ -9,7 +9,7 @@
 
 use super::concrete::ConcretePath;
 use super::plan::PlannedRule;
-use super::search::{ArrangementSearch, ReachedBy, SearchBreak};
+use super::search::{ArrangementSearch, ReachedBy, SearchBreak, SearchStop};
 use crate::rules::{RuleId, RuleRef};
 use crate::state_graph::{Delivery, StateGraph};
 use selvedge_spec::internal::places::FlatValues;
@@ -99,7 +99,7 @@ impl<'s> ArrangementSearch<'s, '_> {
         if matches!(rule.rule(), RuleRef::Builtin(_)) && self.evidence.replay(rule, &world, &only_last, None) {
             return Ok(());
         }
-        Err(SearchBreak::Failed("a path of the search could not be replayed".to_owned()))
+        Err(SearchStop::Failed("a path of the search could not be replayed".to_owned()).into())
     }
 
     /// Returns the path to an arrangement, unless there are too few integers for it between two constants.

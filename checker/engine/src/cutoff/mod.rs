@@ -8,29 +8,39 @@
 //! | modules | job |
 //! |---|---|
 //! | `lists` | find the rules that no search can decide, because they depend on a list |
-//! | `usage`, `classes` | find the distinctions that the declaration makes between the values at its places |
+//! | `usage`, `builtin_usage`, `classes` | find the distinctions that the declaration makes between the values at its places |
+//! | `value_class`, `gaps`, `inputs` | choose the values that stand for all others |
+//! | `row_support`, `condition_support`, `references` | find the rows on which a condition or a row depends |
 //! | `rows`, `plan` | find the number of rows that each rule needs |
 //! | `arrangement`, `search`, `step_limits` | explore one representative of each arrangement |
 //! | `concrete`, `findings` | turn a path between representatives into a real one, and record it |
-//! | `proof`, `too_few_values` | record what a search proves |
+//! | `proof`, `too_few_values`, `descriptions` | record what a search proves |
 //! | `certificate` | write such a proof for a solver to confirm (feature `solver`) |
 
 mod arrangement;
+mod builtin_usage;
 #[cfg(feature = "solver")]
 mod certificate;
 mod classes;
 mod concrete;
+mod condition_support;
+mod descriptions;
 mod findings;
+mod gaps;
+mod inputs;
 mod lists;
 mod plan;
 mod proof;
+mod references;
+mod row_support;
 mod rows;
 mod search;
 mod step_limits;
 mod too_few_values;
 mod usage;
+mod value_class;
 
-pub(crate) use proof::PostponedSearch;
+pub(crate) use step_limits::PostponedSearch;
 
 use crate::evidence::{Evidence, RuleEvidence, Setting};
 use crate::rules::RuleId;

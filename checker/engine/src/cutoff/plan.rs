@@ -35,8 +35,6 @@ pub(super) struct PlannedRule {
 pub(super) struct SearchPlan {
     /// True if other methods go first when the search is unlikely to finish.
     pub(super) may_be_postponed: bool,
-    /// True if a row stores a computed number with many values. `proof.rs` sets this just before the search.
-    pub(super) counts_far: bool,
     /// True if the search executes the system under check and decides the built-in rules. Otherwise it uses the
     /// interpreter alone, and only its paths are replayed on the system.
     pub(super) builtin: bool,
@@ -55,6 +53,11 @@ pub(super) struct SearchPlan {
 }
 
 impl SearchPlan {
+    /// Returns the same plan with samples in place of all values of the computed inputs.
+    pub(super) fn with_samples(&self) -> Self {
+        Self { inputs: ComputedInputs::Samples, ..self.clone() }
+    }
+
     /// Lists the rules that the search decides.
     pub(super) fn rule_ids(&self) -> Vec<PlannedRule> {
         let mut ids = Vec::new();

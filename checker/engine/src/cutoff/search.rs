@@ -21,7 +21,7 @@ use super::arrangement::{FlatRow, RenamedValue, RowRole};
 use super::classes::ValueClasses;
 use super::concrete::NarrowGap;
 use super::plan::{PlannedRule, SearchPlan};
-use super::proof::PostponedSearch;
+use super::step_limits::{PostponedSearch, StepLimits};
 use crate::evidence::Evidence;
 use crate::limits::Stop;
 use crate::state_graph::{
@@ -59,14 +59,26 @@ pub(super) enum SearchBreak {
     /// A path needs more integers between two constants than exist. The search has to start again with each of these
     /// integers as a constant.
     Narrow(NarrowGap),
-    /// The search reached a limit of the check.
-    Limit(String),
-    /// There are too many steps for the search's own limit.
-    Steps(String),
+    /// The search has to end.
+    Stopped(SearchStop),
+}
+
+/// The reason why a search ends for good, with its text for the report.
+pub(super) enum SearchStop {
+    /// The search reached a limit of the whole check, such as that of time or memory.
+    LimitOfCheck(String),
+    /// The search reached its own limit of steps, or was postponed.
+    TooManySteps(String),
     /// One command has too many inputs.
-    Inputs(String),
-    /// The search cannot go on, for this reason.
+    TooManyInputs(String),
+    /// A step failed, or a path could not be replayed.
     Failed(String),
+}
+
+impl From<SearchStop> for SearchBreak {
+    fn from(stop: SearchStop) -> Self {
+        Self::Stopped(stop)
+    }
 }
 
 /// A step that led to a new world, or failed.
@@ -105,7 +117,7 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
     }
 
     /// Searches until no arrangement is new, or every rule of the plan has its path.
-    pub(super) fn run(&mut self, max_steps: u128) -> Result<(), SearchBreak> {
+    pub(super) fn run(&mut self, limits: StepLimits) -> Result<(), SearchBreak> {
         for (index, world) in self.evidence.setting.first.iter().enumerate() {
             self.insert(self.classes.flat_rows(world), 0, || ReachedBy::Start { first_world: index });
         }
@@ -119,11 +131,11 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
                 break;
             }
             if let Some(stop) = self.reached_limit(depth) {
-                return Err(SearchBreak::Limit(stop.reason().to_owned()));
+                return Err(SearchStop::LimitOfCheck(stop.reason().to_owned()).into());
             }
 
             let steps = self.evidence.found.steps - steps_before;
-            self.check_step_limits(steps, next, max_steps)?;
+            self.check_step_limits(steps, next, limits)?;
 
             self.expand(next, &rules)?;
             self.evidence.setting.options.watch.expanded(1);
@@ -178,13 +190,13 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         let inputs = self.inputs(&rows)?;
         let commands: Vec<_> = inputs.iter().map(|(command, input)| self.classes.nested(*command, input)).collect();
         let basis = rows.last().filter(|row| row.role != RowRole::Stored);
-        let (graph, successors) = self.execute(&rows, basis, &commands).map_err(SearchBreak::Failed)?;
+        let (graph, successors) = self.execute(&rows, basis, &commands).map_err(SearchStop::Failed)?;
         self.evidence.found.steps += u128::from(graph.steps);
         self.record(index, &graph, &inputs, rules)?;
 
         for NewSuccessor { command, world } in successors {
             let Some(world) = world.and_then(|world| graph.rows(world)) else {
-                return Err(SearchBreak::Failed("a step failed".to_owned()));
+                return Err(SearchStop::Failed("a step failed".to_owned()).into());
             };
             if self.fits_planned_rows(&world) {
                 let reached_by = || ReachedBy::Command { parent: index, command: inputs[command].clone() };
@@ -203,7 +215,7 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
     }
 
     /// Lists the commands to execute in an arrangement, each with its input.
-    fn inputs(&self, rows: &[FlatRow]) -> Result<Vec<(CommandId, FlatValues)>, SearchBreak> {
+    fn inputs(&self, rows: &[FlatRow]) -> Result<Vec<(CommandId, FlatValues)>, SearchStop> {
         let mut all = Vec::new();
         for (index, command) in self.system.commands.iter().enumerate() {
             // The declared rules of this plan need no row of the entity. The built-in rules judge every command.
@@ -212,9 +224,8 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
             }
             let Some(inputs) = self.classes.inputs(CommandId(index), rows) else {
                 let places = self.classes.places.commands[index];
-                let names =
-                    self.classes.names(&|place| places.contains(place) && !self.classes.of(place).ignores_presence);
-                return Err(SearchBreak::Inputs(format!("there are too many combinations of {names}")));
+                let names = self.classes.names(&|place| places.contains(place) && !self.classes.of(place).is_unread);
+                return Err(SearchStop::TooManyInputs(format!("there are too many combinations of {names}")));
             };
             for input in inputs {
                 all.push((CommandId(index), input));

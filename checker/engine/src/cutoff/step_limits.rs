@@ -1,14 +1,21 @@
 //! Decides when a search of arrangements gives up for its number of steps.
 //!
-//! No search goes on beyond its `max_steps`. One that looks long is *postponed* before that, if its plan allows it: the
+//! No search goes on beyond its `max_steps`. One that looks long is *postponed* before that, if its limits allow it: the
 //! other methods go first, and the search is repeated for the rules that they leave open.
 //!
 //! A search that gives up proves nothing, so these limits cannot make a verdict wrong.
 
-use super::proof::{PROOF_STEPS, PostponedSearch, TRIAL_STEPS};
-use super::search::{ArrangementSearch, SearchBreak};
+use super::plan::SearchPlan;
+use super::search::{ArrangementSearch, SearchStop};
+use crate::evidence::RuleEvidence;
 use crate::rules::RuleId;
 use crate::support::numbers::grouped;
+
+/// The steps after which a proof gives up, unless the user sets a limit.
+pub(super) const PROOF_STEPS: u128 = 2_000_000;
+
+/// The steps after which a search gives up that can only find violations.
+pub(super) const TRIAL_STEPS: u128 = 100_000;
 
 /// A search is postponed if it is expected to take more steps than this, also if the user's limits allow more.
 const SHORT_SEARCH_STEPS: u128 = PROOF_STEPS / 4;
@@ -16,26 +23,67 @@ const SHORT_SEARCH_STEPS: u128 = PROOF_STEPS / 4;
 /// A search that stores a counter is postponed after this many steps. It would mostly visit every value of the counter.
 const COUNTING_SEARCH_STEPS: u128 = 20_000;
 
+/// The limits on the steps of one search.
+#[derive(Clone, Copy)]
+pub(super) struct StepLimits {
+    pub(super) max_steps: u128,
+    pub(super) postponement: Postponement,
+}
+
+/// The condition under which a search is postponed.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Postponement {
+    /// The search goes on until it is complete or gives up.
+    Never,
+    /// It is postponed once it is expected to exceed [`SHORT_SEARCH_STEPS`].
+    IfLong,
+    /// Its rows store a counter, so it is postponed after [`COUNTING_SEARCH_STEPS`].
+    IfCounting,
+}
+
+impl StepLimits {
+    fn should_postpone(self, steps: u128, expected: Option<u128>) -> bool {
+        match self.postponement {
+            Postponement::Never => false,
+            Postponement::IfLong => expected.is_some_and(|expected| expected > SHORT_SEARCH_STEPS),
+            Postponement::IfCounting => steps > COUNTING_SEARCH_STEPS,
+        }
+    }
+
+    /// Names the limit for the report. [`SHORT_SEARCH_STEPS`] needs no text: `proof.rs` replaces a search that it has
+    /// ended by one with samples, and reports on that.
+    fn exceeded(self) -> SearchStop {
+        let limit = if self.postponement == Postponement::IfCounting { COUNTING_SEARCH_STEPS } else { self.max_steps };
+        SearchStop::TooManySteps(format!("the limit of {} steps was reached", grouped(limit)))
+    }
+}
+
+/// A search that was unlikely to finish, and what was known about each rule when it was put off.
+pub(crate) struct PostponedSearch {
+    pub(super) plan: SearchPlan,
+    pub(super) evidence_before: Vec<RuleEvidence>,
+}
+
 impl ArrangementSearch<'_, '_> {
     /// Returns an error if the search has to give up after `steps`, in which it has `expanded` some arrangements.
     pub(super) fn check_step_limits(
         &mut self,
         steps: u128,
         expanded: usize,
-        max_steps: u128,
-    ) -> Result<(), SearchBreak> {
-        if steps > max_steps {
-            return Err(self.too_many_steps(max_steps));
+        limits: StepLimits,
+    ) -> Result<(), SearchStop> {
+        if steps > limits.max_steps {
+            return Err(limits.exceeded());
         }
 
         let expected = self.expected_steps(steps, expanded);
-        if self.should_postpone(steps, expected) {
+        if limits.should_postpone(steps, expected) {
             self.postponed
                 .push(PostponedSearch { plan: self.plan.clone(), evidence_before: self.evidence.rules.clone() });
-            return Err(self.too_many_steps(max_steps));
+            return Err(limits.exceeded());
         }
-        if self.is_hopeless(expected, max_steps) {
-            return Err(self.too_many_steps(max_steps));
+        if self.is_hopeless(expected, limits) {
+            return Err(limits.exceeded());
         }
         Ok(())
     }
@@ -45,23 +93,10 @@ impl ArrangementSearch<'_, '_> {
         if steps > TRIAL_STEPS { Some(steps / expanded as u128 * self.reached.len() as u128) } else { None }
     }
 
-    fn should_postpone(&self, steps: u128, expected: Option<u128>) -> bool {
-        let has_counted_long = self.plan.counts_far && steps > COUNTING_SEARCH_STEPS;
-        let looks_long = expected.is_some_and(|expected| expected > SHORT_SEARCH_STEPS);
-        self.plan.may_be_postponed && (has_counted_long || looks_long)
-    }
-
     /// Returns true if a search that cannot be postponed is far too large, and each of its declared rules has a path.
-    fn is_hopeless(&self, expected: Option<u128>, max_steps: u128) -> bool {
-        !self.plan.may_be_postponed
-            && expected.is_some_and(|expected| expected / 2 > max_steps)
+    fn is_hopeless(&self, expected: Option<u128>, limits: StepLimits) -> bool {
+        limits.postponement == Postponement::Never
+            && expected.is_some_and(|expected| expected / 2 > limits.max_steps)
             && self.plan.rules.iter().all(|rule| self.evidence.has_path(RuleId::declared(*rule)))
-    }
-
-    /// Names the limit for the report. [`SHORT_SEARCH_STEPS`] needs no text: `proof.rs` replaces a search that it has
-    /// ended by one with samples, and reports on that.
-    fn too_many_steps(&self, max_steps: u128) -> SearchBreak {
-        let limit = if self.plan.may_be_postponed && self.plan.counts_far { COUNTING_SEARCH_STEPS } else { max_steps };
-        SearchBreak::Steps(format!("the limit of {} steps was reached", grouped(limit)))
     }
 }

@@ -4,9 +4,10 @@
 //! values differ. Its paths are real, but what it has not reached may still happen.
 
 use super::Cutoffs;
-use super::classes::{ValueClass, ValueClasses};
+use super::classes::ValueClasses;
 use super::plan::SearchPlan;
 use super::usage::{PlaceUsage, ValueUse};
+use super::value_class::ValueClass;
 use crate::rules::{Builtin, RuleId};
 
 impl Cutoffs<'_, '_> {

@@ -2,6 +2,7 @@
 //!
 //! Two places belong to one class if the declaration compares them or copies between them. The search distinguishes
 //! only what this analysis reports, so every operation of the interpreter has to appear here.
+//! `builtin_usage.rs` adds those of the built-in rules.
 //!
 //! For example, `Bid` has the guard `amount > self.highest`, and stores `amount` in `highest` and `note` in
 //! `last_note`. The first two places form an ordered class, and the notes one that is only copied. With the guard
@@ -12,22 +13,24 @@
 #![deny(clippy::wildcard_enum_match_arm)]
 
 use super::plan::SearchPlan;
-use crate::rules::Builtin;
 use selvedge_spec::internal::PathRoots;
 use selvedge_spec::internal::places::NOT_SEARCHED;
 use selvedge_spec::internal::places::ValuePlaces;
 use selvedge_spec::internal::places::{PerPlace, PlaceId};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
-    Arithmetic, Assignment, Command, CommandId, Comparison, EntityId, Expr, Fact, Known, Outcome, Path, Presence, Root,
-    Rule, RuleBody, Target, ValueExpr,
+    Arithmetic, Assignment, CommandId, Comparison, EntityId, Expr, Outcome, Path, Root, Rule, RuleBody, Target,
+    ValueExpr,
 };
 
-/// The most demanding operation on the values of a class.
+/// The most demanding operation on the values of a class. The variants are in ascending order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum ValueUse {
+    /// The values are only copied.
     Copied,
+    /// They are tested for equality.
     Equated,
+    /// They are tested for order.
     Ordered,
     /// Each value counts for itself: it is computed with, or it is a Boolean or a variant.
     Exact,
@@ -35,7 +38,8 @@ pub(super) enum ValueUse {
 
 /// The operations on each place, and the classes as a union-find structure.
 pub(super) struct PlaceUsage<'a> {
-    places: &'a ValuePlaces<'a>,
+    pub(super) places: &'a ValuePlaces<'a>,
+    /// For each place, an earlier place of its class, or itself if it is the first.
     leaders: PerPlace<PlaceId>,
     pub(super) uses: PerPlace<ValueUse>,
     pub(super) constants: PerPlace<Vec<Value>>,
@@ -48,15 +52,6 @@ struct Operands {
     places: Vec<PlaceId>,
     constants: Vec<Value>,
     usage: ValueUse,
-}
-
-/// An outcome as `events_rebuild_rows` sees it.
-struct RebuiltOutcome<'a> {
-    id: CommandId,
-    command: &'a Command,
-    outcome: &'a Outcome,
-    /// False if it is exempt from that rule.
-    is_checked: bool,
 }
 
 impl<'a> PlaceUsage<'a> {
@@ -92,16 +87,12 @@ impl<'a> PlaceUsage<'a> {
             }
         }
 
-        for (index, entity) in system.entities.iter().enumerate() {
-            let key = places.key(EntityId(index));
+        for entity in (0..system.entities.len()).map(EntityId) {
             // Finding a row compares keys, although no guard says so.
-            usage.mark(key, ValueUse::Equated);
+            usage.mark(places.key(entity), ValueUse::Equated);
             if plan.builtin {
-                for facts in entity.facts.iter().flatten() {
-                    // The fields of a row follow its key.
-                    usage.facts(places.sibling(key, 1), &facts.fields);
-                }
-                usage.rebuilt_rows(EntityId(index));
+                usage.facts(entity);
+                usage.rebuilt_rows(entity);
             }
         }
         usage
@@ -115,17 +106,18 @@ impl<'a> PlaceUsage<'a> {
         place
     }
 
-    /// Unites the classes of two places, and those of their fields.
+    /// Unites the classes of two places. If they hold records, it also unites those of the corresponding fields, whose
+    /// places follow each record in the same order.
     fn join(&mut self, left: PlaceId, right: PlaceId) {
-        for offset in 0..self.places.with_fields(left).count() {
-            let left = self.leader(left.plus(offset));
-            let right = self.leader(right.plus(offset));
+        for (left, right) in self.places.with_fields(left).iter().zip(right.onwards()) {
+            let left = self.leader(left);
+            let right = self.leader(right);
             self.leaders[left.max(right)] = left.min(right);
         }
     }
 
     /// Raises the use of a place and of its fields to at least `usage`.
-    fn mark(&mut self, place: PlaceId, usage: ValueUse) {
+    pub(super) fn mark(&mut self, place: PlaceId, usage: ValueUse) {
         for place in self.places.with_fields(place).iter() {
             self.uses[place] = self.uses[place].max(usage);
         }
@@ -165,7 +157,7 @@ impl<'a> PlaceUsage<'a> {
     }
 
     /// Records that a value is stored at `target`. Without a target, it records only what computing the value reads.
-    fn copy(&mut self, target: Option<PlaceId>, source: &ValueExpr, roots: &PathRoots) {
+    pub(super) fn copy(&mut self, target: Option<PlaceId>, source: &ValueExpr, roots: &PathRoots) {
         let operand = match source {
             // A list is searched only if nothing reads it, so its new elements go nowhere.
             ValueExpr::List(list, edits) => {
@@ -243,11 +235,13 @@ impl<'a> PlaceUsage<'a> {
     fn operand(&mut self, operand: &Expr, roots: &PathRoots, found: &mut Operands) {
         match operand {
             Expr::Literal(literal) => found.constants.push(literal.into()),
+            // A key that is built from fields is a record, whose fields meet those of the entity's key.
             Expr::Path(path @ Path { root: Root::Key(entity, key), .. }) if path.built_key().is_some() => {
                 let place = self.places.key(*entity);
                 self.copy_key(place, key, roots);
                 found.places.push(place);
             }
+            // Any other path from `Root::Key` reads no row. It only wraps a key, such as the 1 of `Room[1]`.
             Expr::Path(Path { root: Root::Key(_, inner), .. }) | Expr::Convert(_, inner) => {
                 self.operand(inner, roots, found);
             }
@@ -297,68 +291,4 @@ impl<'a> PlaceUsage<'a> {
             self.relate(Some(key), &[&Expr::Path(lookup.key.clone())], ValueUse::Equated, roots);
         }
     }
-
-    /// Records the presence that `facts_hold` tests. Facts about values follow from constants that are recorded anyway.
-    fn facts(&mut self, first: PlaceId, facts: &[Fact]) {
-        for (index, fact) in facts.iter().enumerate() {
-            let place = self.places.sibling(first, index);
-            self.tests_presence[place] |= self.places.all[place].optional && fact.presence != Presence::Either;
-            if let Known::Record(fields) = &fact.value {
-                self.facts(place.plus(1), fields);
-            }
-        }
-    }
-
-    /// Records the comparisons of `events_rebuild_rows`, which no guard shows. Without an event it compares the row
-    /// before and after the step. With one it compares the payloads and results of all outcomes that can emit it.
-    fn rebuilt_rows(&mut self, entity: EntityId) {
-        let places = self.places;
-        let system = places.system;
-        if system.events.is_empty() || !system.views.iter().any(|view| view.entity == entity) {
-            return;
-        }
-
-        let mut outcomes = Vec::new();
-        for (id, command) in system.commands_on(entity) {
-            for outcome in command.outcome_ids() {
-                let is_checked = !system.is_exempt(Builtin::EventsRebuildRows.name(), id, outcome);
-                outcomes.push(RebuiltOutcome { id, command, outcome: command.outcome(outcome), is_checked });
-            }
-        }
-
-        for rebuilt in &outcomes {
-            let RebuiltOutcome { id, outcome, is_checked, .. } = *rebuilt;
-            let has_rival = outcomes.iter().any(|rival| (is_checked || rival.is_checked) && are_rivals(rebuilt, rival));
-            match &outcome.emits {
-                // Without an event, the rule compares the written fields before and after the step.
-                None if is_checked => {}
-                Some(emission) if has_rival => {
-                    for (index, source) in emission.payload.iter().enumerate() {
-                        let place = places.sibling(places.events[emission.event.0].start, index);
-                        self.copy(Some(place), source, &PathRoots::new(Some(entity), Some(id)));
-                        self.mark(place, ValueUse::Equated);
-                    }
-                }
-                // The outcome is exempt, or no other outcome can be mistaken for it.
-                _ => continue,
-            }
-            // In the first two cases, the rule compares all that the outcome writes.
-            outcome.sets.iter().for_each(|set| self.mark(places.field(entity, set.field), ValueUse::Equated));
-            outcome.clears.iter().for_each(|field| self.tests_presence[places.field(entity, *field)] = true);
-        }
-    }
-}
-
-/// Returns true if two outcomes emit the same event, but build its payload or write the row in different ways. Equal
-/// payloads may then come with different rows, which a consumer could not rebuild.
-fn are_rivals(first: &RebuiltOutcome<'_>, second: &RebuiltOutcome<'_>) -> bool {
-    let left = first.outcome;
-    let right = second.outcome;
-    let (Some(left_event), Some(right_event)) = (&left.emits, &right.emits) else { return false };
-    let writes_alike = first.command.key_input == second.command.key_input
-        && left_event.payload == right_event.payload
-        && left.clears == right.clears
-        && left.sets.len() == right.sets.len()
-        && left.sets.iter().zip(&right.sets).all(|(one, other)| one.field == other.field && one.value == other.value);
-    left_event.event == right_event.event && left.effect.creates() == right.effect.creates() && !writes_alike
 }

@@ -1,0 +1,192 @@
+//! Finds the *support* of a condition: the rows that have to stay so that it keeps its value, whichever other rows are
+//! dropped.
+//!
+//! The support depends on that value. If `some a in Lock: a in Held` is true, it needs its one witness. If it is false,
+//! it stays false without any rows. A true `all a in Lock: some b in Lock: a.id != b.id` needs another row for each row,
+//! so no number of rows is enough, and the result is an error with the reason.
+//!
+//! A support that is too large only makes a search larger. One that is too small is unsound.
+
+#![deny(clippy::wildcard_enum_match_arm)]
+
+use super::row_support::{RowSupport, Supported};
+use selvedge_spec::internal::places::ValuePlaces;
+use selvedge_spec::internal::{Aggregate, PathRoots};
+use selvedge_spec::ir::{Command, CommandId, Comparison, Expr, Literal, Outcome, Path, Root, Rows, ValueExpr};
+
+const AGGREGATE: &str = "depends on a sum or a count that any number of rows can change";
+
+/// The analysis of the conditions and the outcomes of one system.
+pub(super) struct SupportAnalysis<'a> {
+    pub(super) places: &'a ValuePlaces<'a>,
+}
+
+impl SupportAnalysis<'_> {
+    /// Returns the support of an outcome: of its guard, of the negated guards above it, and of its values.
+    pub(super) fn outcome(&self, id: CommandId, index: usize) -> Result<RowSupport, String> {
+        let command = self.places.system.command(id);
+        let roots = PathRoots::new(Some(command.entity), Some(id));
+        let outcome = &command.outcomes[index];
+        let fail = |reason| blame(command, outcome, reason);
+
+        let mut support = self.no_rows();
+        for (above, Outcome { guard, .. }) in command.outcomes[..=index].iter().enumerate() {
+            if let Some(guard) = guard {
+                let must_hold = above == index;
+                support = support.and(&self.condition(guard, must_hold, &roots).map_err(fail)?);
+            }
+        }
+        for source in outcome.own_sources() {
+            support = support.and(&self.source(source).map_err(fail)?);
+        }
+        Ok(support)
+    }
+
+    pub(super) fn no_rows(&self) -> RowSupport {
+        RowSupport::empty(self.places.system.entities.len())
+    }
+
+    /// Returns the support of a condition that has this value.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "`operand` matches all others in full")]
+    pub(super) fn condition(&self, condition: &Expr, value: bool, roots: &PathRoots) -> Supported {
+        match condition {
+            Expr::Gone => Ok(self.no_rows()),
+            Expr::Not(inner) => self.condition(inner, !value, roots),
+            Expr::All(parts) | Expr::Any(parts) => {
+                // A true conjunction and a false disjunction depend on all their parts. Otherwise one part decides.
+                let both = matches!(condition, Expr::All(_)) == value;
+                let mut support = self.no_rows();
+                for part in parts {
+                    support = support.with(&self.condition(part, value, roots)?, both);
+                }
+                Ok(support)
+            }
+            Expr::Implies(premise, conclusion) => {
+                let premise = self.condition(premise, !value, roots)?;
+                let conclusion = self.condition(conclusion, value, roots)?;
+                Ok(if value { premise.or(&conclusion) } else { premise.and(&conclusion) })
+            }
+            Expr::Quantified { all, entity, body } => {
+                let body = self.condition(body, value, &roots.bind(*entity))?;
+                // A claim about all rows stays true for fewer rows. A claim about some row needs its witness.
+                if *all == value { body.for_all() } else { Ok(body.for_some(*entity, 1)) }
+            }
+            Expr::Unique(path, rows) => {
+                // Values stay unique if no further row becomes selected. A duplicate needs its two rows.
+                let each = self.selection(rows, !value, roots)?.and(&self.root(&path.root, true)?);
+                if value { each.for_all() } else { Ok(each.for_some(rows.entity, 2)) }
+            }
+            // A dropped row is absent, and in no state. Only the opposite needs the row.
+            Expr::In(root, _) => self.root(root, value),
+            Expr::Exists(root, exists) => self.root(root, *exists == value),
+            Expr::Is(path, _) => self.root(&path.root, true),
+            Expr::Compare(comparison, left, right) => {
+                let comparison = if value { *comparison } else { comparison.negated() };
+                if Aggregate::is_number(right) {
+                    self.comparison(comparison.mirrored(), right, left, roots)
+                } else {
+                    self.comparison(comparison, left, right, roots)
+                }
+            }
+            operand => self.operand(operand),
+        }
+    }
+
+    /// Returns the support of one row being selected by an aggregate, or of its being left out.
+    fn selection(&self, rows: &Rows, value: bool, roots: &PathRoots) -> Supported {
+        self.condition(&rows.condition, value, &roots.bind(rows.entity))
+    }
+
+    /// Returns the support of a comparison that holds. Without some rows a count can only fall, and so can a sum of
+    /// terms that are never negative.
+    fn comparison(&self, comparison: Comparison, left: &Expr, right: &Expr, roots: &PathRoots) -> Supported {
+        use Comparison::{Eq, Ge, Gt, Le, Lt, Ne};
+        let support = match (left, comparison, right) {
+            (Expr::Count(rows), Lt | Le, _) => self.selection(rows, false, roots)?.for_all()?,
+            (Expr::Sum(path, rows), Lt | Le, _) if self.is_never_negative(path, rows, roots) => {
+                self.selection(rows, false, roots)?.for_all()?
+            }
+            (Expr::Count(rows), Eq | Ne | Gt | Ge, Expr::Literal(Literal::Int(limit))) => {
+                // The count must not grow either, so rows that are not counted have to stay uncounted.
+                if matches!(comparison, Eq | Ne) {
+                    self.selection(rows, false, roots)?.for_all()?;
+                }
+                // `count >= 2` needs two of the counted rows. `count > 2` needs three, and so may `count != 2`.
+                let count = limit.saturating_add(matches!(comparison, Gt | Ne).into()).max(0);
+                self.selection(rows, true, roots)?.for_some(rows.entity, count.try_into().unwrap_or(usize::MAX))
+            }
+            _ => self.operand(left)?,
+        };
+        Ok(support.and(&self.operand(right)?))
+    }
+
+    /// Returns true if the type of a summand has no negative value, and the summand looks up no further row.
+    fn is_never_negative(&self, summand: &Path, rows: &Rows, roots: &PathRoots) -> bool {
+        let place = self.places.of_path(summand, &roots.bind(rows.entity));
+        !summand.root.is_other() && place.is_some_and(|place| self.places.all[place].range.0 >= 0)
+    }
+
+    fn operand(&self, operand: &Expr) -> Supported {
+        match operand {
+            Expr::Literal(_) => Ok(self.no_rows()),
+            Expr::Path(path) => self.root(&path.root, true),
+            Expr::Convert(_, inner) => self.operand(inner),
+            Expr::Arithmetic(_, left, right) => Ok(self.operand(left)?.and(&self.operand(right)?)),
+            Expr::Record(_, fields) => {
+                let mut fields = fields.iter().flatten();
+                fields.try_fold(self.no_rows(), |support, field| Ok(support.and(&self.operand(field)?)))
+            }
+            Expr::Compare(..)
+            | Expr::Is(..)
+            | Expr::In(..)
+            | Expr::Exists(..)
+            | Expr::Gone
+            | Expr::Not(_)
+            | Expr::All(_)
+            | Expr::Any(_)
+            | Expr::Implies(..)
+            | Expr::Quantified { .. }
+            | Expr::Count(_)
+            | Expr::Sum(..)
+            | Expr::Unique(..)
+            | Expr::Elements(_)
+            | Expr::Time(_) => Err(AGGREGATE),
+        }
+    }
+
+    fn source(&self, source: &ValueExpr) -> Supported {
+        match source {
+            ValueExpr::Literal(_) | ValueExpr::Absent => Ok(self.no_rows()),
+            ValueExpr::Path(path) => self.root(&path.root, true),
+            ValueExpr::Number(condition) if condition.is_condition() && !condition.relates_rows() => Ok(self.no_rows()),
+            ValueExpr::Number(condition) if condition.is_condition() => Err("stores a condition on other rows"),
+            ValueExpr::Number(number) => self.operand(number),
+            ValueExpr::Record(..) | ValueExpr::List(..) => {
+                let mut parts = source.parts().into_iter();
+                parts.try_fold(self.no_rows(), |support, part| Ok(support.and(&self.source(part)?)))
+            }
+        }
+    }
+
+    /// Returns the support of a row's key, with the row itself if it `must_exist`.
+    fn root(&self, root: &Root, must_exist: bool) -> Supported {
+        match root {
+            Root::Key(_, key) => self.operand(key),
+            Root::Other(lookup) => {
+                let mut support = self.root(&lookup.key.root, true)?;
+                if must_exist {
+                    support.lookups.push((**lookup).clone());
+                }
+                Ok(support)
+            }
+            Root::Input | Root::Row | Root::Before | Root::After | Root::Basis | Root::Bound(_) | Root::Element(_) => {
+                Ok(self.no_rows())
+            }
+        }
+    }
+}
+
+/// Puts the name of an outcome before the reason why it prevents a cutoff.
+pub(super) fn blame(command: &Command, outcome: &Outcome, reason: &str) -> String {
+    format!("`{}.{}` {reason}", command.name, outcome.name)
+}

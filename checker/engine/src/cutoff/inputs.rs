@@ -1,0 +1,108 @@
+//! The few inputs that stand for all inputs of a command.
+//!
+//! A *place* is a key, a field or an input. Places form one *class* if the declaration compares them or copies between
+//! them. An *arrangement* says how the stored values of each class compare. The inputs must reach every arrangement that
+//! a real input reaches, unless the [class](super::value_class) records that it lacks some values.
+//!
+//! For example, a class has the constant 0, and a row stores 40. If the class is *ordered* (tested with `<`), an input
+//! has five choices: 0, 40, and one number each below 0, between the two, and above 40. If it is *equated* (tested only
+//! for equality), there are three: 0, 40, and any other value. If it is *exact* (computed with), each value of the type
+//! is a choice, or else each sample. If it is only copied, one example is enough.
+
+use super::arrangement::FlatRow;
+use super::classes::ValueClasses;
+use super::gaps::MAX_ORDERED;
+use super::usage::ValueUse;
+use super::value_class::insert_sorted;
+use selvedge_spec::internal::places::{FlatValues, PRESENT, PlaceId, is_within};
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::CommandId;
+
+/// The maximum number of inputs that the search tries for one command in one arrangement.
+const MAX_INPUTS: usize = 50_000;
+
+impl ValueClasses<'_> {
+    /// Lists an input for each way in which a command's values can relate to each other, to the stored values and to
+    /// the constants; `None` if there are too many.
+    pub(super) fn inputs(&self, command: CommandId, rows: &[FlatRow]) -> Option<Vec<FlatValues>> {
+        let places = self.places.commands[command.0];
+        let stored = self.symbolic_values(rows);
+
+        // Each round extends every partial input by each choice for one more place.
+        let mut inputs: Vec<FlatValues> = vec![Vec::new()];
+        for place in places.iter() {
+            if self.of(place).usage == ValueUse::Ordered && self.of(place).inputs_per_command > MAX_ORDERED {
+                return None;
+            }
+            for earlier in &std::mem::take(&mut inputs) {
+                for value in self.choices(place, places.start, earlier, &stored[self.index[place]]) {
+                    inputs.push([earlier.as_slice(), &[value]].concat());
+                }
+                if inputs.len() > MAX_INPUTS {
+                    return None;
+                }
+            }
+        }
+
+        // `choices` never leaves out an optional value that nothing reads. Generated code must copy its absence too, so
+        // each input gets a twin that lacks all such values.
+        for index in 0..inputs.len() {
+            let mut sparse = inputs[index].clone();
+            for place in places.iter() {
+                if self.places.all[place].optional && self.of(place).is_unread {
+                    sparse[place.offset_from(places.start)] = None;
+                }
+            }
+            if sparse != inputs[index] {
+                inputs.push(sparse);
+            }
+        }
+
+        Some(inputs)
+    }
+
+    /// Lists the values to try at a place, given the `earlier` values of the same command, which begin at `first`.
+    ///
+    /// Any real input equals a constant, a stored value or an earlier input, or lies in a gap between them. One choice
+    /// for each of these cases therefore reaches every arrangement that some input reaches.
+    fn choices(&self, at: PlaceId, first: PlaceId, earlier: &[Option<Value>], stored: &[Value]) -> FlatValues {
+        let place = &self.places.all[at];
+        let class = self.of(at);
+        // The fields of an absent record are absent too.
+        if place.parent.is_some_and(|record| earlier[record.offset_from(first)] != Some(PRESENT)) {
+            return vec![None];
+        }
+
+        // First collect the values that this one can equal. The use of the class then adds to them, or replaces them.
+        let mut values = class.constants.clone();
+        stored.iter().for_each(|value| insert_sorted(&mut values, value.clone()));
+        for (offset, value) in earlier.iter().enumerate() {
+            if let Some(value) = value
+                && self.index[first.plus(offset)] == self.index[at]
+            {
+                insert_sorted(&mut values, value.clone());
+            }
+        }
+
+        match class.usage {
+            ValueUse::Copied => values = vec![self.places.example(at, at.seed())],
+            ValueUse::Equated => values.extend(class.pool.iter().find(|value| !values.contains(value)).cloned()),
+            ValueUse::Ordered => class.add_midpoints(&mut values),
+            ValueUse::Exact if class.sampled_inputs.contains(&at) => values.clone_from(&class.samples),
+            ValueUse::Exact => {
+                values = (place.range.0..=place.range.1).map(|number| class.sort.value(number)).collect();
+            }
+        }
+
+        let mut choices = Vec::new();
+        for value in values {
+            if is_within(&value, place.range) {
+                choices.push(Some(value));
+            }
+        }
+        if place.optional && !class.is_unread {
+            choices.push(None);
+        }
+        choices
+    }
+}

@@ -1,0 +1,218 @@
+//! One class of places, and the values with which a search represents all of its values.
+//!
+//! A *place* is a key, a field or an input. Places form one *class* if the declaration compares them or copies between
+//! them. The [use](ValueUse) of a class is the most demanding operation on any member. In ascending order:
+//!
+//! | use | the declaration | the search needs |
+//! |---|---|---|
+//! | `Copied` | only copies the values | one example value for each place |
+//! | `Equated` | tests them for equality | the constants, and a *pool* of other values |
+//! | `Ordered` | tests their order | the constants, and room between them (`gaps.rs`) |
+//! | `Exact` | computes with them | every value, or *samples* if an input has too many |
+//!
+//! A search with samples, or with a pool that is too small, misses some worlds. The class records that in
+//! `sampled_inputs` and `has_run_out`, so that the search does not count as a proof.
+
+use super::plan::{ComputedInputs, SearchPlan};
+use super::usage::{PlaceUsage, ValueUse};
+use selvedge_spec::internal::places::{PlaceId, PlaceRange, ValuePlaces, ValueSort, is_within, number};
+use selvedge_spec::internal::values::different;
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::EntityId;
+
+/// The maximum number of values of a computed input that a proof tries in full.
+const PROOF_RANGE: i128 = 128;
+
+/// The same maximum for a search that only looks for violations.
+const TRIAL_RANGE: i128 = 8;
+
+/// Places between which the declaration compares or copies.
+pub(super) struct ValueClass {
+    pub(super) members: Vec<PlaceId>,
+    pub(super) usage: ValueUse,
+    pub(super) sort: ValueSort,
+    /// The least and the greatest value of any member.
+    pub(super) range: (i128, i128),
+    /// The constants, sorted.
+    pub(super) constants: Vec<Value>,
+    /// Enough values other than the constants; empty unless the class is equated.
+    pub(super) pool: Vec<Value>,
+    /// True if the pool is too small, although the type may have more values.
+    pub(super) has_run_out: bool,
+    /// The inputs that have too many values to try them all; empty unless the class is exact.
+    pub(super) sampled_inputs: Vec<PlaceId>,
+    /// The values to try for these inputs; empty if there are no such inputs.
+    pub(super) samples: Vec<Value>,
+    /// True if the values are only copied, and nothing even tests whether they are present.
+    pub(super) is_unread: bool,
+    /// The maximum number of places that one command has in this class.
+    pub(super) inputs_per_command: usize,
+}
+
+impl ValueClass {
+    /// Creates the class of some places, with enough values for the search of a plan. `members` must not be empty.
+    pub(super) fn new(
+        places: &ValuePlaces<'_>,
+        members: Vec<PlaceId>,
+        usage: &PlaceUsage<'_>,
+        plan: &SearchPlan,
+    ) -> Self {
+        let first = &places.all[members[0]];
+        let mut class = Self {
+            members,
+            usage: ValueUse::Copied,
+            sort: first.sort,
+            range: first.range,
+            constants: Vec::new(),
+            pool: Vec::new(),
+            has_run_out: false,
+            sampled_inputs: Vec::new(),
+            samples: Vec::new(),
+            is_unread: false,
+            inputs_per_command: 0,
+        };
+        for &member in &class.members {
+            let (low, high) = places.all[member].range;
+            class.range = (class.range.0.min(low), class.range.1.max(high));
+            class.usage = class.usage.max(usage.uses[member]);
+            usage.constants[member].iter().for_each(|constant| insert_sorted(&mut class.constants, constant.clone()));
+        }
+        class.inputs_per_command = places.commands.iter().map(|inputs| class.count_in(*inputs)).max().unwrap_or(0);
+
+        class.add_ends_of_narrower_ranges(places);
+        class.constants.retain(|constant| is_within(constant, class.range));
+        class.usage = class.settle_usage(places, plan.builtin);
+
+        let is_presence_tested = class.members.iter().any(|member| usage.tests_presence[*member]);
+        class.is_unread = class.usage == ValueUse::Copied && !is_presence_tested;
+        class.choose_values(places, plan);
+        class
+    }
+
+    /// Returns true if a value is *symbolic*: only its relations to other values count, so the search may rename it.
+    pub(super) fn is_symbolic(&self, value: &Value) -> bool {
+        matches!(self.usage, ValueUse::Equated | ValueUse::Ordered) && self.constants.binary_search(value).is_err()
+    }
+
+    /// Returns true for computed integers whose range is wider than [`PROOF_RANGE`], as that of a counter mostly is.
+    pub(super) fn counts_far(&self) -> bool {
+        self.usage == ValueUse::Exact && self.sort == ValueSort::Int && self.range.1 - self.range.0 > PROOF_RANGE
+    }
+
+    /// Counts the members among these places.
+    pub(super) fn count_in(&self, places: PlaceRange) -> usize {
+        self.members.iter().filter(|place| places.contains(**place)).count()
+    }
+
+    /// Treats the ends of each member's range as constants, if the class has a wider range.
+    ///
+    /// For example, a conversion joins a `u8` with an `Int`. The `u8` can equal 200 but not 300, so it matters on which
+    /// side of 0 and of 255 a value lies.
+    fn add_ends_of_narrower_ranges(&mut self, places: &ValuePlaces<'_>) {
+        for &member in &self.members {
+            let range = places.all[member].range;
+            if range != self.range {
+                self.usage = self.usage.max(ValueUse::Ordered);
+                insert_sorted(&mut self.constants, self.sort.value(range.0));
+                insert_sorted(&mut self.constants, self.sort.value(range.1));
+            }
+        }
+    }
+
+    /// Returns the use of the class, raised to what its type and the built-in rules demand. `builtin` is true if the
+    /// search decides these rules, which compare the generated code with the interpreter.
+    fn settle_usage(&self, places: &ValuePlaces<'_>, builtin: bool) -> ValueUse {
+        match self.sort {
+            // The place of a record holds only its presence, which cannot be renamed. Its fields have their own places.
+            ValueSort::Record => ValueUse::Exact,
+            // Booleans and variants cannot be renamed either, so each of them is tried if anything depends on them.
+            ValueSort::Bool | ValueSort::Enum if builtin || self.usage != ValueUse::Copied => ValueUse::Exact,
+            _ if builtin && self.may_hide_wrong_copy(places) => self.usage.max(ValueUse::Equated),
+            _ => self.usage,
+        }
+    }
+
+    /// Returns true if one example value for each place may not expose code that copies from the wrong source.
+    ///
+    /// Such a fault shows only if the two sources differ. A constant may equal the example of a place, and three places
+    /// of a type with two values cannot all have different examples.
+    fn may_hide_wrong_copy(&self, places: &ValuePlaces<'_>) -> bool {
+        let mut examples = Vec::new();
+        for &member in &self.members {
+            insert_sorted(&mut examples, places.example(member, member.seed()));
+        }
+        !self.constants.is_empty() || examples.len() < self.members.len()
+    }
+
+    /// Gives the class enough values for the rows of a plan and for the inputs of one command.
+    fn choose_values(&mut self, places: &ValuePlaces<'_>, plan: &SearchPlan) {
+        let stored = self.max_stored_values(places, plan);
+        match self.usage {
+            ValueUse::Equated => {
+                let needed = stored + self.inputs_per_command;
+                let supply = different(places.system, &places.all[self.members[0]].ty, self.constants.len() + needed);
+                self.pool = supply.values.into_iter().filter(|value| self.is_symbolic(value)).collect();
+                self.has_run_out = supply.has_run_out && self.pool.len() < needed;
+            }
+            ValueUse::Ordered => self.fill_narrow_gaps(stored),
+            ValueUse::Exact if self.sort == ValueSort::Int => {
+                self.sampled_inputs = self.inputs_with_too_many_values(places, plan);
+                if !self.sampled_inputs.is_empty() {
+                    self.samples = self.choose_samples();
+                }
+            }
+            ValueUse::Exact | ValueUse::Copied => {}
+        }
+    }
+
+    /// Counts the values of the class that the rows of a plan can hold at once.
+    fn max_stored_values(&self, places: &ValuePlaces<'_>, plan: &SearchPlan) -> usize {
+        let mut stored = 0;
+        for (entity, fields) in places.entities.iter().enumerate() {
+            // A command in flight keeps a copy of the row on which it was issued, its basis.
+            let copies = usize::from(plan.basis == Some(EntityId(entity)));
+            stored += self.count_in(*fields) * (plan.rows[entity] + copies);
+        }
+        stored
+    }
+
+    fn inputs_with_too_many_values(&self, places: &ValuePlaces<'_>, plan: &SearchPlan) -> Vec<PlaceId> {
+        let max_values = if plan.has_cutoff && plan.inputs == ComputedInputs::All { PROOF_RANGE } else { TRIAL_RANGE };
+        let mut inputs = Vec::new();
+        for &member in &self.members {
+            let (low, high) = places.all[member].range;
+            let is_input = places.commands.iter().any(|inputs| inputs.contains(member));
+            if is_input && high - low + 1 > max_values {
+                inputs.push(member);
+            }
+        }
+        inputs
+    }
+
+    /// Lists small numbers, the constants with their neighbours, and the ends of the range. The small numbers come first,
+    /// so that counterexamples use them.
+    fn choose_samples(&self) -> Vec<Value> {
+        let (least, greatest) = self.range;
+        let mut numbers = vec![0, 1, -1, 2];
+        for constant in self.constants.iter().filter_map(number) {
+            numbers.extend_from_slice(&[constant, constant - 1, constant + 1]);
+        }
+        numbers.extend_from_slice(&[least, greatest]);
+
+        let mut samples = Vec::new();
+        for number in numbers {
+            let value = self.sort.value(number.clamp(least, greatest));
+            if !samples.contains(&value) {
+                samples.push(value);
+            }
+        }
+        samples
+    }
+}
+
+/// Adds a value to a sorted list unless it is there.
+pub(super) fn insert_sorted(values: &mut Vec<Value>, value: Value) {
+    if let Err(index) = values.binary_search(&value) {
+        values.insert(index, value);
+    }
+}
