@@ -122,20 +122,25 @@ fn may_lack_way_back(system: &System, bound: usize) -> bool {
 
 /// Explores a task, and returns its report.
 ///
-/// With [`Limits::fail_fast`], searches that stop at their first violation come first. If no report confirms such a
-/// violation, a search that does not stop there follows.
+/// With [`Limits::fail_fast`], searches that stop at their first violation come first, for a system with time at growing
+/// depths (iterative deepening). If none of them settles the check, a search that does not stop at violations follows.
 fn run_engine(engine: &dyn Engine, task: &Task, report_on: impl Fn(&Explored) -> Report) -> Result<Report, String> {
     let explore =
         |depth, fail_fast| engine.explore(&Task { limits: Limits { depth, fail_fast, ..task.limits }, ..task.clone() });
     for depth in fail_fast_depths(task) {
         let mut explored = explore(depth, true)?;
-        // The user has not set this depth, so it must not appear as the reason for the end.
-        if explored.stop == Some(Stop::Depth) && depth != task.limits.depth {
-            explored.stop = Some(Stop::Violation);
+        let has_stopped_at_violation = explored.stop == Some(Stop::Violation);
+        let has_stopped_at_interim_depth = explored.stop == Some(Stop::Depth) && depth != task.limits.depth;
+        if !has_stopped_at_violation && !has_stopped_at_interim_depth {
+            // The search is complete, or has reached a limit that would end any further search too.
+            return Ok(report_on(&explored));
         }
+
+        // A search that was cut short is reported only if the report confirms a violation, which is then the reason to
+        // stop. It may confirm none even after a stop at a violation, because it drops a path that loses a message.
+        explored.stop = Some(Stop::Violation);
         let report = report_on(&explored);
-        // A report drops a violation whose path loses a message, and then the search has to go on.
-        if explored.stop != Some(Stop::Violation) || report.verdict == Verdict::Violated {
+        if report.verdict == Verdict::Violated {
             return Ok(report);
         }
     }

@@ -5,7 +5,7 @@
 //!
 //! | what happened | consequence | function |
 //! |---|---|---|
-//! | a message was lost | the check is incomplete | [`overflow_reason`] |
+//! | in any world, a message was lost or a transaction rolled back, or a merge affects a `delay` | the check is incomplete | [`overflow_reason`] |
 //! | equal messages were merged | paths after that do not count, nor proofs of liveness | [`merged_reason`] |
 //! | a path delivers copies that were not counted | that path does not count | [`uncounted_reason`] |
 //! | a path ends in a transaction that is rolled back | that path does not count | [`undone_reason`] |
@@ -13,14 +13,16 @@
 //! A command's *inbox* names its hidden entities. A row of `slots` holds a waiting message, and the state of a row of
 //! `keys` records a loss, a merge or a rollback. A *ruling* is the result of the search for one rule.
 
+mod copies;
+
+pub(super) use copies::uncounted_reason;
+
 use crate::explored::Explored;
 use crate::report::internal::{command_text, siblings};
 use crate::rules::{Builtin, Ruling};
-use crate::state_graph::{Delivery, PathStep};
-use selvedge_spec::interpret::internal::has_uncounted_copies;
+use crate::state_graph::PathStep;
 use selvedge_spec::interpret::{self, Input, World, is_repeat};
 use selvedge_spec::ir::{Bound, Command, CommandId, Inbox, StateId, System};
-use std::collections::BTreeSet;
 
 /// Returns true if a row in this state records that a message did not fit into the bound.
 pub(crate) fn is_overflow(system: &System, entity: usize, state: StateId) -> bool {
@@ -69,7 +71,8 @@ fn first_merged<'s>(system: &'s System, explored: &Explored) -> Option<&'s Comma
     explored.states.iter().find_map(|(entity, state)| merged_command(system, *entity, *state))
 }
 
-/// Says which messages did not fit into the bound, if there were any.
+/// Says why messages make the whole check incomplete, if they do: some did not fit into the bound, were rolled back, or
+/// were merged although messages have a `delay`.
 pub(super) fn overflow_reason(system: &System, bound: &Bound, explored: &Explored) -> Option<String> {
     let mut reasons = Vec::new();
     for (command, most) in system.commands.iter().zip(&bound.messages) {
@@ -122,6 +125,8 @@ pub(super) fn undone_reason(system: &System, commands: &[(CommandId, Input)], ru
         None => world_after(system, last.act.reading(now), &last.before, commands.get(last.act.command as usize)?)?,
     };
 
+    // The outbox itself executes the routed commands, all those for one message in one transaction. So the rest of an
+    // open transaction consists of them.
     let routed = commands.iter().filter(|(id, _)| system.command(*id).inbox.as_ref().is_some_and(Inbox::is_routed));
     loop {
         if let Some(command) = system.commands.iter().find(|command| has_rolled_back(command, &world)) {
@@ -186,55 +191,6 @@ fn goes_on_after_loss(system: &System, path: &[PathStep], is_endless: bool) -> b
 
 fn has_lost_message(system: &System, world: &World) -> bool {
     world.all_rows().any(|(entity, row)| is_overflow(system, entity.0, row.state))
-}
-
-/// Says why no real run need follow the path of a ruling, if it delivers copies of a message that a slot has stopped
-/// counting. The search allows any number of them, which is enough for a proof but not for an example.
-pub(super) fn uncounted_reason(system: &System, commands: &[(CommandId, Input)], ruling: &Ruling) -> Option<String> {
-    if system.commands.iter().all(|command| command.inbox.is_none()) {
-        return None;
-    }
-
-    // A cycle is followed twice, because its second round can deliver what the first has emitted.
-    let path = ruling.decided.as_ref()?;
-    let cycle = ruling.again.and_then(|again| path.get(again..)).unwrap_or_default();
-    // The inboxes, by their `slots`, that have got a further message while a slot had stopped counting.
-    let mut miscounted = BTreeSet::new();
-    let mut now = system.clock_start;
-    for (index, step) in path.iter().chain(cycle).enumerate() {
-        if index < path.len() {
-            now = step.act.time_after(now);
-        }
-        if !matches!(step.act.way, Delivery::AtOnce | Delivery::Late(_) | Delivery::Skewed(_)) {
-            continue;
-        }
-        let (id, input) = &commands[step.act.command as usize];
-        let command = system.command(*id);
-        let Ok(result) = interpret::step_at(system, &step.before, *id, input, step.act.reading(now)) else { continue };
-
-        if let Some(inbox) = &command.inbox
-            && result.error.is_none()
-            && has_uncounted_copies(inbox, &step.before, Some(input))
-            && (is_repeat(command, input) || miscounted.contains(&inbox.slots))
-        {
-            let name = &command.name;
-            return Some(format!(
-                "a path was found on which more equal messages wait for `{name}` than the checker counts, so it may not \
-                 be real: raise `{name}.messages` in the bound"
-            ));
-        }
-
-        let outcome = command.outcome(result.outcome);
-        for receiver in &system.commands {
-            if let Some(inbox) = &receiver.inbox
-                && outcome.emissions().any(|emission| receiver.comes_from(emission.event))
-                && has_uncounted_copies(inbox, &step.before, None)
-            {
-                miscounted.insert(inbox.slots);
-            }
-        }
-    }
-    None
 }
 
 /// Describes the messages of the outbox that are rejected at the end of a path, and everything that waits for them.
