@@ -89,7 +89,7 @@ impl<'a> Evidence<'a> {
             for place in entity.state_ids().map(Some).chain([None]) {
                 for outcome in command.answers.at(place) {
                     let cell = (id, place, *outcome);
-                    if !self.found.cells.contains(&cell) && demands.has_cell(cell) {
+                    if !self.found.cells.contains(&cell) && demands.requires_cell(cell) {
                         goals.push(PathGoal::Cell(cell));
                         with_cells.insert(*outcome);
                     }
@@ -98,13 +98,13 @@ impl<'a> Evidence<'a> {
 
             // Some outcomes have to answer in no particular state, such as a transition from `any`.
             let others = command.outcome_ids().filter(|outcome| !with_cells.contains(outcome));
-            let missed = others.filter(|it| !self.is_reached((id, *it)) && demands.has_outcome(id, *it));
+            let missed = others.filter(|it| !self.is_reached((id, *it)) && demands.requires_outcome(id, *it));
             goals.extend(missed.map(|outcome| PathGoal::Outcome(id, outcome)));
 
             for also in command.outcomes.iter().flat_map(|outcome| &outcome.also) {
                 if let Effect::Move(taken) = also.effect
                     && !self.found.moves.contains(&(also.entity().0, taken))
-                    && demands.has_move(also.entity(), taken)
+                    && demands.requires_move(also.entity(), taken)
                     && !goals.contains(&PathGoal::Move(also.entity(), taken))
                 {
                     goals.push(PathGoal::Move(also.entity(), taken));

@@ -55,7 +55,7 @@ pub fn coverage_within(
                 continue;
             }
             let name = || format!("{}.{}", command.name, command.outcome(outcome).wire);
-            if is_reached || demands.has_outcome(id, outcome) {
+            if is_reached || demands.requires_outcome(id, outcome) {
                 coverage.outcomes.count(is_reached, name);
             }
         }
@@ -63,7 +63,7 @@ pub fn coverage_within(
             for outcome in command.answers.at(place) {
                 let is_reached = cells.contains(&(id, place, *outcome));
                 let is_ruled_out = place.is_none() && permanent.contain(command.entity);
-                if !is_reached && (is_ruled_out || !demands.has_cell((id, place, *outcome))) {
+                if !is_reached && (is_ruled_out || !demands.requires_cell((id, place, *outcome))) {
                     continue;
                 }
                 let at = place.map_or("absent", |state| entity.state(state).name.as_str());
@@ -75,14 +75,14 @@ pub fn coverage_within(
     for (index, entity) in system.entities.iter().enumerate() {
         for (id, mv) in entity.moves.iter().enumerate() {
             let is_reached = moves.contains(&(index, MoveId(id)));
-            if is_reached || demands.has_move(EntityId(index), MoveId(id)) {
+            if is_reached || demands.requires_move(EntityId(index), MoveId(id)) {
                 coverage.moves.count(is_reached, || mv.wire.clone());
             }
         }
         for state in entity.state_ids() {
             let name = || entity.state(state).name.text.clone();
             let is_reached = states.contains(&(index, state));
-            if is_reached || demands.has_state(EntityId(index), state) {
+            if is_reached || demands.requires_state(EntityId(index), state) {
                 coverage.states.count(is_reached, name);
             }
         }

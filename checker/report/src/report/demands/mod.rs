@@ -1,22 +1,31 @@
 //! The outcomes, cells, moves and states that some path has to reach: those that the author has written, and wants.
 //!
 //! With `never panics: self in Panicked`, no path has to reach `Panicked`, nor the transitions into it or out of it.
-//! Such items are *waived*. Waiving one cannot hide a fault in a rule: a path that reaches it is judged like any other.
+//! Leaving out such an item cannot hide a fault in a rule: a path that reaches it is judged like any other.
 //!
-//! A *cell* is an outcome of a command in one *place*: a state of its row, or `None` without a row. A command has a
-//! *sender* if it comes `from` an event, or `reads` inputs from its row.
+//! The demands are derived in this order:
+//!
+//! 1. An outcome is *excused* if the author has exempted it, or a rule forbids it.
+//! 2. A state is *waived* if the author allows it to be unreachable, or a rule forbids it.
+//! 3. An outcome is *wanted* if it is not excused, and can answer outside the waived states. A state into which only
+//!    unwanted outcomes lead is waived too, so this step is repeated.
+//! 4. A wanted outcome is *required*, unless it is only a precaution ([`senders`]) or prevents an [`overflow`].
+//!
+//! A *cell* is an outcome of a command in one *place*: a state of its row, or `None` without a row.
 
 mod forbidden;
+mod machines;
 mod overflow;
+mod senders;
 
 use crate::rules::Builtin;
 use crate::steps::Cell;
 use forbidden::{breaks_rule, is_forbidden};
+use machines::starts_from_group;
 use overflow::guards_against_overflow;
-use selvedge_spec::internal::{ExemptionOrigin, entered_state};
-use selvedge_spec::ir::{
-    Change, Command, CommandId, Effect, EntityId, ExemptPart, Expr, MoveId, Outcome, OutcomeId, Root, StateId, System,
-};
+use selvedge_spec::internal::entered_state;
+use selvedge_spec::ir::{Change, Command, CommandId, Effect, EntityId, MoveId, Outcome, OutcomeId, StateId, System};
+use senders::{has_sender, is_precaution};
 use std::collections::BTreeSet;
 
 /// The required coverage of a declaration.
@@ -39,7 +48,8 @@ impl<'a> Demands<'a> {
             }
         }
 
-        // A valid declaration has `#[allow(unreachable_state)]` on a state without facts.
+        // The analysis has no facts about a state that it finds unreachable. The author must have allowed that with
+        // `#[allow(unreachable_state)]`, or the declaration would be invalid.
         for (entity, state) in states(system) {
             if system.entity(entity).facts[state.0].is_none() || is_forbidden(system, entity, state) {
                 demands.waived_states.insert((entity, state));
@@ -65,23 +75,23 @@ impl<'a> Demands<'a> {
 
     /// Returns true if some row has to be in a state.
     #[must_use]
-    pub fn has_state(&self, entity: EntityId, state: StateId) -> bool {
+    pub fn requires_state(&self, entity: EntityId, state: StateId) -> bool {
         !self.waived_states.contains(&(entity, state))
     }
 
     /// Returns true if some row has to take a move.
     #[must_use]
-    pub fn has_move(&self, entity: EntityId, id: MoveId) -> bool {
+    pub fn requires_move(&self, entity: EntityId, id: MoveId) -> bool {
         let declared = self.system.entity(entity).move_(id);
         self.outcomes_with(&|change| takes_move(change, entity, id))
             .any(|(command, outcome)| self.is_wanted(command, outcome))
-            && self.has_state(entity, declared.to)
-            && declared.from.iter().any(|state| self.has_state(entity, *state))
+            && self.requires_state(entity, declared.to)
+            && declared.from.iter().any(|state| self.requires_state(entity, *state))
     }
 
     /// Returns true if an outcome has to answer.
     #[must_use]
-    pub fn has_outcome(&self, id: CommandId, outcome: OutcomeId) -> bool {
+    pub fn requires_outcome(&self, id: CommandId, outcome: OutcomeId) -> bool {
         let command = self.system.command(id);
         self.is_wanted(id, outcome)
             && !is_precaution(self.system, command, outcome)
@@ -90,21 +100,21 @@ impl<'a> Demands<'a> {
 
     /// Returns true if an outcome has to answer in a state, or without a row.
     #[must_use]
-    pub fn has_cell(&self, (id, place, outcome): Cell) -> bool {
+    pub fn requires_cell(&self, (id, place, outcome): Cell) -> bool {
         let command = self.system.command(id);
-        Self::has_cells(command)
-            && self.has_outcome(id, outcome)
-            && place.is_none_or(|state| self.has_state(command.entity, state))
+        Self::requires_cells(command)
+            && self.requires_outcome(id, outcome)
+            && place.is_none_or(|state| self.requires_state(command.entity, state))
             && !starts_from_group(self.system, id, outcome)
             && !rejects_the_rest(command.outcome(outcome))
     }
 
     /// Returns true if the outcomes of a command have to answer in each state in which the analysis expects them.
     ///
-    /// The analysis expects too many states if guards read other rows or a list. And a sender may never send its command
-    /// while the row is in some of the states.
+    /// The analysis expects too many states if guards read other rows or a list. And if the system itself sends the
+    /// command, it may never do so while the row is in some of the states.
     #[must_use]
-    pub fn has_cells(command: &Command) -> bool {
+    pub fn requires_cells(command: &Command) -> bool {
         let mut guards = command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref());
         !has_sender(command) && !guards.any(|guard| guard.relates_rows() || guard.reads_elements())
     }
@@ -113,7 +123,7 @@ impl<'a> Demands<'a> {
     fn is_wanted(&self, id: CommandId, outcome: OutcomeId) -> bool {
         let command = self.system.command(id);
         let states =
-            self.system.entity(command.entity).state_ids().filter(|state| self.has_state(command.entity, *state));
+            self.system.entity(command.entity).state_ids().filter(|state| self.requires_state(command.entity, *state));
         let mut places = states.map(Some).chain([None]);
         !self.excused.contains(&(id, outcome)) && places.any(|place| command.answers.at(place).contains(&outcome))
     }
@@ -123,7 +133,7 @@ impl<'a> Demands<'a> {
         let entity = self.system.entity(id);
         let enters = |change: &Change<'_>| change.entity == id && entered_state(entity, change.effect) == Some(state);
         let mut ways = self.outcomes_with(&enters).peekable();
-        self.has_state(id, state)
+        self.requires_state(id, state)
             && ways.peek().is_some()
             && !ways.any(|(command, outcome)| self.is_wanted(command, outcome))
     }
@@ -153,55 +163,4 @@ fn takes_move(change: &Change<'_>, entity: EntityId, id: MoveId) -> bool {
 /// Returns true for `otherwise => reject ...`. Its author has not said that anything is left to reject in each state.
 fn rejects_the_rest(outcome: &Outcome) -> bool {
     outcome.guard.is_none() && outcome.is_rejection()
-}
-
-/// Returns true for a machine's transition from `any` or from a group. Its author has not written each of these states.
-fn starts_from_group(system: &System, id: CommandId, outcome: OutcomeId) -> bool {
-    let command = system.command(id);
-    if command.due.is_some() || !has_implicit_refusal(system, id) {
-        return false;
-    }
-
-    let entity = system.entity(command.entity);
-    let Some(states) = command.outcome(outcome).guard.as_ref().and_then(source_states) else { return true };
-    states.len() > 1 && entity.groups.iter().any(|group| group.states == *states)
-}
-
-/// Returns true for a command of a machine that has an implicit outcome for when no transition applies.
-fn has_implicit_refusal(system: &System, id: CommandId) -> bool {
-    system.exemptions.iter().any(|exemption| {
-        matches!(exemption.part, ExemptPart::Outcome(command, _) if command == id)
-            && ExemptionOrigin::of(system, exemption) == ExemptionOrigin::Implicit
-    })
-}
-
-/// Returns the states with which the guard of a transition begins; `None` for `any`.
-fn source_states(guard: &Expr) -> Option<&BTreeSet<StateId>> {
-    match guard {
-        Expr::In(Root::Row, states) => Some(states),
-        Expr::All(parts) => source_states(parts.first()?),
-        _ => None,
-    }
-}
-
-fn has_sender(command: &Command) -> bool {
-    command.from.is_some() || !command.reads.is_empty()
-}
-
-/// Returns true for an outcome that a command may have only for messages that its sender never sends.
-fn is_precaution(system: &System, command: &Command, outcome: OutcomeId) -> bool {
-    let changes_nothing = !command.outcome(outcome).changes_rows();
-    let needs_absent_row = !command.answers.states.iter().any(|answers| answers.contains(&outcome));
-    if has_sender(command) && needs_absent_row && changes_nothing {
-        return true;
-    }
-
-    // The outbox sends the service neither repeats nor messages out of order. The last outcome has to answer whatever is left.
-    is_routed(system, command) && (changes_nothing || outcome.0 + 1 == command.outcomes.len())
-}
-
-/// Returns true if both a command and the event that sends it belong to the service.
-fn is_routed(system: &System, command: &Command) -> bool {
-    let Some(event) = command.from.as_ref().and_then(|from| from.event) else { return false };
-    !system.is_outside(command.entity) && system.boundary.is_none_or(|service| event.0 < service.events)
 }
