@@ -1,35 +1,65 @@
 //! A path that the system under check has executed, and the part of it that decides a rule.
 //!
-//! A *witness* is the world or the step at which a rule is broken, or has its example.
+//! The *witness* of a rule is the world or the step at which the rule is broken, or at which the example that it asks
+//! for occurs.
 //!
-//! A world is *settled* if no transaction is open in it. The graph also has the worlds between the commands of one
-//! transaction, so the witness of a declared rule about worlds counts only if a settled world confirms it. For example, a
-//! transaction debits one account and then credits another. The total is wrong in between, but no rule sees that.
+//! Each *action* of a path is one command or one wait, but several commands can form one transaction. A world is
+//! *settled* if no transaction is open in it. Declared rules about worlds are judged in settled worlds:
+//!
+//! | actions so far | last action | total of two accounts | settled |
+//! |---|---|---|---|
+//! | 0 | | 10 | yes |
+//! | 1 | a transaction debits 3 | 7 | no |
+//! | 2 | the same transaction credits 3 | 10 | yes |
+//!
+//! The execution records the world after one action as a witness against "the total is always 10". No settled world
+//! confirms that, so the path does not decide the rule.
 
 use crate::rules::{RuleId, RuleRef, premise};
 use crate::state_graph::{Action, Cell, PathStep, StateGraph, Witness, WorldId};
+use selvedge_spec::internal::inserted;
 use selvedge_spec::interpret::{Input, Scope, World};
-use selvedge_spec::ir::{CommandId, RuleBody, RuleKind, System};
+use selvedge_spec::ir::{CommandId, Expr, Rule, RuleBody, RuleKind, System};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// Steps with real values and instants.
-#[derive(Default)]
+/// A path that is ready to be executed, with real values and instants.
 pub(super) struct PlannedPath {
     /// The commands, to which the actions refer by index.
     pub(super) commands: Vec<(CommandId, Input)>,
     pub(super) actions: Vec<Action>,
-    /// For each number of actions after which no transaction is open, the rows with the logs of messages, and the time.
-    /// It is empty for a path of a search, in which each command is a transaction.
-    pub(super) settled: BTreeMap<usize, (Arc<World>, i64)>,
-    /// The answers, also those that were rolled back.
+    pub(super) settled: Settled,
+    /// The outcomes with which the interpreter has answered the commands, also in transactions that were rolled back.
     pub(super) cells: Vec<Cell>,
 }
 
+/// The worlds of a path in which no transaction is open.
+pub(super) enum Settled {
+    /// Each command is a transaction of its own, as in the path of a search.
+    All,
+    /// Only these worlds are settled. The key is the number of actions before the world.
+    Only(BTreeMap<usize, TimedWorld>),
+}
+
+/// A world of the interpreter, which includes the logs of messages, and the time in it.
+pub(super) struct TimedWorld {
+    pub(super) world: Arc<World>,
+    pub(super) now: i64,
+}
+
+impl TimedWorld {
+    /// Returns the value of a condition; `None` if it cannot be evaluated.
+    fn value_of(&self, system: &System, condition: &Expr) -> Option<bool> {
+        Scope::world(system, &self.world).at(self.now).holds(condition).ok()
+    }
+}
+
+/// A path, and the result of its execution.
 pub(super) struct ExecutedPath {
     pub(super) path: PlannedPath,
+    /// The worlds that the path has visited, and the witness of each rule among them, whether settled or not.
     pub(super) graph: StateGraph,
-    /// The world before each action, and then the last one. It ends early at a step that fails.
+    /// The id in `graph` of the world after 0, 1, 2, ... actions. The list ends early at a step that fails.
     pub(super) worlds: Vec<WorldId>,
 }
 
@@ -39,25 +69,28 @@ impl ExecutedPath {
         self.worlds.len() > self.path.actions.len()
     }
 
-    /// Returns true if the premise of a rule has held. For a declared rule about worlds, that must be in a settled
-    /// world, unless the rule is a constraint on single rows, which also applies within a transaction.
+    /// Lists the settled worlds of a path that is [`Settled::Only`], in the order in which it has first visited them.
+    /// A world that it has visited several times is listed once, with the time of the last visit.
+    pub(super) fn distinct_settled_worlds(&self) -> Vec<&TimedWorld> {
+        let Settled::Only(settled) = &self.path.settled else { return Vec::new() };
+        let with_ids = settled.iter().filter_map(|(length, world)| Some((*self.worlds.get(*length)?, world)));
+        let by_id: BTreeMap<WorldId, &TimedWorld> = inserted(with_ids);
+        by_id.into_values().collect()
+    }
+
+    /// Returns true if the premise of a rule has held, in a world that counts for the rule.
     pub(super) fn exercises(&self, system: &System, rule: RuleId) -> bool {
         if self.graph.record(rule).exercised == 0 {
             return false;
         }
 
-        // A path has one world more than it has actions.
-        let has_unsettled_worlds = self.path.settled.len() <= self.path.actions.len();
-        if has_unsettled_worlds
-            && let RuleRef::Declared(index) = rule.rule()
-            && let Some(declared) = system.rules.get(index).filter(|it| it.row_constraint().is_none())
-            && let RuleBody::World(body) = &declared.body
-        {
-            let premise = premise(body, declared.kind != RuleKind::Never);
-            let mut settled = self.path.settled.values();
-            return settled.any(|(world, now)| Scope::world(system, world).at(*now).holds(&premise).ok() == Some(true));
+        let Settled::Only(settled) = &self.path.settled else { return true };
+        let world_count = self.path.actions.len() + 1;
+        if settled.len() == world_count {
+            return true;
         }
-        true
+        let Some(premise) = premise_to_confirm(system, rule) else { return true };
+        settled.values().any(|world| world.value_of(system, &premise) == Some(true))
     }
 
     /// Returns true if a rule has a witness that counts. A rule that cannot be evaluated (`meaningless`) has one too.
@@ -95,29 +128,52 @@ impl ExecutedPath {
 
     /// Returns the number of actions after which a witness shows; `None` if it never does.
     fn length_to(&self, system: &System, rule: RuleId, witness: Witness) -> Option<usize> {
-        if let Some(action) = witness.act {
-            let mut steps = self.worlds.iter().zip(&self.path.actions);
-            return steps.position(|step| step == (&witness.world, &action)).map(|index| index + 1);
+        match witness.act {
+            Some(action) => self.length_to_step(witness.world, action),
+            None => self.length_to_world(system, rule, witness.world),
         }
-
-        let first_visit = self.worlds.iter().position(|world| *world == witness.world)?;
-        let declared = match rule.rule() {
-            RuleRef::Declared(index) if !self.path.settled.is_empty() => system.rules.get(index),
-            _ => None,
-        };
-        let Some((RuleBody::World(condition), kind)) = declared.map(|rule| (&rule.body, rule.kind)) else {
-            return Some(first_visit);
-        };
-
-        // The witness may lie within a transaction. So seek the first settled world from there on that decides the rule:
-        // the condition of an `always` is false, that of another rule is true, or it cannot be evaluated.
-        let undecided_value = kind == RuleKind::Always;
-        for (length, (world, now)) in self.path.settled.range(first_visit..self.worlds.len()) {
-            let value = Scope::world(system, world).at(*now).holds(condition).ok();
-            if value != Some(undecided_value) {
-                return Some(*length);
-            }
-        }
-        None
     }
+
+    /// Returns the number of actions up to and including the first that takes `action` in the world `before`.
+    fn length_to_step(&self, before: WorldId, action: Action) -> Option<usize> {
+        let mut steps = self.worlds.iter().zip(&self.path.actions);
+        steps.position(|step| step == (&before, &action)).map(|index| index + 1)
+    }
+
+    /// Returns the number of actions before a world. For a declared rule about worlds, the path goes on from there to
+    /// the first settled world that decides the rule too.
+    fn length_to_world(&self, system: &System, rule: RuleId, witness: WorldId) -> Option<usize> {
+        let first_visit = self.worlds.iter().position(|world| *world == witness)?;
+        let Settled::Only(settled) = &self.path.settled else { return Some(first_visit) };
+        let Some((declared, condition)) = rule_about_worlds(system, rule) else { return Some(first_visit) };
+
+        let mut later = settled.range(first_visit..self.worlds.len());
+        let (length, _) = later.find(|(_, world)| match world.value_of(system, condition) {
+            Some(value) if declared.kind == RuleKind::Always => !value,
+            Some(value) => value,
+            // A rule that cannot be evaluated counts as violated.
+            None => true,
+        })?;
+        Some(*length)
+    }
+}
+
+/// Returns a rule with its condition, if it is a declared rule about worlds.
+fn rule_about_worlds(system: &System, rule: RuleId) -> Option<(&Rule, &Expr)> {
+    let RuleRef::Declared(index) = rule.rule() else { return None };
+    let declared = system.rules.get(index)?;
+    let RuleBody::World(condition) = &declared.body else { return None };
+    Some((declared, condition))
+}
+
+/// Returns the premise of a rule if it has to hold in a settled world; `None` if any world or step counts.
+fn premise_to_confirm(system: &System, rule: RuleId) -> Option<Expr> {
+    let (declared, condition) = rule_about_worlds(system, rule)?;
+    // The database tests a constraint on single rows after each command, and so also within a transaction.
+    if declared.row_constraint().is_some() {
+        return None;
+    }
+
+    let claimed_value = declared.kind != RuleKind::Never;
+    Some(premise(condition, claimed_value))
 }

@@ -1,8 +1,11 @@
-//! The goals of runs and of the solver: the coverage, examples and counterexamples that the searches have not found.
+//! The goals of runs and of the solver: the coverage, examples and counterexamples that no path has reached yet.
 //!
 //! A *cell* is an outcome of a command in one state of its row. An *example* is a path to a cell, to the premise of a
 //! rule, or to the condition of a `reach` or `hazard`. A rule is *open* while it has neither a proof nor a
 //! counterexample. Goals only direct the effort: leaving one out cannot make a rule pass.
+//!
+//! Take `always paid: all o in Order: o is Shipped implies o.is_charged`. While the rule is open, its goal is a
+//! counterexample. Once induction has proved it, its goal is a shipped order, which shows that it is not vacuous.
 
 use super::Evidence;
 use crate::limits::Stop;
@@ -34,32 +37,61 @@ impl PathGoal {
     }
 }
 
+/// The part that the declared bounds play in finding examples.
+enum ExamplesFromBounds {
+    /// The bounds have been searched before this check. They have reached every example, or a violation has made the
+    /// missing ones irrelevant.
+    AllFound,
+    /// The bounds have been searched before this check, and have missed some example.
+    SomeMissed,
+    /// A bound is searched at the end of this check, as with `--unbounded`. It has the user's own values.
+    FoundLater,
+    /// No bound is declared, or this check consists of runs and the solver alone. The latter is the case with time or
+    /// messages, where the search of a bound can take far longer than they do.
+    NotExpected,
+}
+
 impl<'a> Evidence<'a> {
-    /// Returns true if a path from outside the searches may decide a rule. A search that tries every value and enough
-    /// rows finds the shortest path, so a rule of such a search waits for it, even if a limit has ended it.
+    /// Returns true if a path from a run, from the solver or from a derived bound may decide a rule.
     pub(crate) fn accepts_path(&self, rule: RuleId) -> bool {
+        !self.ignores(rule) && !self.has_path(rule) && !self.waits_for_exhaustive_search(rule)
+    }
+
+    /// Returns true if a limit has ended a search that would have decided a rule with its shortest path. The rule then
+    /// stays incomplete, and does not get a longer path from another method.
+    fn waits_for_exhaustive_search(&self, rule: RuleId) -> bool {
         let evidence = &self.rules[rule.0];
-        // After declared bounds, a limit of worlds was meant for those. A lack of memory would end the runs too.
-        let is_for_bounds = |stop: &String| self.adds_to_bounds && stop.starts_with(Stop::Worlds.reason());
-        let is_stopped = evidence.stop.as_ref().is_some_and(|stop| !is_for_bounds(stop));
-        let waits_for_search = is_stopped && evidence.obstacles.is_empty();
-        !self.ignores(rule) && !self.has_path(rule) && !waits_for_search
+        let Some(stop_reason) = &evidence.stop else { return false };
+
+        // An obstacle is a reason why the search would be no proof even without the limit.
+        let is_exhaustive = evidence.obstacles.is_empty();
+        // If declared bounds have been searched before, the user's limit of worlds was meant for those.
+        let is_limit_of_bounds = self.adds_to_bounds && stop_reason.starts_with(Stop::Worlds.reason());
+        is_exhaustive && !is_limit_of_bounds
     }
 
     fn needs_path(&self, rule: RuleId) -> bool {
         self.accepts_path(rule) && !self.rules[rule.0].is_proof()
     }
 
-    /// Returns true if runs and the solver need not seek examples, because a declared bound supplies them.
-    fn leaves_examples_to_bound(&self) -> bool {
+    fn examples_from_bounds(&self) -> ExamplesFromBounds {
         if self.adds_to_bounds {
-            // The bounds have been searched. Examples are still sought if the bounds have missed some, or while a rule
-            // is open, because the worlds on the way to them help to decide it.
-            return !self.bounds_lack_examples && !self.has_open_rule();
+            if self.bounds_lack_paths { ExamplesFromBounds::SomeMissed } else { ExamplesFromBounds::AllFound }
+        } else if self.setting.bound.is_some() && self.has_searches {
+            ExamplesFromBounds::FoundLater
+        } else {
+            ExamplesFromBounds::NotExpected
         }
-        // The bound has the user's own values. But with time or messages (no `has_searches`), its search can take far
-        // longer than the runs and the solver.
-        self.setting.bound.is_some() && self.has_searches
+    }
+
+    /// Returns true if runs and the solver are to seek examples, and not only counterexamples.
+    fn seeks_examples(&self) -> bool {
+        match self.examples_from_bounds() {
+            // The worlds on the way to the examples help to decide an open rule.
+            ExamplesFromBounds::AllFound => self.has_open_rule(),
+            ExamplesFromBounds::FoundLater => false,
+            ExamplesFromBounds::SomeMissed | ExamplesFromBounds::NotExpected => true,
+        }
     }
 
     /// Returns true if some path could still add to the report.
@@ -77,7 +109,7 @@ impl<'a> Evidence<'a> {
         let mut goals = Vec::new();
         let is_wanted = self.seeks_coverage || self.has_open_rule();
         // All rules about coverage share the goals of `every_outcome_reached`.
-        if !is_wanted || self.leaves_examples_to_bound() || !self.needs_path(Builtin::EveryOutcomeReached.into()) {
+        if !is_wanted || !self.seeks_examples() || !self.needs_path(Builtin::EveryOutcomeReached.into()) {
             return goals;
         }
 
@@ -115,30 +147,33 @@ impl<'a> Evidence<'a> {
         goals
     }
 
-    /// Lists the paths that declared rules lack: a counterexample of each open rule, and without a bound also the
-    /// examples for `reach` and `hazard`, and for the premises of rules that induction or a rank may prove.
+    /// Lists the paths that the declared rules lack.
     pub(crate) fn rule_goals(&self) -> Vec<PathGoal> {
+        let seeks_examples = self.seeks_examples();
         let mut goals = Vec::new();
         for (index, rule) in self.setting.system.rules.iter().enumerate() {
-            let id = RuleId::declared(index);
-            let is_example = Kind::from(rule.kind).is_search();
             if searched_condition(rule).is_none() {
                 continue;
             }
-            let is_left_to_bound = || is_example && self.leaves_examples_to_bound();
-            if self.needs_path(id) && !is_left_to_bound() {
+
+            let id = RuleId::declared(index);
+            let is_decided_by_example = Kind::from(rule.kind).is_search();
+            if (seeks_examples || !is_decided_by_example) && self.needs_path(id) {
                 goals.push(PathGoal::Decision(index));
-            } else if self.rules[id.0].is_inductive
-                && self.found.rulings[id.0].exercised == 0
-                && !self.leaves_examples_to_bound()
-            {
+            } else if seeks_examples && self.is_proved_without_premise(id) {
                 goals.push(PathGoal::Premise(index));
             }
         }
-        if !self.leaves_examples_to_bound() {
+
+        if seeks_examples {
             goals.extend(self.liveness_without_premise().iter().map(|rule| PathGoal::Premise(rule.index)));
         }
         goals
+    }
+
+    /// Returns true if induction has proved a rule, but no path has reached its premise, so that it may be vacuous.
+    fn is_proved_without_premise(&self, rule: RuleId) -> bool {
+        self.rules[rule.0].is_inductive && self.found.rulings[rule.0].exercised == 0
     }
 
     pub(crate) fn is_reached(&self, step: (CommandId, OutcomeId)) -> bool {

@@ -56,15 +56,15 @@ impl<'a> Evidence<'a> {
         let Some(steps) = executed.all_steps() else { return };
         let Some(rule) = self.setting.row_liveness(id) else { return };
 
-        self.found.rulings[id.0] = Ruling {
+        let ruling = Ruling {
             exercised: 1,
-            decided: Some(self.with_shifted_commands(steps)),
+            decided: Some(steps),
             first: executed.graph.rows(0),
             again: matches!(hang.end, HangEnd::Cycle).then_some(hang.stem),
             meaningless: None,
             detail: describe(rule, hang),
         };
-        self.commands.extend_from_slice(&executed.path.commands);
+        self.set_ruling(id, ruling, &executed.path.commands);
         self.rules[id.0].path_origin = Some(FOUND_BY_SEARCH);
     }
 }

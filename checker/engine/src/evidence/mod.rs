@@ -17,25 +17,33 @@
 //! | `setting` | what is fixed for a check |
 //! | `order` | the methods that add to it, the cheapest first |
 //! | `selection`, `goals` | the rules that are asked for, and the paths that are still missing |
-//! | `rule` | what is known about one rule |
-//! | `execution`, `executed_path`, `hang` | execute a proposed path, and record what it shows |
+//! | `rule`, `form` | what is known about one rule, and the kind of evidence that decides it |
+//! | `execution`, `lockstep`, `executed_path` | execute a proposed path |
+//! | `shortening`, `recording`, `hang` | shorten an executed path, and record what it shows |
 //! | `proof_file`, `kept`, `new_entries` | read and write the lemmas, invariants and paths that are kept between checks |
-//! | `verdicts`, `summary`, `notes` | the scope of each verdict, and the report |
+//! | `verdicts`, `fallback` | the verdict of one rule with its scope, without a bound or else within one |
+//! | `reporting`, `summary`, `notes` | the report |
 //!
 //! `docs/internals/soundness.md` lists the assumptions of the proofs.
 
 mod executed_path;
 mod execution;
+mod fallback;
+mod form;
 mod goals;
 mod hang;
 mod kept;
+mod lockstep;
 mod new_entries;
 mod notes;
 mod order;
 mod proof_file;
+mod recording;
+mod reporting;
 mod rule;
 mod selection;
 mod setting;
+mod shortening;
 mod summary;
 mod verdicts;
 
@@ -57,12 +65,15 @@ use crate::options::Options;
 use crate::report::{Report, UnboundedReport};
 use crate::rules::{Kind, RuleId, Ruling, rules_of};
 use crate::simulation::Run;
-use execution::NO_PATH;
 use kept::KeptProofs;
+use recording::NO_PATH;
 use selvedge_spec::interpret::{Input, World};
 use selvedge_spec::ir::{CommandId, EntityId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+
+/// The name that the report of a check without a bound has in place of that of a bound.
+const NO_BOUND: &str = "none";
 
 /// The reason why no search decides a rule of a declaration with time or messages.
 const TIME_OR_MESSAGES: &str = "no search without a bound covers time, messages or `reads`";
@@ -81,7 +92,7 @@ pub(crate) struct Evidence<'a> {
     /// [`Self::add_to`] sets it before any method runs.
     pub(crate) adds_to_bounds: bool,
     /// True if the declared bounds have missed an outcome or a premise, so that examples are of interest too.
-    bounds_lack_examples: bool,
+    bounds_lack_paths: bool,
     /// False if [`Self::select`] has left out all rules about coverage.
     seeks_coverage: bool,
     /// The rules whose violation ends the check; `None` unless [`Self::seek_only`] was called.
@@ -107,8 +118,8 @@ pub(crate) struct Evidence<'a> {
     pub(crate) run_count: usize,
     /// The limit that ended the first random runs early.
     pub(crate) runs_stop: Option<Stop>,
-    /// The search that decides the rules which need a bound.
-    bounded: Option<Report>,
+    /// The search within a bound that decides the rules which no other method decides.
+    fallback: Option<Report>,
     /// The rules over steps that an outcome which they skip would break, each with that outcome.
     pub(crate) false_where_skipped: BTreeMap<String, String>,
     /// The maximum number of rows that the proofs assume of some entities, so that sums over them are exact.
@@ -140,7 +151,7 @@ impl<'a> Evidence<'a> {
             setting,
             subject: "nothing",
             adds_to_bounds: false,
-            bounds_lack_examples: false,
+            bounds_lack_paths: false,
             seeks_coverage: true,
             sought: None,
             has_report: true,
@@ -153,7 +164,7 @@ impl<'a> Evidence<'a> {
             runs_to_premises: BTreeMap::new(),
             run_count: 0,
             runs_stop: None,
-            bounded: None,
+            fallback: None,
             false_where_skipped: BTreeMap::new(),
             row_limits: BTreeMap::new(),
             missing_solver: None,
@@ -189,11 +200,6 @@ impl<'a> Evidence<'a> {
             !seeks_example && self.path_length(id) <= steps
         };
         self.setting.options.limits.fail_fast && (0..self.rules.len()).map(RuleId).any(is_broken)
-    }
-
-    /// Takes the verdicts of a search within a bound for the rules that no other method decides.
-    pub(crate) fn fall_back_on(&mut self, bounded: Report) {
-        self.bounded = Some(bounded);
     }
 }
 

@@ -1,10 +1,17 @@
-//! The rules on which a check spends work, and what is known about them before any method runs.
+//! Sets up a check without a bound: the rules on which it spends work, and what is known before any method runs.
+//!
+//! A *skipped* rule needs no verdict, and the report leaves it out unless some path happens to decide it.
+//!
+//! A caller makes those of the following calls that it needs. Two pairs of them have a fixed order:
+//!
+//! - [`Evidence::forgo_searches`] comes before [`Evidence::prepare`], which notes for each rule that no search proves it.
+//! - [`Evidence::select`] comes before [`Evidence::add_to`], which skips further rules.
 
-use super::{Evidence, TIME_OR_MESSAGES};
+use super::{Evidence, NO_BOUND, TIME_OR_MESSAGES};
 use crate::declaration::CommandError;
 use crate::report::internal::{has_final_violation, lacks_example};
 use crate::report::{Extent, Report, RuleReport};
-use crate::rules::{Builtin, Kind, RuleId, RuleRef, rules_of};
+use crate::rules::{Builtin, Kind, RuleId, RuleInfo, RuleRef, rules_of};
 use crate::verdict::Verdict;
 
 /// The built-in rules about coverage.
@@ -35,7 +42,7 @@ impl Evidence<'_> {
         Ok(())
     }
 
-    /// Spends no work on the rules that are not selected.
+    /// Skips exactly those rules whose names are not selected.
     pub(crate) fn select(&mut self, is_selected: &dyn Fn(&str) -> bool) {
         let rules = rules_of(self.setting.system);
         for (rule, evidence) in rules.iter().zip(&mut self.rules) {
@@ -47,13 +54,13 @@ impl Evidence<'_> {
             || rules.iter().any(|rule| rule.kind == Kind::Reach && is_selected(&rule.name));
     }
 
-    /// Makes this check a supplement to `known`, the report on the declared bounds. It skips the rules that are already
-    /// violated or proved, and those that are left to the bounds, unless a rule still lacks its example.
+    /// Makes this check a supplement to `known`, the report on the declared bounds: it seeks only what that lacks.
     pub(crate) fn add_to(&mut self, known: &Report) {
         self.adds_to_bounds = true;
-        self.bounds_lack_examples =
-            known.rules.iter().any(|rule| lacks_path(known, rule)) && !has_final_violation(known);
-        if self.bounds_lack_examples {
+        // After a violation that no further path can undo, the check fails whatever else is reached.
+        self.bounds_lack_paths = known.rules.iter().any(|rule| lacks_path(known, rule)) && !has_final_violation(known);
+        if self.bounds_lack_paths {
+            // The runs then aim only at the outcomes, moves and states that the bounds have missed.
             let reached = &known.coverage.reached;
             self.found.cells.extend(&reached.cells);
             self.found.moves.extend(&reached.moves);
@@ -61,28 +68,35 @@ impl Evidence<'_> {
         }
 
         for (index, info) in rules_of(self.setting.system).iter().enumerate() {
-            if known.rules.iter().any(|it| it.name == info.name && lacks_example(known, it)) {
-                continue;
+            if !self.can_add_to(known, RuleId(index), info) {
+                self.rules[index].is_skipped = true;
             }
-
-            let is_violated = known.rules.iter().any(|it| it.name == info.name && it.verdict == Verdict::Violated);
-            // A report on the bound "none" is a single proof, which covers only the first rows that it assumes.
-            let is_proved = info.kind != Kind::Builtin
-                && known.scope(&info.name).is_some_and(|it| it.extent == Extent::Unbounded)
-                && known.bound != "none";
-            let names_bounds = self.setting.declared_rule(RuleId(index)).is_some_and(|rule| !rule.within.is_empty());
-            self.rules[index].is_skipped |= is_violated || is_proved || names_bounds || info.kind.is_search();
         }
     }
 
-    /// Asks only for violations of some safety rules, and ends the check at the first.
+    /// Returns true if the methods without a bound can say more about a rule than the report `known` does.
+    fn can_add_to(&self, known: &Report, id: RuleId, info: &RuleInfo) -> bool {
+        let result = known.rules.iter().find(|rule| rule.name == info.name);
+        if matches!(info.kind, Kind::Reach | Kind::Hazard) {
+            // Such a rule needs one example, which may lie beyond the bounds.
+            return result.is_some_and(|rule| lacks_example(known, rule));
+        }
+
+        let is_violated = result.is_some_and(|rule| rule.verdict == Verdict::Violated);
+        let claims_only_bounds = self.setting.declared_rule(id).is_some_and(|rule| !rule.within.is_empty());
+        !is_violated && !claims_only_bounds && !is_proved_for_all_bounds(known, info)
+    }
+
+    /// Restricts the check to runs, and ends it at the first violation of a sought safety rule. The report calls the
+    /// system under check "the mutant", unless [`Self::prepare`] later asks the system for its description.
     pub(crate) fn seek_only(&mut self, is_sought: &dyn Fn(&str) -> bool) {
         self.subject = "the mutant";
         self.forgo_searches();
         self.sought = Some(self.safety_rules(is_sought));
     }
 
-    /// Lets runs take the place of the searches of arrangements. Otherwise all that is not reached would count as unreachable.
+    /// Declares that runs take the place of the exhaustive searches of a few rows (`cutoff`). Without this call, all
+    /// that the runs do not reach would count as unreachable.
     pub(crate) fn forgo_searches(&mut self) {
         self.has_searches = false;
         self.reason_for_runs = Some("only runs were asked for");
@@ -94,7 +108,17 @@ impl Evidence<'_> {
     }
 }
 
-/// Returns true if the bounds have not reached an example, a premise or an outcome, whether or not their search has ended.
+/// Returns true if a report has a proof of a declared rule that covers the first rows of every bound.
+fn is_proved_for_all_bounds(known: &Report, info: &RuleInfo) -> bool {
+    let has_proof = known.scope(&info.name).is_some_and(|scope| scope.extent == Extent::Unbounded);
+    // If the first bound has too few slots for its messages, the plan passes the report of one check without a bound in
+    // its place. The proofs in that report cover only the first rows of that bound.
+    let is_of_one_bound = known.bound == NO_BOUND;
+    info.kind != Kind::Builtin && has_proof && !is_of_one_bound
+}
+
+/// Returns true if the bounds have missed a path that a rule needs: one to its premise, to the outcomes, moves or states
+/// that it asks for, or to the condition of a `reach` or a `hazard`.
 fn lacks_path(known: &Report, rule: &RuleReport) -> bool {
     rule.verdict == Verdict::Vacuous
         || is_about_coverage(&rule.name) && rule.verdict == Verdict::Incomplete

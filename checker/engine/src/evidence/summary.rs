@@ -27,6 +27,19 @@ impl ProvedShare {
     }
 }
 
+/// The safety rules that the summary of a report counts.
+enum Counted {
+    /// The check is made of runs and the solver alone, as with time or messages, and no safety rule is declared.
+    NoRule,
+    /// Only the declared rules, as in "3 of 3 declared safety rules are proved", because no search has proved a
+    /// built-in one.
+    Declared,
+    /// Both kinds, as in "2 of 3 declared safety rules and 9 of 9 built-in ones are proved".
+    DeclaredAndBuiltin,
+    /// None needs counting, since all declared and built-in rules are proved and no rule was skipped.
+    AllProved,
+}
+
 impl Evidence<'_> {
     /// Names the limit that left a rule undecided, or else the undecided rules.
     pub(crate) fn incomplete(&self, report: &Report) -> Option<String> {
@@ -50,9 +63,30 @@ impl Evidence<'_> {
         Some(format!("not decided without a bound: {}", names.join(", ")))
     }
 
-    /// Writes a sentence such as "2 of 3 declared safety rules are proved for every value and any number of rows." The
-    /// total includes the rules that name bounds.
+    /// Writes a sentence such as "2 of 3 declared safety rules are proved for every value and any number of rows."
     pub(super) fn summary(&self, report: &Report) -> String {
+        let (declared, builtin) = self.proved_shares(report);
+        let rules = match self.counted(&declared, &builtin) {
+            Counted::NoRule => return "The declaration has no safety rule.".to_owned(),
+            Counted::Declared => format!("{} declared safety rules are proved", declared.text()),
+            Counted::DeclaredAndBuiltin => {
+                format!("{} declared safety rules and {} built-in ones are proved", declared.text(), builtin.text())
+            }
+            Counted::AllProved => "Every safety rule holds".to_owned(),
+        };
+
+        let start = match self.setting.bound {
+            Some(bound) if !bound.start.is_empty() => format!(", from the first rows of the bound `{}`", bound.name),
+            _ if self.setting.system.bounds.iter().any(|bound| !bound.start.is_empty()) => {
+                ", from an empty store".to_owned()
+            }
+            _ => String::new(),
+        };
+        format!("{rules} for every value and any number of rows{start}.")
+    }
+
+    /// Counts the proofs among the declared safety rules, also those that name bounds, and among the built-in ones.
+    fn proved_shares(&self, report: &Report) -> (ProvedShare, ProvedShare) {
         let mut declared = ProvedShare::default();
         let mut builtin = ProvedShare::default();
         for (index, info) in rules_of(self.setting.places.system).iter().enumerate() {
@@ -65,31 +99,23 @@ impl Evidence<'_> {
                 _ => {}
             }
         }
+        (declared, builtin)
+    }
 
-        if !self.has_searches && declared.total == 0 {
-            return "The declaration has no safety rule.".to_owned();
+    fn counted(&self, declared: &ProvedShare, builtin: &ProvedShare) -> Counted {
+        // The built-in rules are mentioned for their proofs only if the exhaustive searches of a few rows have run.
+        let mentions_builtin = self.has_searches && builtin.proved > 0;
+        if declared.total > 0 && !mentions_builtin {
+            return Counted::Declared;
+        }
+        if declared.total == 0 && !self.has_searches {
+            return Counted::NoRule;
         }
 
         let total = declared.total + builtin.total;
         let is_all_proved = total > 0 && declared.proved + builtin.proved == total;
-        // The sentence leaves the built-in rules out unless a search has proved some.
-        let has_builtin_proof = self.has_searches && builtin.proved > 0;
-        let rules = if declared.total > 0 && !has_builtin_proof {
-            format!("{} declared safety rules are proved", declared.text())
-        } else if !is_all_proved || self.rules.iter().any(|it| it.is_skipped) {
-            format!("{} declared safety rules and {} built-in ones are proved", declared.text(), builtin.text())
-        } else {
-            "Every safety rule holds".to_owned()
-        };
-
-        let start = match self.setting.bound {
-            Some(bound) if !bound.start.is_empty() => format!(", from the first rows of the bound `{}`", bound.name),
-            _ if self.setting.system.bounds.iter().any(|bound| !bound.start.is_empty()) => {
-                ", from an empty store".to_owned()
-            }
-            _ => String::new(),
-        };
-        format!("{rules} for every value and any number of rows{start}.")
+        let has_skipped_rule = self.rules.iter().any(|rule| rule.is_skipped);
+        if is_all_proved && !has_skipped_rule { Counted::AllProved } else { Counted::DeclaredAndBuiltin }
     }
 
     /// Says how many liveness rules are proved, and whether others hold only within a derived bound.

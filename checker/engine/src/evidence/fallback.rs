@@ -1,0 +1,105 @@
+//! Falls back on a search within a bound for the rules that the methods without a bound leave undecided.
+//!
+//! The plan asks [`Evidence::rules_for_bound`] whether such a search is needed, and passes its report to
+//! [`Evidence::fall_back_on`]. The bound is a declared one, or else one that the checker has derived for liveness.
+//!
+//! For example, a safety rule that is neither proved nor refuted is incomplete. If it holds in the bound `small`, it
+//! is reported as holding, with that bound as its *scope*, which says how far a verdict reaches.
+
+use super::Evidence;
+use super::form::RuleForm;
+use super::verdicts::Judgement;
+use crate::report::{Extent, Report, RuleReport, VerdictScope};
+use crate::rules::{Builtin, Kind, RuleId, RuleInfo, TimerRule, rules_of};
+use crate::verdict::Verdict;
+use selvedge_spec::ir::RuleBody;
+
+impl Evidence<'_> {
+    /// Lists the rules about which a check within a bound can say more.
+    pub(crate) fn rules_for_bound(&mut self) -> Vec<RuleId> {
+        self.complete_evidence();
+        let provisional = self.provisional_report().rules;
+
+        let mut rules = Vec::new();
+        for (index, info) in rules_of(self.setting.system).iter().enumerate() {
+            let judgement = self.judge(RuleId(index), &info.name, &provisional);
+            if self.needs_bound(RuleId(index), &judgement) {
+                rules.push(RuleId(index));
+            }
+        }
+        rules
+    }
+
+    /// Returns true if a check within a bound would only test the built-in rules further, after the random runs.
+    pub(crate) fn needs_bound_only_as_test(&mut self) -> bool {
+        !self.has_searches && self.rules_for_bound().iter().all(|it| self.is_tested(*it) || self.has_no_instance(*it))
+    }
+
+    /// Returns true for `rows_come_back` if no entity is resettable.
+    fn has_no_instance(&self, id: RuleId) -> bool {
+        id == Builtin::RowsComeBack.into() && self.found.rulings[id.0].exercised == 0
+    }
+
+    /// Takes the verdicts of a search within a bound for the rules that no other method decides.
+    pub(crate) fn fall_back_on(&mut self, bounded: Report) {
+        self.fallback = Some(bounded);
+    }
+
+    /// Returns the result of the search within a bound if that says more about a rule than `own`, and else `own`.
+    pub(super) fn with_fallback(&self, id: RuleId, info: &RuleInfo, own: Judgement) -> Judgement {
+        let Some(fallback) = &self.fallback else { return own };
+        if !self.needs_bound(id, &own) {
+            return own;
+        }
+
+        let result = fallback.rules.iter().find(|rule| rule.name == info.name);
+        // A built-in rule without a result does not apply. But a search that ended early has not shown that.
+        if result.is_none() && info.kind == Kind::Builtin && fallback.incomplete.is_some() {
+            return own;
+        }
+
+        let Some(extent) = extent_from_bound(self.form(id), result, own.scope.extent) else { return own };
+        let scope = match extent {
+            Extent::Example => VerdictScope { extent, reason: String::new(), ..own.scope },
+            Extent::Bound => VerdictScope { extent, bound: Some(fallback.bound.clone()), ..own.scope },
+            Extent::Unbounded | Extent::Tried => VerdictScope { extent, ..own.scope },
+        };
+        Judgement { rule: result.cloned(), scope }
+    }
+
+    /// Returns true if a check within a bound can say more about a rule.
+    fn needs_bound(&self, id: RuleId, Judgement { rule, scope }: &Judgement) -> bool {
+        if self.rules[id.0].is_skipped || self.rules[id.0].from_derived_bound.is_some() {
+            return false;
+        }
+        if TimerRule::of(self.setting.system, id) == Some(TimerRule::TimePasses) {
+            // Only a delay of 0 can keep time from passing.
+            return self.setting.bound.is_some_and(|bound| bound.delay.contains(&Some(0)));
+        }
+        if self.form(id) == RuleForm::Progress {
+            // A proof does not show that the premise ever holds.
+            return self.found.rulings[id.0].exercised == 0;
+        }
+        if self.setting.bound.is_none() {
+            // Without a declared bound, only liveness rules take their verdict from a derived one.
+            return self.setting.declared_rule(id).is_some_and(|rule| matches!(rule.body, RuleBody::Run(_)));
+        }
+        scope.extent == Extent::Tried || rule.as_ref().is_some_and(|rule| rule.verdict == Verdict::Incomplete)
+    }
+}
+
+/// Returns how far the `result` of a rule within a bound reaches; `None` if it adds nothing. `own` is the extent of the
+/// rule's result without a bound.
+fn extent_from_bound(form: RuleForm, result: Option<&RuleReport>, own: Extent) -> Option<Extent> {
+    let has_path = result.is_some_and(|rule| rule.path.is_some());
+    let holds = result.is_some_and(|rule| rule.verdict == Verdict::Holds);
+    match form {
+        RuleForm::Bounded(_) => Some(Extent::Bound),
+        _ if has_path => Some(Extent::Example),
+        _ if !holds => None,
+        RuleForm::Reachability => Some(Extent::Example),
+        // The rule is proved, and the bound only had to show that its premise occurs.
+        RuleForm::Safety | RuleForm::Progress if own == Extent::Unbounded => Some(Extent::Unbounded),
+        RuleForm::Safety | RuleForm::Progress => Some(Extent::Bound),
+    }
+}

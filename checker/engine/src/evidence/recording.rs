@@ -1,0 +1,113 @@
+//! Records what an executed path shows: the rule that it decides, its coverage, and some of its worlds.
+//!
+//! A path *decides* a rule if it is a counterexample, or the example that a `reach` asks for. The [`Ruling`] of a rule
+//! holds that path.
+
+use super::Evidence;
+use super::executed_path::{ExecutedPath, TimedWorld};
+use crate::report::RuleReport;
+use crate::rules::{RuleId, Ruling};
+use crate::state_graph::{Action, ActionExt, CommandIndex};
+use selvedge_spec::internal::CLOCK_END;
+use selvedge_spec::interpret::{Input, World};
+use selvedge_spec::ir::CommandId;
+use std::sync::Arc;
+
+/// The maximum number of worlds that are kept of one run.
+const MAX_WORLDS_PER_RUN: usize = 64;
+
+/// The length of the path of a rule that has none. Every path is shorter.
+pub(super) const NO_PATH: usize = usize::MAX;
+
+impl Evidence<'_> {
+    /// Records a path as that of a rule, and returns true, if it decides the rule.
+    pub(super) fn record(&mut self, rule: RuleId, executed: &ExecutedPath) -> bool {
+        let witnesses = executed.graph.record(rule);
+        let steps_to = |witness| executed.steps_to(self.setting.system, rule, witness);
+        let decided = witnesses.decided.and_then(steps_to);
+        let meaningless = witnesses.meaningless.and_then(steps_to);
+        if decided.is_none() && meaningless.is_none() {
+            return false;
+        }
+
+        let ruling = Ruling {
+            exercised: self.found.rulings[rule.0].exercised.max(1),
+            decided,
+            meaningless,
+            first: executed.graph.rows(0),
+            again: None,
+            detail: witnesses.detail.clone(),
+        };
+        self.set_ruling(rule, ruling, &executed.path.commands);
+        true
+    }
+
+    /// Stores a ruling whose steps refer to `commands` by index.
+    ///
+    /// All stored rulings share the list `self.commands`, so the steps are renumbered. If that list has 10 commands,
+    /// the command 0 of the ruling becomes 10. A wait has no command, so its index means nothing.
+    pub(super) fn set_ruling(&mut self, rule: RuleId, mut ruling: Ruling, commands: &[(CommandId, Input)]) {
+        let offset = self.commands.len();
+        self.commands.extend_from_slice(commands);
+
+        for step in ruling.decided.iter_mut().chain(&mut ruling.meaningless).flatten() {
+            let command = CommandIndex::new(offset + step.act.command_index().get());
+            step.act = Action::send(command, step.act.way);
+        }
+        self.found.rulings[rule.0] = ruling;
+    }
+
+    pub(crate) fn has_path(&self, rule: RuleId) -> bool {
+        self.path_length(rule) < NO_PATH
+    }
+
+    /// Returns the length of the path that decides a rule, or [`NO_PATH`].
+    pub(crate) fn path_length(&self, rule: RuleId) -> usize {
+        if let Some(RuleReport { path: Some(path), .. }) = &self.rules[rule.0].from_derived_bound {
+            return path.len();
+        }
+
+        let ruling = &self.found.rulings[rule.0];
+        ruling.meaningless.as_ref().or(ruling.decided.as_ref()).map_or(NO_PATH, Vec::len)
+    }
+
+    /// Records the size of an executed path, and the outcomes, moves, states and premises that it has reached.
+    pub(super) fn add_coverage(&mut self, executed: &ExecutedPath) {
+        let graph = &executed.graph;
+        self.found.steps += u128::from(graph.steps);
+        // The report counts the worlds of runs only if these take the place of the searches.
+        if self.reason_for_runs.is_some() {
+            self.found.worlds += graph.worlds() as u64;
+            self.found.depth = self.found.depth.max(graph.depth());
+        }
+
+        self.found.cells.extend(&graph.cells);
+        if executed.is_complete() {
+            // Only the planned path has the outcomes of transactions that were rolled back.
+            self.found.cells.extend(&executed.path.cells);
+        }
+        self.found.moves.extend(&graph.moves);
+        self.found.states.extend(&graph.states);
+        self.found.event_faults.extend(graph.event_faults.iter().cloned());
+        for rule in self.rules_of_runs() {
+            self.found.rulings[rule.0].exercised += u64::from(executed.exercises(self.setting.system, rule));
+        }
+        self.keep_worlds(executed);
+    }
+
+    /// Keeps some evenly spaced worlds of a run, in which to test the guesses of invariants.
+    fn keep_worlds(&mut self, executed: &ExecutedPath) {
+        let worlds = executed.distinct_settled_worlds();
+        let distance = worlds.len().div_ceil(MAX_WORLDS_PER_RUN).max(1);
+        for TimedWorld { world, now } in worlds.into_iter().rev().step_by(distance) {
+            self.keep_world(Arc::clone(world), *now);
+        }
+    }
+
+    /// Keeps a world that a run has reached at an instant.
+    pub(crate) fn keep_world(&mut self, world: Arc<World>, now: i64) {
+        // The induction lets a world last for any time, so every fourth one gets the last instant.
+        let is_late = self.setting.uses_time && self.seen_worlds.len() % 4 == 3;
+        self.seen_worlds.push((world, if is_late { CLOCK_END } else { now }));
+    }
+}

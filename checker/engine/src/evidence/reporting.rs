@@ -1,0 +1,176 @@
+//! Writes the report of a check without a bound.
+//!
+//! The result of each rule passes through four functions, each of which returns a new one. Its *scope* says how far
+//! its verdict reaches: to every world, to a bound, to an example, or only to what was tried.
+//!
+//! 1. `provisional_report` judges each rule as if the methods had visited every world.
+//! 2. `judge` (in `verdicts.rs`) withdraws a verdict that the evidence does not support, and adds the scope.
+//! 3. `with_fallback` (in `fallback.rs`) takes the result of a search within a bound where that says more.
+//! 4. `with_first_rows` restricts a proof that depends on the first rows of the bound.
+
+use super::verdicts::Judgement;
+use super::{Evidence, NO_BOUND, RuleEvidence};
+use crate::entity_reads::fixed_entity;
+use crate::report::internal::{Omissions, judged};
+use crate::report::{CheckRun, Extent, FoundHazard, Report, RuleReport, VerdictScope};
+use crate::rules::{Builtin, Kind, RuleId, RuleInfo, rules_of};
+use crate::support::numbers::plural;
+use crate::verdict::Verdict;
+use selvedge_spec::ir::{Bound, Name, RuleBody};
+
+const METHOD: &str = "explored one world for each arrangement (order type) of the values; this assumes that the code, \
+                      like its declaration, uses no other constants, operations and rows";
+
+const METHOD_WITH_LISTS: &str = "executed random runs, because lists, sets or the lengths of texts matter; the grounds name \
+                                 each proof";
+
+const METHOD_WITH_RUNS: &str = "executed random runs, with real instants and the outbox's order of delivery; the grounds \
+                                name each proof";
+
+impl Evidence<'_> {
+    /// Reports on the evidence so far.
+    pub(crate) fn report(&mut self) -> Report {
+        self.complete_evidence();
+        let mut report = self.provisional_report();
+        let mut beyond = self.report.clone();
+        let provisional = std::mem::take(&mut report.rules);
+
+        for (index, info) in rules_of(self.setting.system).iter().enumerate() {
+            let id = RuleId(index);
+            let Some((rule, scope)) = self.final_result(id, info, &provisional) else {
+                report.not_applicable.push(info.name.clone());
+                continue;
+            };
+            if rule.kind == Kind::Hazard && rule.verdict == Verdict::Holds {
+                report.findings.push(FoundHazard::of(&rule));
+            }
+            if rule.verdict == Verdict::Holds && self.holds_for_too_few_values(id) {
+                Omissions::of_mut(&mut report).with_too_few_values.push(rule.name.clone());
+            }
+            beyond.scopes.push((rule.name.clone(), scope));
+            report.rules.push(rule);
+        }
+
+        // The search of a declared bound may have reached more outcomes than the other methods.
+        if let Some(bounded) = &self.fallback
+            && self.setting.bound.is_some()
+            && bounded.coverage.cells.reached > report.coverage.cells.reached
+        {
+            report.coverage.clone_from(&bounded.coverage);
+            report.cells.clone_from(&bounded.cells);
+        }
+
+        let omissions = Omissions::of_mut(&mut report);
+        omissions.false_where_skipped.clone_from(&self.false_where_skipped);
+        omissions.with_overlong_runs = self.rules_with(|rule| rule.overlong_run.is_some());
+        omissions.with_mixed_tenants = self.rules_with(|rule| rule.fails_with_mixed_tenants);
+        omissions.missing_solver.clone_from(&self.missing_solver);
+
+        beyond.notes.extend(self.notes_on_proofs());
+        report.unbounded = Some(beyond);
+        report.incomplete = self.incomplete(&report);
+        report.bound_says = self.summary(&report);
+        report.bound_says += &self.summary_of_liveness(&report);
+        report.seconds = self.setting.started.elapsed().as_secs_f64();
+        judged(report)
+    }
+
+    /// Returns the result of a rule with its scope; `None` if the report lists the rule as not applicable.
+    fn final_result(
+        &self,
+        id: RuleId,
+        info: &RuleInfo,
+        provisional: &[RuleReport],
+    ) -> Option<(RuleReport, VerdictScope)> {
+        if self.rules[id.0].is_skipped && !self.has_path(id) {
+            return None;
+        }
+
+        let without_bound = self.judge(id, &info.name, provisional);
+        let Judgement { rule, scope } = self.with_fallback(id, info, without_bound);
+        Some((rule?, self.with_first_rows(id, scope)))
+    }
+
+    /// Completes the evidence before it is read. The built-in rules get the random runs as their evidence if no search
+    /// has tested them, and the declared rules about coverage get the evidence of `every_outcome_reached`. It only
+    /// copies, so it can be called again.
+    pub(super) fn complete_evidence(&mut self) {
+        let system = self.setting.system;
+        if self.reason_for_runs.is_some() && (self.run_count > 0 || self.runs_stop.is_some()) {
+            for rule in Builtin::ALL {
+                self.rules[rule.index()].grounds = vec![format!("tried {}", plural(self.run_count, "random run"))];
+                self.rules[rule.index()].stop = self.runs_stop.map(|stop| stop.reason().to_owned());
+            }
+        }
+
+        let is_resettable = system.entities.iter().any(|entity| entity.is_resettable);
+        self.found.rulings[Builtin::RowsComeBack.index()].exercised = is_resettable.into();
+        for (index, rule) in system.rules.iter().enumerate() {
+            if matches!(rule.body, RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState) {
+                let coverage = self.rules[Builtin::EveryOutcomeReached.index()].clone();
+                let own = &mut self.rules[RuleId::declared(index).0];
+                *own = RuleEvidence { is_skipped: own.is_skipped, ..coverage };
+            }
+        }
+    }
+
+    /// Reports on each rule as if the methods had visited every world.
+    pub(super) fn provisional_report(&self) -> Report {
+        let system = self.setting.system;
+        // A report is built for a bound, so an empty one stands in.
+        let bound = &Bound {
+            name: Name { text: String::new(), at: system.name.at },
+            docs: String::new(),
+            keys: Vec::new(),
+            inputs: system.commands.iter().map(|command| vec![Vec::new(); command.inputs.len()]).collect(),
+            late: Vec::new(),
+            messages: Vec::new(),
+            delay: Vec::new(),
+            skew: Vec::new(),
+            start: Vec::new(),
+            derived: Vec::new(),
+        };
+
+        let declaration = self.setting.declaration;
+        let subject = self.subject;
+        let engine = self.setting.options.engine;
+        let took = self.setting.started.elapsed();
+        let method = match (self.has_searches, self.setting.uses_elements) {
+            (false, _) => METHOD_WITH_RUNS,
+            (_, true) => METHOD_WITH_LISTS,
+            _ => METHOD,
+        };
+        let run = CheckRun { declaration, bound, commands: &self.commands, engine, subject, symmetry: false, took };
+
+        Report {
+            declaration: self.setting.lowered.clone(),
+            bound: NO_BOUND.to_owned(),
+            method: method.to_owned(),
+            factors: Vec::new(),
+            commands: 0,
+            findings: Vec::new(),
+            not_applicable: Vec::new(),
+            ..run.report(&self.found)
+        }
+    }
+
+    /// Restricts the scope of a proof to the first rows from which it starts.
+    fn with_first_rows(&self, id: RuleId, mut scope: VerdictScope) -> VerdictScope {
+        let Some(bound) = self.setting.bound else { return scope };
+        if scope.extent != Extent::Unbounded {
+            return scope;
+        }
+
+        if let Some(entity) = fixed_entity(self.setting.places.system, self.setting.declared_rule(id)) {
+            let entity = &self.setting.places.system.entity(entity).name;
+            scope.extent = Extent::Bound;
+            scope.bound = Some(bound.name.text.clone());
+            scope.reason = format!(
+                "proved for every input, but no command creates a `{entity}`, so only for the first rows of the bound"
+            );
+        } else if !bound.start.is_empty() {
+            scope.reason += &format!("; from the first rows of the bound `{}`", bound.name);
+        }
+        scope
+    }
+}
