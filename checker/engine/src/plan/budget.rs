@@ -29,12 +29,13 @@ pub(super) const FOR_VIOLATIONS: BoundBudget =
 /// The budget of a derived bound that only adds paths, or a proof.
 pub(super) const FOR_PATHS: BoundBudget = BoundBudget { worlds_with_time: 5_000, worlds: 20_000, steps: 1_000_000 };
 
-/// The budget of a derived bound without which a liveness rule stays undecided.
-pub(super) const FOR_LIVENESS: BoundBudget =
+/// The budget of a derived bound without which a liveness rule stays undecided, or whose search is likely to end.
+pub(super) const LARGE_FOR_LIVENESS: BoundBudget =
     BoundBudget { worlds_with_time: 10_000, worlds: 200_000, steps: u128::MAX };
 
 /// The budget of a derived bound for liveness if a smaller one can take its place.
-pub(super) const FOR_GROWTH: BoundBudget = BoundBudget { worlds_with_time: 2_000, worlds: 10_000, steps: 300_000 };
+pub(super) const SMALL_FOR_LIVENESS: BoundBudget =
+    BoundBudget { worlds_with_time: 2_000, worlds: 10_000, steps: 300_000 };
 
 /// The cost of a step that is executed, in steps that come from a cache.
 const UNCACHED_COST: u128 = 10;

@@ -3,6 +3,7 @@
 //!
 //! A rule with something unreached is *vacuous*. The *chosen* bound is the first, unless the user names one.
 
+use super::mode::Mode;
 use super::run::PlanRun;
 use super::sources::{OtherBound, find};
 use crate::checklist::Finding;
@@ -21,9 +22,20 @@ pub(super) fn lacks_coverage(report: &Report) -> bool {
 }
 
 impl PlanRun<'_> {
-    /// Adds the coverage of the other bounds in declared order, until nothing is vacuous or a rule is violated. Then adds
-    /// that of the paths beyond them.
+    /// Returns the report on the chosen bound, with what the other methods have reached.
     pub(super) fn with_joint_coverage(&self, chosen: &Report) -> Report {
+        let mut report = self.with_coverage_of_other_bounds(chosen);
+
+        // A caller who has asked about one bound gets only the coverage of declared bounds.
+        let may_leave_bounds = self.mode != Mode::OneBound;
+        if may_leave_bounds && (lacks_coverage(&report) || report.verdict == Verdict::Incomplete) {
+            self.add_coverage_beyond_bounds(&mut report);
+        }
+        report
+    }
+
+    /// Adds the coverage of the other bounds in declared order, until nothing is vacuous or a rule is violated.
+    fn with_coverage_of_other_bounds(&self, chosen: &Report) -> Report {
         let mut report = chosen.clone();
         for OtherBound { name, report: other } in &self.reports.others {
             if !lacks_coverage(&report) {
@@ -57,40 +69,47 @@ impl PlanRun<'_> {
                 report.method += &format!("; coverage includes the bound `{name}`");
             }
         }
-
-        if self.is_whole && (lacks_coverage(&report) || report.verdict == Verdict::Incomplete) {
-            let mut has_added = false;
-            for beyond in self.reports.attempt_reports() {
-                has_added |= add_coverage(&mut report, beyond);
-            }
-            if has_added {
-                report.method += "; coverage includes paths beyond the bounds";
-            }
-        }
         report
+    }
+
+    /// Adds the coverage of the methods that need no declared bound, such as random runs.
+    fn add_coverage_beyond_bounds(&self, report: &mut Report) {
+        let mut has_added = false;
+        for beyond in self.reports.attempt_reports() {
+            has_added |= add_coverage(report, beyond);
+        }
+        if has_added {
+            report.method += "; coverage includes paths beyond the bounds";
+        }
     }
 }
 
-/// Lets the `report` of a check with `--unbounded` take the outcomes and premises that only `plain`, the check without
-/// that option, has reached.
-pub(super) fn take_coverage_of(plain: &Report, report: &mut Report) {
-    let is_proved = |rule: &RuleReport| report.scope(&rule.name).is_some_and(|it| it.extent == Extent::Unbounded);
-    let is_reached = |rule: &&RuleReport| {
-        rule.verdict == Verdict::Incomplete
-            && (is_about_coverage(&rule.name) || is_proved(rule))
-            && find(plain, &rule.name).is_some_and(|other| other.verdict == Verdict::Holds)
-    };
-    let reached: Vec<_> = report.rules.iter().filter(is_reached).map(|rule| rule.name.clone()).collect();
+/// Lets the `report` of a check with `--unbounded` take the outcomes and premises that only `recheck` has reached, which
+/// is the check of the declared bounds after it.
+pub(super) fn take_coverage_of(recheck: &Report, report: &mut Report) {
+    let holds_in_recheck = |name: &str| find(recheck, name).is_some_and(|rule| rule.verdict == Verdict::Holds);
+    let completed = report.rules.iter().filter(|rule| lacks_only_paths(report, rule) && holds_in_recheck(&rule.name));
+    let completed: Vec<_> = completed.map(|rule| rule.name.clone()).collect();
 
-    for rule in report.rules.iter_mut().filter(|rule| reached.contains(&rule.name)) {
+    for rule in report.rules.iter_mut().filter(|rule| completed.contains(&rule.name)) {
         rule.verdict = Verdict::Holds;
         rule.detail.clear();
     }
-    if reached.iter().any(|name| is_about_coverage(name)) {
-        report.coverage.clone_from(&plain.coverage);
-        report.cells.clone_from(&plain.cells);
+    if completed.iter().any(|name| is_about_coverage(name)) {
+        report.coverage.clone_from(&recheck.coverage);
+        report.cells.clone_from(&recheck.cells);
     }
     if !report.rules.iter().any(|rule| matches!(finding_of(report, rule), Finding::NotExamined { .. })) {
         report.incomplete = None;
     }
+}
+
+/// Returns true if a rule is incomplete only because no path has reached something. A bound in which it holds has
+/// such a path.
+///
+/// That is so for a rule about coverage, and for a proved rule. For example, induction can prove that each shipped
+/// order is charged, although no run has shipped one. The rule is then incomplete, because it may be vacuous.
+fn lacks_only_paths(report: &Report, rule: &RuleReport) -> bool {
+    let is_proved = || report.scope(&rule.name).is_some_and(|scope| scope.extent == Extent::Unbounded);
+    rule.verdict == Verdict::Incomplete && (is_about_coverage(&rule.name) || is_proved())
 }

@@ -4,7 +4,7 @@
 //! that it needs, which grows while the budget lasts. Either kind is also tried with a second row, which can starve the
 //! first. If the user has declared bounds, these searches only add counterexamples.
 
-use super::budget::{BoundBudget, FOR_GROWTH, FOR_LIVENESS, FOR_PATHS};
+use super::budget::{BoundBudget, FOR_PATHS, LARGE_FOR_LIVENESS, SMALL_FOR_LIVENESS};
 use super::derived::{MAY_LACK_INPUT, limited_engine};
 use super::run::PlanRun;
 use crate::derived_bounds::{
@@ -32,6 +32,19 @@ struct SearchedBound {
     report: Report,
 }
 
+/// The way in which the search of a bound for one rule has ended.
+enum Ending {
+    /// The search has found a counterexample.
+    Refuted,
+    /// The search has visited the whole bound without a counterexample. The rule need not hold there: the bound may lack
+    /// its premise, or an input that a fair command needs. A larger bound can have these.
+    Exhausted,
+    /// The search is incomplete, and has seen a run that may break the rule.
+    CutWithDoubt,
+    /// The search is incomplete, and has seen nothing against the rule.
+    Cut,
+}
+
 impl SearchedBound {
     fn results(&self) -> impl Iterator<Item = &RuleReport> {
         self.report.rules.iter().filter(|rule| rule.kind == Kind::Eventually)
@@ -43,6 +56,18 @@ impl SearchedBound {
 
     fn is_complete(&self) -> bool {
         self.report.incomplete.is_none()
+    }
+
+    fn ending(&self) -> Ending {
+        if self.count(Verdict::Violated) > 0 {
+            Ending::Refuted
+        } else if self.is_complete() {
+            Ending::Exhausted
+        } else if self.results().any(is_in_doubt) {
+            Ending::CutWithDoubt
+        } else {
+            Ending::Cut
+        }
     }
 
     /// Adds to the result of a rule the values for which it has held, or the counters that have kept it undecided.
@@ -67,41 +92,46 @@ impl SearchedBound {
     }
 }
 
-/// Returns true if a search has seen a run that may break a rule. No bound with fewer commands may then make the rule pass.
-fn has_failed(rule: &RuleReport) -> bool {
-    rule.verdict == Verdict::Violated || rule.detail == MAY_LACK_INPUT || rule.detail.contains(ENDLESS_RUN)
+/// Returns true if a search has seen a run that may break a rule, but could not confirm it. A result has its cause only
+/// as text, and there are two such causes.
+fn is_in_doubt(rule: &RuleReport) -> bool {
+    // The run is fair within the derived bound, but a fair command might end it with an input that the bound lacks.
+    let may_be_unfair = rule.detail == MAY_LACK_INPUT;
+    // The search over ranges of instants allows the run, but no execution with real instants was found.
+    let may_be_unreal = rule.detail.contains(ENDLESS_RUN);
+    may_be_unfair || may_be_unreal
 }
 
 impl PlanRun<'_> {
-    pub(super) fn check_liveness(&self, runs: &mut RandomRuns<'_, '_>) {
+    pub(super) fn check_liveness_in_derived_bounds(&self, runs: &mut RandomRuns<'_, '_>) {
         let Some(joint) = self.search_joint_bounds(runs) else { return };
         let mut report = joint.report.clone();
-        let mut notes = Vec::new();
+        let mut notes_on_own_bounds = Vec::new();
 
         for (index, rule) in runs.setting.system.rules.iter().enumerate() {
             let Some(result) = report.rules.iter_mut().find(|it| it.name == rule.name.text) else { continue };
             if !runs.evidence.is_open_liveness(index) {
                 continue;
             }
-            let is_settled = joint.is_complete() || has_failed(result);
+
+            // After a run that breaks the rule or may do so, a bound with fewer commands must not make it pass.
+            let is_final = joint.is_complete() || result.verdict == Verdict::Violated || is_in_doubt(result);
             *result = joint.explained(result);
-            if is_settled {
-                continue;
-            }
-            if let Some(own) = self.search_growing_bounds(runs, rule)
+            if !is_final
+                && let Some(own) = self.search_own_bounds(runs, rule)
                 && let Some(own_result) = own.results().next()
             {
                 *result = own.explained(own_result);
-                notes.push(own.note(&format!("The derived bound for `{}`", rule.name)));
+                notes_on_own_bounds.push(own.note(&format!("The derived bound for `{}`", rule.name)));
             }
         }
 
         if self.decides_in_derived_bounds() {
-            // The joint bound is named unless every rule has got a bound of its own.
-            if notes.len() < joint.results().count() {
-                notes.insert(0, joint.note("The derived bound"));
+            let rules_with_own_bound = notes_on_own_bounds.len();
+            if rules_with_own_bound < joint.results().count() {
+                runs.evidence.note(joint.note("The derived bound"));
             }
-            notes.into_iter().for_each(|note| runs.evidence.note(note));
+            notes_on_own_bounds.into_iter().for_each(|note| runs.evidence.note(note));
             runs.evidence.fall_back_on(report);
         }
     }
@@ -113,15 +143,17 @@ impl PlanRun<'_> {
     /// Searches the bound for all rules. Returns the search with second rows in its place, if that decides as much.
     fn search_joint_bounds(&self, runs: &mut RandomRuns<'_, '_>) -> Option<SearchedBound> {
         let mut bounds = joint_bounds(runs).into_iter();
-        let narrow = self.search_for_cycles(runs.evidence, bounds.next()?, FOR_GROWTH)?;
+        // A small budget is enough, because the bounds of the single rules take over if it runs out.
+        let narrow = self.search_for_cycles(runs.evidence, bounds.next()?, SMALL_FOR_LIVENESS)?;
 
-        let room = FOR_LIVENESS.worlds_in(&narrow.bound.declaration.system, narrow.bound.bound());
+        let room = LARGE_FOR_LIVENESS.worlds_in(&narrow.bound.declaration.system, narrow.bound.bound());
         let can_afford_wider = narrow.report.worlds <= self.options.limits.worlds.unwrap_or(room) / WIDER_FACTOR;
         if narrow.count(Verdict::Violated) > 0 || !narrow.is_complete() || !can_afford_wider {
             return Some(narrow);
         }
 
-        let wider = bounds.next().and_then(|bound| self.search_for_cycles(runs.evidence, bound, FOR_LIVENESS));
+        // This search is expected to end within the large budget.
+        let wider = bounds.next().and_then(|bound| self.search_for_cycles(runs.evidence, bound, LARGE_FOR_LIVENESS));
         let is_no_worse = |wider: &SearchedBound| {
             wider.count(Verdict::Violated) > 0
                 || wider.is_complete() && wider.count(Verdict::Incomplete) <= narrow.count(Verdict::Incomplete)
@@ -129,34 +161,43 @@ impl PlanRun<'_> {
         Some(wider.filter(is_no_worse).unwrap_or(narrow))
     }
 
-    /// Searches ever larger bounds for one rule. Returns the search in which the rule fails, or else the largest
-    /// complete search, or else the first.
-    fn search_growing_bounds<'a>(&self, runs: &mut RandomRuns<'_, 'a>, rule: &'a Rule) -> Option<SearchedBound> {
+    /// Searches the bounds of one rule, and returns the search that gives its result.
+    fn search_own_bounds<'a>(&self, runs: &mut RandomRuns<'_, 'a>, rule: &'a Rule) -> Option<SearchedBound> {
         let RuleBody::Run(body) = &rule.body else { return None };
         let RuleBounds { growing, with_second_row } = bounds_of_rule(runs, body);
-        let holds = |best: &Option<SearchedBound>| best.as_ref().is_some_and(|it| it.count(Verdict::Holds) > 0);
+        let best = self.search_growing_bounds(runs.evidence, &growing, rule)?;
 
-        let mut best = None;
-        for sketch in &growing {
-            let budget = if holds(&best) { FOR_GROWTH } else { FOR_LIVENESS };
-            let Some(searched) = self.search_for_rule(runs.evidence, sketch, rule, budget) else { continue };
-            let is_last = !searched.is_complete() || searched.count(Verdict::Violated) > 0;
-            if searched.is_complete() || searched.results().any(has_failed) || best.is_none() {
-                best = Some(searched);
-            }
-            if is_last {
-                break;
-            }
-        }
-
-        if holds(&best)
+        if best.count(Verdict::Holds) > 0
             && let Some(sketch) = &with_second_row
-            && let Some(wider) = self.search_for_rule(runs.evidence, sketch, rule, FOR_GROWTH)
+            && let Some(wider) = self.search_for_rule(runs.evidence, sketch, rule, SMALL_FOR_LIVENESS)
             && wider.count(Verdict::Violated) > 0
         {
             return Some(wider);
         }
-        best
+        Some(best)
+    }
+
+    /// Searches ever larger bounds for one rule, until one refutes the rule or cannot be searched to its end.
+    fn search_growing_bounds(
+        &self,
+        evidence: &mut Evidence<'_>,
+        growing: &[BoundSketch],
+        rule: &Rule,
+    ) -> Option<SearchedBound> {
+        let mut largest_exhausted: Option<SearchedBound> = None;
+        for sketch in growing {
+            // Once the rule holds in some bound, a larger one is only a further test.
+            let has_held = largest_exhausted.as_ref().is_some_and(|it| it.count(Verdict::Holds) > 0);
+            let budget = if has_held { SMALL_FOR_LIVENESS } else { LARGE_FOR_LIVENESS };
+            let Some(searched) = self.search_for_rule(evidence, sketch, rule, budget) else { continue };
+
+            match searched.ending() {
+                Ending::Exhausted => largest_exhausted = Some(searched),
+                Ending::Refuted | Ending::CutWithDoubt => return Some(searched),
+                Ending::Cut => return largest_exhausted.or(Some(searched)),
+            }
+        }
+        largest_exhausted
     }
 
     /// Searches a bound without the other rules, apart from the hidden rule that stands for its `until`.
@@ -173,6 +214,7 @@ impl PlanRun<'_> {
         self.search_for_cycles(evidence, bound, budget)
     }
 
+    /// Searches a derived bound, and adds its paths to the evidence; `None` if the bound is too large.
     fn search_for_cycles(
         &self,
         evidence: &mut Evidence<'_>,
@@ -190,7 +232,8 @@ impl PlanRun<'_> {
         };
 
         let report = self.search_derived(&bound, options)?;
-        if self.is_whole {
+        // A check that is restricted to proofs reports a counterexample from here only as a result within the bound.
+        if self.mode.uses_all_methods() {
             take_paths(evidence, &bound, &report);
         }
         Some(SearchedBound { bound, report })

@@ -75,7 +75,7 @@ impl<'e, 'a> Methods<'e, 'a> {
         }
     }
 
-    /// Applies a method that searches no bound; `run.rs` applies the others. Only the whole plan (`is_whole`) lets a
+    /// Applies a method that searches no bound; `attempt.rs` applies the others. Only the whole plan (`is_whole`) lets a
     /// method put off its long work.
     pub(super) fn apply(&mut self, method: ProofMethod, is_whole: bool) {
         self.evidence.setting.options.watch.begin(Stage::Worlds, None);

@@ -3,21 +3,28 @@
 //! | module | job |
 //! |---|---|
 //! | `methods` | says when each method without a bound is needed, and holds their state |
-//! | `run`, `budget` | apply all methods, each with its share of work |
+//! | `mode`, `run` | choose the steps of a check, and run them in order |
+//! | `declared_bounds`, `attempt`, `recheck` | the steps: search the declared bounds, apply the methods without a bound, and return to the bounds after `--unbounded` |
+//! | `budget` | the share of work of each search that the user has not chosen |
 //! | `derived`, `liveness` | search bounds that the user has not declared |
 //! | `refutation` | applies the cheapest methods to many variants of a declaration |
 //! | `sources` | keeps the report of each method |
-//! | `obligations`, `coverage` | the table of all that the check owes, and what these reports show for each row |
-//! | `verdict`, `next_step`, `mixed_tenants` | write the one report that follows from it, with its advice |
+//! | `obligations`, `coverage` | all that the check owes, and what these reports show for each part of it |
+//! | `verdict`, `answers`, `next_step`, `mixed_tenants` | write the one report that follows from it, with its advice |
 
+mod answers;
+mod attempt;
 mod budget;
 mod coverage;
+mod declared_bounds;
 mod derived;
 mod liveness;
 mod methods;
 mod mixed_tenants;
+mod mode;
 mod next_step;
 mod obligations;
+mod recheck;
 mod refutation;
 mod run;
 mod sources;

@@ -3,6 +3,7 @@
 //!
 //! A *rank* is the ranking function that proves a liveness rule. A *kept* proof is one that the proof file lists.
 
+use super::declared_bounds::command_with_full_inbox;
 use super::liveness::KEPT_GROWING;
 use super::mixed_tenants::edits_against_mixed_tenants;
 use crate::limits::{Limits, Stop};
@@ -12,7 +13,6 @@ use crate::report::{Extent, Report, RuleReport};
 use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{Builtin, Kind};
 use crate::verdict::Verdict;
-use selvedge_spec::ir::Inbox;
 
 /// Adds the next step to a report that is incomplete or vacuous.
 pub(super) fn add_next_step(report: &mut Report, options: &Options, can_advise_empty_bound: bool) {
@@ -66,12 +66,9 @@ fn raise_capacity(report: &Report) -> Option<String> {
 
     let system = &report.declaration.system;
     let bound = system.bounds.iter().find(|bound| bound.name.text == report.bound)?;
-    let states = &report.coverage.reached.states;
-    let is_full = |inbox: &Inbox| [Inbox::FULL, Inbox::MERGED].iter().any(|it| states.contains(&(inbox.keys.0, *it)));
-
-    let mut capacities = system.commands.iter().zip(&bound.messages);
-    let (command, capacity) = capacities.find(|(command, _)| command.inbox.as_ref().is_some_and(is_full))?;
-    let entry = format!("{}.messages: {};", command.name, 2 * capacity);
+    let command = command_with_full_inbox(report)?;
+    let capacity = bound.messages.get(command.0)?;
+    let entry = format!("{}.messages: {};", system.command(command).name, 2 * capacity);
     Some(format!("write `{entry}` in the bound `{}`", bound.name))
 }
 

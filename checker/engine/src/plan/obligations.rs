@@ -1,31 +1,39 @@
-//! The table of what a check owes for its rules, with the evidence of all methods in each row.
+//! Chooses the *answer* for a rule among the results that the methods of a check have for it.
 //!
-//! | the rule | its rows | a row is decided by |
+//! The *main* report is the one that the final report is made from: that on the chosen bound (by default the first), or
+//! with `--unbounded` that of the methods without a bound. A rule has one or more *obligations*:
+//!
+//! | the rule | its obligations | each is decided by |
 //! |---|---|---|
-//! | `always r: ...` | one | a counterexample from anywhere; else a proof; else the main search |
-//! | `reach r: ...` | one | an example from anywhere; else the main search |
+//! | `always r: ...` | one, for all worlds | a counterexample from any method; else the main report |
+//! | `reach r: ...` | one, for all worlds | an example from any method; else the main report |
 //! | `always r within a, b: ...` | one for `a`, and one for `b` | the search of that bound |
 //!
-//! The *main* report is that on the chosen bound, or the one without a bound if proofs are demanded. Apart from it, the order of
-//! the evidence only decides which of several paths is shown.
+//! The worst obligation gives the answer. If that comes from the main report, a proof can then widen its *scope*, which
+//! says how far a verdict reaches. Here are some cases for the bounds `a` and `b`:
 //!
-//! The methods without a bound contribute in two ways. Their paths are entries of a row, since one path decides a rule.
-//! Their proofs must cover the first worlds of all bounds, so they are judged together, and then widen the main result.
+//! | the rule | in `a` (main) | in `b` | without a bound | the answer |
+//! |---|---|---|---|---|
+//! | `always r` | holds | holds | a counterexample | that counterexample |
+//! | `always r` | holds | holds | a proof | holds, with the scope of the proof |
+//! | `always r` | holds | holds | undecided | holds within `a` |
+//! | `always r within a, b` | holds | a counterexample | | that counterexample |
+//! | `always r within a, b` | holds | unfinished | | holds within `a`; incomplete with `--rule r` |
 
 use super::sources::{MethodReports, ProofStatus, find};
 use crate::report::{Extent, Report, RuleReport, VerdictScope};
-use crate::rules::{Kind, rules_of};
+use crate::rules::Kind;
 use crate::verdict::Verdict;
 use std::borrow::Cow;
 
+/// The kind of report that a result comes from.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Source {
     Main,
-    /// A search within a bound, or the check of the declared bounds that follows one with `--unbounded`. The chosen
-    /// bound is listed here too, since the main report may be one without a bound.
-    BoundedSearch,
-    /// The methods without a bound. Such an entry counts only as an example or a counterexample.
-    Beyond,
+    /// The search of one declared bound, or the check of all of them that follows one with `--unbounded`.
+    DeclaredBounds,
+    /// The methods without a bound. Such a result counts only if it is an example or a counterexample.
+    BeyondBounds,
 }
 
 /// The result of one method for one rule.
@@ -55,55 +63,58 @@ impl MethodResult<'_> {
     }
 }
 
-/// A row of the table.
-struct Obligation<'r> {
-    /// The bound after `within`; `None` if the rule claims every world.
-    bound: Option<&'r str>,
-    /// The entry of the main report comes first.
-    entries: Vec<MethodResult<'r>>,
-}
+/// Returns the answer for a rule; `None` if no result counts. `is_named` says that the user has selected the rule by name.
+pub(super) fn answer<'r>(
+    main: &'r Report,
+    reports: &'r MethodReports,
+    rule: &str,
+    is_named: bool,
+) -> Option<MethodResult<'r>> {
+    let results = results_for(rule, main, reports);
+    let bounds = bounds_named_by(main, rule);
+    let decisive = if bounds.is_empty() {
+        decide_for_all_worlds(&results)
+    } else {
+        decide_for_bounds(&results, &bounds, is_named)
+    };
+    let mut answer = decisive?.clone();
 
-/// The rows of one rule.
-pub(super) struct RuleObligations<'r> {
-    rows: Vec<Obligation<'r>>,
-    /// The proof or failed attempt that extends the result of the main report.
-    proof: ProofStatus<'r>,
-    /// True if the user has asked for the rule by its name.
-    is_asked: bool,
-}
-
-/// Lists the obligations of each rule.
-pub(super) fn table<'r>(main: &'r Report, reports: &'r MethodReports, asked: &[String]) -> Vec<RuleObligations<'r>> {
-    // A report without a bound has the results of its own proofs.
-    let adds_proofs = main.unbounded.is_none();
-    let mut sources = vec![(main, Source::Main)];
-    let of_bounds = reports.chosen.iter().chain(reports.other_reports()).chain(&reports.plain);
-    sources.extend(of_bounds.map(|report| (report, Source::BoundedSearch)));
-    sources.extend(reports.attempt_reports().map(|report| (report, Source::Beyond)));
-
-    let system = &main.declaration.system;
-    let mut table = Vec::new();
-    for name in rules_of(system).into_iter().map(|rule| rule.name) {
-        let entries: Vec<_> = sources.iter().filter_map(|(report, source)| entry(report, &name, *source)).collect();
-        let within = system.rules.iter().filter(|rule| rule.name.text == name).flat_map(|rule| &rule.within);
-        let mut rows: Vec<_> = within.map(|bound| row_within(system.bounds[*bound].name.as_str(), &entries)).collect();
-        if rows.is_empty() {
-            rows.push(Obligation { bound: None, entries });
+    // The main report of the methods without a bound has its own proofs already.
+    let is_from_chosen_bound = answer.source == Source::Main && main.unbounded.is_none();
+    let can_be_proved = !answer.is(Verdict::Violated) && !answer.result.kind.is_search();
+    if is_from_chosen_bound && can_be_proved {
+        match reports.proof_status(&answer.result) {
+            ProofStatus::Proved(attempt) => add_proof(&mut answer, attempt),
+            ProofStatus::Failed(attempt) => explain_missing_proof(&mut answer, attempt),
+            ProofStatus::NotTried => {}
         }
-
-        let proof = match find(main, &name) {
-            Some(rule) if adds_proofs => reports.proof_status(rule),
-            _ => ProofStatus::NotTried,
-        };
-        table.push(RuleObligations { rows, proof, is_asked: asked.contains(&name) });
     }
-    table
+    Some(answer)
 }
 
-fn entry<'r>(report: &'r Report, rule: &str, source: Source) -> Option<MethodResult<'r>> {
+/// Lists the bounds after the `within` of a rule.
+pub(super) fn bounds_named_by<'r>(report: &'r Report, rule: &str) -> Vec<&'r str> {
+    let system = &report.declaration.system;
+    let within =
+        system.rules.iter().filter(|declared| declared.name.text == rule).flat_map(|declared| &declared.within);
+    within.map(|bound| system.bounds[*bound].name.as_str()).collect()
+}
+
+/// Lists the results that all reports have for a rule. Their order only decides which of several paths is shown.
+fn results_for<'r>(rule: &str, main: &'r Report, reports: &'r MethodReports) -> Vec<MethodResult<'r>> {
+    // The chosen bound is listed here too, because the main report may be one without a bound.
+    let of_bounds = reports.chosen.iter().chain(reports.other_reports()).chain(reports.recheck.report());
+
+    let mut results = Vec::from_iter(result_in(main, rule, Source::Main));
+    results.extend(of_bounds.filter_map(|report| result_in(report, rule, Source::DeclaredBounds)));
+    results.extend(reports.attempt_reports().filter_map(|report| result_in(report, rule, Source::BeyondBounds)));
+    results
+}
+
+fn result_in<'r>(report: &'r Report, rule: &str, source: Source) -> Option<MethodResult<'r>> {
     let mut result = Cow::Borrowed(find(report, rule)?);
     // The reason why a further bound is unfinished stands only in its own report, which nobody sees.
-    if let (Source::BoundedSearch, Verdict::Incomplete, Some(reason)) = (source, result.verdict, &report.incomplete)
+    if let (Source::DeclaredBounds, Verdict::Incomplete, Some(reason)) = (source, result.verdict, &report.incomplete)
         && result.detail.is_empty()
     {
         result.to_mut().detail.clone_from(reason);
@@ -112,80 +123,82 @@ fn entry<'r>(report: &'r Report, rule: &str, source: Source) -> Option<MethodRes
     Some(MethodResult { result, scope: report.scope(rule).cloned().unwrap_or_else(within), source })
 }
 
-fn row_within<'r>(bound: &'r str, entries: &[MethodResult<'r>]) -> Obligation<'r> {
-    let belongs = |entry: &&MethodResult<'_>| match &entry.scope.bound {
-        Some(name) => name == bound && entry.source != Source::Beyond,
-        // This result is not tied to any one bound, so it is the answer of the main report for each of them.
-        None => entry.source == Source::Main,
-    };
-    Obligation { bound: Some(bound), entries: entries.iter().filter(belongs).cloned().collect() }
+/// Returns the result that decides a rule without `within`.
+fn decide_for_all_worlds<'a, 'r>(results: &'a [MethodResult<'r>]) -> Option<&'a MethodResult<'r>> {
+    // A result of another method that has no path says nothing about the worlds of the main report.
+    first_with_path(results.iter()).or_else(|| results.iter().find(|result| result.source == Source::Main))
 }
 
-impl<'r> Obligation<'r> {
-    /// Returns the entry that decides the row; `None` if no method has one that counts.
-    fn decisive(&self) -> Option<&MethodResult<'r>> {
-        let entries = || self.entries.iter();
-        let with_path = entries().find(|it| it.is_counterexample()).or_else(|| entries().find(|it| it.is_example()));
-        // A result without a path says nothing about other bounds. A row for one bound has only entries for that bound.
-        with_path.or_else(|| entries().find(|it| self.bound.is_some() || it.source == Source::Main))
-    }
+/// Returns the result that decides a rule with `within`: the worst of those for its bounds.
+fn decide_for_bounds<'a, 'r>(
+    results: &'a [MethodResult<'r>],
+    bounds: &[&str],
+    is_named: bool,
+) -> Option<&'a MethodResult<'r>> {
+    let decided = bounds.iter().filter_map(|bound| {
+        let mut for_bound = results.iter().filter(|result| is_for_bound(result, bound));
+        first_with_path(for_bound.clone()).or_else(|| for_bound.next())
+    });
+
+    // An unfinished search of a further bound is left out, unless the user has named the rule. Earlier releases pass
+    // such a check, so only the headline of the report mentions it.
+    let counted = decided.filter(|result| result.source == Source::Main || is_named || !result.is(Verdict::Incomplete));
+    // Of two equally bad results, that of the main report wins.
+    counted.min_by_key(|result| (precedence(result), result.source != Source::Main))
 }
 
-impl<'r> RuleObligations<'r> {
-    pub(super) fn names_bounds(&self) -> bool {
-        self.rows.iter().any(|row| row.bound.is_some())
-    }
-
-    /// Returns the result of the rule: that of its worst row, with the scope of its proof.
-    pub(super) fn answer(&self) -> Option<MethodResult<'r>> {
-        let decided: Vec<_> = self.rows.iter().filter_map(Obligation::decisive).collect();
-        // An unfinished search of a further bound is left out, unless the user has named the rule. Earlier releases
-        // pass such a check, so only the headline of the report mentions it.
-        let counts =
-            |entry: &&MethodResult<'_>| entry.source == Source::Main || self.is_asked || !entry.is(Verdict::Incomplete);
-        let entry =
-            decided.into_iter().filter(counts).min_by_key(|entry| (precedence(entry), entry.source != Source::Main))?;
-
-        let mut entry = entry.clone();
-        if entry.source == Source::Main {
-            self.add_proof(&mut entry);
-        }
-        Some(entry)
-    }
-
-    /// Gives an entry the scope of its proof, or else the reason why there is none.
-    fn add_proof(&self, MethodResult { result, scope, .. }: &mut MethodResult<'_>) {
-        let (ProofStatus::Proved(attempt) | ProofStatus::Failed(attempt)) = self.proof else { return };
-        let Some(attempted_scope) = attempt.scope(&result.name) else { return };
-        if result.verdict == Verdict::Violated || result.kind.is_search() {
-            return;
-        }
-
-        if matches!(self.proof, ProofStatus::Proved(_)) {
-            let result = result.to_mut();
-            // A proof only says that nothing breaks the rule. Its verdict may still be vacuous or incomplete.
-            let holds_without_bound = find(attempt, &result.name).is_some_and(|rule| rule.verdict == Verdict::Holds);
-            if result.verdict == Verdict::Vacuous {
-                "no step breaks the rule, but no bound reaches its premise".clone_into(&mut result.detail);
-            } else if result.verdict == Verdict::Incomplete && holds_without_bound {
-                result.verdict = Verdict::Holds;
-                result.detail.clear();
-            }
-            scope.clone_from(attempted_scope);
-        } else if result.verdict == Verdict::Holds && result.kind != Kind::Builtin {
-            scope.reason.clone_from(&attempted_scope.reason);
-        }
+fn is_for_bound(result: &MethodResult<'_>, bound: &str) -> bool {
+    match (result.source, &result.scope.bound) {
+        // A result of the main report that is not tied to one bound stands for each of them.
+        (Source::Main, None) => true,
+        (Source::Main | Source::DeclaredBounds, Some(name)) => name == bound,
+        (Source::DeclaredBounds, None) | (Source::BeyondBounds, _) => false,
     }
 }
 
-/// Orders the rows of a rule; the lowest gives the verdict. `Vacuous` comes after `Holds`, because a premise has to
-/// hold in only one of the bounds.
-fn precedence(entry: &MethodResult<'_>) -> u8 {
-    match entry.result.verdict {
-        Verdict::Violated if entry.is_counterexample() => 0,
+/// Returns the first counterexample, or else the first example of a `reach` or a `hazard`.
+fn first_with_path<'a, 'r>(
+    mut results: impl Iterator<Item = &'a MethodResult<'r>> + Clone,
+) -> Option<&'a MethodResult<'r>> {
+    results.clone().find(|result| result.is_counterexample()).or_else(|| results.find(|result| result.is_example()))
+}
+
+/// Orders the results for the bounds of a rule; the lowest gives the verdict. `Vacuous` comes after `Holds`,
+/// because a premise has to hold in only one of the bounds.
+fn precedence(result: &MethodResult<'_>) -> u8 {
+    match result.result.verdict {
+        Verdict::Violated if result.is_counterexample() => 0,
         Verdict::Violated => 1,
         Verdict::Incomplete => 2,
         Verdict::Holds => 3,
         Verdict::Vacuous => 4,
+    }
+}
+
+/// Gives an answer the scope of the proof in the report `attempt`.
+fn add_proof(answer: &mut MethodResult<'_>, attempt: &Report) {
+    let Some(proved_scope) = attempt.scope(&answer.result.name) else { return };
+    answer.scope.clone_from(proved_scope);
+
+    // A proof only says that nothing breaks the rule. To hold, the rule also needs a path to its premise.
+    let result = answer.result.to_mut();
+    let attempt_has_premise = find(attempt, &result.name).is_some_and(|rule| rule.verdict == Verdict::Holds);
+    match result.verdict {
+        Verdict::Vacuous => "no step breaks the rule, but no bound reaches its premise".clone_into(&mut result.detail),
+        Verdict::Incomplete if attempt_has_premise => {
+            result.verdict = Verdict::Holds;
+            result.detail.clear();
+        }
+        Verdict::Incomplete | Verdict::Holds | Verdict::Violated => {}
+    }
+}
+
+/// Adds to a declared rule that holds within a bound the reason why the report `attempt` has no proof of it.
+fn explain_missing_proof(answer: &mut MethodResult<'_>, attempt: &Report) {
+    if answer.is(Verdict::Holds)
+        && answer.result.kind != Kind::Builtin
+        && let Some(attempted_scope) = attempt.scope(&answer.result.name)
+    {
+        answer.scope.reason.clone_from(&attempted_scope.reason);
     }
 }

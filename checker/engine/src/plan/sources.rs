@@ -39,6 +39,27 @@ pub(super) enum ProofStatus<'r> {
     NotTried,
 }
 
+/// The second check that follows one with `--unbounded`. It runs without that option, for the rules about which the
+/// declared bounds may say more.
+#[derive(Default)]
+pub(super) enum Recheck {
+    /// There are no such rules, or the check is not one with `--unbounded`.
+    #[default]
+    NotNeeded,
+    /// There are such rules, but the recheck has not ended: a limit may have prevented it, or a bound is too large.
+    Missing,
+    Done(Box<Report>),
+}
+
+impl Recheck {
+    pub(super) fn report(&self) -> Option<&Report> {
+        match self {
+            Self::Done(report) => Some(report),
+            Self::NotNeeded | Self::Missing => None,
+        }
+    }
+}
+
 /// The results of the methods so far.
 #[derive(Default)]
 pub(super) struct MethodReports {
@@ -51,11 +72,7 @@ pub(super) struct MethodReports {
     pub(super) attempts: Vec<ProofAttempt>,
     /// The start of each declared bound. It is empty until the series of attempts begins.
     pub(super) starts: Vec<Start>,
-    /// The report of the *plain* check. After a check with `--unbounded`, the rules about which the declared bounds may
-    /// say more are checked again without that option.
-    pub(super) plain: Option<Report>,
-    /// True if there are such rules. If a limit prevents the plain check, the report lists bounds as unfinished.
-    pub(super) needs_plain: bool,
+    pub(super) recheck: Recheck,
     /// True if a derived bound without entries has been searched to its end. Only then may the next step advise the user
     /// to declare `bound small {}`.
     pub(super) can_advise_empty_bound: bool,

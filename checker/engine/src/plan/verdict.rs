@@ -1,60 +1,88 @@
 //! Makes one report of the reports of all methods.
 //!
-//! It begins with the *main* report: that on the chosen bound, or else the first without a bound. If the plan is
-//! *whole* (the caller has not restricted it to one bound or to proofs), each rule then gets its *answer* from
-//! `obligations.rs`. For example, a counterexample from a random run replaces "holds" from the bound. The *scope* of an
-//! answer says how far it reaches.
+//! It begins with the *main* report, and adds what the [`Mode`] of the check allows:
+//!
+//! | mode | option | main report | additions |
+//! |---|---|---|---|
+//! | `BoundsThenProofs` | none | the chosen bound | the results of the further bounds and of the attempts |
+//! | `OneBound` | `--bound` | the chosen bound | the names of the rules that an attempt has refuted |
+//! | `ProofsThenBounds` | `--unbounded` | the attempt | the results of the recheck |
+//! | `OnlyProofs` | both | the attempt | none |
+//!
+//! The *chosen* bound is the one that the options name, or else the first. An *attempt* is one pass of all methods that
+//! need no bound. The *recheck* is a check without `--unbounded`, for the rules about which the bounds may say more.
 
+use super::answers::note;
+use super::attempt::has_one_start;
 use super::coverage::take_coverage_of;
-use super::obligations::{MethodResult, Source, table};
-use super::run::{PlanRun, has_one_start};
-use super::sources::find;
+use super::mode::Mode;
+use super::run::PlanRun;
+use super::sources::{Recheck, find};
 use crate::evidence::ProofFile;
 use crate::memory::peak_bytes;
 use crate::report::internal::{Omissions, judged, open_rules, proof_path};
-use crate::report::{Extent, FoundHazard, Report, RuleReport, UnboundedReport, VerdictScope};
+use crate::report::{Extent, Report, RuleReport};
 use crate::rules::{Kind, rules_of};
 use crate::verdict::Verdict;
 
 impl PlanRun<'_> {
     /// Reports on the evidence so far; `None` before the first method has ended.
     pub(super) fn report(&self) -> Option<Report> {
-        let reports = &self.reports;
-        let mut report = match &reports.chosen {
-            None => reports.attempts.first()?.report.clone(),
-            Some(chosen) => reports.proof_in_place_of(chosen).unwrap_or_else(|| self.with_joint_coverage(chosen)),
-        };
-        report.declaration = self.declaration.clone();
-        *Omissions::of_mut(&mut report) = self.omissions();
-
-        if self.is_whole {
-            self.write_answers(&mut report);
-        } else if reports.chosen.is_some() {
-            self.name_violations_beyond_bound(&mut report);
-        }
-        if let Some(plain) = &reports.plain {
-            take_coverage_of(plain, &mut report);
-            name_proofs_of_one_start(plain, &mut report);
-        }
+        let mut report = self.with_additions(self.main_report()?);
         self.leave_out_unselected(&mut report);
-        if self.is_whole {
+
+        if self.mode.uses_all_methods() {
             demand_kept_proofs(&ProofFile::proved_rules(self.declaration), &mut report);
-        }
-        // An incomplete report has the interruption as its reason.
-        if self.is_whole && self.options.watch.is_interrupted() && report.incomplete.is_none() {
-            note(&mut report, "The check was interrupted.".to_owned());
+            // An incomplete report has the interruption as its reason.
+            if self.options.watch.is_interrupted() && report.incomplete.is_none() {
+                note(&mut report, "The check was interrupted.".to_owned());
+            }
         }
 
-        if !reports.others.is_empty() || !reports.attempts.is_empty() {
+        // If only the chosen bound has been searched, its report has the right figures already.
+        if !self.reports.others.is_empty() || !self.reports.attempts.is_empty() {
             report.seconds = self.started.elapsed().as_secs_f64();
             report.peak_bytes = peak_bytes();
         }
         Some(judged(report))
     }
 
+    fn main_report(&self) -> Option<Report> {
+        let mut report = match self.mode {
+            Mode::BoundsThenProofs | Mode::OneBound => {
+                let chosen = self.reports.chosen.as_ref()?;
+                // A successful attempt takes the place of a search that had too few slots for its messages.
+                self.reports.proof_in_place_of(chosen).unwrap_or_else(|| self.with_joint_coverage(chosen))
+            }
+            Mode::ProofsThenBounds | Mode::OnlyProofs => self.reports.attempts.first()?.report.clone(),
+        };
+        report.declaration = self.declaration.clone();
+        *Omissions::of_mut(&mut report) = self.omissions();
+        Some(report)
+    }
+
+    fn with_additions(&self, mut main: Report) -> Report {
+        match self.mode {
+            Mode::BoundsThenProofs => self.with_answers(main),
+            Mode::OneBound => {
+                self.name_violations_beyond_bound(&mut main);
+                main
+            }
+            Mode::ProofsThenBounds => {
+                let mut report = self.with_answers(main);
+                if let Recheck::Done(recheck) = &self.reports.recheck {
+                    take_coverage_of(recheck, &mut report);
+                    name_proofs_of_one_start(recheck, &mut report);
+                }
+                report
+            }
+            Mode::OnlyProofs => main,
+        }
+    }
+
     /// Collects the work that the methods have left undone.
     fn omissions(&self) -> Omissions {
-        let mut all = Omissions::default();
+        let mut all = Omissions { unfinished_bounds: self.unfinished_bounds(), ..Omissions::default() };
         for own in self.reports.attempt_reports().map(Omissions::of) {
             all.false_where_skipped.extend(own.false_where_skipped.clone());
             all.with_too_few_values.extend(own.with_too_few_values.clone());
@@ -62,39 +90,18 @@ impl PlanRun<'_> {
             all.with_mixed_tenants.extend(own.with_mixed_tenants.clone());
             all.missing_solver = all.missing_solver.or_else(|| own.missing_solver.clone());
         }
-
-        // After `--unbounded`, only the plain check searches the further bounds.
-        if let Some(plain) = &self.reports.plain {
-            all.unfinished_bounds.clone_from(&Omissions::of(plain).unfinished_bounds);
-        } else if self.reports.needs_plain || self.is_whole && self.reports.chosen.is_some() {
-            let further = self.declaration.system.bounds[1..].iter().map(|bound| bound.name.text.clone());
-            all.unfinished_bounds = further.filter(|name| !self.reports.has_reached_end_of(name)).collect();
-        }
         all
     }
 
-    /// Enters each answer that comes from another method, or that adds a scope to the main report.
-    fn write_answers(&self, report: &mut Report) {
-        let mut answers = Vec::new();
-        for rule in table(report, &self.reports, self.plan.rules) {
-            let Some(answer) = rule.answer() else { continue };
-            // A main report without a bound has its scopes already.
-            let adds_scope = report.unbounded.is_none() && states_scope(&answer);
-            if answer.source != Source::Main || adds_scope {
-                answers.push((answer.into_owned(), rule.names_bounds()));
+    /// Names the bounds after the first that the check should have searched to their end, and has not.
+    fn unfinished_bounds(&self) -> Vec<String> {
+        match (self.mode, &self.reports.recheck) {
+            (Mode::OneBound | Mode::OnlyProofs, _) | (Mode::ProofsThenBounds, Recheck::NotNeeded) => Vec::new(),
+            (Mode::ProofsThenBounds, Recheck::Done(recheck)) => Omissions::of(recheck).unfinished_bounds.clone(),
+            (Mode::BoundsThenProofs, _) | (Mode::ProofsThenBounds, Recheck::Missing) => {
+                let further = self.declaration.system.bounds.iter().skip(1).map(|bound| bound.name.text.clone());
+                further.filter(|name| !self.reports.has_reached_end_of(name)).collect()
             }
-        }
-
-        if report.unbounded.is_none() {
-            let beyond = self.reports.attempts.first().and_then(|first| first.report.unbounded.clone());
-            report.unbounded = Some(UnboundedReport { scopes: Vec::new(), ..beyond.unwrap_or_default() });
-        }
-
-        for (answer, names_bounds) in answers {
-            if answer.source != Source::Main && answer.is_counterexample() && !names_bounds {
-                self.advise_on_bound(report, &answer.result);
-            }
-            set_rule(report, answer.result.into_owned(), answer.scope);
         }
     }
 
@@ -128,36 +135,17 @@ impl PlanRun<'_> {
             *reason += &format!("; `--unbounded` shows a path that breaks `{}`", rule.name);
         }
     }
-
-    /// Adds a note on how to restrict a rule to the chosen bound, after a counterexample from outside that bound.
-    fn advise_on_bound(&self, report: &mut Report, rule: &RuleReport) {
-        let Some(Report { bound, incomplete: None, .. }) = &self.reports.chosen else { return };
-        let remedy = format!("write `within {bound}` after the rule's name, or use `--bound {bound}`");
-        note(report, format!("A path leaves the bound `{bound}`. To claim only that bound, {remedy}."));
-
-        let mut declared = self.declaration.system.as_declared().rules.iter();
-        if declared.any(|it| it.name.text == rule.name && it.row_constraint().is_some()) {
-            note(report, format!("With `within`, the SQL schema has no constraint for `{}`.", rule.name));
-        }
-    }
-}
-
-/// Returns true if the report prints the scope of a result: for a proof, and for a declared claim that holds. For other
-/// results it prints the number of worlds.
-fn states_scope(MethodResult { result, scope, .. }: &MethodResult<'_>) -> bool {
-    let is_declared_claim = result.kind != Kind::Builtin && !result.kind.is_search();
-    scope.extent == Extent::Unbounded || result.verdict == Verdict::Holds && is_declared_claim
 }
 
 /// Names the rules that are proved from the first rows of the first bound, but not from those of every bound.
-fn name_proofs_of_one_start(plain: &Report, report: &mut Report) {
+fn name_proofs_of_one_start(recheck: &Report, report: &mut Report) {
     let is_proved = |report: &Report, name: &str| report.scope(name).is_some_and(|it| it.extent == Extent::Unbounded);
     if has_one_start(report.declaration.system.as_declared()) {
         return;
     }
 
-    let declared = plain.rules.iter().filter(|rule| rule.kind != Kind::Builtin).map(|rule| rule.name.as_str());
-    let names: Vec<_> = declared.filter(|name| is_proved(report, name) && !is_proved(plain, name)).collect();
+    let declared = recheck.rules.iter().filter(|rule| rule.kind != Kind::Builtin).map(|rule| rule.name.as_str());
+    let names: Vec<_> = declared.filter(|name| is_proved(report, name) && !is_proved(recheck, name)).collect();
     if !names.is_empty() {
         note(report, format!("Not proved from the first rows of every bound: `{}`.", names.join("`, `")));
         Omissions::of_mut(report).proved_for_one_start = names.len();
@@ -182,34 +170,6 @@ fn demand_kept_proofs(proved: &[String], report: &mut Report) {
             lost.join("`, `")
         );
         note(report, text);
-    }
-}
-
-/// Replaces the verdict and the scope of a rule, or adds them in the order of the rules.
-fn set_rule(report: &mut Report, rule: RuleReport, scope: VerdictScope) {
-    let scopes = &mut report.unbounded.get_or_insert_default().scopes;
-    scopes.retain(|(name, _)| *name != rule.name);
-    scopes.push((rule.name.clone(), scope));
-    report.not_applicable.retain(|name| *name != rule.name);
-
-    report.findings.retain(|hazard| hazard.name != rule.name);
-    if rule.kind == Kind::Hazard && rule.verdict == Verdict::Holds {
-        report.findings.push(FoundHazard::of(&rule));
-    }
-
-    if let Some(known) = report.rules.iter_mut().find(|known| known.name == rule.name) {
-        *known = rule;
-    } else {
-        let earlier = rules_of(&report.declaration.system).into_iter().take_while(|info| info.name != rule.name);
-        let position = earlier.filter(|info| find(report, &info.name).is_some()).count();
-        report.rules.insert(position, rule);
-    }
-}
-
-fn note(report: &mut Report, text: String) {
-    let notes = &mut report.unbounded.get_or_insert_default().notes;
-    if !notes.contains(&text) {
-        notes.push(text);
     }
 }
 

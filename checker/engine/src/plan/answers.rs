@@ -1,0 +1,100 @@
+//! Writes the answer for each rule into the main report.
+//!
+//! The *main* report is that on the chosen bound, or else that of the methods without a bound. The *answer* for a rule
+//! is the result that `obligations.rs` chooses among those of all methods. For example, a counterexample from a random
+//! run replaces "holds" from the bound. The *scope* of an answer says how far it reaches.
+
+use super::obligations::{MethodResult, Source, answer, bounds_named_by};
+use super::run::PlanRun;
+use super::sources::find;
+use crate::report::{Extent, FoundHazard, Report, RuleReport, UnboundedReport, VerdictScope};
+use crate::rules::{Kind, rules_of};
+use crate::verdict::Verdict;
+
+impl PlanRun<'_> {
+    /// Returns the main report with the answers of all methods.
+    ///
+    /// A report holds its scopes and notes in the part `unbounded`, which a report on a bound lacks. That tells the two
+    /// kinds of main reports apart, so no note may have been added to `main`.
+    pub(super) fn with_answers(&self, main: Report) -> Report {
+        let answers = self.new_answers(&main);
+
+        let mut report = main;
+        if report.unbounded.is_none() {
+            // A report on a bound takes the notes and the invariants of the methods without a bound.
+            let beyond = self.reports.attempts.first().and_then(|first| first.report.unbounded.clone());
+            report.unbounded = Some(UnboundedReport { scopes: Vec::new(), ..beyond.unwrap_or_default() });
+        }
+
+        for answer in answers {
+            let is_new_counterexample = answer.source != Source::Main && answer.is_counterexample();
+            if is_new_counterexample && bounds_named_by(&report, &answer.result.name).is_empty() {
+                self.advise_on_bound(&mut report, &answer.result);
+            }
+            set_rule(&mut report, answer.result.into_owned(), answer.scope);
+        }
+        report
+    }
+
+    /// Lists the answers that come from another method, or that add a scope to the main report.
+    fn new_answers(&self, main: &Report) -> Vec<MethodResult<'static>> {
+        let main_has_scopes = main.unbounded.is_some();
+        let mut answers = Vec::new();
+        for rule in rules_of(&main.declaration.system) {
+            let is_named = self.plan.rules.contains(&rule.name);
+            let Some(answer) = answer(main, &self.reports, &rule.name, is_named) else { continue };
+            if answer.source != Source::Main || !main_has_scopes && states_scope(&answer) {
+                answers.push(answer.into_owned());
+            }
+        }
+        answers
+    }
+
+    /// Adds a note on how to restrict a rule to the chosen bound, after a counterexample from outside that bound.
+    fn advise_on_bound(&self, report: &mut Report, rule: &RuleReport) {
+        let Some(Report { bound, incomplete: None, .. }) = &self.reports.chosen else { return };
+        let remedy = format!("write `within {bound}` after the rule's name, or use `--bound {bound}`");
+        note(report, format!("A path leaves the bound `{bound}`. To claim only that bound, {remedy}."));
+
+        let mut declared = self.declaration.system.as_declared().rules.iter();
+        if declared.any(|it| it.name.text == rule.name && it.row_constraint().is_some()) {
+            note(report, format!("With `within`, the SQL schema has no constraint for `{}`.", rule.name));
+        }
+    }
+}
+
+/// Returns true if the report prints the scope of a result: for a proof, and for a declared claim that holds. For other
+/// results it prints the number of worlds.
+fn states_scope(MethodResult { result, scope, .. }: &MethodResult<'_>) -> bool {
+    let is_declared_claim = result.kind != Kind::Builtin && !result.kind.is_search();
+    scope.extent == Extent::Unbounded || result.verdict == Verdict::Holds && is_declared_claim
+}
+
+/// Replaces the verdict and the scope of a rule, or adds them in the order of the rules.
+fn set_rule(report: &mut Report, rule: RuleReport, scope: VerdictScope) {
+    let scopes = &mut report.unbounded.get_or_insert_default().scopes;
+    scopes.retain(|(name, _)| *name != rule.name);
+    scopes.push((rule.name.clone(), scope));
+    report.not_applicable.retain(|name| *name != rule.name);
+
+    report.findings.retain(|hazard| hazard.name != rule.name);
+    if rule.kind == Kind::Hazard && rule.verdict == Verdict::Holds {
+        report.findings.push(FoundHazard::of(&rule));
+    }
+
+    if let Some(known) = report.rules.iter_mut().find(|known| known.name == rule.name) {
+        *known = rule;
+    } else {
+        let earlier = rules_of(&report.declaration.system).into_iter().take_while(|info| info.name != rule.name);
+        let position = earlier.filter(|info| find(report, &info.name).is_some()).count();
+        report.rules.insert(position, rule);
+    }
+}
+
+/// Adds a remark on the whole check, once.
+pub(super) fn note(report: &mut Report, text: String) {
+    let notes = &mut report.unbounded.get_or_insert_default().notes;
+    if !notes.contains(&text) {
+        notes.push(text);
+    }
+}

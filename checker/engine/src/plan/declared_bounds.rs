@@ -1,0 +1,111 @@
+//! Searches the bounds that the user has declared.
+//!
+//! The *chosen* bound is the one that the options name, or else the first. Only the user's limits end its search. The
+//! *other* bounds each get a budget, so that a huge one does not keep the check from ending.
+
+use super::budget::{FOR_COVERAGE, FOR_VIOLATIONS, SHORT};
+use super::coverage::lacks_coverage;
+use super::mode::Mode;
+use super::run::{PlanRun, unless_refused};
+use crate::declaration::CommandError;
+use crate::limits::Stop;
+use crate::options::EngineChoice;
+use crate::report::Report;
+use crate::report::internal::has_final_violation;
+use crate::rules::Kind;
+use crate::verdict::Verdict;
+use selvedge_spec::ir::{CommandId, EntityId, Inbox};
+
+/// The work that is spent on each of the other bounds.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Effort {
+    /// A small part of the budget, before the proofs. It is enough for most bounds.
+    Short,
+    /// The whole budget.
+    Long,
+}
+
+impl PlanRun<'_> {
+    pub(super) fn search_chosen_bound(&mut self) -> Result<(), CommandError> {
+        let (_, bound) = self.declaration.bound(self.options.bound.as_deref())?;
+        self.announce(&format!("bound {}", bound.name));
+
+        let report = self.search(self.declaration, self.options)?;
+        self.reports.overflowing_command = self.overflowing_command(&report);
+        self.reports.chosen = Some(report);
+        Ok(())
+    }
+
+    /// Searches the bounds other than the chosen one, unless an earlier search has reached their end.
+    pub(super) fn search_other_bounds(&mut self, effort: Effort) -> Result<(), CommandError> {
+        let system = &self.declaration.system;
+        let (chosen, _) = self.declaration.bound(self.options.bound.as_deref())?;
+
+        for (_, bound) in system.bounds.iter().enumerate().filter(|(index, _)| *index != chosen) {
+            let needs_coverage = self.needs_coverage();
+            let is_wanted = self.mode != Mode::OneBound || needs_coverage;
+            if !is_wanted || self.stop().is_some() {
+                break;
+            }
+            if self.reports.has_reached_end_of(bound.name.as_str()) {
+                continue;
+            }
+            self.announce(&format!("bound {}", bound.name));
+
+            let mut options = self.remaining(Some(bound.name.as_str()));
+            let budget = if needs_coverage { FOR_COVERAGE } else { FOR_VIOLATIONS };
+            let worlds = options.limits.worlds.get_or_insert(budget.worlds_in(system, bound));
+            if effort == Effort::Short {
+                *worlds = SHORT.worlds_in(system, bound).clamp(1, (*worlds).max(1));
+            }
+            let report = unless_refused(self.search(self.declaration, &options))?;
+            self.reports.set_other(bound.name.as_str(), report);
+        }
+        Ok(())
+    }
+
+    /// Returns true if the check is vacuous so far, and a further bound could change that.
+    fn needs_coverage(&self) -> bool {
+        self.reports.chosen.as_ref().is_some_and(lacks_coverage)
+            && !self.reports.other_reports().any(has_final_violation)
+            && self.report().as_ref().is_some_and(lacks_coverage)
+    }
+
+    /// Names the command for whose messages the search of the chosen bound had too few slots, if a proof may take the
+    /// place of that search. A design that sends ever new messages exceeds any capacity, and a proof needs none.
+    fn overflowing_command(&self, report: &Report) -> Option<String> {
+        let reason = report.incomplete.as_ref()?;
+        let options = self.options;
+
+        // A caller who asks about one bound has to allow the proof, which the option `after_full_room` does.
+        let is_allowed = self.mode != Mode::OneBound || options.unbounded.after_full_room;
+        let uses_default_engine = options.engine == EngineChoice::Exact;
+        if report.verdict != Verdict::Incomplete || !is_allowed || !uses_default_engine {
+            return None;
+        }
+
+        // With a limit, the search may be incomplete for another reason than the slots.
+        let is_limited =
+            options.limits.depth.is_some() || options.limits.worlds.is_some() || reason.contains(Stop::Memory.reason());
+        let has_liveness = report.rules.iter().any(|rule| rule.kind == Kind::Eventually);
+        if is_limited || has_liveness {
+            return None;
+        }
+
+        let command = command_with_full_inbox(report)?;
+        Some(report.declaration.system.command(command).name.text.clone())
+    }
+}
+
+/// Returns the first command for which a message has found no free slot in the search of a bound.
+pub(super) fn command_with_full_inbox(report: &Report) -> Option<CommandId> {
+    // An inbox has a hidden entity, `keys`. A row of it enters the state `FULL` when a message is lost for lack of a slot,
+    // or `MERGED` when an equal message that waits already has to stand for it.
+    let reached_states = &report.coverage.reached.states;
+    let is_full = |inbox: &Inbox| {
+        let EntityId(entity) = inbox.keys;
+        reached_states.contains(&(entity, Inbox::FULL)) || reached_states.contains(&(entity, Inbox::MERGED))
+    };
+    let mut commands = report.declaration.system.commands.iter();
+    commands.position(|command| command.inbox.as_ref().is_some_and(is_full)).map(CommandId)
+}
