@@ -1,5 +1,10 @@
 //! The goals of a path as formulas about its last step.
+//!
+//! A *goal* is something that the check still lacks a path to, such as an outcome or the violation of a rule. The
+//! solver chooses the command and the outcome of the last step. Each choice is a *possible answer*, so most formulas
+//! are a disjunction: "the step is this answer, and then reaches the goal, or it is that answer, and ...".
 
+use super::claims::StepId;
 use crate::evidence::PathGoal;
 use crate::rules::premise;
 use crate::rules::row_liveness::RowLiveness;
@@ -8,7 +13,7 @@ use selvedge_smt::encoding::paths::{PossibleAnswer, SymbolicStep};
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_smt::encoding::{and, or};
 use selvedge_spec::internal::rule_conditions;
-use selvedge_spec::ir::{CommandId, Effect, Expr, OutcomeId, Root, Rule, RuleBody, RuleKind, System, Target};
+use selvedge_spec::ir::{Effect, EntityId, Expr, MoveId, Outcome, Root, Rule, RuleBody, RuleKind, System, Target};
 
 /// Lists the conditions of the rules among some goals.
 pub(super) fn conditions_of<'s>(system: &'s System, goals: &[PathGoal]) -> Vec<&'s Expr> {
@@ -24,56 +29,73 @@ pub(super) fn conditions_of<'s>(system: &'s System, goals: &[PathGoal]) -> Vec<&
 /// States that a step reaches a goal.
 pub(super) fn reaches(script: &mut SmtScript<'_>, goal: PathGoal, step: &SymbolicStep) -> String {
     let system = script.places.system;
-    let rule = match goal {
-        PathGoal::Decision(rule) => Some(system.rules[rule].clone()),
-        PathGoal::Premise(rule) => Some(premise_as_rule(system, rule)),
-        PathGoal::Outcome(..) | PathGoal::Cell(_) | PathGoal::Move(..) => None,
-    };
-    if let Some(Rule { body: RuleBody::World(condition), kind, .. }) = &rule {
-        let later = TermScope { clock: step.until.clone(), ..TermScope::world(Moment::After) };
-        return script.condition(condition, *kind != RuleKind::Always, &later);
+    match goal {
+        PathGoal::Decision(rule) => decides(script, &system.rules[rule], step),
+        PathGoal::Premise(rule) => decides(script, &premise_as_rule(system, rule), step),
+        PathGoal::Outcome(command, outcome) => answers_with(script, step, (command, outcome), &always()),
+        // A cell is an outcome for a row in one state, or for a key without a row.
+        PathGoal::Cell((command, state, outcome)) => {
+            let is_in_state = state.map_or(Expr::Exists(Root::Row, false), |state| Expr::In(Root::Row, [state].into()));
+            answers_with(script, step, (command, outcome), &is_in_state)
+        }
+        // Only the moves of an `also` are such goals. A move of the addressed row is part of an outcome.
+        PathGoal::Move(entity, taken) => for_some_answer(step, |answer| {
+            let outcome = system.command(answer.command).outcome(answer.outcome);
+            let condition = moves_other_row(outcome, entity, taken)?;
+            Some(script.condition(&condition, true, &answer.scope))
+        }),
     }
+}
+
+/// States that a step decides a rule: it breaks an `always` or a `never`, or is the example that a `reach` asks for.
+/// So the condition of an `always` has to be false, and that of the others true.
+fn decides(script: &mut SmtScript<'_>, rule: &Rule, step: &SymbolicStep) -> String {
+    if let RuleBody::World(condition) = &rule.body {
+        // Time can pass after the step, and the solver chooses how much. The condition is read at the end of that wait.
+        let after_wait = TermScope { clock: step.until.clone(), ..TermScope::world(Moment::After) };
+        return script.condition(condition, rule.kind != RuleKind::Always, &after_wait);
+    }
+
+    // `breaks` treats a `reach` like a `never`, whose violation is just the wanted example.
+    for_some_answer(step, |answer| script.breaks(rule, answer.outcome, &answer.scope))
+}
+
+/// States that a step has a certain outcome, and that a condition holds before it.
+fn answers_with(script: &mut SmtScript<'_>, step: &SymbolicStep, wanted: StepId, condition: &Expr) -> String {
+    for_some_answer(step, |answer| {
+        let is_wanted = (answer.command, answer.outcome) == wanted;
+        if is_wanted { Some(script.condition(condition, true, &answer.scope)) } else { None }
+    })
+}
+
+/// States that a step is one of its possible answers, and satisfies the formula for that answer. An answer without a
+/// formula is left out.
+fn for_some_answer(step: &SymbolicStep, mut formula_for: impl FnMut(&PossibleAnswer) -> Option<String>) -> String {
     let mut cases = Vec::new();
-    for &PossibleAnswer { ref is_taken, command, outcome, ref scope } in &step.answers {
-        let formula = match &rule {
-            Some(rule) => script.breaks(rule, outcome, scope),
-            None => covers(script, goal, (command, outcome), scope),
-        };
-        cases.extend(formula.map(|formula| and(&[is_taken.clone(), formula])));
+    for answer in &step.answers {
+        if let Some(formula) = formula_for(answer) {
+            cases.push(and(&[answer.is_taken.clone(), formula]));
+        }
     }
     or(&cases)
 }
 
-/// States that an outcome adds a goal to the coverage; `None` if it cannot.
-fn covers(
-    script: &mut SmtScript<'_>,
-    goal: PathGoal,
-    answer: (CommandId, OutcomeId),
-    scope: &TermScope,
-) -> Option<String> {
-    let condition = match goal {
-        PathGoal::Outcome(command, outcome) if (command, outcome) == answer => Expr::All(Vec::new()),
-        PathGoal::Cell((command, state, outcome)) if (command, outcome) == answer => {
-            state.map_or(Expr::Exists(Root::Row, false), |state| Expr::In(Root::Row, [state].into()))
-        }
-        PathGoal::Move(entity, taken) => {
-            let (command, outcome) = answer;
-            let mut changes = script.places.system.command(command).outcome(outcome).also.iter();
-            let also =
-                changes.find(|it| it.entity() == entity && matches!(it.effect, Effect::Move(id) if id == taken))?;
-            match &also.target {
-                Target::One(_) => Expr::All(Vec::new()),
-                Target::Each { condition, .. } => {
-                    Expr::Quantified { all: false, entity, body: condition.clone().into() }
-                }
-            }
-        }
-        _ => return None,
-    };
-    Some(script.condition(&condition, true, scope))
+/// Returns the condition under which an `also` of an outcome takes a move; `None` if the outcome has no such `also`.
+fn moves_other_row(outcome: &Outcome, entity: EntityId, taken: MoveId) -> Option<Expr> {
+    let mut changes = outcome.also.iter();
+    let also = changes.find(|it| it.entity() == entity && matches!(it.effect, Effect::Move(id) if id == taken))?;
+    Some(match &also.target {
+        Target::One(_) => always(),
+        Target::Each { condition, .. } => Expr::Quantified { all: false, entity, body: condition.clone().into() },
+    })
 }
 
-/// Returns the rule that asks for an example of the premise of the one with an index.
+/// Returns the condition that is always true.
+fn always() -> Expr {
+    Expr::All(Vec::new())
+}
+
+/// Returns a `reach` rule that asks for an example of the premise of the declared rule with an index.
 fn premise_as_rule(system: &System, index: usize) -> Rule {
     let rule = &system.rules[index];
     let mut example = Rule { kind: RuleKind::Reach, ..rule.clone() };

@@ -5,6 +5,10 @@
 //! A *goal* is something that the check still lacks a path to, such as an outcome or the violation of a rule. The
 //! *pattern* lists the outcomes in a likely order: `Open, Apply, Accept`. A path is a few *passes* through the pattern,
 //! in which each step is optional. A *loop* repeats steps without encoding each repeat; those steps are *skipped*.
+//!
+//! A path is encoded for `setting.places.system`, here called `with_logs`: the declared system, with further entities
+//! that log its messages. `setting.system`, here called `declared`, lacks these. It serves where only the user's own
+//! entities and rules count.
 
 use super::Prover;
 use super::claims::{StepId, steps_of};
@@ -39,6 +43,24 @@ enum PathRows {
     Sharing(usize),
 }
 
+impl PathRows {
+    /// Returns the number of rows for each entity of `with_logs`; `None` for `Pairs` if no key is a record.
+    fn counts(self, with_logs: &System, declared: &System) -> Option<Vec<usize>> {
+        let entities = &with_logs.entities;
+        let has_record_key =
+            |entity: &Entity| matches!(with_logs.underlying_kind(&entity.key.ty), Some(TypeKind::Record(_)));
+        Some(match self {
+            Self::Each(count) => vec![count; entities.len()],
+            Self::Pairs if !entities.iter().any(has_record_key) => return None,
+            Self::Pairs => entities.iter().map(|entity| if has_record_key(entity) { 4 } else { 2 }).collect(),
+            // A reference in the log of a message does not count.
+            Self::Sharing(count) => (0..entities.len())
+                .map(|entity| if is_referred_to(declared, EntityId(entity)) { 1 } else { count })
+                .collect(),
+        })
+    }
+}
+
 /// The sizes that are tried in turn.
 const SIZES: [PathSize; 13] = [
     PathSize { rows: PathRows::Each(1), passes: 3, loops: Loops::None },
@@ -59,8 +81,11 @@ const SIZES: [PathSize; 13] = [
 /// The passes of a path to a row that may hang.
 const PASSES_TO_ROW: usize = 4;
 
-/// The limits on the steps that loops skip. A path is sought within the first, and then within each further one.
-const SKIPPED_STEPS: [usize; 4] = [150_000, 15_000, 1_500, 150];
+/// The maximum number of steps that the loops of a path skip.
+const MAX_SKIPPED_STEPS: usize = 150_000;
+
+/// The ever lower limits on skipped steps with which a path is shortened once it is found.
+const FEWER_SKIPPED_STEPS: [usize; 3] = [15_000, 1_500, 150];
 
 /// The work for one question.
 const QUESTION_WORK: u64 = 2_000_000;
@@ -82,15 +107,18 @@ type Wanted<'a> = fn(&Evidence<'a>) -> Vec<PathGoal>;
 impl<'a> Prover<'_, 'a> {
     /// Looks for paths to the goals that `wanted` lists, and executes each.
     pub(super) fn find_paths(&mut self, wanted: Wanted<'a>) -> Result<(), String> {
+        let declared = self.setting.system;
+        let with_logs = self.setting.places.system;
+
         let mut work = TOTAL_WORK;
-        let pattern = pattern_of(self.setting.places.system, &self.runs().shortest_runs_to_outcomes());
+        let pattern = pattern_of(with_logs, &self.runs().shortest_runs_to_outcomes());
         for size in SIZES {
             let goals = wanted(self.evidence);
             if goals.is_empty() || work == 0 || self.evidence.fails_fast() {
                 break;
             }
 
-            if let Some(mut path) = self.empty_path(size.rows, &conditions_of(self.setting.system, &goals))
+            if let Some(mut path) = self.empty_path(size.rows, &conditions_of(declared, &goals))
                 && path.allows(&pattern, size.loops)
                 && size.passes * path.cost_of_pass(&pattern) <= MAX_COST
             {
@@ -105,26 +133,15 @@ impl<'a> Prover<'_, 'a> {
 
     /// Returns the path without steps for some rows; `None` if these do not suit the declaration.
     fn empty_path(&self, rows: PathRows, sought: &[&Expr]) -> Option<SymbolicPath<'a>> {
-        let setting = self.setting;
-        let system = setting.places.system;
-        let has_record_key =
-            |entity: &Entity| matches!(system.underlying_kind(&entity.key.ty), Some(TypeKind::Record(_)));
-        let counts = match rows {
-            PathRows::Each(count) => vec![count; system.entities.len()],
-            PathRows::Pairs if !system.entities.iter().any(has_record_key) => return None,
-            PathRows::Pairs => {
-                system.entities.iter().map(|entity| if has_record_key(entity) { 4 } else { 2 }).collect()
-            }
-            PathRows::Sharing(count) => (0..system.entities.len())
-                .map(|entity| if is_referred_to(setting.system, EntityId(entity)) { 1 } else { count })
-                .collect(),
-        };
+        let with_logs = self.setting.places.system;
+        let counts = rows.counts(with_logs, self.setting.system)?;
 
         let most = counts.iter().copied().max().unwrap_or(0);
-        if most > 1 && setting.needs_one_row() || most.saturating_pow(deepest_quantifier(system)) > MAX_COMBINATIONS {
+        let has_needless_rows = most > 1 && self.setting.needs_one_row();
+        if has_needless_rows || most.saturating_pow(deepest_quantifier(with_logs)) > MAX_COMBINATIONS {
             return None;
         }
-        Some(SymbolicPath::new(setting, &counts, sought))
+        Some(SymbolicPath::new(self.setting, &counts, sought))
     }
 
     /// Adds a free last step to a path, and lets the solver complete it for one goal after the other.
@@ -160,9 +177,9 @@ impl<'a> Prover<'_, 'a> {
 
     /// Looks for a short path with one row of each entity to a world that satisfies a condition.
     pub(super) fn path_of_one_row(&mut self, condition: &Expr) -> Result<Option<Run>, String> {
-        let system = self.setting.places.system;
-        let mut path = SymbolicPath::new(self.setting, &vec![1; system.entities.len()], &[condition]);
-        path.add_passes(&pattern_of(system, &self.runs().shortest_runs_to_outcomes()), PASSES_TO_ROW, Loops::None);
+        let with_logs = self.setting.places.system;
+        let mut path = SymbolicPath::new(self.setting, &vec![1; with_logs.entities.len()], &[condition]);
+        path.add_passes(&pattern_of(with_logs, &self.runs().shortest_runs_to_outcomes()), PASSES_TO_ROW, Loops::None);
         let formula = path.script.condition(condition, true, &TermScope::world(Moment::Before));
         path.script.assert(&formula);
         if path.script.unsupported.is_some() {
@@ -205,18 +222,20 @@ fn short_run(
     goals: &[String],
 ) -> Result<Option<SolvedPath>, String> {
     session.add(&mut path.script)?;
-    let mut shortest: Option<SolvedPath> = None;
-    for limit in SKIPPED_STEPS {
-        if shortest.as_ref().is_none_or(|known| known.run.steps.len() > limit) {
-            let Some(found) = session.with(&path.limit_on_skips(limit), |session| solve(session, path, goals))? else {
-                break;
-            };
-            shortest = Some(found);
+    let mut solve_within = |limit| session.with(&path.limit_on_skips(limit), |session| solve(session, path, goals));
+    let Some(mut shortest) = solve_within(MAX_SKIPPED_STEPS)? else { return Ok(None) };
+
+    // The solver has no reason to prefer few repeats, so it is asked for fewer until it finds no path.
+    for limit in FEWER_SKIPPED_STEPS {
+        if shortest.run.steps.len() > limit {
+            let Some(shorter) = solve_within(limit)? else { break };
+            shortest = shorter;
         }
     }
-    Ok(shortest)
+    Ok(Some(shortest))
 }
 
+/// Asks for a run that reaches one of the `goals`, and reads it from the model.
 fn solve(
     session: &mut SmtSession<'_>,
     path: &mut SymbolicPath<'_>,
