@@ -120,10 +120,9 @@ impl<'p> Elimination<'p, '_> {
     /// Describes the waiting rows in some nodes, and the steps among them, that agree with what is `known`.
     fn remainder(&mut self, nodes: &[Node], known: &Eventually) -> Remainder {
         let [mut before, mut after] = [Moment::Before, Moment::After].map(|moment| {
-            let mut parts =
-                vec![self.questions.exists(true, moment), self.questions.condition(self.rule.goal, false, moment)];
+            let mut parts = vec![self.questions.exists(moment), self.questions.fails(self.rule.goal, moment)];
             for index in &known.disabled {
-                parts.push(self.questions.condition(&self.assumptions[*index].enabling.condition, false, moment));
+                parts.push(self.questions.fails(&self.assumptions[*index].enabling.condition, moment));
             }
             parts
         });
@@ -192,12 +191,12 @@ impl<'p> Elimination<'p, '_> {
 
     /// States that the step disables a command, or changes one of its deadlines.
     fn disables(&mut self, enabling: &Enabling) -> String {
-        let mut cases = vec![self.questions.condition(&enabling.condition, false, Moment::After)];
+        let mut cases = vec![self.questions.fails(&enabling.condition, Moment::After)];
         for deadline in &enabling.deadlines {
             let [before, after] = self.values_of(&Expr::Path(deadline.clone()));
             cases.push(format!("(distinct {before} {after})"));
         }
-        and(&[self.questions.condition(&enabling.condition, true, Moment::Before), or(&cases)])
+        and(&[self.questions.holds(&enabling.condition, Moment::Before), or(&cases)])
     }
 
     /// Notes that one more measure is constant. Returns false if no step lowers a measure that none raises.
@@ -271,7 +270,7 @@ impl<'p> Elimination<'p, '_> {
             }
             if let Some(path) = optional_value(self.rule, part) {
                 for moment in [Moment::Before, Moment::After] {
-                    cases.push(self.questions.condition(&Expr::Is(path.clone(), false), true, moment));
+                    cases.push(self.questions.holds(&Expr::Is(path.clone(), false), moment));
                 }
             }
         });

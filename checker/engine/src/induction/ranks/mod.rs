@@ -5,19 +5,17 @@
 //!
 //! | module | job |
 //! |---|---|
+//! | `attempts` | tries to find a rank, with ever more knowledge about the row |
 //! | `questions` | talks to the solver about one row and one step |
 //! | `regions` | finds a set that has all reachable rows, and one that has all waiting rows |
 //! | `elimination` | the proof by ranks and fairness |
 //! | `traps` | helps the search for hangs, if there is no proof |
 //!
-//! The first attempt knows only the proved claims and the premise. The second also guesses facts about the row, and the third
-//! tells rows apart by the comparisons in the guards.
-//!
 //! In `P leads to G`, `P` is the *premise* and `G` the *goal*. A row *waits* from the premise until the goal, and a
-//! *hang* is a fair run in which it waits forever. A *measure* is a number that may be part of a rank. A *flag* is a
-//! small field or a condition, and a *node* is the set of rows with one state and the same values of the flags. A rule
-//! with neither a proof nor a hang stays open.
+//! *hang* is a fair run in which it waits forever. A *measure* is a number that may be part of a rank. A rule with
+//! neither a proof nor a hang stays open.
 
+mod attempts;
 mod elimination;
 mod questions;
 mod regions;
@@ -28,14 +26,10 @@ use super::claims::InductiveClaim;
 use crate::evidence::RuleEvidence;
 use crate::rules::RuleId;
 use crate::rules::row_liveness::RowLiveness;
-use elimination::{Assumption, Elimination};
-use questions::{Abort, QuestionBudget, RowQuestions};
-use regions::Regions;
-use selvedge_smt::encoding::formula::Moment;
-use selvedge_smt::encoding::{and, or};
+use attempts::Attempt;
+use questions::RowQuestions;
 use selvedge_smt::guesses::flow::ValueFlow;
-use selvedge_smt::guesses::progress::{facts, flags, measures, row_comparisons};
-use selvedge_spec::internal::{all, not};
+use selvedge_smt::guesses::progress::facts;
 use selvedge_spec::interpret::internal::has_transactions;
 use selvedge_spec::interpret::{Row, Scope, World, due_at};
 use selvedge_spec::ir::{EntityId, Expr, System};
@@ -53,12 +47,21 @@ pub(super) enum RankEffort {
     Full,
 }
 
-/// The result of one attempt.
-enum Attempt {
-    /// The names of the measures of the rank, the most significant first.
+/// The result of the search for a rank.
+enum RankSearch {
+    /// The rule is proved. These are the names of the measures of its rank, the most significant first.
     Proved(Vec<String>),
-    /// No progress was shown for the rows that satisfy one of these conditions. There are none if the solver gave up.
-    Failed(Vec<Expr>),
+    /// A hang was found on the way, and is recorded in the evidence.
+    Refuted,
+    /// There is no rank so far, and further work is not worthwhile or not allowed.
+    Abandoned,
+    /// All attempts have failed.
+    Stuck {
+        /// No progress was shown for the rows that satisfy one of these conditions.
+        stuck: Vec<Expr>,
+        /// The facts that were guessed about the row.
+        guesses: Vec<Expr>,
+    },
 }
 
 impl<'a> Prover<'_, 'a> {
@@ -77,128 +80,71 @@ impl<'a> Prover<'_, 'a> {
         let Some(mut questions) = RowQuestions::new(self.setting, rule.entity, proved)? else { return Ok(()) };
         self.runs().run_at_least_once();
 
-        let can_seek_hang = self.runs().can_seek_hang(rule);
-        if !can_seek_hang && self.observed_rows(rule).concat().into_iter().any(|row| waits_for_others(rule, row)) {
-            self.record_missing_rank(rule);
-            return Ok(());
-        }
-
-        let mut guesses = Vec::new();
-        let mut attempt = self.attempt(rule, &mut questions, any_row(), Vec::new())?;
-        if matches!(attempt, Attempt::Failed(_)) {
-            // Most hangs are found in less time than the further attempts need.
-            let solver = &mut TrapSolver::new(rule, &mut questions, &[]);
-            if self.runs().seek_hang_briefly(rule, solver) {
-                return Ok(());
-            }
-            if effort == RankEffort::Brief {
+        match self.seek_rank(rule, &mut questions, effort)? {
+            RankSearch::Proved(rank) => self.record_rank(rule, rank, &questions),
+            RankSearch::Refuted => {}
+            RankSearch::Abandoned => self.record_missing_rank(rule),
+            RankSearch::Stuck { stuck, guesses } => {
                 self.record_missing_rank(rule);
-                return Ok(());
-            }
-            guesses = self.guess_facts(rule);
-            attempt = self.attempt_with_facts(rule, &mut questions, &guesses)?;
-        }
-
-        match attempt {
-            Attempt::Proved(rank) => self.record_rank(rule, rank, &questions),
-            Attempt::Failed(_) if !can_seek_hang => self.record_missing_rank(rule),
-            Attempt::Failed(stuck) => {
-                self.record_missing_rank(rule);
-                // The search for a hang gets paths to the rows for which no progress was shown.
-                let mut suspects = Vec::new();
-                for is_stuck in stuck {
-                    let has_stuck_row = Expr::Quantified { all: false, entity: rule.entity, body: is_stuck.into() };
-                    suspects.extend(self.path_of_one_row(&has_stuck_row)?);
-                }
-                let solver = &mut TrapSolver::new(rule, &mut questions, &guesses);
-                self.runs().seek_hang(rule, Some(solver), &suspects);
+                self.seek_hang_among(rule, &mut questions, stuck, &guesses)?;
             }
         }
         Ok(())
     }
 
-    /// Makes the second attempt, which assumes those `guesses` that hold for all reachable rows. If that fails, it
-    /// makes the third, with the comparisons in the guards as further flags.
-    fn attempt_with_facts(
-        &self,
+    /// Makes ever costlier attempts to find a rank, with a brief search for a hang after the first.
+    fn seek_rank(
+        &mut self,
         rule: RowLiveness<'a>,
         questions: &mut RowQuestions<'a>,
+        effort: RankEffort,
+    ) -> Result<RankSearch, String> {
+        // A row that no timer and no fair command frees has no rank. The attempts could only guide a search for a hang.
+        if !self.runs().can_seek_hang(rule)
+            && self.observed_rows(rule).concat().into_iter().any(|row| waits_for_others(rule, row))
+        {
+            return Ok(RankSearch::Abandoned);
+        }
+
+        if let Attempt::Proved(rank) = self.attempt_without_facts(rule, questions)? {
+            return Ok(RankSearch::Proved(rank));
+        }
+
+        // Most hangs are found in less time than the further attempts need.
+        if self.runs().seek_hang_briefly(rule, &mut TrapSolver::new(rule, questions, &[])) {
+            return Ok(RankSearch::Refuted);
+        }
+        if effort == RankEffort::Brief {
+            return Ok(RankSearch::Abandoned);
+        }
+
+        let guesses = self.guess_facts(rule);
+        Ok(match self.attempt_with_facts(rule, questions, &guesses)? {
+            Attempt::Proved(rank) => RankSearch::Proved(rank),
+            Attempt::Failed(stuck) => RankSearch::Stuck { stuck, guesses },
+        })
+    }
+
+    /// Seeks a hang, starting from paths to rows that satisfy one of the `stuck` conditions.
+    fn seek_hang_among(
+        &mut self,
+        rule: RowLiveness<'a>,
+        questions: &mut RowQuestions<'a>,
+        stuck: Vec<Expr>,
         guesses: &[Expr],
-    ) -> Result<Attempt, String> {
-        questions.forget_proofs();
-        questions.budget = QuestionBudget::FOR_PROOF;
-        let reachable = unless_given_up(self.reachable_rows(rule, questions, guesses))?.unwrap_or_else(any_row);
-
-        let read = rule.read_fields();
-        let coarse = flags(rule.system, rule.entity, &read, Vec::new());
-        let fine = flags(rule.system, rule.entity, &read, row_comparisons(rule.system, rule.entity, Some(rule.goal)));
-        let is_finer = fine.len() > coarse.len();
-        match self.attempt(rule, questions, reachable.clone(), coarse)? {
-            Attempt::Failed(_) if is_finer => self.attempt(rule, questions, reachable, fine),
-            attempt => Ok(attempt),
+    ) -> Result<(), String> {
+        // The search would end at once, so the paths are not worth the solver's work.
+        if !self.runs().can_seek_hang(rule) {
+            return Ok(());
         }
-    }
 
-    /// Seeks a rank for the rows that satisfy a formula, divided into nodes by some flags.
-    fn attempt(
-        &self,
-        rule: RowLiveness<'a>,
-        questions: &mut RowQuestions<'a>,
-        reachable: String,
-        flags: Vec<Expr>,
-    ) -> Result<Attempt, String> {
-        questions.budget = QuestionBudget::FOR_PROOF;
-        let attempt = unless_given_up(self.try_to_prove(rule, questions, reachable, flags))?;
-        Ok(attempt.unwrap_or(Attempt::Failed(Vec::new())))
-    }
-
-    fn try_to_prove(
-        &self,
-        rule: RowLiveness<'a>,
-        questions: &mut RowQuestions<'a>,
-        reachable: String,
-        flags: Vec<Expr>,
-    ) -> Result<Attempt, Abort> {
-        let read = rule.read_fields();
-        let waiting = &waiting_rows(rule, questions, &reachable, flags)?;
-
-        let mut groups = Vec::from(measures(rule.system, rule.entity, &read));
-        // The measures that the proof file names are tried first.
-        let kept = self.evidence.kept.rank(rule.index);
-        groups.insert(0, groups.iter().flatten().filter(|measure| kept.contains(&measure.text)).cloned().collect());
-        let assumptions = &Assumption::all(rule, questions);
-        let mut elimination =
-            Elimination { rule, questions, waiting, reachable, assumptions, measures: &groups, rank: Vec::new() };
-
-        let stuck = elimination.run()?;
-        if stuck.is_empty() {
-            return Ok(Attempt::Proved(elimination.rank.iter().map(|measure| measure.text.clone()).collect()));
+        let mut suspects = Vec::new();
+        for is_stuck in stuck {
+            let has_stuck_row = Expr::Quantified { all: false, entity: rule.entity, body: is_stuck.into() };
+            suspects.extend(self.path_of_one_row(&has_stuck_row)?);
         }
-        Ok(Attempt::Failed(
-            stuck.iter().map(|nodes| all([waiting.condition_of(nodes), not(rule.goal.clone())])).collect(),
-        ))
-    }
-
-    /// Returns a formula that is true of every row that a run can have.
-    fn reachable_rows(
-        &self,
-        rule: RowLiveness<'a>,
-        questions: &mut RowQuestions<'a>,
-        guesses: &[Expr],
-    ) -> Result<String, Abort> {
-        let mut reached =
-            Regions::new(rule, flags(rule.system, rule.entity, &rule.read_fields(), Vec::new()), guesses.to_vec());
-        // The first rows are the base case. The observed ones only save questions.
-        let first = self.setting.first.iter().flat_map(|world| world.rows(rule.entity));
-        first.chain(self.observed_rows(rule).into_iter().flatten()).for_each(|row| reached.add_row(row));
-
-        loop {
-            let known = reached.contains(questions, &reached.nodes());
-            let source = or(&[known.clone(), questions.exists(false, Moment::Before)]);
-            if !reached.grow(questions, &[source])? {
-                return Ok(known);
-            }
-        }
+        self.runs().seek_hang(rule, Some(&mut TrapSolver::new(rule, questions, guesses)), &suspects);
+        Ok(())
     }
 
     /// Lists, for each state, some different rows of the runs.
@@ -249,11 +195,6 @@ fn is_changed_by_message(system: &System, entity: EntityId) -> bool {
     })
 }
 
-/// Returns the formula that is true of every row.
-fn any_row() -> String {
-    and(&[])
-}
-
 /// Returns true if a row waits without a timer, in a state in which no fair command changes it. Then there is no rank, and
 /// on a large service Z3 needs many seconds to give up.
 fn waits_for_others(rule: RowLiveness<'_>, row: &Row) -> bool {
@@ -262,44 +203,8 @@ fn waits_for_others(rule: RowLiveness<'_>, row: &Row) -> bool {
     let has_fair_step = rule.fair_commands().into_iter().map(|id| system.command(id)).any(|command| {
         command.answers.at(Some(row.state)).iter().any(|outcome| command.outcome(*outcome).changes_rows())
     });
-    !has_timer && !has_fair_step && rule.waits(&World::empty(system), row, false)
-}
 
-fn unless_given_up<T>(result: Result<T, Abort>) -> Result<Option<T>, String> {
-    match result {
-        Ok(value) => Ok(Some(value)),
-        Err(Abort::GaveUp) => Ok(None),
-        Err(Abort::Solver(reason)) => Err(reason),
-    }
-}
-
-/// Returns a set with every row that waits: those that satisfy the premise, and all to which their steps lead before the goal.
-fn waiting_rows<'a>(
-    rule: RowLiveness<'a>,
-    questions: &mut RowQuestions<'a>,
-    reachable: &str,
-    flags: Vec<Expr>,
-) -> Result<Regions<'a>, Abort> {
-    let mut waiting = Regions::new(rule, flags, parts_of(rule.premise));
-    let starts =
-        and(&[questions.exists(true, Moment::Before), questions.condition(rule.premise, true, Moment::Before)]);
-    let [before, after] = [Moment::Before, Moment::After].map(|moment| questions.condition(rule.goal, false, moment));
-
-    // The script can choose no step at all, so a row that starts to wait enters the set as it is.
-    loop {
-        let source = or(&[starts.clone(), waiting.contains(questions, &waiting.nodes())]);
-        if !waiting.grow(questions, &[reachable.to_owned(), source, before.clone(), after.clone()])? {
-            return Ok(waiting);
-        }
-    }
-}
-
-/// Lists the conditions of which a premise consists, and that may stay true while a row waits.
-fn parts_of(premise: &Expr) -> Vec<Expr> {
-    match premise {
-        Expr::All(parts) => parts.iter().flat_map(parts_of).collect(),
-        Expr::Not(inner) if let Expr::Any(parts) = &**inner => parts.iter().cloned().map(not).collect(),
-        Expr::In(..) => Vec::new(),
-        other => vec![other.clone()],
-    }
+    // The past of the row is unknown, so it counts as waiting only if it satisfies the premise itself.
+    let has_waited = false;
+    !has_timer && !has_fair_step && rule.waits(&World::empty(system), row, has_waited)
 }

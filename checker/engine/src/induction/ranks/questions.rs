@@ -134,12 +134,22 @@ impl<'a> RowQuestions<'a> {
     }
 
     /// Leaves the questions so far out of the certificate.
-    pub(super) fn forget_proofs(&mut self) {
+    pub(super) fn clear_certificate(&mut self) {
         self.refuted.clear();
     }
 
+    /// States that a condition on the row is true.
+    pub(super) fn holds(&mut self, condition: &Expr, moment: Moment) -> String {
+        self.condition(condition, true, moment)
+    }
+
+    /// States that a condition on the row is false.
+    pub(super) fn fails(&mut self, condition: &Expr, moment: Moment) -> String {
+        self.condition(condition, false, moment)
+    }
+
     /// States that a condition on the row has a value.
-    pub(super) fn condition(&mut self, condition: &Expr, value: bool, moment: Moment) -> String {
+    fn condition(&mut self, condition: &Expr, value: bool, moment: Moment) -> String {
         let key = (ExprInStep::new(condition, moment), value);
         if let Some(name) = self.names.get(&key) {
             return name.clone();
@@ -151,8 +161,14 @@ impl<'a> RowQuestions<'a> {
         name
     }
 
-    pub(super) fn exists(&mut self, value: bool, moment: Moment) -> String {
-        self.condition(&Expr::Exists(Root::Row, true), value, moment)
+    /// States that the row exists.
+    pub(super) fn exists(&mut self, moment: Moment) -> String {
+        self.holds(&Expr::Exists(Root::Row, true), moment)
+    }
+
+    /// States that the row does not exist.
+    pub(super) fn is_absent(&mut self, moment: Moment) -> String {
+        self.fails(&Expr::Exists(Root::Row, true), moment)
     }
 
     /// Returns the term for a number of the row.

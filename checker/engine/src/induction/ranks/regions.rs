@@ -94,21 +94,18 @@ impl<'a> Regions<'a> {
         let mut cases = Vec::new();
         for node in nodes {
             let mut parts = vec![self.is_in_node(questions, node, Moment::Before)];
-            parts.extend(
-                self.facts[node].iter().map(|it| questions.condition(&self.guesses[*it], true, Moment::Before)),
-            );
+            parts.extend(self.facts[node].iter().map(|it| questions.holds(&self.guesses[*it], Moment::Before)));
             cases.push(questions.abbreviated(and(&parts)));
         }
-        let formula = and(&[questions.exists(true, Moment::Before), or(&cases)]);
+        let formula = and(&[questions.exists(Moment::Before), or(&cases)]);
         questions.abbreviated(formula)
     }
 
     /// Grows the set by one row after a step that satisfies some formulas. Returns false if it has all such rows.
     pub(super) fn grow(&mut self, questions: &mut RowQuestions<'_>, entering: &[String]) -> Result<bool, Abort> {
-        let failures: Vec<_> =
-            self.guesses.iter().map(|guess| questions.condition(guess, false, Moment::After)).collect();
+        let failures: Vec<_> = self.guesses.iter().map(|guess| questions.fails(guess, Moment::After)).collect();
         let mut parts = entering.to_vec();
-        parts.push(questions.exists(true, Moment::After));
+        parts.push(questions.exists(Moment::After));
         for (node, facts) in &self.facts {
             let fails: Vec<_> = facts.iter().map(|guess| failures[*guess].clone()).collect();
             let is_outside = format!("(=> {} {})", self.is_in_node(questions, node, Moment::After), or(&fails));

@@ -51,10 +51,9 @@ impl<'q, 'a> TrapSolver<'q, 'a> {
         let is_fair = questions.step.is_answered_by(|command, outcome| {
             rule.system.command(command).due.is_some() || rule.fair.iter().any(|fair| covers(fair, command, outcome))
         });
-        let ends_wait =
-            or(&[questions.exists(false, Moment::After), questions.condition(rule.goal, true, Moment::After)]);
+        let ends_wait = or(&[questions.is_absent(Moment::After), questions.holds(rule.goal, Moment::After)]);
         loop {
-            let waits = questions.condition(rule.goal, false, Moment::Before);
+            let waits = questions.fails(rule.goal, Moment::Before);
             let step =
                 [trap.contains(questions, &trap.nodes()), waits, is_fair.clone(), questions.step.has_effect.clone()];
             if questions.is_possible(&[step.as_slice(), std::slice::from_ref(&ends_wait)].concat())? {
@@ -76,7 +75,7 @@ impl HangSolver for TrapSolver<'_, '_> {
         let optional = fields.iter().filter(|field| rule.system.entity(rule.entity).field(**field).optional);
         alike.extend(optional.map(|field| Expr::Is(column(Slot::Field(*field)), row.fields[field.0].is_some())));
 
-        let is_alike = questions.condition(&Expr::All(alike), true, Moment::Before);
+        let is_alike = questions.holds(&Expr::All(alike), Moment::Before);
         let executes = questions.step.is_answered_by(|command, outcome| covers(fair, command, outcome));
         questions.budget = QuestionBudget::brief(1);
         matches!(questions.is_possible(&[is_alike, executes, questions.step.has_effect.clone()]), Ok(false))

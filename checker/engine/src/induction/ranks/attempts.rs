@@ -1,0 +1,173 @@
+//! Tries to find a rank for a liveness rule, with ever more knowledge about the row.
+//!
+//! In `P leads to G`, a row *waits* from the premise `P` until the goal `G`. A *rank* is a list of *measures*, which are
+//! numbers of the row, that shows that each wait ends. A *flag* is a small field or a condition, and a *node* is the set
+//! of rows with one state and the same values of the flags. More flags let the proof tell more cases apart.
+//!
+//! | attempt | the rows that it considers | its flags |
+//! |---|---|---|
+//! | first | all that satisfy the proved claims | none |
+//! | second | only those that also satisfy guessed facts, which it proves | the small fields |
+//! | third | the same | also the comparisons in the guards |
+
+use super::elimination::{Assumption, Elimination};
+use super::questions::{Abort, QuestionBudget, RowQuestions};
+use super::regions::Regions;
+use crate::induction::Prover;
+use crate::rules::row_liveness::RowLiveness;
+use selvedge_smt::encoding::formula::Moment;
+use selvedge_smt::encoding::{and, or};
+use selvedge_smt::guesses::progress::{flags, measures, row_comparisons};
+use selvedge_spec::internal::{all, not};
+use selvedge_spec::ir::Expr;
+
+/// The result of one attempt.
+pub(super) enum Attempt {
+    /// The names of the measures of the rank, the most significant first.
+    Proved(Vec<String>),
+    /// No progress was shown for the rows that satisfy one of these conditions. There are none if the solver gave up.
+    Failed(Vec<Expr>),
+}
+
+impl<'a> Prover<'_, 'a> {
+    /// Makes the first attempt.
+    pub(super) fn attempt_without_facts(
+        &self,
+        rule: RowLiveness<'a>,
+        questions: &mut RowQuestions<'a>,
+    ) -> Result<Attempt, String> {
+        self.attempt(rule, questions, any_row(), Vec::new())
+    }
+
+    /// Makes the second attempt with some guessed facts, and the third if that fails.
+    pub(super) fn attempt_with_facts(
+        &self,
+        rule: RowLiveness<'a>,
+        questions: &mut RowQuestions<'a>,
+        guesses: &[Expr],
+    ) -> Result<Attempt, String> {
+        // A proof that is found here rests on none of the earlier questions.
+        questions.clear_certificate();
+        let reachable = unless_given_up(self.reachable_rows(rule, questions, guesses))?.unwrap_or_else(any_row);
+
+        let read = rule.read_fields();
+        let coarse = flags(rule.system, rule.entity, &read, Vec::new());
+        let fine = flags(rule.system, rule.entity, &read, row_comparisons(rule.system, rule.entity, Some(rule.goal)));
+        let is_finer = fine.len() > coarse.len();
+        match self.attempt(rule, questions, reachable.clone(), coarse)? {
+            Attempt::Failed(_) if is_finer => self.attempt(rule, questions, reachable, fine),
+            attempt => Ok(attempt),
+        }
+    }
+
+    /// Seeks a rank for the rows that satisfy the formula `reachable`, divided into nodes by some flags. Each attempt
+    /// has a budget of its own.
+    fn attempt(
+        &self,
+        rule: RowLiveness<'a>,
+        questions: &mut RowQuestions<'a>,
+        reachable: String,
+        flags: Vec<Expr>,
+    ) -> Result<Attempt, String> {
+        questions.budget = QuestionBudget::FOR_PROOF;
+        let attempt = unless_given_up(self.try_to_prove(rule, questions, reachable, flags))?;
+        Ok(attempt.unwrap_or(Attempt::Failed(Vec::new())))
+    }
+
+    fn try_to_prove(
+        &self,
+        rule: RowLiveness<'a>,
+        questions: &mut RowQuestions<'a>,
+        reachable: String,
+        flags: Vec<Expr>,
+    ) -> Result<Attempt, Abort> {
+        let read = rule.read_fields();
+        let waiting = &waiting_rows(rule, questions, &reachable, flags)?;
+
+        let mut groups = Vec::from(measures(rule.system, rule.entity, &read));
+        // The measures that the proof file names are tried first.
+        let kept = self.evidence.kept.rank(rule.index);
+        groups.insert(0, groups.iter().flatten().filter(|measure| kept.contains(&measure.text)).cloned().collect());
+        let assumptions = &Assumption::all(rule, questions);
+        let mut elimination =
+            Elimination { rule, questions, waiting, reachable, assumptions, measures: &groups, rank: Vec::new() };
+
+        let stuck = elimination.run()?;
+        if stuck.is_empty() {
+            return Ok(Attempt::Proved(elimination.rank.iter().map(|measure| measure.text.clone()).collect()));
+        }
+        Ok(Attempt::Failed(
+            stuck.iter().map(|nodes| all([waiting.condition_of(nodes), not(rule.goal.clone())])).collect(),
+        ))
+    }
+
+    /// Returns a formula that is true of every row that a run can have. It consists of those `guesses` that no step
+    /// breaks, for each node.
+    fn reachable_rows(
+        &self,
+        rule: RowLiveness<'a>,
+        questions: &mut RowQuestions<'a>,
+        guesses: &[Expr],
+    ) -> Result<String, Abort> {
+        questions.budget = QuestionBudget::FOR_PROOF;
+        let mut reached =
+            Regions::new(rule, flags(rule.system, rule.entity, &rule.read_fields(), Vec::new()), guesses.to_vec());
+        // The first rows are the base case. The observed ones only save questions.
+        let first = self.setting.first.iter().flat_map(|world| world.rows(rule.entity));
+        first.chain(self.observed_rows(rule).into_iter().flatten()).for_each(|row| reached.add_row(row));
+
+        // A step starts from a row of the set, or creates the row.
+        loop {
+            let known = reached.contains(questions, &reached.nodes());
+            let source = or(&[known.clone(), questions.is_absent(Moment::Before)]);
+            if !reached.grow(questions, &[source])? {
+                return Ok(known);
+            }
+        }
+    }
+}
+
+/// Returns the formula that is true of every row.
+fn any_row() -> String {
+    and(&[])
+}
+
+/// Returns `None` if the solver has given up, which ends only the attempt. A failure of the solver stays an error.
+fn unless_given_up<T>(result: Result<T, Abort>) -> Result<Option<T>, String> {
+    match result {
+        Ok(value) => Ok(Some(value)),
+        Err(Abort::GaveUp) => Ok(None),
+        Err(Abort::Solver(reason)) => Err(reason),
+    }
+}
+
+/// Returns a set with every row that waits: those that satisfy the premise, and all to which their steps lead before the goal.
+fn waiting_rows<'a>(
+    rule: RowLiveness<'a>,
+    questions: &mut RowQuestions<'a>,
+    reachable: &str,
+    flags: Vec<Expr>,
+) -> Result<Regions<'a>, Abort> {
+    let mut waiting = Regions::new(rule, flags, parts_of(rule.premise));
+    let starts = and(&[questions.exists(Moment::Before), questions.holds(rule.premise, Moment::Before)]);
+    let lacks_goal = [Moment::Before, Moment::After].map(|moment| questions.fails(rule.goal, moment));
+
+    // The script can choose no step at all, so a row that starts to wait enters the set as it is.
+    loop {
+        let source = or(&[starts.clone(), waiting.contains(questions, &waiting.nodes())]);
+        let step_while_waiting = [[reachable.to_owned(), source], lacks_goal.clone()].concat();
+        if !waiting.grow(questions, &step_while_waiting)? {
+            return Ok(waiting);
+        }
+    }
+}
+
+/// Lists the conditions of which a premise consists, and that may stay true while a row waits.
+fn parts_of(premise: &Expr) -> Vec<Expr> {
+    match premise {
+        Expr::All(parts) => parts.iter().flat_map(parts_of).collect(),
+        Expr::Not(inner) if let Expr::Any(parts) = &**inner => parts.iter().cloned().map(not).collect(),
+        Expr::In(..) => Vec::new(),
+        other => vec![other.clone()],
+    }
+}
