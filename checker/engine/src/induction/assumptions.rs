@@ -40,3 +40,8 @@ pub(super) fn assume_if(script: &mut SmtScript<'_>, mut claims: Vec<(Option<usiz
     }
     script.relate_sums();
 }
+
+/// Asserts a formula that a question can switch on and off by its number, like a numbered claim of [`assume_if`].
+pub(super) fn assert_if(script: &mut SmtScript<'_>, number: usize, formula: &str) {
+    script.text += &format!("(declare-const a{number} Bool)\n(assert (=> a{number} {formula}))\n");
+}

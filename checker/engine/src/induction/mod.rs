@@ -6,10 +6,11 @@
 //!
 //! | modules | job |
 //! |---|---|
-//! | `strategy` | the tasks that the plan gives, and what they pass on to each other |
+//! | `strategy` | carries out the tasks that the plan gives |
+//! | `stages` | runs the induction over all claims, or postpones a part of it |
 //! | `claims`, `assumptions`, `proof` | the statements of an induction, and their proof |
 //! | `inference` | finds the invariants that a rule needs |
-//! | `counterexample` | shows the step at which an induction fails |
+//! | `explanations`, `counterexample` | show the step at which an induction fails |
 //! | `ranks` | decides the liveness rules about one row |
 //! | `paths`, `pattern`, `path_goals` | ask for paths |
 //! | `solver`, `session`, `model` | talk to the solver; `selvedge_smt::encoding` writes the formulas |
@@ -20,6 +21,7 @@ mod assumptions;
 mod claims;
 mod condition;
 mod counterexample;
+mod explanations;
 mod inference;
 mod model;
 mod path_goals;
@@ -29,6 +31,7 @@ mod proof;
 mod ranks;
 mod session;
 pub(crate) mod solver;
+mod stages;
 mod strategy;
 
 pub use condition::{ConditionSolver, Satisfiability};
@@ -37,14 +40,13 @@ pub(crate) use strategy::SolverTask;
 use crate::evidence::{Evidence, Setting};
 use crate::runs::{RandomRuns, RunCorpus};
 use selvedge_spec::ir::Expr;
-use strategy::{BegunInduction, InductionState, LastRankSearch};
+use stages::InductionStage;
+use strategy::LastRankSearch;
 
 /// The state that the tasks of the solver share.
 #[derive(Default)]
 pub(crate) struct ProverState<'a> {
-    induction: Option<InductionState<'a>>,
-    /// An induction that waits for the runs. While it is set, `induction` is not.
-    postponed: Option<BegunInduction<'a>>,
+    stage: InductionStage<'a>,
     /// True if the solver is missing or has failed, or a limit has ended it.
     has_ended: bool,
     /// The conditions about worlds that the inductions have assumed and proved.

@@ -25,6 +25,30 @@ pub(super) struct FailedClaim<'a> {
     pub(super) guesses: Vec<InductiveClaim<'a>>,
 }
 
+/// The claims for whose sake an induction runs. It ends without proving anything once none of them is left to prove.
+#[derive(Clone, Copy)]
+pub(super) enum ProofTarget<'c, 'a> {
+    AllClaims,
+    Only(&'c InductiveClaim<'a>),
+}
+
+impl<'a> ProofTarget<'_, 'a> {
+    fn includes(self, claim: &InductiveClaim<'a>) -> bool {
+        match self {
+            Self::AllClaims => true,
+            Self::Only(target) => claim.is_same(target),
+        }
+    }
+}
+
+/// The result of an induction. Claims that are forbidden, or false in a first world, are in neither list.
+pub(super) struct InductionResult<'a> {
+    /// The claims that were not dropped, in their order. They are marked as proved, unless the induction ended early.
+    pub(super) remaining: Vec<InductiveClaim<'a>>,
+    /// The claims whose induction step failed.
+    pub(super) failures: Vec<FailedClaim<'a>>,
+}
+
 /// The evidence that every step keeps a claim.
 #[derive(Default)]
 struct Proof {
@@ -34,29 +58,26 @@ struct Proof {
 }
 
 impl<'a> Prover<'_, 'a> {
-    /// Drops claims until the rest are inductive together, and marks the rest as proved. It proves nothing if no
-    /// unproved claim remains that `is_goal`.
-    ///
-    /// Returns the claims whose induction step failed. Claims that are forbidden, or false in a first world, are only
-    /// dropped.
+    /// Drops claims until the rest are inductive together, and so proved. It records their proofs in the evidence, and
+    /// adds their conditions to `self.state.invariants`.
     pub(super) fn prove_all(
         &mut self,
         solver: &mut SmtSolver<'_>,
-        claims: &mut Vec<InductiveClaim<'a>>,
-        is_goal: &dyn Fn(&InductiveClaim<'a>) -> bool,
-    ) -> Result<Vec<FailedClaim<'a>>, String> {
-        self.prove_until(solver, claims, is_goal, usize::MAX)
+        claims: Vec<InductiveClaim<'a>>,
+    ) -> Result<InductionResult<'a>, String> {
+        self.prove_until(solver, claims, ProofTarget::AllClaims, usize::MAX)
     }
 
-    /// Works like [`Self::prove_all`], but gives up if a rule fails when the solver has already got more than
-    /// `max_questions` since its start. It then marks nothing as proved.
+    /// Works like [`Self::prove_all`], but ends early in two cases, and then marks nothing as proved:
+    /// - no unproved claim of the `target` remains;
+    /// - a rule fails when the solver has already got more than `max_questions` since its start.
     pub(super) fn prove_until(
         &mut self,
         solver: &mut SmtSolver<'_>,
-        claims: &mut Vec<InductiveClaim<'a>>,
-        is_goal: &dyn Fn(&InductiveClaim<'a>) -> bool,
+        mut claims: Vec<InductiveClaim<'a>>,
+        target: ProofTarget<'_, 'a>,
         max_questions: usize,
-    ) -> Result<Vec<FailedClaim<'a>>, String> {
+    ) -> Result<InductionResult<'a>, String> {
         claims.retain(|claim| claim.holds_at_first(self.setting));
         claims.retain(|claim| !claim.condition().as_ref().is_some_and(self.is_forbidden));
 
@@ -65,14 +86,14 @@ impl<'a> Prover<'_, 'a> {
         let mut failures = Vec::new();
         let mut next = 0;
         let mut proofs = Vec::new();
-        while claims.iter().any(|claim| is_goal(claim) && !claim.is_proved) {
+        while claims.iter().any(|claim| target.includes(claim) && !claim.is_proved) {
             if proofs.len() == claims.len() {
-                self.record_proofs(claims, &proofs);
+                self.record_proofs(&mut claims, &proofs);
                 break;
             }
 
             next %= claims.len();
-            match self.prove(solver, &claims[next], claims)? {
+            match self.prove(solver, &claims[next], &claims)? {
                 Ok(proof) => {
                     proofs.push(proof);
                     next += 1;
@@ -82,7 +103,7 @@ impl<'a> Prover<'_, 'a> {
                     if !claims.remove(next).is_about_steps() {
                         proofs.clear();
                     }
-                    let gives_up = failure.claim.rule.is_some() && solver.questions > max_questions;
+                    let gives_up = failure.claim.is_rule() && solver.questions > max_questions;
                     failures.push(*failure);
                     if gives_up {
                         break;
@@ -90,13 +111,13 @@ impl<'a> Prover<'_, 'a> {
                 }
             }
         }
-        Ok(failures)
+        Ok(InductionResult { remaining: claims, failures })
     }
 
     fn record_proofs(&mut self, claims: &mut [InductiveClaim<'a>], proofs: &[Proof]) {
         for claim in claims {
             if !claim.is_proved
-                && let Some(rule) = claim.rule
+                && let Some(rule) = claim.rule()
             {
                 let grounds =
                     vec![format!("Z3 proved it by induction over the steps of the declaration{}", self.generality())];
@@ -252,7 +273,7 @@ fn refute(
 
     // Take the invariant `heat + dose * shots <= 100`, and the rule `heat <= 100`. Z3 hardly finds that the invariant
     // before the step leaves room for one more dose. But it sees that the invariant after the step implies the rule.
-    if claim.rule.is_some() {
+    if claim.is_rule() {
         assume_invariants_after(&mut with_cheap_claims, all);
     }
     ask(&with_cheap_claims, Tactic::Products, RowLimits::new())

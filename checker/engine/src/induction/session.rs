@@ -69,6 +69,17 @@ impl<'a> SmtSession<'a> {
         Ok(result)
     }
 
+    /// Sends what a script has gained, and runs `work`, which can extend the script and [`add`](Self::add) the new
+    /// part. The solver then forgets all of it.
+    pub(super) fn with_script<'s, T>(
+        &mut self,
+        mut script: SmtScript<'s>,
+        work: impl FnOnce(&mut Self, SmtScript<'s>) -> Result<T, String>,
+    ) -> Result<T, String> {
+        let text = std::mem::take(&mut script.text);
+        self.with(&text, |session| work(session, script))
+    }
+
     /// Asks whether the assertions can be satisfied together with some literals, within `work` and the remaining
     /// budget.
     pub(super) fn check(&mut self, literals: &[String], work: u64) -> Result<SolverAnswer, String> {

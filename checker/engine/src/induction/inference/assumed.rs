@@ -3,7 +3,7 @@
 //! A proof of a migration starts from the rows in a database, so the invariants that it uses must hold there. The
 //! caller says which invariants are *costly*, and the proofs do without those where they can. A *claim* is a statement
 //! of the induction: a rule, an invariant, or the types or facts of an entity. A *goal* is a rule whose proof the
-//! caller wants.
+//! caller wants. A *candidate*, or *guess*, is a condition that may be an invariant.
 
 use super::ROUND_WORK;
 use super::candidates::Candidates;
@@ -16,54 +16,64 @@ use selvedge_smt::guesses::candidates::Breadth;
 use selvedge_smt::guesses::flow::ValueFlow;
 use selvedge_spec::ir::{Expr, Rule};
 
-/// The maximum number of candidates that are screened.
+/// The maximum number of candidates that are screened, that is, tested by the solver in small worlds before the proof.
 const MAX_CANDIDATES: usize = 1_500;
 
-impl Prover<'_, '_> {
-    /// Proves the proved goals again, with as few costly invariants as the solver finds. If that succeeds, the
-    /// invariants of the new proof replace `self.state.invariants`.
-    pub(in crate::induction) fn reduce_invariants(
+impl<'a> Prover<'_, 'a> {
+    /// Proves the proved goals again, with as few of the costly ones among `self.state.invariants` as the solver finds.
+    /// Returns the invariants of the new proof; `None` if that fails, or no invariant is costly.
+    pub(in crate::induction) fn fewer_invariants(
         &mut self,
         is_goal: &dyn Fn(&Rule) -> bool,
         is_costly: &dyn Fn(&Expr) -> bool,
-    ) -> Result<(), String> {
+    ) -> Result<Option<Vec<Expr>>, String> {
         let (costly, free): (Vec<_>, Vec<_>) = self.state.invariants.iter().cloned().partition(is_costly);
         if costly.is_empty() {
-            return Ok(());
+            return Ok(None);
         }
 
-        // Start from the proved goals, the claims without a condition (such as types and facts), and the invariants
-        // that are not costly. All count as unproved, since their proofs may have used a costly invariant.
+        let claims = self.claims_to_prove_again(is_goal, free);
+        let is_required = |index: &usize| claims[*index].is_rule() || claims[*index].is_about_types();
+        let required: Vec<_> = (0..claims.len()).filter(is_required).collect();
+
+        // A selection takes a candidate only if a proof needs it. So the costly invariants are its only candidates.
+        let mut session = SmtSession::start(self.setting.options, self.setting.started, ROUND_WORK)?;
+        let flow = ValueFlow::new(self.setting.places);
+        let mut selection = Selection::new(claims, Candidates::only(&flow, costly));
+        let Some(needed) = selection.prove(self.evidence, &mut session, &required)? else { return Ok(None) };
+
+        // The selection only suggests claims. They count if the induction proves every one of them.
+        let suggested = needed.iter().map(|index| selection.claims[*index].clone()).collect();
+        let mut solver = SmtSolver::start(self.setting.options, self.setting.started)?;
+        let proved = self.prove_all(&mut solver, suggested)?.remaining;
+        if proved.len() < needed.len() {
+            return Ok(None);
+        }
+        Ok(Some(proved.iter().filter_map(InductiveClaim::condition).collect()))
+    }
+
+    /// Lists the proved goals, the types and the facts, and then the `free` invariants, which are not costly. All count
+    /// as unproved, since their proofs may have used a costly invariant.
+    fn claims_to_prove_again(&self, is_goal: &dyn Fn(&Rule) -> bool, free: Vec<Expr>) -> Vec<InductiveClaim<'a>> {
         let rules = &self.setting.places.system.rules;
         let mut claims = self.claims();
-        claims.retain(|claim| match claim.rule {
+        claims.retain(|claim| match claim.rule() {
             Some(rule) => claim.is_proved && is_goal(&rules[rule]),
+            // A claim with a condition on worlds is an invariant. If it is proved, it is among the free or costly ones.
             None => claim.condition().is_none(),
         });
         claims.iter_mut().for_each(|claim| claim.is_proved = false);
-        let known: Vec<_> = claims.iter().filter_map(InductiveClaim::condition).collect();
-        claims.extend(free.into_iter().filter(|it| !known.contains(it)).map(InductiveClaim::guess));
 
-        let mut session = SmtSession::start(self.setting.options, self.setting.started, ROUND_WORK)?;
-        let flow = ValueFlow::new(self.setting.places);
-        let mut candidates = Candidates::none(&flow);
-        candidates.of_worlds = costly;
-        let goals: Vec<_> =
-            (0..claims.len()).filter(|it| claims[*it].rule.is_some() || claims[*it].is_about_types()).collect();
-        let mut selection = Selection::new(claims, candidates);
-        let Some(needed) = selection.prove(self.evidence, &mut session, &goals)? else { return Ok(()) };
-
-        // The selection only suggests claims. `prove_all` proves them, and removes each that fails.
-        let mut claims = needed.iter().map(|index| selection.claims[*index].clone()).collect();
-        self.prove_all(&mut SmtSolver::start(self.setting.options, self.setting.started)?, &mut claims, &|_| true)?;
-        if claims.len() == needed.len() {
-            self.state.invariants = claims.iter().filter_map(InductiveClaim::condition).collect();
-        }
-        Ok(())
+        let of_goals: Vec<_> = claims.iter().filter_map(InductiveClaim::condition).collect();
+        claims.extend(free.into_iter().filter(|it| !of_goals.contains(it)).map(InductiveClaim::guess));
+        claims
     }
 
-    /// Adds each wanted guess that is an invariant to `self.state.invariants`, whether or not a rule needs it.
-    pub(in crate::induction) fn prove_guesses(&mut self, is_wanted: &dyn Fn(&Expr) -> bool) -> Result<(), String> {
+    /// Returns each wanted rule and guess that is an invariant, whether or not a rule needs it.
+    pub(in crate::induction) fn prove_guesses(
+        &mut self,
+        is_wanted: &dyn Fn(&Expr) -> bool,
+    ) -> Result<Vec<Expr>, String> {
         let mut solver = SmtSolver::start(self.setting.options, self.setting.started)?;
         let mut session = SmtSession::start(self.setting.options, self.setting.started, ROUND_WORK)?;
 
@@ -80,6 +90,9 @@ impl Prover<'_, '_> {
         claims.retain(|claim| claim.condition().is_none_or(|condition| is_wanted(&condition)));
         let screened = self.screen(&mut session, &mut claims, &candidates)?;
         claims.extend(screened.into_iter().map(InductiveClaim::guess));
-        self.prove_all(&mut solver, &mut claims, &|_| true).map(drop)
+
+        // The induction collects the condition of each claim that it proves in `self.state.invariants`.
+        self.prove_all(&mut solver, claims)?;
+        Ok(std::mem::take(&mut self.state.invariants))
     }
 }

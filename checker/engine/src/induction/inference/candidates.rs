@@ -1,31 +1,30 @@
-//! The guesses that no observed world refutes. Testing one costs far less than a question to the solver.
+//! The guessed invariants that no observed world refutes. Testing one costs far less than a question to the solver.
 //!
-//! A table is built when it is first needed. It then observes the worlds that were added in the meantime, so that no
-//! table misses a world that has refuted a guess.
+//! A few guesses are about whole worlds, such as "no two seats have the same holder". Most are *clauses*: "each order in
+//! `Packed` with `is_express` (a *premise*) has `fee > 0` (the *conclusion*)". A *space* lists the possible premises and
+//! conclusions for some entities, and its *table* finds the clauses that hold in all observed rows. A guess *excludes* a
+//! world in which it is false.
 //!
-//! Most guesses are *clauses*: "each order in `Packed` with `is_express` (a *premise*) has `fee > 0` (the
-//! *conclusion*)". A *space* lists the possible premises and conclusions for some entities, and its *table* finds the
-//! clauses that hold in all observed rows. A guess *excludes* a world in which it is false. The induction proves each
-//! guess that is used, so a guess that is wrong or missing can only lose a proof.
+//! The induction proves each guess that is used, so a guess that is wrong or missing can only lose a proof.
 
-use super::premises::{NO_PREMISES, Premises};
-use super::ranking::{ClauseRanking, MIN_SUPPORT, leaves_of_equation};
-use super::table::{Clause, ClauseTable, TimedWorld, has_rows, spread};
+use super::equations::{EquationGuesser, Speculation};
+use super::listing;
+use super::premises::NO_PREMISES;
+use super::ranking::ClauseRanking;
+use super::spaces::{ClauseSpaces, SpaceId};
+use super::table::{Clause, TimedWorld, has_rows, spread};
 use super::wider_limits::guess_wider_limits;
 use crate::evidence::Evidence;
 use crate::induction::claims::{InductiveClaim, StepId, brings_rows};
-use crate::support::fast_map::Set;
-use selvedge_smt::guesses::candidates::{Breadth, Candidate, CandidateRows};
-use selvedge_smt::guesses::clauses::{ClauseSpace, NO_ROWS};
+use selvedge_smt::guesses::candidates::{Breadth, Candidate};
+use selvedge_smt::guesses::clauses::ClauseSpace;
 use selvedge_smt::guesses::equations;
 use selvedge_smt::guesses::flow::ValueFlow;
 use selvedge_smt::guesses::preconditions::{spaces_for_steps, spaces_for_worlds};
-use selvedge_smt::guesses::rings;
 use selvedge_smt::guesses::templates::{Guesses, Vocabulary};
 use selvedge_smt::guesses::terms::is_aggregate;
-use selvedge_spec::internal::places::PlaceId;
 use selvedge_spec::interpret::Scope;
-use selvedge_spec::ir::{Comparison, EntityId, Expr, Path};
+use selvedge_spec::ir::{Comparison, EntityId, Expr};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -41,87 +40,56 @@ const MAX_GENERATIONS: usize = 3;
 
 pub(super) struct Candidates<'f, 'a> {
     pub(super) flow: &'f ValueFlow<'a>,
-    /// True if the plain guesses have failed, so that dearer ones are worth making.
+    /// True if the plain guesses have failed, so that costlier ones are worth making.
     is_wide: bool,
-    /// True if the extremes of the runs are worth a guess, because the swarm has been to the boundaries.
-    guesses_extremes: bool,
-    vocabularies: Vec<Vocabulary<'a>>,
-    /// First the space over one row of each entity, at the index of its [`EntityId`]. Then the spaces over several
-    /// rows, and those from weakest preconditions.
-    spaces: Vec<LazyTable<'a>>,
-    /// The guesses about whole worlds.
-    pub(super) of_worlds: Vec<Expr>,
-    /// The worlds of the runs.
-    reached: Vec<TimedWorld>,
-    /// The worlds that `observe` has added to those of the runs, because they may refute guesses.
-    added: Vec<TimedWorld>,
-    /// The leaves of each equation with an aggregate that some step has broken.
-    failed_equations: BTreeSet<BTreeSet<Expr>>,
-}
-
-/// A space, with its table once a question has needed it.
-struct LazyTable<'a> {
-    space: ClauseSpace,
-    table: Option<ClauseTable<'a>>,
-    /// The number of weakest preconditions that lead from a rule to the space; `None` if it comes from templates.
-    generation: Option<usize>,
+    spaces: ClauseSpaces<'a>,
+    world_guesses: Vec<Expr>,
 }
 
 /// A clause of a table. The lower its rank, the likelier it is to be true and to help.
 pub(super) struct RankedClause {
     pub(super) rank: usize,
+    /// True if its conclusion counts, adds or asks for rows.
     pub(super) is_costly: bool,
-    /// The [`LazyTable::generation`] of its table.
+    /// The number of weakest preconditions that lead from a rule to its space; `None` if that comes from templates.
     pub(super) generation: Option<usize>,
-    table: usize,
+    space: SpaceId,
     clause: Clause,
 }
 
 impl<'f, 'a> Candidates<'f, 'a> {
-    pub(super) fn none(flow: &'f ValueFlow<'a>) -> Self {
-        Self {
-            flow,
-            is_wide: false,
-            guesses_extremes: false,
-            vocabularies: Vec::new(),
-            spaces: Vec::new(),
-            of_worlds: Vec::new(),
-            reached: Vec::new(),
-            added: Vec::new(),
-            failed_equations: BTreeSet::new(),
-        }
-    }
-
+    /// Makes the guesses of some breadth from the first worlds and those of the runs.
     pub(super) fn new(evidence: &Evidence<'a>, flow: &'f ValueFlow<'a>, breadth: Breadth) -> Self {
         let system = flow.places.system;
         let first = evidence.setting.first.iter().map(|world| (Arc::new(world.clone()), system.clock_start));
-        let reached = first.chain(evidence.seen_worlds.iter().cloned()).collect();
-        let is_wide = matches!(breadth, Breadth::Wide | Breadth::Long);
-        let guesses_extremes = breadth == Breadth::Wide && evidence.setting.needs_one_row();
-        let mut candidates =
-            Self { is_wide, guesses_extremes, vocabularies: Vocabulary::all(flow), reached, ..Self::none(flow) };
+        let reached: Vec<_> = first.chain(evidence.seen_worlds.iter().cloned()).collect();
 
-        for space in ClauseSpace::all(flow, &candidates.vocabularies, breadth) {
-            candidates.spaces.push(LazyTable { space, table: None, generation: None });
-        }
-
-        let sample = spread(candidates.reached.iter().collect(), MAX_WORLDS_AT_FIRST);
-        let scopes = sample.map(|(world, now)| Scope::world(system, world).at(*now));
-        let worlds = [scopes.collect::<Vec<_>>()];
-        let mut guesses = Guesses::default();
-        candidates.vocabularies.iter().for_each(|vocabulary| vocabulary.guess_unique(&mut guesses));
-        if is_wide {
-            guess_wider_limits(system, &mut guesses);
-            equations::guess_for_worlds(&candidates.vocabularies, &worlds, &mut guesses);
-        }
-        let holds_in_sample = |guess: &Expr| worlds[0].iter().all(|scope| scope.holds(guess).unwrap_or(false));
-        guesses.list.retain(holds_in_sample);
-        candidates.of_worlds = guesses.list;
-        candidates
+        let speculation = match breadth {
+            Breadth::Plain | Breadth::Pairs => Speculation::Plain,
+            // If one row is enough, the swarm search has driven its numbers to their boundaries.
+            Breadth::Wide if evidence.setting.needs_one_row() => Speculation::WideWithExtremes,
+            Breadth::Wide | Breadth::Long => Speculation::Wide,
+        };
+        let guesser = EquationGuesser { system, vocabularies: Vocabulary::all(flow), speculation };
+        let spaces = ClauseSpace::all(flow, &guesser.vocabularies, breadth);
+        let world_guesses = guess_about_worlds(&guesser, &reached);
+        Self { flow, is_wide: guesser.is_wide(), spaces: ClauseSpaces::new(guesser, spaces, reached), world_guesses }
     }
 
-    /// Adds spaces whose premises and conclusions are the parts of a claim's weakest precondition for a step. They are
-    /// one generation later than the claim.
+    /// Takes some guesses about whole worlds, and makes no others.
+    pub(super) fn only(flow: &'f ValueFlow<'a>, world_guesses: Vec<Expr>) -> Self {
+        let guesser =
+            EquationGuesser { system: flow.places.system, vocabularies: Vec::new(), speculation: Speculation::Plain };
+        Self { flow, is_wide: false, spaces: ClauseSpaces::new(guesser, Vec::new(), Vec::new()), world_guesses }
+    }
+
+    pub(super) fn world_guesses(&self) -> &[Expr] {
+        &self.world_guesses
+    }
+
+    /// Adds spaces whose premises and conclusions are the parts of a claim's weakest precondition for a step: the
+    /// condition under which the claim holds after that step. `generation` counts the weakest preconditions that have
+    /// led from a rule to the claim.
     pub(super) fn add_precondition(&mut self, claim: &InductiveClaim<'_>, step: StepId, generation: usize) {
         if !self.is_wide || generation >= MAX_GENERATIONS {
             return;
@@ -134,133 +102,63 @@ impl<'f, 'a> Candidates<'f, 'a> {
             _ => Vec::new(),
         };
         for space in spaces {
-            if self.spaces.iter().all(|known| known.space != space) {
-                self.spaces.push(LazyTable { space, table: None, generation: Some(generation + 1) });
-            }
+            self.spaces.add_derived(space, generation + 1);
         }
+    }
+
+    /// Guesses other equations for the rows of an entity, after one has `failed`.
+    pub(super) fn guess_after_failure(&mut self, entity: EntityId, failed: &Expr) {
+        self.spaces.guess_after_failure(entity, failed);
+    }
+
+    /// Adds a world in which all clauses that are listed from now on have to hold.
+    pub(super) fn observe(&mut self, world: TimedWorld) {
+        self.spaces.observe(world);
     }
 
     /// Returns true if a budget left out some guesses.
     pub(super) fn is_cut(&self) -> bool {
-        self.spaces.iter().any(|lazy| lazy.space.is_cut)
-    }
-
-    /// Returns the table of a space. The first call builds it, and guesses its equations.
-    fn table(&mut self, index: usize) -> &mut ClauseTable<'a> {
-        let lazy = &mut self.spaces[index];
-        if lazy.table.is_none() {
-            let table = lazy.table.insert(ClauseTable::new(self.flow.places.system, lazy.space.clone(), &self.reached));
-            self.added.iter().for_each(|world| table.observe(world));
-            // This does nothing for the later spaces, whose index is that of no entity.
-            self.guess_equations(EntityId(index), None);
-        }
-        self.spaces[index].table.as_mut().expect("the table was just made")
-    }
-
-    /// Adds the equations and limits that the observed rows of an entity satisfy. When an equation has `failed`, a
-    /// longer one may hold.
-    pub(super) fn guess_equations(&mut self, entity: EntityId, failed: Option<&Expr>) {
-        let Some(own) = self.vocabularies.get(entity.0) else { return };
-        let Some(LazyTable { table: Some(table), .. }) = self.spaces.get(entity.0) else { return };
-
-        let rows_by_state = table.scopes();
-        let mut guesses = Guesses::default();
-        equations::guess_for_rows(own, &self.vocabularies, &rows_by_state, &|_| true, &mut guesses);
-
-        // A speculative conclusion is tried only if it excludes a world that the solver has shown. Only this function
-        // adds such conclusions, and it guesses most kinds only while the table has none.
-        let has_speculated = table.has_speculative_conclusions();
-        let mut speculative: Vec<_> = guesses.list.iter().flat_map(equations::halves).collect();
-        let mut products = own.products(self.is_wide);
-        if has_speculated {
-            // The products of the failed equation are tried again. A factor may have had the same value in all runs,
-            // and another in the world that has refuted the equation.
-            products.retain(|product| failed.is_some_and(|failed| failed.contains(|part| part == product)));
-        }
-        speculative.extend(products.iter().flat_map(|product| own.equations_with(product, &rows_by_state)));
-        if !has_speculated {
-            speculative.extend(rings::guess(own, &rows_by_state));
-            if self.is_wide {
-                speculative.extend(super::polyhedra::inequalities(self.flow.places.system, entity));
-                let subsets = table.subsets_for_equations();
-                speculative.extend(subsets.into_iter().flat_map(|subset| equations::of_own_numbers(own, subset)));
-            }
-            if self.guesses_extremes {
-                speculative.extend(own.extremes(&self.reached_rows(entity)));
-            }
-        }
-
-        let table = self.table(entity.0);
-        guesses.list.into_iter().for_each(|equation| table.add_conclusion(equation));
-        speculative.into_iter().for_each(|guess| table.add_speculative_conclusion(guess));
-    }
-
-    /// Lists all different rows of the runs by state. A table has only a sample, which may lack the extreme ones.
-    fn reached_rows(&self, entity: EntityId) -> Vec<Vec<Scope<'_>>> {
-        let system = self.flow.places.system;
-        let mut states = vec![Vec::new(); system.entity(entity).states.len()];
-        let mut seen = Set::default();
-        for (world, _) in &self.reached {
-            for row in world.rows(entity).filter(|row| seen.insert((row.state, &row.fields))) {
-                states[row.state.0].push(Scope::world(system, world).with_bound_row(entity, row));
-            }
-        }
-        states
-    }
-
-    /// Remembers the equations of a claim that some step breaks. A failed proof about a count takes seconds.
-    pub(super) fn note_failure(&mut self, claim: &Expr) {
-        claim.visit(&mut |part| self.failed_equations.extend(leaves_of_equation(part)));
-    }
-
-    pub(super) fn observe(&mut self, world: TimedWorld) {
-        for table in self.spaces.iter_mut().filter_map(|lazy| lazy.table.as_mut()) {
-            table.observe(&world);
-        }
-        self.added.push(world);
+        self.spaces.ids().any(|id| self.spaces.space(id).is_cut)
     }
 
     /// Seeks a reached world that refutes a claim, among more than the tables have.
     pub(super) fn refuting(&self, claim: &InductiveClaim<'_>) -> Option<TimedWorld> {
-        let worlds = self.reached.iter().filter(|(world, _)| has_rows(claim.subject().as_slice(), world));
+        let worlds = self.spaces.reached().iter().filter(|(world, _)| has_rows(claim.subject().as_slice(), world));
         spread(worlds.collect(), MAX_WORLDS_BEFORE_PROOF)
             .find(|(world, now)| !claim.holds_at(self.flow.places.system, world, *now))
             .cloned()
     }
 
-    /// Lists the clauses that exclude a world, the best first. The other arguments are the fields of [`ClauseRanking`].
-    pub(super) fn excluding(
-        &mut self,
-        world: &TimedWorld,
-        places: &BTreeSet<PlaceId>,
-        is_read: &[bool],
-        needs_witness: bool,
-    ) -> Vec<RankedClause> {
+    /// Lists the clauses that exclude a world, the best first.
+    pub(super) fn excluding(&mut self, world: &TimedWorld, ranking: &ClauseRanking<'_, '_>) -> Vec<RankedClause> {
         let (rows, _) = world;
-        let failed_equations = self.failed_equations.clone();
-        let ranking = ClauseRanking { flow: self.flow, places, is_read, needs_witness, failed_equations };
         let mut ranked = Vec::new();
-        for index in 0..self.spaces.len() {
-            if has_rows(&self.spaces[index].space.entities, rows) {
-                let generation = self.spaces[index].generation;
-                let table = self.table(index);
-                for clause in table.excluding(world) {
-                    let rank = ranking.rank(table, &clause);
-                    let is_costly = brings_rows(&table.space.conclusions[clause.conclusion], true);
-                    ranked.push(RankedClause { rank, is_costly, generation, table: index, clause });
-                }
+        for space in self.spaces.ids() {
+            if !has_rows(&self.spaces.space(space).entities, rows) {
+                continue;
+            }
+
+            let generation = self.spaces.generation(space);
+            let table = self.spaces.table(space);
+            for clause in table.excluding(world) {
+                let rank = ranking.rank(table, &clause);
+                let is_costly = brings_rows(&table.space.conclusions[clause.conclusion], true);
+                ranked.push(RankedClause { rank, is_costly, generation, space, clause });
             }
         }
+        // Among equal ranks, the clause whose premises more observed rows satisfy comes first.
         ranked.sort_by_key(|it| (it.rank, std::cmp::Reverse(it.clause.support)));
         ranked
     }
 
-    pub(super) fn invariant(&mut self, ranked: &RankedClause) -> Expr {
-        self.table(ranked.table).generalised(&ranked.clause)
+    /// Returns a clause as an invariant for all states in which no observed row refutes it, such as `Packed | Shipped`.
+    pub(super) fn generalised_invariant(&mut self, ranked: &RankedClause) -> Expr {
+        self.spaces.table(ranked.space).generalised(&ranked.clause)
     }
 
+    /// Returns a clause as an invariant for only the states in which it was found, such as `Packed`.
     pub(super) fn invariant_for_own_states(&mut self, ranked: &RankedClause) -> Expr {
-        self.table(ranked.table).invariant(&ranked.clause)
+        self.spaces.table(ranked.space).invariant_for_own_states(&ranked.clause)
     }
 
     /// Lists the invariants without a premise that count or add the rows which name a row of an entity.
@@ -268,8 +166,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
         if self.spaces.is_empty() {
             return Vec::new();
         }
-        let clauses = self.of_entity(entity, NO_PREMISES, &|conclusion| conclusion.contains(is_aggregate));
-        let mut invariants: Vec<_> = clauses.iter().map(|clause| self.table(entity.0).generalised(clause)).collect();
+        let mut invariants = self.without_premise(entity, &|conclusion| conclusion.contains(is_aggregate));
 
         // Equations come first. One about the rows in some states is mostly an accident, or follows from one about all.
         invariants.sort_by_key(|invariant| {
@@ -282,83 +179,51 @@ impl<'f, 'a> Candidates<'f, 'a> {
 
     /// Lists the invariants without a premise that limit the length of a list by a constant.
     pub(super) fn limits_of_lists(&mut self, entity: EntityId) -> BTreeSet<Expr> {
-        if !self.spaces.get(entity.0).is_some_and(|lazy| lazy.space.conclusions.iter().any(limits_list)) {
+        // The table is not built for an entity without such a conclusion.
+        let space = SpaceId::of_entity(entity);
+        if self.spaces.is_empty() || !self.spaces.space(space).conclusions.iter().any(limits_list) {
             return BTreeSet::new();
         }
-        let clauses = self.of_entity(entity, NO_PREMISES, &limits_list);
-        clauses.iter().map(|clause| self.table(entity.0).generalised(clause)).collect()
+        self.without_premise(entity, &limits_list).into_iter().collect()
+    }
+
+    /// Lists the clauses over one row of an entity that have a wanted conclusion and no premise, each generalised.
+    fn without_premise(&mut self, entity: EntityId, is_wanted: &dyn Fn(&Expr) -> bool) -> Vec<Expr> {
+        let clauses = self.spaces.clauses_of_entity(entity, NO_PREMISES, is_wanted);
+        let table = self.spaces.table(SpaceId::of_entity(entity));
+        clauses.iter().map(|clause| table.generalised(clause)).collect()
     }
 
     /// Lists the guesses about whole worlds, and the clauses over one row whose premise is at most a Boolean or an enum.
     pub(super) fn all(&mut self) -> Vec<Candidate> {
+        let system = self.flow.places.system;
+        let entities = (0..self.spaces.vocabularies().len()).map(EntityId);
+
         let mut all = Vec::new();
-        for entity in (0..self.vocabularies.len()).map(EntityId) {
-            // The flags are the first premises of a space.
-            let flags = self.vocabularies[entity.0].flags().len().min(Premises::BITS as usize - 1);
-            let flag_premises: Premises = (1 << flags) - 1;
-            for clause in self.of_entity(entity, flag_premises, &|conclusion| *conclusion != NO_ROWS) {
-                let table = self.table(entity.0);
-                let premise = table.premises(clause.premises).pop().cloned();
-                let condition = table.space.conclusions[clause.conclusion].clone();
-                // A premise counts only with enough observations, and if it does not read just what the conclusion
-                // does.
-                let is_likely = match &premise {
-                    Some(premise) => clause.support >= MIN_SUPPORT && paths_of(premise) != paths_of(&condition),
-                    None => true,
-                };
-                if is_likely {
-                    let rows = CandidateRows { entity, premise, states: [clause.states[0]].into() };
-                    all.push(Candidate { rows: Some(rows), condition });
-                }
-            }
-        }
-        all.extend(self.of_worlds.iter().map(|condition| Candidate { rows: None, condition: condition.clone() }));
-        all.extend((0..self.vocabularies.len()).flat_map(|entity| self.of_unobserved_states(EntityId(entity))));
+        all.extend(entities.clone().flat_map(|entity| listing::of_observed_states(&mut self.spaces, entity)));
+        all.extend(self.world_guesses.iter().map(|condition| Candidate { rows: None, condition: condition.clone() }));
+        all.extend(entities.flat_map(|entity| listing::of_unobserved_states(system, &mut self.spaces, entity)));
         all
     }
+}
 
-    /// Guesses every conclusion for the states that no run has reached. The stored rows of a migration can be in such a
-    /// state, and no observation refutes a guess about it.
-    fn of_unobserved_states(&mut self, entity: EntityId) -> Vec<Candidate> {
-        let declared = self.flow.places.system.entity(entity);
-        let table = self.table(entity.0);
+/// Lists the guesses about whole worlds that hold in a sample of the `reached` ones.
+fn guess_about_worlds(guesser: &EquationGuesser<'_>, reached: &[TimedWorld]) -> Vec<Expr> {
+    let sample = spread(reached.iter().collect(), MAX_WORLDS_AT_FIRST);
+    let scopes: Vec<_> = sample.map(|(world, now)| Scope::world(guesser.system, world).at(*now)).collect();
 
-        let mut guesses = Vec::new();
-        for state in declared.state_ids() {
-            let is_reachable = declared.facts[state.0].is_some();
-            if !is_reachable || table.has_observed(&[state]) {
-                continue;
-            }
-            let conclusions = table.space.conclusions.iter().enumerate();
-            for (_, condition) in conclusions.filter(|(index, it)| **it != NO_ROWS && !table.is_speculative(*index)) {
-                let rows = CandidateRows { entity, premise: None, states: [state].into() };
-                guesses.push(Candidate { rows: Some(rows), condition: condition.clone() });
-            }
-        }
-        guesses
+    let mut guesses = Guesses::default();
+    guesser.vocabularies.iter().for_each(|vocabulary| vocabulary.guess_unique(&mut guesses));
+    if guesser.is_wide() {
+        guess_wider_limits(guesser.system, &mut guesses);
+        equations::guess_for_worlds(&guesser.vocabularies, std::slice::from_ref(&scopes), &mut guesses);
     }
 
-    /// Lists the clauses over one row of an entity that have a wanted conclusion, and take their premises from a set.
-    fn of_entity(&mut self, entity: EntityId, premises: Premises, is_wanted: &dyn Fn(&Expr) -> bool) -> Vec<Clause> {
-        let declared = self.flow.places.system.entity(entity);
-        let table = self.table(entity.0);
-        let mut clauses = Vec::new();
-        for conclusion in 0..table.space.conclusions.len() {
-            if is_wanted(&table.space.conclusions[conclusion]) && !table.is_speculative(conclusion) {
-                clauses.extend(declared.state_ids().flat_map(|state| table.clauses(&[state], premises, conclusion)));
-            }
-        }
-        clauses
-    }
+    guesses.list.retain(|guess| scopes.iter().all(|scope| scope.holds(guess).unwrap_or(false)));
+    guesses.list
 }
 
 fn limits_list(conclusion: &Expr) -> bool {
     let Expr::Compare(Comparison::Le, length, limit) = conclusion else { return false };
     matches!((&**length, &**limit), (Expr::Elements(_), Expr::Literal(_)))
-}
-
-fn paths_of(condition: &Expr) -> BTreeSet<Path> {
-    let mut paths = BTreeSet::new();
-    condition.visit_paths(&mut |path| _ = paths.insert(path.clone()));
-    paths
 }

@@ -4,13 +4,15 @@
 //! |---|---|
 //! | `selvedge_smt::guesses` | the premises and conclusions of clauses |
 //! | `table`, `premises` | find the clauses that hold in the observed worlds, and fail in another |
+//! | `spaces`, `equations` | build the tables when they are needed, and add equations to them |
 //! | `candidates`, `ranking` | collect the guesses about whole worlds and the clauses of all tables, and rank the clauses |
-//! | `selection` | keeps track of the invariants that a rule needs |
+//! | `selection` | selects the invariants that a rule needs, with its records in `pool` and `step_proofs` |
 //! | `support` | finds those for one step, by excluding one counterexample after the other |
+//! | `choice`, `blind_tries` | choose the guesses that exclude a counterexample, and try others if there is none |
 //! | `reads` | the values on which it depends whether a step keeps a claim |
 //! | `question`, `small_worlds` | ask the solver for it: about any number of rows, and about a few |
 //! | `single_rows`, `polyhedra` | derive the invariant for a rule about one row from the commands |
-//! | `assumed`, `screening` | find the invariants that a migration has to test |
+//! | `assumed`, `listing`, `screening` | find the invariants that a migration has to test |
 //!
 //! A *guess* is a condition that may be an invariant. Most are *clauses*: rows in certain states that satisfy some
 //! premises also satisfy a conclusion. A *space* has the premises and conclusions for one list of entities. A guess
@@ -20,8 +22,13 @@
 //! them like declared rules, or drops them.
 
 mod assumed;
+mod blind_tries;
 mod candidates;
+mod choice;
+mod equations;
+mod listing;
 mod polyhedra;
+mod pool;
 mod premises;
 mod question;
 mod ranking;
@@ -30,14 +37,16 @@ mod screening;
 mod selection;
 mod single_rows;
 mod small_worlds;
+mod spaces;
+mod step_proofs;
 mod support;
 mod table;
 mod wider_limits;
 
 use super::claims::InductiveClaim;
-use super::proof::FailedClaim;
+use super::proof::{FailedClaim, ProofTarget};
 use super::session::SmtSession;
-use super::strategy::InductionState;
+use super::stages::InductionState;
 use crate::induction::Prover;
 use crate::rules::RuleId;
 use candidates::Candidates;
@@ -69,8 +78,9 @@ impl<'a> Prover<'_, 'a> {
             // The inference works on the step at which a claim fails. A failure without a step, such as a missing
             // encoding, is left alone.
             let fails_at_step = |it: &&FailedClaim<'_>| it.step.is_some();
-            let is_open_goal =
-                |it: &&FailedClaim<'_>| it.claim.rule.is_some_and(|rule| is_goal(rule) && self.evidence.is_open(rule));
+            let is_open_goal = |it: &&FailedClaim<'_>| {
+                it.claim.rule().is_some_and(|rule| is_goal(rule) && self.evidence.is_open(rule))
+            };
             let rules = state.failures.iter().filter(fails_at_step).filter(is_open_goal);
             if rules.clone().count() == 0 {
                 break;
@@ -102,14 +112,14 @@ impl<'a> Prover<'_, 'a> {
             let Some(failure) = state.failures.iter().position(|it| it.claim.is_same(goal)) else { continue };
             session.renew(RULE_WORK.min(ROUND_WORK.saturating_sub(session.spent())));
 
-            let goal_index = selection.index_of(goal);
+            let goal_index = selection.claims.index_of(goal);
             if let Some(needed) = selection.prove(self.evidence, &mut session, &[goal_index])? {
-                let mut claims: Vec<_> = needed.iter().map(|index| selection.claims[*index].clone()).collect();
-                let is_confirmed = self.confirm(state, &mut claims, &|claim| claim.is_same(goal))?;
-                // The claims have got their names and proofs, which the later goals can use.
-                if is_confirmed {
-                    for (index, claim) in needed.into_iter().zip(claims) {
-                        selection.claims[index] = claim;
+                let claims = needed.iter().map(|index| selection.claims[*index].clone()).collect();
+                let remaining = self.confirm(state, claims, ProofTarget::Only(goal))?;
+                // If none was dropped, the claims have got their names and proofs, which the later goals can use.
+                if remaining.len() == needed.len() {
+                    for (index, claim) in needed.into_iter().zip(remaining) {
+                        selection.claims.update(index, claim);
                     }
                 }
             } else if let Some((step, guesses)) = selection.obstacle(goal_index) {
@@ -117,7 +127,7 @@ impl<'a> Prover<'_, 'a> {
                 state.failures[failure].guesses = guesses;
             }
 
-            if let Some(rule) = goal.rule.filter(|rule| self.evidence.is_open(*rule)) {
+            if let Some(rule) = goal.rule().filter(|rule| self.evidence.is_open(*rule)) {
                 let is_cut = selection.is_exhausted(&session) || selection.candidates.is_cut();
                 self.evidence.rules[RuleId::declared(rule).0].is_inference_cut |= is_cut;
             }
@@ -125,14 +135,14 @@ impl<'a> Prover<'_, 'a> {
         Ok(())
     }
 
-    /// Names the guesses among the claims that a goal needs, runs the induction, and records what it proves. The claims
-    /// that fail are removed. Returns true if none was removed.
+    /// Names the guesses among some claims, and runs the induction for the sake of the `target`. The claims that it
+    /// proves join `state.proved`, and leave `state.failures`. Returns the claims that it has not dropped.
     fn confirm(
         &mut self,
         state: &mut InductionState<'a>,
-        claims: &mut Vec<InductiveClaim<'a>>,
-        is_goal: &dyn Fn(&InductiveClaim<'a>) -> bool,
-    ) -> Result<bool, String> {
+        mut claims: Vec<InductiveClaim<'a>>,
+        target: ProofTarget<'_, 'a>,
+    ) -> Result<Vec<InductiveClaim<'a>>, String> {
         let mut inferred = Vec::new();
         for claim in claims.iter_mut().filter(|claim| claim.is_guess()) {
             let condition = claim.condition().expect("a guess is about worlds");
@@ -141,15 +151,14 @@ impl<'a> Prover<'_, 'a> {
             inferred.push(claim.name.clone());
         }
 
-        let count = claims.len();
         let were_open: Vec<_> = claims.iter().filter(|claim| !claim.is_proved).cloned().collect();
-        self.prove_all(&mut state.solver, claims, is_goal)?;
+        let remaining = self.prove_until(&mut state.solver, claims, target, usize::MAX)?.remaining;
 
         let is_new = |claim: &&InductiveClaim<'a>| claim.is_proved && were_open.iter().any(|open| open.is_same(claim));
-        let proved: Vec<_> = claims.iter().filter(is_new).cloned().collect();
+        let proved: Vec<_> = remaining.iter().filter(is_new).cloned().collect();
         for claim in &proved {
             state.failures.retain(|failure| !failure.claim.is_same(claim));
-            if let Some(rule) = claim.rule {
+            if let Some(rule) = claim.rule() {
                 self.evidence.rules[RuleId::declared(rule).0]
                     .grounds
                     .push("it needs the inferred invariants".to_owned());
@@ -159,7 +168,7 @@ impl<'a> Prover<'_, 'a> {
         }
         self.report_kept(&proved);
         state.proved.extend(proved);
-        Ok(claims.len() == count)
+        Ok(remaining)
     }
 
     /// Records the proofs of those claims that come from the proof file.

@@ -7,7 +7,8 @@
 //!
 //! A *guess* is a claim that may be an invariant. It *excludes* a world in which it is false.
 
-use super::selection::{ClaimSet, Selection};
+use super::pool::ClaimSet;
+use super::selection::Selection;
 use crate::induction::assumptions::assume_if;
 use crate::induction::claims::StepId;
 use crate::induction::session::SmtSession;
@@ -64,13 +65,30 @@ impl Question<'_> {
 }
 
 impl Selection<'_, '_> {
-    /// Keeps the step and the guesses so far, as the explanation in case the claim fails.
-    pub(super) fn note_obstacle(&mut self, question: &Question<'_>) {
-        self.obstacles.insert(question.claim, (question.step, question.all_guesses()));
+    /// Tries to prove a question with some guesses. Returns the claims that the proof uses, with as few and as early
+    /// guesses as possible.
+    pub(super) fn prove_with_guesses(
+        &self,
+        session: &mut SmtSession<'_>,
+        question: &Question<'_>,
+        guesses: &[usize],
+        laws: SumLaws,
+    ) -> Result<Option<ClaimSet>, String> {
+        self.core(session, &question.script, &question.always_assumed, guesses, laws)
     }
 
-    /// Asks about any number of rows. Returns the claims that a proof uses, with as few and as early guesses as possible.
-    pub(super) fn core(
+    /// Tries to refute a script with the `assumed` claims and the basic laws. Returns the claims that the proof uses.
+    pub(super) fn prove_without_guesses(
+        &self,
+        session: &mut SmtSession<'_>,
+        script: &SmtScript<'_>,
+        assumed: &[usize],
+    ) -> Result<Option<ClaimSet>, String> {
+        self.core(session, script, assumed, &[], SumLaws::Basic)
+    }
+
+    /// Asks about any number of rows, and returns the [best core](best_core).
+    fn core(
         &self,
         session: &mut SmtSession<'_>,
         script: &SmtScript<'_>,

@@ -33,8 +33,23 @@ pub(super) struct ClauseRanking<'r, 'a> {
     pub(super) is_read: &'r [bool],
     /// True if the claim says that some row exists.
     pub(super) needs_witness: bool,
-    /// The [leaves](leaves_of_equation) of each equation that some step has broken.
-    pub(super) failed_equations: BTreeSet<BTreeSet<Expr>>,
+    pub(super) failed_equations: &'r FailedEquations,
+}
+
+/// The equations with an aggregate that some step has broken, each as its [leaves](leaves_of_equation). They are
+/// remembered because a failed proof about a count takes seconds.
+#[derive(Default)]
+pub(super) struct FailedEquations(BTreeSet<BTreeSet<Expr>>);
+
+impl FailedEquations {
+    /// Adds the equations in a condition that some step has broken.
+    pub(super) fn add_all_in(&mut self, condition: &Expr) {
+        condition.visit(&mut |part| self.0.extend(leaves_of_equation(part)));
+    }
+
+    fn contains(&self, conclusion: &Expr) -> bool {
+        leaves_of_equation(conclusion).is_some_and(|leaves| self.0.contains(&leaves))
+    }
 }
 
 impl ClauseRanking<'_, '_> {
@@ -42,7 +57,7 @@ impl ClauseRanking<'_, '_> {
         let unread = table.space.entities.iter().filter(|entity| !self.is_read[entity.0]).count();
         let conclusion = &table.space.conclusions[clause.conclusion];
         let lacks_witness = self.needs_witness && !asks_for_row(conclusion, true);
-        let has_failed = leaves_of_equation(conclusion).is_some_and(|it| self.failed_equations.contains(&it));
+        let has_failed = self.failed_equations.contains(conclusion);
         base_rank(self.flow, table, clause, self.places)
             + FAILED_PENALTY * usize::from(has_failed)
             + UNREAD_PENALTY * unread
@@ -76,7 +91,7 @@ fn base_rank(flow: &ValueFlow<'_>, table: &ClauseTable<'_>, clause: &Clause, of_
 }
 
 /// Returns the values, constants and states in an equation with an aggregate, which are the same in any order of its parts.
-pub(super) fn leaves_of_equation(condition: &Expr) -> Option<BTreeSet<Expr>> {
+fn leaves_of_equation(condition: &Expr) -> Option<BTreeSet<Expr>> {
     if !matches!(condition, Expr::Compare(Comparison::Eq, ..)) || !condition.contains(is_aggregate) {
         return None;
     }

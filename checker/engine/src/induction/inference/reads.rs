@@ -45,7 +45,7 @@ fn read_by(flow: &ValueFlow<'_>, claim: &InductiveClaim<'_>) -> BTreeSet<PlaceId
     let mut read = BTreeSet::new();
     if let Some(condition) = claim.condition() {
         flow.collect_reads(&condition, &roots_within(&[]), &mut read);
-    } else if let Some(rule) = claim.rule.and_then(|rule| flow.places.system.rules.get(rule)) {
+    } else if let Some(rule) = claim.rule().and_then(|rule| flow.places.system.rules.get(rule)) {
         searched_condition(rule).into_iter().for_each(|it| flow.collect_reads(it, &roots_of(rule), &mut read));
     }
     read

@@ -1,88 +1,105 @@
 //! Proves rules about one row with the invariants that the [polyhedral analysis](super::polyhedra) derives from the commands.
+//!
+//! The analysis gets a goal and the facts that are known of a row, and returns linear conditions that imply the goal.
+//! These are only guesses, which the induction then proves or drops. For each rule, four attempts are made in turn,
+//! until one yields conditions:
+//!
+//! 1. A thorough analysis, with all that is proved so far.
+//! 2. The same, with limits on the elements of lists.
+//! 3. A brief analysis, without the invariants that were found for earlier rules.
+//! 4. Brief analyses for a smaller goal: that the counters in the rule never saturate.
 
 use super::polyhedra::{self, BRIEF, THOROUGH};
 use crate::induction::Prover;
 use crate::induction::claims::InductiveClaim;
-use crate::induction::strategy::InductionState;
+use crate::induction::proof::ProofTarget;
+use crate::induction::stages::InductionState;
 use crate::runs::constants_of;
 use selvedge_smt::guesses::horn::{RowFacts, RowGoal, RowTuple};
 use selvedge_spec::internal::not;
 use selvedge_spec::internal::places::number;
-use selvedge_spec::ir::{EntityId, Expr};
+use selvedge_spec::ir::{EntityId, Expr, System};
+
+/// A rule about each row of one entity, in the form that the analysis takes.
+struct RowProblem<'a> {
+    entity: EntityId,
+    /// The variables that stand for a row.
+    tuple: RowTuple<'a>,
+    goal: RowGoal<'a>,
+}
+
+impl<'a> RowProblem<'a> {
+    /// Returns `None` if the claim reads more than one row, or the analysis does not cover its entity.
+    fn of(system: &'a System, claim: &InductiveClaim<'a>) -> Option<Self> {
+        let (entity, goal) = goal_for_each_row(claim)?;
+        Some(Self { entity, tuple: RowTuple::new(system, entity)?, goal })
+    }
+}
 
 impl<'a> Prover<'_, 'a> {
+    /// Tries to prove each open rule about one row for which the induction has failed, if `is_goal` accepts its index.
+    /// Each success adds the rule and its invariants to `state.proved`, so the later rules can use them.
     pub(in crate::induction) fn infer_for_single_rows(
         &mut self,
         state: &mut InductionState<'a>,
         is_goal: &dyn Fn(usize) -> bool,
     ) -> Result<(), String> {
         let failed: Vec<_> = state.failures.iter().map(|failure| failure.claim.clone()).collect();
-        let proved_before = state.proved.clone();
-        for goal in failed {
-            if goal.rule.is_some_and(|rule| is_goal(rule) && self.evidence.is_open(rule))
-                && let Some((entity, row_goal)) = goal_for_each_row(&goal)
-                && let Some(tuple) = RowTuple::new(self.setting.places.system, entity)
-            {
-                let known = facts_about(entity, &state.proved);
-                let known_before = facts_about(entity, &proved_before);
-                let has_grown = known.conditions != known_before.conditions;
-                let mut conditions = self.conditions_for(entity, &tuple, &row_goal, known);
-                // The invariant of an earlier rule can have enough cases to use up the work for this one.
-                if conditions.is_none() && has_grown {
-                    let invariant = self.invariant_for(&tuple, &known_before, &row_goal, BRIEF);
-                    conditions = invariant.map(|invariant| vec![invariant]);
-                }
+        let proved_at_start = state.proved.clone();
+        for claim in failed {
+            if !claim.rule().is_some_and(|rule| is_goal(rule) && self.evidence.is_open(rule)) {
+                continue;
+            }
+            let Some(problem) = RowProblem::of(self.setting.places.system, &claim) else { continue };
 
-                match conditions {
-                    Some(conditions) => {
-                        let guessed = conditions.into_iter().map(|condition| guess_for_each_row(entity, condition));
-                        let mut claims = state.proved.iter().cloned().chain(guessed).chain([goal.clone()]).collect();
-                        self.confirm(state, &mut claims, &|claim| claim.is_same(&goal))?;
-                    }
-                    None => self.prove_unsaturated_counters(entity, &tuple, &row_goal, state)?,
+            match self.conditions_for(&problem, &state.proved, &proved_at_start) {
+                Some(conditions) => {
+                    let guesses = conditions.into_iter().map(|condition| guess_for_each_row(problem.entity, condition));
+                    let claims = state.proved.iter().cloned().chain(guesses).chain([claim.clone()]).collect();
+                    self.confirm(state, claims, ProofTarget::Only(&claim))?;
                 }
+                None => self.prove_unsaturated_counters(&problem, state)?,
             }
         }
         Ok(())
     }
 
-    /// Tries to prove that the counters of a goal never saturate, which involves few variables. The wide inference can then
-    /// prove an equation between more of them than one analysis can follow.
-    fn prove_unsaturated_counters(
-        &mut self,
-        entity: EntityId,
-        tuple: &RowTuple<'_>,
-        goal: &RowGoal<'_>,
-        state: &mut InductionState<'a>,
-    ) -> Result<(), String> {
-        let known = facts_about(entity, &state.proved);
-        for limit in tuple.unsaturated_counters(&tuple.clauses(&known, goal)) {
-            if let Some(invariant) = self.invariant_for(tuple, &known, &RowGoal::Condition(limit.clone()), BRIEF) {
-                let lemma = guess_for_each_row(entity, Expr::All(vec![limit, invariant]));
-                let mut claims = [&state.proved[..], &[lemma]].concat();
-                self.confirm(state, &mut claims, &|_| true)?;
-            }
-        }
-        Ok(())
-    }
-
-    /// Returns conditions on a row that are inductive together with a goal.
+    /// Makes the first three attempts. Returns conditions on a row that seem to be inductive together with the goal.
     fn conditions_for(
         &self,
-        entity: EntityId,
-        tuple: &RowTuple<'_>,
-        goal: &RowGoal<'_>,
-        mut known: RowFacts,
+        problem: &RowProblem<'a>,
+        proved: &[InductiveClaim<'a>],
+        proved_at_start: &[InductiveClaim<'a>],
     ) -> Option<Vec<Expr>> {
-        let system = self.setting.places.system;
+        let RowProblem { entity, tuple, goal } = problem;
+        let known = facts_about(*entity, proved);
+        let known_at_start = facts_about(*entity, proved_at_start);
+        let has_grown = known.conditions != known_at_start.conditions;
+
         if let Some(invariant) = self.invariant_for(tuple, &known, goal, THOROUGH) {
             return Some(vec![invariant]);
         }
+        if let Some(conditions) = self.conditions_with_element_limits(problem, known) {
+            return Some(conditions);
+        }
+        // The invariant of an earlier rule can have enough cases to use up the work for this one.
+        if has_grown && let Some(invariant) = self.invariant_for(tuple, &known_at_start, goal, BRIEF) {
+            return Some(vec![invariant]);
+        }
+        None
+    }
 
-        // The goal may need limits of the elements in lists, each of which needs an invariant of its own.
-        let rows: Vec<_> = self.evidence.seen_worlds.iter().flat_map(|(world, _)| world.rows(entity)).collect();
+    /// Makes the second attempt. The analysis knows only the length and the sum of a list, and a limit on the elements
+    /// relates the two: if each entry has at least 32 bytes, and all together at most 4,096, there are at most 128.
+    fn conditions_with_element_limits(&self, problem: &RowProblem<'a>, mut known: RowFacts) -> Option<Vec<Expr>> {
+        let RowProblem { entity, tuple, goal } = problem;
+        let seen_rows: Vec<_> = self.evidence.seen_worlds.iter().flat_map(|(world, _)| world.rows(*entity)).collect();
+        let constants = constants_of(self.setting.places.system).iter().filter_map(number).collect();
+
+        // Each guessed limit needs an invariant of its own. The limit is assumed while that is sought, as the induction
+        // hypothesis, and stays only if the search succeeds.
         let mut conditions = Vec::new();
-        for limit in tuple.element_limits(&rows, &constants_of(system).iter().filter_map(number).collect()) {
+        for limit in tuple.element_limits(&seen_rows, &constants) {
             known.limits.push(limit);
             match self.invariant_for(tuple, &known, &RowGoal::Elements(limit), THOROUGH) {
                 Some(invariant) => conditions.push(invariant),
@@ -99,6 +116,29 @@ impl<'a> Prover<'_, 'a> {
         Some(conditions)
     }
 
+    /// Makes the fourth attempt, and proves what it finds.
+    ///
+    /// A counter *saturates* if it stops at the greatest value of its type, such as 255. An equation like
+    /// `sent == acked + lost` holds only while none does. Proving `sent < 255` involves few variables, and lets a later
+    /// inference prove an equation between more variables than one analysis can follow.
+    fn prove_unsaturated_counters(
+        &mut self,
+        problem: &RowProblem<'a>,
+        state: &mut InductionState<'a>,
+    ) -> Result<(), String> {
+        let RowProblem { entity, tuple, goal } = problem;
+        let known = facts_about(*entity, &state.proved);
+        for limit in tuple.unsaturated_counters(&tuple.clauses(&known, goal)) {
+            if let Some(invariant) = self.invariant_for(tuple, &known, &RowGoal::Condition(limit.clone()), BRIEF) {
+                let lemma = guess_for_each_row(*entity, Expr::All(vec![limit, invariant]));
+                let claims = [&state.proved[..], &[lemma]].concat();
+                self.confirm(state, claims, ProofTarget::AllClaims)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Runs the analysis within some budgets of work.
     fn invariant_for(
         &self,
         tuple: &RowTuple<'_>,
@@ -110,6 +150,7 @@ impl<'a> Prover<'_, 'a> {
     }
 }
 
+/// Collects the conditions that some proved claims state of each row of an entity.
 fn facts_about(entity: EntityId, proved: &[InductiveClaim<'_>]) -> RowFacts {
     let of_entity = proved.iter().filter_map(about_each_row).filter(|(of, _)| *of == entity);
     RowFacts { conditions: of_entity.map(|(_, condition)| condition).collect(), limits: Vec::new() }
@@ -119,6 +160,7 @@ fn guess_for_each_row<'a>(entity: EntityId, condition: Expr) -> InductiveClaim<'
     InductiveClaim::guess(Expr::Quantified { all: true, entity, body: condition.into() })
 }
 
+/// Returns the entity and the goal of a claim; `None` if it reads other rows, the clock, or an earlier world.
 fn goal_for_each_row<'a>(claim: &InductiveClaim<'a>) -> Option<(EntityId, RowGoal<'a>)> {
     match claim.about_steps() {
         Some((rule, _)) if rule.condition.relates_rows() || rule.condition.reads_clock() || rule.reads_basis() => None,

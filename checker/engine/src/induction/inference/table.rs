@@ -267,7 +267,7 @@ impl<'a> ClauseTable<'a> {
     }
 
     /// Returns a clause as an invariant, only for its own states.
-    pub(super) fn invariant(&self, clause: &Clause) -> Expr {
+    pub(super) fn invariant_for_own_states(&self, clause: &Clause) -> Expr {
         let states: Vec<_> = clause.states.iter().map(|state| [*state].into()).collect();
         let conclusion = &self.space.conclusions[clause.conclusion];
         self.space.invariant(self.system, &states, &self.premises(clause.premises), conclusion)

@@ -1,7 +1,9 @@
 //! Induction without the searches, for callers that search in their own way.
 //!
 //! `selvedge migrate` is such a caller. *Inference* guesses auxiliary invariants for the rules that are not inductive
-//! by themselves.
+//! by themselves. The module `methods` applies the induction and the inference in turn.
+
+mod methods;
 
 use super::{Prover, ProverState};
 use crate::declaration::{CommandError, Declaration};
@@ -143,9 +145,7 @@ pub fn all_invariants(
     let mut own = declaration.clone();
     own.system = Arc::new(system);
 
-    let work =
-        |mut prover: Prover<'_, '_>| prover.prove_guesses(is_wanted).map(|()| take(&mut prover.state.invariants));
-    with_prover(&own, options, work).map_err(|refusal| refusal.message)?
+    with_prover(&own, options, |mut prover| prover.prove_guesses(is_wanted)).map_err(|refusal| refusal.message)?
 }
 
 fn with_prover<T>(
@@ -176,7 +176,9 @@ fn proofs(prover: Prover<'_, '_>, task: ProofTask<'_>) -> Result<Proofs, String>
     let mut results = prover.setting.places.system.rules.iter().zip(&rules);
     if results.any(|(rule, result)| (task.is_goal)(rule) && *result == Induction::Proved) {
         // If a limit ends this, the proofs stand with all their invariants.
-        let _ = prover.reduce_invariants(task.is_goal, task.is_costly);
+        if let Ok(Some(fewer)) = prover.fewer_invariants(task.is_goal, task.is_costly) {
+            prover.state.invariants = fewer;
+        }
     } else {
         prover.state.invariants.clear();
     }

@@ -1,0 +1,84 @@
+//! Lists the claims of a declaration: the statements with which every induction begins.
+//!
+//! Besides the rules, these are statements that hold in most systems, such as "each reference leads to a row". The
+//! induction takes none of them on trust. It proves each like a rule, or drops it.
+
+use super::{ClaimBody, ClaimRole, InductiveClaim};
+use crate::induction::Prover;
+use crate::rules::RuleId;
+use selvedge_smt::guesses::instants::whole_millisecond;
+use selvedge_spec::ir::{EntityId, Expr, FieldId, Lookup, Path, Root, RuleBody, RuleKind, Slot, Step, Type};
+
+impl<'a> Prover<'_, 'a> {
+    /// Lists the claims of the declaration: the types, the claims about single fields, the rules that no path has
+    /// broken, `timers_advance`, and the facts of the static analysis.
+    pub(in crate::induction) fn claims(&self) -> Vec<InductiveClaim<'a>> {
+        let system = self.setting.places.system;
+        let entities = || (0..system.entities.len()).map(EntityId);
+
+        let mut claims = Vec::new();
+        for entity in entities() {
+            let name = format!("the types of {}", system.entity(entity).name);
+            claims.push(InductiveClaim::auxiliary(name, ClaimBody::Types(entity)));
+        }
+        claims.extend(entities().flat_map(|entity| self.claims_about_fields(entity)));
+
+        let unbroken_rules = (0..system.rules.len()).filter(|index| self.evidence.is_unbroken(*index));
+        claims.extend(unbroken_rules.map(|index| self.claim_of_rule(index)));
+        if let Some(index) = self.evidence.timer_rule().filter(|index| self.evidence.is_open(*index)) {
+            claims.push(InductiveClaim { role: ClaimRole::Rule(index), ..InductiveClaim::timers_advance() });
+        }
+
+        for entity in entities() {
+            let name = format!("the facts of {}", system.entity(entity).name);
+            claims.push(InductiveClaim::auxiliary(name, ClaimBody::Facts(entity)));
+        }
+        claims
+    }
+
+    /// Claims that the instants of an entity are whole milliseconds, and that its references lead to rows.
+    fn claims_about_fields(&self, id: EntityId) -> Vec<InductiveClaim<'a>> {
+        let system = self.setting.places.system;
+        let entity = system.entity(id);
+
+        let mut claims = Vec::new();
+        for (index, field) in entity.fields.iter().enumerate() {
+            // A check without a report, such as that of a migration, omits this claim. A migration would have to test
+            // it on the stored rows.
+            if self.evidence.has_report
+                && let Some(is_whole) = whole_millisecond(system, id, FieldId(index))
+            {
+                let name = format!("the precision of {}.{}", entity.name, field.name);
+                claims.push(InductiveClaim::invariant(name, is_whole));
+            }
+
+            if let Type::Ref(target) = field.ty {
+                let name = format!("the reference {}.{}", entity.name, field.name);
+                claims.push(InductiveClaim::invariant(name, leads_to_row(id, FieldId(index), target)));
+            }
+        }
+        claims
+    }
+
+    /// Returns the claim of the declared safety rule with an index.
+    fn claim_of_rule(&self, index: usize) -> InductiveClaim<'a> {
+        let rule = &self.setting.places.system.rules[index];
+        let body = match &rule.body {
+            RuleBody::World(condition) => ClaimBody::World(condition.clone(), rule.kind == RuleKind::Always),
+            _ => ClaimBody::Step(rule),
+        };
+
+        // A rule that the check skips needs no verdict, but may still help to prove the others.
+        let evidence = &self.evidence.rules[RuleId::declared(index).0];
+        let role = if evidence.is_skipped { ClaimRole::Auxiliary } else { ClaimRole::Rule(index) };
+        InductiveClaim { name: rule.name.text.clone(), role, is_proved: evidence.is_proof(), body }
+    }
+}
+
+/// States that in each row of an entity, a reference is absent or is the key of a row of `target`.
+fn leads_to_row(entity: EntityId, reference: FieldId, target: EntityId) -> Expr {
+    let key = Path { root: Root::Bound(0), steps: vec![Step::Slot(Slot::Field(reference))] };
+    let is_none = Expr::Is(key.clone(), false);
+    let exists = Expr::Exists(Root::Other(Box::new(Lookup { entity: target, key })), true);
+    Expr::Quantified { all: true, entity, body: Box::new(Expr::Any(vec![is_none, exists])) }
+}

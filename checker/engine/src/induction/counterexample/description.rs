@@ -1,0 +1,141 @@
+//! Reads a counterexample to an induction from the solver's model, and describes it for the report.
+//!
+//! The encoding approximates some constructs, such as the order of a list, by admitting more than is possible. The
+//! solver's step may then be impossible, and showing it would mislead. So it is shown only if the interpreter confirms
+//! it.
+
+use super::ShownStep;
+use crate::induction::Prover;
+use crate::induction::claims::{InductiveClaim, StepId};
+use crate::induction::model::SolverModel;
+use crate::report::{FirstRowReport, describe_path_from, first_rows_text, instant_text, skew_text};
+use crate::simulation::tenants::{has_several_tenants, mixes_tenants};
+use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, PathStep};
+use selvedge_smt::encoding::clock::NOW;
+use selvedge_smt::encoding::formula::Moment;
+use selvedge_spec::interpret::{self, Input, Row, World, wire};
+use selvedge_spec::ir::{CLOCK_START, EntityId};
+use std::sync::Arc;
+
+/// The maximum number of elements of a list that are printed.
+const MAX_SHOWN: usize = 16;
+
+/// A step with the values that the solver has chosen.
+struct ExampleStep {
+    /// The world before the step.
+    world: World,
+    step: StepId,
+    input: Input,
+    /// The instants of the step; `None` if the script encodes no time.
+    clocks: Option<Clocks>,
+}
+
+/// The instants of a step, in milliseconds.
+#[derive(Clone, Copy)]
+struct Clocks {
+    /// The true time.
+    now: i64,
+    /// The time that the command reads, which may be skewed.
+    read: i64,
+}
+
+impl Clocks {
+    /// The instants for a script that encodes no time.
+    const AT_START: Self = Self { now: CLOCK_START, read: CLOCK_START };
+}
+
+impl Prover<'_, '_> {
+    /// Describes the step of a model that breaks a claim; `None` if the model cannot be read.
+    ///
+    /// `approximated` names a construct that the question has approximated: in the guards of the command, in what the
+    /// step writes, or in the claim. If the interpreter does not confirm the step, the text blames that construct.
+    pub(super) fn describe_model(
+        &self,
+        mut model: SolverModel<'_, '_, '_>,
+        claim: &InductiveClaim<'_>,
+        step: StepId,
+        approximated: Option<&str>,
+    ) -> Option<ShownStep> {
+        let (command, _) = step;
+        let world = model.world(Moment::Before)?;
+        let input = model.input(command, 0)?;
+        let clocks = model.instant(NOW).zip(model.clock()).map(|(now, read)| Clocks { now, read });
+
+        let mixes_tenants = has_several_tenants(self.setting.system, command, &input)
+            || world.all_rows().any(|(entity, row)| mixes_tenants(self.setting.places.system, entity, row));
+        let advice = if mixes_tenants {
+            "That mixes tenants, which a server never does, but a direct call can"
+        } else {
+            "If no run reaches that world, add a rule or a lemma that excludes it"
+        };
+
+        let example = ExampleStep { world, step, input, clocks };
+        let text = match approximated {
+            Some(construct) if !self.interpreter_confirms(&example, claim) => format!(
+                "Z3 could not prove that `{}` keeps the rule: induction does not cover {construct}",
+                self.step_name(step)
+            ),
+            _ => format!("{}\n{advice}", self.describe_step(example)),
+        };
+        Some(ShownStep { text, numbers: model.numbers, mixes_tenants })
+    }
+
+    /// Executes the solver's step, and returns true if no approximation has falsified it.
+    fn interpreter_confirms(&self, example: &ExampleStep, claim: &InductiveClaim<'_>) -> bool {
+        let ExampleStep { world, step, input, clocks } = example;
+        let (command, outcome) = *step;
+        let Clocks { now, read } = clocks.unwrap_or(Clocks::AT_START);
+
+        // An approximated guard may have let the wrong outcome answer.
+        let Ok(result) = interpret::step_at(self.setting.system, world, command, input, read) else { return false };
+        if result.outcome != outcome {
+            return false;
+        }
+
+        // If only guards were approximated, the solver is right that this outcome breaks the claim.
+        let places = self.setting.places;
+        if !claim.is_approximated(places, *step) {
+            return true;
+        }
+
+        let mut after = world.clone();
+        interpret::apply(&mut after, &result);
+        claim.holds_at(places.system, world, now) && !claim.holds_at(places.system, &after, now)
+    }
+
+    fn describe_step(&self, example: ExampleStep) -> String {
+        let ExampleStep { world, step: (command, _), input, clocks } = example;
+        let rows: String =
+            world.all_rows().map(|(entity, row)| format!("\n  {}", self.describe_row(entity, row))).collect();
+        let rows = if rows.is_empty() { " no rows.".to_owned() } else { rows };
+        let at = clocks.map_or_else(String::new, |clocks| format!(" at {}", instant_text(clocks.now)));
+
+        let Clocks { now, read } = clocks.unwrap_or(Clocks::AT_START);
+        let act = Action::send(CommandIndex::new(0), Delivery::with_skew(read - now));
+        let path_step = PathStep { before: Arc::new(world), act, after: None };
+        let taken = &describe_path_from(self.setting.declaration, &[(command, input)], &[path_step], now)[0];
+        format!(
+            "induction fails: {}{} answers `{}`{at} and breaks the rule, in a world with{rows}",
+            skew_text(taken),
+            taken.command,
+            taken.outcome
+        )
+    }
+
+    fn describe_row(&self, id: EntityId, row: &Row) -> String {
+        let system = self.setting.places.system;
+        let entity = system.entity(id);
+        let mut row = wire::encode_row(system, id, row);
+        if system.is_hidden(id)
+            && let Some(columns) = row.as_object_mut()
+        {
+            columns.retain(|name, _| entity.fields.iter().any(|field| field.wire == *name));
+        }
+        for value in row.as_object_mut().into_iter().flat_map(|columns| columns.values_mut()) {
+            if let Some(length) = value.as_array().map(Vec::len).filter(|length| *length > MAX_SHOWN) {
+                *value = format!("a list of {length}").into();
+            }
+        }
+        first_rows_text(&[FirstRowReport { entity: entity.name.text.clone(), row }])
+    }
+}

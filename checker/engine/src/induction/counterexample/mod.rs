@@ -1,0 +1,192 @@
+//! Seeks a small world from which one step breaks a claim: a counterexample to induction.
+//!
+//! A *claim* is a rule or an auxiliary invariant. The world may be unreachable, so it explains a failed induction and
+//! refutes nothing.
+//!
+//! | module | job |
+//! |---|---|
+//! | `wishes` | makes the world plausible and easy to read |
+//! | `description` | reads the world from the solver, and describes it |
+
+mod description;
+mod wishes;
+
+use super::Prover;
+use super::assumptions::assume;
+use super::claims::{InductiveClaim, StepId};
+use super::model::SolverModel;
+use super::proof::FailedClaim;
+use super::session::SmtSession;
+use super::solver::SolverAnswer;
+use selvedge_smt::encoding::script::SmtScript;
+use selvedge_spec::ir::{EntityId, Type};
+
+/// The maximum number of rows of each entity that a step and a claim name in a small world.
+const MAX_NAMED: usize = 3;
+
+/// The maximum number of further rows of each entity.
+pub(super) const MAX_SPARE: usize = 2;
+
+/// The number of rows that a report says were tried. The largest world has at least so many rows of each declared
+/// entity that the step or the claim reads.
+const ROWS_TRIED: usize = 1 + MAX_SPARE;
+
+/// The work for one question.
+const QUESTION_WORK: u64 = 500_000;
+
+/// The work for all questions about one claim.
+const CLAIM_WORK: u64 = 3_000_000;
+
+/// A step that breaks a rule, from a world that may be unreachable.
+pub(super) struct ShownStep {
+    pub(super) text: String,
+    /// The integers of the world and of the input.
+    pub(super) numbers: Vec<i128>,
+    /// True if the input or a row has several tenants.
+    pub(super) mixes_tenants: bool,
+}
+
+impl ShownStep {
+    fn without_world(text: String) -> Self {
+        Self { text, numbers: Vec::new(), mixes_tenants: false }
+    }
+}
+
+/// The claims that a counterexample should satisfy before its step.
+struct Background<'c, 'a> {
+    /// The world must satisfy these.
+    proved: Vec<&'c InductiveClaim<'a>>,
+    /// These have no proof, so the world satisfies only as many as it can.
+    likely: Vec<&'c InductiveClaim<'a>>,
+}
+
+/// The result of the search for one step among the worlds of one size.
+enum WorldSearch {
+    Found(ShownStep),
+    /// There is no such world, or it cannot be encoded or read.
+    NotFound,
+    /// The solver has given up on the question.
+    GaveUp,
+}
+
+impl<'a> Prover<'_, 'a> {
+    /// Describes a simple world from which a step breaks the failed claim, or says why none was found. The world
+    /// satisfies all proved `claims`, and as many of the unproved ones as it can.
+    pub(super) fn counterexample(
+        &self,
+        session: &mut SmtSession<'_>,
+        failure: &FailedClaim<'a>,
+        claims: &[InductiveClaim<'a>],
+    ) -> Result<ShownStep, String> {
+        let Some(failed_step) = failure.step else { return Ok(ShownStep::without_world(failure.reason.clone())) };
+        let claim = &failure.claim;
+        let (proved, likely) = claims.iter().chain(&failure.guesses).partition(|it| it.is_proved);
+        let background = Background { proved, likely };
+        session.renew(CLAIM_WORK);
+
+        // The failed step is sought in ever larger worlds. Invariants that were proved after the failure may exclude
+        // it, so the other steps follow, each with one spare row.
+        let other_steps = claim.steps(self.setting.places.system).into_iter().filter(|step| *step != failed_step);
+        let tries = (0..=MAX_SPARE).map(|spare| (failed_step, spare)).chain(other_steps.map(|step| (step, 1)));
+        let mut gave_up = false;
+        for (step, spare) in tries {
+            match self.seek_world(session, claim, step, spare, &background)? {
+                WorldSearch::Found(shown) => return Ok(shown),
+                WorldSearch::NotFound => {}
+                WorldSearch::GaveUp => gave_up = true,
+            }
+        }
+
+        Ok(ShownStep::without_world(self.describe_missing_world(session, claim, failed_step, gave_up)))
+    }
+
+    /// Seeks a world from which a step breaks a claim, with `spare` rows beyond those that these two name.
+    fn seek_world(
+        &self,
+        session: &mut SmtSession<'_>,
+        claim: &InductiveClaim<'a>,
+        step: StepId,
+        spare: usize,
+        background: &Background<'_, 'a>,
+    ) -> Result<WorldSearch, String> {
+        // The question about any number of rows is written, but not sent. It tells which rows the small world needs,
+        // and whether the encoding has to approximate a construct.
+        let places = self.setting.places;
+        let Some(unbounded) = claim.broken_by(SmtScript::untyped(places, None), step) else {
+            return Ok(WorldSearch::NotFound);
+        };
+        let rows = rows_for_step(&unbounded, claim, spare);
+
+        let small = claim.broken_by(SmtScript::for_example(places, &rows), step);
+        let Some(mut small) = small.filter(|script| script.unsupported.is_none()) else {
+            return Ok(WorldSearch::NotFound);
+        };
+        assume(&mut small, background.proved.iter().copied().chain([claim]));
+
+        session.with_script(small, |session, mut small| match session.check(&[], QUESTION_WORK)? {
+            SolverAnswer::Unsat => Ok(WorldSearch::NotFound),
+            SolverAnswer::Unknown => Ok(WorldSearch::GaveUp),
+            SolverAnswer::Sat => {
+                wishes::simplify(session, &mut small, step, &background.likely)?;
+                let model = SolverModel::new(&mut session.solver, &mut small);
+                let shown = self.describe_model(model, claim, step, unbounded.approximated);
+                Ok(shown.map_or(WorldSearch::NotFound, WorldSearch::Found))
+            }
+        })
+    }
+
+    /// Says that a step has neither a proof nor a small counterexample. `gave_up` is true if a search for one was cut short.
+    fn describe_missing_world(
+        &self,
+        session: &mut SmtSession<'_>,
+        claim: &InductiveClaim<'_>,
+        step: StepId,
+        gave_up: bool,
+    ) -> String {
+        let unbounded = claim.broken_by(SmtScript::untyped(self.setting.places, None), step);
+        let has_sums =
+            unbounded.is_some_and(|script| (0..script.named.len()).any(|entity| script.sums_over(EntityId(entity))));
+
+        let none_found = format!("and found no world with up to {ROWS_TRIED} rows of each entity in which it breaks");
+        let outcome = match (gave_up, has_sums) {
+            (true, _) => "and on finding a small world in which it breaks".to_owned(),
+            (false, true) => {
+                format!("{none_found}: that needs more rows, or a law of counts and sums that the induction lacks")
+            }
+            (false, false) => none_found,
+        };
+        format!(
+            "{} gave up on proving that `{}` keeps the rule, {outcome}",
+            session.solver.name(),
+            self.step_name(step)
+        )
+    }
+}
+
+/// Chooses the number of rows of each entity for a small world in which to seek the step of a script.
+///
+/// The world has a row for each key that the script names, at least one row of each entity that is read or referred to,
+/// and `spare` further rows of each entity that is not a log of messages.
+pub(super) fn rows_for_step(script: &SmtScript<'_>, claim: &InductiveClaim<'_>, spare: usize) -> Vec<usize> {
+    let places = script.places;
+    let system = places.system;
+    let entities = || (0..system.entities.len()).map(EntityId);
+
+    let mut read = claim.entities().unwrap_or_default();
+    read.extend(entities().filter(|entity| script.is_read[entity.0]));
+    let refers = |from: &EntityId, to: EntityId| {
+        let is_key = |ty: &Type| *ty == Type::Ref(to) || matches!(ty, Type::Named(_)) && ty == system.identity(to);
+        places.entities[from.0].iter().any(|place| is_key(&places.all[place].ty))
+    };
+    while let Some(next) = entities().find(|to| !read.contains(to) && read.iter().any(|from| refers(from, *to))) {
+        read.insert(next);
+    }
+
+    let rows = |entity: EntityId| {
+        let named = script.named[entity.0].len().min(MAX_NAMED) + usize::from(script.sums_over(entity));
+        let least = usize::from(read.contains(&entity));
+        let spare = if system.is_hidden(entity) { 0 } else { spare };
+        named.max(least) + spare
+    };
+    entities().map(rows).collect()
+}

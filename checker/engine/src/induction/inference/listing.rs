@@ -1,0 +1,66 @@
+//! Lists the simple guesses about the rows of each entity, for a caller that wants all invariants, such as a migration.
+//!
+//! A guess is a *clause*: "each order in `Packed` with `is_express` (a *premise*) has `fee > 0` (the *conclusion*)". The
+//! *table* of an entity finds the clauses that hold in all observed rows. The *support* of a clause is the number of
+//! observed rows that satisfy its premise. The conclusion `NO_ROWS` says that there is no such row.
+
+use super::premises::Premises;
+use super::ranking::MIN_SUPPORT;
+use super::spaces::{ClauseSpaces, SpaceId};
+use selvedge_smt::guesses::candidates::{Candidate, CandidateRows};
+use selvedge_smt::guesses::clauses::NO_ROWS;
+use selvedge_spec::ir::{EntityId, Expr, Path, System};
+use std::collections::BTreeSet;
+
+/// Lists the clauses that hold in the observed rows of an entity, and have at most one premise, which is a *flag*: a
+/// test of a Boolean or an enum.
+pub(super) fn of_observed_states(spaces: &mut ClauseSpaces<'_>, entity: EntityId) -> Vec<Candidate> {
+    // The flags are the first premises of a space, and a set of premises has a bit for each.
+    let flags = spaces.vocabularies()[entity.0].flags().len().min(Premises::BITS as usize - 1);
+    let flag_premises: Premises = (1 << flags) - 1;
+    let clauses = spaces.clauses_of_entity(entity, flag_premises, &|conclusion| *conclusion != NO_ROWS);
+
+    let table = spaces.table(SpaceId::of_entity(entity));
+    let mut guesses = Vec::new();
+    for clause in clauses {
+        let premise = table.premises(clause.premises).pop().cloned();
+        let condition = table.space.conclusions[clause.conclusion].clone();
+        // A premise counts only with enough observations, and if it does not read just what the conclusion does.
+        let is_likely = match &premise {
+            Some(premise) => clause.support >= MIN_SUPPORT && paths_of(premise) != paths_of(&condition),
+            None => true,
+        };
+        if is_likely {
+            let rows = CandidateRows { entity, premise, states: [clause.states[0]].into() };
+            guesses.push(Candidate { rows: Some(rows), condition });
+        }
+    }
+    guesses
+}
+
+/// Guesses every conclusion that is not speculative for the states that no run has reached. The stored rows of a
+/// migration can be in such a state, and no observation refutes a guess about it.
+pub(super) fn of_unobserved_states(system: &System, spaces: &mut ClauseSpaces<'_>, entity: EntityId) -> Vec<Candidate> {
+    let declared = system.entity(entity);
+    let table = spaces.table(SpaceId::of_entity(entity));
+
+    let mut guesses = Vec::new();
+    for state in declared.state_ids() {
+        let is_reachable = declared.facts[state.0].is_some();
+        if !is_reachable || table.has_observed(&[state]) {
+            continue;
+        }
+        let conclusions = table.space.conclusions.iter().enumerate();
+        for (_, condition) in conclusions.filter(|(index, it)| **it != NO_ROWS && !table.is_speculative(*index)) {
+            let rows = CandidateRows { entity, premise: None, states: [state].into() };
+            guesses.push(Candidate { rows: Some(rows), condition: condition.clone() });
+        }
+    }
+    guesses
+}
+
+fn paths_of(condition: &Expr) -> BTreeSet<Path> {
+    let mut paths = BTreeSet::new();
+    condition.visit_paths(&mut |path| _ = paths.insert(path.clone()));
+    paths
+}
