@@ -1,6 +1,6 @@
 //! Sums of multiples of variables and a constant, and the inequalities that they give.
 
-use super::cone::{Vector, combination, common_divisor, negated, unit};
+use super::vector::{Vector, combination, common_divisor, negated, unit};
 use selvedge_smt::guesses::horn::Number;
 use selvedge_spec::ir::Arithmetic;
 
@@ -10,6 +10,13 @@ pub(super) struct Affine(Vector);
 
 /// A sum without a constant, whose factors have no common divisor.
 pub(super) type Direction = Affine;
+
+/// The statement `direction <= limit`.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Inequality {
+    pub(super) direction: Direction,
+    pub(super) limit: i64,
+}
 
 impl Affine {
     pub(super) fn new(mut parts: Vector) -> Self {
@@ -37,10 +44,10 @@ impl Affine {
     /// Returns `None` unless the result is linear.
     pub(super) fn computed(&self, operation: Arithmetic, other: &Self) -> Option<Self> {
         match (operation, self.as_constant(), other.as_constant()) {
-            (Arithmetic::Add, ..) => self.plus(1, other),
-            (Arithmetic::Sub, ..) => self.plus(-1, other),
-            (Arithmetic::Mul, Some(factor), _) => Self::constant(0).plus(factor, other),
-            (Arithmetic::Mul, _, Some(factor)) => Self::constant(0).plus(factor, self),
+            (Arithmetic::Add, ..) => self.plus(other),
+            (Arithmetic::Sub, ..) => self.minus(other),
+            (Arithmetic::Mul, Some(factor), _) => other.times(factor),
+            (Arithmetic::Mul, _, Some(factor)) => self.times(factor),
             _ => None,
         }
     }
@@ -58,8 +65,20 @@ impl Affine {
         self.0[1..].iter().copied().enumerate().filter(|(_, factor)| *factor != 0)
     }
 
-    /// Adds a multiple of another sum. Returns `None` after an overflow.
-    pub(super) fn plus(&self, factor: i64, other: &Self) -> Option<Self> {
+    pub(super) fn plus(&self, other: &Self) -> Option<Self> {
+        self.plus_times(1, other)
+    }
+
+    pub(super) fn minus(&self, other: &Self) -> Option<Self> {
+        self.plus_times(-1, other)
+    }
+
+    pub(super) fn times(&self, factor: i64) -> Option<Self> {
+        Self::constant(0).plus_times(factor, self)
+    }
+
+    /// Returns `self + factor * other`. Like all arithmetic on sums, it returns `None` after an overflow.
+    pub(super) fn plus_times(&self, factor: i64, other: &Self) -> Option<Self> {
         let sum = combination(1, &self.0, factor.into(), &other.0)?;
         sum.into_iter().map(|part| part.try_into().ok()).collect::<Option<_>>().map(Self::new)
     }
@@ -77,13 +96,20 @@ impl Affine {
 
     /// Replaces each variable by a sum.
     pub(super) fn substituted(&self, values: &[Self]) -> Option<Self> {
-        self.terms().try_fold(Self::constant(self.0[0]), |sum, (variable, factor)| sum.plus(factor, &values[variable]))
+        self.terms()
+            .try_fold(Self::constant(self.0[0]), |sum, (variable, factor)| sum.plus_times(factor, &values[variable]))
     }
 
     /// Restates `self <= limit` for a direction. The variables are integers, so `2 * x + 1 <= 6` becomes `x <= 2`.
-    pub(super) fn at_most(&self, limit: i64) -> Option<(Direction, i64)> {
+    pub(super) fn at_most(&self, limit: i64) -> Option<Inequality> {
         let divisor = i64::try_from(common_divisor(self.terms().map(|(_, factor)| factor.into()))).ok()?;
         let limit = limit.checked_sub(self.0[0])?.checked_div_euclid(divisor)?;
-        Some((Self([0].into_iter().chain(self.0[1..].iter().map(|factor| factor / divisor)).collect()), limit))
+        let direction = Self([0].into_iter().chain(self.0[1..].iter().map(|factor| factor / divisor)).collect());
+        Some(Inequality { direction, limit })
+    }
+
+    /// Returns the direction in which the sum grows, so `2 * x + 1` gives `x`. A constant has none.
+    pub(super) fn direction(&self) -> Option<Direction> {
+        Some(self.at_most(0)?.direction)
     }
 }

@@ -1,25 +1,25 @@
-//! Converts between the constraints of a cone and its generators, by Motzkin's double description method.
+//! Computes the generators of a convex cone from its constraints, by Motzkin's double description method.
 //!
-//! The quadrant `x >= 0 && y >= 0` has the rays (1, 0) and (0, 1). The further constraint `x - y >= 0` keeps the first, and cuts
-//! off the second. Their combination (1, 1) lies on the new boundary, and takes its place.
-//!
-//! The method is its own inverse: given the generators of a cone as constraints, it returns the constraints as generators.
+//! A *constraint* says that the dot product of a point with some vector, the *normal*, is not negative. Its *boundary*
+//! has the points where that product is 0. The *generators* describe the same cone from within, as the vectors whose
+//! multiples add up to its points. A cone starts as a whole space, and [`ConvexCone::cut`] adds one constraint at a
+//! time.
 
+use super::vector::{Vector, combination, dot, negated, reduced, unit};
 use super::work::Work;
 
 /// The maximum number of rays of a cone. Their number can double with each constraint.
 const MAX_RAYS: usize = 256;
 
-/// A set of constraints, by the order in which they were added.
+/// A set of constraints. Bit `n` stands for the constraint that was added after `n` others.
 type ConstraintSet = u128;
 
-/// Coordinates that are missing at the end are 0.
-pub(super) type Vector = Vec<i64>;
-
-/// The sums of any multiples of some lines, and positive multiples of some rays.
+/// The generators of a cone. Each of its points is a sum of multiples of them.
 #[derive(Clone, Default)]
 pub(super) struct Generators {
+    /// The vectors that may have any factor.
     pub(super) lines: Vec<Vector>,
+    /// The vectors whose factor must not be negative.
     pub(super) rays: Vec<Vector>,
 }
 
@@ -30,14 +30,25 @@ impl Generators {
     }
 }
 
-/// The cone of the origin alone is the default.
+/// The result of adding a constraint to a cone.
+pub(super) enum Cut {
+    /// The constraint leaves this part of the cone.
+    Part(ConvexCone),
+    /// The whole cone satisfies the constraint already.
+    Redundant,
+    /// The part would have more than [`MAX_RAYS`] rays, more constraints than a [`ConstraintSet`] holds, or a
+    /// coordinate that overflows.
+    TooCostly,
+}
+
+/// A convex cone. The default has only the origin.
 #[derive(Clone, Default)]
 pub(super) struct ConvexCone {
     pub(super) generators: Generators,
     /// For each ray, the constraints on whose boundary it lies.
-    saturated: Vec<ConstraintSet>,
+    boundaries: Vec<ConstraintSet>,
     constraint_count: u32,
-    /// The number of lines that constraints have turned into rays.
+    /// The dimension of the space, less the number of lines. It grows whenever a constraint turns a line into a ray.
     rank: u32,
 }
 
@@ -47,110 +58,115 @@ impl ConvexCone {
         self.generators.lines.push(unit(coordinate));
     }
 
-    /// Returns the part in which the product with a normal is not negative. Returns `None` if that is the whole cone, or has too
-    /// many rays or too large numbers.
-    pub(super) fn cut(&self, normal: &[i64], work: &Work) -> Option<Self> {
+    /// Adds the constraint `dot(normal, point) >= 0`.
+    pub(super) fn cut(&self, normal: &[i64], work: &Work) -> Cut {
         let Generators { lines, rays } = &self.generators;
         work.add(lines.len() + rays.len());
-        let constraint = ConstraintSet::checked_shl(1, self.constraint_count)?;
-        let mut part = Self { constraint_count: self.constraint_count + 1, rank: self.rank, ..Self::default() };
+        if self.constraint_count >= ConstraintSet::BITS {
+            return Cut::TooCostly;
+        }
 
-        // If a line crosses the boundary, all other generators slide along it onto the boundary, and one half of it remains.
         if let Some(crossing) = lines.iter().find(|line| dot(normal, line) != 0) {
-            let half = if dot(normal, crossing) > 0 { crossing.clone() } else { negated(crossing) };
-            for line in lines.iter().filter(|line| *line != crossing) {
-                part.generators.lines.push(on_boundary(normal, &half, line)?);
-            }
-            for (ray, saturated) in rays.iter().zip(&self.saturated) {
-                part.add_ray(on_boundary(normal, &half, ray)?, saturated | constraint);
-            }
-            part.add_ray(half, constraint - 1);
-            part.rank += 1;
-            work.add(4 * (lines.len() + rays.len()));
-            return Some(part);
+            return self.cut_line(normal, crossing, work).map_or(Cut::TooCostly, Cut::Part);
         }
 
         let sides: Vec<_> = rays.iter().map(|ray| dot(normal, ray)).collect();
-        let outside: Vec<_> = (0..rays.len()).filter(|ray| sides[*ray] < 0).collect();
-        if outside.is_empty() {
-            return None;
+        if sides.iter().all(|side| *side >= 0) {
+            return Cut::Redundant;
         }
+        match self.cut_rays(normal, &sides, work) {
+            Some(part) if part.generators.rays.len() <= MAX_RAYS => Cut::Part(part),
+            _ => Cut::TooCostly,
+        }
+    }
 
+    /// Adds a constraint whose boundary a line crosses. Returns `None` after an overflow.
+    ///
+    /// The half of that line that satisfies the constraint becomes a ray, and all other generators slide along the line
+    /// onto the boundary. The plane has the lines (1, 0) and (0, 1). The constraint `x + y >= 0` turns the first into
+    /// the ray (1, 0), and moves the second to (-1, 1).
+    fn cut_line(&self, normal: &[i64], crossing: &Vector, work: &Work) -> Option<Self> {
+        let Generators { lines, rays } = &self.generators;
+        let new_constraint = self.next_constraint();
+        let half = if dot(normal, crossing) > 0 { crossing.clone() } else { negated(crossing) };
+
+        let mut part = Self { constraint_count: self.constraint_count + 1, rank: self.rank + 1, ..Self::default() };
+        for line in lines.iter().filter(|line| *line != crossing) {
+            part.generators.lines.push(onto_boundary(normal, &half, line)?);
+        }
+        for (ray, boundaries) in rays.iter().zip(&self.boundaries) {
+            part.add_ray(onto_boundary(normal, &half, ray)?, boundaries | new_constraint);
+        }
+        // Both directions of the line satisfy the earlier constraints, so it lies on all their boundaries.
+        part.add_ray(half, self.all_constraints());
+
+        work.add(4 * (lines.len() + rays.len()));
+        Some(part)
+    }
+
+    /// Adds a constraint whose boundary contains all lines. `sides` has the dot product of the normal with each ray.
+    /// Returns `None` after an overflow.
+    ///
+    /// The rays outside are dropped, and each pair of adjacent rays on opposite sides gives a new ray on the boundary.
+    /// The quadrant `x >= 0 && y >= 0` has the rays (1, 0) and (0, 1). The constraint `x - y >= 0` keeps the first, and
+    /// replaces the second by (1, 1).
+    fn cut_rays(&self, normal: &[i64], sides: &[i128], work: &Work) -> Option<Self> {
+        let Generators { lines, rays } = &self.generators;
+        let new_constraint = self.next_constraint();
+        let outside: Vec<_> = (0..rays.len()).filter(|ray| sides[*ray] < 0).collect();
+
+        let mut part = Self { constraint_count: self.constraint_count + 1, rank: self.rank, ..Self::default() };
         part.generators.lines.clone_from(lines);
         for kept in (0..rays.len()).filter(|ray| sides[*ray] >= 0) {
             work.add(4 + outside.len());
             if sides[kept] == 0 {
-                part.add_ray(rays[kept].clone(), self.saturated[kept] | constraint);
+                part.add_ray(rays[kept].clone(), self.boundaries[kept] | new_constraint);
                 continue;
             }
-            part.add_ray(rays[kept].clone(), self.saturated[kept]);
-            for lost in outside.iter().copied() {
-                let shared = self.saturated[kept] & self.saturated[lost];
-                if self.is_edge(shared) {
+
+            part.add_ray(rays[kept].clone(), self.boundaries[kept]);
+            for dropped in outside.iter().copied() {
+                let shared = self.boundaries[kept] & self.boundaries[dropped];
+                if self.are_adjacent(shared) {
                     work.add(16);
-                    part.add_ray(on_boundary(normal, &rays[kept], &rays[lost])?, shared | constraint);
+                    part.add_ray(onto_boundary(normal, &rays[kept], &rays[dropped])?, shared | new_constraint);
                 }
             }
         }
-        (part.saturated.len() <= MAX_RAYS).then_some(part)
+        Some(part)
     }
 
-    /// Returns true if the boundaries that two rays share contain no third ray. Any other pair combines to a redundant ray.
-    fn is_edge(&self, shared: ConstraintSet) -> bool {
-        shared.count_ones() + 2 >= self.rank
-            && self.saturated.iter().filter(|it| *it & shared == shared).nth(2).is_none()
+    /// Returns true if two rays that both lie on the `shared` boundaries are adjacent, which means that no third ray
+    /// lies on all of these. Any other pair would combine to a redundant ray.
+    fn are_adjacent(&self, shared: ConstraintSet) -> bool {
+        // This quick test spares most scans. Adjacent rays span a face with 2 of the `rank` dimensions, and each
+        // boundary takes away at most one dimension.
+        let share_enough_boundaries = shared.count_ones() + 2 >= self.rank;
+        let mut rays_on_shared = self.boundaries.iter().filter(|boundaries| *boundaries & shared == shared);
+        share_enough_boundaries && rays_on_shared.nth(2).is_none()
     }
 
-    fn add_ray(&mut self, ray: Vector, saturated: ConstraintSet) {
+    /// Returns the set with only the constraint that is added next.
+    fn next_constraint(&self) -> ConstraintSet {
+        1 << self.constraint_count
+    }
+
+    /// Returns the set of the constraints so far, which are all bits below that of the next one.
+    fn all_constraints(&self) -> ConstraintSet {
+        self.next_constraint() - 1
+    }
+
+    fn add_ray(&mut self, ray: Vector, boundaries: ConstraintSet) {
         self.generators.rays.push(ray);
-        self.saturated.push(saturated);
+        self.boundaries.push(boundaries);
     }
 }
 
-/// Adds the multiple of a vector inside a constraint that brings another onto its boundary.
-fn on_boundary(normal: &[i64], inside: &[i64], other: &[i64]) -> Option<Vector> {
+/// Moves `other` onto the boundary of a constraint, by adding a multiple of a vector that is strictly `inside` it.
+/// Returns `None` after an overflow.
+fn onto_boundary(normal: &[i64], inside: &[i64], other: &[i64]) -> Option<Vector> {
     match dot(normal, other) {
         0 => Some(other.to_vec()),
         side => reduced(&combination(dot(normal, inside), other, side.checked_neg()?, inside)?),
     }
-}
-
-/// Returns `of_one * one + of_other * other`, unless that overflows.
-pub(super) fn combination(of_one: i128, one: &[i64], of_other: i128, other: &[i64]) -> Option<Vec<i128>> {
-    let mut sum = vec![0_i128; one.len().max(other.len())];
-    for (factor, vector) in [(of_one, one), (of_other, other)] {
-        for (total, part) in sum.iter_mut().zip(vector).filter(|(_, part)| **part != 0) {
-            *total = total.checked_add(factor.checked_mul((*part).into())?)?;
-        }
-    }
-    Some(sum)
-}
-
-/// Returns the shortest vector in the same direction, unless it is too large.
-pub(super) fn reduced(vector: &[i128]) -> Option<Vector> {
-    let divisor = common_divisor(vector.iter().copied());
-    vector.iter().map(|part| if divisor > 1 { part / divisor } else { *part }.try_into().ok()).collect()
-}
-
-/// Returns the greatest common divisor, which is 0 if all numbers are.
-pub(super) fn common_divisor(numbers: impl Iterator<Item = i128>) -> i128 {
-    let mut divisor = 0;
-    for mut rest in numbers.map(i128::saturating_abs) {
-        while rest != 0 && divisor != 1 {
-            (divisor, rest) = (rest, divisor % rest);
-        }
-    }
-    divisor
-}
-
-pub(super) fn dot(one: &[i64], other: &[i64]) -> i128 {
-    one.iter().zip(other).fold(0, |sum, (one, other)| sum.saturating_add(i128::from(*one) * i128::from(*other)))
-}
-
-pub(super) fn negated(vector: &[i64]) -> Vector {
-    vector.iter().map(|part| part.saturating_neg()).collect()
-}
-
-pub(super) fn unit(coordinate: usize) -> Vector {
-    (0..=coordinate).map(|index| (index == coordinate).into()).collect()
 }

@@ -1,38 +1,29 @@
 //! Enlarges a region for each cell, until no step leads out of the regions.
 //!
-//! Each dart adds 1 to `darts`, and up to 60 to `score`. After one dart, the convex hull has the facets `score <= 60 * darts` and
-//! `darts <= 1`. After two, the first is the same, and the second has moved. *Widening* keeps what is stable, and lets the rest
-//! jump to the next *threshold*. Here that is `darts <= 3`, which holds after any step with the guard `darts < 3`.
-//!
 //! The analysis divides the rows into *cells*, such as "in `Open` with `fill < 56`". The *region* of a cell is a set of
-//! linear inequalities, such as `padding - fill <= 8`, whose left side is a *direction* and whose right side is a
-//! *limit*. A *clause* is the Horn clause for an outcome, or for a violation of the *goal*, the rule to prove. The
-//! result is only a guess, which the induction has to prove.
+//! linear inequalities, such as `padding - fill <= 8`. A *clause* is the Horn clause for an outcome, or for a violation
+//! of the *goal*, the rule to prove.
+//!
+//! The analysis starts with the rows that are created. Whenever a region grows, it applies the clauses to it again, and
+//! adds the resulting rows to the regions of their cells. Usually it *joins* them, which is close to the convex hull. A
+//! counter would then grow by one step at a time, so on a cycle it sometimes *widens*, which jumps to a larger region.
 
-use super::affine::{Affine, Direction};
+use super::applied_clause::RowCell;
 use super::cone::Generators;
-use super::directions::{simple_facets, thresholds, weight};
+use super::failure::Failure;
+use super::join::Joiner;
 use super::polyhedron::Polyhedron;
-use super::steps::{RowCell, StepImage, Steps};
+use super::region::{CellRegions, Region, contains, rows_of};
+use super::steps::{StepImage, Steps};
+use super::thresholds::Thresholds;
+use super::widening::{should_widen, widened};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of cells of an analysis.
 const MAX_CELLS: usize = 600;
 
-/// The number of times that a back edge enlarges a region from one widening to the next. In between, the hull shows new
-/// facets.
-const WIDENING_PERIOD: usize = 3;
-
-/// The number of enlargements after which a back edge always widens, so that the analysis ends.
-const MAX_JOINS: usize = 12;
-
-/// The least limit that a hull ignores. It is the end of a type, and would only give facets with huge factors.
-const FAR: i64 = 1 << 30;
-
-/// The upper limits of some sums.
-pub(super) type Region = BTreeMap<Direction, i64>;
-
-pub(super) type CellRegions = BTreeMap<RowCell, Region>;
+/// The number of a cell in the order of discovery, which is its index in `Fixpoint::reached`.
+type Position = usize;
 
 /// A cell that some step has reached.
 struct Reached<'a> {
@@ -42,196 +33,129 @@ struct Reached<'a> {
     rows: Option<Polyhedron<'a>>,
 }
 
-/// The clauses with the same number of resets, applied to one region. A *reset* is an assignment such as `count = 0`.
+/// The task of applying to one region all clauses with a certain number of *resets*, such as `count = 0`.
 ///
-/// Those with fewer resets go first. They are the inner loops, and the facet `total <= 300 * rounds` shows only after a round
-/// has got to 300.
+/// Tasks with fewer resets go first, because these clauses are the inner loops. The inequality `total <= 300 * rounds`
+/// shows only after one round has got to 300.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Expansion {
     resets: usize,
-    /// The position of the region in `Fixpoint::reached`.
-    source: usize,
+    source: Position,
 }
 
-/// A clause of an expansion, with the position of a cell to which it leads.
+/// A step by a clause to its own cell or an earlier one. Each cycle has such a step, so it is enough to widen there.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct CellEdge {
-    expansion: Expansion,
+struct BackEdge {
+    source: Position,
     clause: usize,
-    target: usize,
+    target: Position,
 }
 
+impl BackEdge {
+    /// Returns `None` if the step leads to a later cell.
+    fn new(source: Position, clause: usize, target: Position) -> Option<Self> {
+        (target <= source).then_some(Self { source, clause, target })
+    }
+}
+
+/// The state of an analysis.
 struct Fixpoint<'s, 'a> {
     steps: &'s Steps<'a>,
-    thresholds: BTreeMap<Direction, BTreeSet<i64>>,
-    /// The numbers after each case of each step.
-    updates: BTreeSet<Vec<Affine>>,
-    /// In the order of their discovery.
+    /// The limits to which widening jumps.
+    thresholds: &'s Thresholds,
+    joiner: Joiner<'s, 'a>,
     reached: Vec<Reached<'a>>,
-    positions: BTreeMap<RowCell, usize>,
+    positions: BTreeMap<RowCell, Position>,
     open: BTreeSet<Expansion>,
-    /// The number of times that each back edge has enlarged the region of its target.
-    growths: BTreeMap<CellEdge, usize>,
+    /// For each back edge, the number of expansions in which it has enlarged the region of its target.
+    growths: BTreeMap<BackEdge, usize>,
 }
 
-/// Returns regions with all reachable rows; `None` if they include a row that breaks the goal, or take too much work.
-pub(super) fn reachable(steps: &Steps<'_>) -> Option<CellRegions> {
-    let (reached, positions, open, growths) = Default::default();
+/// Returns regions that contain all reachable rows, and none that breaks the goal.
+pub(super) fn reachable(steps: &Steps<'_>) -> Result<CellRegions, Failure> {
     let postconditions = steps.postconditions()?;
-    let thresholds = thresholds(steps, &postconditions);
-    let updates = postconditions.into_iter().map(|postcondition| postcondition.after).collect();
-    let mut fixpoint = Fixpoint { steps, thresholds, updates, reached, positions, open, growths };
+    let thresholds = Thresholds::new(steps, &postconditions);
+    let mut fixpoint = Fixpoint {
+        steps,
+        thresholds: &thresholds,
+        joiner: Joiner::new(steps, &thresholds, postconditions),
+        reached: Vec::new(),
+        positions: BTreeMap::new(),
+        open: BTreeSet::new(),
+        growths: BTreeMap::new(),
+    };
+
     fixpoint.add_all(None, steps.first_rows()?)?;
-    while let Some(expansion) = fixpoint.open.pop_first() {
-        if let Reached { cell, rows: Some(rows), .. } = &fixpoint.reached[expansion.source] {
-            fixpoint.add_all(Some(expansion), steps.successors(&steps.changing[&expansion.resets], cell, rows)?)?;
+    while let Some(Expansion { resets, source }) = fixpoint.open.pop_first() {
+        if let Reached { cell, rows: Some(rows), .. } = &fixpoint.reached[source] {
+            let successors = steps.successors(&steps.changing[&resets], cell, rows)?;
+            fixpoint.add_all(Some(source), successors)?;
         }
     }
-    Some(fixpoint.reached.into_iter().map(|reached| (reached.cell, reached.region)).collect())
+    Ok(fixpoint.reached.into_iter().map(|reached| (reached.cell, reached.region)).collect())
 }
 
 impl Fixpoint<'_, '_> {
-    /// Adds the rows to which an expansion leads, or the newly created rows if there is no expansion. Returns `None` if
-    /// the analysis fails: a region may break the goal, or a budget is used up.
-    fn add_all(&mut self, expansion: Option<Expansion>, successors: Vec<StepImage>) -> Option<()> {
-        let mut grown = BTreeSet::new();
-        for StepImage { clause, cell, rows } in successors {
-            if self.reached.len() > MAX_CELLS || self.steps.work.is_used_up() {
-                return None;
+    /// Adds the rows to which steps lead from the cell at `source`. Newly created rows have no source.
+    fn add_all(&mut self, source: Option<Position>, images: Vec<StepImage>) -> Result<(), Failure> {
+        let mut grown_cells = BTreeSet::new();
+        let mut growing_edges = BTreeSet::new();
+        for StepImage { clause, cell, rows } in images {
+            if self.reached.len() > MAX_CELLS {
+                return Err(Failure::TooManyCells);
+            }
+            if self.steps.work.is_used_up() {
+                return Err(Failure::OutOfWork);
             }
 
             let target = *self.positions.entry(cell.clone()).or_insert(self.reached.len());
-            match self.reached.get(target).map(|reached| &reached.region) {
-                None => self.reached.push(Reached { cell, region: self.region_of(&rows), rows: None }),
-                Some(region) if contains(self.steps, region, &rows) => continue,
-                Some(region) => {
-                    self.reached[target].region = match expansion {
-                        Some(expansion) if self.should_widen(CellEdge { expansion, clause, target }, &rows) => {
-                            self.widened(region, &rows, &self.utmost(expansion.source, clause, &cell)?)
-                        }
-                        _ => self.joined(region, &rows),
-                    };
-                }
+            let back_edge = source.and_then(|source| BackEdge::new(source, clause, target));
+            match self.reached.get(target) {
+                None => self.reached.push(Reached { cell, region: self.joiner.region_of(&rows), rows: None }),
+                Some(known) if contains(self.steps, &known.region, &rows) => continue,
+                Some(known) => self.reached[target].region = self.enlarged(&known.region, &rows, back_edge)?,
             }
-            grown.insert((clause, target));
+            grown_cells.insert(target);
+            growing_edges.extend(back_edge);
         }
 
-        // Each cycle has a step that does not lead to a later cell, so it is enough to widen there.
-        for (clause, target) in grown.iter().copied() {
-            if let Some(expansion) = expansion.filter(|expansion| target <= expansion.source) {
-                *self.growths.entry(CellEdge { expansion, clause, target }).or_default() += 1;
+        for edge in growing_edges {
+            *self.growths.entry(edge).or_default() += 1;
+        }
+        grown_cells.into_iter().try_for_each(|position| self.reopen(position))
+    }
+
+    /// Adds rows to a region. It widens if they come by a back edge that is due for that, and else it joins.
+    fn enlarged(&self, region: &Region, rows: &Generators, back_edge: Option<BackEdge>) -> Result<Region, Failure> {
+        let work = self.steps.work;
+        if let Some(edge) = back_edge {
+            let growths = self.growths.get(&edge).copied().unwrap_or(0);
+            if should_widen(growths, region, rows, work) {
+                return Ok(widened(region, rows, &self.utmost_rows(edge)?, self.thresholds, work));
             }
         }
-        let targets: BTreeSet<_> = grown.into_iter().map(|(_, target)| target).collect();
-        targets.into_iter().try_for_each(|target| self.reopen(target))
+        Ok(self.joiner.joined(region, rows))
     }
 
-    /// Returns true if an edge should add rows to the region of its target by widening, and not by the convex hull.
-    fn should_widen(&self, edge: CellEdge, rows: &Generators) -> bool {
-        let count = 1 + self.growths.get(&edge).unwrap_or(&0);
-        let region = &self.reached[edge.target].region;
-        count.is_multiple_of(WIDENING_PERIOD) && self.keep_equations(region, rows) || count > MAX_JOINS
+    /// Returns all rows to which a back edge can lead, however far the region of its source grows.
+    fn utmost_rows(&self, edge: BackEdge) -> Result<Generators, Failure> {
+        let source = &self.reached[edge.source].cell;
+        let target = &self.reached[edge.target].cell;
+        let whole_cell = rows_of(self.steps, source, &Region::new()).ok_or(Failure::NoRows)?;
+        let images = self.steps.successors(&[edge.clause], source, &whole_cell)?;
+        let in_target = images.iter().filter(|image| image.cell == *target);
+        Ok(in_target.fold(Generators::default(), |all, image| all.hull(&image.rows)))
     }
 
-    /// Plans the steps from a region that has grown. Returns `None` if it may break the goal.
-    fn reopen(&mut self, source: usize) -> Option<()> {
+    /// Plans the steps from a region that has grown, renews its rows, and checks them against the goal.
+    fn reopen(&mut self, source: Position) -> Result<(), Failure> {
         self.open.extend(self.steps.changing.keys().map(|resets| Expansion { resets: *resets, source }));
+
         let Reached { cell, region, rows } = &mut self.reached[source];
         *rows = rows_of(self.steps, cell, region);
-        rows.iter().all(|rows| self.steps.are_safe(cell, rows)).then_some(())
-    }
-
-    /// Returns true if some rows satisfy the equations of a region. Only the hull can replace a broken one.
-    fn keep_equations(&self, region: &Region, rows: &Generators) -> bool {
-        let mut equations =
-            region.iter().filter(|(sum, limit)| region.get(&sum.negated()) == limit.checked_neg().as_ref());
-        equations.all(|(sum, limit)| rows.range(sum, self.steps.work).1 <= *limit)
-    }
-
-    /// Returns true if some step changes numbers of a sum, but not the sum. Such a sum is likely to stay within a limit.
-    fn is_conserved(&self, sum: &Direction) -> bool {
-        self.steps.work.add(8 * self.updates.len());
-        self.updates.iter().any(|after| {
-            let changes_part = sum.terms().any(|(variable, _)| after[variable] != Affine::variable(variable));
-            changes_part && sum.substituted(after).as_ref() == Some(sum)
-        })
-    }
-
-    fn region_of(&self, rows: &Generators) -> Region {
-        self.limits(rows, simple_facets(self.steps, rows))
-    }
-
-    /// Returns the limits of some rows in some directions, and in those of the thresholds.
-    fn limits(&self, rows: &Generators, mut directions: BTreeSet<Direction>) -> Region {
-        directions.extend(self.thresholds.keys().cloned());
-        let limits = directions.into_iter().map(|direction| (rows.range(&direction, self.steps.work).1, direction));
-        limits.filter(|(limit, _)| *limit < i64::MAX).map(|(limit, direction)| (direction, limit)).collect()
-    }
-
-    /// Returns the convex hull, without the facets that are not simple.
-    fn joined(&self, region: &Region, rows: &Generators) -> Region {
-        let added = self.region_of(rows);
-        let [old, new] =
-            [region, &added].map(|it| polyhedron(self.steps, it.iter().filter(|(_, limit)| **limit < FAR)));
-        let mut directions = simple_facets(self.steps, &old.generators().hull(new.generators()));
-
-        let stable = region.iter().filter(|(direction, limit)| rows.range(direction, self.steps.work).1 <= **limit);
-        let stable: Region = stable.map(|(direction, limit)| (direction.clone(), *limit)).collect();
-        // The facet that replaces an earlier one is often not simple. Without the earlier one, nothing would be left of either.
-        let earlier = region.iter().chain(&added).filter(|(it, limit)| **limit >= FAR || self.is_conserved(it));
-        directions.extend(earlier.map(|(direction, _)| direction.clone()));
-        directions.extend(directions.clone().iter().filter(|it| self.is_conserved(it)).map(Direction::negated));
-
-        let mut joined = self.limits(&polyhedron(self.steps, region).generators().hull(rows), directions);
-        joined.extend(stable);
-        joined
-    }
-
-    /// Returns all rows of `target` to which a clause can lead from the cell `source`, however far the region of
-    /// `source` grows.
-    fn utmost(&self, source: usize, clause: usize, target: &RowCell) -> Option<Generators> {
-        let cell = &self.reached[source].cell;
-        let successors = self.steps.successors(&[clause], cell, &rows_of(self.steps, cell, &Region::new())?)?;
-        Some(
-            successors.iter().filter(|it| it.cell == *target).fold(Generators::default(), |all, it| all.hull(&it.rows)),
-        )
-    }
-
-    /// Moves each limit that some rows exceed to the next threshold, to 0 or to that of the `utmost` rows, or else drops it.
-    fn widened(&self, region: &Region, rows: &Generators, utmost: &Generators) -> Region {
-        let mut widened = Region::new();
-        for (direction, limit) in region {
-            let (_, needed) = rows.range(direction, self.steps.work);
-            // A limit that comes from the ends of types would only add vertices.
-            let last = Some(utmost.range(direction, self.steps.work).1).filter(|it| *it < i16::MAX.into());
-            let thresholds = self.thresholds.get(direction).into_iter().flatten().chain([limit, &0]).chain(&last);
-            if let Some(next) = thresholds.filter(|it| **it >= needed.max(*limit)).min() {
-                widened.insert(direction.clone(), *next);
-            }
+        match rows {
+            Some(rows) if !self.steps.are_safe(cell, rows) => Err(Failure::GoalMayBreak),
+            _ => Ok(()),
         }
-        widened
     }
-}
-
-pub(super) fn contains(steps: &Steps<'_>, region: &Region, rows: &Generators) -> bool {
-    region.iter().all(|(direction, limit)| rows.range(direction, steps.work).1 <= *limit)
-}
-
-pub(super) fn rows_of<'a>(steps: &Steps<'a>, cell: &RowCell, region: &Region) -> Option<Polyhedron<'a>> {
-    let mut rows = polyhedron(steps, region);
-    for (partition, interval) in steps.precision.partitions.iter().zip(&cell.intervals) {
-        rows = rows.within(&partition.sum, *interval)?;
-    }
-    steps.with_known_facts(cell, rows)
-}
-
-fn polyhedron<'a, 'r>(steps: &Steps<'a>, limits: impl IntoIterator<Item = (&'r Direction, &'r i64)>) -> Polyhedron<'a> {
-    // If some limits are too costly, the plain ones should not be among them.
-    let by_weight: BTreeSet<_> =
-        limits.into_iter().map(|(direction, limit)| (weight(direction), direction, limit)).collect();
-    let mut rows = steps.whole();
-    for (_, direction, limit) in by_weight {
-        rows.cut(direction, *limit);
-    }
-    rows
 }

@@ -5,10 +5,11 @@
 //! *limit*. The *goal* is the rule to prove.
 
 use super::affine::Direction;
+use super::applied_clause::RowCell;
 use super::directions::weight;
-use super::fixpoint::{CellRegions, Region, contains, rows_of};
-use super::polyhedron::Interval;
-use super::steps::{RowCell, Steps};
+use super::generators::Interval;
+use super::region::{CellRegions, Region, contains, rows_of};
+use super::steps::Steps;
 use selvedge_smt::guesses::horn::{Meaning, RowTuple};
 use selvedge_smt::guesses::linear::Linear;
 use selvedge_smt::guesses::terms::conjunction;
@@ -53,7 +54,7 @@ fn is_closed(steps: &Steps<'_>, regions: &CellRegions, cell: &RowCell) -> bool {
     }
     let Some(rows) = rows_of(steps, cell, &regions[cell]) else { return true };
     let clauses: Vec<_> = steps.changing.values().flatten().copied().collect();
-    let Some(successors) = steps.successors(&clauses, cell, &rows) else { return false };
+    let Ok(successors) = steps.successors(&clauses, cell, &rows) else { return false };
     steps.are_safe(cell, &rows)
         && successors.iter().all(|it| regions.get(&it.cell).is_some_and(|region| contains(steps, region, &it.rows)))
 }
@@ -90,7 +91,7 @@ fn without_absent(steps: &Steps<'_>, cell: &RowCell, sum: &Direction) -> Option<
     for (variable, factor) in sum.terms() {
         let presences = steps.tuple.presences_for(variable);
         if steps.precision.flags.iter().zip(&cell.flags).any(|(flag, value)| presences.contains(flag) && *value == 0) {
-            rest = rest.plus(factor.checked_neg()?, &Direction::variable(variable))?;
+            rest = rest.plus_times(factor.checked_neg()?, &Direction::variable(variable))?;
         }
     }
     if rest.terms().count() == 0 { None } else { Some(rest) }

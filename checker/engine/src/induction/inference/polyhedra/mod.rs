@@ -6,32 +6,48 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `cone`, `affine`, `polyhedron` | the geometry |
-//! | `evaluation`, `steps` | apply the [Horn clauses](selvedge_smt::guesses::horn) of the row to a polyhedron |
-//! | `precision` | the variables and the cells of an analysis |
-//! | `directions` | the sums that a region limits |
+//! | `vector`, `affine`, `cone`, `generators`, `polyhedron` | the geometry |
+//! | `arithmetic`, `evaluation` | evaluate numbers and formulas on a polyhedron |
+//! | `clauses`, `applied_clause`, `steps` | apply the [Horn clauses](selvedge_smt::guesses::horn) of the row to a polyhedron |
+//! | `variable_sets`, `partition`, `suggested_partitions`, `precision` | the variables and the cells of an analysis |
+//! | `region`, `directions`, `thresholds` | the sums that a region limits, and their likely limits |
+//! | `join`, `widening` | the two ways to enlarge a region |
 //! | `fixpoint` | the regions that the clauses reach |
 //! | `invariant` | turns them into a condition |
-//! | `work` | limits the effort |
+//! | `work`, `failure` | the limit of the effort, and the reasons to give up |
 //!
 //! The result need not be right, since the induction proves it like any guess.
 
 mod affine;
+mod applied_clause;
+mod arithmetic;
+mod clauses;
 mod cone;
 mod directions;
 mod evaluation;
+mod failure;
 mod fixpoint;
+mod generators;
 mod invariant;
+mod join;
+mod partition;
 mod polyhedron;
 mod precision;
+mod region;
 mod steps;
+mod suggested_partitions;
 #[cfg(test)]
 mod tests;
+mod thresholds;
+mod variable_sets;
+mod vector;
+mod widening;
 mod work;
 
 use directions::weight;
-use fixpoint::{CellRegions, reachable};
+use fixpoint::reachable;
 use precision::{AnalysisPrecision, precisions, precisions_without_goal};
+use region::CellRegions;
 use selvedge_smt::guesses::horn::{HornClause, RowFacts, RowGoal, RowTuple};
 use selvedge_spec::internal::sort_by_key;
 use selvedge_spec::ir::{EntityId, Expr, System};
@@ -115,7 +131,7 @@ pub(super) fn invariant_for(
 
             let mut steps = Steps::new(tuple, clauses, precision, &work);
             work.allow(budget);
-            if let Some(mut regions) = reachable(&steps) {
+            if let Ok(mut regions) = reachable(&steps) {
                 coarsen(&mut steps, &mut regions, budget);
                 work.allow(LONG_WORK);
                 invariant::weaken(&steps, &mut regions);
@@ -140,8 +156,8 @@ fn coarsen(steps: &mut Steps<'_>, regions: &mut CellRegions, budget: usize) {
         let finer = steps.precision.clone();
         steps.precision.partitions.remove(index);
         match reachable(steps) {
-            Some(fewer) => *regions = fewer,
-            None => steps.precision = finer,
+            Ok(fewer) => *regions = fewer,
+            Err(_) => steps.precision = finer,
         }
     }
 }

@@ -20,10 +20,10 @@ fn cube(low: i64, high: i64, work: &Work) -> Polyhedron<'_> {
 fn at<'w>(polyhedron: &Polyhedron<'w>, point: [i64; 3]) -> Option<Polyhedron<'w>> {
     let mut part = polyhedron.clone();
     for (variable, value) in VARIABLES.map(Affine::variable).iter().zip(point) {
-        part.cut(variable, value);
-        part.cut(&variable.negated(), -value);
+        part.keep_at_most(variable, value);
+        part.keep_at_least(variable, value);
     }
-    part.generators().rays.iter().any(|ray| ray[0] > 0).then_some(part)
+    part.generators().has_vertex().then_some(part)
 }
 
 fn value_at(sum: &Affine, point: [i64; 3]) -> i64 {

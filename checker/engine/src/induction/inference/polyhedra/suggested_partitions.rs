@@ -1,0 +1,135 @@
+//! Finds the partitions that the Horn clauses of an entity suggest.
+//!
+//! A *partition* keeps rows apart by whether a sum is below, at or above certain values, its *points*. Both the guard
+//! `fill != 56` and the assignment `fill = 56` give the sum `fill` the point 56. Each such hint is first written as a
+//! *difference* that is 0 at the point, here `fill - 56`.
+//!
+//! The *body* of a clause has its guards, and its *head* has the new value of each variable of the row.
+
+use super::affine::{Affine, Direction, Inequality};
+use super::partition::Partition;
+use selvedge_smt::guesses::horn::{HornClause, Number};
+use selvedge_spec::ir::Arithmetic;
+use std::collections::{BTreeMap, BTreeSet};
+use std::iter::successors;
+
+/// Lists a partition for each sum that the clauses compare or assign.
+pub(super) fn suggested_partitions(clauses: &[&HornClause]) -> Vec<Partition> {
+    let mut differences = Vec::new();
+    for clause in clauses {
+        differences.extend(differences_of_comparisons(clause));
+        differences.extend(differences_from_assigned_constants(clause));
+    }
+    differences.extend(distances_in_rings(clauses));
+
+    let mut points: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+    for (sum, point) in differences.iter().filter_map(sum_and_point) {
+        points.entry(sum).or_default().insert(point);
+    }
+    for (variable, value) in clauses.iter().flat_map(|clause| clause.assignments()) {
+        if let Some(points) = points.get_mut(&Affine::variable(variable))
+            && let Some(factor) = own_factor(variable, value)
+        {
+            *points = with_quotients(points, factor);
+        }
+    }
+    points.into_iter().map(|(sum, points)| Partition { sum, points }).collect()
+}
+
+/// Returns the sum of a difference, and the value of that sum at which the difference is 0. Both `fill - 56` and
+/// `56 - fill` give `(fill, 56)`.
+fn sum_and_point(difference: &Affine) -> Option<(Direction, i64)> {
+    // The two signs give `fill <= 56` and `-fill <= -56`. The greater is the one whose first factor is positive.
+    let Inequality { direction, limit } = difference.at_most(0).max(difference.negated().at_most(0))?;
+    Some((direction, limit))
+}
+
+/// Lists `left - right` for each comparison in the body of a clause, or in a choice within its head.
+fn differences_of_comparisons(clause: &HornClause) -> Vec<Affine> {
+    let mut comparisons = clause.body.comparisons();
+    for part in clause.head.iter().flatten().flat_map(Number::parts) {
+        if let Number::Choice(formula, _) = part {
+            comparisons.extend(formula.comparisons());
+        }
+    }
+    comparisons.into_iter().filter_map(|[left, right]| difference(left, right)).collect()
+}
+
+/// Lists `variable - constant` for each constant that a clause may assign to a variable.
+fn differences_from_assigned_constants(clause: &HornClause) -> Vec<Affine> {
+    let mut differences = Vec::new();
+    for (variable, value) in clause.head.iter().flatten().enumerate() {
+        let constants = alternatives(value).into_iter().filter(|it| it.variables().is_empty());
+        differences.extend(constants.filter_map(|constant| difference(&Number::Variable(variable), constant)));
+    }
+    differences
+}
+
+/// Lists the differences of the variables that wrap around at the same modulus, such as the positions for reading and
+/// writing in a ring buffer. The sign of such a difference tells which variable is a lap ahead.
+fn distances_in_rings(clauses: &[&HornClause]) -> Vec<Affine> {
+    let mut wrapping = Vec::new();
+    for (variable, value) in clauses.iter().flat_map(|clause| clause.assignments()) {
+        if let Some(modulus) = value.modulus() {
+            wrapping.push((Affine::variable(variable), modulus));
+        }
+    }
+
+    let mut distances = Vec::new();
+    for (one, modulus) in &wrapping {
+        for (other, other_modulus) in &wrapping {
+            if modulus == other_modulus {
+                distances.extend(one.minus(other));
+            }
+        }
+    }
+    distances
+}
+
+/// Adds the values through which a variable passes if it is multiplied or divided by a factor again and again. With the
+/// factor 2, the point 20 brings 10, 5, 2 and 1.
+fn with_quotients(points: &BTreeSet<i64>, factor: i64) -> BTreeSet<i64> {
+    let next = |value: &i64| Some(value / factor).filter(|quotient| *quotient > 0);
+    points.iter().flat_map(|point| successors(Some(*point), next)).collect()
+}
+
+/// Returns the constant above 1 by which the new `value` of a variable multiplies or divides that variable. It is 2 for
+/// `delay = min(delay * 2, 60)`.
+fn own_factor(variable: usize, value: &Number) -> Option<i64> {
+    let Number::Computed(operation, operands) = value else { return None };
+    let constant = operands.iter().find_map(Number::as_constant).and_then(|it| it.try_into().ok()).filter(|it| *it > 1);
+    match operation {
+        Arithmetic::Mul if value.variables().contains(&variable) => constant,
+        Arithmetic::Div if operands[0] == Number::Variable(variable) => constant,
+        Arithmetic::Div => None,
+        _ => operands.iter().find_map(|operand| own_factor(variable, operand)),
+    }
+}
+
+/// Returns `left - right`, if that is linear.
+fn difference(left: &Number, right: &Number) -> Option<Affine> {
+    let [left, right] = [left, right].map(without_fractions);
+    left?.minus(&right?)
+}
+
+/// Returns a number as a sum. Of a quotient it keeps the terms that can be divided, so `(2 * q + r) / 2` is `q`.
+fn without_fractions(number: &Number) -> Option<Affine> {
+    let Number::Computed(operation, operands) = number else { return Affine::of(number) };
+    let [left, right] = operands.each_ref().map(without_fractions);
+    if *operation == Arithmetic::Div {
+        let (quotient, _) = left?.divided(right?.as_constant().filter(|divisor| *divisor > 0)?);
+        quotient.as_constant().is_none().then_some(quotient)
+    } else {
+        left?.computed(*operation, &right?)
+    }
+}
+
+/// Lists the numbers between which `min`, `max` or a choice selects: `min(x, 5)` gives `x` and 5.
+fn alternatives(number: &Number) -> Vec<&Number> {
+    match number {
+        Number::Computed(Arithmetic::Min | Arithmetic::Max, parts) | Number::Choice(_, parts) => {
+            parts.iter().flat_map(alternatives).collect()
+        }
+        _ => vec![number],
+    }
+}
