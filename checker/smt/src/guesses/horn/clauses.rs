@@ -1,6 +1,6 @@
 //! Lists the clauses for a goal: one for each way in which a row comes about, and one for each way in which the goal can break.
 
-use super::builder::ClauseBuilder;
+use super::builder::{GuardedStep, violation_of_condition};
 use super::{ElementLimit, HornClause, RowTuple};
 use selvedge_spec::ir::{Change, CommandId, Effect, Expr, ListEdit, OutcomeId, StepBody, ValueExpr};
 
@@ -31,22 +31,17 @@ impl RowTuple<'_> {
                         continue;
                     }
 
-                    let mut step = ClauseBuilder::new(self, Some(command), !change.effect.creates(), known);
-                    step.select(target);
-                    step.answer(&command.outcomes[..index], outcome);
+                    let step = GuardedStep::new(self, known, command, index, &change, target);
                     clauses.extend(violations(goal, &step, (CommandId(id), OutcomeId(index)), &change));
                     if !matches!(change.effect, Effect::Keep | Effect::Reject { .. }) {
-                        let head = step.row_after(&change);
-                        clauses.push(step.with_head(Some(head)));
+                        clauses.push(step.into_transition());
                     }
                 }
             }
         }
 
         if let RowGoal::Condition(condition) = goal {
-            let mut clause = ClauseBuilder::new(self, None, true, known);
-            let holds = clause.condition(condition);
-            clauses.push(clause.into_goal(holds));
+            clauses.push(violation_of_condition(self, known, condition));
         }
         clauses
     }
@@ -55,7 +50,7 @@ impl RowTuple<'_> {
 /// Lists the clauses in which a step breaks a goal. A creation needs no invariant, so it has none.
 fn violations(
     goal: &RowGoal<'_>,
-    step: &ClauseBuilder<'_>,
+    step: &GuardedStep<'_>,
     (command, outcome): (CommandId, OutcomeId),
     change: &Change<'_>,
 ) -> Vec<HornClause> {
@@ -65,17 +60,13 @@ fn violations(
         RowGoal::Step(rule, value)
             if rule.command.is_none_or(|it| it == command) && rule.outcome.is_none_or(|it| it == outcome) =>
         {
-            let mut clause = step.clone();
-            let holds = clause.condition_on_step(&rule.condition, change).has_value(*value);
-            clauses.push(clause.into_goal(holds));
+            clauses.push(step.clone().into_violation_of_rule(&rule.condition, *value));
         }
         RowGoal::Elements(limit) => {
             for set in change.sets.iter().filter(|set| set.field == limit.field) {
                 let ValueExpr::List(_, edits) = &set.value else { continue };
                 for (_, element) in edits.iter().filter(|(edit, _)| *edit != ListEdit::Remove) {
-                    let mut clause = step.clone();
-                    let holds = limit.of_element(clause.value(element));
-                    clauses.push(clause.into_goal(holds));
+                    clauses.push(step.clone().into_violation_of_limit(*limit, element));
                 }
             }
         }

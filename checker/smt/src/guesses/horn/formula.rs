@@ -55,6 +55,24 @@ impl HornClause {
     pub fn assignments(&self) -> impl Iterator<Item = (usize, &Number)> {
         self.head.iter().flatten().enumerate().filter(|(variable, value)| **value != Number::Variable(*variable))
     }
+
+    /// Renumbers the inputs, so that `count` unused variables lie between the `width` variables of the row and them.
+    pub(super) fn with_gap_after_row(&self, width: usize, count: usize) -> Self {
+        let variable_count = self.variable_count + count;
+        let renumbered: Vec<_> = (0..width).chain(width + count..variable_count).map(Number::Variable).collect();
+        Self { variable_count, ..self.mapped(&|number| number.substituted(&renumbered)) }
+    }
+
+    /// Replaces both sides of each comparison, and each number of the head.
+    pub(super) fn mapped(&self, map: &impl Fn(&Number) -> Number) -> Self {
+        Self {
+            has_row: self.has_row,
+            variable_count: self.variable_count,
+            known: self.known.iter().map(|formula| formula.mapped(map)).collect(),
+            body: self.body.mapped(map),
+            head: self.head.as_ref().map(|head| head.iter().map(map).collect()),
+        }
+    }
 }
 
 impl Formula {

@@ -10,18 +10,26 @@
 //! | module | job |
 //! |---|---|
 //! | `formula` | the clauses |
-//! | `clauses`, `builder` | write them, over one integer for each number and each flag of the row |
+//! | `clauses`, `builder`, `draft` | write them, over one integer for each number and each flag of the row |
+//! | `scope`, `translator`, `updates` | translate the paths, conditions and assignments in them |
 //! | `elements` | the limits of the numbers in a list |
 //! | `products`, `remainders` | add variables in which more invariants are linear |
+//! | `expansion`, `dividends` | find the products and the remainders that may need a variable |
 //!
 //! A part without an encoding gets any value. The clauses need not be right, since the induction proves each guess.
 
 mod builder;
 mod clauses;
+mod dividends;
+mod draft;
 mod elements;
+mod expansion;
 mod formula;
 mod products;
 mod remainders;
+mod scope;
+mod translator;
+mod updates;
 
 pub use clauses::{RowFacts, RowGoal};
 pub use elements::ElementLimit;

@@ -1,28 +1,42 @@
 //! Restates clauses so that the product of two fields is a variable of its own.
 //!
-//! A guard reserves `dose * cycles`, and each cycle uses up one dose. With a variable `p` for that product, `cycles - 1` turns `p`
-//! into `p - dose`. So the invariant `supply >= p` is linear.
+//! A guard reserves `dose * cycles`, and each cycle uses up one dose. With a variable `p` for that product,
+//! `cycles - 1` turns `p` into `p - dose`. So the invariant `supply >= p` is linear.
 //!
-//! The variables of a Horn clause are indices: first the `width` variables of the row, then the inputs. Its *head* is
-//! the row after the step. The products are inserted between the two groups, so the inputs shift.
+//! The variables of a Horn clause are numbered: first the `width` variables of the row, then the inputs. Its *head* has
+//! the new value of each variable of the row. If a step stores two inputs in `dose` and `cycles`, its variables change
+//! so:
+//!
+//! ```text
+//! before: state, dose, cycles    | input.dose, input.cycles
+//! after:  state, dose, cycles, p | input.dose, input.cycles, input.p
+//! ```
+//!
+//! No formula ties a product variable to its factors, since that would not be linear. It is enough that the same
+//! variable replaces the product everywhere: a guard limits `input.p`, and the head copies it to `p`.
 
+use super::expansion::{expanded, times};
 use super::{Formula, HornClause, Meaning, Number, RowPart, RowTuple, Variable};
 use selvedge_spec::internal::compute;
 use selvedge_spec::ir::{Arithmetic, Comparison};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The maximum number of parts of two factors that are multiplied out.
-const MAX_PARTS: usize = 24;
-
-/// The factors of a product, in ascending order.
+/// The two variables that a product multiplies, in ascending order.
 type Pair = [usize; 2];
 
+/// The variable that stands for the product of each pair.
+type ProductVariables = BTreeMap<Pair, usize>;
+
 impl RowTuple<'_> {
-    /// Returns `None` unless some clauses multiply two fields, or the inputs that they store in them.
+    /// Returns a tuple with a variable for each product of two fields, and the clauses for that tuple. Returns `None`
+    /// unless some clauses multiply two fields, or the inputs that they store in them.
     pub fn with_products(&self, clauses: &[HornClause]) -> Option<(Self, Vec<HornClause>)> {
+        let width = self.variables.len();
+        let multiplied: BTreeSet<_> = clauses.iter().flat_map(|clause| multiplied_fields(clause, width)).collect();
+
         let mut wider = self.clone();
         let mut pairs = Vec::new();
-        for pair in clauses.iter().flat_map(|it| multiplied_fields(it, self.variables.len())).collect::<BTreeSet<_>>() {
+        for pair in multiplied {
             let [one, other] = pair.map(|variable| &self.variables[variable]);
             if let (Meaning::Number(left), Meaning::Number(right)) = (&one.meaning, &other.meaning) {
                 let least = if one.range.0.min(other.range.0) < 0 { i64::MIN } else { 0 };
@@ -34,7 +48,7 @@ impl RowTuple<'_> {
         if pairs.is_empty() {
             return None;
         }
-        Some((wider, clauses.iter().map(|clause| restated(clause, self.variables.len(), &pairs)).collect()))
+        Some((wider, clauses.iter().map(|clause| restated(clause, width, &pairs)).collect()))
     }
 }
 
@@ -46,43 +60,35 @@ fn multiplied_fields(clause: &HornClause, width: usize) -> Vec<Pair> {
             pairs.push(pair_of(clause.stored_as(one), clause.stored_as(other)));
         }
     }
-    pairs.retain(|[_, last]| *last < width);
+    pairs.retain(|pair| !has_input(*pair, width));
     pairs
 }
 
-/// Restates a clause with a variable for the product of each pair.
-fn restated(clause: &HornClause, width: usize, pairs: &[Pair]) -> HornClause {
-    let mut variable_count = clause.variable_count + pairs.len();
-    // The new variable for each old one.
-    let shifted: Vec<_> = (0..width).chain(width + pairs.len()..variable_count).map(Number::Variable).collect();
-    let mut product_variables: BTreeMap<_, _> = pairs.iter().copied().zip(width..).collect();
+/// Restates a clause for a row that has a further variable for the product of each pair.
+fn restated(original: &HornClause, width: usize, pairs: &[Pair]) -> HornClause {
+    let mut clause = original.with_gap_after_row(width, pairs.len());
+    let mut product_variables: ProductVariables = pairs.iter().copied().zip(width..).collect();
 
-    let mut head = clause.head.clone();
-    if let Some(head) = &mut head {
+    if let Some(head) = &mut clause.head {
         for [one, other] in pairs {
-            let product = times(&head[*one], &head[*other]);
-            // The guard limits the product of two inputs before the step stores them.
-            if let Some(inputs) = factors_of(&product.substituted(&shifted)).filter(|[_, last]| *last >= width) {
-                product_variables.insert(inputs, variable_count);
-                variable_count += 1;
+            let new_product = times(&head[*one], &head[*other]);
+            // If the step stores an input in a factor, the new product is a further input, which a guard can limit.
+            if let Some(factors) = factors_of(&new_product)
+                && has_input(factors, width)
+            {
+                product_variables.insert(factors, clause.variable_count);
+                clause.variable_count += 1;
             }
-            head.push(product);
+            head.push(new_product);
         }
     }
-    add_equal_products(&mut product_variables, &clause.body.substituted(&shifted));
+    add_equal_products(&mut product_variables, &clause.body);
 
-    let linear = |number: &Number| with_variables(&expanded(&number.substituted(&shifted)), &product_variables);
-    HornClause {
-        has_row: clause.has_row,
-        variable_count,
-        known: clause.known.iter().map(|formula| formula.mapped(&linear)).collect(),
-        body: clause.body.mapped(&linear),
-        head: head.map(|head| head.iter().map(linear).collect()),
-    }
+    clause.mapped(&|number| with_variables(&expanded(number), &product_variables))
 }
 
-/// After the guard `a == b`, the variable for `a * c` stands for `b * c` too.
-fn add_equal_products(product_variables: &mut BTreeMap<Pair, usize>, body: &Formula) {
+/// Lets the variable for `a * c` stand for `b * c` too, if the body of a clause has the guard `a == b`.
+fn add_equal_products(product_variables: &mut ProductVariables, body: &Formula) {
     for conjunct in body.conjuncts() {
         let Formula::Compare(Comparison::Eq, sides) = conjunct else { continue };
         let [Number::Variable(left), Number::Variable(right)] = **sides else { continue };
@@ -96,40 +102,14 @@ fn add_equal_products(product_variables: &mut BTreeMap<Pair, usize>, body: &Form
 }
 
 /// Replaces each product that has a variable by that variable.
-fn with_variables(number: &Number, product_variables: &BTreeMap<Pair, usize>) -> Number {
+fn with_variables(number: &Number, product_variables: &ProductVariables) -> Number {
     match factors_of(number).and_then(|pair| product_variables.get(&pair)) {
         Some(variable) => Number::Variable(*variable),
         None => number.mapped(&|part| with_variables(part, product_variables)),
     }
 }
 
-/// Multiplies out each product of which neither factor is constant.
-fn expanded(number: &Number) -> Number {
-    let number = number.mapped(&expanded);
-    let Number::Computed(Arithmetic::Mul, factors) = &number else { return number };
-    if factors.iter().any(|factor| factor.variables().is_empty()) || number.parts().len() > MAX_PARTS {
-        return number;
-    }
-    let [left, right] = &**factors;
-    distributed(left, right).or_else(|| distributed(right, left)).unwrap_or(number)
-}
-
-/// Moves a factor into the operands of another.
-fn distributed(compound: &Number, factor: &Number) -> Option<Number> {
-    let Number::Computed(operation, operands) = compound else { return None };
-    let products = || operands.each_ref().map(|operand| expanded(&times(operand, factor))).into();
-    match operation {
-        Arithmetic::Add | Arithmetic::Sub => Some(Number::Computed(*operation, products())),
-        Arithmetic::Min => Some(Number::Choice(Formula::Compare(Comparison::Le, operands.clone()), products())),
-        Arithmetic::Max => Some(Number::Choice(Formula::Compare(Comparison::Ge, operands.clone()), products())),
-        Arithmetic::Mul => {
-            let constant = operands.iter().position(|operand| operand.variables().is_empty())?;
-            Some(times(&operands[constant], &expanded(&times(&operands[1 - constant], factor))))
-        }
-        Arithmetic::Div | Arithmetic::Rem => None,
-    }
-}
-
+/// Returns the factors of a number that is the product of two variables.
 fn factors_of(number: &Number) -> Option<Pair> {
     let Number::Computed(Arithmetic::Mul, factors) = number else { return None };
     let [Number::Variable(one), Number::Variable(other)] = **factors else { return None };
@@ -140,6 +120,7 @@ fn pair_of(one: usize, other: usize) -> Pair {
     [one.min(other), one.max(other)]
 }
 
-fn times(one: &Number, other: &Number) -> Number {
-    Number::Computed(Arithmetic::Mul, [one.clone(), other.clone()].into())
+/// Returns true if a factor is not among the `width` variables of the row.
+fn has_input(pair: Pair, width: usize) -> bool {
+    pair.iter().any(|factor| *factor >= width)
 }

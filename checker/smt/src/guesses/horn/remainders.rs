@@ -1,14 +1,21 @@
 //! Restates clauses so that a congruence becomes linear.
 //!
-//! A column grows by 4 while it is below 76. It never exceeds 76, but only because it is a multiple of 4. If `4 * q + r` takes its
-//! place, that reason is the equation `r == 0`.
+//! A column grows by 4 while it is below 76. It never exceeds 76, but only because it is a multiple of 4. If
+//! `4 * q + r` takes its place, that reason is the equation `r == 0`.
 //!
-//! The variables of a Horn clause are indices: first the `width` variables of the row, then the inputs. Its *head* is
-//! the row after the step. `r` keeps the index of the replaced variable, and `q` is inserted before the inputs. A
-//! *stride* is a constant that a step adds to a variable, here 4.
+//! The variables of a Horn clause are numbered: first those of the row, then the inputs. A remainder keeps the place of
+//! the variable that it replaces, and the quotients of the row are inserted before the inputs. An input that goes into
+//! the new value of a divided variable is divided too. For the step `column = input.start`, the variables change so:
+//!
+//! ```text
+//! before: state, column | input.start
+//! after:  state, r, q   | input.r, input.q
+//! ```
+//!
+//! The step then assigns `r = (4 * input.q + input.r) % 4` and `q = (4 * input.q + input.r) / 4`.
 
+use super::dividends::dividends_by_divisor;
 use super::{Formula, HornClause, Meaning, Number, RowPart, RowTuple, Variable};
-use crate::guesses::equations::greatest_common_divisor;
 use crate::guesses::terms::int;
 use selvedge_spec::internal::compute;
 use selvedge_spec::ir::Arithmetic;
@@ -18,156 +25,114 @@ use std::collections::{BTreeMap, BTreeSet};
 const MAX_DIVISOR: i64 = 1 << 20;
 
 impl RowTuple<'_> {
-    /// Restates some clauses once for each of their divisors and strides.
+    /// Returns a tuple and its clauses for each divisor that some clauses suggest.
     pub fn with_remainders(&self, clauses: &[HornClause]) -> Vec<(Self, Vec<HornClause>)> {
         let mut restated = Vec::new();
-        for (divisor, dividends) in dividends(clauses) {
-            let mut dividends = self.with_peers(dividends, clauses);
-            dividends.retain(|variable| self.is_number(*variable));
+        for (divisor, dividends) in dividends_by_divisor(self, clauses) {
             if let Ok(divisor @ 2..=MAX_DIVISOR) = i64::try_from(divisor)
                 && !dividends.is_empty()
             {
-                let division = Division { divisor, dividends, width: self.variables.len() };
+                let width = self.variables.len();
+                let division = Division { divisor, width, of_row: numbered_quotients(dividends, width) };
                 restated.push((division.of_tuple(self), clauses.iter().map(|it| division.of_clause(it)).collect()));
             }
         }
         restated
     }
-
-    /// Adds the variables that are compared with some, or copied from or to them.
-    fn with_peers(&self, mut variables: BTreeSet<usize>, clauses: &[HornClause]) -> BTreeSet<usize> {
-        let mut pairs = Vec::new();
-        for clause in clauses {
-            pairs.extend(clause.body.comparisons().into_iter().cloned());
-            pairs.extend(clause.assignments().map(|(variable, value)| [Number::Variable(variable), value.clone()]));
-        }
-        for pair in pairs {
-            if let [Number::Variable(one), Number::Variable(other)] = pair
-                && self.is_number(one)
-                && self.is_number(other)
-                && (variables.contains(&one) || variables.contains(&other))
-            {
-                variables.extend([one, other]);
-            }
-        }
-        variables
-    }
 }
 
-/// Lists the variables that are divided by each constant, or change only by its multiples.
-fn dividends(clauses: &[HornClause]) -> BTreeMap<i128, BTreeSet<usize>> {
-    let mut dividends: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
-    let mut strides = BTreeMap::new();
-    for clause in clauses {
-        let mut parts: Vec<_> = clause.body.comparisons().into_iter().flatten().flat_map(Number::parts).collect();
-        for (variable, value) in clause.assignments() {
-            // A counter that wraps around is its own remainder.
-            let wraps = value.modulus().is_some() && value.variables().contains(&variable);
-            parts.extend(value.parts().into_iter().skip(wraps.into()));
-            for stride in value.parts().into_iter().filter_map(|part| stride_of(variable, part)) {
-                let common = strides.entry(variable).or_default();
-                *common = greatest_common_divisor(*common, stride.abs());
-            }
-        }
-        for part in parts {
-            if let Number::Computed(Arithmetic::Div | Arithmetic::Rem, operands) = part
-                && let [dividend, Number::Constant(divisor)] = &**operands
-            {
-                dividends
-                    .entry(*divisor)
-                    .or_default()
-                    .extend(dividend.variables().into_iter().map(|it| clause.stored_as(it)));
-            }
-        }
-    }
-    for (variable, stride) in strides {
-        dividends.entry(stride).or_default().insert(variable);
-    }
-    dividends
+/// The variable for the quotient of each divided variable.
+type Quotients = BTreeMap<usize, usize>;
+
+/// Gives the quotients of some variables consecutive numbers, from `first` on.
+fn numbered_quotients(dividends: BTreeSet<usize>, first: usize) -> Quotients {
+    dividends.into_iter().zip(first..).collect()
 }
 
-/// Returns a divisor of what a number adds to a variable, or subtracts from it.
-fn stride_of(variable: usize, number: &Number) -> Option<i128> {
-    let Number::Computed(Arithmetic::Add | Arithmetic::Sub, operands) = number else { return None };
-    let stride = match &operands[1] {
-        Number::Computed(Arithmetic::Mul, factors) => factors.iter().find_map(Number::as_constant),
-        amount => amount.as_constant(),
-    };
-    if operands[0] == Number::Variable(variable) { stride } else { None }
-}
-
-/// The replacement of some variables by their remainders. Their quotients follow the other variables of the row.
+/// The replacement of some variables of a row by their remainders and quotients.
 struct Division {
     divisor: i64,
-    dividends: BTreeSet<usize>,
-    /// The number of variables of a row before.
+    /// The number of variables of the row without the quotients.
     width: usize,
+    of_row: Quotients,
 }
 
 impl Division {
-    fn remainders(&self) -> (i128, i128) {
-        (0, (self.divisor - 1).into())
-    }
-
+    /// Returns the tuple with the remainders in place of the divided variables, and the quotients at its end.
     fn of_tuple<'s>(&self, tuple: &RowTuple<'s>) -> RowTuple<'s> {
         let mut divided = tuple.clone();
-        for dividend in self.dividends.iter().copied() {
+        for dividend in self.of_row.keys().copied() {
             let Variable { range, meaning: Meaning::Number(number), .. } = &tuple.variables[dividend] else { continue };
             let [quotient, remainder] = [Arithmetic::Div, Arithmetic::Rem]
                 .map(|operation| compute(operation, number.clone(), int(self.divisor)));
             let quotients = [range.0, range.1].map(|end| end.div_euclid(self.divisor.into())).into();
-            divided.variables[dividend] = Variable::number(RowPart::Derived, self.remainders(), remainder);
+            divided.variables[dividend] = Variable::number(RowPart::Derived, self.range_of_remainder(), remainder);
             divided.variables.push(Variable::number(RowPart::Derived, quotients, quotient));
         }
         divided
     }
 
-    fn of_clause(&self, clause: &HornClause) -> HornClause {
-        let first_input = self.width + self.dividends.len();
-        let mut variable_count = clause.variable_count + self.dividends.len();
-        let mut values: Vec<_> = (0..self.width).chain(first_input..variable_count).map(Number::Variable).collect();
+    /// Restates a clause for the divided tuple.
+    fn of_clause(&self, original: &HornClause) -> HornClause {
+        let clause = original.with_gap_after_row(self.width, self.of_row.len());
+        let of_inputs = numbered_quotients(self.inputs_to_divide(&clause), clause.variable_count);
 
-        let mut known = Vec::new();
-        for (dividend, quotient) in self.dividends.iter().zip(self.width..) {
-            known.push(self.divide(&mut values[*dividend], quotient));
-        }
-        let stored = clause.assignments().filter(|(variable, _)| self.dividends.contains(variable));
-        let stored: BTreeSet<_> = stored.flat_map(|(_, value)| value.variables()).collect();
-        let mut body = Vec::new();
-        for input in stored.range(self.width..) {
-            body.push(self.divide(&mut values[*input], variable_count));
-            variable_count += 1;
+        // The number that takes the place of each variable. For a divided variable, that is `divisor * q + r`.
+        let mut values: Vec<_> = (0..clause.variable_count).map(Number::Variable).collect();
+        for (remainder, quotient) in self.of_row.iter().chain(&of_inputs) {
+            let multiple = self.with_divisor(Arithmetic::Mul, Number::Variable(*quotient));
+            values[*remainder] = Number::Computed(Arithmetic::Add, [multiple, Number::Variable(*remainder)].into());
         }
 
+        // The known facts are about the row alone, so the ranges of the inputs belong to the body.
+        let mut known = self.ranges_of_remainders(&self.of_row);
         known.extend(clause.known.iter().map(|formula| formula.substituted(&values)));
+        let mut body = self.ranges_of_remainders(&of_inputs);
         body.push(clause.body.substituted(&values));
-        let head = clause.head.as_ref().map(|head| self.of_head(head, &values));
-        HornClause { has_row: clause.has_row, variable_count, known, body: Formula::All(body), head }
+
+        HornClause {
+            has_row: clause.has_row,
+            variable_count: clause.variable_count + of_inputs.len(),
+            known,
+            body: Formula::All(body),
+            head: clause.head.as_ref().map(|head| self.row_after(head, &values)),
+        }
     }
 
-    /// Replaces the variable `r` in `value` by `divisor * quotient + r`. Returns the formula for the range of `r`.
-    fn divide(&self, value: &mut Number, quotient: usize) -> Formula {
-        let remainder = value.clone();
-        let multiple = self.with_divisor(Arithmetic::Mul, Number::Variable(quotient));
-        *value = Number::Computed(Arithmetic::Add, [multiple, remainder.clone()].into());
-        remainder.between(self.remainders())
+    /// Returns the inputs from which a clause computes the new value of a divided variable.
+    fn inputs_to_divide(&self, clause: &HornClause) -> BTreeSet<usize> {
+        let assignments = clause.assignments().filter(|(variable, _)| self.of_row.contains_key(variable));
+        let sources = assignments.flat_map(|(_, value)| value.variables());
+        sources.filter(|variable| *variable >= self.width).collect()
     }
 
-    fn of_head(&self, head: &[Number], values: &[Number]) -> Vec<Number> {
+    /// Returns the divided row after a step. `head` is the undivided one, and `values` replaces the variables in it.
+    fn row_after(&self, head: &[Number], values: &[Number]) -> Vec<Number> {
         let mut after: Vec<_> = head.iter().map(|number| number.substituted(values)).collect();
-        for dividend in self.dividends.iter().copied() {
-            let [quotient, remainder] = if head[dividend] == Number::Variable(dividend) {
-                [after.len(), dividend].map(Number::Variable)
+        for (&dividend, &quotient) in &self.of_row {
+            let is_unchanged = head[dividend] == Number::Variable(dividend);
+            if is_unchanged {
+                after[dividend] = Number::Variable(dividend);
+                after.push(Number::Variable(quotient));
             } else {
-                [Arithmetic::Div, Arithmetic::Rem]
-                    .map(|operation| self.with_divisor(operation, after[dividend].clone()))
-            };
-            after[dividend] = remainder;
-            after.push(quotient);
+                let new_value = after[dividend].clone();
+                after[dividend] = self.with_divisor(Arithmetic::Rem, new_value.clone());
+                after.push(self.with_divisor(Arithmetic::Div, new_value));
+            }
         }
         after
     }
 
+    /// States `0 <= r < divisor` for the remainder of each divided variable.
+    fn ranges_of_remainders(&self, divided: &Quotients) -> Vec<Formula> {
+        divided.keys().map(|remainder| Number::Variable(*remainder).between(self.range_of_remainder())).collect()
+    }
+
+    fn range_of_remainder(&self) -> (i128, i128) {
+        (0, (self.divisor - 1).into())
+    }
+
+    /// Returns `number * divisor`, `number / divisor` or `number % divisor`.
     fn with_divisor(&self, operation: Arithmetic, number: Number) -> Number {
         Number::Computed(operation, [number, Number::Constant(self.divisor.into())].into())
     }

@@ -1,0 +1,62 @@
+//! Collects the variables and the formulas of a Horn clause while it is written.
+//!
+//! The variables are numbered. Those of the row come first. An input, or anything without an encoding, becomes a
+//! further variable, an *unknown*.
+
+use super::{Formula, HornClause, Number};
+use selvedge_spec::ir::Expr;
+use std::collections::BTreeMap;
+
+/// A clause that lacks only its head.
+#[derive(Clone)]
+pub(super) struct ClauseDraft {
+    /// The number of variables so far: those of the row, and the unknowns.
+    variable_count: usize,
+    /// The unknown for each expression that has one.
+    unknowns: BTreeMap<Expr, Number>,
+    known: Vec<Formula>,
+    body: Vec<Formula>,
+}
+
+impl ClauseDraft {
+    /// Starts a clause about a row with `width` variables.
+    pub(super) fn new(width: usize) -> Self {
+        Self { variable_count: width, unknowns: BTreeMap::new(), known: Vec::new(), body: Vec::new() }
+    }
+
+    /// Adds a fact that holds of every row.
+    pub(super) fn assume(&mut self, fact: Formula) {
+        self.known.push(fact);
+    }
+
+    /// Adds a condition to the body.
+    pub(super) fn require(&mut self, condition: Formula) {
+        self.body.push(condition);
+    }
+
+    /// Adds an unknown that stands for no particular expression.
+    pub(super) fn any_number(&mut self) -> Number {
+        self.variable_count += 1;
+        Number::Variable(self.variable_count - 1)
+    }
+
+    /// Returns the unknown for an expression, which is the same wherever that stands in the clause. The body limits a
+    /// new unknown to the `range`, if there is one.
+    pub(super) fn unknown(&mut self, expr: &Expr, range: Option<(i128, i128)>) -> Number {
+        if let Some(variable) = self.unknowns.get(expr) {
+            return variable.clone();
+        }
+
+        let variable = self.any_number();
+        self.unknowns.insert(expr.clone(), variable.clone());
+        if let Some(range) = range {
+            self.require(variable.clone().between(range));
+        }
+        variable
+    }
+
+    pub(super) fn finish(self, has_row: bool, head: Option<Vec<Number>>) -> HornClause {
+        let Self { variable_count, known, body, .. } = self;
+        HornClause { has_row, variable_count, known, body: Formula::All(body), head }
+    }
+}

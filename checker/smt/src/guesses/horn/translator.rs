@@ -1,0 +1,117 @@
+//! Translates the conditions and the numbers of a declaration to formulas over the integer variables of a Horn clause.
+//!
+//! The row has a variable for its state and for each number or flag, and two for a list: its length and its sum. An
+//! input, or anything without an encoding, becomes a further variable, an *unknown*. An unknown condition holds if its
+//! variable is at least 1. The clauses only suggest invariants, so they may be imprecise.
+
+use super::draft::ClauseDraft;
+use super::scope::Scope;
+use super::{Formula, Number, RowPart};
+use crate::encoding::element_exprs::limit_of_elements;
+use crate::guesses::terms::{compare, element, over, sought_element};
+use selvedge_spec::internal::places::number;
+use selvedge_spec::ir::{Arithmetic, Comparison, Elements, Expr, ListQuery, Path};
+
+/// Translates the expressions of one scope, and adds their unknowns to a clause.
+pub(super) struct Translator<'a> {
+    pub(super) scope: &'a Scope<'a>,
+    pub(super) draft: &'a mut ClauseDraft,
+}
+
+impl Translator<'_> {
+    pub(super) fn condition(&mut self, condition: &Expr) -> Formula {
+        match condition {
+            Expr::All(parts) => Formula::All(parts.iter().map(|part| self.condition(part)).collect()),
+            Expr::Any(parts) => Formula::Any(parts.iter().map(|part| self.condition(part)).collect()),
+            Expr::Not(inner) => self.condition(inner).has_value(false),
+            Expr::Implies(premise, conclusion) => {
+                Formula::Any(vec![self.condition(premise).has_value(false), self.condition(conclusion)])
+            }
+            Expr::Exists(root, exists) if self.scope.state(root).is_some() => {
+                Formula::constant(self.scope.has_row == *exists)
+            }
+            Expr::In(root, _) if self.scope.is_missing_row(root) => Formula::constant(false),
+            Expr::In(root, states) if let Some(state) = self.scope.state(root) => {
+                Formula::Any(states.iter().map(|it| state.clone().compared(Comparison::Eq, it.0 as i128)).collect())
+            }
+            Expr::Is(path, false) => self.condition(&Expr::Is(path.clone(), true)).has_value(false),
+            Expr::Is(path, true) if self.scope.is_required(path) => Formula::constant(true),
+            Expr::Compare(order, left, right) => {
+                Formula::Compare(*order, [self.number(left), self.number(right)].into())
+            }
+            _ if let Some((list, value)) = sought_element(condition) => self.membership(condition, list, value),
+            Expr::Elements(elements) if let Some(of_sum) = self.implied_limit_of_sum(elements) => {
+                self.limited_elements(condition, &elements.query, of_sum)
+            }
+            other => self.number(other).into_flag(),
+        }
+    }
+
+    /// Translates a condition that finds a value in a list: `value in list`, or `first x in list: x == value`.
+    ///
+    /// The condition is an unknown, joined with what follows from it. If all elements are known to be at least 32, then
+    /// `value in list` becomes `unknown && length > 0 && value >= 32`.
+    fn membership(&mut self, condition: &Expr, list: &Path, value: &Expr) -> Formula {
+        let holds = self.unknown(condition).into_flag();
+        // The form with `first` implies the form with `in`, whose unknown tells whether removing the value has an
+        // effect.
+        let is_in_list = self.unknown(&contains(list, value)).into_flag();
+        let length = self.number(&over(ListQuery::Count, list, Expr::All(Vec::new())));
+
+        let mut parts = vec![holds, is_in_list, length.compared(Comparison::Gt, 0)];
+        for limit in self.scope.limits_of(list) {
+            parts.push(limit.of_element(self.number(value)));
+        }
+        Formula::All(parts)
+    }
+
+    /// Returns `sum >= 32 * length` for `all e in list: e >= 32`, and also for its opposite `some e in list: e < 32`.
+    /// Returns `None` unless the elements of a list of the row are compared with a constant in such a way.
+    fn implied_limit_of_sum(&self, elements: &Elements) -> Option<Formula> {
+        let (order, limit) = limit_of_elements(elements, elements.query == ListQuery::All)?;
+        let sum = self.scope.variable(&elements.list, RowPart::Sum)?;
+        let length = self.scope.variable(&elements.list, RowPart::Length)?;
+        let total = Number::Computed(Arithmetic::Mul, [Number::Constant(limit), length].into());
+        Some(Formula::Compare(order, [sum, total].into()))
+    }
+
+    /// Translates a condition that compares the elements of a list with a limit, given the limit that follows for the
+    /// sum.
+    ///
+    /// The unknown says that all elements are within the limit. So `all e in list: e >= 32` becomes
+    /// `unknown && sum >= 32 * length`, and `some e in list: e < 32` becomes the negation of such a formula.
+    fn limited_elements(&mut self, condition: &Expr, query: &ListQuery, of_sum: Formula) -> Formula {
+        let all_are_within = Formula::All(vec![self.unknown(condition).into_flag(), of_sum]);
+        if *query == ListQuery::All { all_are_within } else { Formula::Not(all_are_within.into()) }
+    }
+
+    pub(super) fn number(&mut self, operand: &Expr) -> Number {
+        let encoded = match operand {
+            Expr::Literal(literal) => number(&literal.into()).map(Number::Constant),
+            Expr::Path(path) => self.scope.variable(path, RowPart::Value),
+            Expr::Is(path, true) => self.scope.variable(path, RowPart::Presence),
+            Expr::Convert(_, inner) => Some(self.number(inner)),
+            Expr::Arithmetic(operation, left, right) => {
+                Some(Number::Computed(*operation, [self.number(left), self.number(right)].into()))
+            }
+            Expr::Elements(elements) if elements.condition == Expr::All(Vec::new()) => match &elements.query {
+                ListQuery::Count => self.scope.variable(&elements.list, RowPart::Length),
+                ListQuery::Sum(_) => self.scope.variable(&elements.list, RowPart::Sum),
+                _ => None,
+            },
+            _ => None,
+        };
+        encoded.unwrap_or_else(|| self.unknown(operand))
+    }
+
+    /// Returns the unknown for an expression. That of an input is limited to the range of its type.
+    fn unknown(&mut self, expr: &Expr) -> Number {
+        let range = if let Expr::Path(path) = expr { self.scope.range_of_input(path) } else { None };
+        self.draft.unknown(expr, range)
+    }
+}
+
+/// Returns the condition `value in list`.
+pub(super) fn contains(list: &Path, value: &Expr) -> Expr {
+    over(ListQuery::Some, list, compare(Comparison::Eq, &Expr::Path(element(0)), value))
+}
