@@ -4,9 +4,12 @@
 //! assumption, every row of the cycle has to disable it. Only `Fair` yields a counterexample, so `Unknown` is always
 //! safe.
 //!
-//! The *cone* is the state and the fields that decide whether the row keeps waiting for its goal. A step counts only if
-//! it changes the cone, or lengthens a list. That is sound although fairness asks about the whole row: wherever a fair
-//! command can change just the other fields, the run can execute it and stay in its cycle.
+//! The *cone* is the state and the fields that decide whether the row keeps waiting for its goal. Only the cone need
+//! repeat in a cycle, but fairness asks about changes of the whole row. Both tests below account for that:
+//!
+//! - A step counts as an execution only if it is certain to change the row each time that the cycle is repeated.
+//! - A command counts as enabled only if it can change the cone. That is sound: wherever it can change just the other
+//!   fields, the run can execute it and stay in its cycle.
 
 use super::HangSearch;
 use super::cone::Cone;
@@ -15,7 +18,7 @@ use crate::simulation::RunStep;
 use crate::state_graph::Cell;
 use selvedge_spec::internal::sort_by_key;
 use selvedge_spec::interpret::{self, Row, World, due_at};
-use selvedge_spec::ir::{Assignment, Fairness, ListEdit, Outcome, Path, Root, Slot, Step, ValueExpr};
+use selvedge_spec::ir::{Assignment, CommandId, Fairness, ListEdit, Outcome, Path, Root, Slot, Step, ValueExpr};
 use std::cmp::Reverse;
 
 /// The maximum number of rows of a cycle about which the solver is asked.
@@ -40,15 +43,14 @@ pub(super) enum CycleFairness {
 enum Enabledness {
     Disabled,
     EnabledBy(RunStep),
+    /// No input that was tried enables the command, but another one may.
     Unknown,
 }
 
 impl HangSearch<'_, '_, '_> {
     pub(super) fn fairness_of(&mut self, cycle: Cycle<'_>, cone: &Cone) -> CycleFairness {
-        let system = self.rule.system;
         // A running timer fires at some time, and the cycle does not show what happens then.
-        let has_timer = |row: &Row| self.rule.timers().any(|timer| due_at(system, timer, row).ok() != Some(None));
-        if cycle.rows.iter().any(has_timer) {
+        if cycle.rows.iter().any(|row| self.rule.timers().any(|timer| self.may_be_running(timer, row))) {
             return CycleFairness::Unknown;
         }
 
@@ -61,41 +63,86 @@ impl HangSearch<'_, '_, '_> {
         CycleFairness::Fair
     }
 
+    /// Returns true if a timer is set for a row, or if its deadline cannot be evaluated.
+    fn may_be_running(&self, timer: CommandId, row: &Row) -> bool {
+        match due_at(self.rule.system, timer, row) {
+            Ok(None) => false,
+            Ok(Some(_)) | Err(_) => true,
+        }
+    }
+
     /// Tells whether a cycle satisfies one assumption.
     fn meets(&mut self, fair: &Fairness, cycle: Cycle<'_>, cone: &Cone) -> CycleFairness {
-        let executes = |(rows, cell): (&[Row], &Option<Cell>)| {
+        if self.executes(fair, cycle, cone) {
+            CycleFairness::Fair
+        } else if fair.strong {
+            self.meets_strong_by_disabling(fair, cycle.rows, cone)
+        } else {
+            self.meets_weak_by_disabling(fair, cycle.rows, cone)
+        }
+    }
+
+    /// Returns true if a cycle has a step of an assumption's commands that changes the row in every repetition.
+    ///
+    /// A step that changes the cone does so. So does one that appends to a list outside the cone. Take a fair `Retry`
+    /// whose outcome `failed` only appends to a log, and whose outcome `succeeded` ends the wait. A run that fails
+    /// forever has a constant cone, yet it executes `Retry` each time. A counter would not do, since it may saturate.
+    fn executes(&self, fair: &Fairness, cycle: Cycle<'_>, cone: &Cone) -> bool {
+        cycle.rows.windows(2).zip(cycle.cells).any(|(rows, cell)| {
             let Some((id, _, outcome)) = *cell else { return false };
             let command = self.rule.system.command(id);
-            // The guards of a command that affects the cone are in it, so that outcome answers in every round.
-            let always_appends = cone.is_affected_by(command, rows[0].state) && appends(command.outcome(outcome));
-            covers(fair, id, outcome) && (always_appends || cone.part_of(&rows[0]) != cone.part_of(&rows[1]))
-        };
-        if cycle.rows.windows(2).zip(cycle.cells).any(executes) {
-            return CycleFairness::Fair;
-        }
+            let before = &rows[0];
+            let after = &rows[1];
 
-        let mut owed = None;
+            // If a command can affect the cone, the cone has all that its guards read. So its outcome repeats with the
+            // cone.
+            let has_same_outcome_each_time = cone.is_affected_by(command, before.state);
+            let appends_each_time = has_same_outcome_each_time && appends(command.outcome(outcome));
+            covers(fair, id, outcome) && (appends_each_time || cone.part_of(before) != cone.part_of(after))
+        })
+    }
+
+    /// Judges a cycle that does not execute the commands of a strong assumption. It is fair if every row disables them.
+    fn meets_strong_by_disabling(&mut self, fair: &Fairness, rows: &[Row], cone: &Cone) -> CycleFairness {
         let mut unknown = Vec::new();
-        for row in cycle.rows {
+        for row in rows {
             match self.enabledness(fair, row, cone) {
-                Enabledness::Disabled if !fair.strong => return CycleFairness::Fair,
                 Enabledness::Disabled => {}
-                Enabledness::EnabledBy(step) if fair.strong => return CycleFairness::Owes(step),
-                Enabledness::EnabledBy(step) => owed = owed.or(Some(step)),
+                Enabledness::EnabledBy(step) => return CycleFairness::Owes(step),
                 Enabledness::Unknown => unknown.push(row),
             }
         }
-        unknown.dedup();
 
-        // No listed input enables the command in these rows. Only the solver can tell that no other input does.
-        let is_disabled =
-            |row: &&Row| self.solver.as_mut().is_some_and(|solver| solver.is_disabled(fair, row, &cone.fields));
-        let is_met = if fair.strong {
-            unknown.len() <= MAX_ASKED_ROWS && unknown.iter().all(is_disabled)
+        unknown.dedup();
+        if unknown.len() <= MAX_ASKED_ROWS && unknown.iter().all(|row| self.is_proved_disabled(fair, row, cone)) {
+            CycleFairness::Fair
         } else {
-            unknown.iter().take(MAX_ASKED_ROWS).any(is_disabled)
-        };
-        if is_met { CycleFairness::Fair } else { owed.map_or(CycleFairness::Unknown, CycleFairness::Owes) }
+            CycleFairness::Unknown
+        }
+    }
+
+    /// Judges a cycle that does not execute the commands of a weak assumption. It is fair if some row disables them.
+    fn meets_weak_by_disabling(&mut self, fair: &Fairness, rows: &[Row], cone: &Cone) -> CycleFairness {
+        let mut first_enabled = None;
+        let mut unknown = Vec::new();
+        for row in rows {
+            match self.enabledness(fair, row, cone) {
+                Enabledness::Disabled => return CycleFairness::Fair,
+                Enabledness::EnabledBy(step) => first_enabled = first_enabled.or(Some(step)),
+                Enabledness::Unknown => unknown.push(row),
+            }
+        }
+
+        unknown.dedup();
+        if unknown.iter().take(MAX_ASKED_ROWS).any(|row| self.is_proved_disabled(fair, row, cone)) {
+            return CycleFairness::Fair;
+        }
+        first_enabled.map_or(CycleFairness::Unknown, CycleFairness::Owes)
+    }
+
+    /// Returns true if there is a solver, and it proves that no input enables the commands of an assumption in a row.
+    fn is_proved_disabled(&mut self, fair: &Fairness, row: &Row, cone: &Cone) -> bool {
+        self.solver.as_mut().is_some_and(|solver| solver.is_disabled(fair, row, &cone.fields))
     }
 
     /// Tells whether a command of an assumption can change the cone of a row, by trying a list of inputs. If the list

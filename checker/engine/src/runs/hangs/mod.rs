@@ -8,8 +8,9 @@
 //! | `walk` | a run with one row, and the commands that it may use |
 //! | `stems` | runs that end while the row waits |
 //! | `values` | the inputs to try |
-//! | `rounds` | repeats a few commands after a stem, and tells how that ends |
+//! | `rounds`, `tail`, `cycle_finder` | repeat a few commands after a stem, record the rows, and notice when they repeat |
 //! | `cycle`, `cone` | tell whether a cycle is fair, and which fields it may ignore |
+//! | `traps` | asks the solver about a row that neither stops waiting nor repeats |
 //!
 //! A *stem* is the part of a hang before its cycle, here `start(513)`.
 //!
@@ -17,8 +18,11 @@
 
 mod cone;
 mod cycle;
+mod cycle_finder;
 mod rounds;
 mod stems;
+mod tail;
+mod traps;
 mod values;
 mod walk;
 

@@ -1,0 +1,73 @@
+//! Asks the solver whether a row that keeps waiting for its goal, but does not repeat, is in a *trap*: a set of waiting
+//! rows that no fair command and no timer leaves. A run into a trap is a *hang*, a counterexample of a liveness rule.
+//!
+//! The *tail* is the part of the run since the row has begun to wait. A *cell* is the command, state and outcome of a
+//! step.
+
+use super::HangSearch;
+use super::tail::Tail;
+use crate::evidence::{Hang, HangEnd};
+use crate::simulation::RunStep;
+use selvedge_spec::internal::places::number;
+use std::collections::BTreeSet;
+
+/// The maximum number of rounds with a wait.
+const MAX_TIMED_ROUNDS: usize = 40;
+
+/// A larger constant is not taken for a duration. In milliseconds, this is about 50 days.
+const MAX_DURATION: i64 = 1 << 32;
+
+/// The number of the last steps of a tail by whose cells similar runs are recognised.
+const COMPARED_STEPS: usize = 8;
+
+/// The maximum number of runs with the same cells in their last steps that the solver tests for a trap.
+const MAX_TRAP_TRIES: usize = 4;
+
+/// The maximum number of runs that the solver tests for a trap.
+const MAX_TRAPS: usize = 16;
+
+impl<'a> HangSearch<'_, '_, 'a> {
+    /// Seeks a trap after a tail of fair commands. If the declaration uses time, its timers first get their chance.
+    pub(super) fn seek_trap(&mut self, mut tail: Tail<'a>) -> Option<Hang> {
+        if self.runs.setting.uses_time {
+            self.let_time_pass(&mut tail)?;
+        }
+        self.hang_with_trap(&tail)
+    }
+
+    /// Repeats the timers and the fair commands, each round after the next deadline or the longest duration. Returns
+    /// `None` if the row no longer waits.
+    fn let_time_pass(&mut self, tail: &mut Tail<'a>) -> Option<()> {
+        let round: Vec<_> =
+            self.values.of_fair.iter().map(|(id, listed)| RunStep::Command(*id, listed.inputs[0].clone())).collect();
+        let constants = self.inputs.constants.iter().filter_map(number).filter_map(|it| i64::try_from(it).ok());
+        let longest = constants.filter(|constant| *constant < MAX_DURATION).max().unwrap_or(0).max(1);
+
+        for _ in 0..MAX_TIMED_ROUNDS {
+            let end = &tail.walk.end;
+            let wait = end.timers().map(|(_, due)| due - end.now).min().unwrap_or(longest);
+            self.take_in_tail(tail, &RunStep::Wait(wait))?;
+            round.iter().try_for_each(|step| self.take_in_tail(tail, step))?;
+        }
+        Some(())
+    }
+
+    /// Asks the solver whether the rows of a tail lie in a trap, unless it has been asked too often.
+    fn hang_with_trap(&mut self, tail: &Tail<'a>) -> Option<Hang> {
+        let last_cells = tail.cells.iter().rev().take(COMPARED_STEPS).flatten().copied().collect();
+        let is_worn_out = self.trap_tries.values().sum::<usize>() >= MAX_TRAPS;
+        let tries = self.trap_tries.entry(last_cells).or_default();
+        if is_worn_out || *tries >= MAX_TRAP_TRIES {
+            return None;
+        }
+        *tries += 1;
+
+        // The first rows may be on their way into the trap, and have other values.
+        let starts = BTreeSet::from([0, tail.cells.len() / 2]);
+        let solver = self.solver.as_mut()?;
+        let (start, states) = starts.into_iter().find_map(|start| Some((start, solver.trap(&tail.rows[start..])?)))?;
+
+        let run = self.stem_to(tail, start);
+        Some(Hang { stem: run.steps.len(), run, end: HangEnd::Trap(states) })
+    }
+}
