@@ -85,8 +85,9 @@ const TRIES: usize = 10;
 /// A run usually keeps one in this many of the steps that change nothing.
 const IDLE_SHARE: u8 = 32;
 
-/// Of a longer path to a new outcome, only the last step is executed. The interpreter has taken all others.
-const MAX_EXECUTED_STEPS: usize = 1_000;
+/// The number of steps up to which a path is short. Of a longer path to a new outcome, only the last step is executed.
+/// The interpreter has taken all others.
+const MAX_SHORT_PATH_STEPS: usize = 1_000;
 
 /// The maximum number of steps of a path that is executed in full. That is enough for a `u16` to wrap around.
 const MAX_COUNTEREXAMPLE_STEPS: usize = 150_000;

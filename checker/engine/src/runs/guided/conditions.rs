@@ -7,26 +7,52 @@
 use super::features::{Feature, FeatureKind, Sighting, bucket, plain};
 use crate::support::fast_map::hash;
 use selvedge_spec::interpret::{Row, Scope, World};
-use selvedge_spec::ir::{EntityId, Expr, Rows};
+use selvedge_spec::ir::{EntityId, Expr, Rows, StateId};
+
+/// The circumstances in which a condition is evaluated. A condition has separate features in each of them.
+#[derive(Clone, Copy)]
+pub(super) enum ConditionContext {
+    /// The condition is a guard of a command that is sent to a row in this state; `None` if there is no such row.
+    Guard(Option<StateId>),
+    /// The condition is a guard, evaluated as if a row that is in the state `actual` were in the state `assumed`.
+    GuardAhead { actual: StateId, assumed: StateId },
+    /// The condition is that of a rule.
+    Rule,
+}
 
 /// Evaluates a condition as the interpreter does, and records each part that it gets to.
 pub(super) struct Walk<'w> {
-    pub(super) kind: FeatureKind,
-    /// A hash of the circumstances, such as the state of the row. A condition has separate features in each context.
-    pub(super) context: u64,
-    pub(super) world: &'w World,
-    pub(super) sightings: &'w mut Vec<Sighting>,
+    kind: FeatureKind,
+    /// A hash of the circumstances. It begins as that of a [`ConditionContext`], and changes during the evaluation.
+    context: u64,
+    world: &'w World,
+    sightings: &'w mut Vec<Sighting>,
 }
 
 impl<'w> Walk<'w> {
-    /// Returns `None` if the condition has no value.
-    pub(super) fn condition(&mut self, condition: &Expr, scope: &Scope<'w>) -> Option<bool> {
+    /// Creates a walk that appends features of one kind to `sightings`.
+    pub(super) fn new(
+        kind: FeatureKind,
+        context: ConditionContext,
+        world: &'w World,
+        sightings: &'w mut Vec<Sighting>,
+    ) -> Self {
+        let context = match context {
+            ConditionContext::Guard(state) => hash(state),
+            ConditionContext::GuardAhead { actual, assumed } => hash(("ahead", actual, assumed)),
+            ConditionContext::Rule => 0,
+        };
+        Self { kind, context, world, sightings }
+    }
+
+    /// Returns the value of a condition, or `None` if it has none. Adds a sighting for each part that is evaluated.
+    pub(super) fn evaluate_and_record(&mut self, condition: &Expr, scope: &Scope<'w>) -> Option<bool> {
         match condition {
-            Expr::Not(inner) => self.condition(inner, scope).map(|value| !value),
+            Expr::Not(inner) => self.evaluate_and_record(inner, scope).map(|value| !value),
             Expr::All(parts) => self.chain(parts, scope, true),
             Expr::Any(parts) => self.chain(parts, scope, false),
             Expr::Implies(premise, conclusion) => {
-                Some(!self.condition(premise, scope)? || self.condition(conclusion, scope)?)
+                Some(!self.evaluate_and_record(premise, scope)? || self.evaluate_and_record(conclusion, scope)?)
             }
             Expr::Quantified { all, entity, body } => {
                 for row in self.world.rows(*entity) {
@@ -57,7 +83,7 @@ impl<'w> Walk<'w> {
         if self.kind == FeatureKind::Rule {
             self.context = hash(row.state);
         }
-        let value = self.condition(body, &scope.clone().with_bound_row(entity, row));
+        let value = self.evaluate_and_record(body, &scope.clone().with_bound_row(entity, row));
         self.context = outer;
         value
     }
@@ -65,7 +91,7 @@ impl<'w> Walk<'w> {
     /// Evaluates `&&` if `neutral` is true, and else `||`.
     fn chain(&mut self, parts: &[Expr], scope: &Scope<'w>, neutral: bool) -> Option<bool> {
         for part in parts {
-            if self.condition(part, scope)? != neutral {
+            if self.evaluate_and_record(part, scope)? != neutral {
                 return Some(!neutral);
             }
         }
@@ -81,7 +107,7 @@ impl<'w> Walk<'w> {
                 let outer = self.context;
                 let mut count = 0;
                 for row in self.world.rows(*entity) {
-                    let value = self.condition(condition, &scope.clone().with_bound_row(*entity, row));
+                    let value = self.evaluate_and_record(condition, &scope.clone().with_bound_row(*entity, row));
                     count += usize::from(value == Some(true));
                     // `record` may have changed the context, which must not carry over to the next row.
                     self.context = outer;

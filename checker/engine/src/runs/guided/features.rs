@@ -4,8 +4,10 @@
 //! with the distance 4. A path is worth keeping if it is the first to show a feature, or has a smaller distance.
 //! Features only steer the search, and no verdict depends on them.
 
+use crate::state_graph::Cell;
 use crate::support::fast_map::hash;
-use selvedge_spec::ir::CommandId;
+use selvedge_spec::ir::{CommandId, EntityId, FieldId, OutcomeId, StateId};
+use std::cmp::Ordering;
 use std::hash::Hash;
 
 /// Each number of rows up to this one is a feature. Beyond it, only each doubling is.
@@ -62,8 +64,52 @@ impl Feature {
 #[derive(Clone, Copy)]
 pub(super) struct Sighting {
     pub(super) feature: Feature,
-    /// For a comparison of numbers, one more than the difference of its sides; else 0.
+    /// For a comparison of numbers, one more than the difference of its sides. For a list that is not yet long, the
+    /// number of elements that it lacks. Else 0.
     pub(super) distance: u128,
+}
+
+/// A fact about a step or about the rows after it. The parts of conditions have their features in `conditions`.
+#[derive(Clone, Copy)]
+pub(super) enum StepFact {
+    /// A command has had an outcome in a state of its row.
+    Outcome(Cell),
+    /// Two consecutive steps of one command have had these outcomes.
+    OutcomePair { command: CommandId, earlier: OutcomeId, later: OutcomeId },
+    /// An entity has `count` rows in a state. Large counts share a feature; see [`bucket`].
+    RowCount { entity: EntityId, state: StateId, count: usize },
+    /// A field of a row in `state` refers to a row in `target_state`, which is `None` if that row does not exist.
+    Reference { entity: EntityId, state: StateId, field: FieldId, target_state: Option<StateId> },
+    /// A list lacks this many elements to count as long.
+    ListLength { entity: EntityId, field: FieldId, missing: usize },
+    /// A row in a state has a positive number in a field.
+    PositiveNumber { entity: EntityId, state: StateId, field: FieldId },
+    /// In a row in a state, the number in `field` is less than, equal to or greater than the one in `other`.
+    NumberOrder { entity: EntityId, state: StateId, field: FieldId, other: FieldId, order: Ordering },
+}
+
+impl StepFact {
+    /// Converts the fact into the form that the pool compares. Equal facts give the same feature.
+    pub(super) fn sighting(self) -> Sighting {
+        match self {
+            Self::Outcome(cell) => plain(FeatureKind::Cell, cell),
+            Self::OutcomePair { command, earlier, later } => {
+                plain(FeatureKind::Cell, ("order", command, earlier, later))
+            }
+            Self::RowCount { entity, state, count } => plain(FeatureKind::Rows, (entity, state, bucket(count))),
+            Self::Reference { entity, state, field, target_state } => {
+                plain(FeatureKind::Rows, (entity, state, field, target_state))
+            }
+            Self::ListLength { entity, field, missing } => {
+                let feature = Feature { kind: FeatureKind::Rows, subject: hash((entity, field)), value: missing == 0 };
+                Sighting { feature, distance: missing as u128 }
+            }
+            Self::PositiveNumber { entity, state, field } => plain(FeatureKind::Number, (entity, state, field)),
+            Self::NumberOrder { entity, state, field, other, order } => {
+                plain(FeatureKind::Number, (entity, state, field, other, order))
+            }
+        }
+    }
 }
 
 /// Returns the sighting of a feature that has neither an opposite nor a distance.

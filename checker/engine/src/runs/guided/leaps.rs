@@ -100,7 +100,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
         let mut gain = Gain::Nothing;
         for step in steps {
-            gain = gain.max(self.take(&mut after, step).map_or(Gain::Nothing, |taken| taken.gain));
+            gain = gain.max(self.take_exactly(&mut after, step).map_or(Gain::Nothing, |taken| taken.gain));
         }
         gain >= Gain::Closer
     }

@@ -7,27 +7,42 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `features`, `observer`, `conditions` | what a step shows: its outcome, the values of conditions, how close comparisons are, numbers of rows |
+//! | `features`, `observer`, `conditions`, `row_observer` | what a step shows: its outcome, the values of conditions, how close comparisons are, numbers of rows |
 //! | `pool` | the best path to each feature |
-//! | `trial` | executes the steps of a new path on the interpreter, and offers it to the pool |
-//! | `variations`, `stretch` | make a new path from kept ones, at random |
-//! | `milestones`, `settings` | try the likeliest variations of each path that has got somewhere new |
+//! | `trial`, `work` | take the steps of a new path on the interpreter, offer it to the pool, and count the effort |
+//! | `execution` | executes the paths that may add to the report |
+//! | `variations`, `random_repeats` | make a new path from kept ones, at random |
+//! | `milestones` | chooses the paths that have got somewhere new |
+//! | `next_steps`, `boundary_inputs`, `repeated_ends`, `settings` | try the likeliest variations of these paths |
+//! | `stretch`, `rounds` | repeat some consecutive steps |
+//! | `fresh_keys`, `rewriting`, `echoes` | adapt the inputs of repeated steps |
 //! | `leaps` | skips the millions of equal rounds before a counter reaches its limit |
 //!
 //! *Work* measures effort, in steps on a small world. A *cell* is an outcome of a command in one state of its row.
 //!
 //! The search only proposes paths. One counts after [`Evidence::follow`](crate::evidence::Evidence::follow) has executed it.
 
+mod boundary_inputs;
 mod conditions;
+mod echoes;
+mod execution;
 mod features;
+mod fresh_keys;
 mod leaps;
 mod milestones;
+mod next_steps;
 mod observer;
 mod pool;
+mod random_repeats;
+mod repeated_ends;
+mod rewriting;
+mod rounds;
+mod row_observer;
 mod settings;
 mod stretch;
 mod trial;
 mod variations;
+mod work;
 
 use super::boundaries::numbers_in_guards;
 use super::inputs::RandomInputs;
@@ -123,7 +138,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         let inputs = self.random_inputs();
         self.corpus.searches += 1;
         let observer = Observer::new(self.evidence, &inputs.constants);
-        let nesting = trial::nesting_of(self.setting.system);
+        let nesting = work::nesting_of(self.setting.system);
         let mut search = GuidedSearch {
             guard_numbers: numbers_in_guards(self.setting.system),
             needs_one_row: self.setting.needs_one_row(),

@@ -1,59 +1,52 @@
 //! Collects the *features* of each step of the guided search: its outcome, the values of the parts of guards and rules,
 //! and the shape of the rows. The search keeps a path that shows a new feature, as a fuzzer does with new coverage.
 //!
+//! A *sighting* is one occurrence of a feature. Say that `Join` has the guard `size < 10`, and is sent to an `Open`
+//! team of size 7. Before the step, the observer lists the sighting "in `Open`, `size < 10` is true", with the distance
+//! between 7 and 10. After the step, it adds sightings for the outcome, the rows and the rules. The search keeps the
+//! path if one of these features is new, or has a smaller distance than before.
+//!
 //! A *goal* is a path that the report still lacks, such as one to a *cell* (an outcome in a state) or to a violation of an
 //! *open* (undecided) rule. Features only steer the search, so leaving one out cannot make a verdict wrong.
 
-use super::conditions::Walk;
-use super::features::{Feature, FeatureKind, Sighting, bucket, plain};
+use super::conditions::{ConditionContext, Walk};
+use super::features::{FeatureKind, Sighting, StepFact};
+use super::row_observer::RowObserver;
 use crate::evidence::{Evidence, PathGoal};
 use crate::runs::targets::{MAX_HITS, RuleTarget};
 use crate::simulation::{Simulation, TakenStep};
 use crate::state_graph::Cell;
-use crate::support::fast_map::hash;
-use selvedge_spec::internal::add_fields;
 use selvedge_spec::interpret::{Input, Row, Scope, Value, World};
-use selvedge_spec::ir::{CommandId, EntityId, Expr, FieldId, Root, StateId, StepBody, System, Type};
+use selvedge_spec::ir::{CommandId, EntityId, Expr, StateId, StepBody, System};
 use std::collections::BTreeSet;
-use std::ops::RangeInclusive;
 
-/// The constants that may limit the length of a list. Random runs reach shorter lists, and longer ones cost too much.
-const LIST_LIMITS: RangeInclusive<i64> = 8..=256;
-
-/// Collects the features of steps.
+/// Collects the sightings of one step at a time.
 pub(super) struct Observer<'a> {
     system: &'a System,
-    /// All targets so far. Features name their conditions by address, so a target that is reached stays here.
+    /// The conditions of the rules and premises for which a path was sought when the search began. Features name their
+    /// conditions by address, so a target stays here after it is reached.
     targets: Vec<RuleTarget<'a>>,
     goals: Vec<PathGoal>,
-    /// The fields that open rules about single rows read.
-    watched_fields: BTreeSet<(EntityId, FieldId)>,
     /// The commands and states of the missing outcomes that only a stored number holds back; see [`Self::look_ahead`].
     behind_limits: BTreeSet<(CommandId, StateId)>,
     /// True if the values of the parts of guards are worth a search by themselves.
     pub(super) seeks_guards: bool,
-    /// The greatest constant that may limit the length of a list, also where no condition asks for that length.
-    long_list: Option<usize>,
-    /// The output of all observing methods. The caller clears it before each step, so that the buffer is reused.
-    pub(super) sightings: Vec<Sighting>,
+    rows: RowObserver<'a>,
+    /// The sightings since the last call of [`Self::begin_step`].
+    sightings: Vec<Sighting>,
 }
 
 impl<'a> Observer<'a> {
     pub(super) fn new(evidence: &Evidence<'a>, constants: &[Value]) -> Self {
         let system = evidence.setting.system;
         let targets = evidence.rule_goals().into_iter().filter_map(|goal| RuleTarget::new(system, goal)).collect();
-        let limits = constants.iter().filter_map(|constant| match constant {
-            Value::Int(number) if LIST_LIMITS.contains(number) => usize::try_from(*number).ok(),
-            _ => None,
-        });
         let mut observer = Self {
             system,
             targets,
             goals: Vec::new(),
-            watched_fields: BTreeSet::new(),
             behind_limits: BTreeSet::new(),
             seeks_guards: false,
-            long_list: limits.max(),
+            rows: RowObserver::new(system, constants),
             sightings: Vec::new(),
         };
         observer.update(evidence);
@@ -67,7 +60,7 @@ impl<'a> Observer<'a> {
 
         let open =
             self.targets.iter().filter(|it| matches!(it.goal, PathGoal::Decision(_)) && self.goals.contains(&it.goal));
-        self.watched_fields = open.flat_map(|target| fields_of_single_row(&target.condition)).collect();
+        self.rows.watch(open.map(|target| &target.condition));
     }
 
     pub(super) fn has_goals(&self) -> bool {
@@ -88,39 +81,85 @@ impl<'a> Observer<'a> {
         self.goals.iter().any(|goal| matches!(goal, PathGoal::Move(..)))
     }
 
-    /// Observes the guards of a command in the world before its step.
-    pub(super) fn observe_command(&mut self, simulation: &Simulation<'_>, id: CommandId, input: &Input) {
+    /// Returns the sightings of the current step so far.
+    pub(super) fn sightings(&self) -> &[Sighting] {
+        &self.sightings
+    }
+
+    /// Forgets the sightings of the previous step. If the next one is a command, observes its guards in the simulation
+    /// before it.
+    pub(super) fn begin_step(&mut self, before: &Simulation<'_>, command: Option<(CommandId, &Input)>) {
+        self.sightings.clear();
+        let Some((id, input)) = command else { return };
+
         let command = self.system.command(id);
-        let row = input.0[command.key_input].as_ref().and_then(|key| simulation.world.row(command.entity, key));
-        self.observe_guards(simulation, id, input, row, hash(row.map(|row| row.state)));
+        let row = input.0[command.key_input].as_ref().and_then(|key| before.world.row(command.entity, key));
+        self.observe_guards(before, id, input, row, ConditionContext::Guard(row.map(|row| row.state)));
+    }
+
+    /// Observes the outcomes of a step that has been taken, and the rows after it if it has had an effect.
+    pub(super) fn observe_result(&mut self, taken: &TakenStep, after: &World) {
+        for cell in &taken.cells {
+            self.sightings.push(StepFact::Outcome(*cell).sighting());
+        }
+        if taken.has_effect {
+            self.rows.observe_world(after, &mut self.sightings);
+        }
+    }
+
+    /// Observes the conditions of the targets after a step. Returns true if the step seems to decide an open rule, or
+    /// to reach a missing premise. Each target gives at most [`MAX_HITS`] such alarms.
+    pub(super) fn observe_rules(&mut self, before: &World, taken: &TakenStep, after: &Simulation<'_>) -> bool {
+        let mut is_hit = false;
+        for target in self.targets.iter_mut().filter(|it| self.goals.contains(&it.goal)) {
+            let scopes = match target.steps {
+                None if taken.has_effect => vec![Scope::world(self.system, &after.world)],
+                None => Vec::new(),
+                Some(body) => step_scopes(self.system, body, before, taken, &after.world),
+            };
+
+            // The scopes after the first one with the sought value are not evaluated, and so give no sightings.
+            let mut walk = Walk::new(FeatureKind::Rule, ConditionContext::Rule, &after.world, &mut self.sightings);
+            let has_sought_value = scopes
+                .into_iter()
+                .any(|scope| walk.evaluate_and_record(&target.condition, &scope.at(after.now)) == Some(target.sought));
+            if has_sought_value && target.hits < MAX_HITS {
+                target.hits += 1;
+                is_hit = true;
+            }
+        }
+        is_hit
+    }
+
+    /// Observes two consecutive outcomes of one command. A parser has one command, and its depth shows only in their
+    /// order.
+    pub(super) fn observe_outcome_pair(&mut self, earlier: Cell, later: Cell) {
+        let (command, _, earlier) = earlier;
+        let (later_command, _, later) = later;
+        if command == later_command {
+            self.sightings.push(StepFact::OutcomePair { command, earlier, later }.sighting());
+        }
+    }
+
+    /// Observes the row that a step with an effect has addressed.
+    pub(super) fn observe_addressed_row(&mut self, after: &Simulation<'_>, entity: EntityId, row: &Row) {
+        self.look_ahead(after, entity, row);
+        self.rows.observe_number_orders(entity, row, &mut self.sightings);
     }
 
     /// Observes the guards that would keep a row from the missing outcomes, if it were in their states.
     ///
     /// Take `collect: Full when self.stale >= 64`. Each `overwrite` then shows that it brings this outcome closer, also while the
     /// row is not yet `Full`, and nobody tries `collect`.
-    pub(super) fn look_ahead(&mut self, simulation: &Simulation<'_>, entity: EntityId, row: &Row) {
+    fn look_ahead(&mut self, simulation: &Simulation<'_>, entity: EntityId, row: &Row) {
         for (id, state) in self.behind_limits.clone() {
             let command = self.system.command(id);
             if command.entity == entity {
                 let mut input = Input(vec![None; command.inputs.len()]);
                 input.0[command.key_input] = Some(row.key.clone());
                 let moved = Row { state, ..row.clone() };
-                self.observe_guards(simulation, id, &input, Some(&moved), hash(("ahead", row.state, state)));
-            }
-        }
-    }
-
-    /// Observes the order of each number that an open rule reads and the other numbers of its row. A fault often puts two
-    /// counters out of step long before the rule breaks.
-    pub(super) fn observe_number_orders(&mut self, entity: EntityId, row: &Row) {
-        for (_, field) in self.watched_fields.iter().filter(|(own, _)| *own == entity) {
-            let Some(Value::Int(watched)) = &row.fields[field.0] else { continue };
-            for (index, other) in row.fields.iter().enumerate().filter(|(index, _)| *index != field.0) {
-                if let Some(Value::Int(other)) = other {
-                    self.sightings
-                        .push(plain(FeatureKind::Number, (entity, row.state, field, index, watched.cmp(other))));
-                }
+                let context = ConditionContext::GuardAhead { actual: row.state, assumed: state };
+                self.observe_guards(simulation, id, &input, Some(&moved), context);
             }
         }
     }
@@ -132,7 +171,7 @@ impl<'a> Observer<'a> {
         id: CommandId,
         input: &Input,
         row: Option<&Row>,
-        context: u64,
+        context: ConditionContext,
     ) {
         let command = self.system.command(id);
         let world = &simulation.world;
@@ -140,96 +179,14 @@ impl<'a> Observer<'a> {
 
         let scope = Scope::guard(self.system, world, command, input, row).at(simulation.now);
         let kind = if self.seeks_outcome_of(id) { FeatureKind::Goal(id) } else { FeatureKind::Guard };
-        let mut walk = Walk { kind, context, world, sightings: &mut self.sightings };
+        let mut walk = Walk::new(kind, context, world, &mut self.sightings);
         let guards = command.answers.at(state).iter().filter_map(|outcome| command.outcome(*outcome).guard.as_ref());
         for guard in guards {
-            if walk.condition(guard, &scope) != Some(false) {
+            if walk.evaluate_and_record(guard, &scope) != Some(false) {
                 break;
             }
         }
     }
-
-    /// Observes the result of a step. Returns true if it seems to decide an open rule, or to reach a missing premise.
-    /// Each target gives at most [`MAX_HITS`] such alarms.
-    pub(super) fn observe_result(&mut self, before: &World, taken: &TakenStep, after: &Simulation<'_>) -> bool {
-        for cell in &taken.cells {
-            self.sightings.push(plain(FeatureKind::Cell, cell));
-        }
-        if taken.has_effect {
-            self.observe_rows(&after.world);
-        }
-
-        let mut is_hit = false;
-        for target in self.targets.iter_mut().filter(|it| self.goals.contains(&it.goal)) {
-            let scopes = match target.steps {
-                None if taken.has_effect => vec![Scope::world(self.system, &after.world)],
-                None => Vec::new(),
-                Some(body) => step_scopes(self.system, body, before, taken, &after.world),
-            };
-
-            let mut walk =
-                Walk { kind: FeatureKind::Rule, context: 0, world: &after.world, sightings: &mut self.sightings };
-            let mut values = scopes.into_iter().map(|scope| walk.condition(&target.condition, &scope.at(after.now)));
-            if values.any(|value| value == Some(target.sought)) && target.hits < MAX_HITS {
-                target.hits += 1;
-                is_hit = true;
-            }
-        }
-        is_hit
-    }
-
-    /// Observes two consecutive outcomes of one command. A parser has one command, and its depth shows only in their
-    /// order.
-    pub(super) fn observe_outcome_pair(&mut self, earlier: Cell, later: Cell) {
-        let (earlier_command, _, earlier_outcome) = earlier;
-        let (later_command, _, later_outcome) = later;
-        if earlier_command == later_command {
-            self.sightings.push(plain(FeatureKind::Cell, ("order", earlier_command, earlier_outcome, later_outcome)));
-        }
-    }
-
-    /// Observes the shape of a world: the state of each row that a reference names, the positive numbers, the distance
-    /// of each list from `long_list`, and the number of rows in each state.
-    fn observe_rows(&mut self, world: &World) {
-        for (entity_index, entity) in self.system.entities.iter().enumerate() {
-            let mut counts = vec![0; entity.states.len()];
-            for row in world.rows(EntityId(entity_index)) {
-                counts[row.state.0] += 1;
-                for (field, (declared, value)) in entity.fields.iter().zip(&row.fields).enumerate() {
-                    if let (Type::Ref(target), Some(key)) = (&declared.ty, value) {
-                        let target_state = world.row(*target, key).map(|named| named.state);
-                        self.sightings.push(plain(FeatureKind::Rows, (entity_index, row.state, field, target_state)));
-                    }
-                    // A fee that is 0 in every run makes many a false invariant look true.
-                    if let Some(Value::Int(1..)) = value {
-                        self.sightings.push(plain(FeatureKind::Number, (entity_index, row.state, field)));
-                    }
-                    if let (Some(Value::List(elements)), Some(long)) = (value, self.long_list) {
-                        let missing = long.saturating_sub(elements.len());
-                        let feature = Feature {
-                            kind: FeatureKind::Rows,
-                            subject: hash((entity_index, field)),
-                            value: missing == 0,
-                        };
-                        self.sightings.push(Sighting { feature, distance: missing as u128 });
-                    }
-                }
-            }
-            for (state, count) in counts.into_iter().enumerate().filter(|(_, count)| *count > 0) {
-                self.sightings.push(plain(FeatureKind::Rows, (entity_index, state, bucket(count))));
-            }
-        }
-    }
-}
-
-/// Lists the fields that a condition reads, if it is about each row by itself.
-fn fields_of_single_row(condition: &Expr) -> Vec<(EntityId, FieldId)> {
-    let Expr::Quantified { entity, body, .. } = condition else { return Vec::new() };
-    let mut fields = BTreeSet::new();
-    if !body.relates_rows() {
-        add_fields(body, &Root::Bound(0), &mut fields);
-    }
-    fields.into_iter().map(|field| (*entity, field)).collect()
 }
 
 /// Returns the command and the state of a missing cell, if only the numbers of the row decide what that command answers there.

@@ -59,6 +59,10 @@ impl<'a> Path<'a> {
         Self { beginning, last: None, length: 0, skipped, end: start, last_cell: None }
     }
 
+    pub(super) fn begins_after_leap(&self) -> bool {
+        matches!(self.beginning, PathBeginning::AfterLeap(_))
+    }
+
     /// Returns the number of steps from the first world on.
     pub(super) fn unfolded_length(&self) -> u128 {
         self.skipped + self.length as u128

@@ -4,10 +4,15 @@
 //! infants. No change of one step brings it closer to that refusal. The room and its children all need the other age,
 //! which is the next variant of an enum, and the room needs a larger number of places.
 //!
-//! This only guesses: `take` offers each new path to the pool.
+//! So the path `Open(Infants, places: 3), Enrol(a, Infants)` becomes
+//! `Open(Preschool, places: 100), Enrol(a, Preschool)`. Then its end is repeated for new rows, with
+//! `Enrol(b, Preschool)` and so on, as long as that brings the guard closer.
+//!
+//! The new paths are not returned, because each repeated step offers its result to the pool of kept paths.
 
 use super::GuidedSearch;
 use super::pool::ListedPath;
+use super::repeated_ends::Creation;
 use super::stretch::Stretch;
 use crate::runs::boundaries::{number_inputs, set_number};
 use crate::simulation::RunStep;
@@ -20,7 +25,8 @@ const LARGE_LIMIT: i128 = 100;
 /// The number of the last creations from which a path is repeated.
 const LAST_ROWS: usize = 2;
 
-/// The number of rounds in which the new path has to catch up with the closest one so far.
+/// The number of consecutive repetitions without progress after which a path is given up. The new path needs some to
+/// catch up with the closest one so far.
 const IDLE_ROUNDS: usize = 4;
 
 impl GuidedSearch<'_, '_, '_> {
@@ -35,15 +41,19 @@ impl GuidedSearch<'_, '_, '_> {
         }
     }
 
-    /// Repeats the ends of a path for new rows, after raising the numbers of the steps before them.
+    /// Splits a path before each of its last steps that create a row. Raises the numbers in the first part, and repeats
+    /// the second part for further rows.
     fn try_larger_limits(&mut self, run: &ListedPath) {
         let system = self.runs.setting.system;
-        for (from, start) in self.creations(run).into_iter().rev().take(LAST_ROWS) {
-            let (earlier, last) = run.steps.split_at(from);
-            let raised: Vec<_> = earlier.iter().map(|step| with_large_numbers(system, step.clone())).collect();
-            let mut path = self.replayed(run.beginning, &[&raised, last].concat());
-            let mut stretch = Stretch::new(system, &start, last).with_fresh_keys(&start.world, &path.end.world);
-            self.repeat(&mut path, &mut stretch, IDLE_ROUNDS);
+        for Creation { position, before } in self.creations(run).into_iter().rev().take(LAST_ROWS) {
+            let (setup, repeated) = run.steps.split_at(position);
+            let raised: Vec<_> = setup.iter().map(|step| with_large_numbers(system, step.clone())).collect();
+            let mut path = self.replayed(run.beginning, &[&raised, repeated].concat());
+
+            // The rows that are new since `before` get other keys in each repetition. Those of the setup are shared.
+            let after = &path.end;
+            let mut stretch = Stretch::new(system, &before, repeated).with_fresh_keys(&before.world, &after.world);
+            self.repeat_while_closer(&mut path, &mut stretch, IDLE_ROUNDS);
         }
     }
 }

@@ -1,110 +1,65 @@
-//! Some consecutive steps of a path, which can be taken again later: for fresh rows, and with shifted instants.
+//! A *stretch* is some consecutive steps of a path that can be taken again later. A *round* is one such repetition.
 //!
-//! In `Found(1), Invite(7, team 1), Accept(7)`, the last two steps create the member 7. Taken again, they are
-//! `Invite(8, team 1), Accept(8)`: the team was there before them, so it is shared.
+//! By default a round repeats the steps as they are, except that the instants in their inputs move with the clock. Each
+//! of four methods lets it change one more thing:
 //!
-//! A *round* is one repetition. By default it repeats the steps as they are, apart from their instants. The methods
-//! `with_fresh_keys`, `with_echoes`, `counting_up` and `chained` each let it change one more thing.
+//! | method | original steps | first round | second round |
+//! |---|---|---|---|
+//! | `with_fresh_keys` | `Invite(7, team 1), Accept(7)` | `Invite(8, team 1), Accept(8)` | `Invite(9, team 1), Accept(9)` |
+//! | `chained` | `Reply(7, to 1)` | `Reply(8, to 7)` | `Reply(9, to 8)` |
+//! | `with_echoes` | `Ack(4)` while the row stores 4 | `Ack(5)` if it stores 5 | `Ack(6)` if it stores 6 |
+//! | `counting_up` | `Add(3)` | `Add(4)` | `Add(5)` |
 //!
-//! The values that name a row are only guessed: a wrong guess gives a useless path.
+//! Here 8 and 9 stand for any unused keys. All these changes are guesses, and a wrong one only gives a useless path.
 
+use super::echoes::Echoes;
+use super::fresh_keys::CreatedKeys;
+use super::rewriting::InputRewriter;
 use crate::runs::boundaries::{number_inputs, set_number};
-use crate::runs::stored::own_numbers;
 use crate::simulation::{RunStep, Simulation};
-use selvedge_spec::internal::values::nth;
-use selvedge_spec::interpret::{Value, World};
-use selvedge_spec::ir::{EntityId, Field, System, Type, TypeKind};
-
-/// The maximum number of values that are tried beyond the number of rows to find an unused key.
-const SPARE_KEYS: usize = 8;
+use selvedge_spec::interpret::World;
+use selvedge_spec::ir::System;
 
 pub(super) struct Stretch<'a> {
     system: &'a System,
     steps: Vec<RunStep>,
-    /// The instant before the first step.
+    /// The instant before the first of the original steps.
     started: i64,
-    /// The keys that each round replaces.
-    created: Vec<CreatedKey<'a>>,
-    echoes: Vec<Echo>,
+    keys: CreatedKeys<'a>,
+    echoes: Echoes,
     /// The number of rounds so far; `None` unless the stretch is [counting up](Self::counting_up).
     count: Option<i64>,
-    /// The replacements of the created keys in the last round; `None` unless the stretch is [chained](Self::chained).
-    last_keys: Option<Vec<Value>>,
-}
-
-/// A numeric input that was equal to a field of the addressed row, or one more, such as a sequence number. Later rounds
-/// set the input to the field's current value plus `offset`.
-struct Echo {
-    /// The index of the step.
-    position: usize,
-    input: usize,
-    field: usize,
-    offset: i64,
-}
-
-/// The key of a row that the steps have created. Of a record, only the last field that is no tenant is replaced.
-struct CreatedKey<'a> {
-    entity: EntityId,
-    /// The field that is replaced: the key itself, or that part of a record.
-    part: &'a Field,
-    /// True if the key is a record.
-    is_in_record: bool,
-    value: Value,
-}
-
-/// The field or the input in which a value stands.
-#[derive(Clone, Copy)]
-struct ValueSite<'a> {
-    field: &'a Field,
-    /// The entity, if the value is one of its keys or a part of one.
-    entity: Option<EntityId>,
-    is_in_record: bool,
-}
-
-impl CreatedKey<'_> {
-    /// Returns true if a value probably names the row. It must equal the key. Unless its type is a named one, it must
-    /// also be a key of the same entity, or stand in a field of the same name.
-    fn is_meant(&self, site: ValueSite<'_>, ty: &Type, value: &Value) -> bool {
-        // Within records, only the very same field counts. Parts of two different keys, such as the plate of a car and
-        // the name of a booking, may have the same type and even the same value.
-        if site.is_in_record && self.is_in_record {
-            return std::ptr::eq(site.field, self.part) && *value == self.value;
-        }
-
-        let is_same_place = match site.entity {
-            Some(entity) => entity == self.entity,
-            None => site.field.name.text == self.part.name.text,
-        };
-        *value == self.value && *ty == self.part.ty && (is_same_place || matches!(ty, Type::Named(_)))
-    }
 }
 
 impl<'a> Stretch<'a> {
-    /// A stretch that addresses the same rows each time. `start` is the simulation before its steps.
+    /// Creates a stretch that addresses the same rows each time. `start` is the simulation before its steps.
     pub(super) fn new(system: &'a System, start: &Simulation<'_>, steps: &[RunStep]) -> Self {
         Self {
             system,
             steps: steps.to_vec(),
             started: start.now,
-            created: Vec::new(),
-            echoes: Vec::new(),
+            keys: CreatedKeys::default(),
+            echoes: Echoes::default(),
             count: None,
-            last_keys: None,
         }
     }
 
-    /// Replaces in each round the rows that the steps have created between two worlds.
-    pub(super) fn with_fresh_keys(mut self, before: &World, after: &World) -> Self {
-        let system = self.system;
-        for (entity, row) in after.all_rows().filter(|(entity, _)| entity.0 < system.entities.len()) {
-            if before.row(entity, &row.key).is_none()
-                && let Some((part, value)) = own_part(system, &system.entity(entity).key, &row.key)
-            {
-                let is_in_record = matches!(row.key, Value::Record(_));
-                self.created.push(CreatedKey { entity, part, is_in_record, value: value.clone() });
-            }
-        }
-        self
+    /// Lets each round use new keys for the rows that the steps have created. These are the rows that exist in the
+    /// world `after` the steps, but not in the world `before` them.
+    pub(super) fn with_fresh_keys(self, before: &World, after: &World) -> Self {
+        Self { keys: CreatedKeys::between(self.system, before, after), ..self }
+    }
+
+    /// Lets each new row refer to that of the round before. Returns `None` unless the stretch has fresh keys for rows
+    /// that can refer to others of their entity.
+    pub(super) fn chained(self) -> Option<Self> {
+        Some(Self { keys: self.keys.chained(self.system)?, ..self })
+    }
+
+    /// Lets each numeric input that matched a field of the addressed row follow that field. `start` is the simulation
+    /// before the steps.
+    pub(super) fn with_echoes(self, start: &Simulation<'_>) -> Self {
+        Self { echoes: Echoes::find(self.system, start, &self.steps), ..self }
     }
 
     /// Raises each number of a client's command by one in each round. That fills a list which takes no number twice.
@@ -117,64 +72,7 @@ impl<'a> Stretch<'a> {
         if self.steps.iter().any(has_number) { Some(Self { count: Some(0), ..self }) } else { None }
     }
 
-    /// Lets each new row refer to that of the round before, as a reply does to the last reply. Returns `None` unless the
-    /// rows can refer to others of their entity.
-    pub(super) fn chained(self) -> Option<Self> {
-        let refers_to_own_kind = |key: &CreatedKey<'_>| {
-            self.system.entity(key.entity).fields.iter().any(|it| it.ty == Type::Ref(key.entity))
-        };
-        if !self.created.iter().any(refers_to_own_kind) {
-            return None;
-        }
-        let keys = self.created.iter().map(|key| key.value.clone()).collect();
-        Some(Self { last_keys: Some(keys), ..self })
-    }
-
-    /// Lets the inputs follow the fields that they were equal to; see [`Echo`].
-    pub(super) fn with_echoes(mut self, start: &Simulation<'_>) -> Self {
-        let mut simulation = start.clone();
-        for (position, step) in self.steps.iter().enumerate() {
-            if let RunStep::Command(id, values) = step
-                && let command = self.system.command(*id)
-                && command.from.is_none()
-            {
-                for (input, sent) in number_inputs(command, values) {
-                    let fields = own_numbers(command, values, &simulation.world);
-                    let offsets = fields.filter_map(|(field, stored)| Some((sent.checked_sub(stored)?, field)));
-                    if let Some((offset, field)) = offsets.filter(|(offset, _)| (0..=1).contains(offset)).min() {
-                        self.echoes.push(Echo { position, input, field, offset });
-                    }
-                }
-            }
-            simulation.take(step);
-        }
-        self
-    }
-
-    /// Gives the step at a position the numbers that it echoes in a world.
-    pub(super) fn echo(&self, position: usize, step: &mut RunStep, world: &World) {
-        let RunStep::Command(id, values) = step else { return };
-        let command = self.system.command(*id);
-        for echo in self.echoes.iter().filter(|echo| echo.position == position) {
-            if let Some((_, stored)) = own_numbers(command, values, world).find(|(field, _)| *field == echo.field) {
-                set_number(self.system, command, values, echo.input, i128::from(stored) + i128::from(echo.offset));
-            }
-        }
-    }
-
-    /// Returns true if the step at a position has addressed the same row as the one before it. In a later round, a message
-    /// may choose that row.
-    pub(super) fn stays_with_row(&self, position: usize) -> bool {
-        let [.., RunStep::Command(earlier_id, earlier_input), RunStep::Command(later_id, later_input)] =
-            &self.steps[..=position]
-        else {
-            return false;
-        };
-        let [earlier, later] = [earlier_id, later_id].map(|id| self.system.command(*id));
-        earlier.entity == later.entity && earlier_input.0[earlier.key_input] == later_input.0[later.key_input]
-    }
-
-    /// Begins another round at the end of a path, and returns its steps.
+    /// Begins another round at the end of a path, and returns its steps. They still need [`Self::apply_echoes`].
     pub(super) fn next_round(&mut self, end: &Simulation<'_>) -> Vec<RunStep> {
         let mut steps = self.steps.clone();
         if let Some(count) = &mut self.count {
@@ -184,91 +82,27 @@ impl<'a> Stretch<'a> {
             }
         }
 
-        let fresh = self.fresh_values(&end.world);
-        let last = self.last_keys.as_mut().map(|keys| std::mem::replace(keys, fresh.clone())).unwrap_or_default();
-        let shift = end.now - self.started;
-        let round = Repetition { stretch: self, fresh, last, shift };
-        for step in &mut steps {
-            let RunStep::Command(id, input) = step else { continue };
-            let command = self.system.command(*id);
-            for (index, (field, value)) in command.inputs.iter().zip(&mut input.0).enumerate() {
-                let entity = (index == command.key_input).then_some(command.entity);
-                *value = value
-                    .as_ref()
-                    .map(|value| round.moved(ValueSite { field, entity, is_in_record: false }, &field.ty, value));
-            }
-        }
+        self.keys.choose_fresh_values(self.system, &end.world);
+        let rewriter = InputRewriter { system: self.system, keys: &self.keys, shift: end.now - self.started };
+        steps.iter_mut().for_each(|step| rewriter.rewrite(step));
         steps
     }
 
-    /// Returns an unused value for each created key. Equal keys get equal values, as do an order and its payment.
-    fn fresh_values(&self, world: &World) -> Vec<Value> {
-        if self.created.is_empty() {
-            return Vec::new();
-        }
-
-        let system = self.system;
-        let rows = world.all_rows().filter(|(entity, _)| entity.0 < system.entities.len());
-        let parts = rows.filter_map(|(entity, row)| own_part(system, &system.entity(entity).key, &row.key));
-        let used: Vec<&Value> = parts.map(|(_, value)| value).collect();
-
-        let mut fresh: Vec<Value> = Vec::new();
-        for key in &self.created {
-            let equal =
-                self.created.iter().zip(&fresh).find(|(it, _)| it.value == key.value && it.part.ty == key.part.ty);
-            let candidates =
-                (0..used.len() + fresh.len() + SPARE_KEYS).rev().map(|index| nth(system, &key.part.ty, index));
-            let unused = || candidates.into_iter().find(|value| !used.contains(&value) && !fresh.contains(value));
-            fresh.push(equal.map(|(_, value)| value.clone()).or_else(unused).unwrap_or_else(|| key.value.clone()));
-        }
-        fresh
-    }
-}
-
-/// One repetition of a stretch.
-struct Repetition<'r, 'a> {
-    stretch: &'r Stretch<'a>,
-    /// The replacement of each created key.
-    fresh: Vec<Value>,
-    /// In a chain, the replacements of the round before. Each takes the place of any older key of its entity.
-    last: Vec<Value>,
-    /// The milliseconds since the original steps.
-    shift: i64,
-}
-
-impl Repetition<'_, '_> {
-    /// Returns a value for this round: with fresh keys in place of the created ones, and with shifted instants.
-    fn moved(&self, site: ValueSite<'_>, ty: &Type, value: &Value) -> Value {
-        let Stretch { system, created, .. } = self.stretch;
-        match (value, ty, system.underlying_kind(ty)) {
-            (_, Type::Ref(entity), _) => {
-                let key = &system.entity(*entity).key;
-                self.moved(ValueSite { field: key, entity: Some(*entity), is_in_record: false }, &key.ty, value)
-            }
-            (Value::Record(values), _, Some(TypeKind::Record(fields))) => {
-                let parts = fields.iter().zip(values.iter());
-                let moved = parts.map(|(field, it)| {
-                    Some(self.moved(ValueSite { field, is_in_record: true, ..site }, &field.ty, it.as_ref()?))
-                });
-                Value::Record(moved.collect())
-            }
-            (Value::Timestamp(_), ..)
-                if self.shift != 0
-                    && let Some(millis) = value.millis() =>
-            {
-                Value::instant(i128::from(millis) + i128::from(self.shift))
-            }
-            _ => match created.iter().position(|key| key.is_meant(site, ty, value)) {
-                Some(index) => self.fresh[index].clone(),
-                None => self.last_key_for(site).unwrap_or(value).clone(),
-            },
-        }
+    /// Updates the inputs of a step that follow a field. This needs the world just before that step, which exists only
+    /// once the earlier steps of the round have been taken. `position` is the index of the step in its round.
+    pub(super) fn apply_echoes(&self, position: usize, step: &mut RunStep, world: &World) {
+        self.echoes.apply(self.system, position, step, world);
     }
 
-    /// In a chain, returns the key of the round before that belongs at a site.
-    fn last_key_for(&self, site: ValueSite<'_>) -> Option<&Value> {
-        let belongs = |key: &CreatedKey<'_>| site.entity == Some(key.entity) && std::ptr::eq(site.field, key.part);
-        self.last.get(self.stretch.created.iter().position(belongs)?)
+    /// Returns true if the original step at a position has addressed the same row as the step before it.
+    pub(super) fn shares_row_with_previous(&self, position: usize) -> bool {
+        let [.., RunStep::Command(earlier_id, earlier_input), RunStep::Command(later_id, later_input)] =
+            &self.steps[..=position]
+        else {
+            return false;
+        };
+        let [earlier, later] = [earlier_id, later_id].map(|id| self.system.command(*id));
+        earlier.entity == later.entity && earlier_input.0[earlier.key_input] == later_input.0[later.key_input]
     }
 }
 
@@ -280,17 +114,5 @@ fn raise_numbers(system: &System, step: &mut RunStep, amount: i64) {
         for (index, number) in number_inputs(command, input).collect::<Vec<_>>() {
             set_number(system, command, input, index, i128::from(number) + i128::from(amount));
         }
-    }
-}
-
-/// Returns the last part of a key that is no tenant, with its field.
-fn own_part<'a, 'v>(system: &'a System, field: &'a Field, value: &'v Value) -> Option<(&'a Field, &'v Value)> {
-    match (value, system.underlying_kind(&field.ty)) {
-        _ if system.is_tenant(&field.ty) => None,
-        (Value::Record(values), Some(TypeKind::Record(fields))) => {
-            let mut parts = fields.iter().zip(values.iter()).rev();
-            parts.find_map(|(field, value)| own_part(system, field, value.as_ref()?))
-        }
-        _ => Some((field, value)),
     }
 }

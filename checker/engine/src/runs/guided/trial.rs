@@ -1,43 +1,29 @@
-//! Takes the steps of a new path on the interpreter, and offers each prefix to the pool.
+//! Takes the steps of a new path on the interpreter, and offers the path after each step to the pool.
 //!
-//! The observer lists the *features* that a step shows (its *sightings*): its *cell*, which is its outcome in a state,
-//! the values of conditions, and so on. The *pool* keeps the best path to each feature. Only a path that may add to the
-//! report is *executed* on the system under check, and only that execution counts for a verdict.
+//! A *feature* is something that a step can show, such as its *cell* (its outcome in a state) or the value of a
+//! comparison. The *pool* keeps the best path to each feature. A step passes through three stages:
 //!
-//! A *leap* skips many equal rounds of steps; the *unfolded* length of a path includes the skipped steps. The *corpus*
-//! records the cells that runs have reached, and the runs to new cells.
+//! 1. `observe_step` lets the observer list the step's features, as *sightings*. They stay there until the next step.
+//! 2. The pool rates each sighting with a [`Gain`]: `Nothing` < `Shorter` < `Closer` < `New`. If the pool has a path on
+//!    which `count < 10` is true with a count of 7, then a count of 8 is `Closer`, and a count of 10 is `New`.
+//! 3. `append` stores the path wherever it is of use, and executes it on the system under check if it may add to the
+//!    report. Only that execution counts for a verdict.
 //!
-//! *Work* is the search's measure of effort. A step on a small world costs one unit.
+//! A path begins in an initial world, or after a *leap* that has skipped many equal rounds of steps. Its *unfolded*
+//! length includes the skipped steps. The *corpus* records the cells that any run has reached.
 
 use super::GuidedSearch;
-use super::features::FeatureKind;
+use super::execution::PathExecution;
+use super::features::{FeatureKind, Sighting};
 use super::pool::{Gain, Path, PathBeginning};
-use crate::entity_reads::quantifier_depth;
-use crate::runs::stored::stored_elements;
-use crate::runs::{FOUND_BY_RUN, MAX_EXECUTED_STEPS};
+use super::work::{REPLAYS_PER_WORK, SIGHTINGS_PER_WORK};
+use crate::runs::MAX_SHORT_PATH_STEPS;
 use crate::simulation::{Run, RunStep, Simulation, TakenStep};
-use selvedge_spec::internal::{operands, searched_condition};
 use selvedge_spec::interpret::{World, due_at};
-use selvedge_spec::ir::{Expr, Outcome, System, Target};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// A step costs one more unit of work for this many rows and messages.
-const SIZE_PER_WORK: usize = 8;
-
-/// A step costs one more unit for this many elements of lists.
-const ELEMENTS_PER_WORK: usize = 48;
-
-/// Nested quantifiers cost another for this many combinations of rows.
-const EVALUATIONS_PER_WORK: usize = 64;
-
-/// A step costs another for this many features. A rule about pairs of rows has them for each pair.
-const SIGHTINGS_PER_WORK: usize = 32;
-
-/// The number of replayed steps that cost one unit of work, because nothing observes them.
-const REPLAYS_PER_WORK: usize = 3;
-
-/// The inference gets one in this many worlds, besides those with a new feature.
+/// The inference of invariants gets one in this many worlds, besides those with a new feature.
 const STEPS_PER_SAMPLE: usize = 4;
 
 /// The maximum number of rows and messages of such a world. Testing a guess about pairs in a larger one costs too much.
@@ -47,36 +33,28 @@ const MAX_SAMPLE_SIZE: usize = 40;
 #[derive(Clone, Copy)]
 pub(super) struct StepGain {
     pub(super) has_effect: bool,
+    /// The greatest gain among the step's sightings.
     pub(super) gain: Gain,
 }
 
-/// The steps of a path from a first world that the system under check executes.
-enum StepsToExecute<'a> {
-    All,
-    /// The last step, from this state before it. If that decides a rule, the whole path is executed as its evidence.
-    LastFrom(Simulation<'a>),
-}
-
-/// The news that a step has brought.
+/// The findings about a step, as they were before its path was offered to the pool.
 #[derive(Clone, Copy)]
-struct StepNews {
-    result: StepGain,
-    may_reach_goal: bool,
-    has_new_cell: bool,
+pub(super) struct StepNews {
+    pub(super) result: StepGain,
+    /// True if the step seems to decide an open rule, or to reach a missing premise.
+    pub(super) may_reach_goal: bool,
+    /// True if the step has added a cell to the corpus.
+    pub(super) has_new_cell: bool,
+    /// True if the rows after the step have a shape that the pool lacks.
+    pub(super) has_new_rows: bool,
 }
 
 impl<'a> GuidedSearch<'_, '_, 'a> {
-    /// Returns the further work of a step if quantifiers are nested. Each level multiplies it by the number of rows.
-    fn nested_work(&self, simulation: &Simulation<'_>) -> usize {
-        let evaluations = if self.nesting < 2 { 0 } else { simulation.size().saturating_pow(self.nesting) };
-        (evaluations / EVALUATIONS_PER_WORK).min(self.max_work)
-    }
-
     /// Offers all beginnings of a run to the pool.
     pub(super) fn try_run(&mut self, run: &Run) {
         let mut path = self.empty_path(PathBeginning::FirstWorld(run.first));
         for step in &run.steps {
-            self.take(&mut path, step.clone());
+            self.take_exactly(&mut path, step.clone());
         }
     }
 
@@ -95,18 +73,18 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Takes a step that comes from another path, as nearly as this one allows: a timer waits until it is due, and a
     /// delivery that changes nothing takes another message that is owed to its command.
-    pub(super) fn take_alike(&mut self, path: &mut Path<'a>, step: RunStep) -> Option<StepGain> {
-        let RunStep::Command(id, _) = step else { return self.take(path, step) };
+    pub(super) fn take_adapted(&mut self, path: &mut Path<'a>, step: RunStep) -> Option<StepGain> {
+        let RunStep::Command(id, _) = step else { return self.take_exactly(path, step) };
         if let Some(wait) = self.wait_for_timer(&path.end, &step) {
-            self.take(path, wait);
+            self.take_exactly(path, wait);
         }
 
-        let taken = self.take(path, step);
+        let taken = self.take_exactly(path, step);
         if taken.is_some_and(|taken| taken.has_effect) || self.runs.setting.system.command(id).from.is_none() {
             return taken;
         }
         let owed = path.end.deliveries().into_iter().find(|delivery| delivery.command == id && delivery.is_owed);
-        owed.and_then(|other| self.take(path, other.into_step())).or(taken)
+        owed.and_then(|other| self.take_exactly(path, other.into_step())).or(taken)
     }
 
     fn wait_for_timer(&self, simulation: &Simulation<'_>, step: &RunStep) -> Option<RunStep> {
@@ -118,81 +96,66 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         if due > simulation.now { Some(RunStep::Wait(due - simulation.now)) } else { None }
     }
 
-    /// Takes a step, and appends it to the path if it has an effect. Returns `None` if it is not possible.
-    pub(super) fn take(&mut self, path: &mut Path<'a>, step: RunStep) -> Option<StepGain> {
-        self.work += 1 + path.end.size() / SIZE_PER_WORK + self.nested_work(&path.end);
-        self.work += stored_elements(&path.end.world) / ELEMENTS_PER_WORK;
+    /// Takes a step, appends it to the path if it has an effect, and offers the result to the pool. Returns `None` if
+    /// the step is not possible.
+    pub(super) fn take_exactly(&mut self, path: &mut Path<'a>, step: RunStep) -> Option<StepGain> {
+        self.work += self.work_of_step(&path.end);
         if path.length >= self.runs.setting.max_depth() {
             return None;
         }
 
-        self.observer.sightings.clear();
-        if let RunStep::Command(id, input) = &step {
-            self.observer.observe_command(&path.end, *id, input);
-        }
-        let before = path.end.world.clone();
-        let to_execute = if path.length > MAX_EXECUTED_STEPS {
-            StepsToExecute::LastFrom(path.end.clone())
-        } else {
-            StepsToExecute::All
-        };
+        let command = if let RunStep::Command(id, input) = &step { Some((*id, input)) } else { None };
+        self.observer.begin_step(&path.end, command);
+        let world_before = path.end.world.clone();
+        let end_of_long_path = if path.length > MAX_SHORT_PATH_STEPS { Some(path.end.clone()) } else { None };
         let taken = path.end.take(&step)?;
-        let news = self.observe_step(path, &before, &taken);
 
+        let news = self.observe_step(path, &world_before, &taken);
+        let execution = self.choose_execution(path, news, end_of_long_path);
         if taken.has_effect {
-            self.append(path, step, news, to_execute);
+            self.append(path, step, news, execution);
         } else if news.may_reach_goal || news.result.gain > Gain::Nothing {
             // Longer paths do not need a step that changes nothing, so only a copy of the path gets it.
-            self.append(&mut path.clone(), step, news, to_execute);
+            self.append(&mut path.clone(), step, news, execution);
         }
         Some(news.result)
     }
 
-    /// Completes the sightings of a step that has been taken but not appended, and adds its cells to the corpus.
+    /// Completes and rates the sightings of a step that has been taken but not appended. Adds its cells to the corpus.
     fn observe_step(&mut self, path: &mut Path<'a>, before: &World, taken: &TakenStep) -> StepNews {
-        let may_reach_goal = self.observer.observe_result(before, taken, &path.end);
+        self.observer.observe_result(taken, &path.end.world);
+        let may_reach_goal = self.observer.observe_rules(before, taken, &path.end);
         if taken.has_effect {
             self.observe_change(path, taken);
         }
-        self.work += self.observer.sightings.len() / SIGHTINGS_PER_WORK;
+        let sightings = self.observer.sightings();
+        self.work += sightings.len() / SIGHTINGS_PER_WORK;
 
-        // The corpus holds runs from a first world, so it gets no path that has skipped steps by a leap.
-        let has_leapt = matches!(path.beginning, PathBeginning::AfterLeap(_));
-        let has_new_cell = !has_leapt && self.runs.corpus.add_cells(&taken.cells);
+        // The corpus holds runs from an initial world, so it gets no path that has skipped steps by a leap.
+        let has_new_cell = !path.begins_after_leap() && self.runs.corpus.add_cells(&taken.cells);
 
-        let length = path.unfolded_length() + 1;
-        let gain = self.observer.sightings.iter().map(|it| self.pool.gain(*it, length)).max().unwrap_or(Gain::Nothing);
-        StepNews { result: StepGain { has_effect: taken.has_effect, gain }, may_reach_goal, has_new_cell }
+        let length_with_step = path.unfolded_length() + 1;
+        let gain_of = |sighting: &Sighting| self.pool.gain(*sighting, length_with_step);
+        let gain = sightings.iter().map(gain_of).max().unwrap_or(Gain::Nothing);
+        let mut of_rows = sightings.iter().filter(|it| it.feature.kind == FeatureKind::Rows);
+        let has_new_rows = gain == Gain::New && of_rows.any(|it| gain_of(it) == Gain::New);
+        StepNews { result: StepGain { has_effect: taken.has_effect, gain }, may_reach_goal, has_new_cell, has_new_rows }
     }
 
-    /// Appends the observed step, offers the path to the pool and the corpus, and executes it if it may add to the report.
-    fn append(&mut self, path: &mut Path<'a>, step: RunStep, news: StepNews, to_execute: StepsToExecute<'a>) {
-        let StepGain { has_effect, gain } = news.result;
+    /// Appends the observed step, offers the path to the pool and the corpus, and executes it if that was chosen.
+    fn append(&mut self, path: &mut Path<'a>, step: RunStep, news: StepNews, execution: Option<PathExecution<'a>>) {
         self.pool.push(path, step);
         self.sample_world(&path.end, news.result);
 
-        let has_new_rows = gain == Gain::New && self.shows_new_rows(path);
-        if gain > Gain::Nothing {
-            self.keep(path, has_effect);
+        if news.result.gain > Gain::Nothing {
+            self.keep(path, news.result.has_effect);
         }
         if news.has_new_cell {
             self.runs.corpus.runs_to_new_cells.push(self.pool.run(path));
         }
-
-        // Only the execution tells which moves an `also` has taken.
-        let may_show_move = has_new_rows && self.observer.seeks_move();
-        let is_new_after_leap = gain == Gain::New && matches!(path.beginning, PathBeginning::AfterLeap(_));
-        if news.may_reach_goal {
-            self.execute(path, StepsToExecute::All);
-        } else if news.has_new_cell || may_show_move || is_new_after_leap {
-            self.execute(path, to_execute);
+        if let Some(execution) = execution {
+            self.execute(path, execution);
         }
-    }
-
-    /// Returns true if the last step of a path leads to rows of a kind that the pool does not have yet.
-    fn shows_new_rows(&self, path: &Path<'a>) -> bool {
-        let mut of_rows = self.observer.sightings.iter().filter(|it| it.feature.kind == FeatureKind::Rows);
-        of_rows.any(|it| self.pool.gain(*it, path.unfolded_length()) == Gain::New)
     }
 
     /// Observes the features that only a step with an effect has, and notes its outcome in the path.
@@ -206,8 +169,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let Some((id, input)) = taken.commands.first() else { return };
         let command = self.runs.setting.system.command(*id);
         if let Some(row) = input.0[command.key_input].as_ref().and_then(|key| path.end.world.row(command.entity, key)) {
-            self.observer.look_ahead(&path.end, command.entity, row);
-            self.observer.observe_number_orders(command.entity, row);
+            self.observer.observe_addressed_row(&path.end, command.entity, row);
         }
     }
 
@@ -220,29 +182,12 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
     }
 
-    /// Executes a path on the system under check, and forgets the goals that it reaches.
-    fn execute(&mut self, path: &Path<'a>, to_execute: StepsToExecute<'a>) {
-        match (path.beginning, to_execute) {
-            (PathBeginning::AfterLeap(_), _) => self.execute_after_leap(path),
-            (PathBeginning::FirstWorld(_), StepsToExecute::All) => {
-                self.runs.evidence.follow(self.pool.run(path), FOUND_BY_RUN);
-            }
-            (PathBeginning::FirstWorld(_), StepsToExecute::LastFrom(start)) => {
-                let decided = self.runs.evidence.follow_after(&start, &self.pool.last_steps(path, 1));
-                if !decided.is_empty() {
-                    self.runs.evidence.follow(self.pool.run(path), FOUND_BY_RUN);
-                }
-            }
-        }
-        self.observer.update(self.runs.evidence);
-        self.pool.drop_reached_goals(&self.observer);
-    }
-
     /// Keeps a path for each feature of its last step for which it is the best.
     fn keep(&mut self, path: &Path<'a>, has_effect: bool) {
         let shared = Rc::new(path.clone());
         let mut best = Gain::Nothing;
-        for sighting in &self.observer.sightings {
+        for sighting in self.observer.sightings() {
+            // The gain is rated again, because an earlier sighting of this step may have had the same feature.
             let gain = self.pool.gain(*sighting, path.unfolded_length());
             if gain > Gain::Nothing {
                 self.pool.keep(*sighting, gain, &shared);
@@ -255,27 +200,4 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             self.last_progress = self.work;
         }
     }
-}
-
-/// Returns the deepest nesting of quantifiers in a step. One level of a rule is paid for by its features.
-pub(super) fn nesting_of(system: &System) -> u32 {
-    let outcomes = system.commands.iter().flat_map(|command| &command.outcomes);
-    let rules = system.rules.iter().filter_map(searched_condition).map(|it| depth_with_keys(it).saturating_sub(1));
-    outcomes.map(nesting_in).chain(rules).max().unwrap_or(0)
-}
-
-fn nesting_in(outcome: &Outcome) -> u32 {
-    let values = outcome.sources().flat_map(operands).chain(outcome.guard.clone()).map(|it| depth_with_keys(&it));
-    let targets = outcome.also.iter().map(|also| match &also.target {
-        Target::One(lookup) => depth_with_keys(&Expr::Path(lookup.key.clone())),
-        Target::Each { condition, .. } => 1 + depth_with_keys(condition),
-    });
-    values.chain(targets).max().unwrap_or(0)
-}
-
-/// Returns the depth of the quantifiers, as if each computed key stood within the innermost one.
-fn depth_with_keys(expr: &Expr) -> u32 {
-    let mut of_keys = 0;
-    expr.visit_paths(&mut |path| of_keys = of_keys.max(path.root.computed_key().map_or(0, quantifier_depth)));
-    quantifier_depth(expr) + of_keys
 }

@@ -1,15 +1,14 @@
-//! Makes new paths from kept ones at random, as the mutators of a fuzzer do.
+//! Makes new paths from kept ones at random, as the mutators of a fuzzer do: it extends a path, edits one of its steps,
+//! or leaves it to `random_repeats` to repeat some steps.
 //!
-//! The methods here return no path. `take` and `take_alike` append a step, and themselves offer the result to the pool
-//! of kept paths. A *stretch* is some consecutive steps that can be repeated, and a *round* is one repetition. A step
-//! *brings something closer* if it lowers the distance between the sides of a comparison.
+//! The methods here return no path, because taking a step also offers the result to the pool of kept paths.
+//! `take_exactly` takes a step as it is. `take_adapted` is for a step from another path: it first waits until a timer
+//! is due, and it replaces a message that changes nothing by one that is waiting.
 //!
 //! All of this only guesses, but moving a random draw changes the paths in reports.
 
 use super::GuidedSearch;
-use super::pool::{Gain, KeptPath, Path};
-use super::stretch::Stretch;
-use super::trial::StepGain;
+use super::pool::{KeptPath, Path};
 use crate::runs::boundaries::{number_inputs, set_number};
 use crate::runs::odds::Odds;
 use crate::runs::stored::{own_lists, own_numbers};
@@ -25,10 +24,7 @@ const EXTENSIONS: [usize; 6] = [1, 2, 3, 5, 8, 16];
 const TRIES: usize = 4;
 
 /// The maximum length of a path that is taken again from its start. A longer one is only extended.
-const MAX_REPLAYED: usize = 200;
-
-/// The choices for the number of rounds that a stretch gets without bringing anything closer.
-const IDLE_ROUNDS: [usize; 8] = [1, 1, 1, 2, 2, 3, 5, 12];
+pub(super) const MAX_REPLAYED: usize = 200;
 
 #[derive(Clone, Copy)]
 enum PathVariation {
@@ -81,7 +77,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let mut path = kept.clone();
         self.extend(&mut path);
         for step in self.pool.last_steps(kept, 1) {
-            self.take_alike(&mut path, step);
+            self.take_adapted(&mut path, step);
         }
     }
 
@@ -94,11 +90,11 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Sometimes waits, and then tries random commands until one changes something. Returns that one.
     pub(super) fn take_effective_step(&mut self, path: &mut Path<'a>, tries: usize) -> Option<RunStep> {
         if let Some(wait) = self.inputs.wait(&path.end) {
-            self.take(path, wait);
+            self.take_exactly(path, wait);
         }
         for _ in 0..tries {
             let step = self.next_command(&path.end)?;
-            if self.take(path, step.clone()).is_some_and(|taken| taken.has_effect) {
+            if self.take_exactly(path, step.clone()).is_some_and(|taken| taken.has_effect) {
                 return Some(step);
             }
         }
@@ -152,7 +148,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
     }
 
-    /// Inserts steps, drops one or gives one another input, and takes the rest again.
+    /// Inserts steps, drops one or gives one another input, and takes the rest again. `path` has the steps before the
+    /// edited position, and `rest` those from there on.
     fn edit(&mut self, kept: &KeptPath<'a>) {
         let mut run = self.pool.listed(&kept.path);
         let position =
@@ -171,11 +168,12 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             _ => rest[0] = self.inputs.varied(&rest[..1], &path.end).unwrap_or_else(|| rest[0].clone()),
         }
         for step in rest {
-            self.take_alike(&mut path, step);
+            self.take_adapted(&mut path, step);
         }
     }
 
-    /// Changes a number of a step by about the distance of a comparison, which may depend on it.
+    /// Changes a number of a step by about `distance`. The path was kept for a comparison that gets its other value if
+    /// one side changes by that amount, and the number may flow into that side.
     fn shift_number(&mut self, step: &mut RunStep, distance: u128) {
         let Ok(distance) = i64::try_from(distance) else { return };
         let shift = self.inputs.one_of(&[distance, distance - 1]) * self.inputs.one_of(&[1, -1]);
@@ -201,89 +199,5 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             }
             _ => {}
         }
-    }
-
-    /// Repeats the end of a path, or a part of it, for new rows or for the same.
-    fn repeat_own_stretch(&mut self, kept: &Path<'a>) {
-        let run = self.pool.listed(kept);
-        let length = run.steps.len();
-        let from = if self.inputs.random.bool() {
-            length - self.inputs.random.usize(1..=length.min(3))
-        } else {
-            self.inputs.random.usize(..length)
-        };
-        let to = if self.inputs.one_in(4) { self.inputs.random.usize(from + 1..=length) } else { length };
-
-        let start = self.replayed(run.beginning, &run.steps[..from]);
-        let mut path = if to == length { kept.clone() } else { self.replayed(run.beginning, &run.steps[..to]) };
-        let mut stretch = self.random_stretch(&start, &run.steps[from..to], &path);
-        self.repeat_often(&mut path, &mut stretch);
-        for step in &run.steps[to..] {
-            self.take_alike(&mut path, step.clone());
-        }
-    }
-
-    /// Appends the steps of another path. The rows that it creates early are shared, and the later ones are new.
-    fn splice(&mut self, kept: &Path<'a>) {
-        let Some(other) = self.pool.choose(&mut self.inputs.random).filter(|it| it.path.length <= MAX_REPLAYED) else {
-            return;
-        };
-        let run = self.pool.listed(&other.path);
-        let from = self.inputs.random.usize(..run.steps.len());
-        let start = self.replayed(run.beginning, &run.steps[..from]);
-        let mut stretch = self.random_stretch(&start, &run.steps[from..], &other.path);
-
-        let mut path = kept.clone();
-        for step in &run.steps[..from] {
-            self.take_alike(&mut path, step.clone());
-        }
-        self.repeat_often(&mut path, &mut stretch);
-    }
-
-    /// Makes a stretch of the steps between two paths. Half get echoes, and most get fresh keys.
-    fn random_stretch(&mut self, start: &Path<'a>, steps: &[RunStep], end: &Path<'a>) -> Stretch<'a> {
-        let mut stretch = Stretch::new(self.runs.setting.system, &start.end, steps);
-        if self.inputs.random.bool() {
-            stretch = stretch.with_echoes(&start.end);
-        }
-        if self.inputs.one_in(4) || self.needs_one_row {
-            stretch
-        } else {
-            stretch.with_fresh_keys(&start.end.world, &end.end.world)
-        }
-    }
-
-    /// Takes a stretch a few times, and again as long as that brings something closer.
-    fn repeat_often(&mut self, path: &mut Path<'a>, stretch: &mut Stretch<'a>) {
-        let mut rounds = self.inputs.one_of(&IDLE_ROUNDS);
-        if self.inputs.one_in(16) {
-            rounds = self.inputs.count_of_repeats().unwrap_or(rounds);
-        }
-        self.repeat(path, stretch, rounds);
-    }
-
-    /// Repeats a stretch until `rounds` consecutive rounds have brought nothing closer.
-    pub(super) fn repeat(&mut self, path: &mut Path<'a>, stretch: &mut Stretch<'a>, rounds: usize) {
-        let mut idle = 0;
-        while idle < rounds && self.has_budget() && self.observer.has_goals() {
-            let taken = self.take_round(path, stretch);
-            if !taken.iter().any(|step| step.has_effect) {
-                return;
-            }
-            idle = if taken.iter().any(|step| step.gain >= Gain::Closer) { 0 } else { idle + 1 };
-        }
-    }
-
-    /// Takes a stretch once, and returns the results of the steps that were possible.
-    pub(super) fn take_round(&mut self, path: &mut Path<'a>, stretch: &mut Stretch<'a>) -> Vec<StepGain> {
-        let mut taken = Vec::new();
-        for (position, mut step) in stretch.next_round(&path.end).into_iter().enumerate() {
-            stretch.echo(position, &mut step, &path.end.world);
-            if stretch.stays_with_row(position) && taken.last().is_some_and(|last: &StepGain| last.has_effect) {
-                self.address_last_row(&mut step, path);
-            }
-            taken.extend(self.take_alike(path, step));
-        }
-        taken
     }
 }

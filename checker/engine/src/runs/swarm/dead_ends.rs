@@ -3,23 +3,28 @@
 //! Say that a database must flush its tables to close, but cannot while twelve files await a compaction. Twelve is a
 //! boundary, so the swarm's archive has such a row. A rollout of only the fair commands gets stuck after it. That is
 //! just a suspicion: the [search for hangs](crate::runs::hangs) then judges the run.
+//!
+//! A *rollout* is a run of one row under a policy. A *margin* is the distance of a row from a boundary, and the
+//! *archive* keeps the rows with the smallest margins. A row *waits* from the step at which it meets the rule's premise
+//! until it meets its goal.
 
 use super::archive::{ArchivedRow, MarginValues, RowOrigin};
 use super::margins::Margins;
-use super::program::RowProgram;
-use super::{RolloutPlan, Swarm};
+use super::program::{RowProgram, TimedRow};
+use super::{RolloutPlan, Swarm, SwarmPurpose};
 use crate::evidence::PathGoal;
 use crate::rules::row_liveness::RowLiveness;
 use crate::runs::RandomRuns;
 use crate::simulation::Run;
 use crate::support::fast_map::{Set, hash};
+use selvedge_spec::interpret::World;
 use std::rc::Rc;
 
 /// The work of filling the archive. The fair rollouts get as much.
 const WORK: usize = 2_000_000;
 
 /// The maximum number of commands before a fair rollout.
-const MAX_STEM: usize = 10_000;
+const MAX_STEPS_TO_START: usize = 10_000;
 
 /// The maximum number of steps of a fair rollout.
 const MAX_FAIR_STEPS: usize = 500;
@@ -40,13 +45,11 @@ impl RandomRuns<'_, '_> {
         // As a goal, the premise adds the boundaries of the rule to the margins.
         let program = &RowProgram::new(self.setting.system, rule.entity, &[PathGoal::Premise(rule.index)]);
         let margins = &Margins::of(program);
-        let mut swarm = Swarm::new(self, program, margins, WORK);
-        // This search only fills the archive, and each row in it needs a run without a leap.
-        swarm.goals.clear();
-        swarm.may_leap = false;
-        swarm.max_length = swarm.max_length.min(MAX_STEM);
-        swarm.search_while(|_| true);
+        let purpose = SwarmPurpose::FillArchive { max_steps: MAX_STEPS_TO_START };
+        let mut swarm = Swarm::new(self, program, margins, purpose, WORK);
+        swarm.search();
 
+        // The fair rollouts get their own share of work.
         swarm.max_work += WORK;
         swarm.archive.rows().into_iter().filter_map(|row| swarm.dead_end_after(row, rule)).take(MAX_SUSPECTS).collect()
     }
@@ -56,8 +59,9 @@ impl Swarm<'_, '_, '_> {
     /// Runs the fair commands from a waiting row. If they get stuck or go in circles while it still waits, returns the
     /// run up to the last step that has shown a new state or new margins.
     fn dead_end_after(&mut self, start: Rc<ArchivedRow>, rule: RowLiveness<'_>) -> Option<Run> {
-        let no_rows = &self.runs.setting.first[0];
-        if !self.has_budget(0) || !start.timed.exists || !rule.waits(no_rows, &start.timed.row, false) {
+        // `needs_one_row` has ensured that the first world is empty.
+        let waiting = WaitTest { rule, empty_world: &self.runs.setting.first[0] };
+        if !self.has_budget() || !waiting.begins_in(&start.timed) {
             return None;
         }
 
@@ -69,8 +73,8 @@ impl Swarm<'_, '_, '_> {
         let mut length_at_last_news = rollout.length;
         while rollout.length - length_at_last_news < MAX_IDLE_STEPS && rollout.advance(&plan.policy).is_some() {
             self.work += std::mem::take(&mut rollout.work) + self.margins.count();
-            let timed = &rollout.after;
-            if seen.len() > MAX_FAIR_STEPS || !timed.exists || !rule.waits(no_rows, &timed.row, true) {
+            let timed = rollout.row();
+            if seen.len() > MAX_FAIR_STEPS || !waiting.goes_on_in(timed) {
                 return None;
             }
             if seen.insert(hash((timed.row.state, MarginValues::of(self.margins, timed).values))) {
@@ -78,7 +82,29 @@ impl Swarm<'_, '_, '_> {
             }
         }
 
+        // A rollout does not store its steps, so `run_to` lists them by repeating the plan.
         self.plans.push(plan);
         self.run_to(RowOrigin::Rollout(self.plans.len() - 1), length_at_last_news)
+    }
+}
+
+/// Tells whether a row waits for the goal of a rule.
+struct WaitTest<'w> {
+    rule: RowLiveness<'w>,
+    /// The world in which the rule is evaluated. The rule reads only the row that it is given.
+    empty_world: &'w World,
+}
+
+impl WaitTest<'_> {
+    /// Returns true if a row meets the premise and not the goal, so that it waits whatever its past was.
+    fn begins_in(&self, timed: &TimedRow) -> bool {
+        let has_waited = false;
+        timed.exists && self.rule.waits(self.empty_world, &timed.row, has_waited)
+    }
+
+    /// Returns true if a row that has waited before its last step still does not meet the goal.
+    fn goes_on_in(&self, timed: &TimedRow) -> bool {
+        let has_waited = true;
+        timed.exists && self.rule.waits(self.empty_world, &timed.row, has_waited)
     }
 }

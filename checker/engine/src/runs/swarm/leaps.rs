@@ -26,7 +26,7 @@ const LEAP_SHARE: usize = 5;
 impl Swarm<'_, '_, '_> {
     /// Returns true if the current rollout has ended with a leap.
     pub(super) fn try_leap(&mut self, plan: &RolloutPlan, rollout: &mut Rollout<'_>, margin: usize) -> bool {
-        if !self.may_leap || !plan.policy.is_regular || self.work_of_leaps > self.work / LEAP_SHARE {
+        if !self.limits.may_leap() || !plan.policy.is_regular || self.work_of_leaps > self.work / LEAP_SHARE {
             return false;
         }
         let work_before = rollout.work;
@@ -50,7 +50,7 @@ impl Swarm<'_, '_, '_> {
         let start = self.simulation_after(origin, rollout.length);
         let alike = accelerate(self.program.system, &start, round, u64::MAX)?;
         let side_after = |rounds: u64| {
-            let row = alike.after(rounds).world.row(self.program.entity, &rollout.after.row.key)?.clone();
+            let row = alike.after(rounds).world.row(self.program.entity, &rollout.row().row.key)?.clone();
             Some(self.margins.value(margin, &TimedRow { row, exists: true, now: start.now }).signum())
         };
         let rounds = last_where(|rounds| rounds <= alike.count && side_after(rounds) == side_after(0));

@@ -50,6 +50,11 @@ impl Margins {
         self.sides.len()
     }
 
+    /// Returns true if a margin occurs in a goal.
+    pub(super) fn is_of_goal(&self, margin: usize) -> bool {
+        margin < self.of_goals
+    }
+
     pub(super) fn value(&self, margin: usize, timed: &TimedRow) -> i64 {
         let scope = RowScope::new(&timed.row.fields, &[], timed.now);
         let [left, right] = &self.sides[margin];

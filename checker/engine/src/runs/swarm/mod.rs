@@ -7,22 +7,27 @@
 //! | module | job |
 //! |---|---|
 //! | `terms`, `lowering`, `program` | the commands of one entity, in a form that takes millions of steps |
-//! | `policy`, `repair`, `rollout` | choose the transition and the inputs of each step |
+//! | `policy`, `repair`, `rollout`, `row_change` | choose the transition and the inputs of each step, and apply them |
 //! | `margins` | the distances of a row from the boundaries |
-//! | `archive`, `pace` | choose where rollouts start and end |
+//! | `archive` | chooses where rollouts start |
+//! | `legs`, `pace`, `limits` | run a rollout, and decide where it ends |
 //! | `leaps` | skips the rounds before a boundary that is millions of steps away |
-//! | `paths` | lists and executes the steps to a goal |
+//! | `paths`, `goals` | list the steps to a row, and execute those that reach a goal |
+//! | `samples` | hands rows to the inference of invariants |
 //! | `dead_ends` | suggests where a row may wait forever |
 //!
-//! A *margin* is a number that is 0 at a boundary. The *archive* keeps the rows with the smallest margins. A rollout is
-//! judged after each *leg*, a batch of steps. A policy is *regular* if it leaves nothing to chance.
+//! A *margin* is a number that is 0 at a boundary. The *archive* keeps the rows with the smallest margins. A policy is
+//! *regular* if it leaves nothing to chance. A *leap* skips many equal rounds of steps by computing their result.
 //!
 //! A unit of *work* is about one evaluation of a guard or a number. The swarm only proposes paths: each counts after it has
 //! been executed.
 
 mod archive;
 mod dead_ends;
+mod goals;
 mod leaps;
+mod legs;
+mod limits;
 mod lowering;
 mod margins;
 mod pace;
@@ -31,17 +36,20 @@ mod policy;
 mod program;
 mod repair;
 mod rollout;
+mod row_change;
+mod samples;
 mod terms;
 #[cfg(test)]
 mod tests;
 
 use super::odds::Odds;
-use super::{MAX_COUNTEREXAMPLE_STEPS, MAX_EXECUTED_STEPS, RandomRuns};
-use crate::evidence::{PathGoal, Setting};
+use super::{MAX_SHORT_PATH_STEPS, RandomRuns};
+use crate::evidence::PathGoal;
 use crate::simulation::{Run, Simulation};
 use archive::{ArchivedRow, MarginValues, RowArchive, RowOrigin};
+use limits::PathLimits;
 use margins::Margins;
-use pace::{BoundaryAccounts, RolloutPace};
+use pace::BoundaryAccounts;
 use policy::{PolicySource, RunPolicy};
 use program::{RowProgram, TimedRow};
 use rollout::Rollout;
@@ -49,26 +57,11 @@ use selvedge_spec::ir::EntityId;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The steps of the first legs of a rollout. A later one has half as many as all before it.
-const FIRST_LEG: usize = 24;
-
 /// One in this many rollouts starts before the creation of the row, which chooses its settings.
 const FRESH_START_ODDS: u8 = 10;
 
-/// One in this many rollouts gets another leg without a reason. A round of an outer loop may be longer than the last leg.
-const FREE_LEG_ODDS: u8 = 3;
-
 /// The work of drawing a policy, for each transition.
 const WORK_PER_TRANSITION: usize = 3;
-
-/// The work of offering a row to the archive.
-const WORK_OF_ARCHIVING: usize = 2;
-
-/// The maximum number of commands of a path that only the interpreter takes in full.
-const MAX_INTERPRETED_STEPS: usize = 1_000_000;
-
-/// The maximum number of steps under an irregular policy, while regular paths are preferred.
-const MAX_IRREGULAR_STEPS: usize = 400;
 
 /// A search gives up after one in this many parts of its work in which the archive has gained nothing.
 const PATIENCE_SHARE: usize = 8;
@@ -91,6 +84,15 @@ impl SwarmEffort {
             Self::Last => 100_000_000,
         }
     }
+}
+
+/// The job of a swarm.
+#[derive(Clone, Copy, PartialEq)]
+enum SwarmPurpose {
+    /// It executes paths to the goals of its program, and ends once none is left.
+    ReachGoals(SwarmEffort),
+    /// It only collects rows in its archive. Each has a path of at most `max_steps` commands, without a leap.
+    FillArchive { max_steps: usize },
 }
 
 /// The change from the rollout that has led to a chosen row to its next plan. A row of a seed always gets a new policy.
@@ -138,6 +140,7 @@ struct Swarm<'p, 'e, 'a> {
     margins: &'p Margins,
     policies: PolicySource<'p>,
     archive: RowArchive,
+    /// The work that rollouts have spent on the way to each boundary.
     accounts: BoundaryAccounts,
     /// The first is the empty run.
     seeds: Vec<SwarmSeed<'a>>,
@@ -148,11 +151,9 @@ struct Swarm<'p, 'e, 'a> {
     /// The work of the finished rollouts.
     work: usize,
     max_work: usize,
-    /// The maximum number of commands of a path.
-    max_length: usize,
-    /// True if only regular policies get long rollouts. A report can fold the rounds of their paths.
-    prefers_regular_paths: bool,
-    may_leap: bool,
+    purpose: SwarmPurpose,
+    limits: PathLimits,
+    /// The part of the work that went into leaps.
     work_of_leaps: usize,
 }
 
@@ -171,23 +172,11 @@ impl RandomRuns<'_, '_> {
         programs.retain(|program| program.transitions.iter().any(|transition| !transition.goals.is_empty()));
         for program in &programs {
             let margins = &Margins::of(program);
-            let mut swarm = Swarm::new(self, program, margins, effort.work() / programs.len());
-            if effort == SwarmEffort::Last {
-                swarm.prefers_regular_paths = false;
-                swarm.max_length = max_length(swarm.runs.setting, false);
-            }
-            swarm.search_while(|swarm| !swarm.goals.is_empty());
+            let purpose = SwarmPurpose::ReachGoals(effort);
+            let mut swarm = Swarm::new(self, program, margins, purpose, effort.work() / programs.len());
+            swarm.search();
             swarm.keep_worlds(effort);
         }
-    }
-}
-
-/// Returns the limit on the commands of a path. Under a limit on the depth, each path is executed in full.
-fn max_length(setting: &Setting<'_>, needs_whole_paths: bool) -> usize {
-    if needs_whole_paths || setting.options.limits.depth.is_some() {
-        MAX_COUNTEREXAMPLE_STEPS.min(setting.max_depth())
-    } else {
-        MAX_INTERPRETED_STEPS
     }
 }
 
@@ -196,22 +185,28 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
         runs: &'p mut RandomRuns<'e, 'a>,
         program: &'p RowProgram<'p>,
         margins: &'p Margins,
+        purpose: SwarmPurpose,
         max_work: usize,
     ) -> Self {
-        let goals = program.transitions.iter().flat_map(|transition| &transition.goals);
-        let seeks_rule = goals.clone().any(|(goal, _)| goal.is_about_rule());
+        let goals = match purpose {
+            SwarmPurpose::ReachGoals(_) => program
+                .transitions
+                .iter()
+                .flat_map(|transition| &transition.goals)
+                .map(|(goal, _)| (*goal, 0))
+                .collect(),
+            SwarmPurpose::FillArchive { .. } => BTreeMap::new(),
+        };
         Self {
-            max_length: max_length(runs.setting, seeks_rule),
-            prefers_regular_paths: seeks_rule,
-            // A leap could pass the user's limit on the depth, and its rows would displace those with a path for a rule.
-            may_leap: !seeks_rule && runs.setting.options.limits.depth.is_none(),
+            purpose,
+            limits: PathLimits::new(runs.setting, program, purpose),
             work_of_leaps: 0,
             policies: PolicySource::new(program, runs.random_inputs(), &runs.setting.simulation(0)),
             archive: RowArchive::new(program.state_count(), margins),
             accounts: BoundaryAccounts::new(margins.count(), margins.of_goals),
             seeds: vec![SwarmSeed::AfterRun(Run { first: 0, steps: Vec::new() })],
             plans: Vec::new(),
-            goals: goals.map(|(goal, _)| (*goal, 0)).collect(),
+            goals,
             work: 0,
             max_work,
             runs,
@@ -220,12 +215,13 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
         }
     }
 
-    fn search_while(&mut self, is_needed: fn(&Self) -> bool) {
+    /// Runs rollouts until the job is done, the work is used up, or the archive has gained nothing for too long.
+    fn search(&mut self) {
         self.add_known_runs();
         let timed = TimedRow::uncreated(self.program.system, self.program.entity);
         let uncreated = Rc::new(ArchivedRow { timed, length: 0, origin: RowOrigin::Seed(0) });
         let mut last_gain = 0;
-        while is_needed(self) && self.has_budget(0) && self.work - last_gain <= self.max_work / PATIENCE_SHARE {
+        while !self.is_done() && self.has_budget() && self.work - last_gain <= self.max_work / PATIENCE_SHARE {
             let random = &mut self.policies.random;
             let archived = if random.u8(..FRESH_START_ODDS) == 0 { None } else { self.archive.choose(random) };
             let plan = self.plan_from(archived.unwrap_or_else(|| Rc::clone(&uncreated)));
@@ -238,14 +234,22 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
         }
     }
 
-    /// Returns true if work is left. `work_of_rollout` is that of the current rollout, which `self.work` lacks so far.
-    fn has_budget(&self, work_of_rollout: usize) -> bool {
+    fn is_done(&self) -> bool {
+        matches!(self.purpose, SwarmPurpose::ReachGoals(_)) && self.goals.is_empty()
+    }
+
+    fn has_budget(&self) -> bool {
+        self.has_budget_after(0)
+    }
+
+    /// Returns true if work is left after that of the current rollout, which `self.work` lacks so far.
+    fn has_budget_after(&self, work_of_rollout: usize) -> bool {
         self.work + work_of_rollout < self.max_work && self.runs.evidence.stop().is_none()
     }
 
     fn add_known_runs(&mut self) {
         // The interpreter would take longer to repeat a long run than a rollout to find it again.
-        let short = self.runs.runs_to_cells().filter(|run| run.steps.len() <= MAX_EXECUTED_STEPS);
+        let short = self.runs.runs_to_cells().filter(|run| run.steps.len() <= MAX_SHORT_PATH_STEPS);
         for run in short.cloned().collect::<Vec<_>>() {
             let length = run.steps.len();
             self.add_seed(SwarmSeed::AfterRun(run), length);
@@ -278,71 +282,5 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
         };
         self.work += WORK_PER_TRANSITION * self.program.transitions.len().max(1) + self.margins.count();
         RolloutPlan { start, policy, dice_seed }
-    }
-
-    /// Runs a plan, which must be the last of `self.plans`. Returns true if it has added to the archive.
-    ///
-    /// The rollout gets another leg if it nears a boundary fast enough, and sometimes by chance. If it stops although it
-    /// nears the boundary of a goal, but too slowly, it may leap there.
-    fn roll_out(&mut self, plan: &RolloutPlan) -> bool {
-        let mut max_length = self.max_length;
-        if self.prefers_regular_paths && !plan.policy.is_regular {
-            max_length = max_length.min(plan.start.length + MAX_IRREGULAR_STEPS);
-        }
-        let mut rollout = plan.begin(self.program);
-        let mut margins = MarginValues::of(self.margins, &rollout.after);
-        let mut pace = RolloutPace::new(&margins.values);
-        let mut margins_to_charge = Vec::new();
-        let mut has_added = false;
-        self.try_goals(&plan.start);
-
-        'legs: while self.has_budget(rollout.work) && rollout.length < max_length {
-            let leg = FIRST_LEG.max((rollout.length - plan.start.length) / 2).min(max_length - rollout.length);
-            for _ in 0..leg {
-                // `observe` lowers `self.max_length` when it meets a counterexample that is too long.
-                if self.work + rollout.work > self.max_work || rollout.length > self.max_length {
-                    break 'legs;
-                }
-                let Some(transition) = rollout.advance(&plan.policy) else { break 'legs };
-                let changed = &self.margins.changed_by[transition];
-                margins.update(self.margins, changed, &rollout.after);
-                pace.observe(changed, &margins.values);
-                rollout.work += changed.len() + WORK_OF_ARCHIVING;
-                has_added |= self.observe(&rollout, transition, &margins);
-            }
-
-            let affordable = self.affordable_steps(&rollout, plan).min(max_length - rollout.length);
-            let mut in_reach: Vec<_> = pace.approached(leg, affordable as u64).collect();
-            let nearing_goal = pace.approached(leg, u64::MAX).find(|margin| *margin < self.margins.of_goals);
-            let far_goal = nearing_goal.filter(|margin| !in_reach.contains(margin));
-            pace.begin_leg();
-            in_reach.retain(|margin| self.accounts.has_credit(*margin, self.work));
-            if !in_reach.is_empty() {
-                margins_to_charge = in_reach;
-            } else if self.policies.random.u8(..FREE_LEG_ODDS) != 0 {
-                has_added |= far_goal.is_some_and(|margin| self.try_leap(plan, &mut rollout, margin));
-                break;
-            }
-        }
-        self.accounts.charge(&margins_to_charge, rollout.work, &pace);
-        self.work += rollout.work;
-        has_added
-    }
-
-    /// Returns the further steps that a rollout may plan. It may double the work so far, so near boundaries come first.
-    fn affordable_steps(&self, rollout: &Rollout<'_>, plan: &RolloutPlan) -> usize {
-        let spent = self.work + rollout.work;
-        let work_per_step = rollout.work.div_ceil(rollout.length - plan.start.length);
-        spent.min(self.max_work.saturating_sub(spent)) / work_per_step
-    }
-
-    /// Executes the path of the current rollout if its last step seems to reach a goal, and offers its row to the
-    /// archive. Returns true if the archive keeps it.
-    fn observe(&mut self, rollout: &Rollout<'_>, transition: usize, margins: &MarginValues) -> bool {
-        let origin = RowOrigin::Rollout(self.plans.len() - 1);
-        if let Some(goal) = self.reached_goal(rollout, transition) {
-            self.execute(goal, origin, rollout.length - 1, rollout);
-        }
-        self.archive.offer(&rollout.after, rollout.length, origin, margins)
     }
 }

@@ -32,7 +32,7 @@ fn compare_rollouts(drawn: &Drawn) -> usize {
             let cells: Vec<_> = steps.iter().filter_map(|step| simulation.take(step)).flat_map(|it| it.cells).collect();
             assert_eq!(cells, [program.transitions[transition].cell], "{}", drawn.text);
 
-            let TimedRow { row, exists, now } = &rollout.after;
+            let TimedRow { row, exists, now } = rollout.row();
             let stored = simulation.world.row(program.entity, &row.key);
             assert_eq!((stored, simulation.now), (exists.then_some(row), *now), "{}", drawn.text);
         }

@@ -1,0 +1,70 @@
+//! Moves the numeric inputs of a step to the values at which a comparison in its guards may change its answer.
+//!
+//! Say that `Withdraw(amount: 30)` meets the guard `amount <= balance` with a balance of 100. The sides are 70 apart.
+//! It is not known on which side the input counts, so both `30 + 70` and `30 - 70` are tried, as far as its type
+//! allows.
+//!
+//! The new paths are not returned, because taking a step also offers the result to the pool of kept paths.
+
+use super::GuidedSearch;
+use super::pool::{ListedPath, Path};
+use super::stretch::Stretch;
+use crate::runs::boundaries::{number_inputs, set_number};
+use crate::simulation::RunStep;
+use selvedge_spec::interpret::Input;
+use selvedge_spec::ir::CommandId;
+use std::collections::BTreeSet;
+
+/// The number of the last steps of a path whose numbers are moved.
+const LAST_STEPS: usize = 8;
+
+impl<'a> GuidedSearch<'_, '_, 'a> {
+    /// Changes each number of the last steps by the distance of each comparison in its guards, and takes the rest
+    /// again.
+    pub(super) fn try_boundaries(&mut self, run: &ListedPath) {
+        let system = self.runs.setting.system;
+        for (position, step) in run.steps.iter().enumerate().rev().take(LAST_STEPS) {
+            let RunStep::Command(id, input) = step else { continue };
+            let command = system.command(*id);
+            if command.from.is_some() || number_inputs(command, input).next().is_none() {
+                continue;
+            }
+
+            let before = self.replayed(run.beginning, &run.steps[..position]);
+            let mut after = before.end.clone();
+            after.take(step);
+            // The later steps may repeat the changed number, so their inputs follow the fields that they matched.
+            let mut rest = Stretch::new(system, &after, &run.steps[position + 1..]).with_echoes(&after);
+
+            for changed in self.inputs_at_boundaries(&before, *id, input) {
+                let mut path = before.clone();
+                if self.take_exactly(&mut path, RunStep::Command(*id, changed)).is_some_and(|taken| taken.has_effect) {
+                    self.take_round(&mut path, &mut rest);
+                }
+            }
+        }
+    }
+
+    /// Lists the inputs in which one number has moved so far that the sides of a comparison may be equal.
+    pub(super) fn inputs_at_boundaries(&mut self, before: &Path<'a>, id: CommandId, input: &Input) -> BTreeSet<Input> {
+        let system = self.runs.setting.system;
+        let command = system.command(id);
+        self.observer.begin_step(&before.end, Some((id, input)));
+
+        let mut inputs = BTreeSet::new();
+        // The distance of a comparison is one more than the difference of its sides. Other conditions have 0.
+        for difference in
+            self.observer.sightings().iter().filter_map(|it| i64::try_from(it.distance.checked_sub(1)?).ok())
+        {
+            for (index, number) in number_inputs(command, input) {
+                for shift in [difference, -difference] {
+                    let mut changed = input.clone();
+                    set_number(system, command, &mut changed, index, i128::from(number) + i128::from(shift));
+                    inputs.insert(changed);
+                }
+            }
+        }
+        inputs.remove(input);
+        inputs
+    }
+}

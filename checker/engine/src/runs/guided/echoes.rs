@@ -1,0 +1,62 @@
+//! Keeps sequence numbers right when some steps are repeated.
+//!
+//! An *echo* is a numeric input that was equal to a field of the addressed row, or one more. Say that `Receive(seq: 5)`
+//! was sent to a row with `last_seq = 4`. Sent again as it is, it would be refused as a duplicate. As an echo of
+//! `last_seq` with the offset 1, it becomes `Receive(seq: 6)` once the row has `last_seq = 5`.
+
+use crate::runs::boundaries::{number_inputs, set_number};
+use crate::runs::stored::own_numbers;
+use crate::simulation::{RunStep, Simulation};
+use selvedge_spec::interpret::World;
+use selvedge_spec::ir::System;
+
+struct Echo {
+    /// The index of the step.
+    position: usize,
+    /// The index of the input in the step's command.
+    input: usize,
+    /// The index of the field in the addressed row.
+    field: usize,
+    /// The input minus the field, which is 0 or 1.
+    offset: i64,
+}
+
+/// The echoes in a list of steps.
+#[derive(Default)]
+pub(super) struct Echoes(Vec<Echo>);
+
+impl Echoes {
+    /// Takes some steps from `start`, and finds the echoes in the commands of clients. Among several matching fields,
+    /// an equal one is preferred, and then the first.
+    pub(super) fn find(system: &System, start: &Simulation<'_>, steps: &[RunStep]) -> Self {
+        let mut echoes = Vec::new();
+        let mut simulation = start.clone();
+        for (position, step) in steps.iter().enumerate() {
+            if let RunStep::Command(id, values) = step
+                && let command = system.command(*id)
+                && command.from.is_none()
+            {
+                for (input, sent) in number_inputs(command, values) {
+                    let fields = own_numbers(command, values, &simulation.world);
+                    let offsets = fields.filter_map(|(field, stored)| Some((sent.checked_sub(stored)?, field)));
+                    if let Some((offset, field)) = offsets.filter(|(offset, _)| (0..=1).contains(offset)).min() {
+                        echoes.push(Echo { position, input, field, offset });
+                    }
+                }
+            }
+            simulation.take(step);
+        }
+        Self(echoes)
+    }
+
+    /// Sets each echo of the step at a position to the value of its field in a world, plus its offset.
+    pub(super) fn apply(&self, system: &System, position: usize, step: &mut RunStep, world: &World) {
+        let RunStep::Command(id, values) = step else { return };
+        let command = system.command(*id);
+        for echo in self.0.iter().filter(|echo| echo.position == position) {
+            if let Some((_, stored)) = own_numbers(command, values, world).find(|(field, _)| *field == echo.field) {
+                set_number(system, command, values, echo.input, i128::from(stored) + i128::from(echo.offset));
+            }
+        }
+    }
+}

@@ -1,0 +1,61 @@
+//! Decides which paths of the guided search are executed on the system under check, and executes them.
+//!
+//! The search takes its steps on the interpreter alone, which is cheap but counts for nothing in the report. So a path
+//! is executed if its last step may add to the report. A *cell* is an outcome in a state, and a *leap* skips many equal
+//! rounds of steps by computing their result.
+
+use super::GuidedSearch;
+use super::pool::{Gain, Path};
+use super::trial::StepNews;
+use crate::runs::FOUND_BY_RUN;
+use crate::simulation::Simulation;
+
+/// The steps of a path that are executed. If a part decides a rule, the whole path is then needed as its evidence.
+pub(super) enum PathExecution<'a> {
+    Whole,
+    /// Only the last step of a long path is executed, from this simulation before it.
+    LastStepFrom(Simulation<'a>),
+    /// Only the steps after the path's last leap are executed.
+    SinceLeap,
+}
+
+impl<'a> GuidedSearch<'_, '_, 'a> {
+    /// Chooses the execution of a path whose last step has brought some news; `None` if it is not worth one.
+    /// `end_of_long_path` is the simulation before that step if the path is long, and `None` if it is short.
+    pub(super) fn choose_execution(
+        &self,
+        path: &Path<'a>,
+        news: StepNews,
+        end_of_long_path: Option<Simulation<'a>>,
+    ) -> Option<PathExecution<'a>> {
+        // Only the execution tells which moves between states an `also` has taken in other rows.
+        let may_show_move = news.has_new_rows && self.observer.seeks_move();
+        // Cells are not recorded after a leap, so there any new feature may stand for a new cell.
+        let is_new_after_leap = news.result.gain == Gain::New && path.begins_after_leap();
+        if !(news.may_reach_goal || news.has_new_cell || may_show_move || is_new_after_leap) {
+            return None;
+        }
+
+        Some(match end_of_long_path {
+            _ if path.begins_after_leap() => PathExecution::SinceLeap,
+            Some(before_last_step) if !news.may_reach_goal => PathExecution::LastStepFrom(before_last_step),
+            _ => PathExecution::Whole,
+        })
+    }
+
+    /// Executes a path on the system under check, and forgets the goals that it reaches.
+    pub(super) fn execute(&mut self, path: &Path<'a>, execution: PathExecution<'a>) {
+        match execution {
+            PathExecution::Whole => self.runs.evidence.follow(self.pool.run(path), FOUND_BY_RUN),
+            PathExecution::LastStepFrom(start) => {
+                let decided = self.runs.evidence.follow_after(&start, &self.pool.last_steps(path, 1));
+                if !decided.is_empty() {
+                    self.runs.evidence.follow(self.pool.run(path), FOUND_BY_RUN);
+                }
+            }
+            PathExecution::SinceLeap => self.execute_after_leap(path),
+        }
+        self.observer.update(self.runs.evidence);
+        self.pool.drop_reached_goals(&self.observer);
+    }
+}

@@ -1,0 +1,81 @@
+//! Makes new paths by repeating a random *stretch*, which is some consecutive steps of a kept path. A *round* is one
+//! repetition.
+//!
+//! From `Found(1), Invite(7), Accept(7), Close(1)`, repeating the two steps in the middle may give
+//! `Found(1), Invite(7), Accept(7), Invite(8), Accept(8), Close(1)`.
+//!
+//! The methods here return no path, because taking a step also offers the result to the pool of kept paths.
+//! `take_adapted` takes a step of another path, and adjusts it to the timers and messages of this one.
+
+use super::GuidedSearch;
+use super::pool::Path;
+use super::stretch::Stretch;
+use super::variations::MAX_REPLAYED;
+use crate::simulation::{RunStep, Simulation};
+
+/// The choices for the number of consecutive rounds without progress after which a repetition ends.
+const IDLE_ROUNDS: [usize; 8] = [1, 1, 1, 2, 2, 3, 5, 12];
+
+impl<'a> GuidedSearch<'_, '_, 'a> {
+    /// Repeats the steps `from..to` of a path right after themselves, and then takes the remaining steps.
+    pub(super) fn repeat_own_stretch(&mut self, kept: &Path<'a>) {
+        let run = self.pool.listed(kept);
+        let length = run.steps.len();
+        let from = if self.inputs.random.bool() {
+            length - self.inputs.random.usize(1..=length.min(3))
+        } else {
+            self.inputs.random.usize(..length)
+        };
+        let to = if self.inputs.one_in(4) { self.inputs.random.usize(from + 1..=length) } else { length };
+
+        let before = self.replayed(run.beginning, &run.steps[..from]).end;
+        let mut path = if to == length { kept.clone() } else { self.replayed(run.beginning, &run.steps[..to]) };
+        let mut stretch = self.random_stretch(&before, &run.steps[from..to], &path.end);
+        self.repeat_often(&mut path, &mut stretch);
+        for step in &run.steps[to..] {
+            self.take_adapted(&mut path, step.clone());
+        }
+    }
+
+    /// Appends the steps of another path. The rows that it creates early are shared, and the later ones are new.
+    pub(super) fn splice(&mut self, kept: &Path<'a>) {
+        let Some(other) = self.pool.choose(&mut self.inputs.random).filter(|it| it.path.length <= MAX_REPLAYED) else {
+            return;
+        };
+        let run = self.pool.listed(&other.path);
+        let from = self.inputs.random.usize(..run.steps.len());
+        let before = self.replayed(run.beginning, &run.steps[..from]).end;
+        let mut stretch = self.random_stretch(&before, &run.steps[from..], &other.path.end);
+
+        let mut path = kept.clone();
+        for step in &run.steps[..from] {
+            self.take_adapted(&mut path, step.clone());
+        }
+        self.repeat_often(&mut path, &mut stretch);
+    }
+
+    /// Makes a stretch of the steps between two simulations.
+    fn random_stretch(&mut self, before: &Simulation<'_>, steps: &[RunStep], after: &Simulation<'_>) -> Stretch<'a> {
+        let mut stretch = Stretch::new(self.runs.setting.system, before, steps);
+        // In half of the stretches, an input that matched a stored number, such as a sequence number, follows that
+        // number.
+        if self.inputs.random.bool() {
+            stretch = stretch.with_echoes(before);
+        }
+        // Most stretches create new rows in each round, unless a second row would show nothing.
+        if self.inputs.one_in(4) || self.needs_one_row {
+            stretch
+        } else {
+            stretch.with_fresh_keys(&before.world, &after.world)
+        }
+    }
+
+    /// Repeats a stretch with a random patience. Sometimes that is just above a constant, which may limit a count.
+    fn repeat_often(&mut self, path: &mut Path<'a>, stretch: &mut Stretch<'a>) {
+        let mut idle_rounds = self.inputs.one_of(&IDLE_ROUNDS);
+        if self.inputs.one_in(16) {
+            idle_rounds = self.inputs.count_of_repeats().unwrap_or(idle_rounds);
+        }
+        self.repeat_while_closer(path, stretch, idle_rounds);
+    }
+}

@@ -1,0 +1,60 @@
+//! Appends repetitions of a *stretch*, which is some consecutive steps, to a path. A *round* is one repetition.
+//!
+//! Each round of `Invite, Accept` adds a member, and so brings `count(active) <= 10` closer to being false. The rounds
+//! go on as long as they make such progress. Each step offers the path to the pool of kept paths.
+
+use super::GuidedSearch;
+use super::pool::{Gain, Path};
+use super::stretch::Stretch;
+use super::trial::StepGain;
+use crate::simulation::RunStep;
+use crate::simulation::tenants::share_tenant;
+
+impl<'a> GuidedSearch<'_, '_, 'a> {
+    /// Repeats a stretch until a round changes nothing, or `max_idle_rounds` consecutive rounds have been idle. A round
+    /// is idle if it shows nothing new, and brings the sides of no comparison closer.
+    pub(super) fn repeat_while_closer(
+        &mut self,
+        path: &mut Path<'a>,
+        stretch: &mut Stretch<'a>,
+        max_idle_rounds: usize,
+    ) {
+        let mut idle_rounds = 0;
+        while idle_rounds < max_idle_rounds && self.has_budget() && self.observer.has_goals() {
+            let taken = self.take_round(path, stretch);
+            if !taken.iter().any(|step| step.has_effect) {
+                return;
+            }
+            idle_rounds = if taken.iter().any(|step| step.gain >= Gain::Closer) { 0 } else { idle_rounds + 1 };
+        }
+    }
+
+    /// Takes a stretch once, and returns the results of the steps that were possible.
+    pub(super) fn take_round(&mut self, path: &mut Path<'a>, stretch: &mut Stretch<'a>) -> Vec<StepGain> {
+        let mut taken: Vec<StepGain> = Vec::new();
+        for (position, mut step) in stretch.next_round(&path.end).into_iter().enumerate() {
+            stretch.apply_echoes(position, &mut step, &path.end.world);
+            // The previous step may have become the delivery of another message, to another row. Then this step follows
+            // it.
+            if stretch.shares_row_with_previous(position) && taken.last().is_some_and(|last| last.has_effect) {
+                self.address_last_row(&mut step, path);
+            }
+            taken.extend(self.take_adapted(path, step));
+        }
+        taken
+    }
+
+    /// Sends a client's command to the row that a path has addressed last, if that is of its entity.
+    pub(super) fn address_last_row(&self, step: &mut RunStep, path: &Path<'a>) {
+        let system = self.runs.setting.system;
+        if let RunStep::Command(id, input) = step
+            && let [RunStep::Command(last_id, last_input)] = &self.pool.last_steps(path, 1)[..]
+            && let [command, last] = [*id, *last_id].map(|id| system.command(id))
+            && command.from.is_none()
+            && command.entity == last.entity
+        {
+            input.0[command.key_input].clone_from(&last_input.0[last.key_input]);
+            share_tenant(system, *id, input);
+        }
+    }
+}

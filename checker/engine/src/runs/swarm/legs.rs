@@ -1,0 +1,151 @@
+//! Runs one *rollout*, a run of a single row under a policy, and decides how long it goes on.
+//!
+//! A *margin* is a number that is 0 at a boundary, such as `used - 100` for the guard `used <= 100`. Margins are named
+//! by their indices. The *archive* keeps the rows with the smallest margins.
+//!
+//! A rollout is judged after each *leg*, a batch of steps. Say that a leg of 24 steps has moved `used` from 0 to 48. At
+//! that pace, the boundary is 26 steps away, so the rollout gets another leg. Its work is then charged to the *account*
+//! of that margin, which limits the share of the search that one boundary can get.
+
+use super::archive::{MarginValues, RowOrigin};
+use super::pace::RolloutPace;
+use super::rollout::Rollout;
+use super::{RolloutPlan, Swarm};
+
+/// The steps of the first legs of a rollout. A later one has half as many as all before it.
+const FIRST_LEG: usize = 24;
+
+/// One in this many rollouts gets another leg without a reason. A round of an outer loop may be longer than the last
+/// leg.
+const FREE_LEG_ODDS: u8 = 3;
+
+/// The work of offering a row to the archive.
+const WORK_OF_ARCHIVING: usize = 2;
+
+/// A rollout under way, with its measurements.
+struct MeasuredRollout<'p> {
+    rollout: Rollout<'p>,
+    /// The length of the path at which the rollout has started.
+    first_length: usize,
+    /// The length of the path at which it ends at the latest.
+    final_length: usize,
+    /// The margins of its current row.
+    distances: MarginValues,
+    pace: RolloutPace,
+    /// True if the archive has kept one of its rows.
+    has_added: bool,
+}
+
+impl MeasuredRollout<'_> {
+    fn steps_taken(&self) -> usize {
+        self.rollout.length - self.first_length
+    }
+
+    fn steps_left(&self) -> usize {
+        self.final_length - self.rollout.length
+    }
+}
+
+/// The decision about a rollout after a leg.
+enum LegVerdict {
+    /// It goes on, because it nears the boundaries of these margins fast enough, and their accounts have credit.
+    Approach(Vec<usize>),
+    /// It goes on by chance.
+    FreeLeg,
+    /// It nears the boundary of this margin of a goal, but too slowly. It ends, and the swarm tries to compute the row
+    /// at that boundary.
+    Leap(usize),
+    Stop,
+}
+
+impl<'p> Swarm<'p, '_, '_> {
+    /// Runs a plan, which must be the last of `self.plans`. Returns true if it has added to the archive.
+    pub(super) fn roll_out(&mut self, plan: &RolloutPlan) -> bool {
+        let mut current = self.begin_rollout(plan);
+        self.try_goals(&plan.start);
+
+        let mut last_approached = Vec::new();
+        while self.has_budget_after(current.rollout.work) && current.rollout.length < current.final_length {
+            let leg_steps = FIRST_LEG.max(current.steps_taken() / 2).min(current.steps_left());
+            if !self.run_leg(plan, &mut current, leg_steps) {
+                break;
+            }
+            match self.judge_leg(&current, leg_steps) {
+                LegVerdict::Approach(margins) => last_approached = margins,
+                LegVerdict::FreeLeg => {}
+                LegVerdict::Leap(margin) => {
+                    current.has_added |= self.try_leap(plan, &mut current.rollout, margin);
+                    break;
+                }
+                LegVerdict::Stop => break,
+            }
+            current.pace.begin_leg();
+        }
+
+        self.accounts.charge(&last_approached, current.rollout.work, &current.pace);
+        self.work += current.rollout.work;
+        current.has_added
+    }
+
+    fn begin_rollout(&self, plan: &RolloutPlan) -> MeasuredRollout<'p> {
+        let rollout = plan.begin(self.program);
+        let distances = MarginValues::of(self.margins, rollout.row());
+        MeasuredRollout {
+            first_length: plan.start.length,
+            final_length: self.limits.final_length_of(plan),
+            pace: RolloutPace::new(&distances.values),
+            rollout,
+            distances,
+            has_added: false,
+        }
+    }
+
+    /// Takes the steps of a leg. Returns false if the rollout gets stuck or meets a limit before their end.
+    fn run_leg(&mut self, plan: &RolloutPlan, current: &mut MeasuredRollout<'_>, leg_steps: usize) -> bool {
+        let MeasuredRollout { rollout, distances, pace, has_added, .. } = current;
+        for _ in 0..leg_steps {
+            // The swarm's limit can fall below `final_length`: `execute` lowers it after a counterexample that is too
+            // long.
+            if self.work + rollout.work > self.max_work || rollout.length > self.limits.max_length() {
+                return false;
+            }
+            let Some(transition) = rollout.advance(&plan.policy) else { return false };
+
+            let changed = &self.margins.changed_by[transition];
+            distances.update(self.margins, changed, rollout.row());
+            pace.observe(changed, &distances.values);
+            rollout.work += changed.len() + WORK_OF_ARCHIVING;
+
+            let origin = RowOrigin::Rollout(self.plans.len() - 1);
+            if let Some(goal) = self.reached_goal(rollout, transition) {
+                self.execute(goal, origin, rollout.length - 1, rollout);
+            }
+            *has_added |= self.archive.offer(rollout.row(), rollout.length, origin, distances);
+        }
+        true
+    }
+
+    /// Decides what follows a complete leg of some steps.
+    fn judge_leg(&mut self, current: &MeasuredRollout<'_>, leg_steps: usize) -> LegVerdict {
+        let affordable = self.affordable_steps(current).min(current.steps_left());
+        let mut in_reach: Vec<_> = current.pace.approached(leg_steps, affordable as u64).collect();
+        let nearing_goal = current.pace.approached(leg_steps, u64::MAX).find(|margin| self.margins.is_of_goal(*margin));
+        let too_far = nearing_goal.filter(|margin| !in_reach.contains(margin));
+
+        in_reach.retain(|margin| self.accounts.has_credit(*margin, self.work));
+        if !in_reach.is_empty() {
+            LegVerdict::Approach(in_reach)
+        } else if self.policies.random.u8(..FREE_LEG_ODDS) == 0 {
+            LegVerdict::FreeLeg
+        } else {
+            too_far.map_or(LegVerdict::Stop, LegVerdict::Leap)
+        }
+    }
+
+    /// Returns the further steps that a rollout may plan. It may double the work so far, so near boundaries come first.
+    fn affordable_steps(&self, current: &MeasuredRollout<'_>) -> usize {
+        let spent = self.work + current.rollout.work;
+        let work_per_step = current.rollout.work.div_ceil(current.steps_taken());
+        spent.min(self.max_work.saturating_sub(spent)) / work_per_step
+    }
+}
