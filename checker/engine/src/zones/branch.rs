@@ -25,6 +25,13 @@ pub(super) struct Arrival {
     pub(super) former_commands: Option<Box<[usize]>>,
 }
 
+impl Arrival {
+    /// Returns true if symmetry reduction has renamed the keys of the rows after the step.
+    pub(super) fn has_renamed_keys(&self) -> bool {
+        self.former_commands.is_some()
+    }
+}
+
 /// The results of a branch.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct BranchResult {
@@ -69,7 +76,7 @@ pub(super) struct Branch {
     pub(super) id: usize,
     /// The number of the cached branch of which this branch is a copy for another shape. It equals `id` if the branch
     /// does not come from the cache.
-    pub(super) source: usize,
+    pub(super) original_id: usize,
     pub(super) of: BranchOf,
     /// The delivery of a command: at once, or in two steps.
     pub(super) way: Delivery,
@@ -81,6 +88,21 @@ impl Branch {
     /// Returns true if both are courses of the same step.
     pub(super) fn is_alternative_to(&self, other: &Self) -> bool {
         (self.of, self.way) == (other.of, other.way)
+    }
+
+    /// Returns true if the branch belongs to a command, and not to a rule or to the views.
+    pub(super) fn is_step(&self) -> bool {
+        matches!(self.of, BranchOf::Command(_))
+    }
+
+    /// Returns true if zones cannot express the step, so that its result is unknown.
+    pub(super) fn is_undecided_step(&self) -> bool {
+        self.result.declined.iter().any(|(item, _)| *item == DeclinedItem::Step)
+    }
+
+    /// Returns true if the result holds at every point of the guard: nothing was approximated or left undecided.
+    pub(super) fn is_exact(&self) -> bool {
+        self.guard.is_exact() && self.result.declined.is_empty()
     }
 
     /// Returns true if the branch is a step that changes a row.

@@ -1,7 +1,8 @@
 //! Presents a [`RunGraph`] to the search for fair cycles.
 //!
 //! A node of the graph is a set of worlds that differ only in `now` and in their *slots*, the stored values that depend
-//! on the clock. An edge is a step, or one millisecond that passes.
+//! on the clock. An edge is a step, or one millisecond that passes. The *sides* of a node are the constraints that hold
+//! while a run stays in it. A *duty* is a set of steps of which a fair run takes one.
 //!
 //! Nodes and edges both become worlds of that search, so that each demand on a run is a [`Recurrence`]: if the run
 //! visits a request again and again, it also visits a response again and again. A real run in which time passes without
@@ -14,19 +15,17 @@
 //! The nodes are numbered first, and the edges after them. A demand that some fair real run fails would be unsound;
 //! a missing demand only adds cycles.
 
-use super::branch::{Branch, BranchOf, DeclinedItem};
+use super::branch::Branch;
+use super::duties::{Duty, duties};
 use super::model::TimedModel;
 use super::run_graph::{RunGraph, RunNode};
 use super::shape::SlotId;
-use super::zone::{NOW, Offset, ZERO};
-use crate::liveness::{Recurrence, WorldGraph, fair_row};
-use crate::rules::row_liveness::covers;
+use super::zone::{Offset, ZERO, ZoneVariable};
+use crate::liveness::{Recurrence, WorldGraph};
 use crate::state_graph::{Action, Edge, PathStep, WorldId, world_id};
-use selvedge_spec::interpret::internal::is_in_transaction;
 use selvedge_spec::interpret::{Value, World};
-use selvedge_spec::ir::{EntityId, Fairness, RunBody, StateId};
-use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
+use selvedge_spec::ir::{EntityId, RunBody, StateId};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 impl RunGraph {
@@ -61,7 +60,7 @@ impl RunGraph {
         let visits_nodes = self.demand_to_visit_nodes();
         let time_passes = self.demand(|_| request_if(true), |_, step| step.is_none());
         // `now` cannot stay before a fixed instant.
-        let passes_constants = self.demand(|node| request_if(is_limited(node, ZERO)), |_, _| false);
+        let passes_constants = self.demand(|node| request_if(limits_now(node, ZERO)), |_, _| false);
         let mut demands = vec![visits_nodes, time_passes, passes_constants];
 
         let slots: BTreeSet<SlotId> =
@@ -103,7 +102,7 @@ impl RunGraph {
     /// Returns true if zones say exactly which of a rule's fair commands are enabled in a node.
     pub(super) fn knows_enabled(&self, model: &TimedModel<'_>, rule: &RunBody, node: usize) -> bool {
         let node = &self.nodes[node];
-        duties(model, rule).iter().all(|duty| duty.is_enabled(model, node) || !duty.is_uncertain(model, node))
+        duties(model, rule).iter().all(|duty| duty.is_known_in(model, node))
     }
 }
 
@@ -114,7 +113,7 @@ fn request_if(is_request: bool) -> Recurrence {
 /// Returns a request where a slot limits `now`, and a response where the slot does not exist.
 fn slot_recurrence(model: &TimedModel<'_>, node: &RunNode, slot: SlotId) -> Recurrence {
     match model.shapes.get(node.shape).variable(slot) {
-        Some(variable) => request_if(is_limited(node, variable)),
+        Some(variable) => request_if(limits_now(node, variable)),
         None => Recurrence { is_request: false, is_response: true },
     }
 }
@@ -122,108 +121,17 @@ fn slot_recurrence(model: &TimedModel<'_>, node: &RunNode, slot: SlotId) -> Recu
 /// Returns true if a step from a node creates, removes or overwrites a slot.
 fn changes_slot(model: &TimedModel<'_>, from: &RunNode, step: &Branch, slot: SlotId) -> bool {
     let Some(arrival) = &step.result.arrival else { return false };
-    let before = model.shapes.get(from.shape).variable(slot).map(Offset::from);
-    let after = model.shapes.get(arrival.shape).variable(slot).map(|variable| arrival.values[variable]);
-    after != before
+
+    // An arrival gives each variable after the step as a variable before it plus a constant. If `expires` is `x`, then
+    // keeping it gives `x + 0`, and `expires = now + 5s` gives `now + 5s`.
+    let old_value = model.shapes.get(from.shape).variable(slot).map(Offset::from);
+    let new_value = model.shapes.get(arrival.shape).variable(slot).map(|variable| arrival.values[variable]);
+    new_value != old_value
 }
 
-/// Iterates over the steps of a node, each as the branches that it can take there.
-fn steps_of(node: &RunNode) -> impl Iterator<Item = &[Rc<Branch>]> {
-    node.possible.chunk_by(|one, next| one.is_alternative_to(next))
-}
-
-/// Returns true if `now` is at most a constant after a variable.
-fn is_limited(node: &RunNode, variable: usize) -> bool {
-    node.sides.iter().any(|side| (side.left, side.right) == (NOW, variable))
-}
-
-/// Steps of which a fair run takes one: those of a timer of one row, or of a fairness assumption.
-struct Duty<'a> {
-    /// The indices of the commands in the bound.
-    commands: Vec<usize>,
-    source: DutySource<'a>,
-}
-
-#[derive(Clone, Copy)]
-enum DutySource<'a> {
-    /// Every run is weakly fair to a timer.
-    Timer,
-    Assumption(&'a Fairness),
-}
-
-impl Duty<'_> {
-    /// Returns true if a step fires the timer, or changes a row by a command and an outcome of the assumption.
-    fn is_done_by(&self, model: &TimedModel<'_>, step: &Branch) -> bool {
-        let BranchOf::Command(index) = step.of else { return false };
-        let Some(outcome) = step.result.outcome else { return false };
-        if !self.commands.contains(&index) {
-            return false;
-        }
-
-        let (id, _) = model.input.task.commands[index];
-        match self.source {
-            DutySource::Timer => model.input.task.system.command(id).fires(outcome),
-            DutySource::Assumption(assumption) => step.changes_row() && covers(assumption, id, outcome),
-        }
-    }
-
-    /// Says whether a node requests the duty, and whether it excuses a run from it.
-    fn recurrence_in(&self, model: &TimedModel<'_>, node: &RunNode) -> Recurrence {
-        let is_enabled = self.is_enabled(model, node);
-        // An open transaction only lets other commands wait. It does not excuse them.
-        let is_excused = !is_enabled && !is_in_transaction(&model.input.task.system, &node.sample_rows);
-        let is_strong = matches!(self.source, DutySource::Assumption(assumption) if assumption.strong);
-        Recurrence { is_request: is_enabled, is_response: is_excused && !is_strong }
-    }
-
-    /// Returns true if some command does the duty at every point of a node, whatever a skewed clock shows. Demanding
-    /// less only adds runs.
-    fn is_enabled(&self, model: &TimedModel<'_>, node: &RunNode) -> bool {
-        steps_of(node).any(|branches| branches.iter().all(|branch| self.is_done_by(model, branch)))
-    }
-
-    /// Returns true if zones only approximate a step that may do the duty in a node, or cannot decide one.
-    fn is_uncertain(&self, model: &TimedModel<'_>, node: &RunNode) -> bool {
-        for branches in steps_of(node) {
-            let may_do_duty = branches.iter().any(|branch| self.is_done_by(model, branch));
-            if may_do_duty && branches.iter().any(|branch| !branch.guard.is_exact()) {
-                return true;
-            }
-        }
-
-        node.possible.iter().any(|branch| {
-            let belongs_to_duty = matches!(branch.of, BranchOf::Command(index) if self.commands.contains(&index));
-            belongs_to_duty && branch.result.declined.iter().any(|(item, _)| *item == DeclinedItem::Step)
-        })
-    }
-}
-
-/// Lists the duties of the timers and of a rule's fairness assumptions. An assumption has a duty for each row, or a
-/// single duty if the step of any row satisfies it.
-fn duties<'a>(model: &TimedModel<'_>, rule: &'a RunBody) -> Vec<Duty<'a>> {
-    let task = model.input.task;
-    let mut duties = Vec::new();
-    for &index in model.input.commands {
-        if model.input.command(index).due.is_some() {
-            duties.push(Duty { commands: vec![index], source: DutySource::Timer });
-        }
-    }
-
-    for assumption in &rule.fair {
-        let mut rows: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-        for &index in model.input.commands {
-            let (id, input) = &task.commands[index];
-            let is_assumed = assumption.commands().any(|(fair, _)| fair == *id);
-            if is_assumed && let Some(row) = fair_row(task.system.command(*id), input) {
-                let group = if assumption.any_row { None } else { Some(row) };
-                rows.entry(group).or_default().push(index);
-            }
-        }
-        for commands in rows.into_values() {
-            duties.push(Duty { commands, source: DutySource::Assumption(assumption) });
-        }
-    }
-    duties
+/// Returns true if a run can stay in a node only while `now <= variable + c`, for some constant `c`.
+fn limits_now(node: &RunNode, variable: ZoneVariable) -> bool {
+    node.sides.iter().any(|side| side.limits_now_by(variable))
 }
 
 impl WorldGraph for RunGraph {
@@ -271,6 +179,8 @@ impl WorldGraph for RunGraph {
         (0..self.size()).map(|id| Some(self.rows(id)?.row(entity, key)?.state)).collect()
     }
 
+    /// The conditions of a rule have equal values in the worlds of a class. An edge has the rows and the instant of the
+    /// node to which it leads, so the two share a class.
     fn classes(&self, _: &RunBody, _: Option<&Value>) -> Option<Vec<u32>> {
         Some((0..self.size()).map(|id| world_id(self.node_of(id))).collect())
     }

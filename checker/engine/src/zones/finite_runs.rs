@@ -10,6 +10,7 @@
 //! greater reach can remove that doubt.
 
 use super::branch::DeclinedItem;
+use super::control::WorkLimit;
 use super::drift::drifts;
 use super::model::TimedModel;
 use super::probe::Prober;
@@ -17,8 +18,6 @@ use super::search::{Precision, ZoneSearch};
 use super::{ZoneCheck, refinement_budget};
 use crate::rules::TimerRule;
 use crate::search::Observation;
-use selvedge_spec::interpret::Row;
-use selvedge_spec::ir::EntityId;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The reach of widening in each search, until every finding is confirmed. The second search has the reach of the
@@ -35,14 +34,12 @@ struct Unconfirmed {
 }
 
 impl ZoneCheck<'_> {
-    /// Checks everything but liveness on a model. `bystander` is a row of another model, which no step may change.
-    /// Returns a row of this model, as the bystander for the next.
+    /// Checks everything but liveness on a model. The prober executes its steps on the system under check.
     pub(super) fn check_finite_runs(
         &mut self,
         model: &mut TimedModel<'_>,
-        bystander: Option<(EntityId, Row)>,
-    ) -> Result<Option<(EntityId, Row)>, String> {
-        let mut prober = Prober::new(model.input, bystander);
+        prober: &mut Prober<'_>,
+    ) -> Result<(), String> {
         let mut doubted = BTreeSet::new();
         let mut budget = usize::MAX;
         let mut best = None;
@@ -52,9 +49,9 @@ impl ZoneCheck<'_> {
             let precision = Precision { reach, doubted: &doubted, budget };
             // The first search has every real run, so the later ones can add no drift.
             let search = if is_first {
-                search_until_drifts_are_known(model, &mut prober, &precision)?
+                search_until_drifts_are_known(model, prober, &precision, &mut self.work)?
             } else {
-                ZoneSearch::run(model, &mut prober, &precision)?
+                ZoneSearch::run(model, prober, &precision, &mut self.work)?
             };
 
             let Unconfirmed { doubts, may_be_shorter } = self.confirm(model, &search);
@@ -91,7 +88,7 @@ impl ZoneCheck<'_> {
             let reason = "the system under check does not load the rows of every zone, so some steps were not executed";
             self.summary.declined.get_or_insert_with(|| reason.to_owned());
         }
-        Ok(prober.sample_row)
+        Ok(())
     }
 
     /// Seeks a real run for each observation of a search.
@@ -167,9 +164,10 @@ fn search_until_drifts_are_known(
     model: &mut TimedModel<'_>,
     prober: &mut Prober<'_>,
     precision: &Precision<'_>,
+    work: &mut WorkLimit,
 ) -> Result<ZoneSearch, String> {
     loop {
-        let search = ZoneSearch::run(model, prober, precision)?;
+        let search = ZoneSearch::run(model, prober, precision, work)?;
         let may_drift = search.has_shifted_instant && search.stop.is_none();
         if !may_drift {
             return Ok(search);

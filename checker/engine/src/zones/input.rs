@@ -3,7 +3,7 @@
 //! The *index* of a command is its position in [`Task::commands`], where a declared command appears once for each
 //! input of the bound. A model of one independent row executes only some of them, but keeps their indices.
 
-use super::branch::{BranchOf, RuleParts};
+use super::branch::{Branch, BranchOf, RuleParts};
 use crate::rules::compiled::CompiledRules;
 use crate::rules::time_assumptions::TimeAssumptions;
 use crate::step::Lockstep;
@@ -78,6 +78,13 @@ impl<'a> ModelInput<'a> {
     /// Returns the declaration of the command with this index in the bound.
     pub(super) fn command(&self, index: usize) -> &'a Command {
         self.task.system.command(self.task.commands[index].0)
+    }
+
+    /// Returns true if a branch is the step of a timer that is due, or a delivery.
+    pub(super) fn fires(&self, branch: &Branch) -> bool {
+        let BranchOf::Command(index) = branch.of else { return false };
+        let command = self.command(index);
+        branch.result.outcome.map_or(command.due.is_some(), |outcome| command.fires(outcome))
     }
 
     /// Returns true if the bound assumes that some timer fires without delay.

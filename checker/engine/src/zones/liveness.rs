@@ -53,7 +53,7 @@ impl ZoneCheck<'_> {
             }
 
             let is_coarsest = level == 0;
-            let graph = RunGraph::build(model, &open, precision, budget);
+            let graph = RunGraph::build(model, &open, precision, budget, &mut self.work);
             let mut stop = graph.stop;
             let mut new_doubts = Vec::new();
             for (index, body) in &open {

@@ -17,16 +17,18 @@
 //!
 //! | modules | job |
 //! |---|---|
-//! | `zone`, `linear`, `shape` | the data of a world |
+//! | `zone`, `linear`, `shape`, `location` | the data of a world |
 //! | `input` | the commands, timers and rules of a model |
 //! | `cases`, `symbolic`, `step`, `branch`, `model` | split each step and each rule by its comparisons |
 //! | `step_cache` | reuse a step in all shapes that agree in what it reads |
 //! | `search`, `widening`, `standstill` | find everything that a finite run may show |
+//! | `control` | stop a search at its limits, or start it again |
 //! | `drift` | find the commands that may reach an end of the range of `Timestamp` |
 //! | `probe` | execute each branch at concrete instants, for the built-in rules |
 //! | `schedule`, `chooser`, `replay` | choose real instants for a finding, and execute them |
 //! | `finite_runs` | repeat the search until its findings are confirmed |
-//! | `run_graph`, `fair_runs`, `periodic`, `liveness` | the same for endless runs |
+//! | `run_graph`, `cuts`, `fair_runs`, `duties`, `periodic`, `liveness` | the same for endless runs |
+//! | `separate_rows` | search one row at a time if the rows are independent |
 //! | `symmetry` | visit few of the shapes that differ only by swapped keys |
 //! | `without_clocks` | decide as much as possible of a large system without zones |
 //! | `summary` | turn real runs and remaining doubts into a result |
@@ -37,12 +39,16 @@
 mod branch;
 mod cases;
 mod chooser;
+mod control;
+mod cuts;
 mod drift;
+mod duties;
 mod fair_runs;
 mod finite_runs;
 mod input;
 mod linear;
 mod liveness;
+mod location;
 mod model;
 mod periodic;
 mod probe;
@@ -50,6 +56,7 @@ mod replay;
 mod run_graph;
 mod schedule;
 mod search;
+mod separate_rows;
 mod shape;
 mod standstill;
 mod step;
@@ -62,23 +69,24 @@ mod widening;
 mod without_clocks;
 mod zone;
 
-use crate::search::{Observation, is_decided_by_single_rows};
 pub(crate) use liveness::ENDLESS_RUN;
 pub(crate) use turning_points::turning_points;
 
 use crate::explored::{Explored, ZoneSummary};
 use crate::limits::Stop;
-use crate::liveness::is_about_single_rows;
+use crate::rules::Builtin;
 use crate::rules::compiled::CompiledRules;
-use crate::rules::{Builtin, RuleId};
+use crate::search::Observation;
 use crate::task::Task;
-use drift::Drifts;
+use control::WorkLimit;
 use input::ModelInput;
-use model::TimedModel;
+use model::{ModelOptions, TimedModel};
+use probe::Prober;
 use replay::{Confirmed, RealRun};
 use selvedge_spec::internal::WithoutClocks;
 use selvedge_spec::interpret::{World, due_at};
 use selvedge_spec::ir::{CommandId, EntityId, RuleBody, RunBody};
+use separate_rows::independent_rows;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -108,6 +116,8 @@ struct ZoneCheck<'a> {
     /// See [`Explored::contents`].
     contents: Vec<(EntityId, usize)>,
     shortcuts: Shortcuts,
+    /// The limit on the work of the current call of [`ZoneCheck::search`].
+    work: WorkLimit,
     /// The reason why symmetry was asked for but not used.
     symmetry_obstacle: Option<String>,
 }
@@ -117,8 +127,8 @@ struct ZoneCheck<'a> {
 pub(crate) enum Shortcuts {
     /// Only zones of the whole system.
     None,
-    /// Independent rows one at a time, symmetry if it is asked for, and, if zones are many, the cache of steps and a
-    /// search without clocks.
+    /// Independent rows are searched one at a time, with no other shortcut. Otherwise the check uses symmetry if it is
+    /// asked for, and, if zones are many, the cache of steps and a search without clocks.
     Usual,
     /// The cache of steps and the search without clocks, however small the system is. Rows are not separated.
     ClocksLast,
@@ -139,7 +149,7 @@ enum ZoneProgress {
 /// If the search contradicts itself or the interpreter.
 pub(crate) fn explore(task: &Task, shortcuts: Shortcuts) -> Result<Explored, String> {
     let rules = Arc::new(CompiledRules::compile(&task.system, task.bound));
-    let mut check = ZoneCheck::new(task, rules.count);
+    let mut check = ZoneCheck::new(task, rules.count, shortcuts);
     let all_commands: Vec<usize> = (0..task.commands.len()).collect();
     let whole = ModelInput::new(task, &rules, &all_commands);
     let Some(first) = check.first_rows(&whole) else { return Ok(check.finish()) };
@@ -150,7 +160,6 @@ pub(crate) fn explore(task: &Task, shortcuts: Shortcuts) -> Result<Explored, Str
         return Ok(check.finish());
     }
 
-    check.shortcuts = shortcuts;
     if shortcuts != Shortcuts::None
         && let Ok(untimed) = WithoutClocks::new(&task.system)
     {
@@ -171,38 +180,9 @@ fn rules_about_runs(task: &Task) -> Vec<(usize, &RunBody)> {
     rules.collect()
 }
 
-/// Returns the commands of each row, if one row at a time decides every rule; else nothing.
-///
-/// The steps of one row in a run of the system are a run of that row alone: other rows can only keep time from
-/// passing. So reading `now` relates no rows.
-fn independent_rows(task: &Task, rules: &CompiledRules) -> Vec<Vec<usize>> {
-    let system = &task.system;
-    let needs_one_row = system.rules.iter().zip(&rules.premises).all(|(rule, premise)| match &rule.body {
-        _ if !rule.is_decided_within(task.bound) => true,
-        RuleBody::World(body) => is_decided_by_single_rows(rule.kind, body, premise),
-        RuleBody::Run(body) => is_about_single_rows(body),
-        RuleBody::Step(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => true,
-    });
-
-    let mut rows: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-    if needs_one_row && !system.relates_rows() && task.starts_without_rows() {
-        for (index, (id, input)) in task.commands.iter().enumerate() {
-            let command = system.command(*id);
-            rows.entry((command.entity, &input.0[command.key_input])).or_default().push(index);
-        }
-    }
-    rows.into_values().collect()
-}
-
-/// Returns true if a rule assumes fairness for a command that can create a row.
-fn creates_rows(task: &Task, rule: &RunBody) -> bool {
-    let commands = rule.fair.iter().flat_map(selvedge_spec::ir::Fairness::commands);
-    commands.flat_map(|(id, _)| &task.system.command(id).outcomes).any(|outcome| outcome.effect.creates())
-}
-
 impl<'a> ZoneCheck<'a> {
     /// Starts a check of this number of rules, and notes those that zones do not cover.
-    fn new(task: &'a Task, rule_count: usize) -> Self {
+    fn new(task: &'a Task, rule_count: usize, shortcuts: Shortcuts) -> Self {
         let mut summary = ZoneSummary { separate_rows: 1, ..ZoneSummary::default() };
         let mut decline = |rule: Builtin, reason: &str| summary.open.insert(rule.into(), reason.to_owned());
         if task.system.entities.iter().any(|entity| entity.is_resettable) {
@@ -225,16 +205,16 @@ impl<'a> ZoneCheck<'a> {
             depth: 0,
             stop: None,
             contents: Vec::new(),
-            shortcuts: Shortcuts::None,
+            shortcuts,
+            work: WorkLimit::new(usize::MAX),
             symmetry_obstacle: None,
         }
     }
 
     /// Forgets the results of all searches, except the real runs.
     fn forget_zones(&mut self) {
-        let old = std::mem::replace(self, Self::new(self.task, self.exercised.len()));
+        let old = std::mem::replace(self, Self::new(self.task, self.exercised.len(), self.shortcuts));
         self.confirmed = old.confirmed;
-        self.shortcuts = old.shortcuts;
     }
 
     /// Searches the zones of all rows together, from the start, within `most_work`. If `followed` is given, the search
@@ -247,25 +227,13 @@ impl<'a> ZoneCheck<'a> {
         followed: Option<&BTreeSet<usize>>,
     ) -> Result<ZoneProgress, String> {
         self.forget_zones();
-        let mut model = TimedModel::new(input, first);
-        model.most_work = most_work;
-        model.followed = followed;
-        model.uncached_branches = match self.shortcuts {
-            Shortcuts::None => usize::MAX,
-            Shortcuts::Usual => UNCACHED_BRANCHES,
-            Shortcuts::ClocksLast => 0,
-        };
+        self.work = WorkLimit::new(most_work);
+        let options = self.model_options(input, followed);
+        let mut model = TimedModel::with_options(input, first, options);
+        self.check_finite_runs(&mut model, &mut Prober::new(input, None))?;
 
-        if self.task.symmetry && self.shortcuts != Shortcuts::None {
-            match symmetry::sorter(input) {
-                Ok(sorter) => model.sorter = Some(sorter),
-                Err(reason) => self.symmetry_obstacle = Some(reason),
-            }
-            self.summary.has_symmetry = model.sorter.is_some();
-        }
-        self.check_finite_runs(&mut model, None)?;
-
-        if model.is_exhausted && self.fails_fast(input.rules) {
+        // More work is of no use if the check is to end at a violation that it already has.
+        if self.work.is_exceeded() && self.fails_fast(input.rules) {
             self.stop = Some(Stop::Violation);
             return Ok(ZoneProgress::Ended);
         }
@@ -273,43 +241,26 @@ impl<'a> ZoneCheck<'a> {
         // Fairness and obligations belong to single rows, so a cycle must not rename them.
         model.stop_sorting();
         self.check_runs(&mut model, &rules_about_runs(self.task))?;
-        Ok(if model.is_exhausted { ZoneProgress::OutOfWork } else { ZoneProgress::Ended })
+        Ok(if self.work.is_exceeded() { ZoneProgress::OutOfWork } else { ZoneProgress::Ended })
     }
 
-    /// Searches the zones of each independent row alone, given its commands.
-    fn search_each_row(
-        &mut self,
-        whole: &ModelInput<'_>,
-        first: &[World],
-        commands_by_row: &[Vec<usize>],
-    ) -> Result<(), String> {
-        let task = self.task;
-        let about_runs = rules_about_runs(task);
-        self.summary.separate_rows = commands_by_row.len();
+    /// Chooses the shortcuts of a model, and notes for the report whether it uses symmetry.
+    fn model_options<'f>(&mut self, input: &ModelInput<'_>, followed: Option<&'f BTreeSet<usize>>) -> ModelOptions<'f> {
+        let uncached_branches = match self.shortcuts {
+            Shortcuts::None => usize::MAX,
+            Shortcuts::Usual => UNCACHED_BRANCHES,
+            Shortcuts::ClocksLast => 0,
+        };
 
-        // Each search gets a row from the search before it, to test that its commands leave other rows unchanged.
-        let mut bystander = None;
-        let mut all_drifts = Drifts::new();
-        for commands in commands_by_row {
-            let input = ModelInput::new(task, whole.rules, commands);
-            let mut model = TimedModel::new(&input, first);
-            bystander = self.check_finite_runs(&mut model, bystander)?;
-            self.check_runs(&mut model, &about_runs)?;
-            all_drifts.append(&mut model.drifts);
-        }
-
-        // A run of one row is a run of the system in which no other row is created. That run may be unfair if a rule
-        // assumes fairness for a command that creates rows, so its violation is sought again with all rows together.
-        let mut withdrawn = Vec::new();
-        for (index, body) in about_runs {
-            if creates_rows(task, body) && self.withdraw(RuleId::declared(index)) {
-                withdrawn.push((index, body));
+        let mut sorter = None;
+        if self.task.symmetry && self.shortcuts != Shortcuts::None {
+            match symmetry::sorter(input) {
+                Ok(found) => sorter = Some(found),
+                Err(reason) => self.symmetry_obstacle = Some(reason),
             }
+            self.summary.has_symmetry = sorter.is_some();
         }
-
-        let mut model = TimedModel::new(whole, first);
-        model.add_drifts(&all_drifts);
-        self.check_runs(&mut model, &withdrawn)
+        ModelOptions { sorter, followed, uncached_branches }
     }
 
     /// Returns the rows of the first worlds; `None` after noting why zones cannot start from them.
@@ -333,13 +284,5 @@ impl<'a> ZoneCheck<'a> {
             first.push(observed.rows);
         }
         Some(first)
-    }
-
-    /// Forgets the endless run that violates a rule. Returns false if there is none.
-    fn withdraw(&mut self, rule: RuleId) -> bool {
-        let ruling = &mut self.confirmed.rulings[rule.0];
-        ruling.again = None;
-        self.confirmed.observations.remove(&Observation::Decides(rule));
-        ruling.decided.take().is_some()
     }
 }

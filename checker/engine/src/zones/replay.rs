@@ -79,7 +79,7 @@ impl RealRun {
         schedule.follow(&route.legs)?;
         let seeks_fault = goal == ReplayGoal::FaultOfCode;
         let mut chooser = Chooser::new(if seeks_fault { attempt } else { 0 });
-        let point = schedule.zone.point(|low, high| chooser.choose(low, high));
+        let point = schedule.solver.solutions().point(|low, high| chooser.choose(low, high));
         let actions = schedule.steps_at(&point)?.actions;
 
         let run = Self::execute(model.input, route.first, &actions);

@@ -12,29 +12,28 @@
 //!
 //! The earliest solution is `t1 = 0` and `t2 = 10.001s`.
 //!
-//! Each wait gets a variable, and each stored value is an exact sum of these variables. Most conditions then limit one
-//! difference, and a zone solves them exactly. For the others, variables are fixed one after another until they do.
+//! A *branch* is one case of a step. It speaks of the variables of a *shape*: `now`, and the stored values that depend
+//! on the clock, such as `expires`. These change from leg to leg. The variables of the [`Solver`], `t1` and `t2`, each
+//! stand for one instant of the whole run. Here, a `ZoneVariable` or a `Constraint` always refers to a shape, and
+//! [`ShapeValues`] translates it to a `LinearSum` of the solver's variables.
 //!
-//! A value that was fixed is never taken back, so `None` means that this *attempt* has failed, not that no instants
-//! exist. Two sets of variables occur: legs use those of the current shape, and [`Schedule::values`] translates them
-//! to those of the schedule's own zone.
+//! The solver never takes a choice back, so `None` means that this *attempt* has failed, not that no instants exist.
+
+mod solver;
 
 use super::branch::{Branch, BranchOf};
-use super::cases::Unknown;
-use super::chooser::Chooser;
+use super::cases::{Guard, Unknown};
 use super::linear::LinearSum;
 use super::model::TimedModel;
 use super::symbolic::months;
-use super::zone::{Constraint, NOW, Offset, ZERO, Zone, ZoneVariable, finite};
+use super::zone::{Constraint, NOW, Offset, ZoneVariable};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery};
 use selvedge_spec::ir::{CLOCK_START, System};
+use solver::Solver;
 use std::rc::Rc;
 
 /// The maximum number of variables of a schedule. Its zone takes 8 bytes for each pair.
 const MAX_VARIABLES: usize = 2_000;
-
-/// The maximum number of variables of a sum whose range is computed. The work grows with the factorial of this number.
-const MAX_RANGE_TERMS: usize = 6;
 
 /// A part of a route.
 #[derive(Clone)]
@@ -97,22 +96,40 @@ pub(super) struct ScheduledSteps {
     pub(super) section_ends: Vec<usize>,
 }
 
+/// The value of each variable of a shape, as a sum of the solver's variables.
+#[derive(Clone)]
+struct ShapeValues(Vec<LinearSum>);
+
+impl ShapeValues {
+    fn of(&self, variable: ZoneVariable) -> LinearSum {
+        self.0[variable].clone()
+    }
+
+    fn of_offset(&self, offset: Offset) -> LinearSum {
+        self.of(offset.variable).shifted(offset.by)
+    }
+
+    fn of_sum(&self, sum_over_shape: &LinearSum) -> LinearSum {
+        sum_over_shape.substituted(|variable| self.of(variable))
+    }
+
+    /// Returns a sum that is positive exactly where a constraint is broken.
+    fn excess(&self, Constraint { left, right, most }: Constraint) -> LinearSum {
+        self.of(left).minus(&self.0[right]).shifted(-most)
+    }
+}
+
 /// The instants of a route, as far as it was followed.
 #[derive(Clone)]
 pub(super) struct Schedule<'a> {
     system: &'a System,
-    pub(super) chooser: Chooser,
-    pub(super) zone: Zone,
-    /// The number of variables of the zone that are in use. The others are for later legs.
-    pub(super) used_variables: usize,
-    /// The value of each variable of the current shape.
-    pub(super) values: Vec<LinearSum>,
+    pub(super) solver: Solver,
+    /// The values of the current shape.
+    values: ShapeValues,
     appointments: Vec<Appointment>,
     /// The real index of each command of the current shape, once symmetry reduction has renamed keys.
     real_commands: Option<Vec<usize>>,
-    /// Every condition so far, as a sum that must not be positive.
-    pub(super) conditions: Vec<LinearSum>,
-    /// Every jump so far. `periodic` compares them and the conditions between the rounds of a cycle.
+    /// Every jump so far. `periodic` compares them between the rounds of a cycle.
     pub(super) jumps: Vec<Jump>,
 }
 
@@ -126,10 +143,10 @@ impl<'a> Schedule<'a> {
     ) -> Option<Self> {
         let variables = legs.into_iter().map(|leg| match leg {
             Leg::Wait => 1,
-            Leg::Take(branch) => branch.guard.unknowns.iter().filter(|unknown| unknown.is_exact()).count(),
+            Leg::Take(branch) => branch.guard.unknowns.iter().filter(|it| matches!(it, Unknown::Reading(_))).count(),
             Leg::Tick | Leg::Require(_) => 0,
         });
-        // Each wait and each skewed clock needs a variable, and `ZERO` comes before them.
+        // Each wait and each skewed clock needs a variable, and the constant 0 has one too.
         let size = 1 + variables.sum::<usize>();
         if size > MAX_VARIABLES {
             return None;
@@ -137,15 +154,22 @@ impl<'a> Schedule<'a> {
 
         Some(Self {
             system: &model.input.task.system,
-            chooser: Chooser::new(attempt),
-            zone: Zone::all(size),
-            used_variables: 1,
-            values: model.first[first].values.iter().map(|value| value.by.into()).collect(),
+            solver: Solver::new(size, attempt),
+            values: ShapeValues(model.first[first].values.iter().map(|value| value.by.into()).collect()),
             appointments: Vec::new(),
             real_commands: None,
-            conditions: Vec::new(),
             jumps: Vec::new(),
         })
+    }
+
+    /// Returns the value of each variable of the current shape.
+    pub(super) fn values(&self) -> &[LinearSum] {
+        &self.values.0
+    }
+
+    /// Continues from a shape whose variables have these values, in place of the first world.
+    pub(super) fn start_at(&mut self, values: &[i128]) {
+        self.values = ShapeValues(values.iter().copied().map(LinearSum::from).collect());
     }
 
     /// Adds legs as one *section*. Returns `None` if no instants were found for them.
@@ -153,32 +177,17 @@ impl<'a> Schedule<'a> {
         for leg in legs {
             match leg {
                 Leg::Wait => {
-                    let later = self.fresh_variable();
-                    let earlier = std::mem::replace(&mut self.values[NOW], later.clone());
-                    self.require(earlier.minus(&later))?;
+                    let later = self.solver.fresh_variable();
+                    let earlier = std::mem::replace(&mut self.values.0[NOW], later.clone());
+                    self.solver.require(earlier.minus(&later))?;
                 }
-                Leg::Tick => self.values[NOW] = self.values[NOW].clone().shifted(1),
-                Leg::Require(constraints) => self.require_all(constraints, ZERO)?,
+                Leg::Tick => self.values.0[NOW] = self.values.of(NOW).shifted(1),
+                Leg::Require(constraints) => self.require_known(constraints)?,
                 Leg::Take(branch) => self.take(branch)?,
             }
         }
-        self.appointments.push(Appointment { now: self.values[NOW].clone(), event: ScheduledEvent::EndOfSection });
+        self.appointments.push(Appointment { now: self.values.of(NOW), event: ScheduledEvent::EndOfSection });
         Some(())
-    }
-
-    /// Takes the next unused variable of the zone.
-    fn fresh_variable(&mut self) -> LinearSum {
-        self.used_variables += 1;
-        LinearSum::variable(self.used_variables - 1)
-    }
-
-    fn value(&self, offset: Offset) -> LinearSum {
-        self.values[offset.variable].clone().shifted(offset.by)
-    }
-
-    /// Expresses a sum over the variables of the current shape by those of the schedule.
-    fn translated(&self, sum: &LinearSum) -> LinearSum {
-        sum.substituted(|variable| self.values[variable].clone())
     }
 
     /// Returns the index in the bound that a command of the current shape has in the real run.
@@ -188,121 +197,104 @@ impl<'a> Schedule<'a> {
 
     /// Requires the guard of a branch, notes its command, and moves on to the values after it.
     fn take(&mut self, branch: &Branch) -> Option<()> {
-        let size = self.values.len();
-        let now = self.values[NOW].clone();
-        let mut reading = now.clone();
-
-        // Each constraint is required as soon as its last variable has a value.
-        self.require_all(&branch.guard.constraints, ZERO)?;
-        for unknown in &branch.guard.unknowns {
-            let value = match unknown {
-                Unknown::Reading(skew) => {
-                    // A path has no step that is both late and skewed.
-                    let skew = if branch.way == Delivery::AtOnce { *skew } else { 0 };
-                    reading = self.fresh_variable();
-                    self.require(reading.clone().minus(&now).shifted(-skew))?;
-                    self.require(now.clone().minus(&reading).shifted(-skew))?;
-                    reading.clone()
-                }
-                Unknown::Months { from, count } => {
-                    self.jumps.push(Jump::FixedOperands);
-                    months(self.system, self.fix(self.value(*from))?, *count)?.into()
-                }
-                Unknown::Next { from, period, clock } => self.choose_next(self.value(*from), *period, *clock)?,
-                Unknown::Nonlinear(operator, left, right) => {
-                    self.jumps.push(Jump::FixedOperands);
-                    let [left, right] = [left, right].map(|sum| self.translated(sum));
-                    operator.apply(self.fix(left)?, self.fix(right)?)?.into()
-                }
-                Unknown::Sum(sum) => self.translated(sum),
-            };
-            self.values.push(value);
-            self.require_all(&branch.guard.constraints, self.values.len() - 1)?;
-        }
-
+        let shape_size = self.values.0.len();
+        let reading = self.require_guard(&branch.guard, branch.way)?;
         if let BranchOf::Command(index) = branch.of {
             let action = Action::send(CommandIndex::new(self.real_command(index)), branch.way);
-            self.appointments.push(Appointment { now, event: ScheduledEvent::Command { action, reading } });
-        }
-        if let Some(former) = branch.result.arrival.as_ref().and_then(|arrival| arrival.former_commands.as_ref()) {
-            self.real_commands = Some(former.iter().map(|index| self.real_command(*index)).collect());
+            let event = ScheduledEvent::Command { action, reading };
+            self.appointments.push(Appointment { now: self.values.of(NOW), event });
         }
 
-        match &branch.result.arrival {
-            Some(arrival) => self.values = arrival.values.iter().map(|value| self.value(*value)).collect(),
-            None => self.values.truncate(size),
+        let Some(arrival) = &branch.result.arrival else {
+            // The step changes nothing, so only the values of the unknowns go away.
+            self.values.0.truncate(shape_size);
+            return Some(());
+        };
+
+        self.values = ShapeValues(arrival.values.iter().map(|value| self.values.of_offset(*value)).collect());
+        // If symmetry reduction swaps two keys after the step, later commands for one key really go to the other.
+        if let Some(former) = &arrival.former_commands {
+            self.real_commands = Some(former.iter().map(|index| self.real_command(*index)).collect());
         }
         Some(())
+    }
+
+    /// Requires each constraint of a guard, and returns the instant that the clock of the sender shows.
+    ///
+    /// A guard may have *unknowns*: intermediate values, such as `months(placed, 1)`, whose variables follow those of
+    /// the shape. Their values are appended to the current ones. Each constraint is required as soon as both its
+    /// variables have a value, so that it guides the choices for later unknowns.
+    fn require_guard(&mut self, guard: &Guard, way: Delivery) -> Option<LinearSum> {
+        self.require_known(&guard.constraints)?;
+
+        let mut reading = self.values.of(NOW);
+        for unknown in &guard.unknowns {
+            let value = self.value_of_unknown(unknown, way)?;
+            if matches!(unknown, Unknown::Reading(_)) {
+                reading = value.clone();
+            }
+
+            let variable = self.values.0.len();
+            self.values.0.push(value);
+            self.require_each(guard.constraints.iter().filter(|it| it.last_variable() == variable))?;
+        }
+        Some(reading)
+    }
+
+    /// Requires those of the constraints whose variables both have a value.
+    fn require_known(&mut self, constraints: &[Constraint]) -> Option<()> {
+        let known = self.values.0.len();
+        self.require_each(constraints.iter().filter(|it| it.last_variable() < known))
+    }
+
+    fn require_each<'c>(&mut self, mut constraints: impl Iterator<Item = &'c Constraint>) -> Option<()> {
+        constraints.try_for_each(|constraint| self.solver.require(self.values.excess(*constraint)))
+    }
+
+    /// Returns the exact value of an unknown in a step with this delivery, after the choices that are needed for that.
+    fn value_of_unknown(&mut self, unknown: &Unknown, way: Delivery) -> Option<LinearSum> {
+        match unknown {
+            // A path has no step that is both late and skewed.
+            Unknown::Reading(skew) => self.skewed_reading(if way == Delivery::AtOnce { *skew } else { 0 }),
+            Unknown::Months { from, count } => {
+                self.jumps.push(Jump::FixedOperands);
+                let from = self.solver.fix(self.values.of_offset(*from))?;
+                Some(months(self.system, from, *count)?.into())
+            }
+            Unknown::Next { from, period, clock } => self.choose_next(self.values.of_offset(*from), *period, *clock),
+            Unknown::Nonlinear(operator, left, right) => {
+                self.jumps.push(Jump::FixedOperands);
+                let left = self.solver.fix(self.values.of_sum(left))?;
+                let right = self.solver.fix(self.values.of_sum(right))?;
+                Some(operator.apply(left, right)?.into())
+            }
+            Unknown::Sum(sum) => Some(self.values.of_sum(sum)),
+        }
+    }
+
+    /// Returns a new variable that differs from `now` by at most `skew`.
+    fn skewed_reading(&mut self, skew: i64) -> Option<LinearSum> {
+        let now = self.values.of(NOW);
+        let reading = self.solver.fresh_variable();
+        self.solver.require(reading.clone().minus(&now).shifted(-skew))?;
+        self.solver.require(now.minus(&reading).shifted(-skew))?;
+        Some(reading)
     }
 
     /// Chooses the number of periods of a `next`, and returns its value.
     fn choose_next(&mut self, from: LinearSum, period: i64, clock: ZoneVariable) -> Option<LinearSum> {
-        let elapsed = self.values[clock].clone().minus(&from);
-        let (low, high) = self.range(&elapsed);
-        let periods = i128::from(self.chooser.choose(low, high).checked_div_euclid(period)?) + 1;
+        let elapsed = self.values.of(clock).minus(&from);
+        let periods = i128::from(self.solver.choose(&elapsed).checked_div_euclid(period)?) + 1;
         let length = periods * i128::from(period);
         self.jumps.push(Jump::Periods(periods));
 
         // `length - period <= elapsed < length`
-        self.require(elapsed.clone().shifted(1 - length))?;
-        self.require(elapsed.times(-1).shifted(length - i128::from(period)))?;
+        self.solver.require(elapsed.clone().shifted(1 - length))?;
+        self.solver.require(elapsed.times(-1).shifted(length - i128::from(period)))?;
         Some(from.shifted(length))
     }
 
-    /// Returns limits on the values that a sum can still have.
-    pub(super) fn range(&self, sum: &LinearSum) -> (Option<i64>, Option<i64>) {
-        if sum.terms().len() > MAX_RANGE_TERMS {
-            return (None, None);
-        }
-
-        let negated_low = finite(self.zone.above(&sum.clone().times(-1)));
-        (negated_low.map(|limit| -limit), finite(self.zone.above(sum)))
-    }
-
-    /// Requires some constraints over the variables of the current shape. It skips a constraint if one of its variables
-    /// has no value yet, or if both come before `from`.
-    fn require_all(&mut self, constraints: &[Constraint], from: ZoneVariable) -> Option<()> {
-        let known = from..self.values.len();
-        for Constraint { left, right, most } in constraints.iter().filter(|it| known.contains(&it.left.max(it.right))) {
-            self.require(self.values[*left].clone().minus(&self.values[*right]).shifted(-most))?;
-        }
-        Some(())
-    }
-
-    /// Requires that a sum is not positive. A zone can only limit one difference, so variables are fixed until the sum
-    /// has that form.
-    pub(super) fn require(&mut self, mut sum: LinearSum) -> Option<()> {
-        self.conditions.push(sum.clone());
-        loop {
-            if let Some(constraint) = sum.as_constraint() {
-                return self.zone.constrain(constraint).then_some(());
-            }
-            sum = self.fix_oldest(&sum)?;
-        }
-    }
-
-    /// Fixes all variables of a sum, and returns its value.
-    fn fix(&mut self, mut sum: LinearSum) -> Option<i128> {
-        while sum.as_constant().is_none() {
-            sum = self.fix_oldest(&sum)?;
-        }
-        sum.as_constant()
-    }
-
-    /// Chooses the value of the first variable of a sum, and returns the sum with it.
-    fn fix_oldest(&mut self, sum: &LinearSum) -> Option<LinearSum> {
-        let (oldest, _) = *sum.terms().first()?;
-        let (low, high) = self.range(&LinearSum::variable(oldest));
-        let value = self.chooser.choose(low, high);
-        let is_fixed = self.zone.constrain(Constraint { left: oldest, right: ZERO, most: value })
-            && self.zone.constrain(Constraint { left: ZERO, right: oldest, most: -value });
-        if !is_fixed {
-            return None;
-        }
-        Some(sum.substituted(|variable| if variable == oldest { value.into() } else { LinearSum::variable(variable) }))
-    }
-
-    /// Returns the steps at a point of the zone; `None` if an instant exceeds 64 bits.
+    /// Returns the steps for given values of the solver's variables; `None` if an instant exceeds 64 bits.
     pub(super) fn steps_at(&self, point: &[i64]) -> Option<ScheduledSteps> {
         let value = |sum: &LinearSum| i64::try_from(sum.at(point)).ok();
         let mut actions = Vec::new();

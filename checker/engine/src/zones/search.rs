@@ -2,7 +2,8 @@
 //!
 //! A *shape* is a world's rows with a variable for each value that depends on the clock, and a *zone* is a set of
 //! values (*points*) of these variables and of `now`. A *branch* is one case of a step or a rule, such as `Pay` where
-//! `now <= expires`.
+//! `now <= expires`. The *location* of a shape says whether time passes in it, and has the *limits* by which assumed
+//! delays keep time from passing further.
 //!
 //! A node is a shape with a zone in which time has passed as far as the assumptions allow. A node whose zone is
 //! included in a known one adds no run, and is dropped.
@@ -10,10 +11,13 @@
 //! For example, once a shape has a node with `x - now <= 10s`, an arrival there with `x - now <= 5s` is dropped. In the
 //! opposite order both become nodes, and later arrivals are compared only with the larger one.
 //!
-//! [`Widening`] learns its constants from the branches that the search takes. When they change, earlier zones may have
-//! forgotten too much, so the search starts again.
+//! [`Widening`] enlarges each zone so that their number is finite. It learns its constants from the branches that the
+//! search takes. When they change, earlier zones may have forgotten too much, so the search starts a new *pass*.
+//!
+//! The result lists the *observations*, such as a violated rule or a reached state, each with some nodes that show it.
 
-use super::branch::{Arrival, Branch, BranchOf, BranchResult, DeclinedItem};
+use super::branch::{Arrival, Branch, BranchResult, DeclinedItem};
+use super::control::{PassEnd, SearchControl, WorkLimit};
 use super::model::TimedModel;
 use super::probe::{ProbeFault, Prober};
 use super::schedule::{Leg, Route};
@@ -22,22 +26,14 @@ use super::standstill::Standstills;
 use super::widening::Widening;
 use super::zone::Zone;
 use crate::limits::Stop;
-use crate::memory::MemoryGrowth;
 use crate::progress::Stage;
 use crate::rules::TimerRule;
 use crate::search::Observation;
-use crate::task::Task;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// The maximum number of sites that are kept for one observation.
 const MAX_SITES: usize = 8;
-
-/// A node takes about as long as computing this number of branches.
-const WORK_PER_NODE: usize = 4;
-
-/// The number of restarts that happen as soon as the constants of widening change.
-const IMMEDIATE_RESTARTS: usize = 32;
 
 /// The first world or the step by which the search came to a node.
 enum NodeOrigin {
@@ -53,7 +49,7 @@ struct ZoneNode {
     depth: u32,
     origin: NodeOrigin,
     /// True if a later node of the same depth includes this one, which then need not be expanded.
-    is_covered: bool,
+    is_subsumed: bool,
 }
 
 /// A node, and the branches that lead from it to an observation without time passing.
@@ -71,64 +67,6 @@ pub(super) struct Sightings {
     pub(super) nodes: u64,
     /// The node that was counted last, so that several branches of one node count once.
     last_node: Option<usize>,
-}
-
-/// The limits of one search, and its decisions to start again.
-pub(super) struct SearchControl {
-    /// The maximum number of nodes, besides the limits of the task.
-    budget: usize,
-    memory: MemoryGrowth,
-    restarts: usize,
-    /// The number of nodes at the last restart.
-    nodes_at_restart: usize,
-    /// True if the constants of widening have changed since then.
-    is_stale: bool,
-}
-
-impl SearchControl {
-    pub(super) fn new(budget: usize) -> Self {
-        Self { budget, memory: MemoryGrowth::default(), restarts: 0, nodes_at_restart: 0, is_stale: false }
-    }
-
-    /// Returns the limit, if any, that forbids to expand a node of this shape. Sets [`TimedModel::is_exhausted`] if the
-    /// model's work is used up.
-    pub(super) fn stop(
-        &mut self,
-        model: &mut TimedModel<'_>,
-        shape: ShapeId,
-        depth: u32,
-        nodes: usize,
-    ) -> Option<Stop> {
-        let task: &Task = model.input.task;
-        if nodes as u64 > self.memory.worlds() {
-            self.memory.add(nodes as u64, &model.shapes.get(shape).rows);
-        }
-
-        if let Some(stop) = task.over().or_else(|| task.limits.reached(depth, nodes as u64)) {
-            return Some(stop);
-        }
-
-        let work = model.branch_count + nodes * WORK_PER_NODE;
-        model.is_exhausted |= work > model.most_work;
-        if model.is_exhausted || nodes > self.budget {
-            return Some(Stop::Worlds);
-        }
-        self.memory.exceeds(task.limits.max_bytes()).then_some(Stop::Memory)
-    }
-
-    /// Returns true if the search has to start again with new constants. After many restarts it waits until the
-    /// number of nodes has doubled, so that all restarts together cost no more than the last search.
-    pub(super) fn must_restart(&mut self, widening: &mut Widening, nodes: usize, is_done: bool) -> bool {
-        self.is_stale |= widening.update();
-        let is_affordable = self.restarts < IMMEDIATE_RESTARTS || nodes >= 2 * self.nodes_at_restart;
-        let must_restart = self.is_stale && (is_done || is_affordable);
-        if must_restart {
-            self.restarts += 1;
-            self.nodes_at_restart = nodes;
-            self.is_stale = false;
-        }
-        must_restart
-    }
 }
 
 /// The precision of a search.
@@ -152,12 +90,22 @@ impl Precision<'_> {
     }
 }
 
+/// The branches that are taken in a node.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Expansion {
+    /// Those of commands, rules and views.
+    Full,
+    /// Only those of rules and views, because the search has reached a limit.
+    WithoutSteps,
+}
+
 /// A search and its results.
 #[derive(Default)]
 pub(super) struct ZoneSearch {
     nodes: Vec<ZoneNode>,
     /// For each shape, the nodes that no other includes.
     largest: Vec<Vec<usize>>,
+    /// The search for timers that fire forever without letting time pass.
     standstills: Standstills,
     pub(super) sightings: BTreeMap<Observation, Sightings>,
     /// The items that zones cannot decide, each with the first reason.
@@ -181,40 +129,60 @@ impl ZoneSearch {
         model: &mut TimedModel<'_>,
         prober: &mut Prober<'_>,
         precision: &Precision<'_>,
+        work: &mut WorkLimit,
     ) -> Result<Self, String> {
         let mut widening = Widening::new(precision.reach);
-        let mut control = SearchControl::new(precision.budget);
+        let mut control = SearchControl::new(precision.budget, work);
+        loop {
+            let mut search = Self::with_first_nodes(model, &mut widening);
+            if search.pass(model, prober, &mut widening, precision, &mut control)? == PassEnd::Finished {
+                return Ok(search);
+            }
+        }
+    }
 
-        'restart: loop {
-            model.input.task.watch.begin(Stage::Worlds, None);
-            let mut search = Self::default();
-            for (index, first) in Rc::clone(&model.first).iter().enumerate() {
-                first.values.iter().for_each(|value| widening.learn_constant(value.by));
-                search.arrive(model, &mut widening, &Zone::start(), first, NodeOrigin::First(index));
+    /// Begins a pass.
+    fn with_first_nodes(model: &mut TimedModel<'_>, widening: &mut Widening) -> Self {
+        model.input.task.watch.begin(Stage::Worlds, None);
+        let mut search = Self::default();
+        for (index, first) in Rc::clone(&model.first).iter().enumerate() {
+            first.values.iter().for_each(|value| widening.learn_constant(value.by));
+            search.arrive(model, widening, &Zone::start(), first, NodeOrigin::First(index));
+        }
+        search
+    }
+
+    /// Expands the nodes in the order in which they were found.
+    fn pass(
+        &mut self,
+        model: &mut TimedModel<'_>,
+        prober: &mut Prober<'_>,
+        widening: &mut Widening,
+        precision: &Precision<'_>,
+        control: &mut SearchControl<'_>,
+    ) -> Result<PassEnd, String> {
+        let task = model.input.task;
+        let mut node = 0;
+        loop {
+            let is_done = node == self.nodes.len() || self.stop.is_some();
+            if let Some(end) = control.end_of_pass(task, widening, self.nodes.len(), is_done) {
+                return Ok(end);
             }
 
-            for next in 0.. {
-                let is_done = next == search.nodes.len() || search.stop.is_some();
-                if model.input.task.over().is_none() && control.must_restart(&mut widening, search.nodes.len(), is_done)
-                {
-                    continue 'restart;
-                }
-                if is_done {
-                    break;
-                }
-
-                let ZoneNode { shape, depth, is_covered, .. } = search.nodes[next];
-                if !is_covered {
-                    let stop = control.stop(model, shape, depth, search.nodes.len());
-                    search.expand(model, prober, &mut widening, precision, next, stop.is_none())?;
-                    // At the limit of depth no step is taken, but each remaining node must still get its rules and
-                    // views evaluated. So only the last one ends the search.
-                    let has_more_at_limit = stop == Some(Stop::Depth) && next + 1 < search.nodes.len();
-                    search.stop = if has_more_at_limit { None } else { stop };
-                }
-                model.input.task.watch.expanded(1);
+            let ZoneNode { shape, depth, is_subsumed, .. } = self.nodes[node];
+            if !is_subsumed {
+                let limit = control.stop(model, shape, depth, self.nodes.len());
+                let expansion = if limit.is_some() { Expansion::WithoutSteps } else { Expansion::Full };
+                self.expand(model, prober, widening, precision, node, expansion)?;
+                self.stop = match limit {
+                    // The rules and views of all nodes at the limit of depth must be evaluated, so only the last of
+                    // these nodes ends the search.
+                    Some(Stop::Depth) if node + 1 < self.nodes.len() => None,
+                    limit => limit,
+                };
             }
-            return Ok(search);
+            task.watch.expanded(1);
+            node += 1;
         }
     }
 
@@ -227,7 +195,7 @@ impl ZoneSearch {
         self.nodes.last().map_or(0, |node| node.depth)
     }
 
-    /// Takes each branch that is possible in a node; those of commands only if `takes_steps`.
+    /// Takes each branch that is possible in a node, and lets the prober execute it on the system under check.
     fn expand(
         &mut self,
         model: &mut TimedModel<'_>,
@@ -235,17 +203,17 @@ impl ZoneSearch {
         widening: &mut Widening,
         precision: &Precision<'_>,
         node: usize,
-        takes_steps: bool,
+        expansion: Expansion,
     ) -> Result<(), String> {
         let shape = self.nodes[node].shape;
         let zone = self.nodes[node].zone.clone();
         let location = model.location(shape);
         let branches = model.branches(shape);
 
+        // Each possible branch, with the part of the zone that satisfies its guard.
         let mut parts = Vec::new();
         for branch in branches.iter() {
-            let is_step = matches!(branch.of, BranchOf::Command(_));
-            if is_step && !takes_steps {
+            if branch.is_step() && expansion == Expansion::WithoutSteps {
                 continue;
             }
             let Some(part) = branch.guard.part_of(&zone) else { continue };
@@ -256,9 +224,10 @@ impl ZoneSearch {
                 widening.learn_branch(&location, branch, to.as_deref());
             }
 
-            self.steps += u64::from(is_step);
+            self.steps += u64::from(branch.is_step());
             self.record_branch(node, branch);
 
+            // A search for one particular run follows only some commands.
             if let Some(arrival) = &result.arrival
                 && model.follows(branch)
             {
@@ -274,7 +243,9 @@ impl ZoneSearch {
         }
 
         self.time_limited_nodes += u64::from(!location.limits.is_empty());
-        if takes_steps && let Some(cycle) = self.standstills.find(model, shape, &zone) {
+        if expansion == Expansion::Full
+            && let Some(cycle) = self.standstills.find(model, shape, &zone)
+        {
             self.sight(Observation::Decides(TimerRule::TimePasses.id(&model.input.task.system)), node, &cycle);
         }
         Ok(())
@@ -342,12 +313,12 @@ impl ZoneSearch {
             let earlier = &mut self.nodes[*known];
             let is_included = zone.includes(&earlier.zone);
             // A nearer node is still expanded, so that paths stay the shortest.
-            earlier.is_covered = is_included && earlier.depth == depth;
+            earlier.is_subsumed = is_included && earlier.depth == depth;
             !is_included
         });
 
         largest.push(self.nodes.len());
-        self.nodes.push(ZoneNode { shape, zone, depth, origin, is_covered: false });
+        self.nodes.push(ZoneNode { shape, zone, depth, origin, is_subsumed: false });
         model.input.task.watch.found(1, depth);
     }
 

@@ -1,16 +1,20 @@
 //! Computes a step once for all shapes that agree in the rows which it can read or change.
 //!
-//! These rows and their timers are a shape of their own, the step's *footprint*. Its branches are computed as any
-//! others, and then *lifted*: their variables get the numbers that they have in the whole shape, and the other rows
-//! stay as they are.
+//! A *shape* is a world's rows with a *slot*, which has a variable, for each value that depends on the clock. Its
+//! *parts* are its rows, its timers with a delay, and its commands in flight. A *branch* is one case of a step: a guard
+//! on these variables, with the result that the step has there.
 //!
-//! For example, a command that reads only `Hold[2]` has that row as its footprint, whatever `Hold[1]` contains. If each
-//! hold stores one instant, lifting turns the variable 2 of its guards into the variable 3:
+//! The parts that a step can read or change are a shape of their own, the step's *footprint*. The branches of the
+//! footprint are computed as any others, and then *lifted*: their variables get the numbers that they have in the whole
+//! shape, and the other parts stay as they are.
+//!
+//! For example, a command that reads only `Hold[2]` has that row as its footprint, whatever `Hold[1]` contains. Let it
+//! set `expires = expires + 5s` if `now <= expires`, and write `vN` for the variable with the number N:
 //!
 //! ```text
-//! variable    0      1     2                 3
-//! footprint   ZERO   NOW   Hold[2].expires
-//! whole       ZERO   NOW   Hold[1].expires   Hold[2].expires
+//!             variables after ZERO and NOW             guard       values of the slots after the step
+//! footprint   v2 Hold[2].expires                       now <= v2   [v2 + 5s]
+//! whole       v2 Hold[1].expires, v3 Hold[2].expires   now <= v3   [v2, v3 + 5s]
 //! ```
 //!
 //! That is sound only if [`related_entities`] misses nothing. A footprint that is too large merely saves less work.
@@ -78,32 +82,40 @@ impl StepCache {
         branch: &Branch,
     ) -> (Guard, BranchResult) {
         let lifting = Lifting { footprint: Rc::clone(shapes.get(footprint)), whole: Rc::clone(shapes.get(whole)) };
+        let BranchResult { outcome, arrival, shifted, is_clamped, observations, conditions, declined } = &branch.result;
 
-        let arrival = branch.result.arrival.as_ref().map(|cached| {
-            let before = shapes.parts_of(footprint);
-            self.parts.clear();
-            self.parts.extend(shapes.parts_of(whole).iter().filter(|part| !before.contains(part)));
-            self.parts.extend(shapes.parts_of(cached.shape));
-            self.parts.sort_unstable();
-            let shape = shapes.number_parts(system, &self.parts);
-
-            let stored = shapes.get(shape).slots.iter().map(|slot| match shapes.get(cached.shape).variable(*slot) {
-                Some(written) => lifting.offset(cached.values[written]),
-                None => lifting.slot(*slot).into(),
-            });
-            let values = cached.values[..FIRST_SLOT].iter().copied().chain(stored).collect();
-            Arrival { shape, values, changes_row: cached.changes_row, former_commands: None }
+        let arrival = arrival.as_ref().map(|arrival| {
+            let whole_after = self.replace_parts(system, shapes, whole, footprint, arrival.shape);
+            lifting.arrival(arrival, shapes, whole_after)
         });
-
         let result = BranchResult {
             arrival,
-            shifted: branch.result.shifted.iter().map(|value| lifting.offset(*value)).collect(),
-            observations: branch.result.observations.clone(),
-            conditions: branch.result.conditions.clone(),
-            declined: branch.result.declined.clone(),
-            ..branch.result
+            shifted: shifted.iter().map(|instant| lifting.offset(*instant)).collect(),
+            // The other fields hold only identifiers, truth values and texts, so they have no variables to translate.
+            outcome: *outcome,
+            is_clamped: *is_clamped,
+            observations: observations.clone(),
+            conditions: conditions.clone(),
+            declined: declined.clone(),
         };
         (lifting.guard(&branch.guard), result)
+    }
+
+    /// Returns the shape `whole` with the parts of the shape `new` in place of those of the shape `old`.
+    fn replace_parts(
+        &mut self,
+        system: &System,
+        shapes: &mut Shapes,
+        whole: ShapeId,
+        old: ShapeId,
+        new: ShapeId,
+    ) -> ShapeId {
+        let old_parts = shapes.parts_of(old);
+        self.parts.clear();
+        self.parts.extend(shapes.parts_of(whole).iter().filter(|part| !old_parts.contains(part)));
+        self.parts.extend(shapes.parts_of(new));
+        self.parts.sort_unstable();
+        shapes.number_parts(system, &self.parts)
     }
 }
 
@@ -128,19 +140,36 @@ fn is_in_footprint(input: &ModelInput<'_>, index: usize, related: &BTreeSet<Enti
     related.contains(&entity) || (entity == command.entity && values.0[command.key_input].as_ref() == Some(key))
 }
 
-/// Translates the variables of a footprint to those of the whole shape.
+/// Translates the variables of a footprint to those of the whole shape. Both are the shapes before the step.
 struct Lifting {
     footprint: Rc<Shape>,
     whole: Rc<Shape>,
 }
 
 impl Lifting {
+    /// Lifts the arrival of a step: the shape after it, and the value of each variable of that shape as a variable from
+    /// before the step plus a constant.
+    fn arrival(&self, of_footprint: &Arrival, shapes: &Shapes, whole_after: ShapeId) -> Arrival {
+        let footprint_after = shapes.get(of_footprint.shape);
+        let value_of = |slot: &SlotId| match footprint_after.variable(*slot) {
+            Some(variable_after) => self.offset(of_footprint.values[variable_after]),
+            // A slot outside the footprint keeps its value.
+            None => self.slot(*slot).into(),
+        };
+
+        let zero_and_now = of_footprint.values[..FIRST_SLOT].iter().copied();
+        let values = zero_and_now.chain(shapes.get(whole_after).slots.iter().map(value_of)).collect();
+        Arrival { shape: whole_after, values, changes_row: of_footprint.changes_row, former_commands: None }
+    }
+
+    /// Returns the variable that a slot has in the whole shape.
     fn slot(&self, slot: SlotId) -> ZoneVariable {
         self.whole.variable(slot).expect("a shape has the slots of its parts")
     }
 
     fn variable(&self, variable: ZoneVariable) -> ZoneVariable {
-        // The variables are `ZERO` and `NOW`, then the slots, and then the unknowns.
+        // The variables are `ZERO` and `NOW`, then the slots, and then the unknowns: the intermediate results of
+        // the step, such as that of `months`.
         if variable < FIRST_SLOT {
             variable
         } else if variable < self.footprint.size() {

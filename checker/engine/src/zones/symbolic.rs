@@ -12,75 +12,81 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
+mod clamping;
 mod compare;
 mod time;
 
+pub(super) use clamping::Clamping;
 pub(super) use time::months;
 
 use super::cases::{NoValue, TimeCase, Unknown};
-use super::drift::{LAST_CLOCK, MAX_SHIFT, RangeEnd};
 use super::linear::LinearSum;
 use super::shape::{Placeholder, Shape};
-use super::zone::{NOW, Offset, ZERO, ZoneVariable};
 use selvedge_spec::interpret::{Scope, Value, World};
 use selvedge_spec::ir::{
-    Arithmetic, CLOCK_START, Comparison, Elements, EntityId, Expr, ListEdit, ListQuery, Path, Root, System, Time,
-    ValueExpr,
+    Arithmetic, CLOCK_START, Elements, EntityId, Expr, ListEdit, ListQuery, Path, Root, System, Time, ValueExpr,
 };
 
 const KEY_DEPENDS_ON_CLOCK: NoValue = NoValue::Undecidable("the key of a row depends on the clock");
 
-/// An evaluation in progress. A step sets `skew`, `is_late` and `ends` before the expressions to which they apply.
-/// [`Symbolic::stored`] fills `is_clamped` and `shifted`, which the step reads after it has changed its rows.
+/// An evaluation in progress.
 pub(super) struct Symbolic<'a, 'c> {
     system: &'a System,
     shape: &'a Shape,
     pub(super) case: &'a mut TimeCase<'c>,
-    /// The skew of the clock that `now` reads.
-    pub(super) skew: i64,
-    /// True if the command was in flight, so that its basis is not the current row.
-    pub(super) is_late: bool,
-    /// The ends of the range of `Timestamp` at which a stored instant gets a case of its own.
-    pub(super) ends: Vec<RangeEnd>,
-    /// True if an instant was stored as such an end.
-    pub(super) is_clamped: bool,
-    /// The stored instants that were computed from other stored values.
-    pub(super) shifted: Vec<Offset>,
-    /// The values of the computed placeholders.
+    /// The values of the placeholders that [`Symbolic::stored`] has created.
     computed: Vec<LinearSum>,
-    /// The number of times that the clock or a placeholder was read. `check_key` compares it before and after a key.
-    reads: usize,
+    /// The number of times that `find` has read a placeholder, or `time` has read the clock. An expression depends on
+    /// the clock if its evaluation raises this number.
+    timed_reads: usize,
 }
 
-/// A scope, and the rows over which its quantifiers range.
+/// The context of an expression: the rows and inputs that it can name, and the clock that it reads.
 #[derive(Clone)]
 pub(super) struct Surroundings<'w> {
-    pub(super) scope: Scope<'w>,
+    scope: Scope<'w>,
+    /// The rows over which quantifiers range.
     pub(super) rows: &'w World,
+    /// The largest amount by which the clock that `now` reads differs from the true time.
+    skew: i64,
+    /// True if `basis`, the row that the sender of a command has seen, is an earlier row whose instants are not kept.
+    has_old_basis: bool,
 }
 
-impl Surroundings<'_> {
+impl<'w> Surroundings<'w> {
+    /// Creates surroundings in which `now` is the true time.
+    pub(super) fn new(scope: Scope<'w>, rows: &'w World) -> Self {
+        Self { scope, rows, skew: 0, has_old_basis: false }
+    }
+
+    /// Creates the surroundings of a condition on a whole world.
+    pub(super) fn world(system: &'w System, rows: &'w World) -> Self {
+        Self::new(Scope::world(system, rows), rows)
+    }
+
+    pub(super) fn with_skew(self, skew: i64) -> Self {
+        Self { skew, ..self }
+    }
+
+    pub(super) fn with_old_basis(self, has_old_basis: bool) -> Self {
+        Self { has_old_basis, ..self }
+    }
+
     /// Iterates over the rows of an entity, each bound in surroundings of its own.
     pub(super) fn each(&self, entity: EntityId) -> impl Iterator<Item = Self> {
-        let bind = move |row| Self { scope: self.scope.clone().with_bound_row(entity, row), rows: self.rows };
+        let bind = move |row| Self { scope: self.scope.clone().with_bound_row(entity, row), ..*self };
         self.rows.rows(entity).map(bind)
+    }
+
+    /// Binds an element of a list.
+    fn with_element(&self, element: &'w Value) -> Self {
+        Self { scope: self.scope.clone().with_element(element), ..*self }
     }
 }
 
 impl<'a, 'c> Symbolic<'a, 'c> {
     pub(super) fn new(system: &'a System, shape: &'a Shape, case: &'a mut TimeCase<'c>) -> Self {
-        Self {
-            system,
-            shape,
-            case,
-            skew: 0,
-            is_late: false,
-            ends: Vec::new(),
-            is_clamped: false,
-            shifted: Vec::new(),
-            computed: Vec::new(),
-            reads: 0,
-        }
+        Self { system, shape, case, computed: Vec::new(), timed_reads: 0 }
     }
 
     /// Evaluates a condition.
@@ -163,14 +169,21 @@ impl<'a, 'c> Symbolic<'a, 'c> {
     }
 
     /// Evaluates a value that a step stores. A value that depends on the clock, and every computed instant, becomes a
-    /// placeholder: a deadline that a timer postpones again and again must not give new shapes.
-    pub(super) fn stored(&mut self, source: &ValueExpr, at: &Surroundings<'_>) -> Result<Option<Value>, NoValue> {
+    /// placeholder: a deadline that a timer postpones again and again must not give new shapes. A computed instant
+    /// passes through `clamping`, which keeps it within the range of `Timestamp`.
+    pub(super) fn stored(
+        &mut self,
+        source: &ValueExpr,
+        at: &Surroundings<'_>,
+        clamping: &mut Clamping,
+    ) -> Result<Option<Value>, NoValue> {
         Ok(match source {
             ValueExpr::Literal(literal) => Some(Value::from(literal)),
             ValueExpr::Absent => None,
             ValueExpr::Path(path) => self.find(path, at)?,
             ValueExpr::Record(_, fields) => {
-                Some(Value::Record(fields.iter().map(|field| self.stored(field, at)).collect::<Result<_, _>>()?))
+                let values = fields.iter().map(|field| self.stored(field, at, clamping));
+                Some(Value::Record(values.collect::<Result<_, _>>()?))
             }
             ValueExpr::Number(condition) if condition.is_condition() => Some(Value::Bool(self.holds(condition, at)?)),
             ValueExpr::Number(number) => {
@@ -179,14 +192,14 @@ impl<'a, 'c> Symbolic<'a, 'c> {
                 if !is_instant && let Some(constant) = sum.as_constant() {
                     return Ok(Some(Value::Int(i64::try_from(constant).map_err(|_| NoValue::Meaningless)?)));
                 }
-                let sum = if is_instant { self.within_range(sum)? } else { sum };
+                let sum = if is_instant { clamping.within_range(self, sum)? } else { sum };
                 self.computed.push(sum);
                 Some(Placeholder { index: self.computed.len() - 1, is_computed: true, is_instant }.value())
             }
             ValueExpr::List(list, edits) => {
-                let mut list = self.stored(list, at)?.ok_or(NoValue::Meaningless)?;
+                let mut list = self.stored(list, at, clamping)?.ok_or(NoValue::Meaningless)?;
                 for (edit, element) in edits {
-                    let element = self.stored(element, at)?.ok_or(NoValue::Meaningless)?;
+                    let element = self.stored(element, at, clamping)?.ok_or(NoValue::Meaningless)?;
                     if *edit != ListEdit::Append && (Placeholder::is_in(&list) || Placeholder::is_in(&element)) {
                         return Err(NoValue::Undecidable("it inserts or removes a value that depends on the clock"));
                     }
@@ -195,48 +208,6 @@ impl<'a, 'c> Symbolic<'a, 'c> {
                 Some(list)
             }
         })
-    }
-
-    /// Returns the value that is stored for a computed instant.
-    fn within_range(&mut self, instant: LinearSum) -> Result<LinearSum, NoValue> {
-        if instant.constant().abs() > MAX_SHIFT.into() {
-            return Err(NoValue::Undecidable("it computes an instant that is more than 1,000 years away"));
-        }
-
-        let offset = self.case.offset(&instant)?;
-        let is_copy = offset.by == 0 && offset.variable < self.shape.size();
-        // The clock plus `MAX_SHIFT` is within the range.
-        if is_copy || matches!(offset.variable, ZERO | NOW) {
-            return Ok(instant);
-        }
-
-        for end in self.ends.clone() {
-            if self.is_clamped_to(end, &instant, offset.variable)? {
-                self.is_clamped = true;
-                return Ok(end.instant().into());
-            }
-        }
-        self.shifted.push(offset);
-        Ok(instant)
-    }
-
-    /// Returns true if an instant that was computed from `source` is stored as this end of the range.
-    fn is_clamped_to(&mut self, end: RangeEnd, instant: &LinearSum, source: ZoneVariable) -> Result<bool, NoValue> {
-        if !self.is_beyond(instant, end)? {
-            return Ok(false);
-        }
-
-        // A verdict covers no run in which a stored instant is already outside the range, or the clock is beyond
-        // `LAST_CLOCK`. Any value will do there, so the instant is not clamped.
-        if self.shape.is_instant(source) && self.is_beyond(&LinearSum::variable(source), end)? {
-            return Ok(false);
-        }
-        self.case.is_at_most(&LinearSum::variable(NOW), &LAST_CLOCK.into())
-    }
-
-    fn is_beyond(&mut self, instant: &LinearSum, end: RangeEnd) -> Result<bool, NoValue> {
-        let comparison = if end == RangeEnd::First { Comparison::Lt } else { Comparison::Gt };
-        self.compare_numbers(comparison, instant, &end.instant().into())
     }
 
     /// Returns the sum for which a placeholder stands.
@@ -275,9 +246,9 @@ impl<'a, 'c> Symbolic<'a, 'c> {
             Expr::Path(path) => self.key(path, at).map(drop),
             Expr::Record(_, fields) => fields.iter().flatten().try_for_each(|field| self.check_key(field, at)),
             number => {
-                let reads = self.reads;
+                let reads_before = self.timed_reads;
                 self.number(number, at)?;
-                if self.reads == reads { Ok(()) } else { Err(KEY_DEPENDS_ON_CLOCK) }
+                if self.timed_reads == reads_before { Ok(()) } else { Err(KEY_DEPENDS_ON_CLOCK) }
             }
         }
     }
@@ -287,10 +258,10 @@ impl<'a, 'c> Symbolic<'a, 'c> {
         self.check_root(&path.root, at)?;
         let value = at.scope.find(path)?.map(std::borrow::Cow::into_owned);
         if value.as_ref().is_some_and(Placeholder::is_in) {
-            if self.is_late && path.root == Root::Basis {
+            if at.has_old_basis && path.root == Root::Basis {
                 return Err(NoValue::Undecidable("it reads a value of `basis` that depends on the clock"));
             }
-            self.reads += 1;
+            self.timed_reads += 1;
         }
         Ok(value)
     }
@@ -327,10 +298,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
     fn holds_for_elements(&mut self, elements: &Elements, at: &Surroundings<'_>) -> Result<bool, NoValue> {
         let items = self.present(&elements.list, at)?.elements().ok_or(NoValue::Meaningless)?;
         let count = if elements.query == ListQuery::First { 1 } else { items.len() };
-        let results = items.iter().take(count).map(|item| {
-            let at = Surroundings { scope: at.scope.clone().with_element(item), rows: at.rows };
-            self.holds(&elements.condition, &at)
-        });
+        let results = items.iter().take(count).map(|item| self.holds(&elements.condition, &at.with_element(item)));
         if elements.query == ListQuery::All { all_hold(results) } else { any_holds(results) }
     }
 
@@ -339,7 +307,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
         let items = self.present(&elements.list, at)?.elements().ok_or(NoValue::Meaningless)?;
         let mut sum = LinearSum::default();
         for item in items.iter() {
-            let at = Surroundings { scope: at.scope.clone().with_element(item), rows: at.rows };
+            let at = at.with_element(item);
             if self.holds(&elements.condition, &at)? {
                 sum = sum.plus(&self.summand(elements.summand(), &at)?);
             }

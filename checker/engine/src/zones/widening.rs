@@ -13,13 +13,19 @@
 //!
 //! A *place* is a set of variables that share their constants, such as the field `placed` of all holds in one state.
 //! The *horizon* is a multiple of the largest constant, and the *grain* a common divisor of the constants: 20s and 10s
-//! in the example, with a reach of 2. `learn_*` only collects constants; they take effect in [`Widening::update`].
+//! in the example, with a reach of 2. A *location* gives the place of each variable of a zone.
+//!
+//! This file collects the constants in `learn_*`, and puts them into effect in [`Widening::update`]. The module
+//! `constants` applies them to a zone.
 
-use super::branch::Branch;
+mod constants;
+
+use super::branch::{Arrival, Branch};
 use super::cases::Unknown;
 use super::drift::MAX_SHIFT;
-use super::model::{TimePlace, TimedLocation};
+use super::location::{TimePlace, TimedLocation};
 use super::zone::{Constraint, FIRST_SLOT, NOW, UNLIMITED, ZERO, Zone, ZoneVariable, add};
+use constants::{ReadAges, WideningConstants};
 use std::collections::BTreeSet;
 
 /// The grain before any constant is known: a day.
@@ -27,84 +33,6 @@ const COARSEST_GRAIN: i64 = 86_400_000;
 
 /// The largest horizon. Small multiples of it do not overflow.
 const MAX_HORIZON: i64 = UNLIMITED / 8;
-
-/// The ages that comparisons distinguish in one place.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct ReadAges {
-    /// The largest `c` of a comparison `age > c`; `None` if there is no such comparison.
-    older_than: Option<i64>,
-    /// The largest `c` of a comparison `age <= c`; `None` if there is no such comparison.
-    at_most: Option<i64>,
-    /// True if the value is compared with another stored one, or enters a value that zones approximate.
-    is_related: bool,
-}
-
-impl ReadAges {
-    /// Adds the comparisons of `target`, a place that gets this value plus `by`. After `expires = placed + 10s`, for
-    /// example, asking whether `expires` is older than 5s asks whether `placed` is older than 15s.
-    fn inherit(&mut self, target: Self, by: i64, horizon: i64) {
-        let shifted = |limit: Option<i64>| limit.map(|limit| limit.saturating_add(by).min(horizon));
-        self.older_than = self.older_than.max(shifted(target.older_than));
-        self.at_most = self.at_most.max(shifted(target.at_most));
-        self.is_related |= target.is_related;
-    }
-}
-
-/// The constants by which zones are widened. They change only in [`Widening::update`].
-#[derive(PartialEq, Eq)]
-struct WideningConstants {
-    /// For each place, the comparisons that can follow: there, or in a place to which its value is copied.
-    ages: Vec<ReadAges>,
-    horizon: i64,
-    grain: i64,
-}
-
-impl WideningConstants {
-    fn ages_of(&self, at: &TimedLocation, variable: ZoneVariable) -> ReadAges {
-        self.ages.get(at.places[variable]).copied().unwrap_or_default()
-    }
-
-    /// Returns the limit that replaces one of a zone. `left - right` is the age of `right` minus that of `left`.
-    #[inline]
-    fn widened_limit(&self, zone: &Zone, at: &TimedLocation, Constraint { left, right, most }: Constraint) -> i64 {
-        // The extrapolation by ages would lose the difference of two values that may be compared with each other.
-        let keeps_both =
-            left != NOW && right != NOW && self.ages_of(at, left).is_related && self.ages_of(at, right).is_related;
-        // Ages may be negative, so two that are within the horizon differ by up to twice as much.
-        if most > 2 * self.horizon {
-            return UNLIMITED;
-        }
-
-        // The limit says `age(right) <= age(left) + most`. Forget it if `right` may pass every `age > c` even where
-        // `left` is youngest, or if it passes them all at every point.
-        if !keeps_both && right != NOW {
-            let youngest_left = least_age(zone, left);
-            let allowed_age = if youngest_left == -UNLIMITED { -UNLIMITED } else { add(most, youngest_left) };
-            if exceeds(allowed_age.max(least_age(zone, right)), self.ages_of(at, right).older_than) {
-                return UNLIMITED;
-            }
-        }
-
-        // The limit also says `age(left) >= age(right) - most`. If `left` is too old for every `age <= c`, keep only
-        // this fact, which is a limit on `left - now`.
-        if !keeps_both && left != NOW && exceeds(least_age(zone, left), self.ages_of(at, left).at_most) {
-            return match self.ages_of(at, left).at_most {
-                Some(at_most) if right == NOW => -at_most - 1,
-                _ => UNLIMITED,
-            };
-        }
-        most.max(-2 * self.horizon)
-    }
-}
-
-fn least_age(zone: &Zone, variable: ZoneVariable) -> i64 {
-    -zone.most(variable, NOW)
-}
-
-/// Returns true if an age is above the largest constant with which it is compared, or if there is none.
-fn exceeds(age: i64, constant: Option<i64>) -> bool {
-    constant.is_none_or(|constant| age > constant)
-}
 
 /// An assignment `target = source + by` between places.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -151,7 +79,8 @@ impl Widening {
     }
 
     /// Notes that a zone of this location was restricted by a constraint.
-    pub(super) fn learn_constraint(&mut self, at: &TimedLocation, Constraint { left, right, most }: Constraint) {
+    pub(super) fn learn_constraint(&mut self, at: &TimedLocation, constraint: Constraint) {
+        let Constraint { left, right, most } = constraint;
         // Telling apart all distances up to an end of the range of `Timestamp` could take billions of zones.
         if most.abs() > MAX_SHIFT && (left == ZERO || right == ZERO) {
             return;
@@ -161,14 +90,17 @@ impl Widening {
         let is_strict = gcd(self.grain, most + 1) > gcd(self.grain, most);
         self.learn_constant(most + i64::from(is_strict));
 
-        // The variables from `size` on are unknowns, which have no place.
+        // The variables from `size` on are intermediate results of a step, which have no place.
         let size = at.places.len();
         match (left, right) {
+            // `now - stored <= most` is `age <= most`.
             (NOW, stored) if stored < size => {
                 self.add_comparisons(at, stored, ReadAges { at_most: Some(most), ..ReadAges::default() });
             }
+            // This is the negation of such a constraint, and so `age > c`.
             (stored, NOW) if stored < size => {
-                self.add_comparisons(at, stored, ReadAges { older_than: Some(-most - 1), ..ReadAges::default() });
+                let older_than = Some(constraint.negated().most);
+                self.add_comparisons(at, stored, ReadAges { older_than, ..ReadAges::default() });
             }
             _ => {
                 self.relate(at, left);
@@ -177,7 +109,8 @@ impl Widening {
         }
     }
 
-    /// Notes that a branch was taken. `to` is the location after it, if it changes something.
+    /// Notes that a branch, one case of a step or a rule, was taken. `to` is the location after it, if it changes
+    /// something.
     pub(super) fn learn_branch(&mut self, at: &TimedLocation, branch: &Branch, to: Option<&TimedLocation>) {
         self.is_learned.resize(self.is_learned.len().max(branch.id + 1), false);
         if std::mem::replace(&mut self.is_learned[branch.id], true) {
@@ -186,19 +119,32 @@ impl Widening {
 
         branch.guard.constraints.iter().for_each(|constraint| self.learn_constraint(at, *constraint));
         for (index, unknown) in branch.guard.unknowns.iter().enumerate() {
-            let all = Zone::all(at.places.len() + index + 1);
-            unknown.constraints(&all).into_iter().for_each(|constraint| self.learn_constraint(at, constraint));
-            match unknown {
-                Unknown::Sum(sum) => {
-                    sum.terms().iter().for_each(|(variable, _)| self.relate(at, *variable));
-                    // The limits of a stored duration are those of its difference to 0.
-                    self.relate(at, ZERO);
-                }
-                Unknown::Reading(_) | Unknown::Months { .. } | Unknown::Next { .. } | Unknown::Nonlinear(..) => {}
-            }
+            self.learn_unknown(at, unknown, at.places.len() + index);
         }
+        if let Some((arrival, to)) = branch.result.arrival.as_ref().zip(to) {
+            self.learn_assignments(at, arrival, to);
+        }
+    }
 
-        let Some((arrival, to)) = branch.result.arrival.as_ref().zip(to) else { return };
+    /// Notes the constants of an intermediate result of a step, which has this variable.
+    fn learn_unknown(&mut self, at: &TimedLocation, unknown: &Unknown, variable: ZoneVariable) {
+        // The zone of all points contributes no limits of its own. So these constraints have only the constants of the
+        // unknown itself, such as 28 and 31 days for `months(placed, 1)`.
+        let constraints = unknown.constraints(&Zone::all(variable + 1));
+        constraints.into_iter().for_each(|constraint| self.learn_constraint(at, constraint));
+
+        match unknown {
+            Unknown::Sum(sum) => {
+                sum.terms().iter().for_each(|(term, _)| self.relate(at, *term));
+                // The limits of a stored duration are those of its difference to 0.
+                self.relate(at, ZERO);
+            }
+            Unknown::Reading(_) | Unknown::Months { .. } | Unknown::Next { .. } | Unknown::Nonlinear(..) => {}
+        }
+    }
+
+    /// Notes the constants and the copies by which a step gives each stored variable of the location `to` its value.
+    fn learn_assignments(&mut self, at: &TimedLocation, arrival: &Arrival, to: &TimedLocation) {
         for (value, target) in arrival.values.iter().zip(&to.places).skip(FIRST_SLOT) {
             // This is an end of the range of `Timestamp`. As in `learn_constraint`, it must not set the horizon.
             if value.variable == ZERO && value.by.abs() > MAX_SHIFT {

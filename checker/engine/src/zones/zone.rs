@@ -35,6 +35,21 @@ pub(super) struct Constraint {
 }
 
 impl Constraint {
+    /// Creates the constraint `now >= instant`. The instant counts from the start of the clock.
+    pub(super) fn now_at_least(instant: i64) -> Self {
+        Self { left: ZERO, right: NOW, most: -instant }
+    }
+
+    /// Returns true if the constraint has the form `now <= variable + c`.
+    pub(super) fn limits_now_by(self, variable: ZoneVariable) -> bool {
+        self.left == NOW && self.right == variable
+    }
+
+    /// Returns the one of its two variables that has the higher index.
+    pub(super) fn last_variable(self) -> ZoneVariable {
+        self.left.max(self.right)
+    }
+
     /// Returns the constraint that holds exactly where this one does not.
     pub(super) fn negated(self) -> Self {
         Self { left: self.right, right: self.left, most: -self.most - 1 }

@@ -16,7 +16,7 @@ const MAX_MONTHS: i128 = 120_000;
 impl Symbolic<'_, '_> {
     pub(super) fn time(&mut self, time: &Time, at: &Surroundings<'_>) -> Result<LinearSum, NoValue> {
         match time {
-            Time::Now => Ok(LinearSum::variable(self.clock())),
+            Time::Now => Ok(LinearSum::variable(self.clock(at.skew))),
             Time::Millis(inner) | Time::Instant(inner) => self.number(inner, at),
             Time::Months(from, count) => {
                 let from = self.number(from, at)?;
@@ -37,19 +37,19 @@ impl Symbolic<'_, '_> {
             Time::Next(from, period) => {
                 let from = self.number(from, at)?;
                 let period = self.number(period, at)?;
-                self.next(&from, &period)
+                self.next(&from, &period, at)
             }
         }
     }
 
     /// Evaluates `next(from, period)`: the first of `from`, `from + period`, ... that is after the clock. The result is
     /// exact unless a whole period was missed.
-    fn next(&mut self, from: &LinearSum, period: &LinearSum) -> Result<LinearSum, NoValue> {
+    fn next(&mut self, from: &LinearSum, period: &LinearSum, at: &Surroundings<'_>) -> Result<LinearSum, NoValue> {
         if period.as_constant().is_none() {
             return Err(NoValue::Undecidable("its period depends on the clock"));
         }
 
-        let clock = self.clock();
+        let clock = self.clock(at.skew);
         for candidate in [from.clone(), from.clone().plus(period)] {
             if !self.case.is_at_most(&candidate, &LinearSum::variable(clock))? {
                 return Ok(candidate);
@@ -60,10 +60,10 @@ impl Symbolic<'_, '_> {
         Ok(LinearSum::variable(self.case.unknown(next)))
     }
 
-    /// Returns the variable that `now` reads.
-    fn clock(&mut self) -> usize {
-        self.reads += 1;
-        if self.skew == 0 { NOW } else { self.case.unknown(Unknown::Reading(self.skew)) }
+    /// Returns the variable that `now` reads on a clock with this skew.
+    fn clock(&mut self, skew: i64) -> usize {
+        self.timed_reads += 1;
+        if skew == 0 { NOW } else { self.case.unknown(Unknown::Reading(skew)) }
     }
 }
 

@@ -16,7 +16,7 @@ use crate::zones::replay::{RealRun, ReplayGoal};
 use crate::zones::schedule::{Leg, Route};
 use crate::zones::shape::ShapeId;
 use crate::zones::zone::Zone;
-use crate::zones::{ZoneCheck, ZoneProgress};
+use crate::zones::{Shortcuts, ZoneCheck, ZoneProgress};
 use selvedge_spec::interpret::World;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -155,7 +155,7 @@ impl<'a, 'c> PathFinder<'a, 'c> {
         commands.extend(input.timers.iter().map(|timer| timer.index));
 
         // A search with only some commands proves nothing. It gets a check of its own, and shares only the real runs.
-        let mut near = ZoneCheck::new(input.task, input.rules.count);
+        let mut near = ZoneCheck::new(input.task, input.rules.count, Shortcuts::None);
         std::mem::swap(&mut near.confirmed, &mut self.check.confirmed);
         for work in WORK_NEAR_PATH {
             let is_over = near.has_shown(observation) || self.failures >= MAX_FAILURES;

@@ -1,0 +1,94 @@
+//! Locations: shapes, each with the facts that a search needs about all its zones.
+//!
+//! A *shape* is a world's rows with a *slot* for each value that depends on the clock. Each slot has a variable, and a
+//! *zone* is a set of values of these variables and of `now`.
+//!
+//! For example, a timer has a `delay` of 5s, and the variable `x` is the instant since which it is due. The location
+//! then has the limit `now - x <= 5s`, which timed automata call an invariant.
+
+use super::cases::all_cases;
+use super::input::ModelInput;
+use super::shape::{Shape, ShapeId, Shapes, TimeSlot};
+use super::symbolic::{Surroundings, Symbolic};
+use super::zone::{Constraint, FIRST_SLOT, NOW};
+use crate::support::fast_map::Map;
+use selvedge_spec::ir::{CommandId, EntityId, StateId};
+use std::rc::Rc;
+
+/// The number of a *place*: a set of variables that widening treats alike. The start of the clock has the place 0.
+pub(super) type TimePlace = usize;
+
+/// The properties that the slots of a place share.
+#[derive(PartialEq, Eq, Hash)]
+enum PlaceKey {
+    /// The values at one position in all rows of an entity that are in one state.
+    Stored(EntityId, StateId, Vec<usize>),
+    /// The instants from which one timer is due, in all rows.
+    DueSince(CommandId),
+}
+
+/// A shape, with what follows from it.
+pub(super) struct TimedLocation {
+    pub(super) shape: Rc<Shape>,
+    /// True if runs can start here.
+    pub(super) is_first: bool,
+    /// False if runs end here.
+    pub(super) lets_time_pass: bool,
+    /// The place of each variable.
+    pub(super) places: Vec<TimePlace>,
+    /// The constraints by which the assumed delays keep time from passing.
+    pub(super) limits: Vec<Constraint>,
+}
+
+/// The locations that a search has asked for.
+#[derive(Default)]
+pub(super) struct Locations {
+    known: Map<ShapeId, Rc<TimedLocation>>,
+    places: Map<PlaceKey, TimePlace>,
+}
+
+impl Locations {
+    /// Returns the location of a shape, which is computed at the first call.
+    pub(super) fn get(
+        &mut self,
+        input: &ModelInput<'_>,
+        shapes: &Shapes,
+        id: ShapeId,
+        is_first: bool,
+    ) -> Rc<TimedLocation> {
+        let location = self.known.entry(id).or_insert_with(|| {
+            let shape = Rc::clone(shapes.get(id));
+            // `ZERO` and `NOW` get the place 0, so the places of slots are numbered from 1.
+            let mut places = vec![0; FIRST_SLOT];
+            let mut limits = Vec::new();
+            for (variable, slot) in (FIRST_SLOT..).zip(&shape.slots) {
+                let place_key = match shapes.slot(*slot) {
+                    TimeSlot::Stored { entity, key, position } => {
+                        let state = shape.rows.row(*entity, key).map_or(StateId(0), |row| row.state);
+                        PlaceKey::Stored(*entity, state, position.clone())
+                    }
+                    TimeSlot::DueSince(index) => {
+                        let timer = &input.timers[*index];
+                        limits.push(Constraint { left: NOW, right: variable, most: timer.limit });
+                        PlaceKey::DueSince(timer.command)
+                    }
+                };
+                let next = self.places.len() + 1;
+                places.push(*self.places.entry(place_key).or_insert(next));
+            }
+
+            // The `until` of a bound ends a run, unless some commands are still sent after it.
+            let lets_time_pass = input.rules.sent_after_end.is_some() || !has_ended(input, &shape);
+            Rc::new(TimedLocation { shape, is_first, lets_time_pass, places, limits })
+        });
+        Rc::clone(location)
+    }
+}
+
+/// Returns true if the `until` of the bound holds, whatever values the slots have.
+pub(super) fn has_ended(input: &ModelInput<'_>, shape: &Shape) -> bool {
+    let Some(end) = &input.rules.end_of_runs else { return false };
+    let at = &Surroundings::world(&input.task.system, &shape.rows);
+    let cases = all_cases(shape.size(), |case| Symbolic::new(&input.task.system, shape, case).holds(end, at));
+    cases.is_ok_and(|cases| cases.iter().all(|(_, holds)| *holds == Ok(true)))
+}

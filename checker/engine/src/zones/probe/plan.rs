@@ -1,0 +1,86 @@
+//! Decides at which instants a branch is executed on the system under check.
+//!
+//! A *branch* is one case of a step, a rule or the views, such as `Pay` where `now <= expires`. A search meets it in
+//! many *zones*, which are sets of *points*: values of `now` and of the stored instants. It is usually enough to
+//! execute the branch in the first of these zones. It is then *tested*.
+
+use crate::state_graph::Delivery;
+use crate::task::Task;
+use crate::zones::branch::{Branch, BranchOf};
+use crate::zones::chooser::Preference;
+use crate::zones::location::TimedLocation;
+use crate::zones::model::TimedModel;
+
+/// The points of a zone at which a branch is executed.
+pub(super) enum ProbePoints {
+    None,
+    /// The branch has no guard, and so is possible in the whole zone. All such branches share one point.
+    Shared,
+    /// These points among those that satisfy its guard.
+    Own(&'static [Preference]),
+}
+
+/// The branches that are tested, and the rules for choosing points.
+pub(super) struct ProbePlan {
+    /// By [`ProbePlan::number_of`], true if a branch is tested.
+    is_tested: Vec<bool>,
+    /// True if each branch, tested or not, is executed in each zone at a point between its earliest and its latest.
+    executes_in_each_zone: bool,
+    /// True if the system under check is the interpreter, and not generated code.
+    is_interpreted: bool,
+}
+
+impl ProbePlan {
+    pub(super) fn new(task: &Task, executes_in_each_zone: bool) -> Self {
+        Self { is_tested: Vec::new(), executes_in_each_zone, is_interpreted: task.subject.interprets(&task.system) }
+    }
+
+    /// Returns the points at which a branch is executed in the next zone of a location.
+    pub(super) fn points_for(&self, model: &TimedModel<'_>, location: &TimedLocation, branch: &Branch) -> ProbePoints {
+        use Preference::{Between, Earliest, Latest};
+
+        if !self.can_show_fault(model, location, branch) {
+            return ProbePoints::None;
+        }
+
+        let is_tested = self.is_tested.get(self.number_of(branch)) == Some(&true);
+        let is_unguarded = branch.guard.constraints.is_empty() && branch.guard.unknowns.is_empty();
+        match (is_tested, self.executes_in_each_zone) {
+            (true, false) => ProbePoints::None,
+            _ if is_unguarded => ProbePoints::Shared,
+            (false, false) => ProbePoints::Own(&[Earliest, Latest]),
+            (false, true) => ProbePoints::Own(&[Earliest, Latest, Between]),
+            (true, true) => ProbePoints::Own(&[Between]),
+        }
+    }
+
+    pub(super) fn set_tested(&mut self, branch: &Branch, is_tested: bool) {
+        let number = self.number_of(branch);
+        self.is_tested.resize(self.is_tested.len().max(number + 1), false);
+        self.is_tested[number] = is_tested;
+    }
+
+    /// Prepares for the branches of another model, which reuses their numbers.
+    pub(super) fn forget_branches(&mut self) {
+        self.is_tested.clear();
+    }
+
+    /// Returns true if executing a branch can test something.
+    fn can_show_fault(&self, model: &TimedModel<'_>, location: &TimedLocation, branch: &Branch) -> bool {
+        match branch.of {
+            // Neither a declared rule nor putting a command in flight runs the code under check.
+            BranchOf::Rule(_) => false,
+            BranchOf::Command(_) => branch.way != Delivery::Issued,
+            // If the interpreter is under check, its views cannot differ from the expected ones, and each row was
+            // checked after the step that wrote it. So once a model is large, only its first worlds are executed.
+            BranchOf::Rows => !self.is_interpreted || model.was_small_at(branch) || location.is_first,
+        }
+    }
+
+    /// Returns a number that branches share if it is enough to execute one of them.
+    fn number_of(&self, branch: &Branch) -> usize {
+        // A large model copies a branch to all worlds that agree in the rows which the declaration reads. The
+        // interpreter reads no other rows, so it treats all copies alike. Generated code might not.
+        if self.is_interpreted { branch.original_id } else { branch.id }
+    }
+}

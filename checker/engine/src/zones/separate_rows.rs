@@ -1,0 +1,109 @@
+//! Checks a system one row at a time, if no command or rule relates its rows.
+//!
+//! For example, three holds that never read each other need three small searches, each with the commands of one hold,
+//! in place of one search over all combinations of their states and deadlines.
+
+use super::drift::Drifts;
+use super::input::ModelInput;
+use super::model::TimedModel;
+use super::probe::Prober;
+use super::{ZoneCheck, rules_about_runs};
+use crate::liveness::is_about_single_rows;
+use crate::rules::RuleId;
+use crate::rules::compiled::CompiledRules;
+use crate::search::{Observation, is_decided_by_single_rows};
+use crate::task::Task;
+use selvedge_spec::interpret::World;
+use selvedge_spec::ir::{RuleBody, RunBody};
+use std::collections::BTreeMap;
+
+/// Returns the commands of each row, if one row at a time decides every rule; else nothing.
+///
+/// The steps of one row in a run of the system are a run of that row alone: other rows can only keep time from
+/// passing. So reading `now` relates no rows.
+pub(super) fn independent_rows(task: &Task, rules: &CompiledRules) -> Vec<Vec<usize>> {
+    let system = &task.system;
+    let needs_one_row = system.rules.iter().zip(&rules.premises).all(|(rule, premise)| match &rule.body {
+        _ if !rule.is_decided_within(task.bound) => true,
+        RuleBody::World(body) => is_decided_by_single_rows(rule.kind, body, premise),
+        RuleBody::Run(body) => is_about_single_rows(body),
+        RuleBody::Step(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => true,
+    });
+
+    let mut rows: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+    if needs_one_row && !system.relates_rows() && task.starts_without_rows() {
+        for (index, (id, input)) in task.commands.iter().enumerate() {
+            let command = system.command(*id);
+            rows.entry((command.entity, &input.0[command.key_input])).or_default().push(index);
+        }
+    }
+    rows.into_values().collect()
+}
+
+/// Returns true if a rule assumes fairness for a command that can create a row.
+fn creates_rows(task: &Task, rule: &RunBody) -> bool {
+    let commands = rule.fair.iter().flat_map(selvedge_spec::ir::Fairness::commands);
+    commands.flat_map(|(id, _)| &task.system.command(id).outcomes).any(|outcome| outcome.effect.creates())
+}
+
+impl ZoneCheck<'_> {
+    /// Searches the zones of each independent row alone, given its commands.
+    pub(super) fn search_each_row(
+        &mut self,
+        whole: &ModelInput<'_>,
+        first: &[World],
+        commands_by_row: &[Vec<usize>],
+    ) -> Result<(), String> {
+        let about_runs = rules_about_runs(self.task);
+        self.summary.separate_rows = commands_by_row.len();
+
+        // Each search gets a row from the search before it, to test that its commands leave other rows unchanged.
+        let mut bystander = None;
+        let mut all_drifts = Drifts::new();
+        for commands in commands_by_row {
+            let input = ModelInput::new(self.task, whole.rules, commands);
+            let mut model = TimedModel::new(&input, first);
+            let mut prober = Prober::new(&input, bystander);
+            self.check_finite_runs(&mut model, &mut prober)?;
+            bystander = prober.into_sample_row();
+
+            self.check_runs(&mut model, &about_runs)?;
+            all_drifts.extend(model.drifts());
+        }
+        self.recheck_unfair_violations(whole, first, &about_runs, &all_drifts)
+    }
+
+    /// Seeks each violation of a liveness rule again with all rows together, if its run may be unfair.
+    ///
+    /// A run of one row is a run of the system in which no other row is created. That is unfair if the rule assumes
+    /// fairness for a command that creates rows.
+    ///
+    /// `drifts` has the commands that may move an instant to an end of the range of `Timestamp`. Only the check of
+    /// finite runs finds them, and it is not repeated here, so they come from the single rows.
+    fn recheck_unfair_violations(
+        &mut self,
+        whole: &ModelInput<'_>,
+        first: &[World],
+        about_runs: &[(usize, &RunBody)],
+        drifts: &Drifts,
+    ) -> Result<(), String> {
+        let mut withdrawn = Vec::new();
+        for &(index, body) in about_runs {
+            if creates_rows(self.task, body) && self.withdraw(RuleId::declared(index)) {
+                withdrawn.push((index, body));
+            }
+        }
+
+        let mut model = TimedModel::new(whole, first);
+        model.add_drifts(drifts);
+        self.check_runs(&mut model, &withdrawn)
+    }
+
+    /// Forgets the endless run that violates a rule. Returns false if there is none.
+    fn withdraw(&mut self, rule: RuleId) -> bool {
+        let ruling = &mut self.confirmed.rulings[rule.0];
+        ruling.again = None;
+        self.confirmed.observations.remove(&Observation::Decides(rule));
+        ruling.decided.take().is_some()
+    }
+}

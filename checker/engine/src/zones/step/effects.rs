@@ -1,0 +1,110 @@
+//! Applies an outcome to rows in which *placeholders* stand for the values that depend on the clock.
+//!
+//! All expressions read the rows before the step, and all changes go to a copy. For example, `expires = now + 10s`
+//! writes a new placeholder that stands for this sum. `NoValue::Meaningless` means that the interpreter fails too.
+
+use super::{SymbolicStep, TouchedRows};
+use crate::search::Observation;
+use crate::zones::cases::NoValue;
+use crate::zones::symbolic::{Clamping, Surroundings};
+use selvedge_spec::interpret::{Row, Value, World};
+use selvedge_spec::ir::{Change, Command, Effect, OutcomeId, Target};
+
+/// The result of applying an outcome.
+pub(super) struct RowChanges {
+    /// All rows after the outcome; `None` if it has no effect.
+    pub(super) changed: Option<World>,
+    pub(super) touched: TouchedRows,
+}
+
+impl SymbolicStep<'_, '_, '_> {
+    /// Applies an outcome of a command to the addressed row, which has this key, and to the targets of each `also`.
+    pub(super) fn change_rows(
+        &mut self,
+        command: &Command,
+        answer: OutcomeId,
+        key: &Value,
+        at: &Surroundings<'_>,
+        clamping: &mut Clamping,
+    ) -> Result<RowChanges, NoValue> {
+        let outcome = command.outcome(answer);
+        let mut touched = vec![(command.entity, key.clone())];
+        if !outcome.changes_rows() {
+            return Ok(RowChanges { changed: None, touched });
+        }
+
+        let mut after = at.rows.clone();
+        let addressed =
+            Change { entity: command.entity, effect: &outcome.effect, sets: &outcome.sets, clears: &outcome.clears };
+        self.change_row(addressed, key, at, &mut after, clamping)?;
+
+        for also in &outcome.also {
+            let mut targets = Vec::new();
+            match &also.target {
+                Target::One(lookup) => {
+                    let key = self.symbolic.key(&lookup.key, at)?.ok_or(NoValue::Meaningless)?;
+                    targets.push((key, at.clone()));
+                }
+                Target::Each { entity, condition } => {
+                    for (row, at_row) in at.rows.rows(*entity).zip(at.each(*entity)) {
+                        if self.symbolic.holds(condition, &at_row)? {
+                            targets.push((row.key.clone(), at_row));
+                        }
+                    }
+                }
+            }
+
+            for (target_key, at_target) in targets {
+                self.change_row(also.change(), &target_key, &at_target, &mut after, clamping)?;
+                let target = (also.entity(), target_key);
+                // An outcome may not change a row twice.
+                if touched.contains(&target) {
+                    return Err(NoValue::Meaningless);
+                }
+                touched.push(target);
+            }
+        }
+
+        Ok(RowChanges { changed: Some(after), touched })
+    }
+
+    /// Writes the new content of one row to `after`, or removes it there.
+    pub(super) fn change_row(
+        &mut self,
+        change: Change<'_>,
+        key: &Value,
+        at: &Surroundings<'_>,
+        after: &mut World,
+        clamping: &mut Clamping,
+    ) -> Result<(), NoValue> {
+        let entity = self.input.task.system.entity(change.entity);
+        let mut row = match (change.effect, at.rows.row(change.entity, key)) {
+            (Effect::Keep | Effect::Reject { .. }, _) => return Ok(()),
+            (Effect::Delete, Some(_)) => {
+                after.remove(change.entity, key);
+                return Ok(());
+            }
+            (Effect::Create | Effect::CreateIn(_), None) => Row {
+                key: key.clone(),
+                state: entity.created_in(change.effect),
+                fields: vec![None; entity.fields.len()],
+            },
+            (Effect::Move(id), Some(row)) if entity.move_(*id).from.contains(&row.state) => {
+                self.result.observations.push(Observation::Move(change.entity.0, *id));
+                Row { state: entity.move_(*id).to, ..row.clone() }
+            }
+            (Effect::Update, Some(row)) => row.clone(),
+            (Effect::Create | Effect::CreateIn(_) | Effect::Move(_) | Effect::Update | Effect::Delete, _) => {
+                return Err(NoValue::Meaningless);
+            }
+        };
+
+        change.clears.iter().for_each(|field| row.fields[field.0] = None);
+        for assignment in change.sets {
+            row.fields[assignment.field.0] = self.symbolic.stored(&assignment.value, at, clamping)?;
+        }
+
+        after.put(change.entity, row);
+        Ok(())
+    }
+}
