@@ -20,6 +20,12 @@ impl Interpreted {
     pub fn new(system: Arc<System>, commands: Arc<[(CommandId, Input)]>) -> Self {
         Self { system, commands }
     }
+
+    /// Creates a subject that interprets `system`, but that a search tests as thoroughly as generated code.
+    pub(crate) fn posing_as_code(system: &System, commands: Arc<[(CommandId, Input)]>) -> Self {
+        // `interprets` recognises a system by its address, so it is false for the original of this copy.
+        Self::new(Arc::new(system.clone()), commands)
+    }
 }
 
 impl Subject for Interpreted {

@@ -6,13 +6,19 @@
 //! An *observation* is something on which a verdict depends, such as a violated rule or a reached state. For example,
 //! zones reach the state `Expired`, but no real instants are found for that path. The coverage is then reported as
 //! undecided.
+//!
+//! | the doubt is about | it goes to | which leaves open |
+//! |---|---|---|
+//! | a rule | `summary.open` | that rule |
+//! | a message for which the bound has no room | `summary.declined` | all rules |
+//! | another outcome, move or state | `summary.open_coverage` | the rules about coverage |
 
 use super::ZoneCheck;
 use crate::explored::{Explored, Method};
 use crate::limits::Stop;
 use crate::report::coverage;
 use crate::rules::compiled::CompiledRules;
-use crate::rules::{RuleId, RuleRef, TimerRule};
+use crate::rules::{Kind, RuleId, RuleRef, Ruling, TimerRule};
 use crate::search::Observation;
 use crate::state_graph::Cell;
 use selvedge_spec::ir::{MoveId, Rule, StateId, System};
@@ -140,48 +146,68 @@ impl ZoneCheck<'_> {
     fn close_violated_rules(&mut self) {
         let system = &self.task.system;
         for (rule, ruling) in (0..).map(RuleId).zip(&self.confirmed.rulings) {
-            let is_search =
-                written_rule(system, rule).is_some_and(|rule| crate::rules::Kind::from(rule.kind).is_search());
-            let is_violated = ruling.meaningless.is_some() || (ruling.decided.is_some() && !is_search);
-            if is_violated {
+            if is_violated(system, rule, ruling) {
                 self.summary.open.remove(&rule);
             }
         }
     }
 
-    /// Sets the number of zones that exercise each rule. Executions are counted too, so the sum is capped at the number
-    /// of zones.
+    /// Sets, for each rule, the number of zones in which its premise held. With 0 the rule is reported as vacuous.
     fn count_exercising_zones(&mut self) {
-        let system = &self.task.system;
-        let real = &self.confirmed.observations;
-
-        for (rule, ruling) in (0..).map(RuleId).zip(&mut self.confirmed.rulings) {
-            ruling.exercised = if real.contains(&Observation::Exercises(rule)) {
-                self.exercised[rule.0].min(self.zones).max(1)
-            } else if written_rule(system, rule).is_some() {
-                // Only a real run exercises a rule that the user wrote.
-                0
-            } else {
-                // A decided or open rule must not count as one without instances.
-                let has_instance = ruling.decided.is_some() || self.summary.open.contains_key(&rule);
-                self.exercised[rule.0].min(self.zones).max(u64::from(has_instance))
+        for rule in (0..self.confirmed.rulings.len()).map(RuleId) {
+            // The count of a built-in rule includes executions, of which a zone can have several.
+            let counted = self.exercised[rule.0].min(self.zones);
+            self.confirmed.rulings[rule.0].exercised = match self.exercise_of(rule) {
+                Exercise::Certain => counted.max(1),
+                Exercise::Counted => counted,
+                Exercise::Unconfirmed => 0,
             };
         }
     }
+
+    fn exercise_of(&self, rule: RuleId) -> Exercise {
+        if self.has_shown(Observation::Exercises(rule)) {
+            return Exercise::Certain;
+        }
+        if written_rule(&self.task.system, rule).is_some() {
+            return Exercise::Unconfirmed;
+        }
+
+        let has_finding = self.confirmed.rulings[rule.0].decided.is_some() || self.summary.open.contains_key(&rule);
+        if has_finding { Exercise::Certain } else { Exercise::Counted }
+    }
+}
+
+/// The evidence that a rule is not vacuous.
+enum Exercise {
+    /// A real run has exercised it, or it is a built-in rule that is violated or open. Its count must not be 0.
+    Certain,
+    /// It is another built-in rule, for which the count of zones is enough.
+    Counted,
+    /// The user wrote it, and no real run has exercised it. The zones that did may all be unreachable.
+    Unconfirmed,
+}
+
+/// Returns true if the real runs in a ruling violate its rule.
+fn is_violated(system: &System, rule: RuleId, ruling: &Ruling) -> bool {
+    let cannot_be_evaluated = ruling.meaningless.is_some();
+    // The path in `decided` is a counterexample, unless the rule asks for an example, as `reach` does.
+    let asks_for_example = written_rule(system, rule).is_some_and(|rule| Kind::from(rule.kind).is_search());
+    cannot_be_evaluated || (ruling.decided.is_some() && !asks_for_example)
 }
 
 /// Returns a rule of the declaration; `None` for the built-in rules and those about timers.
-fn written_rule(system: &System, rule: RuleId) -> Option<&Rule> {
+pub(super) fn written_rule(system: &System, rule: RuleId) -> Option<&Rule> {
     match rule.rule() {
         RuleRef::Declared(index) if TimerRule::of(system, rule).is_none() => Some(&system.rules[index]),
         RuleRef::Declared(_) | RuleRef::Builtin(_) => None,
     }
 }
 
+/// Returns true if an observation violates a rule. `Decides` is a counterexample or an example, depending on the kind
+/// of the rule, and `Fails` means that the rule cannot be evaluated.
 fn is_violation(rules: &CompiledRules, observation: Observation) -> bool {
-    match observation {
-        Observation::Decides(rule) => rules.is_violation(rule, false),
-        Observation::Fails(rule) => rules.is_violation(rule, true),
-        Observation::Exercises(_) | Observation::Cell(_) | Observation::Move(..) | Observation::State(..) => false,
-    }
+    let (Observation::Decides(rule) | Observation::Fails(rule)) = observation else { return false };
+    let cannot_be_evaluated = matches!(observation, Observation::Fails(_));
+    rules.is_violation(rule, cannot_be_evaluated)
 }

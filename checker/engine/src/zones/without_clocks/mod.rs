@@ -12,12 +12,16 @@
 //! | module | job |
 //! |---|---|
 //! | `task` | prepares the search |
+//! | `rounds` | divides the rules between it and zones |
 //! | `outline` | runs it, and keeps what is possible |
+//! | `settled` | decides which rules need no zones |
 //! | `paths` | finds real instants for its paths |
 //! | `steps` | repeats its steps with clocks, for the built-in rules |
 
 mod outline;
 mod paths;
+mod rounds;
+mod settled;
 mod steps;
 mod task;
 

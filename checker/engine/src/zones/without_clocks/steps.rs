@@ -6,18 +6,21 @@
 //! A *stand-in* is the constant that the system without clocks stores in place of a value that depends on time.
 //!
 //! For example, the search has executed `Pay` on a hold whose `expires` is a stand-in. Here `expires` becomes a
-//! variable (a *slot*), and `Pay` is executed before and after that instant. A fault is added to the *outline*, the set
+//! variable (a *slot*), and `Pay` is executed before and after that instant. Rows with slots are a *shape*.
+//! A fault is added to the *outline*, the set
 //! of all that real runs may show, so its rule cannot count as proved.
 
 use super::outline::UntimedOutline;
 use super::paths::PathFinder;
+use super::task::UntimedTask;
 use crate::rules::{RuleId, TimerRule};
 use crate::search::{ExampleSearch, Examples, Observation};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery};
+use crate::zones::input::ModelInput;
 use crate::zones::model::TimedModel;
 use crate::zones::probe::{Prober, rebuilds_rows};
 use crate::zones::shape::{Placeholder, Shape, ShapeId, Shapes, replaced};
-use crate::zones::zone::{Constraint, NOW, ZERO, Zone};
+use crate::zones::zone::{Constraint, Zone};
 use selvedge_spec::internal::WithoutClocks;
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{CLOCK_START, Command, Expr, FieldId, OutcomeId, Slot, Step};
@@ -34,13 +37,27 @@ pub(super) enum RepeatedSteps {
     RowsRefused,
 }
 
-/// A command of the search without clocks. Several of them can be copies of one real command.
-#[derive(Clone, Copy)]
-struct CommandCopy {
-    /// Its index in the task without clocks.
-    untimed: usize,
-    /// The command of the real task.
-    real: CommandIndex,
+/// A step in which a timer fires.
+struct TimerFiring {
+    /// The index of the timer among the real commands.
+    command: usize,
+    outcome: OutcomeId,
+}
+
+impl TimerFiring {
+    /// Returns the step that a command of the search without clocks takes on these rows, if it fires a timer.
+    fn of(input: &ModelInput<'_>, untimed_task: &UntimedTask, rows: &World, copy: usize) -> Option<Self> {
+        let command = untimed_task.real_command(copy).get();
+        let declared = input.command(command);
+        let outcome = if declared.due.is_some() { untimed_task.outcome(rows, copy)? } else { return None };
+        declared.fires(outcome).then_some(Self { command, outcome })
+    }
+
+    /// Returns true if the step may neither end nor postpone the deadline of its timer, for some values of the slots.
+    fn may_stay_due(&self, model: &mut TimedModel<'_>, shape: ShapeId) -> bool {
+        deadline_reads_other_rows(model.input.command(self.command), self.outcome)
+            || model.may_stay_due(shape, self.command, self.outcome)
+    }
 }
 
 /// Adds the built-in rules to an outline.
@@ -56,17 +73,18 @@ pub(super) fn repeat_with_clocks(
 ) -> Result<RepeatedSteps, String> {
     let input = paths.model.input;
     let system = &*input.task.system;
-    let task = paths.task;
+    let untimed_task = paths.task;
     // The interpreter cannot differ from the declaration, so executing it tests only `events_rebuild_rows`.
     let needs_execution = !input.task.subject.interprets(system) || rebuilds_rows(system);
     let timers_advance = TimerRule::TimersAdvance.id(system);
     let mut attempts: BTreeMap<RuleId, usize> = BTreeMap::new();
     let mut prober = Prober::thorough(input);
 
-    for (world, executed) in &examples.executed {
-        let commands = executed.iter().map(|&index| CommandCopy { untimed: index, real: task.real_command(index) });
-        let timers = commands.clone().filter(|command| input.command(command.real.get()).due.is_some());
-        if !needs_execution && timers.clone().next().is_none() {
+    // The search without clocks has its own commands, several of which can be copies of one real command.
+    for (world, copies) in &examples.executed {
+        let real_commands = copies.iter().map(|copy| untimed_task.real_command(*copy));
+        let has_timer = real_commands.clone().any(|command| input.command(command.get()).due.is_some());
+        if !needs_execution && !has_timer {
             continue;
         }
         if let Some(stop) = input.task.over() {
@@ -78,14 +96,14 @@ pub(super) fn repeat_with_clocks(
         let rows = search.rows(world);
         let mut model = TimedModel::new(input, &[]);
         let shape = with_any_values(&mut model.shapes, untimed, &rows);
-        let mut faults = if needs_execution { execute(&mut model, &mut prober, shape, commands)? } else { Vec::new() };
+        let mut faults = Vec::new();
+        if needs_execution {
+            faults = execute(&mut model, &mut prober, shape, real_commands.collect())?;
+        }
 
-        for command in timers {
-            let timer = input.command(command.real.get());
-            let outcome = task.outcome(&rows, command.untimed);
-            let Some(outcome) = outcome.filter(|outcome| timer.fires(*outcome)) else { continue };
+        for firing in copies.iter().filter_map(|copy| TimerFiring::of(input, untimed_task, &rows, *copy)) {
             outline.exercised[timers_advance.0] += 1;
-            if deadline_reads_other_rows(timer, outcome) || model.may_stay_due(shape, command.real.get(), outcome) {
+            if firing.may_stay_due(&mut model, shape) {
                 faults.push(timers_advance);
             }
         }
@@ -106,20 +124,22 @@ pub(super) fn repeat_with_clocks(
     Ok(if prober.was_refused { RepeatedSteps::RowsRefused } else { RepeatedSteps::Tested })
 }
 
-/// Reads the views of a shape, and executes each branch of these commands. Returns the violated rules.
+/// Reads the views of a shape, and executes each branch (each case of its comparisons) of these commands.
+/// Returns the violated rules.
 fn execute(
     model: &mut TimedModel<'_>,
     prober: &mut Prober<'_>,
     shape: ShapeId,
-    commands: impl Iterator<Item = CommandCopy>,
+    commands: BTreeSet<CommandIndex>,
 ) -> Result<Vec<RuleId>, String> {
     let mut branches = model.view_branches(shape);
-    for command in commands.map(|command| command.real).collect::<BTreeSet<_>>() {
+    for command in commands {
         branches.extend(model.step_branches(shape, Action::send(command, Delivery::AtOnce)));
     }
 
     let location = model.location(shape);
-    let has_started = Constraint { left: ZERO, right: NOW, most: CLOCK_START - model.input.task.system.clock_start };
+    // The slots may have any values, but `now` is not before the first worlds. Zones count from `CLOCK_START`.
+    let has_started = Constraint::now_at_least(model.input.task.system.clock_start - CLOCK_START);
     let zone = Zone::all(location.shape.size()).within(&[has_started]).expect("one constraint leaves points");
     let parts: Vec<_> = branches.iter().filter_map(|branch| Some((branch, branch.guard.part_of(&zone)?))).collect();
 
@@ -140,6 +160,14 @@ fn deadline_reads_other_rows(timer: &Command, outcome: OutcomeId) -> bool {
 }
 
 /// Returns the shape that has a slot for each number and each instant in a timed field of these rows.
+///
+/// A slot is named after its position in the row, so it takes two passes to replace a value:
+///
+/// ```text
+/// given                     Hold[1] { seats: 2, expires: <stand-in> }
+/// after with_placeholders   Hold[1] { seats: 2, expires: <placeholder without a slot> }
+/// after replaced            Hold[1] { seats: 2, expires: <placeholder for the slot of Hold[1].expires> }
+/// ```
 fn with_any_values(shapes: &mut Shapes, untimed: &WithoutClocks, rows: &World) -> ShapeId {
     let mut shape = Shape::new(rows.clone(), Vec::new());
     for (entity, row) in rows.all_rows() {

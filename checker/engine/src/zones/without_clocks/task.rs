@@ -12,7 +12,7 @@ use crate::subject::{Interpreted, Opaque};
 use crate::task::Task;
 use selvedge_spec::internal::{WithoutClocks, not};
 use selvedge_spec::interpret::{self, Input, Value, World};
-use selvedge_spec::ir::{ExemptPart, Exemption, Expr, OutcomeId, Rule, RuleBody, RuleKind, RunBody};
+use selvedge_spec::ir::{CommandId, ExemptPart, Exemption, Expr, OutcomeId, Rule, RuleBody, RuleKind, RunBody, System};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -22,7 +22,7 @@ pub(super) struct UntimedTask {
     /// For each command, the index of the real one, which has no choice.
     real_commands: Vec<usize>,
     /// For the index of each liveness rule, an added rule that seeks a world in which an obligation starts.
-    pub(super) starts: BTreeMap<usize, RuleId>,
+    obligation_rules: BTreeMap<usize, RuleId>,
 }
 
 /// A path with real commands, but without instants.
@@ -42,48 +42,11 @@ impl UntimedTask {
         rules: &BTreeSet<usize>,
         bytes: u64,
     ) -> Result<Self, String> {
-        let mut system = untimed.system.clone();
-        let mut starts = BTreeMap::new();
-        for (index, rule) in untimed.system.rules.iter().enumerate() {
-            if !rules.contains(&index) {
-                WithoutClocks::silence(&mut system.rules[index]);
-            } else if let RuleBody::Run(body) = &rule.body {
-                starts.insert(index, RuleId::declared(system.rules.len()));
-                system.rules.push(Rule {
-                    kind: RuleKind::Reach,
-                    body: RuleBody::World(obligation_starts(body)),
-                    ..rule.clone()
-                });
-            }
-        }
-
-        // Without clocks, a constant stands in for each stored instant, and there are more runs. So
-        // `events_rebuild_rows` and the rule for `resettable` would hold too easily, and are not decided here.
-        let exempted = Builtin::EventsRebuildRows.name();
-        system.exemptions.push(Exemption { rule: exempted, part: ExemptPart::System, reason: String::new() });
-        system.entities.iter_mut().for_each(|entity| entity.is_resettable = false);
-
-        let mut commands = Vec::new();
-        let mut real_commands = Vec::new();
-        for (index, (id, input)) in real.commands.iter().enumerate() {
-            if untimed.choices[id.0].is_empty() {
-                commands.push((*id, input.clone()));
-                real_commands.push(index);
-            }
-            for choice in &untimed.choices[id.0] {
-                commands.push((*id, Input([&input.0[..], &[Some(Value::from(choice))]].concat())));
-                real_commands.push(index);
-            }
-        }
-
-        // This search always runs an interpreter. If the real subject is generated code, the search must still execute
-        // the steps that test what such code reads, because the module `steps` repeats them on the real subject. So the
-        // interpreter then gets a clone: `interprets` recognises a system by its address, and takes it for other code.
+        let (system, obligation_rules) = system_for_rules(untimed, rules);
         let system = Arc::new(system);
-        let is_interpreted = real.subject.interprets(&real.system);
-        let system_of_subject = if is_interpreted { Arc::clone(&system) } else { Arc::new((*system).clone()) };
+        let (commands, real_commands) = commands_with_choices(real, untimed);
         let commands: Arc<[_]> = commands.into();
-        let subject = Opaque::new(Interpreted::new(system_of_subject, Arc::clone(&commands)));
+        let subject = subject_like(real, &system, &commands);
 
         let limits = Limits { bytes: Some(bytes), fail_fast: true, ..real.limits };
         let mut task = Task { system, commands, first: subject.start_all(first)?, subject, limits, ..real.clone() };
@@ -91,10 +54,15 @@ impl UntimedTask {
         // An expression over time may be all that tells two keys apart. The steps of both keys must then be repeated
         // with clocks, so neither may be left out as symmetric.
         if !have_same_symmetries(real, &task) {
-            task.symmetry = false;
-            task.no_symmetry = true;
+            forbid_symmetry(&mut task);
         }
-        Ok(Self { task, real_commands, starts })
+        Ok(Self { task, real_commands, obligation_rules })
+    }
+
+    /// Returns the added rule that seeks a world in which the declared rule with this index has an obligation; `None`
+    /// if that is no liveness rule.
+    pub(super) fn rule_for_obligation_of(&self, index: usize) -> Option<RuleId> {
+        self.obligation_rules.get(&index).copied()
     }
 
     /// Returns the real command of which a command of this task is a copy.
@@ -119,6 +87,67 @@ impl UntimedTask {
         });
         Some(UntimedPath { first, steps: steps.collect() })
     }
+}
+
+/// Returns the system without clocks in which only the declared rules with these indices are checked. For each liveness
+/// rule among them it gets a `reach` rule, which is returned under the index of the liveness rule.
+fn system_for_rules(untimed: &WithoutClocks, rules: &BTreeSet<usize>) -> (System, BTreeMap<usize, RuleId>) {
+    let mut system = untimed.system.clone();
+    let mut obligation_rules = BTreeMap::new();
+    for (index, rule) in untimed.system.rules.iter().enumerate() {
+        if !rules.contains(&index) {
+            WithoutClocks::silence(&mut system.rules[index]);
+        } else if let RuleBody::Run(body) = &rule.body {
+            obligation_rules.insert(index, RuleId::declared(system.rules.len()));
+            let body = RuleBody::World(obligation_starts(body));
+            system.rules.push(Rule { kind: RuleKind::Reach, body, ..rule.clone() });
+        }
+    }
+
+    // Without clocks, a constant stands in for each stored instant, and there are more runs. So `events_rebuild_rows`
+    // and the rule for `resettable` would hold too easily, and are not decided here.
+    let exempted = Builtin::EventsRebuildRows.name();
+    system.exemptions.push(Exemption { rule: exempted, part: ExemptPart::System, reason: String::new() });
+    system.entities.iter_mut().for_each(|entity| entity.is_resettable = false);
+    (system, obligation_rules)
+}
+
+/// Lists a copy of each real command for each of its choices, and for each copy the index of the real command.
+fn commands_with_choices(real: &Task, untimed: &WithoutClocks) -> (Vec<(CommandId, Input)>, Vec<usize>) {
+    let mut commands = Vec::new();
+    let mut real_commands = Vec::new();
+    for (index, (id, input)) in real.commands.iter().enumerate() {
+        if untimed.choices[id.0].is_empty() {
+            commands.push((*id, input.clone()));
+            real_commands.push(index);
+        }
+        for choice in &untimed.choices[id.0] {
+            commands.push((*id, Input([&input.0[..], &[Some(Value::from(choice))]].concat())));
+            real_commands.push(index);
+        }
+    }
+    (commands, real_commands)
+}
+
+/// Returns the *subject*, the implementation that the search executes. It is always an interpreter, because no code is
+/// generated for a system without clocks.
+///
+/// A search executes more steps for generated code than for an interpreter, to test which rows that code reads. Those
+/// steps are later repeated with clocks on the real subject. So if that is generated code, this one must count as such.
+fn subject_like(real: &Task, system: &Arc<System>, commands: &Arc<[(CommandId, Input)]>) -> Opaque {
+    let commands = Arc::clone(commands);
+    if real.subject.interprets(&real.system) {
+        Opaque::new(Interpreted::new(Arc::clone(system), commands))
+    } else {
+        Opaque::new(Interpreted::posing_as_code(system, commands))
+    }
+}
+
+/// Turns symmetry reduction off, both where the user has asked for it and where a large search would start it by
+/// itself.
+fn forbid_symmetry(task: &mut Task) {
+    task.symmetry = false;
+    task.no_symmetry = true;
 }
 
 /// Returns a condition on a world that keeps a liveness rule without nested premises from being vacuous.

@@ -1,0 +1,151 @@
+//! Divides the declared rules between the search without clocks and zones.
+//!
+//! The search without clocks has every real run, and more. It runs in *rounds*, each of which ends at the first
+//! violation. That violation may not be real, so the rule is then *left out*: it goes to zones, unless a real run
+//! decides it. The next round searches the remaining rules. A rule that reads the clock is left out from the start.
+
+use crate::explored::Explored;
+use crate::limits::Stop;
+use crate::rules::{Builtin, RuleId, RuleRef, Ruling};
+use crate::search::Observation;
+use crate::zones::ZoneCheck;
+use crate::zones::input::ModelInput;
+use selvedge_spec::internal::WithoutClocks;
+use selvedge_spec::ir::{RuleBody, System};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The action that follows a round.
+pub(super) enum AfterRound {
+    /// Search again, without the rules that this round has violated.
+    Repeat,
+    /// Give up, so that zones check all rules. That is always sound.
+    LeaveToZones,
+    /// Use this round as the result.
+    Finish,
+}
+
+/// The indices of the declared rules that apply to the bound, apart from those about coverage.
+pub(super) struct DividedRules {
+    /// The rules that the next round checks.
+    searched: BTreeSet<usize>,
+    /// The rules that only zones or a real run can decide.
+    left_out: BTreeSet<usize>,
+    /// The rules for which some round has found a violation or an example, each with the number of commands on its
+    /// shortest path there.
+    decided: BTreeMap<RuleId, usize>,
+}
+
+impl DividedRules {
+    pub(super) fn new(input: &ModelInput<'_>, untimed: &WithoutClocks) -> Self {
+        let system = &*input.task.system;
+        // A declared rule has a kind only if it applies to the bound.
+        let applicable = (0..system.rules.len())
+            .filter(|index| input.rules.kinds[*index].is_some() && !is_coverage(system, RuleId::declared(*index)));
+        let (left_out, searched) = applicable.partition(|index| !is_searchable(system, untimed, *index));
+        Self { searched, left_out, decided: BTreeMap::new() }
+    }
+
+    pub(super) fn searched(&self) -> &BTreeSet<usize> {
+        &self.searched
+    }
+
+    pub(super) fn left_out(&self) -> impl Iterator<Item = RuleId> {
+        self.left_out.iter().copied().map(RuleId::declared)
+    }
+
+    /// Iterates over the rules for which some round has found a violation or an example.
+    pub(super) fn decided(&self) -> impl Iterator<Item = RuleId> {
+        self.decided.keys().copied()
+    }
+
+    /// Returns a number of commands below which no real path decides a rule.
+    pub(super) fn least_path_length(&self, rule: RuleId) -> usize {
+        self.decided.get(&rule).copied().unwrap_or(0)
+    }
+
+    /// Returns true if a rule that is left out has no real run yet, so that only zones can decide it.
+    pub(super) fn leaves_open_rule_to_zones(&self, check: &ZoneCheck<'_>) -> bool {
+        self.left_out().any(|rule| !check.has_shown(Observation::Decides(rule)))
+    }
+
+    /// Notes the paths of a round, leaves out the rules that it has violated, and decides how to go on.
+    /// `skipped_open_rule` is the value that [`Self::leaves_open_rule_to_zones`] had before the round.
+    pub(super) fn end_round(
+        &mut self,
+        check: &ZoneCheck<'_>,
+        input: &ModelInput<'_>,
+        explored: &Explored,
+        skipped_open_rule: bool,
+    ) -> AfterRound {
+        self.decided.extend(path_lengths(explored, &self.searched));
+        let violated = violated_rules(input, explored, &self.searched);
+        self.searched.retain(|index| !violated.contains(index));
+        self.left_out.extend(&violated);
+
+        let Some(stop) = explored.stop else { return AfterRound::Finish };
+        // A real violation may end the whole check, and then an incomplete round is enough.
+        if check.fails_fast(input.rules) {
+            return AfterRound::Finish;
+        }
+
+        match stop {
+            // No rule was left out, so another round would stop at the same violation.
+            Stop::Violation if violated.is_empty() => AfterRound::LeaveToZones,
+            Stop::Violation => AfterRound::Repeat,
+            // Zones do not go on after a round that has stopped, so the skipped rule would not be checked to this
+            // depth.
+            Stop::Depth if skipped_open_rule => AfterRound::LeaveToZones,
+            _ => AfterRound::Finish,
+        }
+    }
+}
+
+/// Returns true if the declared rule with this index neither depends on time nor has nested premises.
+fn is_searchable(system: &System, untimed: &WithoutClocks, index: usize) -> bool {
+    let has_nested_premises = matches!(&system.rules[index].body, RuleBody::Run(body) if !body.nested.is_empty());
+    !untimed.timed_rules.contains(&index) && !has_nested_premises
+}
+
+/// Iterates over those of these declared rules that a search has decided, each with the length of its path.
+fn path_lengths(explored: &Explored, rules: &BTreeSet<usize>) -> impl Iterator<Item = (RuleId, usize)> {
+    rules.iter().filter_map(move |index| {
+        let rule = RuleId::declared(*index);
+        let ruling = &explored.rulings[rule.0];
+        if ruling.meaningless.is_some() { None } else { ruling.decided.as_ref().map(|path| (rule, path.len())) }
+    })
+}
+
+/// Lists those of these declared rules that are violated without clocks.
+fn violated_rules(input: &ModelInput<'_>, explored: &Explored, rules: &BTreeSet<usize>) -> Vec<usize> {
+    let is_violated = |index: &usize| {
+        let rule = RuleId::declared(*index);
+        finding(explored, rule).is_some_and(|(_, ruling)| input.rules.is_violation(rule, ruling.meaningless.is_some()))
+    };
+    rules.iter().copied().filter(is_violated).collect()
+}
+
+/// Returns what a search has found about a rule, if it has a path for it: a path on which the rule cannot be
+/// evaluated (`Fails`), or else a violation or an example (`Decides`).
+pub(super) fn finding(explored: &Explored, rule: RuleId) -> Option<(Observation, &Ruling)> {
+    let ruling = &explored.rulings[rule.0];
+    match (&ruling.meaningless, &ruling.decided) {
+        (Some(_), _) => Some((Observation::Fails(rule), ruling)),
+        (None, Some(_)) => Some((Observation::Decides(rule), ruling)),
+        (None, None) => None,
+    }
+}
+
+/// Returns true if a rule asks that every outcome, move, state or cell is reached.
+pub(super) fn is_coverage(system: &System, rule: RuleId) -> bool {
+    use Builtin::{EveryCellReached, EveryMoveReached, EveryOutcomeReached, EveryStateReached};
+
+    match rule.rule() {
+        RuleRef::Builtin(builtin) => {
+            matches!(builtin, EveryOutcomeReached | EveryMoveReached | EveryStateReached | EveryCellReached)
+        }
+        RuleRef::Declared(index) => {
+            let body = system.rules.get(index).map(|rule| &rule.body);
+            matches!(body, Some(RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState))
+        }
+    }
+}

@@ -1,0 +1,125 @@
+//! Decides which rules need no further search over zones, and combines the results of both searches.
+//!
+//! An *observation* is something on which a verdict depends, such as a violated rule or a reached state. The search
+//! without clocks gives an *outline*: the *possible* observations, which include those of all real runs. A rule is
+//! *settled* once zones could change neither its verdict nor its path.
+//!
+//! For example, a rule is settled as proved if its violation is not possible and a real run has exercised it. It is
+//! settled as violated if a real run violates it in three commands, and no path without clocks is shorter.
+
+use super::outline::UntimedOutline;
+use super::rounds::is_coverage;
+use crate::explored::Explored;
+use crate::rules::{Kind, RuleId, RuleRef, TimerRule};
+use crate::search::Observation;
+use crate::zones::ZoneCheck;
+use crate::zones::input::ModelInput;
+use crate::zones::replay::command_count;
+use crate::zones::summary::written_rule;
+use selvedge_spec::internal::inserted;
+use std::collections::BTreeSet;
+
+impl UntimedOutline {
+    /// Returns the rules whose verdict and path no further search can change.
+    fn settled(&self, check: &ZoneCheck<'_>) -> BTreeSet<RuleId> {
+        let system = &check.task.system;
+        // While it is open whether a message exceeds the bound, no verdict is final.
+        if self.possible.iter().any(|it| it.is_beyond_bound(system) && !check.has_shown(*it)) {
+            return BTreeSet::new();
+        }
+
+        let is_covered = !check.needs_real_runs_for(&self.possible_about(None));
+        let is_settled =
+            |rule: &RuleId| if is_coverage(system, *rule) { is_covered } else { self.settles(check, *rule) };
+        inserted((0..self.rule_count()).map(RuleId).filter(is_settled))
+    }
+
+    fn rule_count(&self) -> usize {
+        self.exercised.len()
+    }
+
+    /// Returns true if a rule that is not about coverage is settled.
+    fn settles(&self, check: &ZoneCheck<'_>, rule: RuleId) -> bool {
+        let ruling = &check.confirmed.rulings[rule.0];
+        // A real run on which the rule cannot be evaluated violates it for good.
+        if ruling.meaningless.is_some() {
+            return true;
+        }
+        let Some(path) = &ruling.decided else { return !check.needs_real_runs_for(&self.possible_about(Some(rule))) };
+
+        // Only the violation of a declared safety rule needs a shortest path.
+        let Some(declared) = written_rule(&check.task.system, rule) else { return true };
+        let is_example = Kind::from(declared.kind).is_search();
+        let is_endless_run = ruling.again.is_some();
+        if is_example || is_endless_run {
+            return true;
+        }
+
+        // Both searches are breadth first, so each gives a length below which it would have found a path.
+        let least = self.rules.least_path_length(rule).max(check.depth as usize);
+        command_count(path) <= least
+    }
+
+    /// Returns the possible observations about a rule, or with `None` those about coverage.
+    fn possible_about(&self, rule: Option<RuleId>) -> BTreeSet<Observation> {
+        self.possible.iter().copied().filter(|observation| observation.rule() == rule).collect()
+    }
+
+    pub(super) fn settles_all(&self, check: &ZoneCheck<'_>) -> bool {
+        self.settled(check).len() == self.rule_count()
+    }
+
+    /// Tests that the search has foreseen each path and all coverage that zones have found.
+    ///
+    /// # Errors
+    /// If it has not, although the system under check follows the declaration.
+    pub(super) fn verify(&self, check: &ZoneCheck<'_>, input: &ModelInput<'_>) -> Result<(), String> {
+        match check.confirmed.observations.difference(&self.possible).find(|real| must_be_foreseen(input, **real)) {
+            Some(missed) if input.task.subject.interprets(&input.task.system) => {
+                Err(format!("the search without clocks lacks a real run: {missed:?}"))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Returns the result of zones that have ended. The settled rules keep their verdicts even if that was at a limit.
+    pub(super) fn add_to_result_of_zones(self, mut check: ZoneCheck<'_>) -> Explored {
+        let settled = self.settled(&check);
+        check.doubts.retain(|doubt, _| doubt.rule().is_none_or(|rule| !settled.contains(&rule)));
+        for rule in &settled {
+            check.exercised[rule.0] = check.exercised[rule.0].max(self.exercised[rule.0]);
+        }
+
+        check.summary.settled = settled;
+        check.summary.worlds_without_clocks = Some(self.explored.worlds);
+        check.finish()
+    }
+
+    /// Returns the result of this search, with the real runs of a check.
+    pub(super) fn into_result(self, mut check: ZoneCheck<'_>) -> Explored {
+        let Explored { worlds, steps, depth, stop, method, contents, symmetry_obstacles, .. } = self.explored;
+        let contents = if contents.is_empty() { std::mem::take(&mut check.contents) } else { contents };
+        check.forget_zones();
+        check.zones = worlds;
+        check.stop = stop;
+        check.exercised = self.exercised;
+        check.summary.method_without_clocks = Some(method);
+        Explored { steps, depth, contents, symmetry_obstacles, ..check.finish() }
+    }
+}
+
+/// Returns true if a complete outline must list this observation whenever a real run shows it.
+fn must_be_foreseen(input: &ModelInput<'_>, observation: Observation) -> bool {
+    match observation {
+        Observation::Decides(rule) if TimerRule::of(&input.task.system, rule).is_some() => true,
+        Observation::Decides(rule) => match rule.rule() {
+            // A declared rule has a kind only if it applies to the bound.
+            RuleRef::Declared(index) => input.rules.kinds[index].is_some(),
+            // These are tested at some instants, so zones may find a fault that the outline has missed.
+            RuleRef::Builtin(_) => false,
+        },
+        // The outline lists a rule that fails to evaluate under `Decides`, and no premise of a rule that it leaves out.
+        Observation::Fails(_) | Observation::Exercises(_) => false,
+        Observation::Cell(_) | Observation::Move(..) | Observation::State(..) => true,
+    }
+}
