@@ -46,13 +46,15 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
 
     /// Evaluates a time in milliseconds; `None` if the script encodes no time.
     pub(super) fn instant(&mut self, term: &str) -> Option<i64> {
-        self.script.clock.as_ref()?;
+        if !self.script.has_clock {
+            return None;
+        }
         self.solver.evaluate(term)?.try_into().ok()
     }
 
     /// Evaluates the time that the command reads.
     pub(super) fn clock(&mut self) -> Option<i64> {
-        self.instant(&self.script.clock.clone()?)
+        self.instant(&self.script.clock_reading.clone())
     }
 
     pub(super) fn index(&mut self, term: &str) -> Option<usize> {

@@ -73,7 +73,7 @@ impl<'a> SymbolicPath<'a> {
         match loops {
             Loops::None => true,
             Loops::Steps => pattern.iter().any(|step| self.is_loop(*step)),
-            Loops::Passes => pattern.iter().any(|(command, outcome)| self.script.counts(*command, *outcome)),
+            Loops::Passes => pattern.iter().any(|(command, outcome)| self.script.advances_counter(*command, *outcome)),
         }
     }
 
@@ -83,7 +83,7 @@ impl<'a> SymbolicPath<'a> {
         let system = self.script.places.system;
         let command = system.command(id);
         let entered = entered_state(system.entity(command.entity), &command.outcome(outcome).effect);
-        self.script.counts(id, outcome)
+        self.script.advances_counter(id, outcome)
             && entered.is_none_or(|state| command.answers.at(Some(state)).contains(&outcome))
     }
 

@@ -1,54 +1,47 @@
-//! Encodes time.
+//! Encodes the passing of time, and the clocks that commands read. All times here are milliseconds.
 //!
-//! The true time is a constant of the script. A command leaves it as it is, and a step of its own lets time pass
-//! ([`SmtScript::wait`]). Nothing says that a timer has to fire, so a proof holds for every `delay`.
+//! | time | term |
+//! |---|---|
+//! | the true time of a step | the unknown [`NOW`] |
+//! | the true time of a later step of a path | a further unknown, [`SmtScript::time_of_step`] |
+//! | the time that a command reads | the true time, or an unknown near it if the clock of its actor may be wrong |
 //!
-//! A stored `Timestamp` is a number of nanoseconds, and a computed instant one of milliseconds, as in the interpreter.
+//! A condition finds the one that its `now` means in [`TermScope::clock`].
+//!
+//! A command leaves the true time as it is, and a step of its own lets time pass ([`SmtScript::wait`]). Nothing says that
+//! a timer has to fire, so a proof holds for every `delay`.
 
 use super::formula::{Moment, TermScope};
+use super::instants::within_timestamps;
 use super::script::{RowFunction, SmtScript};
-use super::{and, between, clamped};
-use selvedge_spec::internal::{CLOCK_END, timestamps_of_max};
-use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Command, Due, OutcomeId, Time};
+use super::{and, between};
+use selvedge_spec::internal::CLOCK_END;
+use selvedge_spec::ir::{Command, Due, OutcomeId};
 
 /// The true time of the step.
 pub const NOW: &str = "now";
 
-/// The nanoseconds of a millisecond.
-const MILLISECOND: i64 = 1_000_000;
-
-/// The milliseconds of the shortest and of the longest month.
-const MONTH: [i64; 2] = [28 * 86_400_000, 31 * 86_400_000];
-
-/// The encoding of `months` in a script.
-#[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Months {
-    Undeclared,
-    /// A function with laws that the calendar obeys.
-    Declared,
-    /// Each has 31 days, after which a timer is due in the calendar too. Such a script proves nothing.
-    Longest,
-}
-
 impl SmtScript<'_> {
     pub(crate) fn declare_clock(&mut self) {
         self.text += &format!("(declare-const {NOW} Int)\n");
-        self.clock = Some(NOW.to_owned());
         self.assert(&between(NOW, (self.places.system.clock_start.into(), CLOCK_END.into())));
     }
 
     /// Returns the term for the time that a command reads. Its error is the greatest that any bound allows its actor.
-    pub(crate) fn clock_of(&mut self, command: &Command) -> String {
-        if self.clock.is_none() {
+    ///
+    /// If there can be an error, this declares an unknown, and keeps it in [`SmtScript::clock_reading`]. That is for
+    /// showing a counterexample of a single step, whose script has only one command.
+    pub(super) fn declare_clock_reading(&mut self, command: &Command) -> String {
+        if !self.has_clock {
             return NOW.to_owned();
         }
 
         let skews = self.places.system.bounds.iter().filter_map(|bound| bound.skew.get(command.actor?.0));
         let Some(&skew @ 1..) = skews.max() else { return NOW.to_owned() };
-        let clock = self.constant();
-        self.assert(&between(&format!("(- {clock} {NOW})"), ((-skew).into(), skew.into())));
-        self.clock.insert(clock).clone()
+        let reading = self.constant();
+        self.assert(&between(&format!("(- {reading} {NOW})"), ((-skew).into(), skew.into())));
+        self.clock_reading.clone_from(&reading);
+        reading
     }
 
     /// Lets time pass. Returns the scope of the same rows at the later instant.
@@ -67,7 +60,7 @@ impl SmtScript<'_> {
     pub(crate) fn wait_after_step(&mut self) -> String {
         let earlier = Self::time_of_step(self.position.step());
         let later = Self::time_of_step(self.position.step() + 1);
-        if self.clock.is_some() {
+        if self.has_clock {
             self.text += &format!("(declare-const {later} Int)\n");
             self.assert(&format!("(<= {earlier} {later} {CLOCK_END})"));
         }
@@ -93,68 +86,4 @@ impl SmtScript<'_> {
             ),
         ]))
     }
-
-    pub fn instant(&mut self, time: &Time, scope: &TermScope) -> String {
-        let now = &scope.clock;
-        match time {
-            Time::Now => now.clone(),
-            // Division rounds down, so this rounds up.
-            Time::Millis(stored) => {
-                within_timestamps(&format!("(- (div (- {}) {MILLISECOND}))", self.operand(stored, scope)))
-            }
-            Time::Instant(millis) => {
-                let mut stored = format!("(* {MILLISECOND} {})", within_timestamps(&self.operand(millis, scope)));
-                // A stored `max` is at least each `Timestamp` among its operands, also where rounding up has no room.
-                for operand in timestamps_of_max(millis) {
-                    stored = format!("(let ((a {stored}) (b {})) (ite (< a b) b a))", self.operand(operand, scope));
-                }
-                stored
-            }
-            Time::Months(anchor, count) => {
-                let anchor = within_timestamps(&self.operand(anchor, scope));
-                let count = self.operand(count, scope);
-                within_timestamps(&self.add_months(&anchor, &count))
-            }
-            Time::Next(anchor, period) => {
-                let anchor = within_timestamps(&self.operand(anchor, scope));
-                let period = self.operand(period, scope);
-                // The first of `a`, `a + b`, ... that is later than `now`.
-                let next = format!("(ite (< {now} a) a (+ (- {now} (mod (- {now} a) b)) b))");
-                within_timestamps(&format!("(let ((a {anchor}) (b {period})) {next})"))
-            }
-        }
-    }
-
-    /// Encodes a calendar without ends as any function in which each month adds 28 to 31 days. The real one is such a
-    /// function, also where it shortens a day to fit the month: from 31 January, it adds 28 or 29 days and then 31.
-    fn add_months(&mut self, anchor: &str, count: &str) -> String {
-        let [short, long] = MONTH;
-        self.approximated.get_or_insert("the exact lengths of `months`");
-        if self.months == Months::Longest {
-            return format!("(+ {anchor} (* {long} {count}))");
-        }
-
-        if std::mem::replace(&mut self.months, Months::Declared) == Months::Undeclared {
-            let added = |count: &str, time: &str| {
-                format!("(=> (>= {count} 0) (<= (* {short} {count}) {time} (* {long} {count})))")
-            };
-            let single = and(&[added("n", "(- (months a n) a)"), added("(- n)", "(- a (months a n))")]);
-            let pair = added("(- m n)", "(- (months a m) (months a n))");
-
-            self.text += "(declare-fun months (Int Int) Int)\n";
-            if !self.is_finite {
-                self.assert(&format!("(forall ((a Int) (n Int)) (! {single} :pattern ((months a n))))"));
-                self.assert(&format!(
-                    "(forall ((a Int) (n Int) (m Int)) (! {pair} :pattern ((months a n) (months a m))))"
-                ));
-            }
-        }
-        format!("(months {anchor} {count})")
-    }
-}
-
-/// Returns the nearest instant within the range of `Timestamp`.
-fn within_timestamps(millis: &str) -> String {
-    let end = |beyond| Value::instant(beyond).millis().expect("an instant has milliseconds").into();
-    clamped(millis, (end(i128::MIN), end(i128::MAX)))
 }

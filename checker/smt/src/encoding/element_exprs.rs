@@ -1,6 +1,8 @@
 //! Inspects and rewrites conditions on the elements of a list, such as `e.size > 0` in `all e in self.jobs: e.size > 0`.
 //!
-//! Such a condition reads the element by a path that starts with `Root::Element` and `Step::Element`.
+//! Such a condition reads the element by a path with the root `Root::Element(n)`, where `n` is the number of conditions
+//! on other lists around it. The steps of `e` are `[Step::Element]`, and those of `e.size` are
+//! `[Step::Element, Step::Field(..)]`.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
@@ -16,11 +18,41 @@ pub(super) fn reads_inside_elements(elements: &Elements) -> bool {
     reads
 }
 
-/// Returns `v` if the condition is that the element equals `v`.
+/// Returns true if the result of a test, a count or a sum over a list depends on nothing but its elements.
+pub(super) fn reads_only_elements(elements: &Elements) -> bool {
+    let is_element = |path: &Path| matches!(path.root, Root::Element(_));
+    let reads_more = elements.condition.contains(|part| match part {
+        Expr::Path(path) | Expr::Is(path, _) => !is_element(path),
+        Expr::Literal(_)
+        | Expr::Compare(..)
+        | Expr::Not(_)
+        | Expr::All(_)
+        | Expr::Any(_)
+        | Expr::Implies(..)
+        | Expr::Arithmetic(..)
+        | Expr::Convert(..) => false,
+        Expr::In(..)
+        | Expr::Exists(..)
+        | Expr::Gone
+        | Expr::Record(..)
+        | Expr::Quantified { .. }
+        | Expr::Count(_)
+        | Expr::Sum(..)
+        | Expr::Unique(..)
+        | Expr::Elements(_)
+        | Expr::Time(_) => true,
+    });
+    let adds_more = matches!(&elements.query, ListQuery::Sum(summand) if !is_element(summand));
+    !reads_more && !adds_more
+}
+
+/// Returns `v` if the condition is `e == v` or `v == e` for the element `e`, and `v` is the same for all elements.
 pub(super) fn sought_value<'e>(elements: &'e Elements, scope: &TermScope) -> Option<&'e Expr> {
     let Expr::Compare(Comparison::Eq, left, right) = &elements.condition else { return None };
-    let root = Root::Element(scope.elements.len());
-    let is_element = |side: &Expr| matches!(side, Expr::Path(path) if path.root == root && path.steps.len() == 1);
+    // The scope has one element for each condition around this one.
+    let own_element = Root::Element(scope.elements.len());
+    let is_element =
+        |side: &Expr| matches!(side, Expr::Path(path) if path.root == own_element && path.steps.len() == 1);
     let value = if is_element(left) {
         right
     } else if is_element(right) {
@@ -28,28 +60,48 @@ pub(super) fn sought_value<'e>(elements: &'e Elements, scope: &TermScope) -> Opt
     } else {
         return None;
     };
-    let mut is_fixed = !value.reads_elements();
-    value.visit_paths(&mut |path| is_fixed &= path.root != root);
-    is_fixed.then_some(value)
+
+    let has_condition_on_list = value.reads_elements();
+    let mut reads_own_element = false;
+    value.visit_paths(&mut |path| reads_own_element |= path.root == own_element);
+    if has_condition_on_list || reads_own_element { None } else { Some(value) }
 }
 
-/// Returns the positive limit, with `<=` or `>=`, that each element keeps if an outermost `all` or `some` has a value.
-pub(crate) fn limit_of_elements(elements: &Elements, value: bool) -> Option<(Comparison, i128)> {
-    let Expr::Compare(order, each, limit) = &elements.condition else { return None };
-    let each = if let Expr::Convert(_, inner) = &**each { inner } else { each };
-    let (Expr::Path(each), Expr::Literal(limit)) = (&**each, &**limit) else { return None };
-    let is_universal = elements.query == if value { ListQuery::All } else { ListQuery::Some };
-    if !is_universal || *each != whole_element() {
+/// Returns the limit, with `<=` or `>=`, that all elements keep if an outermost `all` or `some` has a truth value.
+///
+/// | condition | `is_true` | result |
+/// |---|---|---|
+/// | `all e: e < 5` | true | `(Le, 4)` |
+/// | `some e: e > 5` | false | `(Le, 5)` |
+/// | `all e: e < 5` | false | `None`, since that speaks of only one element |
+///
+/// The limit times the length bounds the sum of the list. That law has the limit as an SMT-LIB numeral, which has no sign,
+/// so only a comparison with a positive constant counts.
+pub(crate) fn limit_of_elements(elements: &Elements, is_true: bool) -> Option<(Comparison, i128)> {
+    let (order, constant) = comparison_with_constant(&elements.condition)?;
+    let order_of_each = match (&elements.query, is_true) {
+        (ListQuery::All, true) => order,
+        (ListQuery::Some, false) => order.negated(),
+        _ => return None,
+    };
+    if constant <= 0 {
         return None;
     }
 
-    let limit = number(&limit.into()).filter(|limit| *limit > 0)?;
-    match if value { *order } else { order.negated() } {
-        Comparison::Lt => Some((Comparison::Le, limit - 1)),
-        Comparison::Gt => Some((Comparison::Ge, limit + 1)),
-        order @ (Comparison::Le | Comparison::Ge) => Some((order, limit)),
+    match order_of_each {
+        Comparison::Lt => Some((Comparison::Le, constant - 1)),
+        Comparison::Gt => Some((Comparison::Ge, constant + 1)),
+        Comparison::Le | Comparison::Ge => Some((order_of_each, constant)),
         Comparison::Eq | Comparison::Ne => None,
     }
+}
+
+/// Returns `(Lt, 5)` for `e < 5`, if `e` is the element of an outermost condition.
+fn comparison_with_constant(condition: &Expr) -> Option<(Comparison, i128)> {
+    let Expr::Compare(order, left, right) = condition else { return None };
+    let left = if let Expr::Convert(_, inner) = &**left { inner } else { left };
+    let (Expr::Path(path), Expr::Literal(constant)) = (&**left, &**right) else { return None };
+    if *path == whole_element() { Some((*order, number(&constant.into())?)) } else { None }
 }
 
 /// Returns the path to the element of an outermost condition.
@@ -57,7 +109,11 @@ pub(super) fn whole_element() -> Path {
     Path { root: Root::Element(0), steps: vec![Step::Element] }
 }
 
-/// Replaces the element in a condition that reads nothing else; `None` if that has no expression.
+/// Replaces the element by a value, in a condition that reads nothing else. For the value `{ size: input.n }`, the
+/// condition `e.size > 0` becomes `input.n > 0`.
+///
+/// Returns `None` if [`part_of`] has no expression for a part that the condition reads. It also does for a test of
+/// presence like `e.owner is some`, whose operand has to be a path and cannot be replaced by any expression.
 pub(super) fn with_element(condition: &Expr, element: &ValueExpr) -> Option<Expr> {
     if let Expr::Path(path) = condition {
         return part_of(element, &path.steps[1..]);
@@ -72,7 +128,8 @@ pub(super) fn with_element(condition: &Expr, element: &ValueExpr) -> Option<Expr
     is_complete.then_some(result)
 }
 
-/// Returns a value, or a field within it.
+/// Returns a value, or the field within it to which some steps lead; `None` if that is a written-out record or list, a
+/// condition, or absent.
 pub(super) fn part_of(value: &ValueExpr, steps: &[Step]) -> Option<Expr> {
     match (value, steps) {
         (ValueExpr::Record(_, fields), [Step::Field(index), rest @ ..]) => part_of(&fields[*index], rest),

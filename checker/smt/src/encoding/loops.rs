@@ -4,12 +4,18 @@
 //! *skips* `n` rounds by `left - n` and `(angle + 3 * n) % 360`, and takes it once more. Most guards hold in all rounds if they
 //! do in the first and the last. The others only give a path that fails when it is executed.
 //!
-//! The *stride* is the amount that each round adds: 3 for `angle`.
+//! The *stride* is the amount that each round adds: 3 for `angle`. A round consists of *optional* steps, each of which the
+//! solver may take or leave out. A caller encodes a loop in this order:
+//!
+//! 1. the first round, with [`SmtScript::optional_step`],
+//! 2. the skipped rounds, with [`SmtScript::skip_rounds`],
+//! 3. the last round, with the same optional steps again,
+//! 4. and [`SmtScript::assert_rounds_alike`] for the first and the last.
 
-use super::formula::computed;
+use super::changes::EncodedChange;
+use super::operands::computed;
 use super::paths::{PossibleAnswer, SymbolicStep};
 use super::script::{KEY, RowFunction, SmtScript};
-use super::step::EncodedChange;
 use super::{and, apply, integer, or};
 use selvedge_spec::internal::places::number;
 use selvedge_spec::ir::{
@@ -83,7 +89,7 @@ impl<'a> SmtScript<'a> {
     fn strides(&self, command: CommandId, outcome: OutcomeId) -> Option<Vec<&'a Assignment>> {
         let command = self.places.system.command(command);
         let outcome = command.outcome(outcome);
-        let mut sets = self.followed(command.entity, &outcome.sets);
+        let mut sets = self.encoded_assignments(command.entity, &outcome.sets);
         let can_be_skipped = matches!(outcome.effect, Effect::Update | Effect::Move(_))
             && outcome.also.is_empty()
             && command.due.is_none()
@@ -92,8 +98,8 @@ impl<'a> SmtScript<'a> {
         can_be_skipped.then_some(sets)
     }
 
-    /// Returns true if skipping rounds of an outcome gets a path further.
-    pub fn counts(&self, command: CommandId, outcome: OutcomeId) -> bool {
+    /// Returns true if rounds of an outcome can be skipped, and it has an assignment with a stride.
+    pub fn advances_counter(&self, command: CommandId, outcome: OutcomeId) -> bool {
         self.strides(command, outcome).is_some_and(|strides| !strides.is_empty())
     }
 
@@ -112,30 +118,28 @@ impl<'a> SmtScript<'a> {
     }
 
     /// Adds a step to the path that does the work of `rounds` repeats of `step` on the fields with a stride.
+    ///
+    /// For `pulse` on the row `k`, it writes `(- (left k) (* 1 rounds))` to `left`, if `step` is taken and `rounds > 0`.
     fn add_strides(&mut self, step: &SymbolicStep, strides: &[&Assignment], rounds: &str) {
         let answer = step.only_answer();
         let entity = self.places.system.command(answer.command).entity;
         let key = &answer.scope.key;
 
-        // The values read the present rows, and the inputs of the step that is repeated.
-        let position = self.position.with_inputs_of(step.index);
         let mut writes = Vec::new();
         for set in strides {
             let ValueExpr::Number(value) = &set.value else { continue };
-            let place = self.places.field(entity, set.field);
-            let after = self.at_position(position.clone(), |script| script.after_rounds(value, rounds, answer));
-            writes.push((RowFunction::At(place), after));
+            // The value reads the rows at the end of the path so far, but the inputs of the step that is repeated.
+            let after = self.with_inputs_of(step.index, |script| script.after_rounds(value, rounds, answer));
+            writes.push((RowFunction::At(self.places.field(entity, set.field)), after));
         }
 
-        self.changes.push(EncodedChange {
+        self.push_step(EncodedChange {
             answer: (answer.command, answer.outcome),
             entity,
             selects: and(&[answer.is_taken.clone(), format!("(> {rounds} 0)"), format!("(= {KEY} {key})")]),
             only_key: Some(key.clone()),
             writes,
         });
-        self.wait_after_step();
-        self.advance();
     }
 
     /// Encodes a value with a stride, in which that stride is multiplied by a number of rounds.

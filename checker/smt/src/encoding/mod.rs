@@ -5,25 +5,51 @@
 //!
 //! A *place* is a key, a field or an input, with records taken apart into their fields. A function that "states"
 //! something returns a formula as SMT-LIB text, and one that "asserts" it adds it to the script.
+//!
+//! Most modules add methods to [`script::SmtScript`].
+//!
+//! | subject | modules |
+//! |---|---|
+//! | a script and its world | `script`, `constructors`, `world`, `rows`, `records`, `basis` |
+//! | conditions | `formula`, `quantifiers`, `operands`, `products`, `wrapping` |
+//! | counts and sums over rows | `sums`, `sum_laws` |
+//! | lists | `lists`, `list_laws`, `list_conditions`, `element_exprs`, `record_elements` |
+//! | counts, sums and tests as functions of a list | `list_functions`, `list_sums`, `built_lists` |
+//! | time | `clock`, `instants` |
+//! | one step | `step`, `changes`, `step_rules`, `row_step` |
+//! | paths of several steps | `paths`, `first_world`, `next_world`, `position`, `loops` |
 
 pub mod basis;
 mod built_lists;
+mod changes;
 pub mod clock;
+mod constructors;
 pub(crate) mod element_exprs;
+mod first_world;
 pub mod formula;
+mod instants;
+mod list_conditions;
+mod list_functions;
 mod list_laws;
+mod list_sums;
 pub mod lists;
 pub mod loops;
+mod next_world;
+mod operands;
 pub mod paths;
 mod position;
 mod products;
+mod quantifiers;
 mod record_elements;
 pub mod records;
 pub mod row_step;
 pub mod rows;
 pub mod script;
 pub mod step;
+mod step_rules;
+mod sum_laws;
 pub mod sums;
+mod world;
 mod wrapping;
 
 /// The first line of every script. Z3 accepts it once after each reset.

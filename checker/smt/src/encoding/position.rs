@@ -41,11 +41,6 @@ impl PathPosition {
             self.versions.insert(function, self.step);
         }
     }
-
-    /// Returns a position with the same rows, and the inputs of an earlier step.
-    pub(crate) fn with_inputs_of(&self, step: usize) -> Self {
-        Self { step, versions: self.versions.clone() }
-    }
 }
 
 impl SmtScript<'_> {
@@ -55,6 +50,11 @@ impl SmtScript<'_> {
         let result = encode(self);
         self.position = present;
         result
+    }
+
+    /// Encodes something that reads the present rows, and the inputs of an earlier step.
+    pub(crate) fn with_inputs_of<T>(&mut self, step: usize, encode: impl FnOnce(&mut Self) -> T) -> T {
+        self.at_position(PathPosition { step, versions: self.position.versions.clone() }, encode)
     }
 }
 

@@ -1,10 +1,19 @@
 //! Encodes the records in a list, if they are *flat*: each field is one value that is always present.
 //!
-//! Think of all records as numbered. One function gives a field of the record with a number, and another the number of the record
-//! with some fields. So `remove(self.jobs, input.job)` removes the very element that `input.job in self.jobs` has found. The solver
-//! can choose any two functions that are inverse, and the real ones are among them.
+//! An element of a list is one integer, so each record is represented by an integer *identifier*. Two uninterpreted
+//! functions relate it to the fields. For a type with the index 3 and two fields:
 //!
-//! A script with finitely many rows does without this, since its elements are read back by their numbers alone.
+//! - `(with_field (with_field 3 a) b)` is the identifier of the record with the fields `a` and `b`.
+//! - `(field_of r 0)` and `(field_of r 1)` are the fields of the record with the identifier `r`.
+//!
+//! Two axioms make them inverse. Each is instantiated only for the records that the script mentions:
+//!
+//! 1. For a record `r` that is made from `a` and `b`: `(field_of r 0) = a` and `(field_of r 1) = b`.
+//! 2. For an element `e` that is found in a list: `e = (with_field (with_field 3 (field_of e 0)) (field_of e 1))`.
+//!
+//! So `remove(self.jobs, input.job)` removes the very element that `input.job in self.jobs` has found. The solver can
+//! choose any such functions, and the real ones are among them. A script with finitely many rows does without this, since
+//! its elements are read back by their identifiers alone.
 
 use super::element_exprs::part_of;
 use super::formula::TermScope;
@@ -12,8 +21,7 @@ use super::script::SmtScript;
 use selvedge_spec::internal::places::{PlaceId, ValueSort, sort_of};
 use selvedge_spec::ir::{Elements, Expr, Field, Path, Root, Step, Type, TypeKind, ValueExpr};
 
-/// The two functions. The record of the type with the index 3 and the fields `a` and `b` is
-/// `(with_field (with_field 3 a) b)`.
+/// The declarations of the two functions.
 pub(super) const RECORD_FUNCTIONS: &str =
     "(declare-fun field_of (Int Int) Int)\n(declare-fun with_field (Int Int) Int)\n";
 
@@ -27,7 +35,7 @@ impl FlatRecord<'_> {
         values.iter().fold(self.type_index.to_string(), |first, next| format!("(with_field {first} {next})"))
     }
 
-    /// States that an element of a list is the only record with its fields.
+    /// Returns the second axiom for an element of a list: it is the only record with its fields.
     pub(super) fn is_determined(&self, element: &str) -> String {
         let values: Vec<_> = (0..self.fields.len()).map(|index| field_of(element, index)).collect();
         format!("(= {element} {})", self.with_fields(&values))
@@ -39,7 +47,7 @@ pub(super) fn field_of(element: &str, index: usize) -> String {
 }
 
 impl<'a> SmtScript<'a> {
-    /// Returns the record of the elements at a place, if the script encodes its fields.
+    /// Returns the type of the elements of the list at a place, if they are flat records and the script encodes their fields.
     pub(super) fn flat_record(&self, place: PlaceId) -> Option<FlatRecord<'a>> {
         let system = self.places.system;
         let ty = self.places.element_type(place)?;
@@ -56,28 +64,40 @@ impl<'a> SmtScript<'a> {
         (is_flat && self.has_lists && !self.is_finite).then_some(FlatRecord { type_index: id.0, fields })
     }
 
-    /// Returns that record for the list of a condition, if the condition reads only the values of its fields.
+    /// Returns that type for the list of a condition on elements, if the condition can be encoded with `field_of`.
     pub(super) fn flat_record_of(&self, elements: &Elements, scope: &TermScope) -> Option<FlatRecord<'a>> {
-        let is_element = |path: &Path| matches!(path.root, Root::Element(_));
-        let record_of = |list: &Path| {
-            if is_element(list) { None } else { self.flat_record(self.places.of_path(list, &scope.roots)?) }
-        };
-        if elements.condition.relates_rows() {
+        if elements.condition.relates_rows()
+            || elements.condition.contains(|part| self.needs_more_than_fields(part, scope))
+        {
             return None;
         }
-
-        let reads_more = elements.condition.contains(|part| match part {
-            Expr::Path(path) => is_element(path) && path.steps.len() > 2,
-            Expr::Is(path, _) => is_element(path),
-            Expr::Elements(inner) => inner.is_number() || record_of(&inner.list).is_none(),
-            _ => false,
-        });
-        if reads_more { None } else { record_of(&elements.list) }
+        self.flat_record_at(&elements.list, scope)
     }
 
-    /// Returns the number of a record that an edit names.
-    pub(super) fn record_number(&mut self, place: PlaceId, value: &ValueExpr, scope: &TermScope) -> Option<String> {
+    /// Returns true if the values of the fields of flat records do not suffice to encode a part of a condition.
+    fn needs_more_than_fields(&self, part: &Expr, scope: &TermScope) -> bool {
+        match part {
+            // `e.size` has the steps `[Element, Field]`. A third step leads inside a field, which is only one integer.
+            Expr::Path(path) => starts_at_element(path) && matches!(path.steps[..], [_, _, _, ..]),
+            // No function tells whether a field of an element is present.
+            Expr::Is(path, _) => starts_at_element(path),
+            // A nested count or sum is an unknown constant, which cannot depend on the element. A nested condition on
+            // a list needs this same encoding.
+            Expr::Elements(inner) => inner.is_number() || self.flat_record_at(&inner.list, scope).is_none(),
+            _ => false,
+        }
+    }
+
+    fn flat_record_at(&self, list: &Path, scope: &TermScope) -> Option<FlatRecord<'a>> {
+        // A list inside an element has no place.
+        if starts_at_element(list) { None } else { self.flat_record(self.places.of_path(list, &scope.roots)?) }
+    }
+
+    /// Returns the identifier of a record that an edit adds to the list at a place, or removes from it. This asserts the
+    /// first axiom for it.
+    pub(super) fn record_id(&mut self, place: PlaceId, value: &ValueExpr, scope: &TermScope) -> Option<String> {
         let record = self.flat_record(place)?;
+        // The fields could depend on the variable, which an assertion of its own cannot mention.
         if self.has_bound_variable() {
             return None;
         }
@@ -85,10 +105,14 @@ impl<'a> SmtScript<'a> {
         let parts: Option<Vec<_>> =
             (0..record.fields.len()).map(|index| part_of(value, &[Step::Field(index)])).collect();
         let values: Vec<_> = parts?.iter().map(|part| self.operand(part, scope)).collect();
-        let number = record.with_fields(&values);
+        let id = record.with_fields(&values);
         for (index, value) in values.iter().enumerate() {
-            self.assert(&format!("(= {} {value})", field_of(&number, index)));
+            self.assert(&format!("(= {} {value})", field_of(&id, index)));
         }
-        Some(number)
+        Some(id)
     }
+}
+
+fn starts_at_element(path: &Path) -> bool {
+    matches!(path.root, Root::Element(_))
 }

@@ -122,7 +122,7 @@ impl SmtScript<'_> {
                     // The static analysis has proved that the path leads to a value.
                     PlaceTerms::present(self.value_at(path, scope))
                 } else {
-                    self.path(path, wanted.offset_from(part_place), scope)
+                    self.terms_within(path, wanted.offset_from(part_place), scope)
                 }
             }
             value => PlaceTerms::present(self.operand(value, scope)),
@@ -193,12 +193,12 @@ impl SmtScript<'_> {
             let enclosing = std::iter::successors(Some(place), |inner| places.all[*inner].parent);
             let enclosing = enclosing.take_while(|inner| *inner != whole);
             let tests: Vec<_> =
-                enclosing.map(|inner| self.path(path, inner.offset_from(whole), scope).is_present).collect();
+                enclosing.map(|inner| self.terms_within(path, inner.offset_from(whole), scope).is_present).collect();
             let is_present = and(&tests);
 
             let value = match function {
                 RowFunction::Has(_) => "1".to_owned(),
-                _ => self.path(path, place.offset_from(whole), scope).value,
+                _ => self.terms_within(path, place.offset_from(whole), scope).value,
             };
             if is_present == TRUE {
                 components.push(value);

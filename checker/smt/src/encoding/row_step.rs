@@ -2,10 +2,12 @@
 //!
 //! The script has one world, and a choice among the outcomes that concern the row. It can also choose none, so a question
 //! about the world alone needs no second script.
+//!
+//! A function that "states" something returns a formula as SMT-LIB text.
 
 use super::formula::{Moment, TermScope};
 use super::script::{KEY, RowFunction, SmtScript};
-use super::{TRUE, and, or};
+use super::{and, or};
 use selvedge_spec::internal::{PathRoots, sends_message};
 use selvedge_spec::ir::{Command, CommandId, Effect, EntityId, Expr, OutcomeId, System};
 
@@ -19,8 +21,10 @@ pub struct RowStep {
     /// The solver's choice: an index into `answers`, or -1 for no step.
     choice: String,
     answers: Vec<(CommandId, OutcomeId)>,
-    /// A formula that is true in two cases: the step changes the row, or it may count as an execution of a fair command
-    /// or a timer for the row.
+    /// A formula that is true if the step changes the row, or may count as an execution of a fair command or a timer for it.
+    ///
+    /// A proof ignores the steps for which it is false, so it must be true for every such step. If it is true for other
+    /// steps too, that can only lose a proof.
     pub has_effect: String,
 }
 
@@ -49,16 +53,34 @@ impl RowStep {
 impl SmtScript<'_> {
     /// Declares a row, and defines the world after any step that concerns its entity.
     pub fn step_on_row(&mut self, entity: EntityId) -> RowStep {
-        let system = self.places.system;
         let key = self.new_key(entity);
         self.name_key(entity, &key);
         let choice = self.constant();
-        // The solver applies the laws of a list only where a formula asks for an element.
+        self.assert_lengths_are_not_negative(entity, &key);
+
+        let answers = self.encode_outcomes(entity, &key, &choice);
+        // The bounds are exclusive, so the least choice is -1.
+        self.assert(&format!("(< (- 2) {choice} {})", answers.len()));
+        self.define_world_after();
+
+        let mut step = RowStep { entity, key, choice, answers, has_effect: String::new() };
+        let has_effect = self.has_effect(&step);
+        step.has_effect = self.named_formula(&has_effect);
+        step
+    }
+
+    /// Asserts `0 <= length` for each list of a row. The axioms of lists imply that, but the solver instantiates them only
+    /// where a formula asks for an element.
+    fn assert_lengths_are_not_negative(&mut self, entity: EntityId, key: &str) {
         for function in self.functions(entity).into_iter().filter(|it| matches!(it, RowFunction::Length(_))) {
-            let length = self.read(entity, function, &key, Moment::Before);
+            let length = self.read(entity, function, key, Moment::Before);
             self.assert(&format!("(<= 0 {length})"));
         }
+    }
 
+    /// Encodes and lists the outcomes that concern an entity. Each is taken if `choice` is its index in the list.
+    fn encode_outcomes(&mut self, entity: EntityId, key: &str, choice: &str) -> Vec<(CommandId, OutcomeId)> {
+        let system = self.places.system;
         let mut answers = Vec::new();
         for (index, command) in system.commands.iter().enumerate() {
             let outcomes: Vec<_> = command.outcome_ids().filter(|id| concerns(system, command, *id, entity)).collect();
@@ -70,61 +92,55 @@ impl SmtScript<'_> {
             let scope = self.declare_inputs(CommandId(index));
             let scope = TermScope { clock: self.constant(), ..scope };
             for outcome in outcomes {
-                self.taken = format!("(= {choice} {})", answers.len());
-                // Without an `also`, a step on another row is no step for this one.
-                if command.entity == entity && command.outcome(outcome).also.is_empty() {
-                    self.assert_if_taken(&format!("(= {} {key})", scope.key));
-                }
-                self.add_changes(outcome, &scope);
-                self.assert_answers(outcome, &scope);
+                self.under_condition(&format!("(= {choice} {})", answers.len()), |script| {
+                    // Without an `also`, a step on another row is no step for this one.
+                    if command.entity == entity && command.outcome(outcome).also.is_empty() {
+                        script.assert_if_taken(&format!("(= {} {key})", scope.key));
+                    }
+                    script.add_changes(outcome, &scope);
+                    script.assert_answers(outcome, &scope);
+                });
                 answers.push((CommandId(index), outcome));
             }
         }
-        TRUE.clone_into(&mut self.taken);
-        self.assert(&format!("(< (- 2) {choice} {})", answers.len()));
-        self.define_world_after();
-
-        let mut step = RowStep { entity, key, choice, answers, has_effect: String::new() };
-        let has_effect = self.has_effect(&step);
-        step.has_effect = self.named_formula(&has_effect);
-        step
+        answers
     }
 
+    /// States [`RowStep::has_effect`]: a change of the step selects the row, and either the outcome counts in any case
+    /// or some value of the row differs afterwards.
     fn has_effect(&mut self, step: &RowStep) -> String {
         let system = self.places.system;
         let mut cases =
-            vec![step.is_answered_by(|id, outcome| reaches_beyond_row(system, system.command(id), outcome))];
+            vec![step.is_answered_by(|id, outcome| counts_without_change(system, system.command(id), outcome))];
         for function in self.functions(step.entity) {
-            let [before, after] =
-                [Moment::Before, Moment::After].map(|moment| self.read(step.entity, function, &step.key, moment));
-            match function {
-                RowFunction::Occurrences(_) => {}
-                // Two lists can be equal although their numbers differ, but not if only one is empty.
-                RowFunction::At(place) if self.is_list(place) => {
-                    let length = self.read(step.entity, RowFunction::Length(place), &step.key, Moment::Before);
-                    cases.push(format!("(and (distinct {before} {after}) (> {length} 0))"));
-                }
-                _ => cases.push(format!("(distinct {before} {after})")),
-            }
+            cases.extend(self.differs_after_step(step, function));
         }
 
-        let changes = self.changes.iter().filter(|change| change.entity == step.entity);
-        let selects: Vec<_> = changes.map(|change| change.selects.clone()).collect();
+        let selects: Vec<_> = self.changes_of(step.entity).map(|change| change.selects.clone()).collect();
         and(&[format!("(let (({KEY} {})) {})", step.key, or(&selects)), or(&cases)])
     }
 
-    /// Defines a short name for a formula.
-    pub fn named_formula(&mut self, formula: &str) -> String {
-        let name = self.new_name();
-        self.text += &format!("(define-fun {name} () Bool {formula})\n");
-        name
-    }
-
-    /// Defines a short name for a term.
-    pub fn named_number(&mut self, term: &str) -> String {
-        let name = self.new_name();
-        self.text += &format!("(define-fun {name} () Int {term})\n");
-        name
+    /// States that one of the functions that describe the row shows a change; `None` if the others show all its changes.
+    ///
+    /// A list has three functions: an integer that identifies it (`At`), its length, and the occurrences of each value.
+    /// An edit may give the list a new identifier even if it changes nothing.
+    ///
+    /// | before | after | the change shows in |
+    /// |---|---|---|
+    /// | `[1]` | any other list | the identifier |
+    /// | `[]` | `[1]` | the length |
+    /// | `[]` | `[]` | nothing, since the identifier of an empty list is ignored |
+    fn differs_after_step(&mut self, step: &RowStep, function: RowFunction) -> Option<String> {
+        let [before, after] =
+            [Moment::Before, Moment::After].map(|moment| self.read(step.entity, function, &step.key, moment));
+        match function {
+            RowFunction::Occurrences(_) => None,
+            RowFunction::At(place) if self.is_list(place) => {
+                let length_before = self.read(step.entity, RowFunction::Length(place), &step.key, Moment::Before);
+                Some(format!("(and (distinct {before} {after}) (> {length_before} 0))"))
+            }
+            _ => Some(format!("(distinct {before} {after})")),
+        }
     }
 
     /// Returns the term for a number. A condition without quantifiers counts as 0 or 1.
@@ -140,11 +156,12 @@ impl SmtScript<'_> {
 fn concerns(system: &System, command: &Command, id: OutcomeId, entity: EntityId) -> bool {
     let mut changes = command.outcome(id).changes(command.entity).filter(|change| change.entity == entity);
     changes.any(|change| !matches!(change.effect, Effect::Keep | Effect::Reject { .. }))
-        || command.entity == entity && reaches_beyond_row(system, command, id)
+        || command.entity == entity && counts_without_change(system, command, id)
 }
 
-/// Returns true if an outcome may count as an execution although it leaves its own row as it is.
-fn reaches_beyond_row(system: &System, command: &Command, id: OutcomeId) -> bool {
+/// Returns true if an outcome may count as an execution although it leaves its own row as it is: it has an `also`, sends
+/// a message, or fires a timer.
+fn counts_without_change(system: &System, command: &Command, id: OutcomeId) -> bool {
     let outcome = command.outcome(id);
     !outcome.also.is_empty() || sends_message(system, outcome) || command.due.is_some() && command.fires(id)
 }

@@ -1,6 +1,7 @@
 //! Encodes what is known of every row without a rule: its types, and the facts of its state.
 
-use super::formula::{Moment, Quantifier};
+use super::formula::Moment;
+use super::quantifiers::Quantifier;
 use super::script::{RowFunction, SmtScript, is_among};
 use super::{TRUE, and, between, has_value, or};
 use selvedge_spec::internal::places::PlaceId;

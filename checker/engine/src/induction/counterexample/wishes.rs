@@ -94,7 +94,7 @@ fn simple_values(script: &mut SmtScript<'_>, step: StepId) -> Vec<String> {
     let mut tenants = Vec::new();
     let mut small = Vec::new();
     let mut smaller = Vec::new();
-    if script.clock.is_some() {
+    if script.has_clock {
         small.push(between(NOW, (start, start)));
     }
     for (place, term) in &values {

@@ -1,0 +1,207 @@
+//! Encodes the effects of an outcome as a list of changes, from which the world after the step is defined.
+//!
+//! A *place* is a key, a field or an input, with records taken apart into their fields. A world is a set of functions
+//! from keys, a few for each place. A change says which rows it selects, and what it writes to these functions. For
+//! `set { paid = true }` on the row `k`, it selects `(= key k)` and writes 1 to the value of `paid`.
+//!
+//! A key is *named* if the script has a term for it. In a *finite* script, only named keys have rows. Proofs rely on this
+//! encoding, so it must admit every real step.
+
+use super::formula::{Moment, PlaceTerms, TermScope};
+use super::script::{KEY, RowFunction, SmtScript, is_among};
+use super::{FALSE, TRUE, and};
+use selvedge_spec::internal::places::PlaceId;
+use selvedge_spec::ir::{
+    Assignment, Change, CommandId, Comparison, Effect, EntityId, Expr, OutcomeId, Path, Root, Slot, Step, Target,
+    ValueExpr,
+};
+
+/// A change of the rows whose key satisfies a formula.
+#[derive(Clone)]
+pub(crate) struct EncodedChange {
+    /// The outcome that makes the change.
+    pub answer: (CommandId, OutcomeId),
+    pub entity: EntityId,
+    /// The formula over [`KEY`] that is true for the changed rows.
+    pub selects: String,
+    /// The named key of the only row that it can change; `None` if it can change several.
+    pub only_key: Option<String>,
+    /// The new value of each function for these rows. A later entry overrides an earlier one.
+    pub writes: Vec<(RowFunction, String)>,
+}
+
+impl SmtScript<'_> {
+    /// Records the changes of an outcome: first that of the addressed row, and then one for each `also`.
+    pub(crate) fn add_changes(&mut self, id: OutcomeId, scope: &TermScope) {
+        let command = self.places.system.command(scope.roots.command);
+        let answer = (scope.roots.command, id);
+        let outcome = command.outcome(id);
+        let own =
+            Change { entity: command.entity, effect: &outcome.effect, sets: &outcome.sets, clears: &outcome.clears };
+        self.change_one(answer, own, &scope.key, scope);
+        for also in &outcome.also {
+            match &also.target {
+                Target::One(lookup) => {
+                    let key = self.key_at(lookup.entity, &lookup.key, scope);
+                    self.change_one(answer, also.change(), &key, scope);
+                }
+                Target::Each { entity, condition } => {
+                    let inner = scope.bind(*entity, KEY);
+                    let only_key = self.selected_key(*entity, condition, scope);
+                    // The condition and the new values read the selected row, whose key is the variable `KEY`.
+                    self.under_variable(|script| {
+                        let exists = script.read(*entity, RowFunction::Exists, KEY, Moment::Before);
+                        let selects = and(&[exists, script.condition(condition, true, &inner)]);
+                        script.change(answer, also.change(), selects, only_key, &inner);
+                    });
+                }
+            }
+        }
+    }
+
+    /// Names and returns the only key that a condition `... && x.key == path` can select. `also ... when` is translated
+    /// to an `also each` with such a condition.
+    fn selected_key(&mut self, entity: EntityId, condition: &Expr, scope: &TermScope) -> Option<String> {
+        let Expr::All(parts) = condition else { return None };
+        let (Comparison::Eq, [Expr::Path(own), Expr::Path(other)]) = parts.last()?.as_comparison()? else {
+            return None;
+        };
+        let is_own_key = own.root == Root::Bound(0) && own.steps == [Step::Slot(Slot::Key)];
+        if !is_own_key || !is_same_for_all_rows(&other) {
+            return None;
+        }
+
+        let key = self.key_at(entity, &other, scope);
+        self.name_key(entity, &key);
+        Some(key)
+    }
+
+    /// Records a change of the row with a key. In a finite script, that key has to be a named one.
+    fn change_one(&mut self, answer: (CommandId, OutcomeId), change: Change<'_>, key: &str, scope: &TermScope) {
+        self.name_key(change.entity, key);
+        if self.is_finite {
+            self.assert_if_taken(&is_among(key, &self.named[change.entity.0]));
+        }
+        self.change(answer, change, format!("(= {KEY} {key})"), Some(key.to_owned()), scope);
+    }
+
+    /// Records a change of the rows that satisfy `selects`. [`EncodedChange`] explains that and `only_key`.
+    fn change(
+        &mut self,
+        answer: (CommandId, OutcomeId),
+        change: Change<'_>,
+        selects: String,
+        only_key: Option<String>,
+        scope: &TermScope,
+    ) {
+        let places = self.places;
+        let entity = change.entity;
+        let declared = places.system.entity(entity);
+        let mut writes = Vec::new();
+        match change.effect {
+            Effect::Create | Effect::CreateIn(_) => {
+                writes.extend([
+                    (RowFunction::Exists, TRUE.to_owned()),
+                    (RowFunction::State, declared.created_in(change.effect).0.to_string()),
+                ]);
+                // A new row has no optional value, unless an assignment below overrides this.
+                for place in places.entities[entity.0].iter() {
+                    writes.push((RowFunction::Has(place), FALSE.to_owned()));
+                }
+            }
+            Effect::Move(id) => writes.push((RowFunction::State, declared.move_(*id).to.0.to_string())),
+            Effect::Delete => writes.push((RowFunction::Exists, FALSE.to_owned())),
+            Effect::Update | Effect::Keep | Effect::Reject { .. } => {}
+        }
+        for field in change.clears {
+            self.write(places.field(entity, *field), &ValueExpr::Absent, scope, &mut writes);
+        }
+        for set in self.encoded_assignments(entity, change.sets) {
+            self.write(places.field(entity, set.field), &set.value, scope, &mut writes);
+        }
+
+        let selects = and(&[self.taken().to_owned(), selects]);
+        self.changes.push(EncodedChange { answer, entity, selects, only_key, writes });
+    }
+
+    /// Lists the assignments to an entity that the script does not ignore.
+    pub(crate) fn encoded_assignments<'s>(&self, entity: EntityId, sets: &'s [Assignment]) -> Vec<&'s Assignment> {
+        sets.iter().filter(|set| !self.ignored.contains(&(entity, set.field))).collect()
+    }
+
+    /// Adds to `writes` the new value of each function that an assignment to a place changes.
+    fn write(
+        &mut self,
+        place: PlaceId,
+        source: &ValueExpr,
+        scope: &TermScope,
+        writes: &mut Vec<(RowFunction, String)>,
+    ) {
+        writes.push((RowFunction::Has(place), (*source != ValueExpr::Absent).to_string()));
+        if self.is_list(place) && *source != ValueExpr::Absent {
+            let list = self.assigned_list(place, source, scope);
+            writes.extend([
+                (RowFunction::Length(place), list.length),
+                (RowFunction::Occurrences(place), list.occurrences),
+            ]);
+        }
+        match source {
+            ValueExpr::List(base, edits) => {
+                writes.push((RowFunction::At(place), self.built_list(place, base, edits, scope)));
+            }
+            ValueExpr::Absent => {}
+            ValueExpr::Literal(literal) => writes.push((RowFunction::At(place), self.literal(&literal.into()))),
+            ValueExpr::Number(condition) if condition.is_condition() => {
+                // It has no quantifier, so its formula is false exactly if it is.
+                writes.push((RowFunction::At(place), format!("(ite {} 1 0)", self.condition(condition, true, scope))));
+            }
+            ValueExpr::Number(number) => writes.push((RowFunction::At(place), self.operand(number, scope))),
+            ValueExpr::Path(path) => {
+                for inner in self.places.with_fields(place).iter() {
+                    let PlaceTerms { is_present, value } = self.terms_within(path, inner.offset_from(place), scope);
+                    writes.extend([(RowFunction::Has(inner), is_present), (RowFunction::At(inner), value)]);
+                    // A list at `place` itself has been written above.
+                    if inner != place && self.is_list(inner) {
+                        let list = self.list_at(path, inner.offset_from(place), scope);
+                        writes.push((RowFunction::Length(inner), list.length));
+                        writes.push((RowFunction::Occurrences(inner), list.occurrences));
+                    }
+                }
+            }
+            ValueExpr::Record(_, fields) => {
+                for (index, field) in fields.iter().enumerate() {
+                    self.write(self.places.record_field(place, index), field, scope, writes);
+                }
+            }
+        }
+    }
+
+    /// Lists the changes that the step makes to the rows of an entity.
+    pub(super) fn changes_of(&self, entity: EntityId) -> impl Iterator<Item = &EncodedChange> {
+        self.changes.iter().filter(move |change| change.entity == entity)
+    }
+
+    /// Returns true if the step may change a function.
+    pub(super) fn is_written(&self, entity: EntityId, function: RowFunction) -> bool {
+        self.changes_of(entity).flat_map(|change| &change.writes).any(|(written, _)| *written == function)
+    }
+
+    /// Lists the functions that the step may change.
+    pub(crate) fn written_functions(&self) -> Vec<(EntityId, RowFunction)> {
+        let mut written = Vec::new();
+        for entity in (0..self.places.entities.len()).map(EntityId) {
+            let functions = self.functions(entity).into_iter().filter(|function| self.is_written(entity, *function));
+            written.extend(functions.map(|function| (entity, function)));
+        }
+        written
+    }
+}
+
+/// Returns true if a path certainly does not read the row that an `also each` binds.
+fn is_same_for_all_rows(path: &Path) -> bool {
+    match &path.root {
+        Root::Input | Root::Row => true,
+        Root::Other(lookup) => is_same_for_all_rows(&lookup.key),
+        Root::Bound(_) | Root::Key(..) | Root::Element(_) | Root::Before | Root::After | Root::Basis => false,
+    }
+}

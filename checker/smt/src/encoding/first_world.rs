@@ -1,0 +1,189 @@
+//! Declares the world at the start of a path, which has only a few rows.
+//!
+//! The script has a term for each key that can have a row, and for each value that a list can contain. These keys and
+//! elements are *named*, and they are all that the whole path can use. [`SmtScript::small`] names them, and
+//! [`SmtScript::start_in`] fixes the values of the rows. The engine executes each path that the solver finds, so a
+//! restriction here cannot cause a false verdict.
+//!
+//! A *place* is a key, a field or an input, with records taken apart into their fields. A function that "states" something
+//! returns a formula as SMT-LIB text.
+
+#![deny(clippy::wildcard_enum_match_arm)]
+
+use super::formula::Moment;
+use super::instants::Months;
+use super::lists::FIRST;
+use super::records::components_of;
+use super::script::{RowFunction, SmtScript};
+use super::{and, has_value, integer, or};
+use selvedge_spec::internal::places::{PlaceId, ValuePlaces, ValueSort};
+use selvedge_spec::interpret::{Value, World};
+use selvedge_spec::ir::EntityId;
+
+/// The integer that encodes the first fixed string key. String literals are numbered from 0, below it.
+const FIRST_KEY: usize = 1_000_000;
+
+/// Tells if nothing depends on the integers at a place but whether they are equal.
+type IsOpaque<'f> = &'f dyn Fn(PlaceId) -> bool;
+
+impl<'a> SmtScript<'a> {
+    /// Declares a world with the keys of the first worlds and this many others for each entity. The caller constrains the
+    /// values of the rows, for example with [`Self::start_in`].
+    pub fn small(places: &'a ValuePlaces<'a>, rows: &[usize], first: &[World], is_opaque: IsOpaque<'_>) -> Self {
+        let mut script = Self::with_declarations(places, true);
+        // After months of 31 days, a timer is due in the real calendar too.
+        script.months = Months::Longest;
+        let free_element = if script.has_lists { Some(script.name_new_element()) } else { None };
+
+        script.name_keys_of(first);
+        script.name_further_keys(rows, first, is_opaque);
+
+        if let Some(free_element) = free_element {
+            script.name_elements_of(first, &free_element);
+        }
+        // Allow a further value in lists for each new key of the largest entity.
+        script.name_new_elements(*rows.iter().max().unwrap_or(&0));
+
+        // These axioms relate the lengths of lists to their elements. They cover only the keys and elements named so far.
+        script.assert_list_laws();
+        script
+    }
+
+    fn name_keys_of(&mut self, worlds: &[World]) {
+        for (entity, row) in worlds.iter().flat_map(World::all_rows) {
+            let key = self.key_literal(entity, &row.key);
+            if !self.named[entity.0].contains(&key) {
+                self.named[entity.0].push(key);
+            }
+        }
+    }
+
+    /// Names this many further keys for each entity. Each is a fixed key if there is one that is not named yet, and
+    /// otherwise the solver chooses it.
+    fn name_further_keys(&mut self, rows: &[usize], first: &[World], is_opaque: IsOpaque<'_>) {
+        let tenant = self.only_tenant(first);
+        for entity in (0..self.places.entities.len()).map(EntityId) {
+            for index in 0..rows[entity.0] {
+                match self.fixed_key(entity, index, &tenant, is_opaque) {
+                    Some(key) if !self.named[entity.0].contains(&key) => self.named[entity.0].push(key),
+                    Some(_) | None => self.name_new_key(entity),
+                }
+            }
+        }
+    }
+
+    /// Returns the tenant of the fixed keys: that of a first row, or else a new one.
+    fn only_tenant(&mut self, first: &[World]) -> String {
+        let places = self.places;
+        // The places of a row are consecutive, from its key onwards.
+        let mut values = first
+            .iter()
+            .flat_map(World::all_rows)
+            .flat_map(|(entity, row)| places.key(entity).onwards().zip(places.flatten(entity, row)));
+        match values.find(|(place, _)| places.system.is_tenant(&places.all[*place].ty)) {
+            Some((_, Some(tenant))) => self.literal(&tenant),
+            _ => FIRST_KEY.to_string(),
+        }
+    }
+
+    /// Returns the key with an index, if the keys of an entity are one string or one opaque integer, perhaps with a tenant.
+    /// These have no order and tenants are kept apart, so fixing such keys loses few paths, and saves the solver many cases.
+    fn fixed_key(&self, entity: EntityId, index: usize, tenant: &str, is_opaque: IsOpaque<'_>) -> Option<String> {
+        let places = self.places;
+        let key = places.key(entity);
+        let mut components = Vec::new();
+        let mut own_parts = 0;
+        for component in components_of(places, key) {
+            let RowFunction::At(place) = component else { return None };
+            let is_tenant = place != key && places.system.is_tenant(&places.all[place].ty);
+            let (low, high) = places.all[place].range;
+            let number = low.max(0) + index as i128;
+            components.push(match places.all[place].sort {
+                ValueSort::Unordered if is_tenant => tenant.to_owned(),
+                ValueSort::Unordered => (FIRST_KEY + index).to_string(),
+                ValueSort::Int if !is_tenant && is_opaque(place) && number <= high => integer(number),
+                ValueSort::Int | ValueSort::Bool | ValueSort::Enum | ValueSort::Instant | ValueSort::Record => {
+                    return None;
+                }
+            });
+            own_parts += usize::from(!is_tenant);
+        }
+        if own_parts == 1 { Some(self.key_from(entity, &components)) } else { None }
+    }
+
+    /// Lets lists contain the values that they have in some worlds. Named elements must be distinct, so each value has to
+    /// differ from `free_element`, whose value the solver chooses.
+    fn name_elements_of(&mut self, worlds: &[World], free_element: &str) {
+        for value in worlds.iter().flat_map(World::all_rows).flat_map(|(_, row)| row.fields.iter().flatten()) {
+            let Value::List(items) = value else { continue };
+            for item in items.iter() {
+                let element = self.literal(item);
+                if !self.elements.contains(&element) {
+                    self.assert(&format!("(distinct {free_element} {element})"));
+                    self.elements.push(element);
+                }
+            }
+        }
+    }
+
+    /// Asserts that the world is one of some worlds. Returns the term for its index.
+    pub fn start_in(&mut self, worlds: &[World]) -> String {
+        let start = self.constant();
+        let mut cases = Vec::new();
+        for (index, world) in worlds.iter().enumerate() {
+            cases.push(and(&[format!("(= {start} {index})"), self.world_equals(world)]));
+        }
+        self.assert(&or(&cases));
+        start
+    }
+
+    /// States that the world before the step is exactly this one.
+    fn world_equals(&mut self, world: &World) -> String {
+        let places = self.places;
+        let mut parts = Vec::new();
+        for entity in (0..places.entities.len()).map(EntityId) {
+            let keys: Vec<_> = world.rows(entity).map(|row| self.key_literal(entity, &row.key)).collect();
+            for key in self.named[entity.0].clone() {
+                let exists = self.read(entity, RowFunction::Exists, &key, Moment::Before);
+                parts.push(has_value(exists, keys.contains(&key)));
+            }
+
+            for (row, key) in world.rows(entity).zip(&keys) {
+                let state = self.read(entity, RowFunction::State, key, Moment::Before);
+                parts.push(format!("(= {state} {})", row.state.0));
+                for (place, value) in places.key(entity).onwards().zip(places.flatten(entity, row)) {
+                    if places.all[place].optional {
+                        let has = self.read(entity, RowFunction::Has(place), key, Moment::Before);
+                        parts.push(has_value(has, value.is_some()));
+                    }
+                    // The fields of a record have places of their own.
+                    if let Some(value) = value
+                        && !places.is_record(place)
+                    {
+                        parts.extend(self.stores(entity, key, place, &value));
+                    }
+                }
+            }
+        }
+
+        and(&parts)
+    }
+
+    /// Lists the equations which say that a row has a value at a place.
+    fn stores(&mut self, entity: EntityId, key: &str, place: PlaceId, value: &Value) -> Vec<String> {
+        let stored = self.read(entity, RowFunction::At(place), key, Moment::Before);
+        let mut equations = vec![format!("(= {stored} {})", self.literal(value))];
+        let (true, Value::List(items)) = (self.is_list(place), value) else { return equations };
+
+        if let Some(first) = items.first() {
+            equations.push(format!("(= ({FIRST} {stored}) {})", self.literal(first)));
+        }
+        let stored = self.stored_list(entity, place, key, Moment::Before);
+        let given = self.constant_list(value);
+        equations.push(format!("(= {} {})", stored.length, given.length));
+        for element in &self.elements {
+            equations.push(format!("(= {} {})", stored.count(element), given.count(element)));
+        }
+        equations
+    }
+}

@@ -1,0 +1,144 @@
+//! Encodes the operands of conditions as integer terms: literals, arithmetic, and paths such as `self.total`.
+//!
+//! A *place* is a key, a field or an input, with records taken apart into their fields. The places of these fields
+//! follow that of their record. A [`TermScope`] has the keys of the rows at which a path can start.
+
+#![deny(clippy::wildcard_enum_match_arm)]
+
+use super::formula::{Moment, PlaceTerms, TermScope};
+use super::record_elements::field_of;
+use super::script::{RowFunction, SmtScript};
+use selvedge_spec::ir::{Arithmetic, EntityId, Expr, Path, Root, Step};
+
+impl SmtScript<'_> {
+    pub(crate) fn operand(&mut self, operand: &Expr, scope: &TermScope) -> String {
+        match operand {
+            Expr::Literal(literal) => self.literal(&literal.into()),
+            Expr::Path(path) => self.scalar(path, scope),
+            Expr::Convert(_, inner) => self.operand(inner, scope),
+            Expr::Time(time) if self.has_clock => self.instant(time, scope),
+            Expr::Time(_) => self.refuse("time"),
+            Expr::Arithmetic(Arithmetic::Rem, dividend, modulus)
+                if self.wraps_at_most_once(dividend, modulus, scope) =>
+            {
+                self.wrapped(dividend, modulus, scope)
+            }
+            Expr::Arithmetic(Arithmetic::Mul, left, right)
+                if !matches!((&**left, &**right), (Expr::Literal(_), _) | (_, Expr::Literal(_))) =>
+            {
+                self.product(left, right, scope)
+            }
+            Expr::Arithmetic(operator, left, right) => {
+                let left = self.operand(left, scope);
+                let right = self.operand(right, scope);
+                computed(*operator, &left, &right)
+            }
+            Expr::Count(rows) => self.sum(None, rows, scope),
+            Expr::Sum(path, rows) => self.sum(Some(path), rows, scope),
+            Expr::Elements(elements) if elements.is_number() => self.count_or_sum_of_elements(elements, scope),
+            Expr::Compare(..)
+            | Expr::Is(..)
+            | Expr::In(..)
+            | Expr::Exists(..)
+            | Expr::Gone
+            | Expr::Not(_)
+            | Expr::All(_)
+            | Expr::Any(_)
+            | Expr::Implies(..)
+            | Expr::Quantified { .. }
+            | Expr::Unique(..)
+            | Expr::Elements(_)
+            | Expr::Record(..) => self.refuse("conditions as operands"),
+        }
+    }
+
+    /// Returns the term for the value at the end of a path, and refuses a record, which is no single integer.
+    pub(crate) fn scalar(&mut self, path: &Path, scope: &TermScope) -> String {
+        if self.record_at(path, scope).is_some() {
+            return self.refuse("records as operands");
+        }
+        self.value_at(path, scope)
+    }
+
+    /// Returns the term for the value at the end of a path. It is arbitrary if the value is absent.
+    pub(crate) fn value_at(&mut self, path: &Path, scope: &TermScope) -> String {
+        self.terms_at(path, scope).value
+    }
+
+    /// Returns the presence and the value at the end of a path.
+    pub(super) fn terms_at(&mut self, path: &Path, scope: &TermScope) -> PlaceTerms {
+        self.terms_within(path, 0, scope)
+    }
+
+    /// Returns the presence and the value at the place that is `offset` places after the end of a path. If `self.address`
+    /// is a record, the offset 1 selects its first field.
+    pub(super) fn terms_within(&mut self, path: &Path, offset: usize, scope: &TermScope) -> PlaceTerms {
+        // `e` or `e.size` in `all e in self.jobs: ...`. An element is one integer, and has no place.
+        if let Root::Element(depth) = path.root {
+            let element = &scope.elements[depth];
+            let value =
+                if let [_, Step::Field(index)] = path.steps[..] { field_of(element, index) } else { element.clone() };
+            return PlaceTerms::present(value);
+        }
+
+        let place = self.places.of_path(path, &scope.roots).map(|place| place.plus(offset));
+        // A key that is written out to look up a row: a record like `{ room: 7, day: input.day }`, or a single value.
+        if let Root::Key(entity, key) = &path.root {
+            return match place {
+                Some(place) if path.built_key().is_some() => {
+                    self.in_built_key(self.places.key(*entity), key, place, scope)
+                }
+                Some(_) | None => PlaceTerms::present(self.operand(key, scope)),
+            };
+        }
+
+        // The state of a row has no place.
+        let Some(place) = place else {
+            return PlaceTerms::present(self.at_root(&path.root, RowFunction::State, scope));
+        };
+        if path.root == Root::Input {
+            let (is_present, value) = self.input(place);
+            return PlaceTerms { is_present, value };
+        }
+
+        let (entity, key, moment) = self.row(&path.root, scope);
+        PlaceTerms {
+            is_present: self.read(entity, RowFunction::Has(place), &key, moment),
+            value: self.read(entity, RowFunction::At(place), &key, moment),
+        }
+    }
+
+    /// Applies a function to the row at which a path starts.
+    pub(super) fn at_root(&mut self, root: &Root, function: RowFunction, scope: &TermScope) -> String {
+        let (entity, key, moment) = self.row(root, scope);
+        self.read(entity, function, &key, moment)
+    }
+
+    /// Returns the entity and the key of a row, and the world in which it is read.
+    pub fn row(&mut self, root: &Root, scope: &TermScope) -> (EntityId, String, Moment) {
+        let entity = scope.roots.entity_of(root);
+        let key = match root {
+            Root::Basis if self.has_basis => return (entity, scope.key.clone(), Moment::Issued),
+            Root::Basis => self.refuse("`basis`"),
+            Root::Bound(depth) => scope.keys[*depth].clone(),
+            Root::Other(lookup) => self.key_at(entity, &lookup.key, scope),
+            Root::Row | Root::Before | Root::After | Root::Input | Root::Key(..) => scope.key.clone(),
+            Root::Element(_) => unreachable!("an element is no row"),
+        };
+        self.name_key(entity, &key);
+        let moment = if *root == Root::Before { Moment::Before } else { scope.moment_of(entity, &key) };
+        (entity, key, moment)
+    }
+}
+
+/// Applies an operator to two terms.
+pub(super) fn computed(operator: Arithmetic, left: &str, right: &str) -> String {
+    match operator {
+        Arithmetic::Min => format!("(let ((a {left}) (b {right})) (ite (< a b) a b))"),
+        Arithmetic::Max => format!("(let ((a {left}) (b {right})) (ite (> a b) a b))"),
+        // Divisors are positive, and for those SMT-LIB rounds down as the interpreter does.
+        Arithmetic::Div => format!("(div {left} {right})"),
+        Arithmetic::Rem => format!("(mod {left} {right})"),
+        Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul => format!("({} {left} {right})", operator.symbol()),
+    }
+}
