@@ -1,0 +1,63 @@
+//! Finds and replaces one input of a command in an expression.
+//!
+//! Throughout, `index` is the position of that input in its command. `all([])` is true, and `any([])` is false.
+
+use crate::guesses::terms::{element, over, sought_element};
+use selvedge_spec::internal::{all, any};
+use selvedge_spec::ir::{Expr, ListQuery, Path, Root, Step};
+
+/// Returns the position of the input at which a path begins.
+pub(super) fn input_of(path: &Path) -> Option<usize> {
+    match (&path.root, path.steps.first()) {
+        (Root::Input, Some(Step::Input(index))) => Some(*index),
+        _ => None,
+    }
+}
+
+/// Returns true if an expression reads the input with an index.
+pub(super) fn reads_input(expr: &Expr, index: usize) -> bool {
+    let mut is_read = false;
+    expr.visit_paths(&mut |path| is_read |= input_of(path) == Some(index));
+    is_read
+}
+
+/// Returns the list of `input in list`, or of `first x in list: x == input`.
+pub(super) fn searched_list(condition: &Expr, index: usize) -> Option<&Path> {
+    let (list, Expr::Path(value)) = sought_element(condition)? else { return None };
+    (input_of(value) == Some(index) && value.steps.len() == 1).then_some(list)
+}
+
+/// Replaces an input by a value. A path that cannot be replaced stays.
+pub(super) fn with_input(expr: &Expr, index: usize, value: &Expr) -> Expr {
+    match (expr, value) {
+        (Expr::Path(path), _) if input_of(path) == Some(index) && path.steps.len() == 1 => value.clone(),
+        (Expr::Path(path), Expr::Path(whole)) if input_of(path) == Some(index) => {
+            Expr::Path(whole.extended(&path.steps[1..]))
+        }
+        (Expr::Is(path, is_some), _) if input_of(path) == Some(index) && path.steps.len() == 1 => {
+            if *is_some {
+                all([])
+            } else {
+                any([])
+            }
+        }
+        _ => expr.map_children(|child, _| with_input(child, index, value)),
+    }
+}
+
+/// Replaces an input by the first element of a list, which the caller requires not to be empty. A use of the input that
+/// cannot be replaced stays.
+///
+/// No expression denotes that element, so each comparison is wrapped in a query:
+/// `input.job in self.queue && input.job > 3` becomes `true && (first x in self.queue: x > 3)`.
+pub(super) fn with_first_element(expr: &Expr, index: usize, list: &Path) -> Expr {
+    match expr {
+        _ if searched_list(expr, index) == Some(list) => all([]),
+        // Inside another query on a list, `element(0)` is the variable of that query, and could not stand for `x`.
+        Expr::Elements(_) => expr.clone(),
+        Expr::Compare(..) if reads_input(expr, index) && !expr.reads_elements() && !expr.reads_clock() => {
+            over(ListQuery::First, list, with_input(expr, index, &Expr::Path(element(0))))
+        }
+        _ => expr.map_children(|child, _| with_first_element(child, index, list)),
+    }
+}

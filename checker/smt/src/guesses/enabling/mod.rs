@@ -1,0 +1,69 @@
+//! Conditions under which a fair command is certainly enabled for a row.
+//!
+//! Take `complete(n): when input.n > 0 && input.n <= self.open => set { open = self.open - input.n }`. It is enabled if *some*
+//! input changes the row. With the *witness* `n = 1`, that follows from `1 <= self.open && self.open != self.open - 1`.
+//!
+//! Unlike guessed invariants, these conditions are trusted. They may be false although the command is enabled,
+//! which only costs proofs, so an outcome or an assignment that they cannot express is left out.
+//!
+//! | module | job |
+//! |---|---|
+//! | `cases` | the conditions for one outcome, one for each combination of witnesses |
+//! | `changes` | the conditions under which an outcome changes its row |
+//! | `witnesses` | the values to try for an input |
+//! | `inputs` | finds and replaces an input in an expression |
+
+mod cases;
+mod changes;
+mod inputs;
+mod witnesses;
+
+use cases::witnessed;
+use selvedge_spec::internal::any;
+use selvedge_spec::ir::{Command, Expr, Fairness, Path, System};
+use std::collections::BTreeSet;
+
+/// A condition on `self` under which a command is enabled, once its deadlines have passed.
+pub struct Enabling {
+    /// A condition in which `now` stands for an instant later than every deadline.
+    pub condition: Expr,
+    /// The values that the condition compares with `now`. Time is sure to pass them only if no step changes them.
+    pub deadlines: BTreeSet<Path>,
+}
+
+impl Enabling {
+    /// Returns the condition for an assumption of fairness.
+    pub fn of_assumption(system: &System, fair: &Fairness) -> Self {
+        let mut cases = Vec::new();
+        for (id, named) in fair.commands() {
+            let command = system.command(id);
+            // Only a client is free to choose the inputs.
+            if command.from.is_none() && command.reads.is_empty() {
+                let outcomes = command.outcome_ids().filter(|outcome| named.is_none_or(|named| named == *outcome));
+                cases.extend(outcomes.flat_map(|outcome| witnessed(system, command, outcome)));
+            }
+        }
+
+        let condition = any(cases);
+        let mut deadlines = BTreeSet::new();
+        condition.visit(&mut |part| {
+            if matches!(part, Expr::Compare(..)) && part.reads_clock() {
+                part.visit_paths(&mut |path| _ = deadlines.insert(path.clone()));
+            }
+        });
+        Self { condition, deadlines }
+    }
+
+    /// Returns the condition under which a timer will be due; `None` for another command.
+    pub fn of_timer(command: &Command) -> Option<Self> {
+        let due = command.due.as_ref()?;
+        let is_of_row = |part: &Expr| !part.relates_rows() && !part.reads_clock() && !part.reads_input();
+        if !is_of_row(&due.condition) || !is_of_row(&due.instant) || due.instant.reads_elements() {
+            return None;
+        }
+
+        let mut deadlines = BTreeSet::new();
+        due.instant.visit_paths(&mut |path| _ = deadlines.insert(path.clone()));
+        Some(Self { condition: due.condition.clone(), deadlines })
+    }
+}
