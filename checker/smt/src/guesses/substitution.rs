@@ -19,6 +19,15 @@ fn edit_root(root: &mut Root, edit: &mut dyn FnMut(&mut Root)) {
     edit(root);
 }
 
+/// Replaces one root by another.
+pub(super) fn renamed(expr: &Expr, old: &Root, new: &Root) -> Expr {
+    with_roots(expr, &mut |root| {
+        if root == old {
+            *root = new.clone();
+        }
+    })
+}
+
 /// Lists the roots of an expression, with repeats.
 pub(super) fn roots_in(expr: &Expr) -> Vec<Root> {
     let mut roots = Vec::new();
