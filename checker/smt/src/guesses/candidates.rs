@@ -1,6 +1,7 @@
 //! Guesses that have passed their tests, and the range from which they come.
 
-use super::terms::{BoundRow, conjunction};
+use super::bound_row::BoundRow;
+use super::terms::conjunction;
 use selvedge_spec::internal::implies;
 use selvedge_spec::ir::{EntityId, Expr, StateId, System};
 use std::collections::BTreeSet;

@@ -3,10 +3,9 @@
 //! An example is `all e in a.levels: e <= a.depth`. A *guess* is a condition that may be an invariant. The engine
 //! proves each guess before relying on it, so a wrong or missing guess can only lose a proof.
 
+use super::bound_row::BoundRow;
 use super::templates::{Guesses, Vocabulary};
-use super::terms::{
-    BoundRow, ORDERS, ROW, RowValue, column, compare, conjunction, element, fields_of, int, lookup, not, over,
-};
+use super::terms::{ORDERS, ROW, RowValue, column, compare, conjunction, element, fields_of, int, lookup, not, over};
 use selvedge_spec::internal::compute;
 use selvedge_spec::internal::places::{ValueSort, sort_of};
 use selvedge_spec::ir::{

@@ -2,7 +2,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `terms`, `links` | the values of a row, the rows that it names, and the conditions under which they can be read |
+//! | `terms`, `links`, `bound_row` | the values of a row, the rows that it names, and the conditions under which they can be read |
 //! | `flow` | the values that have to do with each other |
 //! | `restated`, `templates`, `aggregates`, `limits`, `lists`, `equations` | guess conditions: from the declaration's own, from templates, and from worlds |
 //! | `rings`, `updates`, `linear` | guess how the counters of a row keep in step if they wrap around |
@@ -17,6 +17,7 @@
 //! | `units` | makes guesses valid text where they read a duration |
 
 mod aggregates;
+pub mod bound_row;
 pub mod candidates;
 pub mod clauses;
 pub mod enabling;

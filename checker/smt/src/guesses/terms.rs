@@ -1,18 +1,20 @@
-//! The values of a row as expressions, and the conditions under which an expression can be read.
+//! The values of a row as expressions, and short constructors for the expressions that guesses are built from.
 //!
-//! A guessed invariant may read an optional value or another row only after *presence tests*. For example,
-//! `Room[a.room].size > 0` needs `a.room is some` if that field is optional, and `Room[a.room] is some`.
+//! A *guess* is a condition that may be an invariant. Most guesses have the form `all a in Entity: ...`.
 
 use selvedge_spec::internal::places::{ValueSort, sort_of};
 use selvedge_spec::internal::rust_integer_range;
 use selvedge_spec::ir::{
-    Comparison, Elements, Entity, EntityId, Expr, Field, FieldId, ListQuery, Literal, Lookup, Path, Root, Rows, Slot,
-    StateId, Step, System, Time, Type, TypeKind,
+    Comparison, Elements, Entity, EntityId, Expr, Field, FieldId, ListQuery, Literal, Lookup, Path, Root, Slot, Step,
+    System, Time, Type, TypeKind,
 };
-use std::collections::BTreeSet;
 
-/// The row about which a guess speaks.
+/// The row about which a guess speaks: the `a` of `all a in Room: ...`.
 pub(crate) const ROW: Root = Root::Bound(0);
+
+/// The row that a count, a sum or a quantifier binds directly inside a guess: the `b` of
+/// `all a in Room: count(b in Booking: b.room == a.id) <= a.beds`.
+pub(crate) const INNER_ROW: Root = Root::Bound(1);
 
 /// A value that conditions can compare.
 #[derive(Clone, PartialEq)]
@@ -29,6 +31,10 @@ pub(crate) struct RowValue {
 impl RowValue {
     pub(crate) fn count(expr: Expr) -> Self {
         Self { expr, ty: None, sort: ValueSort::Int, range: (0, i64::MAX.into()), is_identity: false }
+    }
+
+    pub(crate) fn is_count(&self) -> bool {
+        self.ty.is_none()
     }
 
     pub(crate) fn is_number(&self) -> bool {
@@ -161,6 +167,11 @@ pub(crate) fn terms_of(system: &System, entity: EntityId, root: &Root, has_lists
     terms
 }
 
+/// Lists the values of a row that conditions can compare, without the lengths of its lists.
+pub(crate) fn scalars_of(system: &System, entity: EntityId, root: &Root) -> Vec<RowValue> {
+    terms_of(system, entity, root, false)
+}
+
 /// Lists the conditions that divide rows into kinds: the value of each Boolean and enum, and the presence of each
 /// optional field. The conditions of one list exclude each other.
 pub(crate) fn flags_of(system: &System, entity: EntityId, root: &Root) -> Vec<Vec<Expr>> {
@@ -204,112 +215,6 @@ pub(crate) fn sought_element(condition: &Expr) -> Option<(&Path, &Expr)> {
 /// Returns the same path from another row.
 pub(crate) fn moved(path: &Path, root: Root) -> Path {
     Path { root, steps: path.steps.clone() }
-}
-
-/// The way in which an expression uses the end of a path.
-#[derive(Clone, Copy, PartialEq)]
-enum PathUse {
-    /// It reads the value, which must be present.
-    Value,
-    /// It only asks `is some` or `is none`.
-    Presence,
-}
-
-/// The row that a quantifier binds. `depth` is the number of enclosing quantifiers.
-#[derive(Clone, Copy)]
-pub struct BoundRow<'s> {
-    pub system: &'s System,
-    pub entity: EntityId,
-    pub depth: usize,
-}
-
-impl BoundRow<'_> {
-    pub fn root(self) -> Root {
-        Root::Bound(self.depth)
-    }
-
-    /// Lists the conjuncts that select a row: it is in one of the `states`, and satisfies the `conditions`. Each
-    /// condition follows its presence tests. The presence tests of `read`, which the caller will evaluate for the row,
-    /// come last.
-    pub fn selection(self, states: &BTreeSet<StateId>, conditions: &[&Expr], read: Option<&Expr>) -> Vec<Expr> {
-        let mut parts = Vec::new();
-        if states.len() < self.system.entity(self.entity).states.len() {
-            parts.push(Expr::In(self.root(), states.clone()));
-        }
-        for condition in conditions {
-            self.require(condition, &mut parts);
-            add_new(&mut parts, (*condition).clone());
-        }
-        read.into_iter().for_each(|read| self.require(read, &mut parts));
-        parts
-    }
-
-    pub fn rows(self, states: &BTreeSet<StateId>, conditions: &[&Expr], read: Option<&Expr>) -> Rows {
-        Rows { entity: self.entity, condition: conjunction(self.selection(states, conditions, read)).into() }
-    }
-
-    /// Adds the presence tests for everything that an expression reads through this row.
-    pub(crate) fn require(self, expr: &Expr, tests: &mut Vec<Expr>) {
-        expr.visit(&mut |part| match part {
-            Expr::Path(path) | Expr::Sum(path, _) | Expr::Unique(path, _) => {
-                self.require_path(path, PathUse::Value, tests);
-            }
-            Expr::Is(path, _) => self.require_path(path, PathUse::Presence, tests),
-            Expr::In(Root::Other(lookup), _) | Expr::Exists(Root::Other(lookup), _) => {
-                self.require_path(&lookup.key, PathUse::Value, tests);
-            }
-            Expr::Elements(elements) => self.require_path(&elements.list, PathUse::Value, tests),
-            _ => {}
-        });
-    }
-
-    /// Returns false if a root is reached from another variable, whose quantifier has its own presence tests.
-    fn leads_to(self, root: &Root) -> bool {
-        match root {
-            Root::Other(lookup) => self.leads_to(&lookup.key.root),
-            Root::Key(_, key) => {
-                let mut is_own = true;
-                key.visit_paths(&mut |part| {
-                    is_own &= matches!(part.root, Root::Other(_) | Root::Key(..)) || part.root == self.root();
-                });
-                is_own
-            }
-            _ => *root == self.root(),
-        }
-    }
-
-    /// Adds the presence tests for a path: first for the row at its root, and then for its fields.
-    fn require_path(self, path: &Path, usage: PathUse, tests: &mut Vec<Expr>) {
-        match &path.root {
-            // A computed key, as in `Node[a.node + 1]`, is no row. Only its operands can be absent.
-            Root::Key(_, key) => self.require(key, tests),
-            Root::Other(lookup) => {
-                self.require_path(&lookup.key, PathUse::Value, tests);
-                if self.leads_to(&path.root) {
-                    add_new(tests, Expr::Exists(path.root.clone(), true));
-                    self.require_fields(lookup.entity, path, usage, tests);
-                }
-            }
-            root if *root == self.root() => self.require_fields(self.entity, path, usage, tests),
-            _ => {}
-        }
-    }
-
-    /// Adds a presence test for each optional field along a path from a row of an entity.
-    fn require_fields(self, entity: EntityId, path: &Path, usage: PathUse, tests: &mut Vec<Expr>) {
-        let entity = self.system.entity(entity);
-        let mut field = &entity.key;
-        for (index, step) in path.steps.iter().enumerate() {
-            field = match (step, self.system.underlying_kind(&field.ty)) {
-                (Step::Slot(Slot::Field(id)), _) => entity.field(*id),
-                (Step::Field(index), Some(TypeKind::Record(fields))) => &fields[*index],
-                _ => field,
-            };
-            if field.optional && (usage == PathUse::Value || index + 1 < path.steps.len()) {
-                add_new(tests, Expr::Is(Path { root: path.root.clone(), steps: path.steps[..=index].to_vec() }, true));
-            }
-        }
-    }
 }
 
 pub(crate) fn add_new<T: PartialEq>(list: &mut Vec<T>, item: T) {

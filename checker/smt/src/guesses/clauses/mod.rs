@@ -1,0 +1,104 @@
+//! The parts of clauses. A *clause* says: all rows in some states that satisfy a few premises satisfy a conclusion.
+//!
+//! For example: each order in `Packed` with `is_express` has `fee > 0`. A *space* lists the possible premises and
+//! conclusions, and the engine picks the combinations that hold in the observed rows. It proves each clause before
+//! relying on it, so a wrong or missing one can only lose a proof.
+//!
+//! | module | job |
+//! |---|---|
+//! | `settings` | the spaces and the premises that each breadth of guessing includes |
+//! | `one_row` | the space over one row of an entity |
+//! | `several_rows` | the spaces over two and three rows |
+
+mod one_row;
+mod settings;
+mod several_rows;
+
+use super::bound_row::BoundRow;
+use super::candidates::{Breadth, implication};
+use super::flow::ValueFlow;
+use super::templates::Vocabulary;
+use super::terms::{add_new, column, compare, not};
+use selvedge_spec::ir::{Comparison, EntityId, Expr, Root, Slot, StateId, System};
+use std::collections::BTreeSet;
+
+/// The conclusion which says that no rows satisfy the premises.
+pub const NO_ROWS: Expr = Expr::Any(Vec::new());
+
+/// The clauses over different rows of some entities.
+#[derive(Clone, PartialEq)]
+pub struct ClauseSpace {
+    /// The entity of each row. Premises and conclusions read the row at index `i` as `Root::Bound(i)`.
+    pub entities: Vec<EntityId>,
+    pub premises: Vec<Expr>,
+    pub conclusions: Vec<Expr>,
+    /// The maximum number of premises of one clause.
+    pub max_premises: usize,
+    /// True if a budget left out some conclusions.
+    pub is_cut: bool,
+}
+
+impl ClauseSpace {
+    /// Lists the spaces of a breadth, those of fewer rows first. They lack the equations, which need observations.
+    pub fn all(flow: &ValueFlow<'_>, vocabularies: &[Vocabulary<'_>], breadth: Breadth) -> Vec<Self> {
+        let mut spaces: Vec<_> =
+            vocabularies.iter().map(|own| one_row::space(flow, own, vocabularies, breadth)).collect();
+        spaces.extend(several_rows::spaces(flow, vocabularies, breadth));
+        spaces
+    }
+
+    /// Adds the tests under which a condition on the rows can be read.
+    fn require(&self, system: &System, condition: &Expr, tests: &mut Vec<Expr>) {
+        for (depth, entity) in self.entities.iter().enumerate() {
+            BoundRow { system, entity: *entity, depth }.require(condition, tests);
+        }
+    }
+
+    /// States that a condition on the rows can be read, and is true.
+    pub fn test(&self, system: &System, condition: Expr) -> Expr {
+        let mut parts = Vec::new();
+        self.require(system, &condition, &mut parts);
+        parts.push(condition);
+        Expr::All(parts)
+    }
+
+    /// Returns the body of the rule that states a clause.
+    pub fn invariant(
+        &self,
+        system: &System,
+        states: &[BTreeSet<StateId>],
+        premises: &[&Expr],
+        conclusion: &Expr,
+    ) -> Expr {
+        let key = |depth| Expr::Path(column(Root::Bound(depth), Slot::Key));
+        let mut parts = Vec::new();
+        for (depth, entity) in self.entities.iter().enumerate() {
+            let alike = (0..depth).filter(|earlier| self.entities[*earlier] == *entity);
+            parts.extend(alike.map(|earlier| compare(Comparison::Ne, &key(earlier), &key(depth))));
+            parts.extend(BoundRow { system, entity: *entity, depth }.selection(&states[depth], &[], None));
+        }
+        for premise in premises {
+            self.require(system, premise, &mut parts);
+            add_new(&mut parts, (*premise).clone());
+        }
+        self.require(system, conclusion, &mut parts);
+
+        // `a && b implies false` is written as `a implies !b`.
+        let last = parts.pop_if(|_| *conclusion == NO_ROWS).map(negated);
+        let body = implication(parts, last.as_ref().unwrap_or(conclusion));
+        self.entities.iter().rfold(body, |body, entity| Expr::Quantified {
+            all: true,
+            entity: *entity,
+            body: body.into(),
+        })
+    }
+}
+
+pub(super) fn negated(condition: Expr) -> Expr {
+    match condition {
+        Expr::Compare(order, left, right) => Expr::Compare(order.negated(), left, right),
+        Expr::Exists(root, exists) => Expr::Exists(root, !exists),
+        Expr::Is(path, is_some) => Expr::Is(path, !is_some),
+        other => not(other),
+    }
+}

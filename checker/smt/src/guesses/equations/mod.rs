@@ -1,0 +1,140 @@
+//! Finds the linear equations and the congruences that some numbers satisfy in all observed worlds.
+//!
+//! Each observation is a vector of these numbers, and the equations are the null space of the vectors. So no template
+//! limits their factors or the number of their terms.
+//!
+//! The polyhedral analysis sees one row, so it cannot express a sum over rows, which most counters need.
+//!
+//! Each number is a *column*, and a *table* is a list of columns among which equations are sought. A row *names*
+//! another if it has the key of that row, as a booking does with `Room[a.room]`. A *guess* is a condition that may be
+//! an invariant. The engine proves each guess before relying on it, so a wrong or missing guess can only lose a proof.
+//!
+//! | module | job |
+//! |---|---|
+//! | `tables` | chooses the columns |
+//! | `null_space` | finds the factors of the equations |
+//! | `writing` | turns the factors into a condition |
+
+mod null_space;
+mod tables;
+mod writing;
+
+use super::templates::{Guesses, MAX_FACTOR, Vocabulary};
+use super::terms::{RowValue, compare, int, is_aggregate};
+use null_space::{Observation, last_column, null_space};
+use selvedge_spec::internal::compute;
+use selvedge_spec::interpret::Scope;
+use selvedge_spec::ir::{Arithmetic, Comparison, Expr};
+use std::collections::BTreeSet;
+use tables::{Column, MAX_COLUMNS, by_state, own_columns, tables_for_rows};
+use writing::equation;
+
+/// Guesses equations between the numbers of a row, those of a row that it names, and the aggregates over the rows that
+/// name it. `states` has the observations for each state.
+pub fn guess_for_rows(
+    own: &Vocabulary<'_>,
+    all: &[Vocabulary<'_>],
+    states: &[Vec<Scope<'_>>],
+    is_wanted: &dyn Fn(&Expr) -> bool,
+    guesses: &mut Guesses,
+) {
+    let system = own.row.system;
+    let mut tables = tables_for_rows(own, all);
+    tables.iter_mut().for_each(|columns| columns.retain(|column| is_wanted(&column.term(system).expr)));
+    for (index, columns) in tables.iter().enumerate() {
+        // The first table has the row's own numbers. Each other table includes these, and is searched only if it has
+        // more.
+        if index == 0 || columns.len() > tables[0].len() {
+            guesses.add(equations(own, columns, states));
+        }
+    }
+
+    for term in own.numbers().filter(|term| is_wanted(&term.expr)) {
+        let groups: Vec<_> = states.iter().map(|scopes| values_of(&term.expr, scopes)).collect();
+        let in_any_state = groups.iter().flatten().copied().collect();
+        guesses.add([&in_any_state].into_iter().chain(&groups).filter_map(|values| congruence(&term.expr, values)));
+    }
+}
+
+/// Guesses equations between the counts and sums over whole entities.
+pub fn guess_for_worlds(all: &[Vocabulary<'_>], worlds: &[Vec<Scope<'_>>], guesses: &mut Guesses) {
+    // A log may lack any message, so nothing follows from their number.
+    let aggregates: Vec<_> =
+        all.iter().filter(|entity| !entity.is_log()).flat_map(|entity| entity.aggregates(0, None)).collect();
+    guesses.add(all.first().into_iter().flat_map(|any| equations(any, &by_state(&aggregates), worlds)));
+}
+
+/// Guesses the equations and the congruences of the numbers of a row that hold in all of some observations.
+pub fn of_own_numbers(own: &Vocabulary<'_>, observed: Vec<Scope<'_>>) -> Vec<Expr> {
+    let columns = own_columns(own);
+    let congruences = own.numbers().filter_map(|term| congruence(&term.expr, &values_of(&term.expr, &observed)));
+    let congruences = congruences.collect();
+    [equations(own, &columns, &[observed]), congruences].concat()
+}
+
+/// Guesses equations between some numbers of the type `Int`.
+pub(super) fn equations_of(own: &Vocabulary<'_>, numbers: Vec<Expr>, states: &[Vec<Scope<'_>>]) -> Vec<Expr> {
+    let columns: Vec<_> = numbers.into_iter().map(RowValue::count).map(Column::RowValue).collect();
+    equations(own, &columns, states)
+}
+
+/// Returns the equations of all observations, and then the further ones of each group of them.
+fn equations(vocabulary: &Vocabulary<'_>, columns: &[Column], groups: &[Vec<Scope<'_>>]) -> Vec<Expr> {
+    let columns = &columns[..columns.len().min(MAX_COLUMNS)];
+    let numbers: Vec<_> = columns.iter().map(|column| column.term(vocabulary.row.system).expr).collect();
+    let groups: Vec<Vec<_>> =
+        groups.iter().map(|group| group.iter().map(|scope| observe(&numbers, scope)).collect()).collect();
+
+    let mut found = null_space(groups.concat());
+    // Each equation expresses its last column by earlier ones. A group adds only equations for other columns.
+    let solved: Vec<_> = found.iter().map(|factors| last_column(factors)).collect();
+    if groups.len() > 1 {
+        for group in &groups {
+            let of_group = null_space(group.clone());
+            found.extend(of_group.into_iter().filter(|factors| !solved.contains(&last_column(factors))));
+        }
+    }
+    found.iter().filter_map(|factors| equation(vocabulary, columns, factors)).collect()
+}
+
+/// Evaluates the numbers, and puts a 1 before them. The factor of that 1 is the constant term of an equation.
+fn observe(numbers: &[Expr], scope: &Scope<'_>) -> Observation {
+    let values = numbers.iter().map(|number| scope.number(number).ok().map(i128::from));
+    std::iter::once(Some(1)).chain(values).collect()
+}
+
+fn values_of(number: &Expr, observed: &[Scope<'_>]) -> BTreeSet<i64> {
+    observed.iter().filter_map(|scope| scope.number(number).ok()).collect()
+}
+
+/// Guesses that a number keeps the remainder that its values share: 0, 256 and 768 suggest `a.offset % 256 == 0`.
+pub(crate) fn congruence(number: &Expr, values: &BTreeSet<i64>) -> Option<Expr> {
+    let first = *values.first()?;
+    let distances = values.iter().map(|value| i128::from(*value) - i128::from(first));
+    let modulus = i64::try_from(distances.fold(0, greatest_common_divisor)).ok()?;
+    // Any two values share a remainder.
+    if values.len() < 3 || !(2..=MAX_FACTOR).contains(&modulus) {
+        return None;
+    }
+
+    let remainder = compute(Arithmetic::Rem, number.clone(), int(modulus));
+    Some(compare(Comparison::Eq, &remainder, &int(first.rem_euclid(modulus))))
+}
+
+/// Returns the `<=` and the `>=` of an equation that computes. If one of its counters saturates, only one half is an invariant, and
+/// no run is long enough to show that.
+pub fn halves(equation: &Expr) -> Vec<Expr> {
+    let Expr::Compare(Comparison::Eq, left, right) = equation else { return Vec::new() };
+    let computes = equation.contains(|part| is_aggregate(part) || matches!(part, Expr::Arithmetic(..)));
+    let is_congruence = matches!(**left, Expr::Arithmetic(Arithmetic::Rem, ..));
+    if computes && !is_congruence {
+        [Comparison::Le, Comparison::Ge].map(|order| compare(order, left, right)).into()
+    } else {
+        Vec::new()
+    }
+}
+
+/// Returns the greatest common divisor of two numbers, of which neither may be negative.
+pub(super) fn greatest_common_divisor(one: i128, other: i128) -> i128 {
+    if other == 0 { one } else { greatest_common_divisor(other, one % other) }
+}

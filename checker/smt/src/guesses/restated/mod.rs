@@ -1,0 +1,169 @@
+//! Restates the guards, effects and rules of the declaration as conditions on one row.
+//!
+//! A guard that lets a row be stored often holds for that row ever after, in some form: `input.amount <= self.limit`
+//! with `set { amount }` suggests `a.amount <= a.limit`.
+//!
+//! Here `a` is the row of the guess, `ROW`. A *guess* is a condition that may be an invariant. The engine proves each
+//! guess before relying on it, so a wrong or missing guess can only lose a proof.
+//!
+//! This file chooses the conditions and the rows. A *viewpoint* is one such row, and the module `viewpoint` rewrites a
+//! condition for it. The module `assignments` has the guesses that come from a `set`.
+
+mod assignments;
+mod viewpoint;
+
+use super::terms::{ROW, add_new, column, lookup, millis};
+use assignments::{guesses_from_assignments, with_now};
+use selvedge_spec::internal::{add_fields, searched_condition};
+use selvedge_spec::ir::{
+    Assignment, Command, EntityId, Expr, Outcome, Path, Root, RuleBody, Slot, StateId, Step, System, Target, Type,
+};
+use std::collections::BTreeSet;
+use viewpoint::Viewpoint;
+pub(super) use viewpoint::for_same_named_fields;
+
+/// The statements of the declaration about the rows of one entity.
+#[derive(Clone, Default)]
+pub struct Restated {
+    /// Conditions without `&&`, `||` and `!` at the top, which read the row as `ROW`.
+    pub conditions: BTreeSet<Expr>,
+    /// Those of them that come from rules.
+    pub(crate) of_rules: BTreeSet<Expr>,
+    /// The sets of states that the declaration tests.
+    pub(crate) state_sets: BTreeSet<BTreeSet<StateId>>,
+}
+
+/// Restates the declaration for each entity.
+pub fn restate(system: &System) -> Vec<Restated> {
+    let mut found = Restatement { entities: vec![Restated::default(); system.entities.len()] };
+    for command in &system.commands {
+        for (index, outcome) in command.outcomes.iter().enumerate() {
+            // The guards above an outcome decide when it answers, as much as its own.
+            // An outcome without writes gives no new viewpoint. The last outcome is taken anyway, to cover every guard.
+            let is_last = index + 1 == command.outcomes.len();
+            if is_last || !outcome.sets.is_empty() || !outcome.also.is_empty() {
+                found.add_outcome(command, outcome, &command.outcomes[..=index]);
+            }
+        }
+    }
+
+    let mut of_rules = Restatement { entities: vec![Restated::default(); system.entities.len()] };
+    for rule in &system.rules {
+        let viewpoints = if let RuleBody::Step(body) = &rule.body {
+            [Root::Before, Root::After].map(|root| Viewpoint::of_root(body.entity, root)).into()
+        } else {
+            Vec::new()
+        };
+        searched_condition(rule).into_iter().for_each(|condition| of_rules.add_condition(condition, &viewpoints, 0));
+    }
+    for (restated, from_rules) in found.entities.iter_mut().zip(of_rules.entities) {
+        restated.conditions.extend(from_rules.conditions.iter().cloned());
+        restated.state_sets.extend(from_rules.state_sets);
+        restated.of_rules = from_rules.conditions;
+    }
+
+    system.commands.iter().for_each(|command| found.add_deadline_guesses(system, command));
+    found.entities
+}
+
+/// Collects the conditions that viewpoints have rewritten, for each entity.
+struct Restatement {
+    entities: Vec<Restated>,
+}
+
+impl Restatement {
+    /// Restates the assignments of an outcome, and the guards down to its own, for each row that it addresses.
+    fn add_outcome(&mut self, command: &Command, outcome: &Outcome, up_to_outcome: &[Outcome]) {
+        let key = Path { root: Root::Input, steps: vec![Step::Input(command.key_input)] };
+        let mut viewpoints = vec![Viewpoint::of_addressed(command.entity, Root::Row, key, &outcome.sets)];
+        self.add_assignments(&viewpoints[0], &outcome.sets);
+        for also in &outcome.also {
+            match &also.target {
+                Target::One(row) => {
+                    let viewpoint =
+                        Viewpoint::of_addressed(row.entity, lookup(row.entity, &row.key), row.key.clone(), &also.sets);
+                    self.add_assignments(&viewpoint, &also.sets);
+                    viewpoints.push(viewpoint);
+                }
+                Target::Each { entity, condition } => {
+                    let each = Viewpoint::of_root(*entity, Root::Bound(0));
+                    self.add_condition(condition, &[viewpoints[0].clone(), each], 1);
+                }
+            }
+        }
+        viewpoints.extend(Viewpoint::after_copies(command.entity, &outcome.sets));
+        for guard in up_to_outcome.iter().filter_map(|outcome| outcome.guard.as_ref()) {
+            self.add_condition(guard, &viewpoints, 0);
+        }
+    }
+
+    /// Guesses that what a rule says of `now` is true of the deadline of a timer. If a lease is seized at `lien_at`, then
+    /// `now >= a.paid_until + 60d` suggests `a.lien_at >= a.paid_until + 60d`.
+    fn add_deadline_guesses(&mut self, system: &System, command: &Command) {
+        let Some(due) = &command.due else { return };
+        let mut fields = BTreeSet::new();
+        add_fields(&due.instant, &Root::Row, &mut fields);
+        fields.retain(|field| system.entity(command.entity).fields[field.0].ty == Type::Timestamp);
+
+        let Restated { conditions, of_rules, .. } = self.of(command.entity);
+        for field in fields {
+            let deadline = Expr::Path(column(ROW, Slot::Field(field)));
+            let timed = of_rules.iter().filter(|it| it.reads_clock() && !it.contains(|part| *part == deadline));
+            conditions.extend(timed.map(|condition| with_now(condition, &millis(deadline.clone()))));
+        }
+    }
+
+    fn add_assignments(&mut self, viewpoint: &Viewpoint, sets: &[Assignment]) {
+        self.of(viewpoint.entity()).conditions.extend(guesses_from_assignments(viewpoint, sets));
+    }
+
+    /// Restates each part of a condition that stands inside `depth` quantifiers, for each row that it reads.
+    fn add_condition(&mut self, condition: &Expr, viewpoints: &[Viewpoint], depth: usize) {
+        if !matches!(condition, Expr::Not(_) | Expr::All(_) | Expr::Any(_) | Expr::Implies(..)) {
+            self.add_atom(condition, viewpoints, depth);
+        }
+        self.add_nested_conditions(condition, viewpoints, depth);
+    }
+
+    fn add_nested_conditions(&mut self, parent: &Expr, viewpoints: &[Viewpoint], depth: usize) {
+        // The conditions inside read an element of the list, which is not in scope in a guess about the row.
+        if matches!(parent, Expr::Elements(_)) {
+            return;
+        }
+        parent.for_each_child(|child, role| {
+            let mut inner = viewpoints.to_vec();
+            inner.extend(role.bound.map(|entity| Viewpoint::of_root(entity, Root::Bound(depth))));
+            let depth = depth + usize::from(role.bound.is_some());
+            if role.is_condition {
+                self.add_condition(child, &inner, depth);
+            } else {
+                self.add_nested_conditions(child, &inner, depth);
+            }
+        });
+    }
+
+    /// Restates a condition without `&&`, `||` or `!` at the top: for each viewpoint, and for each row that it looks up.
+    fn add_atom(&mut self, atom: &Expr, viewpoints: &[Viewpoint], depth: usize) {
+        let mut roots = Vec::new();
+        atom.visit_paths(&mut |path| add_new(&mut roots, path.root.clone()));
+        if let Expr::In(root, _) = atom {
+            add_new(&mut roots, root.clone());
+        }
+        let looked_up = roots.into_iter().filter_map(|root| {
+            let Root::Other(row) = &root else { return None };
+            Some(Viewpoint::of_addressed(row.entity, root.clone(), row.key.clone(), &[]))
+        });
+        for viewpoint in viewpoints.iter().cloned().chain(looked_up) {
+            let restated = self.of(viewpoint.entity());
+            match viewpoint.rewrite(atom, depth) {
+                Some(Expr::In(ROW, states)) => _ = restated.state_sets.insert(states),
+                Some(Expr::Exists(ROW, _)) | None => {}
+                Some(condition) => _ = restated.conditions.insert(condition),
+            }
+        }
+    }
+
+    fn of(&mut self, entity: EntityId) -> &mut Restated {
+        &mut self.entities[entity.0]
+    }
+}
