@@ -16,7 +16,7 @@
 //!    neighbour reaches every world of a class. So, within a budget, the code is executed for the same cache keys as
 //!    without the reduction.
 
-use super::labelling::Labels;
+use super::atoms::Labels;
 use super::{Reduction, SymmetryMode};
 use crate::rules::{Builtin, RuleRef};
 use crate::search::related_rows::cache::AnswerCache;

@@ -1,29 +1,41 @@
-//! Renames worlds, given as the number of each identity's content.
+//! Renames worlds through a cache. A world is given as the number of each identity's content.
 //!
 //! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
 //! the commands in flight to it. An *atom* is an interchangeable value, and a renaming gives each atom a *label*: the
-//! atom that replaces it.
+//! atom that replaces it. The *image* of a world or a content is what a renaming makes of it. The images of a world
+//! form its *class*, of which one is the *representative*.
 //!
-//! Renaming a content builds values, which is slow. So its images are cached, and threads only read them.
+//! The image of a content may belong to another identity. It depends only on the labels of the content's own atoms, so
+//! the cache is indexed by these. For example, the content `Booking[1] { seat: 2 }` has two atoms. Every renaming that
+//! maps booking 1 to 3 and seat 2 to 1 gives it the image `Booking[3] { seat: 1 }`, so all of them use one entry. Empty
+//! contents are skipped: a renaming permutes the identities, and those that get no image stay empty.
 //!
-//! The *image* of a content is the content that a renaming makes of it, which may belong to another identity. It
-//! depends only on the labels of the content's own atoms, so the cache is indexed by these. Empty contents are
-//! skipped: a renaming permutes the identities, and those that get no image stay empty.
+//! Renaming a content builds values, which is slow, and may have to number a new content. So threads only read the
+//! cache, and it is filled on demand:
 //!
-//! For example, the content `Booking[1] { seat: 2 }` has two atoms. Every renaming that maps booking 1 to 3 and seat 2
-//! to 1 gives it the image `Booking[3] { seat: 1 }`, so all of them use one entry.
+//! 1. A read, such as [`ContentImages::canonical_image`], fails with a [`LabellingGap`] that names what is missing.
+//! 2. One thread passes the world and the missing labels to [`ContentImages::learn`].
+//! 3. The read is repeated. It gets further, and may fail at the next gap.
+//!
+//! | module | job |
+//! |---|---|
+//! | `signature` | list the atoms of a content, with the hashes by which the [`Labeller`] tells them apart |
+//! | `redundancy` | find the steps from a representative that need not be taken |
 
-use super::labelling::{Atom, CanonicalImage, ContentSignature, Labeller, LabellingGap, Labels};
+mod redundancy;
+mod signature;
+
+use super::atoms::{Atom, Labels};
+use super::labelling::{CanonicalImage, ContentSignature, Labeller, LabellingGap};
 use super::renamings::Renamings;
-use super::shapes::{ValueShape, row_to_record};
-use crate::search::related_rows::execute::Transition;
-use crate::search::related_rows::identities::{Content, Identities, Identity, RowKey, Unfit};
+use crate::search::related_rows::identities::{Content, Identities, Identity, Unfit};
 use crate::state_graph::{CommandIndex, InFlightCommand};
-use crate::support::fast_map::{Map, hash};
+use crate::support::fast_map::Map;
 use crate::task::Task;
+use redundancy::atoms_in_input;
 use selvedge_spec::interpret::{Input, Value};
-use selvedge_spec::ir::{CommandId, EntityId};
-use std::collections::BTreeMap;
+use selvedge_spec::ir::CommandId;
+use signature::signature;
 use std::sync::Arc;
 
 /// The number of cached images beyond which they are forgotten.
@@ -35,11 +47,19 @@ const BYTES_PER_IMAGE: usize = 64;
 /// The number of the content without a row and without commands in flight.
 const EMPTY: u32 = 0;
 
-/// A content with the images of it that are known.
-struct RenamedContent {
+/// The entry of the cache for one content.
+struct CachedContent {
     signature: ContentSignature,
-    /// The image for the labels of the signature's atoms.
-    images: Map<Box<[Atom]>, ContentImage>,
+    /// The known images, by [`CachedContent::own_labels`].
+    images: Map<Box<[u8]>, ContentImage>,
+}
+
+impl CachedContent {
+    /// Iterates over the labels of the content's atoms. As bytes, they are hashed and compared in one piece.
+    #[inline]
+    fn own_labels(&self, labels: &Labels) -> impl Iterator<Item = u8> {
+        self.signature.atoms.iter().map(|(atom, _)| labels[*atom].0)
+    }
 }
 
 /// A content after a renaming.
@@ -58,8 +78,8 @@ pub(super) struct ContentImages<'a> {
     commands: Map<&'a (CommandId, Input), CommandIndex>,
     /// The atoms in the inputs of each command of the bound.
     command_atoms: Vec<Vec<Atom>>,
-    /// By identity and number.
-    contents: Vec<Vec<RenamedContent>>,
+    /// The cache, indexed by the identity and then by the number of the content.
+    contents: Vec<Vec<CachedContent>>,
     /// The number of cached images.
     count: usize,
 }
@@ -73,16 +93,6 @@ impl<'a> ContentImages<'a> {
         Self { task, renamings, commands, command_atoms, contents: Vec::new(), count: 0 }
     }
 
-    /// Returns true if a step from a representative need not be taken: its command has an atom that can be swapped with
-    /// the preceding atom without changing the world, and does not have that one too. The swapped command has smaller
-    /// atoms and leads into the same class. So the step with the smallest atoms is never redundant.
-    ///
-    /// For example, if the seats 1 and 2 are both free and otherwise alike, selling seat 2 is redundant.
-    pub(super) fn is_redundant(&self, representative: &CanonicalImage, step: &Transition) -> bool {
-        let atoms = &self.command_atoms[step.action.command().get()];
-        atoms.iter().any(|atom| representative.follows_twin(*atom) && !atoms.contains(&(atom - 1)))
-    }
-
     /// Returns a cheap guess at the representative of a world's class. The guess is always in that class.
     pub(super) fn first_image(&self, world: &[u32]) -> Result<Vec<u32>, LabellingGap> {
         Labeller::new(&self.renamings.blocks, self.signatures(world)?, |labels| self.image(world, labels)).first_image()
@@ -94,12 +104,11 @@ impl<'a> ContentImages<'a> {
         Labeller::new(&self.renamings.blocks, self.signatures(world)?, image).canonical_image()
     }
 
+    /// Returns the signatures of all contents of a world that are not empty.
     fn signatures(&self, world: &[u32]) -> Result<Vec<&ContentSignature>, LabellingGap> {
         let mut signatures = Vec::with_capacity(world.len());
         for (identity, number) in world.iter().enumerate().filter(|(_, number)| **number != EMPTY) {
-            let content = self.contents.get(identity).and_then(|all| all.get(*number as usize));
-            // Learning any image of the world also computes its signatures.
-            let Some(content) = content else { return Err(LabellingGap::Image(Box::new(Labels::same()))) };
+            let content = self.cached(identity, *number).ok_or(LabellingGap::Signature)?;
             signatures.push(&content.signature);
         }
         Ok(signatures)
@@ -110,28 +119,29 @@ impl<'a> ContentImages<'a> {
         let mut image = vec![EMPTY; world.len()];
         let mut own_labels = Vec::with_capacity(8);
         for (identity, number) in world.iter().enumerate().filter(|(_, number)| **number != EMPTY) {
-            let content = self.contents.get(identity)?.get(*number as usize)?;
+            let content = self.cached(identity, *number)?;
             own_labels.clear();
-            own_labels.extend(content.signature.atoms.iter().map(|(atom, _)| labels[*atom]));
+            own_labels.extend(content.own_labels(labels));
             let renamed = content.images.get(own_labels.as_slice())?;
             image[usize::from(renamed.identity)] = renamed.number;
         }
         Some(image)
     }
 
-    /// Adds all that [`ContentImages::image`] lacks, and numbers the contents that are new.
+    #[inline]
+    fn cached(&self, identity: usize, number: u32) -> Option<&CachedContent> {
+        self.contents.get(identity)?.get(number as usize)
+    }
+
+    /// Caches the signatures of a world's contents and their images for these labels. Numbers each new content.
     pub(super) fn learn(&mut self, identities: &mut Identities, world: &[u32], labels: &Labels) -> Result<(), Unfit> {
         self.contents.resize_with(world.len(), Vec::new);
         for (identity, number) in identities.all().zip(world).filter(|(_, number)| **number != EMPTY) {
-            // The list is indexed by the number of a content, so all earlier contents need their signatures too.
-            for unknown in (0..=*number).skip(self.contents[usize::from(identity)].len()) {
-                let signature = self.signature(identities.key(identity), identities.content(identity, unknown));
-                self.contents[usize::from(identity)].push(RenamedContent { signature, images: Map::default() });
-            }
+            self.add_entries_up_to(identities, identity, *number);
 
-            let known = &self.contents[usize::from(identity)][*number as usize];
-            let own_labels: Box<[Atom]> = known.signature.atoms.iter().map(|(atom, _)| labels[*atom]).collect();
-            if !known.images.contains_key(&own_labels) {
+            let content = &self.contents[usize::from(identity)][*number as usize];
+            let own_labels: Box<[u8]> = content.own_labels(labels).collect();
+            if !content.images.contains_key(&own_labels) {
                 let image = self.rename(identities, identity, *number, labels)?;
                 self.contents[usize::from(identity)][*number as usize].images.insert(own_labels, image);
                 self.count += 1;
@@ -140,32 +150,14 @@ impl<'a> ContentImages<'a> {
         Ok(())
     }
 
-    /// Describes a content by hashes, by which the [`Labeller`] tells atoms apart. No hash may depend on the name of an
-    /// atom.
-    fn signature(&self, row_key: &RowKey, content: &Content) -> ContentSignature {
-        let (entity, key) = row_key;
-        let renamings = &self.renamings;
-        let mut signature = SignatureBuilder { renamings, entity: *entity, rest: 0, roles: BTreeMap::new() };
-
-        let row = &renamings.rows[entity.0];
-        signature.add(row.row_key(), key);
-        if let Some(stored) = &content.row {
-            signature.add(row, &row_to_record(stored));
+    /// Gives a content an entry with its signature. Entries are indexed by number, so all earlier contents get one too.
+    fn add_entries_up_to(&mut self, identities: &Identities, identity: Identity, last: u32) {
+        let entries = &mut self.contents[usize::from(identity)];
+        for number in (0..=last).skip(entries.len()) {
+            let content = identities.content(identity, number);
+            let signature = signature(self.task, &self.renamings, identities.key(identity), content);
+            entries.push(CachedContent { signature, images: Map::default() });
         }
-        for InFlightCommand { command, basis, is_gone } in &content.in_flight {
-            let (id, input) = &self.task.commands[*command as usize];
-            let input = Value::Record(input.0.as_slice().into());
-            let parts = [
-                Some(input),
-                basis.as_deref().map(row_to_record),
-                Some(Value::Variant(id.0)),
-                Some(Value::Bool(*is_gone)),
-            ];
-            // The last two parts have no atoms, and so need no shape.
-            let shape = ValueShape::Record([renamings.inputs[id.0].clone(), row.clone()].into());
-            signature.add(&shape, &Value::Record(parts.into()));
-        }
-        ContentSignature { rest: signature.rest, atoms: signature.roles.into_iter().collect() }
     }
 
     /// Returns the image of a content, and gives it a number if it is new.
@@ -218,39 +210,5 @@ impl<'a> ContentImages<'a> {
     /// Estimates the memory of the images, in bytes.
     pub(super) fn bytes(&self) -> usize {
         self.count * BYTES_PER_IMAGE
-    }
-}
-
-fn atoms_in_input(renamings: &Renamings, command: CommandId, input: &Input) -> Vec<Atom> {
-    let input = Value::Record(input.0.as_slice().into());
-    let mut atoms = Vec::new();
-    renamings.inputs[command.0].visit(&input, 0, &mut |sort, value, _| atoms.extend(renamings.atom(sort, value)));
-    atoms
-}
-
-/// Collects the [`ContentSignature`] of the parts of a content. Hashes are added up so that their order does not
-/// matter: that of the commands in flight depends on the names of their atoms.
-struct SignatureBuilder<'r> {
-    renamings: &'r Renamings,
-    entity: EntityId,
-    rest: u64,
-    roles: BTreeMap<Atom, u64>,
-}
-
-impl SignatureBuilder<'_> {
-    fn add(&mut self, shape: &ValueShape, value: &Value) {
-        let renamings = self.renamings;
-        // Every atom is replaced by the same arbitrary value.
-        let without_atoms =
-            shape.renamed(value, &|sort, value| renamings.atom(sort, value).map(|_| Value::Bool(false)));
-        let rest = hash((self.entity, without_atoms));
-        self.rest = self.rest.wrapping_add(rest);
-
-        shape.visit(value, rest, &mut |sort, value, role| {
-            if let Some(atom) = renamings.atom(sort, value) {
-                let roles = self.roles.entry(atom).or_default();
-                *roles = roles.wrapping_add(role);
-            }
-        });
     }
 }

@@ -15,6 +15,7 @@
 //!
 //! | module | job |
 //! |---|---|
+//! | `atoms` | number the interchangeable values, and store a renaming as a table |
 //! | `shapes`, `uses`, `renamings` | derive the renamings from the declaration and the bound |
 //! | `labelling`, `images` | find the representative of a world, and the size of its class |
 //! | `mode`, `search` | decide whether to use the reduction, and join it to the search |
@@ -22,6 +23,7 @@
 //! | `paths` | turn a path through classes into a real one |
 //! | `sorting` | a cheaper choice of representatives, for zones |
 
+mod atoms;
 mod code;
 mod images;
 mod labelling;
@@ -43,6 +45,7 @@ use crate::search::related_rows::worlds::VisitedWorlds;
 use crate::state_graph::PathStep;
 use crate::support::fast_map::{Map, Set};
 use crate::task::Task;
+use atoms::Labels;
 use images::ContentImages;
 use labelling::LabellingGap;
 use renamings::Renamings;
@@ -172,6 +175,8 @@ impl<'a> Reduction<'a> {
         loop {
             match find_image(&self.images, world) {
                 Ok(found) => return Ok(found),
+                // Learning any image of a world also computes the signatures of its contents.
+                Err(LabellingGap::Signature) => self.images.learn(identities, world, &Labels::same())?,
                 Err(LabellingGap::Image(labels)) => self.images.learn(identities, world, &labels)?,
                 Err(LabellingGap::TooExpensive) => return Err(Unfit::Symmetry(SymmetryMode::On(self.splits + 1))),
             }

@@ -10,7 +10,7 @@
 //! For example, a bound has the seats 1 to 4, and a guard names `Seat[1]`. Then 2, 3 and 4 form a block, with 3! = 6
 //! renamings. If the only first world has sold seat 4 and no other, the block has just 2 and 3.
 
-use super::labelling::{Atom, Labels, MAX_ATOMS};
+use super::atoms::{Atom, Labels, MAX_ATOMS};
 use super::shapes::{PlaceNumber, SortLimits, ValueShape, record_to_row, row_to_record};
 use super::uses::ValueUses;
 use crate::support::fast_map::{Map, Set};
@@ -119,7 +119,7 @@ impl Renamings {
         let start = self.values.len();
         let block = &block[..block.len().min(MAX_ATOMS - start)];
         if block.len() > 1 {
-            for (atom, value) in (0..=Atom::MAX).skip(start).zip(block) {
+            for (atom, value) in Atom::in_range(start..start + block.len()).zip(block) {
                 self.atoms.insert((sort, (*value).clone()), atom);
                 self.values.push((*value).clone());
             }
@@ -164,7 +164,7 @@ impl Renamings {
 
     /// Replaces each atom in a value by its label.
     pub(super) fn renamed(&self, shape: &ValueShape, value: &Value, labels: &Labels) -> Value {
-        shape.renamed(value, &|sort, value| Some(self.values[usize::from(labels[self.atom(sort, value)?])].clone()))
+        shape.renamed(value, &|sort, value| Some(self.values[labels[self.atom(sort, value)?].index()].clone()))
     }
 
     /// Replaces each atom in a row by its label.

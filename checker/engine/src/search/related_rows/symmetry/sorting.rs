@@ -10,7 +10,7 @@
 //! has the same rank whatever its key, and all worlds with one sold seat among free ones get the same image. Atoms of
 //! equal rank keep their order, which is why a class can have several images.
 
-use super::labelling::{Atom, Labels, MAX_ATOMS};
+use super::atoms::{Atom, Labels, TABLE_LEN};
 use super::renamings::Renamings;
 use super::shapes::row_to_record;
 use crate::support::fast_map::{Map, hash};
@@ -52,14 +52,14 @@ impl RowSorter {
 
     /// Returns the renaming that sorts these rows; `None` if they are sorted.
     pub(crate) fn sort(&self, rows: impl Iterator<Item = (EntityId, Row)>) -> Option<Renaming<'_>> {
-        let mut ranks = [0_u64; MAX_ATOMS + 1];
+        let mut ranks = [0_u64; TABLE_LEN];
         for (entity, row) in rows {
             let shape = &self.renamings.rows[entity.0];
             let row = row_to_record(&row);
             let content = hash((entity, self.renamings.renamed(shape, &row, &self.blurring)));
             shape.visit(&row, content, &mut |sort, value, role| {
                 if let Some(atom) = self.renamings.atom(sort, value) {
-                    ranks[usize::from(atom)] = ranks[usize::from(atom)].wrapping_add(role);
+                    ranks[atom.index()] = ranks[atom.index()].wrapping_add(role);
                 }
             });
         }
@@ -68,7 +68,7 @@ impl RowSorter {
         let mut is_sorted = true;
         for block in blocks(&self.renamings) {
             let mut sorted = block.clone();
-            sorted.sort_by_key(|atom| ranks[usize::from(*atom)]);
+            sorted.sort_by_key(|atom| ranks[atom.index()]);
             is_sorted &= sorted == block;
             sorted.into_iter().zip(block).for_each(|(atom, label)| labels[atom] = label);
         }
@@ -77,7 +77,7 @@ impl RowSorter {
 }
 
 fn blocks(renamings: &Renamings) -> impl Iterator<Item = Vec<Atom>> {
-    renamings.blocks.iter().map(|block| (0..=Atom::MAX).take(block.end).skip(block.start).collect())
+    renamings.blocks.iter().map(|block| Atom::in_range(block.clone()).collect())
 }
 
 impl Renaming<'_> {

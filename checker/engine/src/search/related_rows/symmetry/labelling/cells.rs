@@ -1,94 +1,183 @@
 //! An ordered partition of the atoms into cells: a node of the search tree.
 //!
 //! An *atom* is a value that can be swapped with the others of its *block*, such as the key of one of three equal
-//! seats. A *cell* has the atoms that the labelling has not told apart yet.
+//! seats. A *cell* has the atoms that the labelling has not told apart yet. It is *open* if it has several.
 //!
-//! Cells are only split, and an atom moves only within its cell. So every atom stays in its block.
+//! The atoms form a list, and a cell is an interval of *positions* in that list. The *label* of an atom is the atom
+//! whose number is its position. Cells are only split, and an atom moves only within its cell. So in every node below
+//! this one, the atoms of a cell get labels from the interval of that cell, and thereby from their own block.
 //!
-//! For example, the partition `{2} {0 1}` has the cells 0 and 1. It is stored as `atoms = [2, 0, 1]`, `cells = [1, 1,
-//! 0]` and `sizes = [1, 2, 0]`.
+//! For example, the partition `{2} {0 1}` has cells that start at the positions 0 and 1. It is stored as
+//! `atom_at = [2, 0, 1]`, `cell_of = [1, 1, 0]` and `sizes = [1, 2, 0]`, and gives atom 2 the label 0.
 
-use super::{Atom, Labels, MAX_ATOMS, to_atom};
-use std::ops::Range;
+use crate::search::related_rows::symmetry::atoms::{Atom, Labels, TABLE_LEN, to_byte};
+use std::ops::{Index, IndexMut, Range};
 
-/// The cells. Each is an interval of positions, and is named by the first.
+/// A cell, identified by its first position. That does not depend on the names of the atoms, so it may be hashed.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct CellId {
+    start: u8,
+}
+
+impl CellId {
+    /// A value that is greater than every cell.
+    pub(super) const BEYOND_ALL: Self = Self { start: u8::MAX };
+
+    #[inline]
+    pub(super) fn number(self) -> u64 {
+        self.start.into()
+    }
+}
+
+/// The size of each cell at its first position, and 0 at all other positions.
+#[derive(Clone, Copy)]
+pub(super) struct CellSizes([u8; TABLE_LEN]);
+
+impl CellSizes {
+    /// Returns the label before this one, if both belong to the same cell.
+    #[inline]
+    pub(super) fn preceding_label_in_cell(&self, label: Atom) -> Option<Atom> {
+        let starts_cell = self.0[label.index()] > 0;
+        if starts_cell { None } else { Some(Atom(label.0 - 1)) }
+    }
+}
+
+impl Index<CellId> for CellSizes {
+    type Output = u8;
+
+    #[inline]
+    fn index(&self, cell: CellId) -> &u8 {
+        &self.0[usize::from(cell.start)]
+    }
+}
+
+impl IndexMut<CellId> for CellSizes {
+    #[inline]
+    fn index_mut(&mut self, cell: CellId) -> &mut u8 {
+        &mut self.0[usize::from(cell.start)]
+    }
+}
+
+/// The cells of one node.
 #[derive(Clone, Copy)]
 pub(super) struct AtomCells {
     /// The atom at each position.
-    pub(super) atoms: Labels,
+    atom_at: [Atom; TABLE_LEN],
     /// The cell of each atom.
-    pub(super) cells: Labels,
-    /// The size of each cell, and 0 at the other positions.
-    pub(super) sizes: Labels,
-    pub(super) len: Atom,
+    cell_of: [CellId; TABLE_LEN],
+    sizes: CellSizes,
+    atom_count: u8,
 }
 
 impl AtomCells {
+    /// Creates one cell for each block.
     pub(super) fn new(blocks: &[Range<usize>]) -> Self {
-        let empty = Labels([0; MAX_ATOMS + 1]);
-        let mut cells = Self { atoms: Labels::same(), cells: empty, sizes: empty, len: 0 };
+        let mut cells = Self {
+            atom_at: Atom::ALL,
+            cell_of: [CellId { start: 0 }; TABLE_LEN],
+            sizes: CellSizes([0; TABLE_LEN]),
+            atom_count: 0,
+        };
         for block in blocks.iter().filter(|block| !block.is_empty()) {
-            cells.cells.0[block.clone()].fill(to_atom(block.start));
-            cells.sizes.0[block.start] = to_atom(block.len());
-            cells.len = to_atom(block.end);
+            let cell = CellId { start: to_byte(block.start) };
+            cells.cell_of[block.clone()].fill(cell);
+            cells.sizes[cell] = to_byte(block.len());
+            cells.atom_count = to_byte(block.end);
         }
         cells
     }
 
     #[inline]
-    pub(super) fn positions(&self, cell: Atom) -> Range<usize> {
-        usize::from(cell)..usize::from(cell + self.sizes[cell])
+    pub(super) fn atom_count(&self) -> u8 {
+        self.atom_count
     }
 
-    /// Iterates over the *open* cells: those with several atoms.
-    pub(super) fn open(&self) -> impl Iterator<Item = Atom> {
-        (0..self.len).filter(|cell| self.sizes[*cell] > 1)
+    #[inline]
+    pub(super) fn sizes(&self) -> &CellSizes {
+        &self.sizes
     }
 
-    /// Splits all cells by the hashes of their atoms. Returns true if there are more cells now.
-    pub(super) fn split(&mut self, hashes: &[u64]) -> bool {
-        let hash = |atom: Atom| hashes[usize::from(atom)];
+    #[inline]
+    pub(super) fn cell_of(&self, atom: Atom) -> CellId {
+        self.cell_of[atom.index()]
+    }
+
+    #[inline]
+    pub(super) fn atoms_in(&self, cell: CellId) -> &[Atom] {
+        &self.atom_at[self.positions(cell)]
+    }
+
+    #[inline]
+    pub(super) fn is_open(&self, cell: CellId) -> bool {
+        self.sizes[cell] > 1
+    }
+
+    pub(super) fn open_cells(&self) -> impl Iterator<Item = CellId> {
+        (0..self.atom_count).map(|start| CellId { start }).filter(|cell| self.is_open(*cell))
+    }
+
+    /// Sorts each cell by the hashes of its atoms, and splits it where they differ. Returns true if a cell has split.
+    pub(super) fn split(&mut self, hash_of_atom: &[u64]) -> bool {
+        let hash = |atom: Atom| hash_of_atom[atom.index()];
+        let mut has_split = false;
         let mut start = 0;
-        let mut is_split = false;
-        while start < self.len {
-            let positions = self.positions(start);
-            let end = start + self.sizes[start];
-            self.atoms.0[positions].sort_unstable_by_key(|atom| hash(*atom));
-            let mut cell = start;
+        while start < self.atom_count {
+            let whole = CellId { start };
+            let end = start + self.sizes[whole];
+            let positions = self.positions(whole);
+            self.atom_at[positions].sort_unstable_by_key(|atom| hash(*atom));
+
+            let mut part = whole;
             for position in start + 1..end {
-                if hash(self.atoms[position]) != hash(self.atoms[position - 1]) {
-                    self.sizes[cell] = position - cell;
-                    cell = position;
-                    is_split = true;
+                let atom = self.atom_at[usize::from(position)];
+                let previous = self.atom_at[usize::from(position - 1)];
+                if hash(atom) != hash(previous) {
+                    self.sizes[part] = position - part.start;
+                    part = CellId { start: position };
+                    has_split = true;
                 }
-                self.cells[self.atoms[position]] = cell;
+                self.cell_of[atom.index()] = part;
             }
-            self.sizes[cell] = end - cell;
+            self.sizes[part] = end - part.start;
             start = end;
         }
-        is_split
+        has_split
     }
 
-    /// Moves the atom at a position to the start of its cell, and gives it a cell of its own.
-    pub(super) fn individualise(&mut self, cell: Atom, position: usize) {
+    /// Splits an open cell in two: first the atom with this index in [`AtomCells::atoms_in`], and then all others.
+    pub(super) fn individualise(&mut self, cell: CellId, index: usize) {
         let positions = self.positions(cell);
-        self.atoms.0.swap(positions.start, position);
-        self.sizes[cell + 1] = self.sizes[cell] - 1;
+        self.atom_at.swap(positions.start, positions.start + index);
+
+        let others = CellId { start: cell.start + 1 };
+        self.sizes[others] = self.sizes[cell] - 1;
         self.sizes[cell] = 1;
-        positions.skip(1).for_each(|position| self.cells[self.atoms.0[position]] = cell + 1);
+        positions.skip(1).for_each(|position| self.cell_of[self.atom_at[position].index()] = others);
     }
 
-    /// Returns the node below this one in which the atom at a position is individualised.
-    pub(super) fn child(&self, cell: Atom, position: usize) -> Self {
+    /// Returns the node below this one in which the atom with this index in a cell is individualised.
+    pub(super) fn child(&self, cell: CellId, index: usize) -> Self {
         let mut child = *self;
-        child.individualise(cell, position);
+        child.individualise(cell, index);
         child
     }
 
-    /// Returns the position of each atom.
+    /// Returns the same cells, with the atoms of each moved around by one position.
+    pub(super) fn rotated(&self) -> Self {
+        let mut rotated = *self;
+        self.open_cells().for_each(|cell| rotated.atom_at[self.positions(cell)].rotate_left(1));
+        rotated
+    }
+
+    /// Returns the renaming that labels each atom with its position.
     pub(super) fn labels(&self) -> Labels {
-        let mut labels = self.atoms;
-        (0..self.len).for_each(|position| labels[self.atoms[position]] = position);
+        let mut labels = Labels::same();
+        (0..self.atom_count).for_each(|position| labels[self.atom_at[usize::from(position)]] = Atom(position));
         labels
+    }
+
+    #[inline]
+    fn positions(&self, cell: CellId) -> Range<usize> {
+        usize::from(cell.start)..usize::from(cell.start + self.sizes[cell])
     }
 }

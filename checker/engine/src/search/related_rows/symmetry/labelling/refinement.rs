@@ -1,0 +1,92 @@
+//! Splits cells by the contents in which their atoms occur, like colour refinement for graphs.
+//!
+//! An *atom* is an interchangeable value, and a *content* is a row with the commands in flight to it. A *cell* has the
+//! atoms that are not told apart yet. It is *open* if it has several, and so are these atoms. A content *links* its
+//! open atoms if it has at least two.
+//!
+//! Each round hashes the contents with every atom replaced by its cell, gives each atom a hash of its contents and its
+//! roles in them, and splits the cells by these hashes. No hash depends on the name of an atom. So refinement treats
+//! all renamings of a world alike, and never separates two atoms that a symmetry of the world and its cells exchanges.
+//!
+//! For example, the bookings `a` and `b` hold the seats 1 and 2, and the cells are `{a b} {1 2 3}`. The first round
+//! splits off seat 3, which occurs in no content. The second splits nothing, and each booking still links two atoms. So
+//! the search has to go on by trying each atom of `{a b}`.
+
+use super::ContentSignature;
+use super::cells::{AtomCells, CellId};
+
+/// The refinement for all nodes in the search tree of one world.
+pub(super) struct CellRefiner<'a> {
+    signatures: Vec<&'a ContentSignature>,
+    /// The hash of each atom in the current round.
+    hashes: Vec<u64>,
+    rounds: u32,
+}
+
+impl<'a> CellRefiner<'a> {
+    pub(super) fn new(signatures: Vec<&'a ContentSignature>, atom_count: usize) -> Self {
+        Self { signatures, hashes: vec![0; atom_count], rounds: 0 }
+    }
+
+    /// Returns the number of rounds in all refinements so far.
+    #[inline]
+    pub(super) fn rounds(&self) -> u32 {
+        self.rounds
+    }
+
+    /// Refines the cells until none splits, and returns the first cell with a linked atom. `None` guarantees that no
+    /// content has two open atoms.
+    #[inline]
+    pub(super) fn refine(&mut self, cells: &mut AtomCells) -> Option<CellId> {
+        loop {
+            self.rounds += 1;
+            let first_linked = self.hash_atoms(cells);
+            let has_split = cells.split(&self.hashes);
+            // Without a link, no hash depends on another open atom, so a further round would split nothing.
+            if first_linked.is_none() || !has_split {
+                return first_linked;
+            }
+        }
+    }
+
+    /// Computes the hash of each open atom, and returns the first cell with a linked atom.
+    #[inline]
+    fn hash_atoms(&mut self, cells: &AtomCells) -> Option<CellId> {
+        self.hashes.fill(0);
+        let mut first_linked = CellId::BEYOND_ALL;
+        for ContentSignature { rest, atoms } in &self.signatures {
+            // Hashes are added up, because the order of contents and of their atoms depends on names.
+            let mut content_hash = *rest;
+            let mut open_atoms = 0;
+            let mut first_open = CellId::BEYOND_ALL;
+            for (atom, roles) in atoms {
+                let cell = cells.cell_of(*atom);
+                content_hash = content_hash.wrapping_add(mix(*roles, cell.number()));
+                if cells.is_open(cell) {
+                    open_atoms += 1;
+                    first_open = first_open.min(cell);
+                }
+            }
+            if open_atoms == 0 {
+                continue;
+            }
+
+            for (atom, roles) in atoms {
+                let hash = &mut self.hashes[atom.index()];
+                *hash = hash.wrapping_add(mix(*roles, content_hash));
+            }
+            if open_atoms > 1 {
+                first_linked = first_linked.min(first_open);
+            }
+        }
+        if first_linked == CellId::BEYOND_ALL { None } else { Some(first_linked) }
+    }
+}
+
+/// Hashes two numbers by a folded multiplication.
+#[allow(clippy::cast_possible_truncation, reason = "it splits the product into its halves")]
+#[inline]
+fn mix(left: u64, right: u64) -> u64 {
+    let product = u128::from(left ^ 0x243f_6a88_85a3_08d3) * u128::from(right ^ 0x1319_8a2e_0370_7344);
+    (product as u64) ^ (product >> 64) as u64
+}
