@@ -14,7 +14,7 @@
 //! | `rows`, `plan` | find the number of rows that each rule needs |
 //! | `arrangement`, `search`, `step_limits` | explore one representative of each arrangement |
 //! | `concrete`, `findings` | turn a path between representatives into a real one, and record it |
-//! | `proof`, `too_few_values`, `descriptions` | record what a search proves |
+//! | `proof`, `too_few_values`, `descriptions`, `records` | record what a search proves |
 //! | `certificate` | write such a proof for a solver to confirm (feature `solver`) |
 
 mod arrangement;
@@ -31,6 +31,7 @@ mod inputs;
 mod lists;
 mod plan;
 mod proof;
+mod records;
 mod references;
 mod row_support;
 mod rows;
@@ -40,34 +41,40 @@ mod too_few_values;
 mod usage;
 mod value_class;
 
-pub(crate) use step_limits::PostponedSearch;
+pub(crate) use records::SearchRecords;
 
-use crate::evidence::{Evidence, RuleEvidence, Setting};
+use crate::evidence::{Evidence, Setting};
 use crate::rules::RuleId;
 use plan::SearchPlan;
+use records::SearchRecord;
+use std::mem::take;
 
 /// The searches of arrangements, at work on the evidence of a check.
 pub(crate) struct Cutoffs<'e, 'a> {
     setting: &'a Setting<'a>,
     evidence: &'e mut Evidence<'a>,
-    postponed: &'e mut Vec<PostponedSearch>,
+    records: &'e mut SearchRecords,
+    /// The obstacles of the running search.
+    obstacles: Vec<String>,
+    /// True if the running search has been put off.
+    is_postponed: bool,
 }
 
 impl<'e, 'a> Cutoffs<'e, 'a> {
-    pub(crate) fn new(evidence: &'e mut Evidence<'a>, postponed: &'e mut Vec<PostponedSearch>) -> Self {
-        Self { setting: evidence.setting, evidence, postponed }
+    pub(crate) fn new(evidence: &'e mut Evidence<'a>, records: &'e mut SearchRecords) -> Self {
+        Self { setting: evidence.setting, evidence, records, obstacles: Vec::new(), is_postponed: false }
     }
 
     /// Searches for all rules. If `may_be_postponed`, a search that is unlikely to finish is put off.
     pub(crate) fn search_arrangements(&mut self, may_be_postponed: bool) {
         for plan in self.plan() {
-            self.search_and_record(&SearchPlan { may_be_postponed, ..plan });
+            self.search_and_record(SearchPlan { may_be_postponed, ..plan });
         }
     }
 
     /// Repeats the searches that were put off with their whole budget, for the rules that have neither proof nor path.
     pub(crate) fn search_postponed(&mut self) {
-        for PostponedSearch { mut plan, evidence_before } in std::mem::take(self.postponed) {
+        while let Some((index, mut plan)) = self.records.next_postponed() {
             plan.may_be_postponed = false;
             // The built-in rules were tested with samples. That is enough unless the user asks for proofs, or some
             // coverage is still missing.
@@ -77,27 +84,21 @@ impl<'e, 'a> Cutoffs<'e, 'a> {
                 self.evidence.accepts_path(rule) && !self.evidence.rules[rule.0].is_proof()
             });
 
-            // The obstacles of the search that was put off, and of its stand-in with samples, must not count against this
-            // one. So each rule gets its earlier evidence back, and keeps only two findings of other methods.
-            for rule in plan.rules_in_check() {
-                let failed_induction = self.evidence.rules[rule.0].failed_induction.take();
-                let overlong_run = self.evidence.rules[rule.0].overlong_run;
-                self.evidence.rules[rule.0] =
-                    RuleEvidence { failed_induction, overlong_run, ..evidence_before[rule.0].clone() };
-            }
             if plan.builtin || !plan.rules.is_empty() {
-                self.search_and_record(&plan);
+                self.records.withdraw(index, &plan, &mut self.evidence.rules);
+                self.search_and_record(plan);
             }
         }
     }
 
-    fn search_and_record(&mut self, plan: &SearchPlan) {
-        let result = self.carry_out(plan);
-        for rule in plan.rules_in_check() {
-            match result.clone() {
-                Ok(grounds) => self.evidence.rules[rule.0].grounds.push(grounds),
-                Err(stop) => self.evidence.rules[rule.0].stop = Some(stop),
-            }
-        }
+    fn search_and_record(&mut self, plan: SearchPlan) {
+        let end = self.carry_out(&plan);
+        let record = SearchRecord {
+            plan,
+            end,
+            obstacles: take(&mut self.obstacles),
+            is_postponed: take(&mut self.is_postponed),
+        };
+        self.records.add(record, &mut self.evidence.rules);
     }
 }

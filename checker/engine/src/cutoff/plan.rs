@@ -154,6 +154,11 @@ impl Cutoffs<'_, '_> {
         plans
     }
 
+    /// Records a reason why no search can prove the rules of a plan.
+    fn obstruct(&mut self, plan: &SearchPlan, reason: &str) {
+        plan.rules_in_check().for_each(|rule| self.evidence.rules[rule.0].add_obstacle(reason));
+    }
+
     fn with_cutoff(&mut self, plan: SearchPlan, cutoff: Result<Vec<usize>, String>) -> SearchPlan {
         match cutoff {
             Ok(rows) => SearchPlan { rows, has_cutoff: true, ..plan },

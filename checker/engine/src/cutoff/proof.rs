@@ -41,16 +41,6 @@ struct FinishedSearch {
 }
 
 impl<'a> Cutoffs<'_, 'a> {
-    /// Records a reason why a plan proves nothing.
-    pub(super) fn obstruct(&mut self, plan: &SearchPlan, reason: &str) {
-        for rule in plan.rules_in_check() {
-            let obstacles = &mut self.evidence.rules[rule.0].obstacles;
-            if !obstacles.iter().any(|known| known == reason) {
-                obstacles.push(reason.to_owned());
-            }
-        }
-    }
-
     /// Runs the searches of a plan. Returns the grounds for its rules, or else the reason why the search has stopped.
     pub(super) fn carry_out(&mut self, plan: &SearchPlan) -> Result<String, String> {
         if plan.has_cutoff { self.search(plan).map(|searched| searched.text) } else { self.search_growing_rows(plan) }
@@ -117,7 +107,7 @@ impl<'a> Cutoffs<'_, 'a> {
             return false;
         }
 
-        self.obstruct(plan, &format!("the declaration computes with {sampled}, so only samples of them were tried"));
+        self.obstacles.push(format!("the declaration computes with {sampled}, so only samples of them were tried"));
         true
     }
 
@@ -196,13 +186,13 @@ impl<'a> Cutoffs<'_, 'a> {
             // The search has still tested the built-in rules, and other methods may decide the declared ones.
             Some(SearchStop::TooManySteps(limit)) => {
                 if is_proof {
-                    self.obstruct(plan, &format!("the search is not complete{}", classes.causes_of_size(&reached)));
+                    self.obstacles.push(format!("the search is not complete{}", classes.causes_of_size(&reached)));
                 }
                 let text = format!("searched {} until {limit}", plural(reached.len(), "arrangement"));
                 Ok(FinishedSearch { text, is_cut: true })
             }
             Some(SearchStop::TooManyInputs(reason)) => {
-                self.obstruct(plan, &reason);
+                self.obstacles.push(reason);
                 if plan.builtin {
                     self.evidence.reason_for_runs.get_or_insert(TOO_MANY_INPUTS);
                 }

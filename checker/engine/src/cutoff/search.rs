@@ -21,7 +21,7 @@ use super::arrangement::{FlatRow, RenamedValue, RowRole};
 use super::classes::ValueClasses;
 use super::concrete::NarrowGap;
 use super::plan::{PlannedRule, SearchPlan};
-use super::step_limits::{PostponedSearch, StepLimits};
+use super::step_limits::StepLimits;
 use crate::evidence::Evidence;
 use crate::limits::Stop;
 use crate::state_graph::{
@@ -92,7 +92,8 @@ struct NewSuccessor {
 /// One search.
 pub(super) struct ArrangementSearch<'s, 'a> {
     pub(super) evidence: &'s mut Evidence<'a>,
-    pub(super) postponed: &'s mut Vec<PostponedSearch>,
+    /// Set when the search is put off.
+    pub(super) is_postponed: &'s mut bool,
     pub(super) plan: &'s SearchPlan,
     /// The system with only the rules of the plan.
     system: &'s Arc<System>,
@@ -112,8 +113,8 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         system: &'s Arc<System>,
         classes: &'s ValueClasses<'a>,
     ) -> Self {
-        let Cutoffs { evidence, postponed, .. } = cutoffs;
-        Self { evidence, postponed, plan, system, classes, reached: Vec::new(), known: Set::default(), bytes: 0 }
+        let Cutoffs { evidence, is_postponed, .. } = cutoffs;
+        Self { evidence, is_postponed, plan, system, classes, reached: Vec::new(), known: Set::default(), bytes: 0 }
     }
 
     /// Searches until no arrangement is new, or every rule of the plan has its path.

@@ -5,9 +5,7 @@
 //!
 //! A search that gives up proves nothing, so these limits cannot make a verdict wrong.
 
-use super::plan::SearchPlan;
 use super::search::{ArrangementSearch, SearchStop};
-use crate::evidence::RuleEvidence;
 use crate::rules::RuleId;
 use crate::support::numbers::grouped;
 
@@ -58,12 +56,6 @@ impl StepLimits {
     }
 }
 
-/// A search that was unlikely to finish, and what was known about each rule when it was put off.
-pub(crate) struct PostponedSearch {
-    pub(super) plan: SearchPlan,
-    pub(super) evidence_before: Vec<RuleEvidence>,
-}
-
 impl ArrangementSearch<'_, '_> {
     /// Returns an error if the search has to give up after `steps`, in which it has `expanded` some arrangements.
     pub(super) fn check_step_limits(
@@ -78,8 +70,7 @@ impl ArrangementSearch<'_, '_> {
 
         let expected = self.expected_steps(steps, expanded);
         if limits.should_postpone(steps, expected) {
-            self.postponed
-                .push(PostponedSearch { plan: self.plan.clone(), evidence_before: self.evidence.rules.clone() });
+            *self.is_postponed = true;
             return Err(limits.exceeded());
         }
         if self.is_hopeless(expected, limits) {

@@ -38,6 +38,12 @@ pub(crate) struct RuleEvidence {
 }
 
 impl RuleEvidence {
+    pub(crate) fn add_obstacle(&mut self, reason: &str) {
+        if !self.obstacles.iter().any(|known| known == reason) {
+            self.obstacles.push(reason.to_owned());
+        }
+    }
+
     pub(crate) fn is_proof(&self) -> bool {
         self.covers_known_values() && self.too_few_values.is_none()
     }

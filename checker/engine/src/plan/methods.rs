@@ -1,7 +1,7 @@
 //! The methods without a bound as the plan sees them: when each is needed, and how it is applied.
 
 use super::ProofMethod;
-use crate::cutoff::{Cutoffs, PostponedSearch};
+use crate::cutoff::{Cutoffs, SearchRecords};
 use crate::evidence::Evidence;
 #[cfg(feature = "solver")]
 use crate::induction::{Prover, ProverState, SolverTask};
@@ -17,7 +17,7 @@ pub(super) struct Methods<'e, 'a> {
     /// The number of cells that runs had reached at the last search for hangs.
     cells_for_hangs: Option<usize>,
     corpus: RunCorpus,
-    postponed: Vec<PostponedSearch>,
+    searches: SearchRecords,
     #[cfg(feature = "solver")]
     prover: ProverState<'a>,
 }
@@ -29,7 +29,7 @@ impl<'e, 'a> Methods<'e, 'a> {
             is_one_row_visited: false,
             cells_for_hangs: None,
             corpus: RunCorpus::default(),
-            postponed: Vec::new(),
+            searches: SearchRecords::default(),
             #[cfg(feature = "solver")]
             prover: ProverState::default(),
         }
@@ -40,7 +40,7 @@ impl<'e, 'a> Methods<'e, 'a> {
     }
 
     fn cutoffs(&mut self) -> Cutoffs<'_, 'a> {
-        Cutoffs::new(self.evidence, &mut self.postponed)
+        Cutoffs::new(self.evidence, &mut self.searches)
     }
 
     /// Returns true if a method could decide something that is open.
@@ -53,7 +53,7 @@ impl<'e, 'a> Methods<'e, 'a> {
         let lacks_path = evidence.lacks_path();
         match method {
             ProofMethod::Cutoffs => evidence.has_searches,
-            ProofMethod::LongCutoffs => !self.postponed.is_empty() && evidence.stop().is_none(),
+            ProofMethod::LongCutoffs => self.searches.has_postponed() && evidence.stop().is_none(),
             ProofMethod::KeptPaths => !evidence.kept.paths.is_empty(),
             ProofMethod::GuidedSearch | ProofMethod::LongerSearch => lacks_path,
             ProofMethod::Swarm => lacks_path && evidence.setting.needs_one_row(),
