@@ -9,6 +9,7 @@ use selvedge_engine::report::Report;
 use selvedge_engine::report::internal::with_proof_text;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::need;
+use std::cell::RefCell;
 
 fn with_file(text: &str, proof_file: &str, options: &Options) -> Report {
     CheckPlan::new()
@@ -51,5 +52,19 @@ fn a_damaged_rank_is_named() {
     {
         let report = with_file(COPY[0], file, &without_solver());
         assert!(shown(&report).contains(problem), "{}", shown(&report));
+    }
+}
+
+/// A check of some rules rewrites only their entries.
+#[test]
+fn a_partial_check_keeps_a_rank_with_any_spacing() {
+    let only = ["facts_hold".to_owned()];
+    for rank in ["rank ends: state, done;", "rank\tends: state, done;", "rank  ends:state,done;"] {
+        let written = RefCell::new(String::new());
+        let keeper = |text: &str| text.clone_into(&mut written.borrow_mut());
+        let plan = CheckPlan::new().only_rules(&only).keeping_proofs(&keeper);
+        plan.check_interpreted(&with_proof_text(declared(COPY[0]), rank), &without_solver())
+            .expect("it can be checked");
+        assert!(written.borrow().contains(rank), "{}", written.borrow());
     }
 }

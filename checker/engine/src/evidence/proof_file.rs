@@ -164,7 +164,7 @@ impl ProofFile {
             HEADER.join("\n"),
             self.own.join("\n"),
             entries_of("proved:").join("\n"),
-            entries_of("rank ").join("\n"),
+            entries_of("rank").join("\n"),
             entries_of("inferred:").join("\n"),
             entries_of("path:").join("\n\n"),
         ];
