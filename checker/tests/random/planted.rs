@@ -7,6 +7,7 @@ use selvedge_engine::random_testing::{Difference, Drive, drive, drive_by};
 use selvedge_model::loom_agent::{self, Command, LoomAgents, Reply};
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
+use std::cell::Cell;
 
 /// The defect of a store.
 mod defect {
@@ -128,4 +129,25 @@ fn a_reply_that_is_none_of_the_declared_is_found() {
         drop(forgetful(&mut store, command));
     }
     assert!(!found.commands.is_empty() && found.commands.len() <= how.life);
+}
+
+/// The code loses its rows after one command, and no later reply shows that.
+#[test]
+fn the_last_command_before_each_new_start_is_compared() {
+    let declaration = Declaration::parse("system.rs", loom_agent::SOURCE, false).expect("it is sound");
+    for (commands, life, faulty) in [(35, 0, 35), (70, 35, 35), (70, 35, 70), (50, 35, 50)] {
+        let executed = Cell::new(0);
+        let forgetful = |store: &mut LoomAgents, command: Command| {
+            let reply = LoomAgents::execute(store, command);
+            executed.set(executed.get() + 1);
+            if executed.get() == faulty {
+                assert_ne!(*store, LoomAgents::new(), "there are rows to lose");
+                *store = LoomAgents::new();
+            }
+            reply
+        };
+        let how = Drive { commands, life, bound: Some("m".to_owned()), ..Drive::default() };
+        let found = drive_by::<LoomAgents>(&declaration.system, &how, forgetful).expect_err("the rows are gone");
+        assert!(found.what.starts_with("the rows or views differ"), "{found}");
+    }
 }

@@ -42,7 +42,8 @@ pub fn drive_store(system: &System, how: &Drive, store: &mut dyn DrivenStore) ->
         let (id, input) = draw.command(system, &known);
         let outcome = compared.execute_both(id, &input)?;
         *driven.outcomes.entry(outcome).or_default() += 1;
-        if count % COMPARE_EVERY == 0 {
+        let is_last_of_life = (count + 1).is_multiple_of(how.life) || count + 1 == how.commands;
+        if is_last_of_life || count.is_multiple_of(COMPARE_EVERY) {
             compared.compare_contents()?;
         }
     }
