@@ -21,3 +21,16 @@ measure() {
         { echo "error: \`$*\` has failed with the exit code $?:" >&2; tail -n 20 "$place/$name.out" >&2; return 1; }
     read -r "cpu[$name]" "wall[$name]" "peak[$name]" < <(awk -v rounds="$rounds" '{ printf "%f %f %.0f\n", ($1 + $2) / rounds, $3 / rounds, $4 * 1024 }' "$place/time")
 }
+
+# seconds FIELDS COMMAND...: runs a command once, and prints the sum of these fields of bash's `time`, such as '%3U %3S'. The exit code 1
+# is no failure, since a check reports a violation with it.
+seconds() {
+    local TIMEFORMAT=$1
+    shift
+    { time "$@" >"$place/seconds.out" 2>&1 || (($? == 1)); } 2>"$place/time" ||
+        { echo "error: \`$*\` has failed:" >&2; tail -n 20 "$place/seconds.out" >&2; return 1; }
+    awk '{ print $1 + $2 }' "$place/time"
+}
+
+# median EXPRESSION FILE: prints the median of an awk expression over the lines of a file, whose number is odd
+median() { awk "{ print $1 }" "$2" | sort -g | awk '{ values[NR] = $0 } END { print values[(NR + 1) / 2] }'; }

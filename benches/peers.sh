@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# Compares four checkers on eight bounded systems: Selvedge's exact engine, SPIN and rumur on the exported systems, and stateright alone on
+# Compares four checkers on nine bounded systems: Selvedge's exact engine, SPIN and rumur on the exported systems, and stateright alone on
 # the generated code. All have to find the same numbers of worlds and steps. Figures are CPU seconds (user and system) of one thread,
 # without compilation. Selvedge also parses the declaration, evaluates every rule and reports paths; the others only explore.
-# The tickets have time: SPIN and rumur get their system without clocks, and stateright cannot run them.
+# The tickets have time: SPIN and rumur get their system without clocks, and stateright cannot run them. The exact engine and SPIN take
+# turns five times, and their figures are medians.
 # A second table compares the symmetry reductions of Selvedge and rumur. The first has none.
 #
 #   benches/peers.sh        (Debian: spin rumur gcc time jq)
@@ -12,17 +13,18 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 source benches/measure.sh spin rumur cc
 
-# rounded NAME...: keeps two digits of these times, since the third is noise. Ratios use the rounded times.
-rounded() {
-    local name
-    for name in "$@"; do
-        cpu[$name]=$(awk -v seconds="${cpu[$name]}" 'BEGIN { print sprintf("%.2g", seconds) + 0 }')
-    done
-}
+# SPIN's stack and hash table, as large as the largest system needs them.
+roomy=(-m2000000 -w22)
+
+# two_digits SECONDS: the third digit is noise
+two_digits() { awk -v seconds="$1" 'BEGIN { print sprintf("%.2g", seconds) + 0 }'; }
+
+# cell SECONDS RATIO [PREFIX]
+cell() { printf ' %s%s (%.1f×) |' "${3:-}" "$(two_digits "$1")" "$2"; }
 
 # race TITLE FILE BOUND EXACT...: prints the row of one bound. EXACT is the command that checks it with the exact engine.
 race() {
-    local title=$1 file=$2 bound=$3 name peers=(spin rumur)
+    local title=$1 file=$2 bound=$3 name peers=(rumur)
     shift 3
     "$release/selvedge" export promela "$file" --bound "$bound" --without-rules -o "$place/model.pml"
     "$release/selvedge" export murphi "$file" --bound "$bound" --without-rules -o "$place/model.m"
@@ -30,10 +32,10 @@ race() {
     (cd "$place" && spin -a model.pml && sed -i 's/%9.8g/%9.0f/' pan.c && cc -O2 -DSAFETY -DNOREDUCE -o spin.pan pan.c) >/dev/null
     (cd "$place" && rumur --quiet --deadlock-detection off --threads 1 --output rumur.c model.m && cc -O3 -march=native -o rumur.pan rumur.c -lpthread)
 
-    measure exact "${repeats:-5}" "$@"
-    measure spin "${repeats:-5}" "$place/spin.pan" -m2000000 -w22
+    "$@" >"$place/exact.out" || (($? == 1))
+    "$place/spin.pan" "${roomy[@]}" >"$place/spin.out"
     : >"$place/stateright.out"
-    if ! grep -q 'its system without clocks' "$place/model.pml"; then
+    if [[ -z ${without_code:-} ]]; then
         peers+=(stateright)
         measure stateright 1 "$release/bare" "$file" "$bound"
     fi
@@ -48,17 +50,36 @@ race() {
         [rumur]=$(sed -n 's/^[[:space:]]*\([0-9]*\) states, \([0-9]*\) rules fired.*/\1 \2/p' "$place/rumur.out")
         [stateright]=$(sed -n 's/^\([0-9]*\) worlds, \([0-9]*\) steps$/\1 \2/p' "$place/stateright.out")
     )
-    rounded exact "${peers[@]}"
-    printf '| %s | %s | %s |' "$title" "$(grouped "${found[exact]% *}")" "${cpu[exact]}"
-    for name in "${peers[@]}"; do
+    for name in spin "${peers[@]}"; do
         if [[ ${found[$name]} != "${found[exact]}" ]]; then
             echo "error: $title: $name finds ${found[$name]:-no} worlds and steps, the exact engine ${found[exact]}" >&2
             exit 1
         fi
-        awk -v own="${cpu[exact]}" -v other="${cpu[$name]}" 'BEGIN { printf " %s (%.1f×) |", other, other / own }'
     done
-    ((${#peers[@]} == 3)) || printf ' |'
+
+    pair_with_spin "$@"
+    cpu[exact]=$(median '$1' "$place/pairs")
+    printf '| %s | %s | %s |' "$title" "$(grouped "${found[exact]% *}")" "$(two_digits "${cpu[exact]}")"
+    cell "$(median '$2' "$place/pairs")" "$(median '$2 / $1' "$place/pairs")"
+    cell "$(median '$3' "$place/pairs")" "$(median '$3 / $1' "$place/pairs")"
+    for name in "${peers[@]}"; do
+        cell "${cpu[$name]}" "$(jq -n "${cpu[$name]} / ${cpu[exact]}")"
+    done
+    [[ -z ${without_code:-} ]] || printf ' |'
     echo
+}
+
+# pair_with_spin EXACT...: writes five lines to $place/pairs, with the CPU seconds of the exact engine, of SPIN, and of SPIN with the least
+# stack and hash table that fit the results in $place/spin.out
+pair_with_spin() {
+    local fitted own roomy_spin fitted_spin
+    read -ra fitted < <(awk '/depth reached/ { depth = $6 + 2 } /states, stored/ { printf "-m%d -w%d\n", depth, log($1) / log(2) + 2 }' "$place/spin.out")
+    for _ in 1 2 3 4 5; do
+        own=$(seconds '%3U %3S' "$@")
+        roomy_spin=$(seconds '%3U %3S' "$place/spin.pan" "${roomy[@]}")
+        fitted_spin=$(seconds '%3U %3S' "$place/spin.pan" "${fitted[@]}")
+        echo "$own $roomy_spin $fitted_spin"
+    done >"$place/pairs"
 }
 
 # seats SIZE BOUND: prints the row of this number of seats and bookings. rumur gets two minutes.
@@ -72,28 +93,29 @@ seats() {
     worlds=$(grep -m1 -o '"worlds": [0-9]*' "$place/exact.out")
     classes=$(jq -r '.systems[0].orbits' "$place/exact.out")
     states=$(sed -n 's/^[[:space:]]*\([0-9]*\) states, [0-9]* rules fired.*/\1/p' "$place/rumur.out")
-    rounded exact rumur
-    printf '| %s | %s | %s | %s | %s | ' "$size" "$(grouped "${worlds#*: }")" "$(grouped "$classes")" "${cpu[exact]}" "$(grouped "${states:-stopped}")"
-    awk -v own="${cpu[exact]}" -v other="${cpu[rumur]}" -v more="${states:+ }" \
-        'BEGIN { printf "%s%s (%.1f×) |\n", more == "" ? "over " : "", other, other / own }'
+    printf '| %s | %s | %s | %s | %s |' "$size" "$(grouped "${worlds#*: }")" "$(grouped "$classes")" "$(two_digits "${cpu[exact]}")" \
+        "$(grouped "${states:-stopped}")"
+    cell "${cpu[rumur]}" "$(jq -n "${cpu[rumur]} / ${cpu[exact]}")" "$([[ -n $states ]] || echo 'over ')"
+    echo
 }
 
 generated() { race "$1, \`$3\`" "$2" "$3" "$release/exact" "$2" "$3" 1; }
 interpreted() { race "$1, interpreted" "$2" model "$release/selvedge" check "$2" --bound model --no-symmetry --threads 1 --quiet --format json; }
 
 {
-    printf '| system, bound | worlds | Selvedge | %s | %s | stateright %s |\n| --- | ---: | ---: | ---: | ---: | ---: |\n' \
+    printf '| system, bound | worlds | Selvedge | %s | SPIN, memory fitted | %s | stateright %s |\n| --- | ---: | ---: | ---: | ---: | ---: | ---: |\n' \
         "$(spin -V | sed 's/Spin Version \([0-9.]*\).*/SPIN \1/')" "$(rumur --version 2>&1 | sed 's/Rumur version v\([0-9.]*\).*/rumur \1/')" \
         "$(sed -n '/^name = "stateright"$/{n;s/version = "\(.*\)"/\1/p}' Cargo.lock)"
+    without_code=yes interpreted "faulty commitment" checker/tests/known_answers/acp_nb_wrong.life
     interpreted "readers and writers" checker/tests/known_answers/created/rw.life
     interpreted "atomic commitment" checker/tests/known_answers/created/acp_sb.life
     interpreted "token ring" checker/tests/known_answers/created/tokenring.life
     generated WorkerDeployment daemons/host/src/worker_deployment.rs ci
     generated WorkerDeployment daemons/host/src/worker_deployment.rs wide
-    repeats=1 generated "two-phase commit" checker/tests/engine/two_phase.life eight
-    repeats=1 generated LoomAgent model/src/loom_agent.rs peers
+    generated "two-phase commit" checker/tests/engine/two_phase.life eight
+    generated LoomAgent model/src/loom_agent.rs peers
     { sed '$d' examples/tickets/src/lifecycle.life; cat benches/tickets.bound; echo '}'; } >"$place/tickets.life"
-    repeats=1 interpreted "tickets with two bookings" "$place/tickets.life"
+    without_code=yes interpreted "tickets with two bookings" "$place/tickets.life"
     printf '\n| seats and bookings | worlds | classes | Selvedge with symmetry | states of rumur | rumur with symmetry |\n| ---: | ---: | ---: | ---: | ---: | ---: |\n'
     seats 6 six
     seats 8 eight
