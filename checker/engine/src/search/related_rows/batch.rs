@@ -73,9 +73,7 @@ impl RelatedRows<'_> {
     fn expand(&mut self, batch: &Range<WorldId>, chunks: &mut [Chunk]) -> Result<(), Unfit> {
         distribute(batch, chunks);
         self.look_up(chunks);
-        for id in chunks.iter().flat_map(|chunk| &chunk.pending) {
-            self.fill(*id)?;
-        }
+        self.fill(chunks.iter().flat_map(|chunk| &chunk.pending).copied())?;
 
         // New rows may need another word in each packed world, and then the targets found so far have the wrong width.
         let width = self.cache.identities().width();

@@ -307,12 +307,18 @@ impl<'a> RelatedRows<'a> {
         bytes as u64 > self.task.limits.max_bytes() || self.worlds.len() > MAX_WORLDS
     }
 
-    /// Adds everything to the cache that threads need to expand a world.
-    fn fill(&mut self, id: WorldId) -> Result<(), Unfit> {
-        if self.reduction.is_some() {
-            return self.fill_class(id);
+    /// Adds everything to the cache that threads need to expand these worlds.
+    fn fill(&mut self, ids: impl Iterator<Item = WorldId>) -> Result<(), Unfit> {
+        let mut world = self.cache.identities().unpack(&[]);
+        for id in ids {
+            self.cache.identities().unpack_into(self.worlds.get(id), &mut world);
+            if self.reduction.is_some() {
+                self.fill_class(id, &world)?;
+            } else {
+                self.cache.fill(id, &world, self.stop.is_none())?;
+            }
         }
-        self.cache.fill(id, &self.unpacked(id), self.stop.is_none())
+        Ok(())
     }
 
     /// Returns the target and the transition of each step from a world to another.

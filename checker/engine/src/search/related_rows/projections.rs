@@ -140,4 +140,59 @@ impl Projections {
     pub(super) fn len(&self) -> usize {
         self.results.len()
     }
+
+    pub(super) fn clear(&mut self) {
+        self.results.clear();
+        self.representatives.clear();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::search::related_rows::identities::Content;
+    use selvedge_spec::interpret::Value;
+    use selvedge_spec::ir::{EntityId, FieldId, StateId};
+    use std::sync::Arc;
+
+    const IDENTITIES: Identity = 70;
+
+    /// Adds a content whose state and fields are mostly 0, so that many contents have equal projections.
+    fn add_random_row(identities: &mut Identities, identity: Identity, fields: usize, rng: &mut fastrand::Rng) -> u32 {
+        let fields = (0..fields).map(|_| Some(Value::Bool(rng.usize(..fields) == 0))).collect();
+        let row = Row { key: identities.key_value(identity).clone(), state: StateId(rng.usize(..2)), fields };
+        let content = Content { row: Some(Arc::new(row)), in_flight: Vec::new() };
+        identities.number(identity, content).expect("there are few contents")
+    }
+
+    /// With this many identities and fields, the bits of the columns wrap around and are shared.
+    #[test]
+    fn a_representative_agrees_in_every_column_that_was_added() {
+        let mut rng = fastrand::Rng::with_seed(1);
+        for fields in [1, 3, 62, 63, 130] {
+            let keys = (0..IDENTITIES).map(|key| (EntityId(0), Value::Int(key.into()))).collect();
+            let mut identities = Identities::new(&keys).expect("there are few identities");
+            let mut projections = Projections::default();
+            let mut replaced = 0;
+
+            for _ in 0..200 {
+                let identity = rng.u16(..IDENTITIES);
+                let slots = [Slot::Field(FieldId(rng.usize(..fields))), [Slot::State, Slot::Key][rng.usize(..2)]];
+                let mut columns = Columns::column(rng.u16(..IDENTITIES), Slot::Field(FieldId(rng.usize(..fields))));
+                slots.iter().for_each(|slot| columns.add(Columns::column(identity, *slot)));
+
+                for _ in 0..20 {
+                    let content = add_random_row(&mut identities, identity, fields, &mut rng);
+                    let representative = projections.representative(&identities, identity, content, columns);
+                    let values = |content| slots.map(|slot| identities.row(identity, content)?.slot(slot));
+                    assert_eq!(values(representative), values(content));
+                    replaced += usize::from(representative != content);
+
+                    let whole = Columns::content(identity);
+                    assert_eq!(projections.representative(&identities, identity, content, whole), content);
+                }
+            }
+            assert!(replaced > 100, "{fields} fields: {replaced}");
+        }
+    }
 }

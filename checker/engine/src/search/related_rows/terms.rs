@@ -131,8 +131,8 @@ fn table_hash(half: u32) -> u64 {
 /// the term, so no search asks for this identity.
 const ELEMENT_IDENTITY: Identity = Identity::MAX;
 
-/// The number of residuals and of projections that [`Terms`] remembers. It forgets all of a kind when there are more.
-const MAX_RESIDUALS: usize = 1 << 18;
+/// The number of residuals and projections that [`Terms`] remembers. It forgets them all when there are more.
+const MAX_REMEMBERED: usize = 1 << 18;
 
 /// All terms of a search.
 #[derive(Debug, Default)]
@@ -264,18 +264,14 @@ impl Terms {
         identity: Identity,
         content: u32,
     ) -> GroundTerm {
-        let TermData { reads, columns, .. } = *self.data(term);
-        if reads & read_bit(identity) == 0 {
-            return term;
+        if self.data(term).reads & read_bit(identity) == 0 {
+            term
+        } else {
+            self.substitute(term, identities, identity, content)
         }
-
-        // Contents that agree in all columns that the term reads leave the same residual.
-        let content = self.projections.representative(identities, identity, content, columns);
-        let known = self.residuals.get(&(term, identity, content)).copied();
-        known.unwrap_or_else(|| self.substitute(term, identities, identity, content))
     }
 
-    /// Computes a residual, and remembers it.
+    /// Does the work of [`Terms::residual`] for a term that may read the identity.
     fn substitute(
         &mut self,
         term: GroundTerm,
@@ -283,35 +279,51 @@ impl Terms {
         identity: Identity,
         content: u32,
     ) -> GroundTerm {
+        let TermData { operator, columns, .. } = *self.data(term);
         let row = identities.row(identity, content);
-        let residual = match self.operator(term) {
+        match operator {
             // Another identity can have the same `read_bit`.
             GroundOp::Content(read) | GroundOp::Exists(read) | GroundOp::Column(read, _) if read != identity => term,
             GroundOp::Content(_) => self.number(content),
             GroundOp::Exists(_) => GroundTerm::truth(row.is_some()),
             GroundOp::Column(_, slot) => self.value(row.and_then(|row| row.slot(slot)).map(Cow::into_owned)),
-            operator => {
-                let mut operands = self.operands(term).to_vec();
-                for index in 0..operands.len() {
-                    // The simplification drops the operands that a constant before them makes irrelevant.
-                    match (operator, &operands[..index]) {
-                        (GroundOp::All, [.., GroundTerm::FALSE]) | (GroundOp::Any, [.., GroundTerm::TRUE]) => break,
-                        // This operand is the branch that is not taken.
-                        (GroundOp::If, [GroundTerm::FALSE] | [GroundTerm::TRUE, _]) => {}
-                        _ => operands[index] = self.residual(operands[index], identities, identity, content),
-                    }
+            _ => {
+                // Contents that agree in all columns that the term reads leave the same residual.
+                let content = self.projections.representative(identities, identity, content, columns);
+                if let Some(known) = self.residuals.get(&(term, identity, content)) {
+                    return *known;
                 }
-                self.apply(operator, &operands)
+                let residual = self.substitute_in_operands(term, identities, identity, content);
+                if self.residuals.len() + self.projections.len() >= MAX_REMEMBERED {
+                    self.residuals.clear();
+                    self.projections.clear();
+                }
+                self.residuals.insert((term, identity, content), residual);
+                residual
             }
-        };
-        if self.residuals.len() >= MAX_RESIDUALS {
-            self.residuals.clear();
         }
-        if self.projections.len() >= MAX_RESIDUALS {
-            self.projections = Projections::default();
+    }
+
+    /// Replaces each operand of a term by its residual, and simplifies the result.
+    fn substitute_in_operands(
+        &mut self,
+        term: GroundTerm,
+        identities: &Identities,
+        identity: Identity,
+        content: u32,
+    ) -> GroundTerm {
+        let operator = self.operator(term);
+        let mut operands = self.operands(term).to_vec();
+        for index in 0..operands.len() {
+            // The simplification drops the operands that a constant before them makes irrelevant.
+            match (operator, &operands[..index]) {
+                (GroundOp::All, [.., GroundTerm::FALSE]) | (GroundOp::Any, [.., GroundTerm::TRUE]) => break,
+                // This operand is the branch that is not taken.
+                (GroundOp::If, [GroundTerm::FALSE] | [GroundTerm::TRUE, _]) => {}
+                _ => operands[index] = self.residual(operands[index], identities, identity, content),
+            }
         }
-        self.residuals.insert((term, identity, content), residual);
-        residual
+        self.apply(operator, &operands)
     }
 
     /// Estimates the memory of all terms, in bytes.

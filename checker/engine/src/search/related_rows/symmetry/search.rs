@@ -11,7 +11,7 @@
 use super::images::ContentImages;
 use super::{Reduction, SymmetryMode};
 use crate::search::related_rows::execute::Executor;
-use crate::search::related_rows::identities::{Packed, RowKey, Unfit};
+use crate::search::related_rows::identities::{Packed, RowKey, Unfit, Unpacked};
 use crate::search::related_rows::worlds::VisitedWorlds;
 use crate::search::related_rows::{Purpose, RelatedRows};
 use crate::state_graph::{PathStep, WorldId};
@@ -41,14 +41,13 @@ impl<'a> RelatedRows<'a> {
 
     /// Adds everything that threads need to visit a representative: the answers in that world, and the renamed contents
     /// that they will look up to find the size of its class and the representatives of its successors.
-    pub(in crate::search::related_rows) fn fill_class(&mut self, id: WorldId) -> Result<(), Unfit> {
-        let world = self.unpacked(id);
+    pub(in crate::search::related_rows) fn fill_class(&mut self, id: WorldId, world: &Unpacked) -> Result<(), Unfit> {
         let Some(reduction) = &mut self.reduction else { return Ok(()) };
 
         // After a limit, the search only evaluates the rules.
         let takes_steps = self.stop.is_none();
         reduction.fill(&mut self.cache, id, world.contents(), takes_steps)?;
-        let successors = if takes_steps { self.cache.successors(id, &world)? } else { Vec::new() };
+        let successors = if takes_steps { self.cache.successors(id, world)? } else { Vec::new() };
 
         // These are the lookups of `Reducer::reduce`. Here, whatever they lack is computed and cached.
         let Executor { identities, transitions, .. } = &mut self.cache.answers.executor;
