@@ -1,22 +1,35 @@
 //! Answers a query in one world: executes a command in lock-step with the interpreter, or evaluates a rule.
 //!
-//! Each execution builds a small state graph of its own, which has one world of the search and its successors. Its
-//! steps become [`Transition`]s, and its witnesses become [`RuleFinding`]s with the search's numbers of worlds.
+//! A *query* is a command of the bound, such as `Book(1)`, or a rule. A *witness* is a world or a step that decides a
+//! rule: a counterexample, or an example for a rule that asks for one.
+//!
+//! Each execution builds a small state graph of its own, which has one world of the search, the [`ORIGIN`], and its
+//! successors. Its steps become [`Transition`]s, and its witnesses become [`RuleFinding`]s with the search's numbers of
+//! worlds.
 //!
 //! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
 //! the commands in flight to it. A *packed* world has the numbers of these contents as bits, so a transition is cached
 //! as the bits that it flips. Wherever the code under check breaks an assumption of the cache, the result is
 //! [`Unfit::System`], and the engine starts again without a cache.
+//!
+//! | form of a world | content | used by |
+//! |---|---|---|
+//! | [`Packed`], [`Unpacked`] | the numbers of the contents, as bits or as a list | the search |
+//! | [`World`] | the rows | the interpreter |
+//! | [`OpaqueWorld`] | the *store*: the rows in the types of the code under check | that code |
+//! | [`SystemState`] | the store and the commands in flight | [`Lockstep`] |
+
+mod action;
+
+pub(super) use action::LocalAction;
 
 use crate::limits::Limits;
 use crate::rules::compiled::CompiledRules;
 use crate::rules::{Builtin, Evaluation, RuleId, evaluate};
 use crate::search::related_rows::identities::{Identities, Identity, IdentitySet, Packed, Unfit, Unpacked};
 use crate::search::{Examples, Observation};
-use crate::state_graph::{
-    Action, ActionExt, CommandIndex, Delivery, InFlightCommand, RuleSet, StateGraph, SystemState, WorldId,
-};
-use crate::step::Lockstep;
+use crate::state_graph::{Action, InFlightCommand, RuleSet, StateGraph, SystemState, WorldId};
+use crate::step::{Lockstep, Successor};
 use crate::subject::OpaqueWorld;
 use crate::task::Task;
 use selvedge_spec::interpret::{self, Scope, World};
@@ -24,54 +37,11 @@ use selvedge_spec::ir::{CommandId, Expr, OutcomeId};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The world in which an execution starts, in the graph of that execution.
-const ORIGIN: WorldId = 0;
+/// The number of a world in the graph of one execution. A plain [`WorldId`] in this file is a number of the search.
+type LocalWorldId = WorldId;
 
-/// An [`Action`] in a form that does not depend on other rows. It sorts as [`Lockstep::actions`] lists actions.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum LocalAction {
-    AtOnce(CommandIndex),
-    Issued(CommandIndex),
-    /// A command, and the index among its copies in flight.
-    Late(CommandIndex, usize),
-}
-
-impl LocalAction {
-    pub(super) fn new(action: Action, in_flight: &[InFlightCommand]) -> Self {
-        let command = action.command_index();
-        match action.way {
-            Delivery::Late(index) => Self::Late(command, index - first_copy(command, in_flight)),
-            Delivery::Issued => Self::Issued(command),
-            // Of these, only `AtOnce` occurs: this search has no time and no lagging views, and an execution starts in
-            // a given world.
-            Delivery::AtOnce | Delivery::Start | Delivery::Projected | Delivery::Wait(_) | Delivery::Skewed(_) => {
-                Self::AtOnce(command)
-            }
-        }
-    }
-
-    pub(super) fn command(self) -> CommandIndex {
-        match self {
-            Self::AtOnce(command) | Self::Issued(command) | Self::Late(command, _) => command,
-        }
-    }
-
-    /// Returns the action in a world with these commands in flight.
-    pub(super) fn action(self, in_flight: impl FnOnce() -> Vec<InFlightCommand>) -> Action {
-        match self {
-            Self::AtOnce(command) => Action::send(command, Delivery::AtOnce),
-            Self::Issued(command) => Action::send(command, Delivery::Issued),
-            Self::Late(command, copy) => {
-                Action::send(command, Delivery::Late(first_copy(command, &in_flight()) + copy))
-            }
-        }
-    }
-}
-
-/// Returns the position of a command's first copy among the commands in flight, which are sorted.
-fn first_copy(command: CommandIndex, in_flight: &[InFlightCommand]) -> usize {
-    in_flight.partition_point(|issued| issued.command_index() < command)
-}
+/// The world in which an execution starts.
+const ORIGIN: LocalWorldId = 0;
 
 /// A step that changes the world.
 #[derive(Clone, Debug)]
@@ -133,8 +103,17 @@ pub(super) struct RuleFinding {
 pub(super) enum WitnessAt {
     /// That world itself.
     World,
-    /// A step from that world, or the world `after` the step if that is given.
-    Step { action: LocalAction, after: Option<Packed> },
+    /// A step from that world, or its result. They share a variant so that such witnesses sort by their action first.
+    Step { action: LocalAction, part: StepPart },
+}
+
+/// The part of a step that is the witness.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum StepPart {
+    /// The step itself.
+    Itself,
+    /// This world, to which the step leads. Any other step into it would serve as well.
+    WorldAfter(Packed),
 }
 
 impl WitnessAt {
@@ -151,6 +130,16 @@ struct LocalSuccessor {
     /// The first step that leads to it.
     action: LocalAction,
     packed: Packed,
+}
+
+/// A command, and the world in which it was executed.
+struct CommandStart<'w> {
+    command: usize,
+    world: &'w Unpacked,
+    rows: &'w Arc<World>,
+    in_flight: &'w [InFlightCommand],
+    /// See [`CommandSummary::touched`].
+    touched: Option<&'w IdentitySet>,
 }
 
 /// Answers queries, and keeps their findings and their coverage.
@@ -190,7 +179,7 @@ impl<'a> Executor<'a> {
         }
     }
 
-    /// Returns the store of the system under check in a world. It is restored only if the last call was about another.
+    /// Returns the result of [`Executor::restore`], and keeps it, because several queries in a row need the same world.
     pub(super) fn store(&mut self, world: &Unpacked) -> Result<OpaqueWorld, Unfit> {
         let packed = world.packed();
         if let Some((_, store)) = self.restored.as_ref().filter(|(last, _)| *last == packed) {
@@ -214,8 +203,10 @@ impl<'a> Executor<'a> {
         if is_plain { Ok(packed) } else { Err(Unfit::System) }
     }
 
-    /// Evaluates the built-in rules over worlds, and returns those that the world exercises. If it violates one,
-    /// only a search without a cache can find the nearest such world.
+    /// Evaluates the built-in rules over worlds, and returns those that the world exercises.
+    ///
+    /// A violation gives [`Unfit::System`] and no finding. The search calls this for few of its worlds, so only a
+    /// search without a cache can find the nearest world with that violation.
     pub(super) fn check_world(&mut self, store: OpaqueWorld) -> Result<RuleSet, Unfit> {
         self.lockstep.start_at(&SystemState::idle(store));
         let (graph, _) = self.lockstep.finish();
@@ -272,23 +263,8 @@ impl<'a> Executor<'a> {
         let rows = rows.ok_or(Unfit::System)?;
         let touched = self.touched(command, &rows);
 
-        let mut reached = BTreeMap::new();
-        for (action, after) in steps.into_iter().filter(|(_, after)| after.number != ORIGIN) {
-            let rows_after = graph.rows(after.number).ok_or(Unfit::System)?;
-            let packed = self.pack(&rows_after, &after.world)?;
-            let flipped = packed.xor(&world.packed());
-            let action = LocalAction::new(action, &state.flights);
-
-            // The cache key contains only the rows that the declaration lets the step change.
-            if !self.identities.owners(&flipped).all(|owner| self.may_change(command, touched.as_ref(), owner)) {
-                return Err(Unfit::System);
-            }
-
-            let answer = if rows_after == rows { None } else { after.answer };
-            self.transitions.push(Transition { flipped, action, answer });
-            reached.entry(after.number).or_insert(LocalSuccessor { action, packed });
-        }
-
+        let start = CommandStart { command, world, rows: &rows, in_flight: &state.flights, touched: touched.as_ref() };
+        let reached = self.record_transitions(&start, &graph, steps)?;
         self.record_findings(id, &graph, &state.flights, &reached);
 
         if let Some(examples) = &mut self.examples {
@@ -301,11 +277,42 @@ impl<'a> Executor<'a> {
         // each world.
         exercised.remove(Builtin::FactsHold);
         exercised.remove(Builtin::OthersUntouched);
+        let tally = QueryTally { steps: graph.steps, exercised };
+        self.add_coverage(graph);
+        Ok(CommandSummary { tally, touched })
+    }
+
+    /// Appends a transition for each step that changes the world, and returns the successors.
+    fn record_transitions(
+        &mut self,
+        start: &CommandStart<'_>,
+        graph: &StateGraph,
+        steps: Vec<(Action, Successor)>,
+    ) -> Result<BTreeMap<LocalWorldId, LocalSuccessor>, Unfit> {
+        let mut reached = BTreeMap::new();
+        for (action, after) in steps.into_iter().filter(|(_, after)| after.number != ORIGIN) {
+            let rows_after = graph.rows(after.number).ok_or(Unfit::System)?;
+            let packed = self.pack(&rows_after, &after.world)?;
+            let flipped = packed.xor(&start.world.packed());
+            let action = LocalAction::new(action, start.in_flight);
+
+            // The cache key contains only the rows that the declaration lets the step change.
+            if !self.identities.owners(&flipped).all(|owner| self.may_change(start.command, start.touched, owner)) {
+                return Err(Unfit::System);
+            }
+
+            let answer = if rows_after == *start.rows { None } else { after.answer };
+            self.transitions.push(Transition { flipped, action, answer });
+            reached.entry(after.number).or_insert(LocalSuccessor { action, packed });
+        }
+        Ok(reached)
+    }
+
+    fn add_coverage(&mut self, graph: StateGraph) {
         self.coverage.cells.extend(graph.cells);
         self.coverage.moves.extend(graph.moves);
         self.coverage.states.extend(graph.states);
         self.coverage.event_faults.extend(graph.event_faults);
-        Ok(CommandSummary { tally: QueryTally { steps: graph.steps, exercised }, touched })
     }
 
     /// Returns true if a command may change the content of an identity, given the result of [`Executor::touched`].
@@ -317,25 +324,29 @@ impl<'a> Executor<'a> {
         }
     }
 
-    /// Records the witnesses in the graph of an execution that started in the world `id` of the search. `reached` has
-    /// the successors, by their numbers in that graph.
+    /// Records the witnesses in the graph of an execution that started in the world `id` of the search.
     fn record_findings(
         &mut self,
         id: WorldId,
         graph: &StateGraph,
         in_flight: &[InFlightCommand],
-        reached: &BTreeMap<WorldId, LocalSuccessor>,
+        reached: &BTreeMap<LocalWorldId, LocalSuccessor>,
     ) {
         for rule in (0..graph.rules()).map(RuleId) {
             let record = graph.record(rule);
             for (witness, is_error) in [(record.decided, false), (record.meaningless, true)] {
                 let Some(witness) = witness else { continue };
-                // There is no successor if the witness is the origin, or a step from it.
-                let successor = reached.get(&witness.world);
-                let step_there = successor.map(|successor| successor.action);
-                let after = successor.map(|successor| successor.packed.clone());
-                let action = witness.act.map(|action| LocalAction::new(action, in_flight)).or(step_there);
-                let witness = action.map_or(WitnessAt::World, |action| WitnessAt::Step { action, after });
+                let witness = match (witness.act, reached.get(&witness.world)) {
+                    // Steps are taken only from the origin.
+                    (Some(action), _) => {
+                        WitnessAt::Step { action: LocalAction::new(action, in_flight), part: StepPart::Itself }
+                    }
+                    (None, Some(LocalSuccessor { action, packed })) => {
+                        WitnessAt::Step { action: *action, part: StepPart::WorldAfter(packed.clone()) }
+                    }
+                    // The only world that is no successor is the origin.
+                    (None, None) => WitnessAt::World,
+                };
                 let finding = RuleFinding { world: id, witness, detail: record.detail.clone() };
                 self.record(FindingKey { rule, is_error }, finding);
             }

@@ -229,6 +229,7 @@ impl<'a> Grounder<'a> {
     }
 
     /// Grounds a value for each identity. It is absent unless the row exists and satisfies the condition.
+    /// [`GroundOp::Sum`] and [`GroundOp::Unique`] skip an absent operand.
     fn selected(&mut self, rows: &Rows, value: impl Fn(&mut Self) -> GroundTerm) -> Vec<GroundTerm> {
         self.each_row(rows.entity, |this, _, exists| {
             let condition = this.expr(&rows.condition);
@@ -241,8 +242,9 @@ impl<'a> Grounder<'a> {
     /// Grounds a path whose value must be present.
     pub(super) fn present(&mut self, path: &Path) -> GroundTerm {
         let value = self.path(path);
-        // `Present` can fail, which blocks simplifications. So it is left out where the value is never absent.
-        let is_required = match (&path.root, path.steps.as_slice()) {
+        // `Present` can fail, which blocks simplifications. So it is left out in the common cases in which the value is
+        // never absent. In any other such case, as for a required field of `self`, it is redundant but correct.
+        let is_never_absent = match (&path.root, path.steps.as_slice()) {
             (Root::Bound(depth), [Step::Slot(Slot::Field(field))]) => {
                 let entity = self.system.entity(self.identities.entity(self.bound[*depth]));
                 !entity.field(*field).optional
@@ -250,29 +252,53 @@ impl<'a> Grounder<'a> {
             (_, [Step::Slot(Slot::Key | Slot::State)]) => true,
             _ => false,
         };
-        if is_required { value } else { self.terms.apply(GroundOp::Present, &[value]) }
+        if is_never_absent { value } else { self.terms.apply(GroundOp::Present, &[value]) }
     }
 
-    /// Grounds a path whose value may be absent. Only `Step::Field` reads the value so far, and it is never the first
-    /// step. So the fold never uses its initial `ERROR`.
+    /// Grounds a path whose value may be absent. Its first step reads a value from the root, and each further step
+    /// reads a field of the record so far.
     fn path(&mut self, path: &Path) -> GroundTerm {
-        path.steps.iter().fold(GroundTerm::ERROR, |value, step| match (&path.root, step) {
-            (_, Step::Input(index)) => {
-                self.input.map_or(GroundTerm::ERROR, |input| self.terms.value(input.0[*index].clone()))
-            }
-            (_, Step::Field(index)) => self.terms.apply(GroundOp::Field(*index), &[value]),
-            (Root::Element(depth), _) => self.terms.apply(GroundOp::Element(narrow(*depth)), &[]),
-            (_, Step::Element) => GroundTerm::ERROR,
+        let mut value = GroundTerm::ERROR;
+        for step in &path.steps {
+            value = match step {
+                // `input.address`
+                Step::Input(index) => {
+                    self.input.map_or(GroundTerm::ERROR, |input| self.terms.value(input.0[*index].clone()))
+                }
+                // `self.address`
+                Step::Slot(slot) => self.slot(&path.root, *slot),
+                // `item`, in a condition on the elements of a list
+                Step::Element => self.element(&path.root),
+                // `.city`, after any of these
+                Step::Field(index) => self.terms.apply(GroundOp::Field(*index), &[value]),
+            };
+        }
+        value
+    }
+
+    /// Grounds the element of a list that a root names. The term fails for any other root.
+    fn element(&mut self, root: &Root) -> GroundTerm {
+        let Root::Element(depth) = root else { return GroundTerm::ERROR };
+        self.terms.apply(GroundOp::Element(narrow(*depth)), &[])
+    }
+
+    /// Grounds the key, the state or a field of the row that a root names. The term fails if there is no such row.
+    fn slot(&mut self, root: &Root, slot: Slot) -> GroundTerm {
+        match (root, slot) {
+            // These two roots are values and no rows, so they stand for themselves: an element of a list, and the key
+            // `self.node + 1` in `Node[self.node + 1]`.
+            (Root::Element(_), _) => self.element(root),
             (Root::Key(_, key), _) => self.expr(key),
-            (Root::Bound(depth), Step::Slot(Slot::Key)) => {
+            // Each operand of a quantifier is about one identity, so its key is a constant.
+            (Root::Bound(depth), Slot::Key) => {
                 self.terms.value(Some(self.identities.key_value(self.bound[*depth]).clone()))
             }
-            (root, Step::Slot(slot)) => {
+            (_, _) => {
                 let exists = self.exists(root);
-                let column = self.column(root, *slot);
+                let column = self.column(root, slot);
                 self.branch(exists, column, GroundTerm::ERROR)
             }
-        })
+        }
     }
 
     /// Grounds the condition that a root names a row. A quantifier only binds rows that exist.

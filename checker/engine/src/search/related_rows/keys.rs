@@ -13,6 +13,10 @@
 //!
 //! A part too many only costs executions; a missing part makes the search unsound. A cached step is replayed by
 //! flipping bits, so a command's key must also have the whole content of each identity that the step changes.
+//!
+//! The [`Grounder`] translates expressions to terms by `expr` and `value`. Their result depends on its scope:
+//! `with_command` sets the inputs and `self`, `with_row` sets `self`, `with_bound` and `each_row` bind the row of a
+//! quantifier, and `with_writes` makes them read the world after a step.
 
 use crate::rules::compiled::CompiledRules;
 use crate::search::related_rows::ground::{Grounder, RowWrite};
@@ -43,14 +47,24 @@ pub(super) struct KeySettings<'a> {
     pub(super) stuttering: StutteringKey,
 }
 
+/// The place in a command's key that has the whole content of the addressed row, when a certain outcome answers.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum RowInKey {
+    /// The first part of the key, which all outcomes share.
+    ForAllOutcomes,
+    /// The part of this outcome, because it changes a row or emits an event.
+    ForThisOutcome,
+    /// None: the outcome stutters, and the key has only the state of the row and the values that are read.
+    OnlyState,
+}
+
 /// An outcome of a command that addresses a certain row.
 #[derive(Clone, Copy)]
 struct AddressedOutcome {
     command: CommandId,
     outcome: OutcomeId,
     row: Identity,
-    /// True if the key has the whole content of that row whenever this outcome answers.
-    is_row_in_key: bool,
+    row_in_key: RowInKey,
 }
 
 impl<'a> Grounder<'a> {
@@ -103,18 +117,24 @@ impl<'a> Grounder<'a> {
         let mut of_answering_outcome = GroundTerm::ERROR;
         for (position, outcome) in command.outcomes.iter().enumerate().rev() {
             let guard = outcome.guard.as_ref().map_or(GroundTerm::TRUE, |guard| self.expr(guard));
-            let is_row_in_key = always_has_row || !is_stuttering(outcome);
-            let addressed = AddressedOutcome { command: id, outcome: OutcomeId(position), row, is_row_in_key };
+            let row_in_key = if always_has_row {
+                RowInKey::ForAllOutcomes
+            } else if is_stuttering(outcome) {
+                RowInKey::OnlyState
+            } else {
+                RowInKey::ForThisOutcome
+            };
+            let addressed = AddressedOutcome { command: id, outcome: OutcomeId(position), row, row_in_key };
 
             let mut parts = self.outcome_key(settings, addressed);
-            if is_row_in_key && !always_has_row {
+            if row_in_key == RowInKey::ForThisOutcome {
                 parts.push(self.content(row));
             }
             let of_outcome = self.tuple(&parts);
             of_answering_outcome = self.branch(guard, of_outcome, of_answering_outcome);
         }
 
-        // Coverage counts the outcomes in each state. The state is absent if the row is.
+        // Each key has at least the state, because coverage counts the outcomes in each. It is absent if the row is.
         let of_row = if always_has_row { GroundOp::Content(row) } else { GroundOp::Column(row, Slot::State) };
         let parts = [self.terms.apply(of_row, &[]), of_answering_outcome];
         self.tuple(&parts)
@@ -128,12 +148,16 @@ impl<'a> Grounder<'a> {
         let mut key = vec![self.terms.number(narrow(addressed.outcome.0))];
         key.extend(outcome.own_sources().map(|source| self.value(source)));
 
+        // The change of the addressed row needs no `write_key`: its new values are among `own_sources`, and
+        // `key_in_scope` adds its old content.
         let own_change =
             Change { entity: command.entity, effect: &outcome.effect, sets: &outcome.sets, clears: &outcome.clears };
         let own_write = self.write(own_change, addressed.row, GroundTerm::TRUE);
         let mut related_writes = Vec::new();
         for also in &outcome.also {
-            related_writes.extend(self.related_writes(also, &mut key));
+            let (writes, parts) = self.related_writes(also);
+            related_writes.extend(writes);
+            key.extend(parts);
         }
         key.extend(related_writes.iter().map(|write| self.write_key(write)));
 
@@ -144,23 +168,26 @@ impl<'a> Grounder<'a> {
         key
     }
 
-    /// Returns the changes of all rows that an `also` may name. Adds the values that choose its row to `key`.
-    fn related_writes(&mut self, also: &RelatedChange, key: &mut Vec<GroundTerm>) -> Vec<RowWrite> {
+    /// Returns the changes of all rows that an `also` may name, and the parts of the key that they do not cover.
+    fn related_writes(&mut self, also: &RelatedChange) -> (Vec<RowWrite>, Vec<GroundTerm>) {
         match &also.target {
             Target::One(lookup) => {
                 let (row_key, candidates) = self.candidates(lookup);
-                key.push(row_key);
+                let mut parts = vec![row_key];
                 let writes = candidates.iter().map(|row| self.related_write(also, row.identity, row.when)).collect();
                 // `also Seat[7] { create, set { ... } }` has no candidate until the search has met `Seat[7]`, so no
                 // write has its values. But they decide whether that creation fails.
-                key.extend(also.sources().map(|source| self.value(source)));
-                writes
+                parts.extend(also.sources().map(|source| self.value(source)));
+                (writes, parts)
             }
-            Target::Each { entity, condition } => self.each_row(*entity, |this, row, exists| {
-                let condition = this.expr(condition);
-                let when = this.branch(exists, condition, GroundTerm::FALSE);
-                this.related_write(also, row, when)
-            }),
+            Target::Each { entity, condition } => {
+                let writes = self.each_row(*entity, |this, row, exists| {
+                    let condition = this.expr(condition);
+                    let when = this.branch(exists, condition, GroundTerm::FALSE);
+                    this.related_write(also, row, when)
+                });
+                (writes, Vec::new())
+            }
         }
     }
 
@@ -214,7 +241,7 @@ impl<'a> Grounder<'a> {
         for (rule, premise) in self.system.rules.iter().zip(&settings.rules.premises) {
             let RuleBody::Step(body) = &rule.body else { continue };
             // A key that has each changed row also decides each rule that reads only its own row.
-            let is_decided = addressed.is_row_in_key && !body.condition.relates_rows();
+            let is_decided = addressed.row_in_key != RowInKey::OnlyState && !body.condition.relates_rows();
             if is_decided || !applies_to(body, addressed) {
                 continue;
             }

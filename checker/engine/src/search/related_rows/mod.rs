@@ -27,6 +27,14 @@
 //! Terms only decide which worlds share an answer; each answer comes from the interpreter and the code under check. The
 //! cache assumes that this code reads no more than the declaration says, and `answers` tests that. If the test fails,
 //! or the system does not fit for another reason, the engine searches without a cache.
+//!
+//! An attempt to search can end early at any depth of calls, so the reason travels as an error:
+//!
+//! | error | handled by | which |
+//! |---|---|---|
+//! | [`Unfit::Symmetry`] | [`search_all`] | starts again with another use of symmetry reduction |
+//! | [`Unfit::NewIdentities`] | [`with_all_identities`] | starts again with the keys that a command has computed |
+//! | [`Unfit::System`] | [`with_all_identities`] | gives up |
 
 mod answers;
 mod batch;
@@ -150,6 +158,9 @@ fn with_all_identities<T>(task: &Task, mut search: impl FnMut(&BTreeSet<RowKey>)
 ///  visited        the rest of       the next level,
 ///                 this level        as far as it is found
 /// ```
+///
+/// Other modules add methods: `batch` has `visit`, `graph` has `unpacked`, and `symmetry::search` has `new_in_mode`,
+/// `fill_class` and `find_real_paths`.
 struct RelatedRows<'a> {
     task: &'a Task,
     cache: AnswerCache<'a>,
@@ -212,19 +223,21 @@ impl<'a> RelatedRows<'a> {
 
     /// Visits all worlds, level by level. After a limit, it still evaluates the rules in those that it has found.
     ///
-    /// Fails with [`Unfit::Symmetry`] as soon as the search should use symmetry reduction in another way: at once if the
-    /// options ask for it, and else once the search has become large.
+    /// Fails with [`Unfit::Symmetry`] as soon as the search should use symmetry reduction in another way.
     fn search_once(
         task: &'a Task,
         keys: &BTreeSet<RowKey>,
         purpose: Purpose,
         mode: &mut SymmetryMode,
     ) -> Result<Self, Unfit> {
-        mode.decide(task, 0)?;
+        // The options may ask for the reduction from the start.
+        mode.decide(task, 0);
         let mut search = Self::new_in_mode(task, keys, purpose, mode)?;
         while search.visit_next_batch()? {
-            if search.stop.is_none() && !search.must_fail_fast() {
-                mode.decide(task, search.worlds.len())?;
+            let goes_on = search.stop.is_none() && !search.must_fail_fast();
+            if goes_on && mode.decide(task, search.worlds.len()) {
+                // The search has become large, so it starts again with the reduction.
+                return Err(Unfit::Symmetry(mode.clone()));
             }
         }
         search.find_real_paths()?;
@@ -245,10 +258,12 @@ impl<'a> RelatedRows<'a> {
         let task = self.task;
         let found_before = self.worlds.len();
         let expanded_before = self.expanded;
-        if self.level.start == found_before {
+        let has_visited_all = self.level.start == found_before;
+        if has_visited_all {
             return Ok(false);
         }
         if self.level.is_empty() {
+            // The worlds that the finished level has found form the next one.
             self.level.end = found_before;
             self.depth += 1;
         }
@@ -261,12 +276,15 @@ impl<'a> RelatedRows<'a> {
 
         let batch = self.level.start..self.level.start + terms::narrow(self.batch_size());
         self.level.start = batch.end;
+        // This appends new successors to `worlds`. Unless `stop` is set, it also moves `expanded` to the batch's end.
         self.visit(batch)?;
         task.watch.found((self.worlds.len() - found_before).into(), self.depth + 1);
         task.watch.expanded((self.expanded - expanded_before).into());
         Ok(true)
     }
 
+    /// Returns the first that applies of: an interruption or the time limit, the limit of memory, that of depth or of
+    /// worlds, and a violation.
     fn reason_to_stop(&self) -> Option<Stop> {
         self.task
             .over()
@@ -275,12 +293,14 @@ impl<'a> RelatedRows<'a> {
             .or_else(|| self.must_fail_fast().then_some(Stop::Violation))
     }
 
+    /// Returns the number of worlds of the next batch. `stop` must be up to date.
     fn batch_size(&self) -> usize {
         let task = self.task;
         let growing = FIRST_BATCH + self.level.start as usize / VISITED_PER_BATCH_WORLD;
         let mut size = growing.min(MAX_BATCH_STEPS / task.commands.len().max(MIN_STEPS_PER_WORLD));
         if let (Some(limit), None) = (task.limits.worlds, self.stop) {
-            // The limit applies before each world, so only the last world of a batch may reach it.
+            // The limit applies before each world, so only the last world of a batch may reach it. Without a stop,
+            // there are fewer worlds than the limit, so the difference is positive.
             size = size.min((limit - self.worlds.len() as usize) / self.max_successors());
         }
         size.clamp(1, self.level.len())
@@ -290,6 +310,7 @@ impl<'a> RelatedRows<'a> {
     /// and each command in flight can be executed.
     fn max_successors(&self) -> usize {
         let identities = self.cache.identities();
+        // For each entity, `late` has the number of commands that may be in flight to one row.
         let in_flight = identities.all().map(|row| self.task.late[identities.entity(row).0]);
         in_flight.fold(2 * self.task.commands.len() + 1, usize::saturating_add)
     }

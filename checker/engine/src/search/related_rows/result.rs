@@ -8,7 +8,7 @@ use crate::limits::Stop;
 use crate::liveness::{self, LivenessResult};
 use crate::rules::{Builtin, RuleId, Ruling};
 use crate::search::related_rows::RelatedRows;
-use crate::search::related_rows::execute::{FindingKey, LocalAction, RuleFinding, WitnessAt};
+use crate::search::related_rows::execute::{FindingKey, LocalAction, RuleFinding, StepPart, WitnessAt};
 use crate::search::related_rows::identities::Packed;
 use crate::search::related_rows::symmetry::SymmetryMode;
 use crate::state_graph::{PathStep, StateGraph, WorldId};
@@ -26,13 +26,7 @@ struct FindingPath {
 impl RelatedRows<'_> {
     /// Checks the liveness rules, and returns the result of the search.
     pub(super) fn result(&mut self, mode: SymmetryMode) -> Result<Explored, String> {
-        // The search for cycles needs further memory. The result is incomplete anyway, so it proves no liveness rule.
-        let mut liveness = if self.stop == Some(Stop::Memory) {
-            LivenessResult::default()
-        } else {
-            liveness::check(self.task, &[&*self])?
-        };
-        liveness.rulings.insert(Builtin::RowsComeBack.into(), liveness::check_resettable(&self.task.system, self));
+        let mut liveness = self.check_liveness()?;
         let mut rulings = Vec::new();
         for rule in (0..self.executor().rules.count).map(RuleId) {
             rulings.push(match liveness.rulings.remove(&rule) {
@@ -43,14 +37,7 @@ impl RelatedRows<'_> {
 
         let identities = self.cache.identities();
         let contents = identities.all().map(|row| (identities.entity(row), identities.contents_of(row))).collect();
-        let executed = self.cache.answers.executed;
-        let (method, symmetry_obstacles) = match (&self.reduction, mode) {
-            (Some(reduction), _) => {
-                (Method::Classes { executed, classes: self.worlds.len().into() }, reduction.obstacles())
-            }
-            (None, SymmetryMode::Off(reasons)) => (Method::Joined(executed), reasons),
-            (None, _) => (Method::Joined(executed), Vec::new()),
-        };
+        let (method, symmetry_obstacles) = self.method(mode);
 
         let coverage = std::mem::replace(&mut self.executor_mut().coverage, StateGraph::new(0));
         Ok(Explored {
@@ -68,6 +55,35 @@ impl RelatedRows<'_> {
             contents,
             sliced: None,
         })
+    }
+
+    /// Checks the rules that need the whole graph: the liveness rules, and that resettable rows can come back.
+    fn check_liveness(&self) -> Result<LivenessResult, String> {
+        // The search for cycles needs further memory. The result is incomplete anyway, so it proves no liveness rule.
+        let mut liveness = if self.stop == Some(Stop::Memory) {
+            LivenessResult::default()
+        } else {
+            liveness::check(self.task, &[self])?
+        };
+
+        // This built-in rule gets its ruling after any limit, that of memory too.
+        liveness.rulings.insert(Builtin::RowsComeBack.into(), liveness::check_resettable(&self.task.system, self));
+        Ok(liveness)
+    }
+
+    /// Returns the method that the report names, and the reasons why symmetry reduction swapped fewer keys, or none.
+    fn method(&self, mode: SymmetryMode) -> (Method, Vec<String>) {
+        let executed = self.cache.answers.executed;
+        if let Some(reduction) = &self.reduction {
+            return (Method::Classes { executed, classes: self.worlds.len().into() }, reduction.obstacles());
+        }
+
+        let obstacles = match mode {
+            SymmetryMode::Off(reasons) => reasons,
+            // An undecided search has never asked for the reduction. One in the mode `On` has it, and returns above.
+            SymmetryMode::Undecided | SymmetryMode::On(_) => Vec::new(),
+        };
+        (Method::Joined(executed), obstacles)
     }
 
     /// Takes the findings about a rule out of the search, and returns them with their paths.
@@ -102,13 +118,15 @@ impl RelatedRows<'_> {
         Ok(Some(FindingPath { first, steps, detail: finding.detail }))
     }
 
-    /// Returns a shortest path that ends with the witness of a finding.
+    /// Returns a shortest path that ends with the *witness* of a finding: the world or the step that it is about.
     pub(super) fn path_to_finding(&mut self, finding: &RuleFinding) -> Option<Vec<PathStep>> {
         match &finding.witness {
             WitnessAt::World => self.shortest_path(finding.world),
-            // The search has visited that world too, perhaps by an earlier step than this one.
-            WitnessAt::Step { after: Some(after), .. } => self.shortest_path(self.worlds.find(after.words())?),
-            WitnessAt::Step { action, after: None } => {
+            // The witness is a world, so any step into it will do. The search may have reached it by an earlier one.
+            WitnessAt::Step { part: StepPart::WorldAfter(after), .. } => {
+                self.shortest_path(self.worlds.find(after.words())?)
+            }
+            WitnessAt::Step { action, part: StepPart::Itself } => {
                 let mut path = self.shortest_path(finding.world)?;
                 path.push(self.path_step(finding.world, *action, None));
                 Some(path)

@@ -7,7 +7,6 @@
 //! of the plain search.
 
 use super::renamings::Renamings;
-use crate::search::related_rows::identities::Unfit;
 use crate::state_graph::WorldId;
 use crate::task::Task;
 use selvedge_spec::ir::RuleBody;
@@ -28,15 +27,18 @@ pub(in crate::search::related_rows) enum SymmetryMode {
 }
 
 impl SymmetryMode {
-    /// Decides once a search has found enough worlds. The error asks to start again with the reduction.
-    pub(in crate::search::related_rows) fn decide(&mut self, task: &Task, found: WorldId) -> Result<(), Unfit> {
-        if matches!(self, Self::Undecided) && task.wants_symmetry(found.into()) {
-            match check_reduction(task) {
-                Ok(()) => return Err(Unfit::Symmetry(Self::On(0))),
-                Err(reasons) => *self = Self::Off(reasons),
-            }
+    /// Replaces `Undecided` by `On` or `Off` once a search has found enough worlds. Returns true if this call has
+    /// switched the reduction on.
+    pub(in crate::search::related_rows) fn decide(&mut self, task: &Task, found: WorldId) -> bool {
+        if !matches!(self, Self::Undecided) || !task.wants_symmetry(found.into()) {
+            return false;
         }
-        Ok(())
+
+        *self = match check_reduction(task) {
+            Ok(()) => Self::On(0),
+            Err(reasons) => Self::Off(reasons),
+        };
+        matches!(self, Self::On(_))
     }
 }
 

@@ -4,14 +4,13 @@
 //! visits one *representative* of each class. To find it, the search renames the *content* of each key: its row, and
 //! the commands in flight to it. Threads only read cached results of that, so one thread has to *learn* them first.
 //!
-//! [`Unfit::Symmetry`] is no failure, but asks to start again in another mode: with the reduction once the search is
-//! large, with fewer renamings if representatives are too expensive, or without the reduction if the code is not
-//! symmetric.
+//! The result of a renaming is an *image*, and the representative is the *canonical* image. A world is stored as bits
+//! (`Packed`, or its `words`), and renamed as a list with the number of each content (`Unpacked`, or its `contents`).
 
 use super::images::ContentImages;
 use super::{Reduction, SymmetryMode};
 use crate::search::related_rows::execute::Executor;
-use crate::search::related_rows::identities::{Packed, RowKey, Unfit, Unpacked};
+use crate::search::related_rows::identities::{Identities, Packed, RowKey, Unfit, Unpacked};
 use crate::search::related_rows::worlds::VisitedWorlds;
 use crate::search::related_rows::{Purpose, RelatedRows};
 use crate::state_graph::{PathStep, WorldId};
@@ -31,16 +30,24 @@ impl<'a> RelatedRows<'a> {
         let first = std::mem::replace(&mut search.worlds, VisitedWorlds::new());
         let identities = &mut search.cache.answers.executor.identities;
         for id in 0..first.len() {
-            let world = identities.unpack(first.get(id));
-            let representative = reduction.learn_representative(identities, world.contents())?;
-            search.worlds.insert_first(identities.with_contents(&representative).packed().words());
+            search.worlds.insert_first(reduction.packed_representative(identities, first.get(id))?.words());
         }
+        // Renaming may have numbered new contents, for which a world needs more bits.
         search.worlds.widen(identities.width());
         Ok(Self { level: 0..search.worlds.len(), reduction: Some(reduction), ..search })
     }
 
     /// Adds everything that threads need to visit a representative: the answers in that world, and the renamed contents
     /// that they will look up to find the size of its class and the representatives of its successors.
+    ///
+    /// | a thread looks up | which is cached by |
+    /// |---|---|
+    /// | the answers of the commands and rules | `Reduction::fill` |
+    /// | the images that give the size of the class, and the redundant steps | `Reduction::learn` |
+    /// | the images that give the representative of a successor | `Reduction::learn_successor` |
+    ///
+    /// The last two must cover all lookups of [`Reducer::reduce`](super::Reducer::reduce), which otherwise gives no
+    /// result for this world.
     pub(in crate::search::related_rows) fn fill_class(&mut self, id: WorldId, world: &Unpacked) -> Result<(), Unfit> {
         let Some(reduction) = &mut self.reduction else { return Ok(()) };
 
@@ -49,8 +56,8 @@ impl<'a> RelatedRows<'a> {
         reduction.fill(&mut self.cache, id, world.contents(), takes_steps)?;
         let successors = if takes_steps { self.cache.successors(id, world)? } else { Vec::new() };
 
-        // These are the lookups of `Reducer::reduce`. Here, whatever they lack is computed and cached.
         let Executor { identities, transitions, .. } = &mut self.cache.answers.executor;
+        // The canonical image is this world again, but it comes with the swaps that leave the world unchanged.
         let canonical = reduction.learn(identities, world.contents(), ContentImages::canonical_image)?;
         for (successor, transition) in successors {
             // If two seats are alike, selling the second leads into the same class as selling the first. Threads skip
@@ -78,9 +85,8 @@ impl<'a> RelatedRows<'a> {
     /// Finds a real path to some world of the same class as this one.
     pub(in crate::search::related_rows) fn real_path_to_class(&mut self, world: &Packed) -> Option<Vec<PathStep>> {
         let identities = &mut self.cache.answers.executor.identities;
-        let world = identities.unpack(world.words());
-        let representative = self.reduction.as_mut()?.learn_representative(identities, world.contents()).ok()?;
-        let last = self.worlds.find(identities.with_contents(&representative).packed().words())?;
+        let representative = self.reduction.as_mut()?.packed_representative(identities, world.words()).ok()?;
+        let last = self.worlds.find(representative.words())?;
 
         let representatives = self.representatives_to(last);
         let (path, _) = self.reduction.as_mut()?.real_steps(&mut self.cache, &representatives).ok()?;
@@ -94,6 +100,15 @@ impl<'a> RelatedRows<'a> {
     }
 }
 
+impl Reduction<'_> {
+    /// Returns the representative of a packed world, and learns the images that this needs.
+    fn packed_representative(&mut self, identities: &mut Identities, words: &[u64]) -> Result<Packed, Unfit> {
+        let world = identities.unpack(words);
+        let representative = self.learn_representative(identities, world.contents())?;
+        Ok(identities.with_contents(&representative).packed())
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -103,7 +118,8 @@ mod tests {
     use selvedge_tests::schedules::on_all;
     use std::sync::Arc;
 
-    /// After expensive representatives, the search starts again with one more split, until nothing is swapped.
+    /// A *block* is a set of interchangeable values, and a *split* halves the largest. If representatives are too
+    /// expensive, the search starts again with one more split, until nothing is swapped.
     #[test]
     fn split_blocks_give_more_classes_and_the_same_answers() {
         on_all(|| {

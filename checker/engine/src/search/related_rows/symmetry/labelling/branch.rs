@@ -5,6 +5,10 @@
 //! gives an *image* of the world. An *automorphism* of a node is a renaming that changes neither the world nor any cell
 //! of the node. The *orbit* of an atom consists of the atoms to which these automorphisms map it.
 //!
+//! *Refinement* splits the cells of a node by hashes of the rows in which the atoms occur. A node is a *leaf* if the
+//! order within its cells does not change the image, so a leaf may have cells of several atoms. A *search* finds the
+//! least image of all leaves below a node. A *descent* only follows first children, and so gives one image cheaply.
+//!
 //! # The count is exact
 //!
 //! 1. *Equal images below the children of `a` and `b` put `a` and `b` into one orbit.* Renaming by the labels of one
@@ -13,7 +17,7 @@
 //! 2. *The children of one orbit have the same least image.* The tree does not depend on names, so an automorphism that
 //!    maps `a` to `b` maps the leaves below one child to leaves below the other, with the same images.
 //! 3. The loop in [`Labeller::branch`] keeps three things true of the atoms that it has passed:
-//!    - `least` is the result for the child of `chosen`, and none of their children has a smaller image.
+//!    - `least` has the image and the count for the child of `chosen`, and none of their children has a smaller image.
 //!    - `orbits` unites only atoms of one orbit. That holds for the orbits from any child too, because an automorphism
 //!      of a child is one of the node.
 //!    - Each of them that is in the orbit of `chosen` is united with it. If such an atom is skipped, it is united with
@@ -25,9 +29,10 @@
 //!
 //! # Example
 //!
-//! Seven rows form the circles `a → b → a` and `c → d → e → c`, with `x` and `y` apart. Refinement cannot tell the
-//! circles apart, so the node has the cells `{x y} {a b c d e}`. Every leaf keeps the cell `{x y}`, and has 2
-//! automorphisms.
+//! Five rows refer to each other in the circles `a → b → a` and `c → d → e → c`. Two more, `x` and `y`, are equal and
+//! take part in no reference. Refinement cannot tell the circles apart, so the node has the cells `{x y} {a b c d e}`.
+//! The order of `x` and `y` never matters, so every leaf keeps their cell, and has 2 automorphisms. The order in the
+//! other cell does, so the node has a child for each of its atoms.
 //!
 //! | atom | action | `orbits` afterwards |
 //! |---|---|---|
@@ -48,16 +53,18 @@ impl<F: Fn(&Labels) -> Option<Vec<u32>>> Labeller<'_, F> {
     /// Searches below a node that has a child for each atom of `cell`.
     pub(super) fn branch(&mut self, cells: &AtomCells, cell: CellId) -> Result<SearchedSubtree, LabellingGap> {
         let atoms = cells.atoms_in(cell);
+        // Until the loop ends, `least.automorphisms` counts those of the child of `chosen`.
         let mut chosen = atoms[0];
         let SearchedSubtree { mut least, mut orbits } = self.search(cells.child(cell, 0))?;
 
         for (index, atom) in atoms.iter().enumerate().skip(1) {
-            // By (2), such a child has the same least image as the earlier one.
+            // The children of one orbit have the same least image (2), so the first stands for all.
             if atoms[..index].iter().any(|earlier| orbits.are_united(*earlier, *atom)) {
                 continue;
             }
 
-            // One descent is much cheaper than a search, and by (1) it often finds the atom in the orbit of `chosen`.
+            // An equal image puts the atom into the orbit of `chosen` (1). One descent often shows that, and saves
+            // the search.
             let labels = self.descend(cells.child(cell, index));
             if self.image(&labels)? == least.image {
                 orbits.add_automorphism(&least.labels, &labels);
@@ -68,6 +75,7 @@ impl<F: Fn(&Labels) -> Option<Vec<u32>>> Labeller<'_, F> {
             orbits.merge(&child.orbits);
             match child.least.image.cmp(&least.image) {
                 Ordering::Less => {
+                    // The count of this child replaces the earlier one, together with the image.
                     chosen = *atom;
                     least = child.least;
                 }
@@ -76,7 +84,7 @@ impl<F: Fn(&Labels) -> Option<Vec<u32>>> Labeller<'_, F> {
             }
         }
 
-        // By (4), this turns the count for the child of `chosen` into that for the node.
+        // The node has as many automorphisms as the child of `chosen`, times the size of that atom's orbit (4).
         let orbit_size = atoms.iter().filter(|atom| orbits.are_united(**atom, chosen)).count();
         least.automorphisms.multiply(to_byte(orbit_size));
         Ok(SearchedSubtree { least, orbits })
