@@ -39,6 +39,11 @@ impl Observation {
         is_overflow(system, entity, state) || is_merged(system, entity, state)
     }
 
+    /// Returns true if it is a reached outcome, move or state.
+    pub(crate) fn is_about_coverage(self) -> bool {
+        self.rule().is_none()
+    }
+
     /// Returns the rule that it is about; `None` if it is about coverage.
     pub(crate) fn rule(self) -> Option<RuleId> {
         match self {

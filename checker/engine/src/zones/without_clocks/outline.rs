@@ -10,6 +10,16 @@
 //!
 //! The search runs in *rounds*. Each ends at the first violation, and the next leaves that rule out. So a design that
 //! rests on its durations goes to zones before the runs that exist only without clocks have cost much.
+//!
+//! Each rule is either *searched* or *left out*. Add `never expired_early`, which only a run without clocks violates:
+//!
+//! | rule | round 1 | round 2 | `Decides` is possible |
+//! |---|---|---|---|
+//! | `sold_twice` | searched | searched to the end | no, so it is proved |
+//! | `paid_late` | left out | left out | yes |
+//! | `expired_early` | searched, and gets a path | left out | yes |
+//!
+//! A `reach` rule that gets a path stays searched, and is possibly decided because of that path.
 
 use super::paths::PathFinder;
 use super::rounds::{AfterRound, DividedRules, finding};
@@ -50,12 +60,10 @@ impl UntimedOutline {
     ) -> Result<Option<Self>, String> {
         let mut rules = DividedRules::new(input, untimed);
         loop {
-            let skips_open_rule = rules.leaves_open_rule_to_zones(check);
-            if skips_open_rule && rules.searched().is_empty() {
-                return Ok(None);
-            }
+            let Some(round) = rules.begin_round(check) else { return Ok(None) };
 
             let task = UntimedTask::new(input.task, first, untimed, rules.searched(), bytes)?;
+            // There is no result if the system does not fit the search for related rows, which caches its steps.
             let Some((mut search, explored, examples)) = ExampleSearch::run(&task.task)? else { return Ok(None) };
             if must_leave_all_to_zones(input, &search, &explored) {
                 return Ok(None);
@@ -63,7 +71,7 @@ impl UntimedOutline {
 
             let mut paths = PathFinder::new(check, input, first, &task);
             confirm_findings(&mut paths, &explored, rules.searched())?;
-            match rules.end_round(paths.check, input, &explored, skips_open_rule) {
+            match rules.end_round(round, paths.check, input, &explored) {
                 AfterRound::Repeat => {}
                 AfterRound::LeaveToZones => return Ok(None),
                 AfterRound::Finish => {
@@ -148,10 +156,10 @@ fn possible_observations(
     let mut possible = BTreeSet::new();
 
     // The rounds have seen these paths, premises, outcomes, moves and states.
-    possible.extend(rules.decided().map(Observation::Decides));
+    possible.extend(rules.with_path().map(Observation::Decides));
     let searched = rules.searched().iter().copied().map(RuleId::declared);
     possible.extend(searched.filter(|rule| explored.rulings[rule.0].exercised > 0).map(Observation::Exercises));
-    possible.extend(examples.observed.keys().filter(|observation| observation.rule().is_none()));
+    possible.extend(examples.observed.keys().filter(|observation| observation.is_about_coverage()));
 
     // The last round says nothing about the rules that it has left out, nor whether time passes. Only a timer without
     // delay can stop time.

@@ -3,6 +3,7 @@
 //! The search without clocks has every real run, and more. It runs in *rounds*, each of which ends at the first
 //! violation. That violation may not be real, so the rule is then *left out*: it goes to zones, unless a real run
 //! decides it. The next round searches the remaining rules. A rule that reads the clock is left out from the start.
+//! A rule that is left out is *open* as long as no real run has decided it.
 
 use crate::explored::Explored;
 use crate::limits::Stop;
@@ -14,6 +15,13 @@ use selvedge_spec::internal::WithoutClocks;
 use selvedge_spec::ir::{RuleBody, System};
 use std::collections::{BTreeMap, BTreeSet};
 
+/// A round that has begun.
+#[derive(Clone, Copy)]
+pub(super) struct Round {
+    /// True if a rule was open at its start. The round does not check that rule.
+    skips_open_rule: bool,
+}
+
 /// The action that follows a round.
 pub(super) enum AfterRound {
     /// Search again, without the rules that this round has violated.
@@ -24,15 +32,16 @@ pub(super) enum AfterRound {
     Finish,
 }
 
-/// The indices of the declared rules that apply to the bound, apart from those about coverage.
+/// The indices of the declared rules that apply to the bound, apart from those about coverage. Each is either searched
+/// or left out.
 pub(super) struct DividedRules {
     /// The rules that the next round checks.
     searched: BTreeSet<usize>,
     /// The rules that only zones or a real run can decide.
     left_out: BTreeSet<usize>,
-    /// The rules for which some round has found a violation or an example, each with the number of commands on its
-    /// shortest path there.
-    decided: BTreeMap<RuleId, usize>,
+    /// The rules for which some round has found a violation or an example, real or not, each with the number of
+    /// commands on its shortest path there. They may be searched or left out.
+    least_path_lengths: BTreeMap<RuleId, usize>,
 }
 
 impl DividedRules {
@@ -42,7 +51,7 @@ impl DividedRules {
         let applicable = (0..system.rules.len())
             .filter(|index| input.rules.kinds[*index].is_some() && !is_coverage(system, RuleId::declared(*index)));
         let (left_out, searched) = applicable.partition(|index| !is_searchable(system, untimed, *index));
-        Self { searched, left_out, decided: BTreeMap::new() }
+        Self { searched, left_out, least_path_lengths: BTreeMap::new() }
     }
 
     pub(super) fn searched(&self) -> &BTreeSet<usize> {
@@ -53,31 +62,31 @@ impl DividedRules {
         self.left_out.iter().copied().map(RuleId::declared)
     }
 
-    /// Iterates over the rules for which some round has found a violation or an example.
-    pub(super) fn decided(&self) -> impl Iterator<Item = RuleId> {
-        self.decided.keys().copied()
+    /// Iterates over the rules for which some round has found a violation or an example, real or not.
+    pub(super) fn with_path(&self) -> impl Iterator<Item = RuleId> {
+        self.least_path_lengths.keys().copied()
     }
 
     /// Returns a number of commands below which no real path decides a rule.
     pub(super) fn least_path_length(&self, rule: RuleId) -> usize {
-        self.decided.get(&rule).copied().unwrap_or(0)
+        self.least_path_lengths.get(&rule).copied().unwrap_or(0)
     }
 
-    /// Returns true if a rule that is left out has no real run yet, so that only zones can decide it.
-    pub(super) fn leaves_open_rule_to_zones(&self, check: &ZoneCheck<'_>) -> bool {
-        self.left_out().any(|rule| !check.has_shown(Observation::Decides(rule)))
+    /// Begins a round. Returns `None` if it would be useless: it has no rule to check, and zones must run anyway.
+    pub(super) fn begin_round(&self, check: &ZoneCheck<'_>) -> Option<Round> {
+        let skips_open_rule = self.left_out().any(|rule| !check.has_shown(Observation::Decides(rule)));
+        if skips_open_rule && self.searched.is_empty() { None } else { Some(Round { skips_open_rule }) }
     }
 
     /// Notes the paths of a round, leaves out the rules that it has violated, and decides how to go on.
-    /// `skipped_open_rule` is the value that [`Self::leaves_open_rule_to_zones`] had before the round.
     pub(super) fn end_round(
         &mut self,
+        round: Round,
         check: &ZoneCheck<'_>,
         input: &ModelInput<'_>,
         explored: &Explored,
-        skipped_open_rule: bool,
     ) -> AfterRound {
-        self.decided.extend(path_lengths(explored, &self.searched));
+        self.least_path_lengths.extend(path_lengths(explored, &self.searched));
         let violated = violated_rules(input, explored, &self.searched);
         self.searched.retain(|index| !violated.contains(index));
         self.left_out.extend(&violated);
@@ -92,9 +101,11 @@ impl DividedRules {
             // No rule was left out, so another round would stop at the same violation.
             Stop::Violation if violated.is_empty() => AfterRound::LeaveToZones,
             Stop::Violation => AfterRound::Repeat,
-            // Zones do not go on after a round that has stopped, so the skipped rule would not be checked to this
-            // depth.
-            Stop::Depth if skipped_open_rule => AfterRound::LeaveToZones,
+            // The result of a round that has stopped is reported without a further search over zones. It would claim
+            // that all rules hold up to this depth, although nothing has checked the skipped rule.
+            Stop::Depth if round.skips_open_rule => AfterRound::LeaveToZones,
+            // After any other limit, such as that of time or memory, the result is reported as incomplete, unless the
+            // caller tries again with more memory.
             _ => AfterRound::Finish,
         }
     }

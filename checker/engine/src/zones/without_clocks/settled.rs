@@ -2,7 +2,8 @@
 //!
 //! An *observation* is something on which a verdict depends, such as a violated rule or a reached state. The search
 //! without clocks gives an *outline*: the *possible* observations, which include those of all real runs. A rule is
-//! *settled* once zones could change neither its verdict nor its path.
+//! *settled* once zones could change neither its verdict nor its path. The rules about *coverage* ask that every
+//! outcome, move or state is reached, and are settled together.
 //!
 //! For example, a rule is settled as proved if its violation is not possible and a real run has exercised it. It is
 //! settled as violated if a real run violates it in three commands, and no path without clocks is shorter.
@@ -28,9 +29,9 @@ impl UntimedOutline {
             return BTreeSet::new();
         }
 
-        let is_covered = !check.needs_real_runs_for(&self.possible_about(None));
+        let is_coverage_final = self.is_final(check, |observation| observation.is_about_coverage());
         let is_settled =
-            |rule: &RuleId| if is_coverage(system, *rule) { is_covered } else { self.settles(check, *rule) };
+            |rule: &RuleId| if is_coverage(system, *rule) { is_coverage_final } else { self.settles(check, *rule) };
         inserted((0..self.rule_count()).map(RuleId).filter(is_settled))
     }
 
@@ -45,7 +46,9 @@ impl UntimedOutline {
         if ruling.meaningless.is_some() {
             return true;
         }
-        let Some(path) = &ruling.decided else { return !check.needs_real_runs_for(&self.possible_about(Some(rule))) };
+        let Some(path) = &ruling.decided else {
+            return self.is_final(check, |observation| observation.rule() == Some(rule));
+        };
 
         // Only the violation of a declared safety rule needs a shortest path.
         let Some(declared) = written_rule(&check.task.system, rule) else { return true };
@@ -55,14 +58,15 @@ impl UntimedOutline {
             return true;
         }
 
-        // Both searches are breadth first, so each gives a length below which it would have found a path.
-        let least = self.rules.least_path_length(rule).max(check.depth as usize);
-        command_count(path) <= least
+        // Both searches are breadth first, so each gives a number of commands below which it would have found a path.
+        let least_without_clocks = self.rules.least_path_length(rule);
+        let least_in_zones = check.depth as usize;
+        command_count(path) <= least_without_clocks.max(least_in_zones)
     }
 
-    /// Returns the possible observations about a rule, or with `None` those about coverage.
-    fn possible_about(&self, rule: Option<RuleId>) -> BTreeSet<Observation> {
-        self.possible.iter().copied().filter(|observation| observation.rule() == rule).collect()
+    /// Returns true if no further real run for the selected possible observations could change a verdict.
+    fn is_final(&self, check: &ZoneCheck<'_>, is_selected: impl Fn(&Observation) -> bool) -> bool {
+        !check.needs_real_runs_for(&self.possible.iter().copied().filter(is_selected).collect())
     }
 
     pub(super) fn settles_all(&self, check: &ZoneCheck<'_>) -> bool {
@@ -82,7 +86,8 @@ impl UntimedOutline {
         }
     }
 
-    /// Returns the result of zones that have ended. The settled rules keep their verdicts even if that was at a limit.
+    /// Returns the result of zones, for when they have ended and the outline has settled only some rules. These keep
+    /// their verdicts even if zones ended at a limit.
     pub(super) fn add_to_result_of_zones(self, mut check: ZoneCheck<'_>) -> Explored {
         let settled = self.settled(&check);
         check.doubts.retain(|doubt, _| doubt.rule().is_none_or(|rule| !settled.contains(&rule)));
@@ -95,15 +100,21 @@ impl UntimedOutline {
         check.finish()
     }
 
-    /// Returns the result of this search, with the real runs of a check.
+    /// Returns the result of this search, for when it has settled all rules, or got at least as far as zones before a
+    /// limit. Only the real runs of the check are kept.
     pub(super) fn into_result(self, mut check: ZoneCheck<'_>) -> Explored {
         let Explored { worlds, steps, depth, stop, method, contents, symmetry_obstacles, .. } = self.explored;
+        // The counts of contents explain why a search is large. Those of zones serve if this search has none.
         let contents = if contents.is_empty() { std::mem::take(&mut check.contents) } else { contents };
+
+        // `finish` derives the rulings and the summary from these fields, in which worlds take the place of zones.
         check.forget_zones();
         check.zones = worlds;
         check.stop = stop;
         check.exercised = self.exercised;
         check.summary.method_without_clocks = Some(method);
+
+        // It only copies the other fields, so they are replaced afterwards.
         Explored { steps, depth, contents, symmetry_obstacles, ..check.finish() }
     }
 }

@@ -6,9 +6,11 @@
 //! A *stand-in* is the constant that the system without clocks stores in place of a value that depends on time.
 //!
 //! For example, the search has executed `Pay` on a hold whose `expires` is a stand-in. Here `expires` becomes a
-//! variable (a *slot*), and `Pay` is executed before and after that instant. Rows with slots are a *shape*.
-//! A fault is added to the *outline*, the set
-//! of all that real runs may show, so its rule cannot count as proved.
+//! variable (a *slot*), and `Pay` is executed before and after that instant. Rows with slots are a *shape*. A fault is
+//! added to the *outline*, the set of all that real runs may show, so its rule cannot count as proved.
+//!
+//! The search without clocks has commands of its own. Each is a *copy* of a real command, with one choice for the
+//! results of its comparisons with the clock.
 
 use super::outline::UntimedOutline;
 use super::paths::PathFinder;
@@ -37,6 +39,9 @@ pub(super) enum RepeatedSteps {
     RowsRefused,
 }
 
+/// The index of a command of the search without clocks.
+type CopyIndex = usize;
+
 /// A step in which a timer fires.
 struct TimerFiring {
     /// The index of the timer among the real commands.
@@ -46,7 +51,7 @@ struct TimerFiring {
 
 impl TimerFiring {
     /// Returns the step that a command of the search without clocks takes on these rows, if it fires a timer.
-    fn of(input: &ModelInput<'_>, untimed_task: &UntimedTask, rows: &World, copy: usize) -> Option<Self> {
+    fn of(input: &ModelInput<'_>, untimed_task: &UntimedTask, rows: &World, copy: CopyIndex) -> Option<Self> {
         let command = untimed_task.real_command(copy).get();
         let declared = input.command(command);
         let outcome = if declared.due.is_some() { untimed_task.outcome(rows, copy)? } else { return None };
@@ -60,7 +65,56 @@ impl TimerFiring {
     }
 }
 
-/// Adds the built-in rules to an outline.
+/// Repeats the steps of one world after another.
+struct StepTester<'a> {
+    input: &'a ModelInput<'a>,
+    untimed: &'a WithoutClocks,
+    untimed_task: &'a UntimedTask,
+    prober: Prober<'a>,
+    /// False if executing the system under check could show no fault, so that only the timers are tested.
+    needs_execution: bool,
+}
+
+impl<'a> StepTester<'a> {
+    fn new(input: &'a ModelInput<'a>, untimed: &'a WithoutClocks, untimed_task: &'a UntimedTask) -> Self {
+        let system = &*input.task.system;
+        // The interpreter cannot differ from the declaration, so executing it tests only `events_rebuild_rows`.
+        let needs_execution = !input.task.subject.interprets(system) || rebuilds_rows(system);
+        Self { input, untimed, untimed_task, prober: Prober::thorough(input), needs_execution }
+    }
+
+    /// Returns true if there is something to test in a world in which the search has executed these commands.
+    fn has_work(&self, copies: &[CopyIndex]) -> bool {
+        let is_timer = |copy: &CopyIndex| self.input.command(self.untimed_task.real_command(*copy).get()).due.is_some();
+        self.needs_execution || copies.iter().any(is_timer)
+    }
+
+    /// Returns the built-in rules that these commands may violate on these rows. Each firing of a timer is counted in
+    /// `exercised`, which has a count for each rule.
+    fn faults_in(&mut self, rows: &World, copies: &[CopyIndex], exercised: &mut [u64]) -> Result<Vec<RuleId>, String> {
+        // No world can reuse the shapes of another. So each gets its own model, whose memory is freed at once.
+        let mut model = TimedModel::new(self.input, &[]);
+        let shape = with_any_values(&mut model.shapes, self.untimed, rows);
+
+        let mut faults = Vec::new();
+        if self.needs_execution {
+            let real_commands = copies.iter().map(|copy| self.untimed_task.real_command(*copy));
+            faults = execute(&mut model, &mut self.prober, shape, real_commands.collect())?;
+        }
+
+        let timers_advance = TimerRule::TimersAdvance.id(&self.input.task.system);
+        for firing in copies.iter().filter_map(|copy| TimerFiring::of(self.input, self.untimed_task, rows, *copy)) {
+            exercised[timers_advance.0] += 1;
+            if firing.may_stay_due(&mut model, shape) {
+                faults.push(timers_advance);
+            }
+        }
+        Ok(faults)
+    }
+}
+
+/// Tests the built-in rules in each world in which the search has executed something. Enters each fault in the outline
+/// as possible, and seeks a real run for it.
 ///
 /// # Errors
 /// If a branch contradicts the interpreter.
@@ -72,19 +126,11 @@ pub(super) fn repeat_with_clocks(
     untimed: &WithoutClocks,
 ) -> Result<RepeatedSteps, String> {
     let input = paths.model.input;
-    let system = &*input.task.system;
-    let untimed_task = paths.task;
-    // The interpreter cannot differ from the declaration, so executing it tests only `events_rebuild_rows`.
-    let needs_execution = !input.task.subject.interprets(system) || rebuilds_rows(system);
-    let timers_advance = TimerRule::TimersAdvance.id(system);
+    let mut tester = StepTester::new(input, untimed, paths.task);
     let mut attempts: BTreeMap<RuleId, usize> = BTreeMap::new();
-    let mut prober = Prober::thorough(input);
 
-    // The search without clocks has its own commands, several of which can be copies of one real command.
     for (world, copies) in &examples.executed {
-        let real_commands = copies.iter().map(|copy| untimed_task.real_command(*copy));
-        let has_timer = real_commands.clone().any(|command| input.command(command.get()).due.is_some());
-        if !needs_execution && !has_timer {
+        if !tester.has_work(copies) {
             continue;
         }
         if let Some(stop) = input.task.over() {
@@ -92,23 +138,7 @@ pub(super) fn repeat_with_clocks(
             break;
         }
 
-        // No world can reuse the shapes of another. So each gets its own model, whose memory is freed at once.
-        let rows = search.rows(world);
-        let mut model = TimedModel::new(input, &[]);
-        let shape = with_any_values(&mut model.shapes, untimed, &rows);
-        let mut faults = Vec::new();
-        if needs_execution {
-            faults = execute(&mut model, &mut prober, shape, real_commands.collect())?;
-        }
-
-        for firing in copies.iter().filter_map(|copy| TimerFiring::of(input, untimed_task, &rows, *copy)) {
-            outline.exercised[timers_advance.0] += 1;
-            if firing.may_stay_due(&mut model, shape) {
-                faults.push(timers_advance);
-            }
-        }
-
-        for rule in faults {
+        for rule in tester.faults_in(&search.rows(world), copies, &mut outline.exercised)? {
             outline.possible.insert(Observation::Decides(rule));
             let count = attempts.entry(rule).or_default();
             if *count < MAX_ATTEMPTS {
@@ -118,10 +148,11 @@ pub(super) fn repeat_with_clocks(
         }
     }
 
-    for (count, probed) in outline.exercised.iter_mut().zip(&prober.exercised) {
+    // The prober has worked in worlds that the outline counts already, so adding the counts would count these twice.
+    for (count, probed) in outline.exercised.iter_mut().zip(&tester.prober.exercised) {
         *count = (*count).max(*probed);
     }
-    Ok(if prober.was_refused { RepeatedSteps::RowsRefused } else { RepeatedSteps::Tested })
+    Ok(if tester.prober.was_refused { RepeatedSteps::RowsRefused } else { RepeatedSteps::Tested })
 }
 
 /// Reads the views of a shape, and executes each branch (each case of its comparisons) of these commands.
@@ -141,8 +172,10 @@ fn execute(
     // The slots may have any values, but `now` is not before the first worlds. Zones count from `CLOCK_START`.
     let has_started = Constraint::now_at_least(model.input.task.system.clock_start - CLOCK_START);
     let zone = Zone::all(location.shape.size()).within(&[has_started]).expect("one constraint leaves points");
+    // Each branch is executed in the part of the zone that satisfies its guard.
     let parts: Vec<_> = branches.iter().filter_map(|branch| Some((branch, branch.guard.part_of(&zone)?))).collect();
 
+    // The prober knows tested branches by their numbers, which each new model uses again.
     prober.forget_branches();
     Ok(prober.probe(model, &location, &parts)?.into_iter().map(|fault| fault.rule).collect())
 }
