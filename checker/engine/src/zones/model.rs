@@ -99,8 +99,8 @@ impl<'a> TimedModel<'a> {
         self.branch_count
     }
 
-    /// Returns true if a branch was created while the model was still too small to use its cache. Branches are
-    /// numbered in the order of their creation.
+    /// Returns true if at most [`ModelOptions::uncached_branches`] were created before this branch. It only decides how
+    /// thoroughly a branch is tested, so it need not agree exactly with the first use of the cache.
     pub(super) fn was_small_at(&self, branch: &Branch) -> bool {
         branch.id <= self.options.uncached_branches
     }
@@ -135,7 +135,8 @@ impl<'a> TimedModel<'a> {
 
     /// Returns a shape together with the limits on the time that can pass in it.
     pub(super) fn location(&mut self, id: ShapeId) -> Rc<TimedLocation> {
-        // The shapes of the first worlds were numbered first.
+        // The shapes of the first worlds were numbered first. If two of them are equal, a later shape counts as first
+        // too, which only has its rows tested once more.
         let is_first = id < self.first.len();
         self.locations.get(self.input, &self.shapes, id, is_first)
     }
@@ -184,22 +185,28 @@ impl<'a> TimedModel<'a> {
     ///
     /// The step is computed once for its *footprint*: the smaller shape of only the rows that it can read or change.
     /// Each of these branches is then *lifted*, which translates it back to the whole shape.
-    fn add_cached_branches(&mut self, branches: &mut Vec<Rc<Branch>>, id: ShapeId, Action { command, way }: Action) {
-        let index = command as usize;
+    fn add_cached_branches(&mut self, branches: &mut Vec<Rc<Branch>>, id: ShapeId, action: Action) {
+        // The cache is taken out for this call, because computing a missing step borrows the whole model.
         let mut cache = self.cache.take().unwrap_or_else(|| StepCache::new(self.input));
-        let footprint = cache.footprint(self.input, &mut self.shapes, id, index);
-        let cached = Rc::clone(cache.branches.entry((index, footprint)).or_insert_with(|| {
-            let cases = self.step_cases(footprint, index, way);
-            self.new_branches(BranchOf::Command(index), way, cases).into()
-        }));
+        let footprint = cache.footprint(self.input, &mut self.shapes, id, action.command as usize);
 
-        for original in cached.iter() {
+        for original in self.footprint_branches(&mut cache, footprint, action).iter() {
             let (guard, mut result) = cache.lift(&self.input.task.system, &mut self.shapes, footprint, id, original);
             self.redirect_to_sorted_shape(&mut result);
-            branches.push(Rc::new(Branch { id: self.branch_count, guard, result, ..**original }));
-            self.branch_count += 1;
+            // All copies share the `original_id`, by which `probe` can execute one of them in place of all.
+            let Branch { original_id, of, way, .. } = **original;
+            branches.push(Rc::new(Branch { id: self.next_branch_id(), original_id, of, way, guard, result }));
         }
         self.cache = Some(cache);
+    }
+
+    /// Returns the branches of a step in its footprint, and computes them if the cache lacks them.
+    fn footprint_branches(&mut self, cache: &mut StepCache, footprint: ShapeId, action: Action) -> Rc<[Rc<Branch>]> {
+        let index = action.command as usize;
+        Rc::clone(cache.branches.entry((index, footprint)).or_insert_with(|| {
+            let cases = self.step_cases(footprint, index, action.way);
+            self.new_branches(BranchOf::Command(index), action.way, cases).into()
+        }))
     }
 
     /// Returns new branches for the rows and the views of a shape.
@@ -271,24 +278,35 @@ impl<'a> TimedModel<'a> {
             vec![(Guard::default(), BranchResult { declined, ..BranchResult::default() })]
         });
 
-        let ids = self.branch_count..;
-        self.branch_count += cases.len();
-        let branches =
-            ids.zip(cases).map(|(id, (guard, result))| Branch { id, original_id: id, of, way, guard, result });
-        branches.map(Rc::new).collect()
+        let branches = cases.into_iter().map(|(guard, result)| {
+            let id = self.next_branch_id();
+            Rc::new(Branch { id, original_id: id, of, way, guard, result })
+        });
+        branches.collect()
+    }
+
+    fn next_branch_id(&mut self) -> usize {
+        self.branch_count += 1;
+        self.branch_count - 1
     }
 }
 
 /// Returns a first world as an arrival. `timer_slots` has, for each timer with a delay, the number under which shapes
 /// store the instant since which it is due.
+///
+/// An arrival gives the values of `ZERO`, of `NOW` and of each slot, in this order, as offsets from the variables
+/// before it. Before a first world, `NOW` is the constant [`CLOCK_START`], whereas the system's own clock starts at
+/// `system.clock_start`. If that is an hour later, and one timer is due from then on, the values are
+/// `[ZERO, NOW + 1h, NOW + 1h]`.
 fn first_arrival(input: &ModelInput<'_>, shapes: &mut Shapes, timer_slots: &[SlotId], rows: &World) -> Arrival {
     let system = &input.task.system;
     let mut shape = Shape::new(rows.clone(), Vec::new());
-    let mut values: Vec<Offset> = vec![ZERO.into(), Offset { variable: NOW, by: system.clock_start - CLOCK_START }];
+    let offset_of = |instant: i64| Offset { variable: NOW, by: instant - CLOCK_START };
+    let mut values: Vec<Offset> = vec![ZERO.into(), offset_of(system.clock_start)];
     for (timer, slot) in input.timers.iter().zip(timer_slots) {
         if let Some(since) = first_due_since(system, &input.task.commands[timer.index], rows) {
             shape.slots.push(*slot);
-            values.push(Offset { variable: NOW, by: since - CLOCK_START });
+            values.push(offset_of(since));
         }
     }
     Arrival { shape: shapes.number_shape(shape), values, changes_row: false, former_commands: None }

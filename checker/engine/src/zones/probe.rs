@@ -8,6 +8,9 @@
 //! values (*points*) of these variables and of `now`. A *branch* is one case of a step or a rule, such as `Pay` where
 //! `now <= expires`. Its *part* of a zone has the points that satisfy its guard. A point need not be reachable, so a
 //! fault counts only after a real run has shown it.
+//!
+//! A *location* is a shape with its limits on time, and a *node* of a search is a location with one zone. A branch is
+//! *tested* once it has been executed without a fault. It is then usually skipped in later nodes.
 
 mod plan;
 mod ranges;
@@ -23,7 +26,7 @@ use super::zone::{NOW, Zone};
 use crate::rules::{Builtin, RuleId, TimerRule};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, StateGraph, SystemState, WorldId};
 use crate::step::{Lockstep, Successor};
-use plan::{ProbePlan, ProbePoints};
+use plan::{ProbePlan, ProbePoints, Probing};
 use ranges::ranges;
 use selvedge_spec::interpret::{Row, World};
 use selvedge_spec::ir::{EntityId, ExemptPart, System};
@@ -76,11 +79,11 @@ pub(super) struct Prober<'a> {
 impl<'a> Prober<'a> {
     pub(super) fn new(input: &'a ModelInput<'a>, bystander: Option<(EntityId, Row)>) -> Self {
         // Events may rebuild a row only if certain instants happen to be equal, and that differs from zone to zone.
-        let executes_in_each_zone = rebuilds_rows(&input.task.system);
+        let probing = if rebuilds_rows(&input.task.system) { Probing::AlsoBetweenInEachZone } else { Probing::AtEnds };
         Self {
             input,
             lockstep: input.lockstep(),
-            plan: ProbePlan::new(input.task, executes_in_each_zone),
+            plan: ProbePlan::new(input.task, probing),
             chooser: Chooser::new(0),
             exercised: vec![0; input.rules.count],
             was_refused: false,
@@ -89,10 +92,10 @@ impl<'a> Prober<'a> {
         }
     }
 
-    /// Creates a prober that also executes each branch between its earliest and its latest point, where stored instants
-    /// differ.
+    /// Creates a prober that executes each branch in each zone, and also between its earliest and its latest point,
+    /// where stored instants differ.
     pub(super) fn thorough(input: &'a ModelInput<'a>) -> Self {
-        Self { plan: ProbePlan::new(input.task, true), ..Self::new(input, None) }
+        Self { plan: ProbePlan::new(input.task, Probing::AlsoBetweenInEachZone), ..Self::new(input, None) }
     }
 
     /// Prepares for the branches of another model.
@@ -124,12 +127,14 @@ impl<'a> Prober<'a> {
                 ProbePoints::None => {}
                 ProbePoints::Own(points) => faults.extend(self.test(model, location, &[branch], part, points)?),
                 ProbePoints::Shared => {
+                    // A branch without a guard has the whole zone as its part, so all these parts are equal.
                     unguarded.push(*branch);
                     whole_zone = Some(part);
                 }
             }
         }
 
+        // One point serves all branches without a guard.
         if let Some(zone) = whole_zone {
             faults.extend(self.test(model, location, &unguarded, zone, &[Preference::Between])?);
         }

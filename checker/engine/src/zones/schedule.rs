@@ -15,7 +15,8 @@
 //! A *branch* is one case of a step. It speaks of the variables of a *shape*: `now`, and the stored values that depend
 //! on the clock, such as `expires`. These change from leg to leg. The variables of the [`Solver`], `t1` and `t2`, each
 //! stand for one instant of the whole run. Here, a `ZoneVariable` or a `Constraint` always refers to a shape, and
-//! [`ShapeValues`] translates it to a `LinearSum` of the solver's variables.
+//! [`ShapeValues`] translates it to a `LinearSum` of the solver's variables. All instants count in milliseconds from
+//! [`CLOCK_START`].
 //!
 //! The solver never takes a choice back, so `None` means that this *attempt* has failed, not that no instants exist.
 
@@ -124,7 +125,7 @@ impl ShapeValues {
 pub(super) struct Schedule<'a> {
     system: &'a System,
     pub(super) solver: Solver,
-    /// The values of the current shape.
+    /// The values of the current shape. Only within [`Schedule::take`], those of the guard's unknowns follow them.
     values: ShapeValues,
     appointments: Vec<Appointment>,
     /// The real index of each command of the current shape, once symmetry reduction has renamed keys.
@@ -152,10 +153,12 @@ impl<'a> Schedule<'a> {
             return None;
         }
 
+        // The values of a first world are offsets from variables that are all 0, so the offsets are the values.
+        let first_values = model.first[first].values.iter().map(|value| value.by.into());
         Some(Self {
             system: &model.input.task.system,
             solver: Solver::new(size, attempt),
-            values: ShapeValues(model.first[first].values.iter().map(|value| value.by.into()).collect()),
+            values: ShapeValues(first_values.collect()),
             appointments: Vec::new(),
             real_commands: None,
             jumps: Vec::new(),
@@ -179,7 +182,7 @@ impl<'a> Schedule<'a> {
                 Leg::Wait => {
                     let later = self.solver.fresh_variable();
                     let earlier = std::mem::replace(&mut self.values.0[NOW], later.clone());
-                    self.solver.require(earlier.minus(&later))?;
+                    self.solver.require_not_positive(earlier.minus(&later))?;
                 }
                 Leg::Tick => self.values.0[NOW] = self.values.of(NOW).shifted(1),
                 Leg::Require(constraints) => self.require_known(constraints)?,
@@ -197,6 +200,7 @@ impl<'a> Schedule<'a> {
 
     /// Requires the guard of a branch, notes its command, and moves on to the values after it.
     fn take(&mut self, branch: &Branch) -> Option<()> {
+        // The guard appends the values of its unknowns, which the arrival may read. Both exits remove them again.
         let shape_size = self.values.0.len();
         let reading = self.require_guard(&branch.guard, branch.way)?;
         if let BranchOf::Command(index) = branch.of {
@@ -248,7 +252,7 @@ impl<'a> Schedule<'a> {
     }
 
     fn require_each<'c>(&mut self, mut constraints: impl Iterator<Item = &'c Constraint>) -> Option<()> {
-        constraints.try_for_each(|constraint| self.solver.require(self.values.excess(*constraint)))
+        constraints.try_for_each(|constraint| self.solver.require_not_positive(self.values.excess(*constraint)))
     }
 
     /// Returns the exact value of an unknown in a step with this delivery, after the choices that are needed for that.
@@ -276,8 +280,7 @@ impl<'a> Schedule<'a> {
     fn skewed_reading(&mut self, skew: i64) -> Option<LinearSum> {
         let now = self.values.of(NOW);
         let reading = self.solver.fresh_variable();
-        self.solver.require(reading.clone().minus(&now).shifted(-skew))?;
-        self.solver.require(now.minus(&reading).shifted(-skew))?;
+        self.solver.require_between(-i128::from(skew), reading.clone().minus(&now), skew.into())?;
         Some(reading)
     }
 
@@ -288,9 +291,7 @@ impl<'a> Schedule<'a> {
         let length = periods * i128::from(period);
         self.jumps.push(Jump::Periods(periods));
 
-        // `length - period <= elapsed < length`
-        self.solver.require(elapsed.clone().shifted(1 - length))?;
-        self.solver.require(elapsed.times(-1).shifted(length - i128::from(period)))?;
+        self.solver.require_between(length - i128::from(period), elapsed, length - 1)?;
         Some(from.shifted(length))
     }
 
@@ -299,6 +300,7 @@ impl<'a> Schedule<'a> {
         let value = |sum: &LinearSum| i64::try_from(sum.at(point)).ok();
         let mut actions = Vec::new();
         let mut section_ends = Vec::new();
+        // The run begins when the system's own clock starts, which need not be the instant 0 of the solver.
         let mut last = self.system.clock_start - CLOCK_START;
         for Appointment { now, event } in &self.appointments {
             let now = value(now)?;

@@ -8,6 +8,10 @@
 //! the guard `now <= expires` is executed twice on a shape: in the *case* that the comparison holds, and in the case
 //! that it fails. The *basis* of a command is its row at the time when the command was sent.
 //!
+//! A step that sets `due = self.due + 1d` has *shifted* a stored instant. If the sum lies beyond the range of
+//! `Timestamp`, it is *clamped*: the end of the range is stored instead. The result notes both, so that the search can
+//! find the commands that may reach such an end.
+//!
 //! | module | job |
 //! |---|---|
 //! | `effects` | applies an outcome to the rows |
@@ -89,12 +93,13 @@ impl<'a> SymbolicStep<'a, '_, '_> {
         self.result.observations.push(Observation::Cell((id, row.map(|row| row.state), answer)));
 
         let mut clamping = Clamping::new(id, self.drifts);
-        let RowChanges { changed, touched } = self.change_rows(command, answer, key, &at_sender, &mut clamping)?;
-        let after = changed.as_ref().unwrap_or(before);
+        let RowChanges { rows_after, touched } = self.change_rows(command, answer, key, &at_sender, &mut clamping)?;
+        let after = rows_after.as_ref().unwrap_or(before);
         self.result.shifted = clamping.shifted;
         self.result.is_clamped = clamping.is_clamped;
 
-        // The outcome for a missing message stands for no real step, so no rule applies to it.
+        // In a system with messages, a command has a hidden last outcome for when it cannot happen, as when it would
+        // deliver a message that nobody has sent. That is no real step, so no rule applies to it.
         if !command.lacks_message(answer) {
             self.evaluate_step_rules(answer, &touched, after);
         }
@@ -105,9 +110,11 @@ impl<'a> SymbolicStep<'a, '_, '_> {
             self.result.observations.push(Observation::Decides(TimerRule::TimersAdvance.id(system)));
         }
 
+        // Suppose that the step creates `Hold[3]` with a deadline, but the bound sends `Expire` only to the holds 1 and
+        // 2. All runs after it would lack a timer that really fires, so the step is declined: it stays undecided.
         if let Some(reason) = self.unsent_timer(after, &touched)? {
             self.result.declined.push((DeclinedItem::Step, reason));
-        } else if changed.is_some() || has_fired || self.way != Delivery::AtOnce {
+        } else if rows_after.is_some() || has_fired || self.way != Delivery::AtOnce {
             // Even if no row changes, a timer starts its delay again, and a late command is no longer in flight.
             self.result.arrival = self.arrive(after, &touched, has_fired)?;
         }

@@ -4,6 +4,18 @@
 //! For example, if `placed` is the variable `x`, then `placed + 10s` evaluates to the sum `x + 10000`. The condition
 //! `now <= placed + 10s` has the value that the current case gives to the constraint `NOW - x <= 10000`.
 //!
+//! A placeholder of the shape names one of its *slots*, the stored values that have a variable. A placeholder that
+//! [`Symbolic::stored`] creates during a step is *computed*: it names a sum in [`Symbolic::computed`].
+//!
+//! | expression | function | result |
+//! |---|---|---|
+//! | a condition | `holds` | `bool` |
+//! | a computed number, such as `now` or `a + b`, and whatever is compared with one | `number` | [`LinearSum`] |
+//! | a side of any other comparison, such as `self.a < self.b`, even of instants | `operand` | [`Value`] |
+//!
+//! `number` passes what it does not compute to `operand`, which passes all but constants and paths to `holds`. That
+//! calls the other two only for parts of its expression, and fails on anything but a condition, so the recursion ends.
+//!
 //! Paths are read by the interpreter, and parts are evaluated in its order. Instants count from [`CLOCK_START`]:
 //! the language only adds durations to them and subtracts them from each other, so their origin does not matter.
 //!
@@ -36,8 +48,8 @@ pub(super) struct Symbolic<'a, 'c> {
     pub(super) case: &'a mut TimeCase<'c>,
     /// The values of the placeholders that [`Symbolic::stored`] has created.
     computed: Vec<LinearSum>,
-    /// The number of times that `find` has read a placeholder, or `time` has read the clock. An expression depends on
-    /// the clock if its evaluation raises this number.
+    /// The number of times that `find` has read a placeholder, or `time` has read the clock. It serves
+    /// [`Symbolic::depends_on_clock`].
     timed_reads: usize,
 }
 
@@ -92,7 +104,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
     /// Evaluates a condition.
     pub(super) fn holds(&mut self, condition: &Expr, at: &Surroundings<'_>) -> Result<bool, NoValue> {
         match condition {
-            Expr::Compare(comparison, left, right) if is_number(left) || is_number(right) => {
+            Expr::Compare(comparison, left, right) if is_computed_number(left) || is_computed_number(right) => {
                 let left = self.number(left, at)?;
                 let right = self.number(right, at)?;
                 self.compare_numbers(*comparison, &left, &right)
@@ -246,11 +258,20 @@ impl<'a, 'c> Symbolic<'a, 'c> {
             Expr::Path(path) => self.key(path, at).map(drop),
             Expr::Record(_, fields) => fields.iter().flatten().try_for_each(|field| self.check_key(field, at)),
             number => {
-                let reads_before = self.timed_reads;
-                self.number(number, at)?;
-                if self.timed_reads == reads_before { Ok(()) } else { Err(KEY_DEPENDS_ON_CLOCK) }
+                if self.depends_on_clock(number, at)? {
+                    Err(KEY_DEPENDS_ON_CLOCK)
+                } else {
+                    Ok(())
+                }
             }
         }
+    }
+
+    /// Evaluates a number, and returns true if that reads the clock or a placeholder.
+    fn depends_on_clock(&mut self, number: &Expr, at: &Surroundings<'_>) -> Result<bool, NoValue> {
+        let reads_before = self.timed_reads;
+        self.number(number, at)?;
+        Ok(self.timed_reads != reads_before)
     }
 
     /// Reads the value at a path; `None` if it is absent.
@@ -333,8 +354,8 @@ impl<'a, 'c> Symbolic<'a, 'c> {
     }
 }
 
-/// Returns true if an operand is a computed number.
-fn is_number(operand: &Expr) -> bool {
+/// Returns true if an operand computes a number or an instant. A constant or a path of any type does not.
+fn is_computed_number(operand: &Expr) -> bool {
     !operand.is_condition() && !matches!(operand, Expr::Literal(_) | Expr::Path(_) | Expr::Record(..))
 }
 

@@ -12,8 +12,13 @@
 //! verdict depends on their being right: [`Zone::loosened`] only adds points, and every finding is replayed.
 //!
 //! A *place* is a set of variables that share their constants, such as the field `placed` of all holds in one state.
-//! The *horizon* is a multiple of the largest constant, and the *grain* a common divisor of the constants: 20s and 10s
-//! in the example, with a reach of 2. A *location* gives the place of each variable of a zone.
+//! A *location* gives the place of each variable of a zone. The variable `ZERO`, the instant from which all others
+//! count, has a place too, because `now <= 5s` compares its age. [`ReadAges`] has the largest constants with which the
+//! ages of a place are compared. A place is *related* if it is compared with another stored value, as in
+//! `paid <= placed + 5s`: then no constant says which of its ages matter.
+//!
+//! The *horizon* is the largest constant times a factor, the *reach*. The *grain* is a common divisor of the constants.
+//! With a reach of 2, they are 20s and 10s in the example.
 //!
 //! This file collects the constants in `learn_*`, and puts them into effect in [`Widening::update`]. The module
 //! `constants` applies them to a zone.
@@ -86,7 +91,8 @@ impl Widening {
             return;
         }
 
-        // `< 1000` is stored as `<= 999`, which would make the grain 1. So learn whichever keeps it coarser.
+        // `< 1000` is stored as `<= 999`, and learning 999 would make the grain 1. The constraint does not say which
+        // was written, so learn whichever of `most` and `most + 1` keeps the grain coarser.
         let is_strict = gcd(self.grain, most + 1) > gcd(self.grain, most);
         self.learn_constant(most + i64::from(is_strict));
 
@@ -102,9 +108,10 @@ impl Widening {
                 let older_than = Some(constraint.negated().most);
                 self.add_comparisons(at, stored, ReadAges { older_than, ..ReadAges::default() });
             }
+            // The constraint has two stored values, as `paid <= placed + 5s` does, or an intermediate result.
             _ => {
-                self.relate(at, left);
-                self.relate(at, right);
+                self.mark_related(at, left);
+                self.mark_related(at, right);
             }
         }
     }
@@ -135,9 +142,9 @@ impl Widening {
 
         match unknown {
             Unknown::Sum(sum) => {
-                sum.terms().iter().for_each(|(term, _)| self.relate(at, *term));
+                sum.terms().iter().for_each(|(term, _)| self.mark_related(at, *term));
                 // The limits of a stored duration are those of its difference to 0.
-                self.relate(at, ZERO);
+                self.mark_related(at, ZERO);
             }
             Unknown::Reading(_) | Unknown::Months { .. } | Unknown::Next { .. } | Unknown::Nonlinear(..) => {}
         }
@@ -172,8 +179,8 @@ impl Widening {
         self.grain = grain;
     }
 
-    /// Sets [`ReadAges::is_related`] for the place of a variable. `now` and unknowns are ignored.
-    fn relate(&mut self, at: &TimedLocation, variable: ZoneVariable) {
+    /// Notes that a variable is compared or added up with other values. `now` and intermediate results are ignored.
+    fn mark_related(&mut self, at: &TimedLocation, variable: ZoneVariable) {
         if variable != NOW && variable < at.places.len() {
             self.add_comparisons(at, variable, ReadAges { is_related: true, ..ReadAges::default() });
         }
@@ -184,7 +191,7 @@ impl Widening {
         let place = at.places[variable];
         self.direct_ages.resize(self.direct_ages.len().max(place + 1), ReadAges::default());
         let old = self.direct_ages[place];
-        self.direct_ages[place].inherit(ages, 0, UNLIMITED);
+        self.direct_ages[place].merge(ages);
         self.has_news |= old != self.direct_ages[place];
     }
 
@@ -195,24 +202,7 @@ impl Widening {
         }
 
         let horizon = self.largest.saturating_mul(self.reach).min(MAX_HORIZON);
-        let mut ages = self.direct_ages.clone();
-        let places = self.copies.iter().map(|copy| copy.source.max(copy.target) + 1).max().unwrap_or(0);
-        ages.resize(ages.len().max(places), ReadAges::default());
-
-        // A comparison of a copy also reads its source. Pass comparisons back along the copies until nothing changes.
-        for round in 0.. {
-            let old = ages.clone();
-            for &PlaceCopy { source, target, by } in &self.copies {
-                // More rounds than places mean a cycle of copies that postpones a value, such as `x = x + 1s`. Its
-                // constants would grow step by step up to the horizon, so jump there at once.
-                let by = if round > ages.len() && by > 0 { horizon } else { by };
-                let inherited = ages[target];
-                ages[source].inherit(inherited, by, horizon);
-            }
-            if ages == old {
-                break;
-            }
-        }
+        let mut ages = self.ages_through_copies(horizon);
 
         // No constant says which ages of a related value matter, so all are kept up to the horizon.
         for related in ages.iter_mut().filter(|ages| ages.is_related) {
@@ -223,6 +213,30 @@ impl Widening {
         let has_changed = constants != self.used;
         self.used = constants;
         has_changed
+    }
+
+    /// Returns, for each place, the comparisons that read it directly or through copies.
+    fn ages_through_copies(&self, horizon: i64) -> Vec<ReadAges> {
+        let mut ages = self.direct_ages.clone();
+        let places = self.copies.iter().map(|copy| copy.source.max(copy.target) + 1).max().unwrap_or(0);
+        ages.resize(ages.len().max(places), ReadAges::default());
+
+        // A comparison of a copy also reads its source. Pass comparisons back along the copies until nothing changes.
+        for round in 0.. {
+            let old = ages.clone();
+            for &PlaceCopy { source, target, by } in &self.copies {
+                // More rounds than places mean a cycle of copies that postpones a value, such as `x = x + 1s`. Its
+                // constants would grow step by step up to the horizon, so jump there at once. Only a copy that adds
+                // a positive amount makes a constant grow.
+                let by = if round > ages.len() && by > 0 { horizon } else { by };
+                let inherited = ages[target].of_source(by, horizon);
+                ages[source].merge(inherited);
+            }
+            if ages == old {
+                break;
+            }
+        }
+        ages
     }
 
     /// Returns a zone that includes this one, and has the same futures unless they depend on differences beyond the

@@ -1,15 +1,28 @@
 //! Chooses instants from which the rounds of a cycle can go on forever.
 //!
-//! A [`Schedule`] has a variable for the end of each pause, and a *point* gives each variable an instant. Its
-//! *conditions* are sums of these variables that must not be positive.
+//! A cycle is a list of *legs*, which are steps and *pauses* (waits of any length), and a *round* is one pass through
+//! it. A [`Schedule`] has a variable for the end of each pause, and a *point* gives each variable an instant. Its
+//! *conditions* are sums of these variables that must not be positive. Its *jumps* are the choices by which it turns
+//! other operations into sums, such as the number of periods that a `next` adds.
+//!
+//! All rounds follow the same legs. So they add equally many variables and conditions, in the same order, and two
+//! rounds with equal jumps compute the same sums of their own values.
 //!
 //! A round maps the stored values to new ones by sums. If they move by the same amounts in two successive rounds, they
 //! do so in all later ones. Each condition then changes by a constant from round to round, and holds forever if that
 //! change does not work against it.
 //!
-//! For example, each round renews a lease by `expires = expires + 10s`, under the guard `now <= expires`. With rounds
-//! of 10s, `now - expires` is the same each time, so the run is endless. With rounds of 11s it grows: the first rounds
-//! may succeed, but that period is refused.
+//! For example, a lease expires at 10s. Each round pauses, and renews it by `expires = expires + 10s` under the guard
+//! `now <= expires`. There are no jumps.
+//!
+//! | round | variable | condition of the guard | with rounds of 10s | with rounds of 11s |
+//! |---|---|---|---|---|
+//! | 1 | `t1`, say 1s | `t1 - 10s` | -9s | -9s |
+//! | 2 | `t2` | `t2 - 20s` | -9s | -8s |
+//! | 3 | `t3` | `t3 - 30s` | -9s | -7s |
+//!
+//! With rounds of 10s the run is endless. With 11s the condition grows and will become positive, so that period is
+//! refused.
 //!
 //! Rounds of calendar months differ in length. They are followed one by one, up to the last clock of a verdict.
 
@@ -21,7 +34,8 @@ use crate::zones::schedule::{Jump, Leg, Route, Schedule, ScheduledSteps};
 use crate::zones::zone::NOW;
 use std::ops::Range;
 
-/// The number of rounds that are scheduled and executed.
+/// The number of rounds that are scheduled and executed. The first starts with the values that the stem has left, and
+/// so may differ. The other two are compared.
 pub(super) const ROUNDS: usize = 3;
 
 /// The least time between the ends of two rounds of calendar months: a week.
@@ -75,7 +89,8 @@ pub(super) struct ScheduledLasso<'a> {
 }
 
 impl<'a> ScheduledLasso<'a> {
-    /// Returns `None` if this attempt finds no instants.
+    /// Schedules the stem and the rounds; `None` if no instants are found. `attempt` selects the values that the solver
+    /// chooses where it has to guess, so another attempt may succeed.
     pub(super) fn new(model: &TimedModel<'a>, stem: &Route, cycle: &'a [Leg], attempt: u64) -> Option<Self> {
         let legs = stem.legs.iter().chain(cycle.iter().cycle().take(ROUNDS * cycle.len()));
         let mut schedule = Schedule::new(model, stem.first, legs, attempt)?;
@@ -108,41 +123,58 @@ impl<'a> ScheduledLasso<'a> {
 
     /// Lists lengths of a round that are worth trying.
     fn candidate_periods(&self) -> Vec<i64> {
-        let solver = &self.schedule.solver;
-        let [.., previous, last] = &self.rounds;
-
-        // Try each constant by which a round moves a value.
-        let moves = last.start.iter().zip(&last.end).filter_map(|(start, end)| end.clone().minus(start).as_constant());
-        let mut periods: Vec<i64> = moves.filter_map(|length| i64::try_from(length).ok()).collect();
-
-        // Try the extremes and the middle of the mean length of the last `count` rounds.
-        for (count, oldest) in (1..).zip(self.rounds.iter().rev()) {
-            let (least_total, greatest_total) = solver.range(&last.end[NOW].clone().minus(&oldest.start[NOW]));
-            let low = divide_rounding_up(least_total.unwrap_or(1), count);
-            match greatest_total.map(|total| total / count) {
-                Some(high) => periods.extend([high, low, low + 1, low.midpoint(high)]),
-                None => periods.extend([low, low + 1]),
+        let mut periods: Vec<i64> = self.constant_moves().collect();
+        periods.extend(self.mean_lengths());
+        for distance in self.least_distances() {
+            if !periods.contains(&distance) {
+                periods.push(distance);
             }
-        }
-
-        // The ends of a round may lie anywhere within a pause, but each step comes one period after the same step of
-        // the round before. So try the least distance between the two.
-        for (earlier, later) in previous.variables.clone().zip(last.variables.clone()) {
-            let (least, _) = solver.range(&LinearSum::variable(later).minus(&LinearSum::variable(earlier)));
-            periods.extend(least.filter(|least| !periods.contains(least)));
         }
 
         periods.retain(|period| *period > 0);
         periods
     }
 
+    /// Iterates over the constants by which the last round moves a value, such as the 10s of the lease.
+    fn constant_moves(&self) -> impl Iterator<Item = i64> {
+        let [.., last] = &self.rounds;
+        let moves = last.start.iter().zip(&last.end).filter_map(|(start, end)| end.clone().minus(start).as_constant());
+        moves.filter_map(|length| i64::try_from(length).ok())
+    }
+
+    /// Lists the extremes and the middle of the mean length that the last one, two and three rounds can have. The
+    /// length after the least one is listed too, because the least may be 0, which is no period.
+    fn mean_lengths(&self) -> Vec<i64> {
+        let [.., last] = &self.rounds;
+        let mut lengths = Vec::new();
+        for (count, oldest) in (1..).zip(self.rounds.iter().rev()) {
+            let total = last.end[NOW].clone().minus(&oldest.start[NOW]);
+            let (least_total, greatest_total) = self.schedule.solver.range(&total);
+            let low = divide_rounding_up(least_total.unwrap_or(1), count);
+            match greatest_total.map(|total| total / count) {
+                Some(high) => lengths.extend([high, low, low + 1, low.midpoint(high)]),
+                None => lengths.extend([low, low + 1]),
+            }
+        }
+        lengths
+    }
+
+    /// Iterates over the least distances between a variable of the last round and the same one of the round before.
+    /// The ends of a round may lie anywhere within a pause, but each step comes one period after its predecessor.
+    fn least_distances(&self) -> impl Iterator<Item = i64> {
+        let [.., previous, last] = &self.rounds;
+        previous.variables.clone().zip(last.variables.clone()).filter_map(|(earlier, later)| {
+            let distance = LinearSum::variable(later).minus(&LinearSum::variable(earlier));
+            let (least, _) = self.schedule.solver.range(&distance);
+            least
+        })
+    }
+
     /// Returns a point at which all rounds have this length, and can be continued forever.
     fn repeating_point(&self, period: i64) -> Option<Vec<i64>> {
         let mut solver = self.schedule.solver.clone();
         let mut require_period = |earlier: &LinearSum, later: LinearSum| {
-            let excess = later.minus(earlier).shifted(-period);
-            solver.require(excess.clone())?;
-            solver.require(excess.times(-1))
+            solver.require_between(period.into(), later.minus(earlier), period.into())
         };
         for round in &self.rounds {
             require_period(&round.start[NOW], round.end[NOW].clone())?;

@@ -20,19 +20,27 @@ pub(super) enum ProbePoints {
     Own(&'static [Preference]),
 }
 
+/// The amount of testing that each branch gets.
+#[derive(Clone, Copy)]
+pub(super) enum Probing {
+    /// It is executed at its earliest and its latest point, until it is tested.
+    AtEnds,
+    /// It is also executed at a point between these, and that in each zone, tested or not.
+    AlsoBetweenInEachZone,
+}
+
 /// The branches that are tested, and the rules for choosing points.
 pub(super) struct ProbePlan {
     /// By [`ProbePlan::number_of`], true if a branch is tested.
     is_tested: Vec<bool>,
-    /// True if each branch, tested or not, is executed in each zone at a point between its earliest and its latest.
-    executes_in_each_zone: bool,
+    probing: Probing,
     /// True if the system under check is the interpreter, and not generated code.
     is_interpreted: bool,
 }
 
 impl ProbePlan {
-    pub(super) fn new(task: &Task, executes_in_each_zone: bool) -> Self {
-        Self { is_tested: Vec::new(), executes_in_each_zone, is_interpreted: task.subject.interprets(&task.system) }
+    pub(super) fn new(task: &Task, probing: Probing) -> Self {
+        Self { is_tested: Vec::new(), probing, is_interpreted: task.subject.interprets(&task.system) }
     }
 
     /// Returns the points at which a branch is executed in the next zone of a location.
@@ -45,12 +53,12 @@ impl ProbePlan {
 
         let is_tested = self.is_tested.get(self.number_of(branch)) == Some(&true);
         let is_unguarded = branch.guard.constraints.is_empty() && branch.guard.unknowns.is_empty();
-        match (is_tested, self.executes_in_each_zone) {
-            (true, false) => ProbePoints::None,
+        match (is_tested, self.probing) {
+            (true, Probing::AtEnds) => ProbePoints::None,
             _ if is_unguarded => ProbePoints::Shared,
-            (false, false) => ProbePoints::Own(&[Earliest, Latest]),
-            (false, true) => ProbePoints::Own(&[Earliest, Latest, Between]),
-            (true, true) => ProbePoints::Own(&[Between]),
+            (false, Probing::AtEnds) => ProbePoints::Own(&[Earliest, Latest]),
+            (false, Probing::AlsoBetweenInEachZone) => ProbePoints::Own(&[Earliest, Latest, Between]),
+            (true, Probing::AlsoBetweenInEachZone) => ProbePoints::Own(&[Between]),
         }
     }
 

@@ -65,9 +65,15 @@ impl Solver {
         self.chooser.choose(low, high)
     }
 
+    /// Requires `low <= sum <= high`.
+    pub(in crate::zones) fn require_between(&mut self, low: i128, sum: LinearSum, high: i128) -> Option<()> {
+        self.require_not_positive(sum.clone().shifted(-high))?;
+        self.require_not_positive(sum.times(-1).shifted(low))
+    }
+
     /// Requires that a sum is not positive. A zone can only limit one difference, so variables are fixed until the sum
     /// has that form.
-    pub(in crate::zones) fn require(&mut self, mut sum: LinearSum) -> Option<()> {
+    pub(super) fn require_not_positive(&mut self, mut sum: LinearSum) -> Option<()> {
         self.conditions.push(sum.clone());
         loop {
             if let Some(constraint) = sum.as_constraint() {

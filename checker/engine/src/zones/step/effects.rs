@@ -13,7 +13,7 @@ use selvedge_spec::ir::{Change, Command, Effect, OutcomeId, Target};
 /// The result of applying an outcome.
 pub(super) struct RowChanges {
     /// All rows after the outcome; `None` if it has no effect.
-    pub(super) changed: Option<World>,
+    pub(super) rows_after: Option<World>,
     pub(super) touched: TouchedRows,
 }
 
@@ -30,7 +30,7 @@ impl SymbolicStep<'_, '_, '_> {
         let outcome = command.outcome(answer);
         let mut touched = vec![(command.entity, key.clone())];
         if !outcome.changes_rows() {
-            return Ok(RowChanges { changed: None, touched });
+            return Ok(RowChanges { rows_after: None, touched });
         }
 
         let mut after = at.rows.clone();
@@ -65,7 +65,7 @@ impl SymbolicStep<'_, '_, '_> {
             }
         }
 
-        Ok(RowChanges { changed: Some(after), touched })
+        Ok(RowChanges { rows_after: Some(after), touched })
     }
 
     /// Writes the new content of one row to `after`, or removes it there.

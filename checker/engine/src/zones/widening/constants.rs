@@ -3,6 +3,8 @@
 //! The *age* of a variable is `now` minus its value, so `now` itself has the age 0. Each limit of a zone says that one
 //! variable is at most so much older than another. A *place* is a set of variables that share their constants.
 //!
+//! This follows the extrapolation Extra⁺ by lower and upper bounds of Behrmann, Bouyer, Larsen and Pelánek.
+//!
 //! For example, let the only comparisons be `age(placed) <= 10s` and `age(placed) > 10s`. They cannot tell apart any
 //! ages above 10s:
 //!
@@ -11,6 +13,17 @@
 //! | `age(placed) <= 8s` | `placed` | `now` | 8s | the same |
 //! | `age(placed) <= 15s` | `placed` | `now` | 15s | no limit, by `allows_old_age` |
 //! | `age(placed) >= 15s` | `now` | `placed` | -15s | `age(placed) > 10s`, by `is_too_old` |
+//!
+//! Let `paid` have the same comparisons. A limit between the two matters only for what it implies about their ages:
+//!
+//! | limit | the least age of `paid` | becomes |
+//! |---|---|---|
+//! | `age(placed) <= age(paid) + 4s` | 2s | the same, unless `placed` is always more than 10s old |
+//! | `age(placed) <= age(paid) + 4s` | 8s | no limit, by `allows_old_age`: it always allows an age of 12s |
+//! | `age(placed) <= age(paid) - 12s` | 15s | no limit, by `is_too_old` for `paid` |
+//!
+//! If the two are also compared with each other, such limits stay, up to twice the *horizon*. With a horizon of 20s,
+//! `+ 50s` becomes no limit, and `- 50s` becomes `- 40s`.
 
 use crate::zones::location::TimedLocation;
 use crate::zones::zone::{Constraint, NOW, UNLIMITED, Zone, ZoneVariable, add};
@@ -27,13 +40,19 @@ pub(super) struct ReadAges {
 }
 
 impl ReadAges {
-    /// Adds the comparisons of `target`, a place that gets this value plus `by`. After `expires = placed + 10s`, for
-    /// example, asking whether `expires` is older than 5s asks whether `placed` is older than 15s.
-    pub(super) fn inherit(&mut self, target: Self, by: i64, horizon: i64) {
+    /// Adds other comparisons of the same place.
+    pub(super) fn merge(&mut self, other: Self) {
+        self.older_than = self.older_than.max(other.older_than);
+        self.at_most = self.at_most.max(other.at_most);
+        self.is_related |= other.is_related;
+    }
+
+    /// Translates these comparisons to the source of an assignment `this = source + by`, with no constant above the
+    /// horizon. After `expires = placed + 10s`, for example, asking whether `expires` is older than 5s asks whether
+    /// `placed` is older than 15s.
+    pub(super) fn of_source(self, by: i64, horizon: i64) -> Self {
         let shifted = |limit: Option<i64>| limit.map(|limit| limit.saturating_add(by).min(horizon));
-        self.older_than = self.older_than.max(shifted(target.older_than));
-        self.at_most = self.at_most.max(shifted(target.at_most));
-        self.is_related |= target.is_related;
+        Self { older_than: shifted(self.older_than), at_most: shifted(self.at_most), ..self }
     }
 }
 
@@ -59,7 +78,7 @@ pub(super) struct WideningConstants {
     pub(super) ages: Vec<ReadAges>,
     /// The largest age that zones keep exactly.
     pub(super) horizon: i64,
-    /// A common divisor of the constants.
+    /// A common divisor of the constants, to whose multiples [`Widening::round`](super::Widening::round) rounds limits.
     pub(super) grain: i64,
 }
 
@@ -79,7 +98,8 @@ impl WideningConstants {
                 return UNLIMITED;
             }
             if self.is_too_old(zone, at, limit.younger) {
-                // Keep only `age(younger) > at_most`, which is `age(now) <= age(younger) - at_most - 1`.
+                // Keep only `age(younger) > at_most`, which is `age(now) <= age(younger) - at_most - 1`. A limit
+                // against another stored value is forgotten, because the one against `now` keeps that fact.
                 return match self.ages_of(at, limit.younger).at_most {
                     Some(at_most) if limit.older == NOW => -at_most - 1,
                     _ => UNLIMITED,
@@ -95,18 +115,22 @@ impl WideningConstants {
         younger != NOW && older != NOW && self.ages_of(at, younger).is_related && self.ages_of(at, older).is_related
     }
 
-    /// Returns true if a limit keeps its older variable from no comparison `age > c`. That is so if the variable may
-    /// pass them all even where the other one is youngest, or if it passes them at every point of the zone.
+    /// Returns true if the older variable of a limit can pass all comparisons `age > c` in spite of that limit. No
+    /// such comparison then shows whether the limit is there.
     fn allows_old_age(&self, zone: &Zone, at: &TimedLocation, AgeLimit { older, younger, by }: AgeLimit) -> bool {
         if older == NOW {
             return false;
         }
 
+        // The limit is tightest where the younger variable has its least age.
         let allowed_age = match least_age(zone, younger) {
             NO_LEAST_AGE => NO_LEAST_AGE,
             youngest => add(by, youngest),
         };
-        exceeds(allowed_age.max(least_age(zone, older)), self.ages_of(at, older).older_than)
+        let largest_constant = self.ages_of(at, older).older_than;
+        let limit_is_beyond_constants = exceeds(allowed_age, largest_constant);
+        let is_already_older = exceeds(least_age(zone, older), largest_constant);
+        limit_is_beyond_constants || is_already_older
     }
 
     /// Returns true if a stored value fails every comparison `age <= c` at every point of a zone.
