@@ -7,7 +7,9 @@
 //! Each law must be true of all real lists. A missing law leaves the solver more choices, and can only lose a proof.
 //! Built lists and functions turn up in any order, so each new one gets the laws for all known ones of the other kind.
 //!
-//! A *place* is a key, a field or an input, with records taken apart into their fields.
+//! A *place* is a key, a field or an input, with records taken apart into their fields. The *contents* of a list are its
+//! length and the number of occurrences of each value. A script may leave them out and have only the identifiers;
+//! [`SmtScript::is_list`] is then false even for the place of a list.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
@@ -35,7 +37,7 @@ struct BuiltList {
     place: PlaceId,
     id: String,
     base_id: String,
-    /// The length of the base, if the script encodes it.
+    /// The length of the base, if the script encodes the contents of lists.
     base_length: Option<String>,
     /// The element of each edit, with the term for the change of the length by that edit: 1, 0 or -1.
     edits: Vec<(ValueExpr, String)>,
@@ -130,18 +132,17 @@ impl SmtScript<'_> {
         }
 
         let are_all = |kind: ListEdit| edits.iter().all(|(edit, _)| *edit == kind);
-        let changes = if are_all(ListEdit::Append) {
-            vec![integer(1); edits.len()]
+        let (kind, changes, base_length) = if are_all(ListEdit::Append) {
+            // Each `append` adds one element whatever the list holds, so this case can do without the contents.
+            let has_contents = self.is_list(place);
+            let base_length = if has_contents { Some(self.assigned_list(place, base, scope).length) } else { None };
+            (EditKind::Appends, vec![integer(1); edits.len()], base_length)
         } else {
-            self.changes_of_length(place, base, edits, scope)?
-        };
-        let base_length = if self.is_list(place) { Some(self.assigned_list(place, base, scope).length) } else { None };
-        let kind = if are_all(ListEdit::Append) {
-            EditKind::Appends
-        } else if are_all(ListEdit::Remove) {
-            EditKind::Removals(self.after_edits(place, base, edits, scope))
-        } else {
-            EditKind::Mixed(self.after_edits(place, base, edits, scope))
+            let changes = self.changes_of_length(place, base, edits, scope)?;
+            let base_length = self.assigned_list(place, base, scope).length;
+            let result = self.after_edits(place, base, edits, scope);
+            let kind = if are_all(ListEdit::Remove) { EditKind::Removals(result) } else { EditKind::Mixed(result) };
+            (kind, changes, Some(base_length))
         };
         let base_id = match base {
             ValueExpr::Literal(literal) => self.literal(&literal.into()),
@@ -162,7 +163,8 @@ impl SmtScript<'_> {
         })
     }
 
-    /// Returns the term for the change of the length by each edit; `None` if the solver cannot compare the elements.
+    /// Returns the term for the change of the length by each edit. For `insert` and `remove`, that depends on whether the
+    /// element is in the list. So the result is `None` if the script lacks the contents, or cannot compare the elements.
     fn changes_of_length(
         &mut self,
         place: PlaceId,
@@ -170,7 +172,8 @@ impl SmtScript<'_> {
         edits: &[(ListEdit, ValueExpr)],
         scope: &TermScope,
     ) -> Option<Vec<String>> {
-        if !self.is_list(place) {
+        let has_contents = self.is_list(place);
+        if !has_contents {
             return None;
         }
         let are_comparable = self.element_sort(place).0 == ValueSort::Int
@@ -279,14 +282,16 @@ impl SmtScript<'_> {
         let at_least = format!("(or (= {before} {low}) (>= {after} {total}))");
         let mut parts = vec![between(&before, INT), at_most, at_least];
 
-        // The result is a real list too, so what remains of a sum is no less than a remaining term. Only proofs, which
-        // have any number of rows, get this part.
+        // The result is a real list too, so it obeys the laws of every sum of whole elements. If it contains 5 and nothing
+        // negative, an unfiltered sum gets `after >= 5`, which the subtraction does not give. For a count, this is `true`. A
+        // finite script has only a few rows and seeks an example instead of a proof, so it does without this part.
         if !self.is_finite
             && let EditKind::Removals(result) | EditKind::Mixed(result) = &list.kind
         {
             parts.push(self.law_of_sum(function, result, &after));
         }
-        // Without a new element, the sum has the sign that the types of the old ones give it.
+        // Without a new element, all elements come from the base and have their declared types. So the sum of `e.size`
+        // gets `after >= 0` if `size` is unsigned. A count, or any other sum, gets nothing here.
         if matches!(list.kind, EditKind::Removals(_)) || list.edits.is_empty() {
             parts.extend(self.sign_of_sum(function, list.place, &after));
         }

@@ -6,8 +6,13 @@
 //!
 //! A key is *named* if the script has a term for it. In a *finite* script, only named keys have rows. Proofs rely on this
 //! encoding, so it must admit every real step.
+//!
+//! The solver may have a choice among several outcomes. A change applies only if its outcome is the one *taken*, for
+//! which `SmtScript::taken` is the formula. A script for a path may also *ignore* the assignments to some fields, if
+//! nothing that it asks for depends on them.
 
 use super::formula::{Moment, PlaceTerms, TermScope};
+use super::lists::ListTerm;
 use super::script::{KEY, RowFunction, SmtScript, is_among};
 use super::{FALSE, TRUE, and};
 use selvedge_spec::internal::places::PlaceId;
@@ -130,6 +135,10 @@ impl SmtScript<'_> {
     }
 
     /// Adds to `writes` the new value of each function that an assignment to a place changes.
+    ///
+    /// For an optional record `job` with the list `job.tags`, a written-out record sets `Has(job)`, and then `Has`, `At`,
+    /// `Length` and `Occurrences` of `job.tags`. Clearing `job` sets only `Has(job)`. Its fields keep their old values,
+    /// which mean nothing while it is absent, and the next assignment of a record writes each of them.
     fn write(
         &mut self,
         place: PlaceId,
@@ -137,42 +146,67 @@ impl SmtScript<'_> {
         scope: &TermScope,
         writes: &mut Vec<(RowFunction, String)>,
     ) {
-        writes.push((RowFunction::Has(place), (*source != ValueExpr::Absent).to_string()));
-        if self.is_list(place) && *source != ValueExpr::Absent {
-            let list = self.assigned_list(place, source, scope);
-            writes.extend([
-                (RowFunction::Length(place), list.length),
-                (RowFunction::Occurrences(place), list.occurrences),
-            ]);
-        }
-        match source {
-            ValueExpr::List(base, edits) => {
-                writes.push((RowFunction::At(place), self.built_list(place, base, edits, scope)));
+        let PlaceTerms { is_present, value } = match source {
+            ValueExpr::Absent => return writes.push((RowFunction::Has(place), FALSE.to_owned())),
+            ValueExpr::Record(_, fields) => return self.write_record(place, fields, scope, writes),
+            ValueExpr::Path(path) if !self.is_list(place) => return self.write_copy(place, path, scope, writes),
+            ValueExpr::Path(list) => {
+                self.write_contents(place, source, scope, writes);
+                self.terms_at(list, scope)
             }
-            ValueExpr::Absent => {}
-            ValueExpr::Literal(literal) => writes.push((RowFunction::At(place), self.literal(&literal.into()))),
+            ValueExpr::List(base, edits) => {
+                self.write_contents(place, source, scope, writes);
+                PlaceTerms::present(self.built_list(place, base, edits, scope))
+            }
+            ValueExpr::Literal(literal) => {
+                self.write_contents(place, source, scope, writes);
+                PlaceTerms::present(self.literal(&literal.into()))
+            }
             ValueExpr::Number(condition) if condition.is_condition() => {
                 // It has no quantifier, so its formula is false exactly if it is.
-                writes.push((RowFunction::At(place), format!("(ite {} 1 0)", self.condition(condition, true, scope))));
+                PlaceTerms::present(format!("(ite {} 1 0)", self.condition(condition, true, scope)))
             }
-            ValueExpr::Number(number) => writes.push((RowFunction::At(place), self.operand(number, scope))),
-            ValueExpr::Path(path) => {
-                for inner in self.places.with_fields(place).iter() {
-                    let PlaceTerms { is_present, value } = self.terms_within(path, inner.offset_from(place), scope);
-                    writes.extend([(RowFunction::Has(inner), is_present), (RowFunction::At(inner), value)]);
-                    // A list at `place` itself has been written above.
-                    if inner != place && self.is_list(inner) {
-                        let list = self.list_at(path, inner.offset_from(place), scope);
-                        writes.push((RowFunction::Length(inner), list.length));
-                        writes.push((RowFunction::Occurrences(inner), list.occurrences));
-                    }
-                }
+            ValueExpr::Number(number) => PlaceTerms::present(self.operand(number, scope)),
+        };
+        writes.extend([(RowFunction::Has(place), is_present), (RowFunction::At(place), value)]);
+    }
+
+    /// Adds the writes for a record that is written out field by field.
+    fn write_record(
+        &mut self,
+        place: PlaceId,
+        fields: &[ValueExpr],
+        scope: &TermScope,
+        writes: &mut Vec<(RowFunction, String)>,
+    ) {
+        writes.push((RowFunction::Has(place), TRUE.to_owned()));
+        for (index, field) in fields.iter().enumerate() {
+            self.write(self.places.record_field(place, index), field, scope, writes);
+        }
+    }
+
+    /// Adds the writes that copy the value at the end of a path to a place. A record is copied with all places inside it.
+    fn write_copy(&mut self, place: PlaceId, path: &Path, scope: &TermScope, writes: &mut Vec<(RowFunction, String)>) {
+        for inner in self.places.with_fields(place).iter() {
+            let offset = inner.offset_from(place);
+            let PlaceTerms { is_present, value } = self.terms_within(path, offset, scope);
+            writes.extend([(RowFunction::Has(inner), is_present), (RowFunction::At(inner), value)]);
+            if self.is_list(inner) {
+                writes.extend(writes_of_list(inner, self.list_within(path, offset, scope)));
             }
-            ValueExpr::Record(_, fields) => {
-                for (index, field) in fields.iter().enumerate() {
-                    self.write(self.places.record_field(place, index), field, scope, writes);
-                }
-            }
+        }
+    }
+
+    /// Adds the writes of the length and of the occurrences of each value, if the script encodes these for the place.
+    fn write_contents(
+        &mut self,
+        place: PlaceId,
+        source: &ValueExpr,
+        scope: &TermScope,
+        writes: &mut Vec<(RowFunction, String)>,
+    ) {
+        if self.is_list(place) {
+            writes.extend(writes_of_list(place, self.assigned_list(place, source, scope)));
         }
     }
 
@@ -195,6 +229,10 @@ impl SmtScript<'_> {
         }
         written
     }
+}
+
+fn writes_of_list(place: PlaceId, list: ListTerm) -> [(RowFunction, String); 2] {
+    [(RowFunction::Length(place), list.length), (RowFunction::Occurrences(place), list.occurrences)]
 }
 
 /// Returns true if a path certainly does not read the row that an `also each` binds.

@@ -27,22 +27,29 @@ const FIRST_KEY: usize = 1_000_000;
 type IsOpaque<'f> = &'f dyn Fn(PlaceId) -> bool;
 
 impl<'a> SmtScript<'a> {
-    /// Declares a world with the keys of the first worlds and this many others for each entity. The caller constrains the
-    /// values of the rows, for example with [`Self::start_in`].
-    pub fn small(places: &'a ValuePlaces<'a>, rows: &[usize], first: &[World], is_opaque: IsOpaque<'_>) -> Self {
-        let mut script = Self::with_declarations(places, true);
+    /// Declares a world with the keys of the `first` worlds, and the number of `further_keys` for each entity. The caller
+    /// constrains the values of the rows, for example with [`Self::start_in`].
+    pub fn small(
+        places: &'a ValuePlaces<'a>,
+        further_keys: &[usize],
+        first: &[World],
+        is_opaque: IsOpaque<'_>,
+    ) -> Self {
+        let is_finite = true;
+        let mut script = Self::with_declarations(places, is_finite);
         // After months of 31 days, a timer is due in the real calendar too.
         script.months = Months::Longest;
+        // Lists can contain one value of the solver's choice, even if there are no further keys.
         let free_element = if script.has_lists { Some(script.name_new_element()) } else { None };
 
         script.name_keys_of(first);
-        script.name_further_keys(rows, first, is_opaque);
+        script.name_further_keys(further_keys, first, is_opaque);
 
         if let Some(free_element) = free_element {
             script.name_elements_of(first, &free_element);
         }
         // Allow a further value in lists for each new key of the largest entity.
-        script.name_new_elements(*rows.iter().max().unwrap_or(&0));
+        script.name_new_elements(*further_keys.iter().max().unwrap_or(&0));
 
         // These axioms relate the lengths of lists to their elements. They cover only the keys and elements named so far.
         script.assert_list_laws();
@@ -60,10 +67,10 @@ impl<'a> SmtScript<'a> {
 
     /// Names this many further keys for each entity. Each is a fixed key if there is one that is not named yet, and
     /// otherwise the solver chooses it.
-    fn name_further_keys(&mut self, rows: &[usize], first: &[World], is_opaque: IsOpaque<'_>) {
+    fn name_further_keys(&mut self, counts: &[usize], first: &[World], is_opaque: IsOpaque<'_>) {
         let tenant = self.only_tenant(first);
         for entity in (0..self.places.entities.len()).map(EntityId) {
-            for index in 0..rows[entity.0] {
+            for index in 0..counts[entity.0] {
                 match self.fixed_key(entity, index, &tenant, is_opaque) {
                     Some(key) if !self.named[entity.0].contains(&key) => self.named[entity.0].push(key),
                     Some(_) | None => self.name_new_key(entity),
@@ -88,31 +95,49 @@ impl<'a> SmtScript<'a> {
 
     /// Returns the key with an index, if the keys of an entity are one string or one opaque integer, perhaps with a tenant.
     /// These have no order and tenants are kept apart, so fixing such keys loses few paths, and saves the solver many cases.
+    ///
+    /// For the key `{ tenant, id: String }` and the tenant 1000000, the index 2 gives the pair of 1000000 and 1000002.
     fn fixed_key(&self, entity: EntityId, index: usize, tenant: &str, is_opaque: IsOpaque<'_>) -> Option<String> {
         let places = self.places;
         let key = places.key(entity);
-        let mut components = Vec::new();
-        let mut own_parts = 0;
+        let mut parts = Vec::new();
         for component in components_of(places, key) {
+            // Any other component is the presence of an optional field of the key.
             let RowFunction::At(place) = component else { return None };
-            let is_tenant = place != key && places.system.is_tenant(&places.all[place].ty);
-            let (low, high) = places.all[place].range;
-            let number = low.max(0) + index as i128;
-            components.push(match places.all[place].sort {
-                ValueSort::Unordered if is_tenant => tenant.to_owned(),
-                ValueSort::Unordered => (FIRST_KEY + index).to_string(),
-                ValueSort::Int if !is_tenant && is_opaque(place) && number <= high => integer(number),
-                ValueSort::Int | ValueSort::Bool | ValueSort::Enum | ValueSort::Instant | ValueSort::Record => {
-                    return None;
-                }
-            });
-            own_parts += usize::from(!is_tenant);
+            parts.push(place);
         }
-        if own_parts == 1 { Some(self.key_from(entity, &components)) } else { None }
+
+        // If the whole key is a tenant, it has to differ from row to row like any other key.
+        let is_tenant_field = |place: &PlaceId| *place != key && places.system.is_tenant(&places.all[*place].ty);
+        let (tenant_parts, own_parts): (Vec<_>, Vec<_>) = parts.iter().copied().partition(is_tenant_field);
+        let [own_part] = own_parts[..] else { return None };
+        let are_tenants_strings = tenant_parts.iter().all(|place| places.all[*place].sort == ValueSort::Unordered);
+        if !are_tenants_strings {
+            return None;
+        }
+
+        let own_value = self.fixed_part_of_key(own_part, index, is_opaque)?;
+        let value_of = |place: &PlaceId| if *place == own_part { own_value.clone() } else { tenant.to_owned() };
+        Some(self.key_from(entity, &parts.iter().map(value_of).collect::<Vec<_>>()))
     }
 
-    /// Lets lists contain the values that they have in some worlds. Named elements must be distinct, so each value has to
-    /// differ from `free_element`, whose value the solver chooses.
+    /// Returns the value with an index for a string or an opaque integer; `None` for any other place, or if the range of
+    /// the integer has too few values.
+    fn fixed_part_of_key(&self, place: PlaceId, index: usize, is_opaque: IsOpaque<'_>) -> Option<String> {
+        let (low, high) = self.places.all[place].range;
+        let number = low.max(0) + index as i128;
+        match self.places.all[place].sort {
+            // This is the sort of strings.
+            ValueSort::Unordered => Some((FIRST_KEY + index).to_string()),
+            ValueSort::Int if is_opaque(place) && number <= high => Some(integer(number)),
+            ValueSort::Int | ValueSort::Bool | ValueSort::Enum | ValueSort::Instant | ValueSort::Record => None,
+        }
+    }
+
+    /// Lets lists contain the values that they have in some worlds.
+    ///
+    /// Named elements must be distinct. An element that the solver chooses is asserted to differ from those named before
+    /// it. `free_element` is the only one that is named before these values, so it needs an assertion for each of them.
     fn name_elements_of(&mut self, worlds: &[World], free_element: &str) {
         for value in worlds.iter().flat_map(World::all_rows).flat_map(|(_, row)| row.fields.iter().flatten()) {
             let Value::List(items) = value else { continue };
@@ -178,11 +203,11 @@ impl<'a> SmtScript<'a> {
         if let Some(first) = items.first() {
             equations.push(format!("(= ({FIRST} {stored}) {})", self.literal(first)));
         }
-        let stored = self.stored_list(entity, place, key, Moment::Before);
+        let stored_list = self.stored_list(entity, place, key, Moment::Before);
         let given = self.constant_list(value);
-        equations.push(format!("(= {} {})", stored.length, given.length));
+        equations.push(format!("(= {} {})", stored_list.length, given.length));
         for element in &self.elements {
-            equations.push(format!("(= {} {})", stored.count(element), given.count(element)));
+            equations.push(format!("(= {} {})", stored_list.count(element), given.count(element)));
         }
         equations
     }

@@ -45,9 +45,9 @@ impl PlaceTerms {
 #[derive(Clone)]
 pub struct TermScope {
     pub roots: PathRoots,
-    /// The key of `self`, `before` and `after`.
+    /// The key of the row that a command addresses or a rule about steps speaks of: `self`, `before` and `after`.
     pub key: String,
-    /// The keys of the bound rows.
+    /// The keys of the rows that the enclosing quantifiers, sums and `also each` bind, the outermost first.
     pub keys: Vec<String>,
     /// The values of the bound elements of lists.
     pub elements: Vec<String>,
@@ -55,7 +55,9 @@ pub struct TermScope {
     pub moment: Moment,
     /// The term for `now`.
     pub clock: String,
-    /// A row that the step is known to leave as it is, by its entity and the variable for its key.
+    /// A row that the step is known to leave as it is, by its entity and the variable for its key. `sums.rs` sets it
+    /// for the rows of a sum that the step cannot change. They then contribute the same term before and after the step,
+    /// so the solver sees that this part of the sum stays the same.
     pub unchanged_row: Option<(EntityId, &'static str)>,
 }
 
@@ -79,7 +81,7 @@ impl TermScope {
         inner
     }
 
-    /// Returns the world in which to read a row.
+    /// Returns the world in which to read a row: that of the scope, except that the unchanged row is read before the step.
     pub(super) fn moment_of(&self, entity: EntityId, key: &str) -> Moment {
         let is_unchanged = self.unchanged_row == Some((entity, key));
         if is_unchanged && self.moment == Moment::After { Moment::Before } else { self.moment }
@@ -89,7 +91,14 @@ impl TermScope {
 impl SmtScript<'_> {
     /// States that a condition has a truth value.
     ///
-    /// Outside the scope of a variable, the result may be weaker than that, and must not be negated.
+    /// The precision depends on `has_bound_variable`, which is true inside an SMT-LIB quantifier, a summand or an
+    /// `also each`:
+    ///
+    /// - Outside these, the result may be weaker than the condition, and must not be negated. For example,
+    ///   `all a in Room: count(b in Booking: b.room == a.id) <= 3` is claimed only of the rooms whose keys the script has
+    ///   terms for.
+    /// - Inside, the result is exact if each uninterpreted function has its real meaning. A part that would need a new
+    ///   constant, such as that count over any number of rows, marks the script as unsupported.
     #[expect(clippy::wildcard_enum_match_arm, reason = "all others end in the full match of `operand`")]
     pub fn condition(&mut self, condition: &Expr, value: bool, scope: &TermScope) -> String {
         match condition {
@@ -166,6 +175,7 @@ impl SmtScript<'_> {
                 self.are_equal([(left, scope), (right, scope)], *comparison == Comparison::Eq)
             }
             Expr::Compare(comparison, left, right) => {
+                // The 6 of `count(...) <= 6` later selects an axiom about sums. It has no effect on this formula.
                 self.note_count_limit(*comparison, left, right);
                 let operator = match comparison {
                     Comparison::Eq => "=",

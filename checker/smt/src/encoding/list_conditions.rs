@@ -28,7 +28,8 @@ const ORDER: &str = "the order of a list";
 /// The encoding of `all`, `some` or `first`, which depends on what their condition reads. A record is *flat* if each of its
 /// fields is one value that is always present.
 enum ElementsEncoding {
-    /// It reads whole elements, as in `e > 0`. The occurrences decide it.
+    /// It reads whole elements, as in `e > 0`. The occurrences decide it. If it limits all elements, it also gets the
+    /// consequence for their sum, which the solver cannot derive: `all e: e <= 5` implies `sum <= 5 * length`.
     WholeElements,
     /// It reads fields of flat records and nothing else, as in `e.size > 0`. It gets both an unknown result and a formula
     /// over the occurrences. Each admits the real result, so their conjunction does.
@@ -75,7 +76,7 @@ impl SmtScript<'_> {
 
     /// States that `all`, `some` or `first` has a value, in terms of the values that occur in the list.
     fn over_occurrences(&mut self, elements: &Elements, value: bool, scope: &TermScope) -> String {
-        let list = self.list_at(&elements.list, 0, scope);
+        let list = self.list_at(&elements.list, scope);
         if let Some(sought) = sought_value(elements, scope)
             && elements.query == ListQuery::Some
         {
@@ -113,6 +114,10 @@ impl SmtScript<'_> {
     }
 
     /// States that the list has an element, and that the condition on elements has a value for that element.
+    ///
+    /// For a flat record, it adds the axiom that the element is the only record with its fields:
+    /// `e == Job { size: e.size }`. An edit that removes a record with these fields then removes this very element. The
+    /// axiom is true of every real element, so stating it only for witnesses can at worst lose a proof.
     fn is_witness(
         &mut self,
         elements: &Elements,
@@ -145,7 +150,7 @@ impl SmtScript<'_> {
                 return self.length_of_text(elements, place, scope);
             }
 
-            let list = self.list_at(&elements.list, 0, scope);
+            let list = self.list_at(&elements.list, scope);
             if elements.condition == Expr::All(Vec::new()) {
                 return list.length;
             }
@@ -182,7 +187,8 @@ impl SmtScript<'_> {
         if self.has_bound_variable() {
             self.unsupported = Some(construct);
         }
-        // The part may read what the step changes.
+        // The prover skips a claim that reads nothing which the step changes. A function of the list notes such a reading
+        // when it reads the identifier. A constant reads nothing, so assume that its part reads a change.
         self.reads_changes |= scope.moment == Moment::After;
         self.constant()
     }

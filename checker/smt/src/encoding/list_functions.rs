@@ -77,7 +77,7 @@ impl SmtScript<'_> {
         // The lists before the step have their laws already. This one may be an input, or the result of the step.
         let is_list = self.places.of_path(&elements.list, &scope.roots).is_some_and(|place| self.is_list(place));
         if is_list && !self.has_bound_variable() && !self.is_finite {
-            let list = self.list_at(&elements.list, 0, scope);
+            let list = self.list_at(&elements.list, scope);
             let law = self.law_of_contents(function, &list, &result);
             self.assert(&law);
         }

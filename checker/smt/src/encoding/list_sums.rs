@@ -36,30 +36,67 @@ impl SmtScript<'_> {
     }
 
     /// States the laws of a sum over a list of any length.
-    ///
-    /// - The sum is negative, or less than one of its terms, only if a term is negative.
-    /// - It is beyond a limit times the length only if a term is beyond that limit.
-    /// - The sum of a single term is that term.
     fn bounds_of_sum(&self, element: Option<&Type>, is_unfiltered: bool, list: &ListTerm, sum: &str) -> String {
-        let has_any = list.contains("any");
-        let has_negative = format!("(exists ((any Int)) (and (< any 0) {has_any}))");
-        let mut parts = vec![format!("(or (>= {sum} 0) {has_negative})")];
+        let has_negative = some_element(list, "(< any 0)");
+        let is_not_negative = format!("(or (>= {sum} 0) {has_negative})");
+        let mut laws = vec![is_not_negative];
+
+        // A sum of `u8` is at most 255 times the length, unless an element is outside that type.
         if let Some(limit) = element.and_then(|element| self.small_limit(element)) {
-            let has_greater = format!("(exists ((any Int)) (and (> any {limit}) {has_any}))");
-            parts.push(format!("(or (<= {sum} (* {limit} {})) {has_greater})", list.length));
+            let has_greater = some_element(list, &format!("(> any {limit})"));
+            laws.push(format!("(or (<= {sum} (* {limit} {})) {has_greater})", list.length));
         }
+
+        // These laws need each element to be a term of the sum.
+        // Besides the noted limits: no element exceeds the sum unless one is negative, and a single element is the sum.
         if is_unfiltered {
-            // `limit_of_sum` has noted these limits before the script had this sum.
-            for (order, limit) in &self.list_functions.element_limits {
-                let order = order.symbol();
-                let total = clamped(&format!("(* {limit} {})", list.length), INT);
-                let has_beyond = format!("(exists ((any Int)) (and (not ({order} any {limit})) {has_any}))");
-                parts.push(format!("(or ({order} {sum} {total}) {has_beyond})"));
-            }
-            parts.push(format!("(or (forall ((any Int)) (=> {has_any} (<= any {sum}))) {has_negative})"));
-            parts.push(format!("(=> (= {} 1) (forall ((any Int)) (=> {has_any} (= any {sum}))))", list.length));
+            laws.extend(self.laws_of_noted_limits(list, sum));
+            let none_exceeds_sum = all_elements(list, &format!("(<= any {sum})"));
+            laws.push(format!("(or {none_exceeds_sum} {has_negative})"));
+            let each_equals_sum = all_elements(list, &format!("(= any {sum})"));
+            laws.push(format!("(=> (= {} 1) {each_equals_sum})", list.length));
         }
-        and(&parts)
+        and(&laws)
+    }
+
+    /// States what `all e in list: e >= 32` implies for the sum of the list: `sum >= 32 * length`. It also handles upper
+    /// limits, and a false `some`.
+    ///
+    /// [`limit_of_elements`] returns only `<=` or `>=`, with a limit that is not negative: `e < 5` arrives as `e <= 4`. So
+    /// the result holds for the empty list too.
+    ///
+    /// A script can meet the sum and the condition in either order. If the sum comes first, this returns the formula. If
+    /// the condition does, this only notes `>= 32`, and [`Self::laws_of_noted_limits`] states the law with the sum.
+    pub(super) fn limit_of_sum(&mut self, elements: &Elements, is_true: bool, scope: &TermScope) -> Option<String> {
+        let is_nested = !scope.elements.is_empty();
+        if is_nested || self.is_finite {
+            return None;
+        }
+
+        let (order, limit) = limit_of_elements(elements, is_true)?;
+        let element = self.places.element_type(self.places.of_path(&elements.list, &scope.roots)?).cloned();
+        let plain_sum =
+            ListFunction { element, query: ListQuery::Sum(whole_element()), condition: Expr::All(Vec::new()) };
+        let Some(function) = self.list_functions.find(&plain_sum) else {
+            self.list_functions.element_limits.insert((order, limit));
+            return None;
+        };
+        let total = clamped(&format!("(* {limit} {})", self.list_at(&elements.list, scope).length), INT);
+        let sum = function.applied_to(&self.value_at(&elements.list, scope));
+        Some(format!("({} {sum} {total})", order.symbol()))
+    }
+
+    /// States a law for each limit that [`Self::limit_of_sum`] has noted. For `>= 32`, it is `sum >= 32 * length`, unless
+    /// some element is below 32. That is true of any list, not only of the one that the condition was about.
+    fn laws_of_noted_limits(&self, list: &ListTerm, sum: &str) -> Vec<String> {
+        let mut laws = Vec::new();
+        for (order, limit) in &self.list_functions.element_limits {
+            let order = order.symbol();
+            let total = clamped(&format!("(* {limit} {})", list.length), INT);
+            let has_beyond = some_element(list, &format!("(not ({order} any {limit}))"));
+            laws.push(format!("(or ({order} {sum} {total}) {has_beyond})"));
+        }
+        laws
     }
 
     /// States the sum of a list that has only named elements, and that none of them occurs too often to be added up.
@@ -86,25 +123,14 @@ impl SmtScript<'_> {
         let (_, (least, _)) = sort_of(self.places.system, &self.flat_record(place)?.fields[index].ty);
         if least >= 0 { Some(format!("(>= {sum} 0)")) } else { None }
     }
+}
 
-    /// States what `all e in list: e >= 32` implies, if the script has the sum of such a list: it is at least 32 times the length.
-    /// The same goes for the other orders, and for a false `some`. Without such a sum, it notes the limit for a later one.
-    pub(super) fn limit_of_sum(&mut self, elements: &Elements, is_true: bool, scope: &TermScope) -> Option<String> {
-        let is_nested = !scope.elements.is_empty();
-        if is_nested || self.is_finite {
-            return None;
-        }
+/// States that some element of a list satisfies a formula, which calls the element `any`.
+fn some_element(list: &ListTerm, formula: &str) -> String {
+    format!("(exists ((any Int)) (and {formula} {}))", list.contains("any"))
+}
 
-        let (order, limit) = limit_of_elements(elements, is_true)?;
-        let element = self.places.element_type(self.places.of_path(&elements.list, &scope.roots)?).cloned();
-        let plain_sum =
-            ListFunction { element, query: ListQuery::Sum(whole_element()), condition: Expr::All(Vec::new()) };
-        let Some(function) = self.list_functions.find(&plain_sum) else {
-            self.list_functions.element_limits.insert((order, limit));
-            return None;
-        };
-        let total = clamped(&format!("(* {limit} {})", self.list_at(&elements.list, 0, scope).length), INT);
-        let sum = function.applied_to(&self.value_at(&elements.list, scope));
-        Some(format!("({} {sum} {total})", order.symbol()))
-    }
+/// States that all elements of a list satisfy a formula, which calls the element `any`.
+fn all_elements(list: &ListTerm, formula: &str) -> String {
+    format!("(forall ((any Int)) (=> {} {formula}))", list.contains("any"))
 }

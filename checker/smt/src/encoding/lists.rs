@@ -112,8 +112,13 @@ impl SmtScript<'_> {
         sort_of(self.places.system, self.places.element_type(place).expect("the place of a list"))
     }
 
-    /// Returns the list at the place that is `offset` places after the end of a path.
-    pub(crate) fn list_at(&mut self, path: &Path, offset: usize, scope: &TermScope) -> ListTerm {
+    /// Returns the list at the end of a path.
+    pub(crate) fn list_at(&mut self, path: &Path, scope: &TermScope) -> ListTerm {
+        self.list_within(path, 0, scope)
+    }
+
+    /// Returns the list at the place that is `offset` places after the end of a path, which is a field of the record there.
+    pub(super) fn list_within(&mut self, path: &Path, offset: usize, scope: &TermScope) -> ListTerm {
         let place = self.places.of_path(path, &scope.roots).expect("a list is no state").plus(offset);
         if !self.has_lists {
             // Only a lemma can get here.
@@ -136,7 +141,7 @@ impl SmtScript<'_> {
     /// Returns the list that an assignment stores at a place.
     pub(crate) fn assigned_list(&mut self, place: PlaceId, source: &ValueExpr, scope: &TermScope) -> ListTerm {
         let (base, edits) = match source {
-            ValueExpr::Path(path) => return self.list_at(path, 0, scope),
+            ValueExpr::Path(path) => return self.list_at(path, scope),
             ValueExpr::Literal(literal) => return self.constant_list(&literal.into()),
             ValueExpr::List(base, edits) => (base, edits),
             ValueExpr::Record(..) | ValueExpr::Number(_) | ValueExpr::Absent => unreachable!("the value is a list"),

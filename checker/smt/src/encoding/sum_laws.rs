@@ -1,10 +1,15 @@
 //! Asserts the *laws* of counts and sums over rows: axioms that are true of any world with finitely many rows.
 //!
 //! A key is *named* if the script has a term for it, such as the key in the input of the command. A sum is the terms of
-//! the named keys, plus an unknown *rest* for all other keys. For the sum with the index 0, `sums.rs` has declared `sum0`,
-//! `rest0`, and the functions `term0` and `other0`, which give the summand of any key and of a key that is not named.
+//! the named keys, plus an unknown *rest* for all other keys. `sums.rs` has declared these names:
 //!
-//! Most laws have the form "`rest0 <= rest1`, unless `other0(c) > other1(c)` for a key `c` that is not named". The witness
+//! - `sum0` is the sum with the index 0, and the function `term0` gives the summand of any key.
+//! - `rest0` is the rest with the `RestId` 0, and the function `other0` gives the summand of a key that is not named.
+//!
+//! Several sums can share a rest. If a step confirms the booking `k`, the counts of confirmed bookings before and after it
+//! are `sum0 = rest0 + term0(k)` and `sum1 = rest0 + term1(k)`, and there is no `rest1`.
+//!
+//! Most laws have the form "`rest0 <= rest2`, unless `other0(c) > other2(c)` for a key `c` that is not named". The witness
 //! `c` is a new constant from `new_key`, which does not make it a named key.
 //!
 //! A caller encodes all its formulas, then calls [`SmtScript::relate_sums`], and then perhaps
@@ -32,6 +37,7 @@ impl SmtScript<'_> {
         for sum in self.sums.all().to_vec() {
             self.define_sum(sum.index, sum.entity, sum.rest);
             self.limit_lengths(sum.index, sum.entity);
+            // A shared rest gets its laws only once, with the first sum that has it.
             if sum.has_new_rest() {
                 self.assert_laws_of_rest(sum.entity, sum.rest);
             }
@@ -78,7 +84,9 @@ impl SmtScript<'_> {
         let within = format!("(or {} (<= (other{rest} {SUMMED}) rest{rest}))", is_among(SUMMED, &self.named[entity.0]));
         let sort = key_sort(self.places, entity);
         let each = format!("(forall (({SUMMED} {sort})) {})", self.with_trigger(&within, entity, SUMMED));
-        self.assert_unless(&format!("(and (>= rest{rest} 0) {each})"), entity, &[], &[rest]);
+        // The total of an empty list of terms is 0, which exceeds a term exactly if that is negative.
+        let no_terms = [];
+        self.assert_unless_terms_exceed(&format!("(and (>= rest{rest} 0) {each})"), entity, &no_terms, &[rest]);
     }
 
     /// Asserts the laws that few proofs need.
@@ -120,9 +128,6 @@ impl SmtScript<'_> {
     }
 
     /// Asserts the pigeonhole principle for the limits of counts: if six bills add up to 1,200, one has at least 200.
-    ///
-    /// That is true if each key with a positive term is counted. At most `limit` terms are then positive, and so the
-    /// rest is at most `limit` times the greatest term.
     fn limit_sums_by_counts(&mut self, entity: EntityId, rests: &[RestId]) {
         let limits = self.sums.count_limits_of(entity).take(MAX_COUNT_LIMITS);
         // The row of the step is often one of the counted, and is no part of the rest.
@@ -133,33 +138,56 @@ impl SmtScript<'_> {
             return;
         }
 
-        for sum in rests_of_sums {
+        for sum_rest in rests_of_sums {
             let greatest = self.new_key(entity);
-            let is_in_rest = format!("(not {})", is_among(&greatest, &self.named[entity.0]));
-            for count in &rests_of_counts {
-                let law_for = |limit: &i128| {
-                    let has_share = format!("(and {is_in_rest} (>= (* {limit} (other{sum} {greatest})) rest{sum}))");
-                    format!("(or (<= rest{sum} 0) (> rest{count} {limit}) {has_share})")
-                };
-                let laws = and(&limits.iter().map(law_for).collect::<Vec<_>>());
-                let key = self.new_key(entity);
-                let is_named = is_among(&key, &self.named[entity.0]);
-                let is_uncounted =
-                    format!("(and (not {is_named}) (> (other{sum} {key}) 0) (= (other{count} {key}) 0))");
-                self.assert(&format!("(or {laws} {is_uncounted})"));
+            for &count_rest in &rests_of_counts {
+                self.assert_pigeonhole_law(entity, sum_rest, count_rest, &limits, &greatest);
             }
         }
+    }
+
+    /// Asserts this law for the rest `s` of a sum and the rest `c` of a count, with the first line once for each limit:
+    ///
+    /// ```text
+    /// (rest_s <= 0 || rest_c > limit || !named(greatest) && limit * other_s(greatest) >= rest_s)
+    ///     || !named(uncounted) && other_s(uncounted) > 0 && other_c(uncounted) == 0
+    /// ```
+    ///
+    /// If a key with a positive term is not counted, it is the witness `uncounted`. Otherwise at most `rest_c` terms are
+    /// positive, so `rest_s` is at most `rest_c` times the greatest term, whose key is the witness `greatest`. That key
+    /// does not depend on the count or the limit, so all laws of one sum can share it.
+    fn assert_pigeonhole_law(
+        &mut self,
+        entity: EntityId,
+        sum_rest: RestId,
+        count_rest: RestId,
+        limits: &[i128],
+        greatest: &str,
+    ) {
+        let uncounted = self.new_key(entity);
+        let [greatest_is_unnamed, uncounted_is_unnamed] =
+            [greatest, &uncounted].map(|key| format!("(not {})", is_among(key, &self.named[entity.0])));
+
+        let law_for = |limit: &i128| {
+            let has_share = format!("(>= (* {limit} (other{sum_rest} {greatest})) rest{sum_rest})");
+            format!("(or (<= rest{sum_rest} 0) (> rest{count_rest} {limit}) (and {greatest_is_unnamed} {has_share}))")
+        };
+        let laws = and(&limits.iter().map(law_for).collect::<Vec<_>>());
+
+        let adds_to_sum = format!("(> (other{sum_rest} {uncounted}) 0)");
+        let is_not_counted = format!("(= (other{count_rest} {uncounted}) 0)");
+        self.assert(&format!("(or {laws} (and {uncounted_is_unnamed} {adds_to_sum} {is_not_counted}))"));
     }
 
     /// Asserts that the rests `low` together are at most the rests `high`, unless the terms of some key are not. An empty
     /// list adds up to 0.
     fn compare_rests(&mut self, entity: EntityId, low: &[RestId], high: &[RestId]) {
         let [left, right] = [low, high].map(|rests| total(rests, &|rest| format!("rest{rest}")));
-        self.assert_unless(&format!("(<= {left} {right})"), entity, low, high);
+        self.assert_unless_terms_exceed(&format!("(<= {left} {right})"), entity, low, high);
     }
 
     /// Asserts a law, unless the terms `low` together exceed the terms `high` at a key that is not named.
-    fn assert_unless(&mut self, law: &str, entity: EntityId, low: &[RestId], high: &[RestId]) {
+    fn assert_unless_terms_exceed(&mut self, law: &str, entity: EntityId, low: &[RestId], high: &[RestId]) {
         let key = self.new_key(entity);
         let [left, right] = [low, high].map(|rests| total(rests, &|rest| format!("(other{rest} {key})")));
         self.assert(&format!("(or {law} (and (not {}) (> {left} {right})))", is_among(&key, &self.named[entity.0])));
