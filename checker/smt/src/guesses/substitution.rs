@@ -40,6 +40,16 @@ pub(super) fn roots_in(expr: &Expr) -> Vec<Root> {
 pub(super) struct Substitution(pub(super) Vec<(Path, Option<Expr>)>);
 
 impl Substitution {
+    /// Adds the replacement of a path by a value. An earlier entry for the path takes precedence.
+    pub(super) fn insert(&mut self, path: Path, value: Expr) {
+        self.0.push((path, Some(value)));
+    }
+
+    /// Adds a path whose value has no expression, so that [`Self::apply`] fails for all that reads it.
+    pub(super) fn insert_unknown(&mut self, path: Path) {
+        self.0.push((path, None));
+    }
+
     pub(super) fn replaces(&self, path: &Path) -> bool {
         self.entry_for(path).is_some()
     }

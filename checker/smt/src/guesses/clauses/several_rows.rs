@@ -53,6 +53,7 @@ pub(super) fn spaces(flow: &ValueFlow<'_>, vocabularies: &[Vocabulary<'_>], brea
 fn space(flow: &ValueFlow<'_>, entities: &[EntityId], max_premises: usize) -> Option<ClauseSpace> {
     let mut conclusions = Guesses::default();
     let mut connected = BTreeSet::new();
+    // `NO_ROWS` is the conclusion `false`, which says that no rows satisfy the premises.
     conclusions.add([NO_ROWS]);
     for (depth, entity) in entities.iter().enumerate() {
         for earlier in 0..depth {
@@ -69,12 +70,16 @@ fn space(flow: &ValueFlow<'_>, entities: &[EntityId], max_premises: usize) -> Op
         return None;
     }
 
+    // `Guesses` takes a limited number of conditions. If it is full, the space may lack some.
     let is_cut = conclusions.is_full();
     let conclusions = conclusions.list;
-    let is_premise = |it: &&Expr| !matches!(it, Expr::Compare(Comparison::Ne, ..));
-    // The first conclusion is `NO_ROWS`, which is of no use as a premise.
-    let premises = conclusions[1..].iter().filter(is_premise).cloned().collect();
+    let premises = conclusions.iter().filter(|condition| is_useful_premise(condition)).cloned().collect();
     Some(ClauseSpace { entities: entities.to_vec(), premises, conclusions, max_premises, is_cut })
+}
+
+/// Returns false for `false`, which selects no rows, and for `a.x != b.x`, which usually selects most of them.
+fn is_useful_premise(condition: &Expr) -> bool {
+    *condition != NO_ROWS && !matches!(condition, Expr::Compare(Comparison::Ne, ..))
 }
 
 /// Lists the comparisons that the declaration suggests between the values of two bound rows.
@@ -88,24 +93,32 @@ fn comparisons_between(flow: &ValueFlow<'_>, entities: &[EntityId], depths: [usi
     for (left_path, left_field) in &left {
         let alike = right.iter().filter(|(_, field)| system.are_interchangeable(&left_field.ty, &field.ty));
         for (right_path, right_field) in alike {
-            let is_reference = [left_field, right_field].iter().any(|field| matches!(field.ty, Type::Ref(_)));
-            let has_order =
-                matches!(sort_of(system, &left_field.ty).0, ValueSort::Int | ValueSort::Instant) && !is_reference;
-            let are_keys = is_one_entity && is_own_key(left_path) && is_own_key(right_path);
-            let orders = match (are_keys, has_order) {
-                _ if system.is_tenant(&left_field.ty) && !is_one_entity => &[][..],
-                // The rows of a clause are different, so their keys are never equal.
-                (true, true) => &[Comparison::Lt, Comparison::Gt],
-                (true, false) => &[],
-                (false, true) => &COMPARISONS,
-                (false, false) => &EQUALITIES,
-            };
+            // Any entity can have a tenant, so comparing it would connect entities that have nothing else in common.
+            if !is_one_entity && system.is_tenant(&left_field.ty) {
+                continue;
+            }
+
+            let are_distinct_keys = is_one_entity && is_own_key(left_path) && is_own_key(right_path);
+            let orders = operators_for(system, [left_field, right_field], are_distinct_keys);
             let [left_value, right_value] = [left_path, right_path].map(|path| Expr::Path(path.clone()));
             let comparisons = orders.iter().map(|order| compare(*order, &left_value, &right_value));
             found.extend(comparisons.filter(|comparison| flow.suggests(comparison, &roots)));
         }
     }
     found
+}
+
+/// Lists the operators with which to compare two values of one type. The keys of two rows of one entity are never equal,
+/// because the rows of a clause are different.
+fn operators_for(system: &System, fields: [&Field; 2], are_distinct_keys: bool) -> &'static [Comparison] {
+    let is_reference = fields.iter().any(|field| matches!(field.ty, Type::Ref(_)));
+    let has_order = matches!(sort_of(system, &fields[0].ty).0, ValueSort::Int | ValueSort::Instant) && !is_reference;
+    match (are_distinct_keys, has_order) {
+        (true, true) => &[Comparison::Lt, Comparison::Gt],
+        (true, false) => &[],
+        (false, true) => &COMPARISONS,
+        (false, false) => &EQUALITIES,
+    }
 }
 
 /// Lists the values of a row that are compared with those of other rows: its scalars, and its records that are keys.
@@ -115,7 +128,6 @@ fn comparisons_between(flow: &ValueFlow<'_>, entities: &[EntityId], depths: [usi
 /// `id.number`, but not `corrects.number`.
 fn compared_values(system: &System, entity: EntityId, depth: usize) -> Vec<(Path, &Field)> {
     let mut values: Vec<(Path, &Field)> = Vec::new();
-    // `fields_of` lists a record before its fields.
     for (path, field) in fields_of(system, entity, &Root::Bound(depth)) {
         let is_comparable = match sort_of(system, &field.ty).0 {
             ValueSort::Record => system.entities.iter().any(|it| system.are_interchangeable(&it.key.ty, &field.ty)),
@@ -123,6 +135,7 @@ fn compared_values(system: &System, entity: EntityId, depth: usize) -> Vec<(Path
             ValueSort::Bool => false,
             ValueSort::Enum | ValueSort::Int | ValueSort::Instant => true,
         };
+        // `fields_of` lists a record before its fields, so `values` already has each key that encloses this path.
         let mut enclosing = values.iter().filter(|(whole, _)| path.steps.starts_with(&whole.steps));
         let is_in_foreign_key = enclosing.any(|(whole, _)| !is_own_key(whole));
         if is_comparable && !is_in_foreign_key {

@@ -1,8 +1,14 @@
 //! Assembles Horn clauses from the parts of a declaration.
 //!
-//! A clause for a step says: if a reachable row satisfies the *body* (the guards), then the *head* (the row after the
-//! step) is reachable. A clause for the *goal*, the rule to prove, has no head. It says that no reachable row satisfies
-//! its body, which ends with the negation of the goal.
+//! | clause | form |
+//! |---|---|
+//! | a step changes a row | `reachable(row) && known && body => reachable(head)` |
+//! | a step creates a row, so `has_row` is false | `body => reachable(head)` |
+//! | the *goal*, the rule to prove, is broken | `reachable(row) && known && body => false` |
+//!
+//! The *head* is the row after the step. The *body* has the conditions of this one clause: the guards, and in a clause of
+//! the goal its negation as the last part. The *known* facts hold for every existing row, such as the ranges of its
+//! fields. They are the same in all clauses with a row, and are kept apart so that the engine can use them on their own.
 
 use super::draft::ClauseDraft;
 use super::scope::Scope;
@@ -79,7 +85,7 @@ impl<'t> GuardedStep<'t> {
     /// Adds to the body that a condition has a truth value.
     fn require(&mut self, condition: &Expr, value: bool) {
         let formula = self.translator().condition(condition);
-        self.draft.require(formula.has_value(value));
+        self.draft.add_to_body(formula.has_value(value));
     }
 
     fn row_after(&mut self) -> Vec<Number> {
@@ -97,29 +103,32 @@ impl<'t> GuardedStep<'t> {
 fn draft_with_facts(tuple: &RowTuple<'_>, facts: &RowFacts) -> ClauseDraft {
     let mut draft = ClauseDraft::new(tuple.variables.len());
     for (index, variable) in tuple.variables.iter().enumerate() {
-        draft.assume(Number::Variable(index).between(variable.range));
+        draft.add_known_fact(Number::Variable(index).between(variable.range));
         if let RowPart::Sum(field) = variable.part
             && let Some(length) = tuple.index_of(RowPart::Length(field))
         {
             let [sum, length] = [index, length].map(Number::Variable);
             for limit in facts.limits.iter().filter(|limit| limit.field == field) {
-                draft.assume(limit.of_sum(sum.clone(), length.clone()));
+                draft.add_known_fact(limit.of_sum(sum.clone(), length.clone()));
             }
             // An empty list has the sum 0.
-            draft.assume(Formula::Any(vec![length.compared(Comparison::Gt, 0), sum.compared(Comparison::Eq, 0)]));
+            draft.add_known_fact(Formula::Any(vec![
+                length.compared(Comparison::Gt, 0),
+                sum.compared(Comparison::Eq, 0),
+            ]));
         }
     }
 
     let scope = Scope::of_invariant(tuple, &facts.limits);
     for condition in &facts.conditions {
         let fact = Translator { scope: &scope, draft: &mut draft }.condition(condition);
-        draft.assume(fact);
+        draft.add_known_fact(fact);
     }
     draft
 }
 
 /// Finishes a clause of the goal. The last part of its body says that a formula is false.
 fn violation(mut draft: ClauseDraft, scope: &Scope<'_>, holds: Formula) -> HornClause {
-    draft.require(holds.has_value(false));
+    draft.add_to_body(holds.has_value(false));
     draft.finish(scope.has_row, None)
 }

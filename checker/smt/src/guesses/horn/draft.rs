@@ -25,12 +25,12 @@ impl ClauseDraft {
     }
 
     /// Adds a fact that holds of every row.
-    pub(super) fn assume(&mut self, fact: Formula) {
+    pub(super) fn add_known_fact(&mut self, fact: Formula) {
         self.known.push(fact);
     }
 
     /// Adds a condition to the body.
-    pub(super) fn require(&mut self, condition: Formula) {
+    pub(super) fn add_to_body(&mut self, condition: Formula) {
         self.body.push(condition);
     }
 
@@ -50,7 +50,7 @@ impl ClauseDraft {
         let variable = self.any_number();
         self.unknowns.insert(expr.clone(), variable.clone());
         if let Some(range) = range {
-            self.require(variable.clone().between(range));
+            self.add_to_body(variable.clone().between(range));
         }
         variable
     }

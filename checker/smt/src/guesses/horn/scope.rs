@@ -12,6 +12,16 @@ use selvedge_spec::ir::{Change, Command, Field, FieldId, Path, Root, Slot, Step,
 /// The index of the variable for the state of the row.
 const STATE: usize = 0;
 
+/// The row that a root names, in relation to the row of the clause.
+pub(super) enum NamedRow {
+    /// The row of the clause, which exists and has this state.
+    Own { state: Number },
+    /// The row of the clause before the step that creates it.
+    NotYetCreated,
+    /// Another row, for which the clause has no variables.
+    Other,
+}
+
 /// All that the expressions in one place of a declaration can read.
 #[derive(Clone)]
 pub(super) struct Scope<'t> {
@@ -55,14 +65,13 @@ impl<'t> Scope<'t> {
         Self { root: Root::Before, after: Some(after), ..*self }
     }
 
-    /// Returns true if a root names the row before a step that creates it.
-    pub(super) fn is_missing_row(&self, root: &Root) -> bool {
-        *root == self.root && !self.has_row
-    }
-
-    /// Returns the state of the row that a root names; `None` if that is another row.
-    pub(super) fn state(&self, root: &Root) -> Option<Number> {
-        self.variable_at(root, STATE)
+    /// Returns the row that a root names.
+    pub(super) fn row(&self, root: &Root) -> NamedRow {
+        match self.variable_at(root, STATE) {
+            Some(state) if self.has_row => NamedRow::Own { state },
+            Some(_) => NamedRow::NotYetCreated,
+            None => NamedRow::Other,
+        }
     }
 
     /// Returns a part of the field that a path names, such as its value or its length; `None` if the tuple lacks that.

@@ -2,10 +2,11 @@
 //!
 //! The row has a variable for its state and for each number or flag, and two for a list: its length and its sum. An
 //! input, or anything without an encoding, becomes a further variable, an *unknown*. An unknown condition holds if its
-//! variable is at least 1. The clauses only suggest invariants, so they may be imprecise.
+//! variable is at least 1. Equal expressions share their unknown within a clause. The clauses only suggest invariants, so
+//! they may be imprecise.
 
 use super::draft::ClauseDraft;
-use super::scope::Scope;
+use super::scope::{NamedRow, Scope};
 use super::{Formula, Number, RowPart};
 use crate::encoding::element_exprs::limit_of_elements;
 use crate::guesses::terms::{compare, element, over, sought_element};
@@ -27,15 +28,22 @@ impl Translator<'_> {
             Expr::Implies(premise, conclusion) => {
                 Formula::Any(vec![self.condition(premise).has_value(false), self.condition(conclusion)])
             }
-            Expr::Exists(root, exists) if self.scope.state(root).is_some() => {
-                Formula::constant(self.scope.has_row == *exists)
-            }
-            Expr::In(root, _) if self.scope.is_missing_row(root) => Formula::constant(false),
-            Expr::In(root, states) if let Some(state) = self.scope.state(root) => {
-                Formula::Any(states.iter().map(|it| state.clone().compared(Comparison::Eq, it.0 as i128)).collect())
-            }
+            Expr::Exists(root, exists) => match self.scope.row(root) {
+                NamedRow::Own { .. } => Formula::constant(*exists),
+                NamedRow::NotYetCreated => Formula::constant(!*exists),
+                NamedRow::Other => self.unknown(condition).into_flag(),
+            },
+            Expr::In(root, states) => match self.scope.row(root) {
+                NamedRow::Own { state } => {
+                    Formula::Any(states.iter().map(|it| state.clone().compared(Comparison::Eq, it.0 as i128)).collect())
+                }
+                NamedRow::NotYetCreated => Formula::constant(false),
+                NamedRow::Other => self.unknown(condition).into_flag(),
+            },
             Expr::Is(path, false) => self.condition(&Expr::Is(path.clone(), true)).has_value(false),
             Expr::Is(path, true) if self.scope.is_required(path) => Formula::constant(true),
+            // An optional field of the row has a variable for its presence. Any other presence is an unknown.
+            Expr::Is(_, true) => self.number(condition).into_flag(),
             Expr::Compare(order, left, right) => {
                 Formula::Compare(*order, [self.number(left), self.number(right)].into())
             }
@@ -49,12 +57,15 @@ impl Translator<'_> {
 
     /// Translates a condition that finds a value in a list: `value in list`, or `first x in list: x == value`.
     ///
-    /// The condition is an unknown, joined with what follows from it. If all elements are known to be at least 32, then
-    /// `value in list` becomes `unknown && length > 0 && value >= 32`.
+    /// The condition is an unknown, joined with what follows from it. Suppose that all elements are known to be at least
+    /// 32, and that `u` is the unknown for `value in list`.
+    ///
+    /// - `value in list` becomes `u && u && length > 0 && value >= 32`.
+    /// - The form with `first` has an unknown `f` of its own, and becomes `f && u && length > 0 && value >= 32`.
     fn membership(&mut self, condition: &Expr, list: &Path, value: &Expr) -> Formula {
         let holds = self.unknown(condition).into_flag();
-        // The form with `first` implies the form with `in`, whose unknown tells whether removing the value has an
-        // effect.
+        // `updates.rs` shortens the list for `remove(list, value)` only if `u` holds. So a guard with `first` has to imply
+        // `u`, or the removal after it might seem to have no effect.
         let is_in_list = self.unknown(&contains(list, value)).into_flag();
         let length = self.number(&over(ListQuery::Count, list, Expr::All(Vec::new())));
 
@@ -104,7 +115,8 @@ impl Translator<'_> {
         encoded.unwrap_or_else(|| self.unknown(operand))
     }
 
-    /// Returns the unknown for an expression. That of an input is limited to the range of its type.
+    /// Returns the unknown for an expression, which is new unless an equal expression has one. That of an input is limited
+    /// to the range of its type.
     fn unknown(&mut self, expr: &Expr) -> Number {
         let range = if let Expr::Path(path) = expr { self.scope.range_of_input(path) } else { None };
         self.draft.unknown(expr, range)

@@ -23,6 +23,11 @@ pub(super) struct RowChange {
 }
 
 impl RowChange {
+    /// Describes a change of the row with a key, outside any `also each`.
+    pub(super) fn of_one_row(change: &Change<'_>, key: Path) -> Self {
+        Self::new(change, key, &[])
+    }
+
     /// Describes a change of the row with a key. For an `also each`, `bound` has the free variable that replaces the
     /// variable of the `each`. Otherwise it is empty.
     pub(super) fn new(change: &Change<'_>, key: Path, bound: &[Root]) -> Self {
@@ -36,7 +41,7 @@ impl RowChange {
     }
 
     /// States before the step what some conditions say after it, if they read the changed row as `root`.
-    pub(super) fn before(&self, atoms: &[Expr], root: &Root) -> Vec<Expr> {
+    pub(super) fn undo_in(&self, atoms: &[Expr], root: &Root) -> Vec<Expr> {
         let values = self.values.iter().map(|(slot, value)| (column(root.clone(), *slot), value.clone()));
         let assignments = Substitution(values.collect());
         // With `set { note = input.text }`, `a.note is some` would become `input.text is some`. That is not a valid

@@ -60,24 +60,30 @@ impl SharedRows {
     }
 
     /// Lists the atoms of a condition. The variable of each universal quantifier becomes a new shared row, and any other
-    /// quantifier is an atom as a whole. `bound` has the shared rows of the enclosing quantifiers.
+    /// quantifier is an atom as a whole.
     ///
     /// The polarity only decides which quantifiers are universal. Atoms keep no sign, because a space has both signs.
-    pub(super) fn atoms(&mut self, condition: &Expr, polarity: Polarity, bound: &[Root]) -> Vec<Expr> {
+    pub(super) fn atoms(&mut self, condition: &Expr, polarity: Polarity) -> Vec<Expr> {
+        self.atoms_within(condition, polarity, &[])
+    }
+
+    /// Lists the atoms of a condition inside some quantifiers. `bound` has the shared row for the variable of each.
+    pub(super) fn atoms_within(&mut self, condition: &Expr, polarity: Polarity, bound: &[Root]) -> Vec<Expr> {
         match condition {
             _ if let Some((order, [left, right])) = condition.as_comparison() => {
                 vec![out_of_quantifiers(&compare(order, &left, &right), bound)]
             }
-            Expr::Not(inner) => self.atoms(inner, polarity.flipped(), bound),
+            Expr::Not(inner) => self.atoms_within(inner, polarity.flipped(), bound),
             Expr::All(parts) | Expr::Any(parts) => {
-                parts.iter().flat_map(|it| self.atoms(it, polarity, bound)).collect()
+                parts.iter().flat_map(|it| self.atoms_within(it, polarity, bound)).collect()
             }
             Expr::Implies(premise, conclusion) => {
-                [self.atoms(premise, polarity.flipped(), bound), self.atoms(conclusion, polarity, bound)].concat()
+                [self.atoms_within(premise, polarity.flipped(), bound), self.atoms_within(conclusion, polarity, bound)]
+                    .concat()
             }
             Expr::Quantified { all, entity, body } if *all == (polarity == Polarity::Positive) => {
                 let inner = [bound, &[self.add(*entity)]].concat();
-                self.atoms(body, polarity, &inner)
+                self.atoms_within(body, polarity, &inner)
             }
             _ => vec![out_of_quantifiers(condition, bound)],
         }

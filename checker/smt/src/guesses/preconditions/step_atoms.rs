@@ -32,7 +32,7 @@ impl StepAtoms {
         let mut guards = atoms_of_guards(rows, command, id);
 
         let own = outcome.changes(command.entity).next().expect("the first change is that of the addressed row");
-        let mut changes = vec![RowChange::new(&own, key, &[])];
+        let mut changes = vec![RowChange::of_one_row(&own, key)];
         for also in &outcome.also {
             let (change, selection) = change_of_also(rows, also);
             changes.push(change);
@@ -47,19 +47,29 @@ impl StepAtoms {
         &self.changes
     }
 
-    /// Lists the spaces for the atoms of a claim before the step: over its own rows, and with those of the guards.
+    /// Lists up to two spaces for the atoms of a claim before the step: one over the rows that the claim reads, and one
+    /// that also has the rows of the guards. Each has all atoms, of the claim or of a guard, that read only its rows.
+    ///
+    /// Take the claim `s1.size <= s1.limit`, and the guards `s1.size > 0` and `s2.size <= s1.size`. The space over `s1`
+    /// has the first two atoms, and the space over `s1` and `s2` has all three.
     pub(super) fn spaces(&self, rows: &SharedRows, claim: &[Expr]) -> Vec<ClauseSpace> {
-        let [claim, guards] = [claim, &self.guards].map(|atoms| self.with_shared_rows(rows, atoms));
-        let inputs = compared_inputs(&guards);
-        let [claim, guards] = [claim, guards].map(|atoms| without_inputs(&atoms, &inputs));
+        let shared_claim = self.with_shared_rows(rows, claim);
+        let shared_guards = self.with_shared_rows(rows, &self.guards);
 
-        let atoms = [&claim[..], &guards].concat();
-        [rows_of(&claim), rows_of(&atoms)].iter().filter_map(|chosen| rows.space(&atoms, chosen)).collect()
+        let inputs = compared_inputs(&shared_guards);
+        let claim_atoms = without_inputs(&shared_claim, &inputs);
+        let guard_atoms = without_inputs(&shared_guards, &inputs);
+        let all_atoms = [&claim_atoms[..], &guard_atoms].concat();
+
+        let over_rows_of_claim = rows.space(&all_atoms, &rows_of(&claim_atoms));
+        let over_all_rows = rows.space(&all_atoms, &rows_of(&all_atoms));
+        over_rows_of_claim.into_iter().chain(over_all_rows).collect()
     }
 
     /// Rewrites atoms so that they read shared rows instead of `self` and of the rows that inputs name:
     /// `self.size` becomes `Lot[input.id].size`, then `Lot[s1.id].size`, and at last `s1.size`.
     fn with_shared_rows(&self, rows: &SharedRows, atoms: &[Expr]) -> Vec<Expr> {
+        // `keys` replaces paths by paths, which cannot fail, so no atom is dropped here.
         let keyed = atoms.iter().filter_map(|atom| self.keys.apply(&renamed(atom, &Root::Row, &self.addressed)));
         keyed.map(|atom| with_roots(&atom, &mut |root| rows.simplify(root))).collect()
     }
@@ -68,14 +78,15 @@ impl StepAtoms {
 /// Lists the atoms of the guards that decide whether an outcome answers.
 ///
 /// The precondition is `!earlier_guards && own_guard implies claim`. So the outcome's own guard is negative in it, and
-/// the earlier ones are positive.
+/// the earlier ones are positive. The polarity tells which quantifiers are universal: `all` in a positive guard, and
+/// `some` in a negative one. The variable of each of these is added to `rows` as a new shared row.
 fn atoms_of_guards(rows: &mut SharedRows, command: &Command, id: OutcomeId) -> Vec<Expr> {
     let mut atoms = Vec::new();
     for guard in command.outcomes[..id.0].iter().filter_map(|earlier| earlier.guard.as_ref()) {
-        atoms.extend(rows.atoms(guard, Polarity::Positive, &[]));
+        atoms.extend(rows.atoms(guard, Polarity::Positive));
     }
     if let Some(guard) = &command.outcome(id).guard {
-        atoms.extend(rows.atoms(guard, Polarity::Negative, &[]));
+        atoms.extend(rows.atoms(guard, Polarity::Negative));
     }
     atoms
 }
@@ -84,10 +95,10 @@ fn atoms_of_guards(rows: &mut SharedRows, command: &Command, id: OutcomeId) -> V
 /// stands for all rows of an `also each`, and its condition is a premise like a guard.
 fn change_of_also(rows: &mut SharedRows, also: &Also) -> (RowChange, Vec<Expr>) {
     match &also.target {
-        Target::One(row) => (RowChange::new(&also.change(), row.key.clone(), &[]), Vec::new()),
+        Target::One(row) => (RowChange::of_one_row(&also.change(), row.key.clone()), Vec::new()),
         Target::Each { entity, condition } => {
             let each = [rows.add(*entity)];
-            let selection = rows.atoms(condition, Polarity::Negative, &each);
+            let selection = rows.atoms_within(condition, Polarity::Negative, &each);
             (RowChange::new(&also.change(), column(each[0].clone(), Slot::Key), &each), selection)
         }
     }
@@ -104,7 +115,7 @@ fn share_named_rows(rows: &mut SharedRows, addressed: &Root, guards: &[Expr], ch
             && !changes.iter().any(|change| change.creates && change.row == root)
         {
             let shared_key = column(rows.add(row.entity), Slot::Key);
-            keys.0.push((row.key.clone(), Some(Expr::Path(shared_key))));
+            keys.insert(row.key.clone(), Expr::Path(shared_key));
         }
     }
     keys
@@ -121,14 +132,18 @@ fn compared_inputs(guards: &[Expr]) -> Substitution {
                 && !value.reads_input()
                 && !roots_in(value).is_empty()
             {
-                inputs.0.push((input.clone(), movable_value(&ValueExpr::Number(value.clone()))));
+                // Some values, such as a count, would change their meaning inside another quantifier.
+                match movable_value(&ValueExpr::Number(value.clone())) {
+                    Some(value) => inputs.insert(input.clone(), value),
+                    None => inputs.insert_unknown(input.clone()),
+                }
             }
         }
     }
     inputs
 }
 
-/// Replaces inputs. Drops the atoms that still read one, and those that then compare a value with itself.
+/// Replaces inputs. Drops the atoms in which some input cannot be replaced, and those that then compare a value with itself.
 fn without_inputs(atoms: &[Expr], inputs: &Substitution) -> Vec<Expr> {
     let mut atoms: Vec<_> = atoms.iter().filter_map(|atom| inputs.apply(atom)).collect();
     atoms.retain(|atom| !atom.reads_input() && !matches!(atom, Expr::Compare(_, left, right) if left == right));

@@ -6,8 +6,10 @@
 //! Here `a` is the row of the guess, `ROW`. A *guess* is a condition that may be an invariant. The engine proves each
 //! guess before relying on it, so a wrong or missing guess can only lose a proof.
 //!
-//! This file chooses the conditions and the rows. A *viewpoint* is one such row, and the module `viewpoint` rewrites a
-//! condition for it. The module `assignments` has the guesses that come from a `set`.
+//! This file chooses the conditions and the rows. A *viewpoint* is one such row, together with the values that are known
+//! to equal its fields, and the module `viewpoint` rewrites a condition for it. One row can have two viewpoints. With
+//! `set { granted = self.asked }`, the guard `self.asked <= 100` gives `a.asked <= 100` from the first, and
+//! `a.granted <= 100` from the second, which reads the copy. The module `assignments` has the guesses that come from a `set`.
 
 mod assignments;
 mod viewpoint;
@@ -35,7 +37,7 @@ pub struct Restated {
 
 /// Restates the declaration for each entity.
 pub fn restate(system: &System) -> Vec<Restated> {
-    let mut found = Restatement { entities: vec![Restated::default(); system.entities.len()] };
+    let mut found = Restatement::new(system);
     for command in &system.commands {
         for (index, outcome) in command.outcomes.iter().enumerate() {
             // The guards above an outcome decide when it answers, as much as its own.
@@ -47,21 +49,8 @@ pub fn restate(system: &System) -> Vec<Restated> {
         }
     }
 
-    let mut of_rules = Restatement { entities: vec![Restated::default(); system.entities.len()] };
-    for rule in &system.rules {
-        let viewpoints = if let RuleBody::Step(body) = &rule.body {
-            [Root::Before, Root::After].map(|root| Viewpoint::of_root(body.entity, root)).into()
-        } else {
-            Vec::new()
-        };
-        searched_condition(rule).into_iter().for_each(|condition| of_rules.add_condition(condition, &viewpoints, 0));
-    }
-    for (restated, from_rules) in found.entities.iter_mut().zip(of_rules.entities) {
-        restated.conditions.extend(from_rules.conditions.iter().cloned());
-        restated.state_sets.extend(from_rules.state_sets);
-        restated.of_rules = from_rules.conditions;
-    }
-
+    found.add_rules(system);
+    // These guesses are variants of the conditions from rules, so they come last.
     system.commands.iter().for_each(|command| found.add_deadline_guesses(system, command));
     found.entities
 }
@@ -72,28 +61,59 @@ struct Restatement {
 }
 
 impl Restatement {
+    fn new(system: &System) -> Self {
+        Self { entities: vec![Restated::default(); system.entities.len()] }
+    }
+
     /// Restates the assignments of an outcome, and the guards down to its own, for each row that it addresses.
     fn add_outcome(&mut self, command: &Command, outcome: &Outcome, up_to_outcome: &[Outcome]) {
+        // This viewpoint reads `self` as `a`, the key in the input as the key of `a`, and an assigned input as its field.
         let key = Path { root: Root::Input, steps: vec![Step::Input(command.key_input)] };
-        let mut viewpoints = vec![Viewpoint::of_addressed(command.entity, Root::Row, key, &outcome.sets)];
-        self.add_assignments(&viewpoints[0], &outcome.sets);
+        let addressed = Viewpoint::of_addressed(command.entity, Root::Row, key, &outcome.sets);
+        self.add_assignments(&addressed, &outcome.sets);
+
+        let mut also_changed = Vec::new();
         for also in &outcome.also {
             match &also.target {
                 Target::One(row) => {
                     let viewpoint =
                         Viewpoint::of_addressed(row.entity, lookup(row.entity, &row.key), row.key.clone(), &also.sets);
                     self.add_assignments(&viewpoint, &also.sets);
-                    viewpoints.push(viewpoint);
+                    also_changed.push(viewpoint);
                 }
                 Target::Each { entity, condition } => {
-                    let each = Viewpoint::of_root(*entity, Root::Bound(0));
-                    self.add_condition(condition, &[viewpoints[0].clone(), each], 1);
+                    // The condition stands inside one quantifier, whose variable is the selected row.
+                    let selected = Viewpoint::of_root(*entity, Root::Bound(0));
+                    self.add_condition(condition, &[addressed.clone(), selected], 1);
                 }
             }
         }
-        viewpoints.extend(Viewpoint::after_copies(command.entity, &outcome.sets));
+
+        let reading_copies = Viewpoint::after_copies(command.entity, &outcome.sets);
+        let viewpoints: Vec<_> = [addressed].into_iter().chain(also_changed).chain(reading_copies).collect();
         for guard in up_to_outcome.iter().filter_map(|outcome| outcome.guard.as_ref()) {
             self.add_condition(guard, &viewpoints, 0);
+        }
+    }
+
+    /// Restates the rules. They are collected on their own first, since [`Restated::of_rules`] needs them apart.
+    fn add_rules(&mut self, system: &System) {
+        let mut only_rules = Self::new(system);
+        for rule in &system.rules {
+            let viewpoints = if let RuleBody::Step(body) = &rule.body {
+                [Root::Before, Root::After].map(|root| Viewpoint::of_root(body.entity, root)).into()
+            } else {
+                Vec::new()
+            };
+            searched_condition(rule)
+                .into_iter()
+                .for_each(|condition| only_rules.add_condition(condition, &viewpoints, 0));
+        }
+
+        for (restated, from_rules) in self.entities.iter_mut().zip(only_rules.entities) {
+            restated.conditions.extend(from_rules.conditions.iter().cloned());
+            restated.state_sets.extend(from_rules.state_sets);
+            restated.of_rules = from_rules.conditions;
         }
     }
 
