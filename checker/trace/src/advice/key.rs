@@ -3,6 +3,11 @@
 //! A *scope* is a column such as `tenant`, within whose values a key is unique. For example, if two lines have the same
 //! `id` and differ in `tenant`, a key of text gets `--column id=tenant+id`.
 //!
+//! Besides a proposed option, a guess can give the user two kinds of hint. A *question* withdraws all proposals, and is
+//! shown only if some line is unreadable or unexplained. A *doubt* keeps the check from establishing anything, even if
+//! all lines fit. A report shows one doubt: the first, unless `overriding_doubt` replaces it. A text that must have
+//! both effects is given as both.
+//!
 //! `key` is the declared key. `path` is that of the object which has it, such as `row.`, or empty for the line itself.
 
 use super::field_column::{take_known_column, take_similar_column, within};
@@ -40,13 +45,19 @@ pub(super) fn guess_key<'a>(
 
     // If the declaration is a `machine`, the reader may take all lines without a key for those of a single one.
     let may_lack_key = ImpliedKey::of(log.reading).is_some();
-    if may_lack_key {
-        match columns.first().copied().or_else(|| overlooked_key(log, key, unassigned)) {
-            Some(column) => ask_if_several_machines(log, key, column, hints),
-            None => return RowKey::OneMachine,
+    if let Some(first) = columns.first() {
+        if may_lack_key {
+            hint_at_several_machines(log, key, first, hints);
         }
+        RowKey::Columns(columns)
+    } else if !may_lack_key {
+        RowKey::Unknown
+    } else if let Some(overlooked) = overlooked_key(log, key, unassigned) {
+        hint_at_several_machines(log, key, overlooked, hints);
+        RowKey::Unknown
+    } else {
+        RowKey::OneMachine
     }
-    if columns.is_empty() { RowKey::Unknown } else { RowKey::Columns(columns) }
 }
 
 /// Finds a column for each field of a key that is a record. Returns none at all if one is missing.
@@ -84,6 +95,7 @@ fn guess_plain_key<'a>(
     hints: &mut Hints,
 ) -> Vec<&'a LogColumn> {
     let name = key.name.as_str();
+    // The reader takes this column for the key without any option.
     let known = take_known_column(log, key, path, unassigned);
 
     let columns = if log.is_kubernetes_watch() {
@@ -102,7 +114,8 @@ fn guess_plain_key<'a>(
     };
 
     let joined = columns.iter().map(|column| within(path, column)).collect::<Vec<_>>().join("+");
-    if known.is_none_or(|known| within(path, known) != joined) {
+    let is_found_by_reader = known.is_some_and(|known| within(path, known) == joined);
+    if !is_found_by_reader {
         hints.propose_column(name, &joined);
     }
     columns
@@ -158,8 +171,9 @@ fn overlooked_key<'a>(log: &Log, key: &Field, unassigned: &Unassigned<'a>) -> Op
     unassigned.iter().find(|column| may_be_key(column) && column.counts.len() > 1)
 }
 
-/// Asks whether a column tells several machines apart, where that is not safe to assume.
-fn ask_if_several_machines(log: &Log, key: &Field, column: &LogColumn, hints: &mut Hints) {
+/// Points out that a column may tell several machines apart: as a question if it is not safe to propose the column,
+/// and as a doubt if the check has done without a key. If neither is so, there is no hint.
+fn hint_at_several_machines(log: &Log, key: &Field, column: &LogColumn, hints: &mut Hints) {
     let name = key.name.as_str();
     let mut question = format!(
         "if `{}` tells machines apart, add {}; if the log is that of one machine, `--column {name}=`",

@@ -6,6 +6,11 @@
 //! The *general reader*, in `parse`, finds the parts anew in each line, by their names. [`RowColumns`] is a short cut
 //! for a header in which that reader would heed only the key, the state, the fields and `at`. So it refuses
 //! `id,state,new_state`, where the general reader compares the two states.
+//!
+//! Two tests follow the names that the general reader knows. [`is_relevant`] must accept every column that it may read
+//! in any line, or the cell is skipped. [`needs_general_reader`] must accept those of them that it heeds in a row, or
+//! the short cut ignores the cell. A new name that does not depend on the declaration goes into [`Reserved::of`], which
+//! both use; any other goes into both tests.
 
 use super::envelope::WRAPPERS;
 use super::lenient::PassedOver;
@@ -86,6 +91,31 @@ fn is_other_key(entity: &Entity, column: &str) -> bool {
     is_same_name(column, &format!("{}{}", entity.name, entity.key.name))
 }
 
+/// The positions of the columns by their declared names. With `--column state=status`, the header `id,status` gives
+/// `id` the position 0 and `state` the position 1.
+struct Positions<'m> {
+    /// The columns that are not taken yet. They are the members of a line whose cells have their own positions as text,
+    /// so the general reader's functions can rename them.
+    left_over: Members<'m>,
+}
+
+impl<'m> Positions<'m> {
+    fn of(reading: Reading<'m>, entity: &'m Entity, line: &Members<'m>) -> Self {
+        let position = |index: usize| Member::Cell(index.to_string().into(), Quotes::None);
+        let numbered = line.0.iter().enumerate().map(|(index, (name, _))| (name.clone(), position(index)));
+
+        let mut members = Members(numbered.collect());
+        reading.mapping.rename_in_line(reading.system, &mut members);
+        table::rename(entity, &mut members, reading.mapping);
+        Self { left_over: members }
+    }
+
+    /// Removes a column, and returns its position.
+    fn take(&mut self, name: &str) -> Option<usize> {
+        self.left_over.take(name)?.text().parse().ok()
+    }
+}
+
 /// The positions of the parts of a row among the cells of a line. For any unusual header or cell it gives up, and the
 /// general reader reads the line or says what is wrong.
 pub(crate) struct RowColumns<'a> {
@@ -112,22 +142,21 @@ impl<'a> RowColumns<'a> {
             return None;
         }
 
-        let mut members = positions_by_declared_name(reading, entity, line);
-        let mut take_position = |name: &str| members.take(name)?.text().parse().ok();
-        let key = take_position(&entity.key.wire)?;
-        let state = take_position("state")?;
-        let fields = entity.fields.iter().map(|field| take_position(&field.wire)).collect();
-        let at = take_position("at");
+        let mut positions = Positions::of(reading, entity, line);
+        let key = positions.take(&entity.key.wire)?;
+        let state = positions.take("state")?;
+        let fields = entity.fields.iter().map(|field| positions.take(&field.wire)).collect();
+        let at = positions.take("at");
 
         // Only the general reader tells a field called `at`, say, from the time of the line.
         let shadows_line_key = entity.fields.iter().chain([&entity.key]).any(|field| is_line_key(&field.wire));
-        if shadows_line_key || needs_general_reader(system, entity, &members) {
+        if shadows_line_key || needs_general_reader(system, entity, &positions.left_over) {
             return None;
         }
         Some(Self { reading, entity: id, key, state, fields, at, spellings: RefCell::default() })
     }
 
-    /// The record of a line, and its instant.
+    /// The record of a line, and its instant. `None` means that the general reader has to read this line.
     pub(crate) fn decode(&self, line: &Members, passed_over: &mut PassedOver) -> Option<(LogRecord, Option<LineTime>)> {
         let entity = self.reading.system.entity(self.entity);
         let state = self.state(&line.at_position(self.state).text(), passed_over)?;
@@ -182,16 +211,4 @@ impl<'a> RowColumns<'a> {
         passed_over.convert_field(self.reading, field, &mut json).ok()?;
         wire::decode_value(system, &field.ty, &json).ok()
     }
-}
-
-/// Renames the cells of a line as the general reader does, but with the position of each in place of its content.
-/// With `--column state=status`, the line `id=7 status=Paid` gives `id=0 state=1`.
-fn positions_by_declared_name<'m>(reading: Reading<'m>, entity: &'m Entity, line: &Members<'m>) -> Members<'m> {
-    let position = |index: usize| Member::Cell(index.to_string().into(), Quotes::None);
-    let numbered = line.0.iter().enumerate().map(|(index, (name, _))| (name.clone(), position(index)));
-
-    let mut members = Members(numbered.collect());
-    reading.mapping.rename_in_line(reading.system, &mut members);
-    table::rename(entity, &mut members, reading.mapping);
-    members
 }

@@ -70,7 +70,8 @@ pub(crate) struct LineReader<'a> {
     pub(crate) has_before: bool,
     /// The places of a row among the cells, once a line has been read in the general way.
     columns: OnceCell<Option<RowColumns<'a>>>,
-    /// The style of the lines so far. It decides how a doubtful line is read.
+    /// The style of the lines so far. It decides how a doubtful line is read. Each record is tested against the style
+    /// of the earlier lines, then noted in it, and only then made a line, so that `line` sees its own record too.
     pub(crate) style: LogStyle<'a>,
 }
 
@@ -159,7 +160,6 @@ impl<'a> LineReader<'a> {
     where
         'a: 'm,
     {
-        let Reading { system, mapping, .. } = self.reading;
         let parts = if depth <= MAX_WRAPPERS { split(self.reading, text, depth)? } else { None };
         let Some((mut members, form)) = parts else {
             check_ordinary_text(self.reading, text)?;
@@ -168,15 +168,9 @@ impl<'a> LineReader<'a> {
         if depth == 0 && !self.selection.selects(&members)? {
             return Ok(None);
         }
+        // The options name the marks as the log does, so they are taken before any key is renamed.
         let marks = self.take_marks(&mut members);
-
-        // In logfmt, `at` is often the level.
-        if form == Form::Logfmt && members.get("at").is_some_and(|at| at.text().chars().all(char::is_alphabetic)) {
-            members.take("at");
-        }
-        mapping.rename_in_line(system, &mut members);
-        let inherited: Vec<_> = outer.0.iter().filter(|(key, _)| members.get(key).is_none()).cloned().collect();
-        members.0.extend(inherited);
+        self.normalise(&mut members, form, outer);
 
         if let Some(shape) = self.shape_with_key(&mut members, form, &marks)? {
             return self.decode(number, members, shape, form, &marks);
@@ -187,6 +181,22 @@ impl<'a> LineReader<'a> {
 
         self.check_ordinary(text, &members)?;
         Ok(None)
+    }
+
+    /// Gives the members of a line their declared names, and adds those of `outer` that it lacks.
+    fn normalise<'m>(&self, members: &mut Members<'m>, form: Form, outer: &Members<'m>)
+    where
+        'a: 'm,
+    {
+        // In logfmt, `at` is often the level. It goes first, because `--column` may give its name to another key.
+        if form == Form::Logfmt && members.get("at").is_some_and(|at| at.text().chars().all(char::is_alphabetic)) {
+            members.take("at");
+        }
+        self.reading.mapping.rename_in_line(self.reading.system, members);
+
+        // These come last, because they are renamed already.
+        let inherited: Vec<_> = outer.0.iter().filter(|(key, _)| members.get(key).is_none()).cloned().collect();
+        members.0.extend(inherited);
     }
 
     /// Refuses a line in which no record was found, if it seems to have one. `members` are those of its `text`.
@@ -243,6 +253,8 @@ impl<'a> LineReader<'a> {
         if is_bare && self.style.has_labelled_records() {
             return Err("it has a row outside `row`, unlike the lines before it".to_owned().into());
         }
+
+        // The module `doubts` notes the columns that may be misread, in case a line turns out to be unexplained.
         if is_bare {
             self.note_doubts(&members, form);
         }
@@ -250,10 +262,12 @@ impl<'a> LineReader<'a> {
             self.note_lacking_input(&members);
         }
 
+        // A labelled record shows the style even if it is invalid. A bare row does not, since any line may resemble
+        // one.
         if has_labelled_object(&members) {
             self.style.note_labelled_record();
         }
-        let may_be_count = self.may_count_deletions(&members);
+        let has_doubtful_deleted = self.deleted_may_be_count(&members);
 
         let Decoded { record, at, passed_over } = parse::decode(self.reading, members, shape, marks.before.as_ref())?;
         self.passed_over.add(&passed_over);
@@ -261,7 +275,7 @@ impl<'a> LineReader<'a> {
             self.style.note_bare_row();
         }
 
-        let may_be_count = may_be_count && matches!(&record, LogRecord::Row(seen) if seen.row.is_none());
+        let may_be_count = has_doubtful_deleted && matches!(&record, LogRecord::Row(seen) if seen.row.is_none());
         self.with_before(LogLine { may_be_count, ..self.line(number, record, at) }, marks)
     }
 
@@ -271,7 +285,8 @@ impl<'a> LineReader<'a> {
     }
 
     /// Makes a line of a record: rounds its computed instants, and decides whether it may *tie*, which means that it
-    /// may have happened in any order among the adjacent lines with its instant.
+    /// may have happened in any order among the adjacent lines with its instant. Without `--ties`, only the lines of an
+    /// export may, so the record must have been noted in `style` before this call.
     pub(crate) fn line(&self, number: u64, mut record: LogRecord, at: Option<LineTime>) -> LogLine {
         let mapping = self.reading.mapping;
         self.computed.round(&mut record);
@@ -289,7 +304,10 @@ impl<'a> LineReader<'a> {
     }
 
     /// Returns true if a number under `deleted` stands beside a logger's message, and nothing says whose key it is.
-    fn may_count_deletions(&self, members: &Members) -> bool {
+    ///
+    /// For example, `{"msg": "cleanup", "deleted": 3}` may report three deletions instead of that of row 3. The line is
+    /// read as a deletion, but refused later if row 3 may exist and no command can delete it.
+    fn deleted_may_be_count(&self, members: &Members) -> bool {
         members.get("deleted").is_some_and(|deleted| !deleted.is_text())
             && WRAPPERS.iter().any(|key| members.get(key).is_some())
             && members.get("entity").is_none()

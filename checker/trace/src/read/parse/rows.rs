@@ -4,6 +4,9 @@
 //! to a row inside an object; the line's own keys have had that already. Then `table::rename` applies the names of
 //! columns that the declaration's `table` item states.
 //!
+//! The decoder's `parts` are the values under the keys of a line, such as `row`, `entity` and `uid`. Each is removed
+//! when it is taken. `parts.others` has all other members. `passed_over` collects what was ignored, for the report.
+//!
 //! A [`Problem`] names its row if the key is valid, so that the other rows stay known.
 
 use super::values::with_value;
@@ -32,25 +35,40 @@ impl<'a> Decoder<'a> {
 
     /// Decodes a line such as `id=7 state=Paid`, whose own keys are the fields.
     pub(super) fn bare_row(&mut self) -> Result<LogRecord, Problem> {
-        // To pass over these two keys could hide a deletion or an outcome.
-        for key in [LineKey::Deleted, LineKey::Reply] {
-            let name = key.name();
-            let is_mark = self.reading.mapping.deletions.iter().any(|mark| is_same_name(&mark.name, name));
-            if self.parts.take_unless_null(key, &mut self.passed_over).is_some() && !is_mark {
-                let help = format!("put the row under `row`, or pass over the key with `--column {name}=`");
-                return Err(format!("it is a bare row with the key `{name}`: {help}").into());
-            }
-        }
-        for key in [LineKey::Command, LineKey::Row, LineKey::Effect] {
-            if self.parts.take(key).is_some() {
-                self.passed_over.note_key(key.name());
-            }
-        }
+        self.refuse_deletion_or_reply()?;
+        self.pass_over_labels();
 
         let id = self.take_entity()?;
         let members = std::mem::take(&mut self.parts.others);
         let row = self.row_of_members(id, members)?;
         self.observation(id, row.key.clone(), Some(row))
+    }
+
+    /// Takes `deleted` and `reply` from a bare row, and fails if one has a value: to ignore it could hide a deletion or
+    /// an outcome.
+    ///
+    /// A column that `--deletion` names has been read already. With `--deletion deleted=true`, the line
+    /// `id=7 state=Paid deleted=false` is known to be no deletion, so it passes.
+    fn refuse_deletion_or_reply(&mut self) -> Result<(), Problem> {
+        for key in [LineKey::Deleted, LineKey::Reply] {
+            let name = key.name();
+            let has_value = self.parts.take_unless_null(key, &mut self.passed_over).is_some();
+            let is_read_already = self.reading.mapping.deletions.iter().any(|mark| is_same_name(&mark.name, name));
+            if has_value && !is_read_already {
+                let help = format!("put the row under `row`, or pass over the key with `--column {name}=`");
+                return Err(format!("it is a bare row with the key `{name}`: {help}").into());
+            }
+        }
+        Ok(())
+    }
+
+    /// Takes the keys that mean nothing in a bare row, and notes them for the report.
+    fn pass_over_labels(&mut self) {
+        for key in [LineKey::Command, LineKey::Row, LineKey::Effect] {
+            if self.parts.take(key).is_some() {
+                self.passed_over.note_key(key.name());
+            }
+        }
     }
 
     /// Decodes a line such as `{"deleted": 7}`. `key` is the value under `deleted`.
@@ -105,9 +123,11 @@ impl<'a> Decoder<'a> {
             serde_json::from_str(text).map_err(|error| format!("its row is not JSON: {error}"))?;
         mapping.rename_in_row(system, &mut members);
 
-        // `--column` can name a value that the line has outside the object, as in the metadata of Kubernetes.
+        // `--column` can name a value that the line has outside the object. With `--column id=name`, the line
+        // `{"name": 7, "row": {"state": "Paid"}}` has a member that is called `id` by now, and the row gets it.
         for (key, member) in &self.parts.others.0 {
-            if mapping.column(key).is_some() && members.get(key).is_none() {
+            let is_named_by_option = mapping.column(key).is_some();
+            if is_named_by_option && members.get(key).is_none() {
                 members.0.push((key.clone(), member.clone()));
             }
         }
@@ -139,8 +159,9 @@ impl<'a> Decoder<'a> {
     /// Makes the record of a valid row, or of a deletion if `row` is `None`.
     fn observation(&mut self, entity: EntityId, key: Value, row: Option<Row>) -> Result<LogRecord, Problem> {
         let about_row = |words| Problem::about(Some((entity, key.clone())), words);
-        // Only a command may have an `effect`.
-        self.take_effect(false).map_err(about_row)?;
+        // Only a command may have an unknown `effect`, so any `effect` here is an error.
+        let may_be_unknown = false;
+        self.take_effect(may_be_unknown).map_err(about_row)?;
         let uid = self.parts.take_text(LineKey::Uid).map_err(about_row)?.map(|uid| Rc::from(&*uid));
         Ok(LogRecord::Row(ObservedRow { entity, key, row, uid }))
     }
