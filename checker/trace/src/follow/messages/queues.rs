@@ -9,6 +9,9 @@
 //! line that accepts A may belong to either, so both are hidden. If delays are watched, the queues are `[Hidden, B]`
 //! and `[Hidden]`, and A is counted twice. Nobody knows when B becomes owed, so its delay is *excused*: the report says
 //! that it was not watched.
+//!
+//! An excuse changes no queue and no delay. It only chooses the words of the report, which gives one reason for each
+//! command: `note_excuse` keeps a reason that the command has already, and `replace_excuse` overwrites it.
 
 use super::MessageDelivery;
 use super::delays::{Delays, Excuse};
@@ -116,7 +119,15 @@ impl Queues {
         }
 
         if goes_outside || has_equal {
-            self.push_hidden(origin, &deliveries, is_unordered, delays);
+            deliveries.iter().for_each(|delivery| self.count_hidden(delivery.clone()));
+            if needs_mark(is_unordered, delays) {
+                self.push_mark(origin);
+            }
+            // A delivery that has an equal keeps that excuse. The others depend on a part of their message that the
+            // log does not show.
+            if delays.is_watching() {
+                deliveries.iter().for_each(|delivery| delays.note_excuse(delivery.command, Excuse::HeldBack));
+            }
         } else if is_unordered {
             self.push_shown(&Origin::Unordered(deliveries.clone()), deliveries, now, delays);
         } else {
@@ -124,28 +135,11 @@ impl Queues {
         }
     }
 
-    /// Counts the deliveries of a hidden message, and marks its place in the queue of its row.
-    fn push_hidden(
-        &mut self,
-        origin: &Origin,
-        deliveries: &[MessageDelivery],
-        is_unordered: bool,
-        delays: &mut Delays,
-    ) {
-        deliveries.iter().for_each(|delivery| self.count_hidden(delivery.clone()));
-        if !delays.is_watching() {
-            return;
-        }
-
-        // An unordered message holds no other back.
-        if !is_unordered {
-            let queue = self.by_origin.entry(origin.clone()).or_default();
-            if queue.back() != Some(&Queued::Hidden) {
-                queue.push_back(Queued::Hidden);
-            }
-        }
-        for delivery in deliveries {
-            delays.note_excuse(delivery.command, Excuse::HeldBack);
+    /// Marks the place of a hidden message at the end of a queue. Adjacent hidden messages share a mark.
+    fn push_mark(&mut self, origin: &Origin) {
+        let queue = self.by_origin.entry(origin.clone()).or_default();
+        if queue.back() != Some(&Queued::Hidden) {
+            queue.push_back(Queued::Hidden);
         }
     }
 
@@ -185,26 +179,31 @@ impl Queues {
     /// Hides the waiting message with this delivery, unless it is hidden already.
     fn hide_message_of(&mut self, delivery: &MessageDelivery, delays: &mut Delays) {
         let Some((origin, position)) = self.place_of(delivery) else { return };
-        // `place_of` has found this queue, and a shown message at this position.
-        let Some(queue) = self.by_origin.get_mut(&origin) else { return };
-        let Queued::Shown(deliveries) = std::mem::replace(&mut queue[position], Queued::Hidden) else { return };
-
-        for held_back in queue.range(position..).flat_map(Queued::deliveries) {
-            delays.replace_excuse(held_back.command, Excuse::HeldBack);
-        }
-        // An unordered message holds no other back, so it needs no mark either.
-        if !delays.is_watching() || matches!(origin, Origin::Unordered(_)) {
-            queue.remove(position);
-            if queue.is_empty() {
-                self.by_origin.remove(&origin);
-            }
-        }
-
-        for delivery in deliveries {
+        for delivery in self.take_message(&origin, position, delays) {
             self.unplace(&delivery, delays);
             delays.note_excuse(delivery.command, Excuse::Equal);
             self.count_hidden(delivery);
         }
+    }
+
+    /// Takes the deliveries of the shown message at this position out of its queue, and excuses the messages behind it.
+    /// A mark stays in its place if one is needed.
+    fn take_message(&mut self, origin: &Origin, position: usize, delays: &mut Delays) -> Vec<MessageDelivery> {
+        let Some(queue) = self.by_origin.get_mut(origin) else { return Vec::new() };
+        let Queued::Shown(deliveries) = std::mem::replace(&mut queue[position], Queued::Hidden) else {
+            return Vec::new();
+        };
+
+        for held_back in queue.range(position..).flat_map(Queued::deliveries) {
+            delays.replace_excuse(held_back.command, Excuse::HeldBack);
+        }
+        if !needs_mark(matches!(origin, Origin::Unordered(_)), delays) {
+            queue.remove(position);
+            if queue.is_empty() {
+                self.by_origin.remove(origin);
+            }
+        }
+        deliveries
     }
 
     /// Removes a delivery that is accepted at the instant `now`, and its message if that has no other.
@@ -251,4 +250,10 @@ impl Queues {
         let position = self.by_origin.get(origin)?.iter().position(|queued| queued.deliveries().contains(delivery))?;
         Some((origin.clone(), position))
     }
+}
+
+/// Returns true if a hidden message leaves a [`Queued::Hidden`] in its queue. That mark only keeps the delays of later
+/// messages from starting, and an unordered message holds no other back.
+fn needs_mark(is_unordered: bool, delays: &Delays) -> bool {
+    delays.is_watching() && !is_unordered
 }

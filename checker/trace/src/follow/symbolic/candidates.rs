@@ -88,31 +88,41 @@ fn period_of(condition: &Term) -> Option<i128> {
     let mut period = Some(1);
     condition.visit(&mut |part| {
         let Term::Node(Operator::Compare(_), sides) = part else { return };
-        // The variable need not be in the computed side: either way, no constant marks where the result changes.
-        let is_computed = sides.iter().any(|side| matches!(side, Term::Node(..)));
-        if is_computed
-            && sides.iter().any(has_variable_operand)
-            && let Some(so_far) = period
-        {
-            period = extended_period(so_far, sides);
-        }
+        period = period.and_then(|so_far| common_period(so_far, period_of_comparison(sides)?));
     });
     period
 }
 
-/// A multiple of `period` after which a comparison repeats too. Its sides must be a remainder and a constant.
-fn extended_period(period: i128, sides: &[Term]) -> Option<i128> {
-    let [Term::Node(Operator::Arithmetic(Arithmetic::Rem), operands), Term::Int(_)] = sides else { return None };
-    let [dividend, Term::Int(divisor)] = &operands[..] else { return None };
-    if !keeps_remainders(dividend, *divisor) {
-        return None;
+/// The period of one comparison, or `None` if no constant marks the values at which its result changes.
+///
+/// | comparison | period | reason |
+/// |---|---|---|
+/// | `x < 3`, `x < y` | 1 | Nothing is computed. |
+/// | `cases(a: 1, !a: 0) + cases(b: 1, !b: 0) < 2` | 1 | The variables only choose among constants. |
+/// | `(x + 1) % 3 == 1` | 3 | It compares a remainder with a constant. |
+/// | `x + y < 3` | none | A variable is computed with. |
+/// | `x < cases(a: 1, !a: 0) + cases(b: 1, !b: 0)` | none | The sum can be 2, which is none of the constants. |
+///
+/// `Term::compare` has moved a constant to the right, and has split a side that is itself `cases`.
+fn period_of_comparison(sides: &[Term]) -> Option<i128> {
+    let is_computed = sides.iter().any(|side| matches!(side, Term::Node(..)));
+    if !is_computed || !sides.iter().any(has_variable_operand) {
+        return Some(1);
     }
 
-    let multiple = if period % divisor == 0 { period } else { period * divisor };
+    let [Term::Node(Operator::Arithmetic(Arithmetic::Rem), operands), Term::Int(_)] = sides else { return None };
+    let [dividend, Term::Int(divisor)] = &operands[..] else { return None };
+    keeps_remainders(dividend, *divisor).then_some(*divisor)
+}
+
+/// A multiple of both periods, unless it is too long to be tried.
+fn common_period(first: i128, second: i128) -> Option<i128> {
+    let multiple = if first % second == 0 { first } else { first * second };
     (multiple <= LONGEST_PERIOD).then_some(multiple)
 }
 
-/// Returns true if the remainder of a number depends only on the remainders of its variables.
+/// Returns true if the remainder of a number depends only on the remainders of its variables. That holds for negative
+/// numbers too, because a remainder is never negative in a declaration: `-1 % 3` is 2.
 fn keeps_remainders(number: &Term, divisor: i128) -> bool {
     match number {
         Term::Node(Operator::Arithmetic(operator), sides) => {
@@ -171,7 +181,8 @@ pub(super) fn values_to_try(condition: &Term, variable: Variable, candidates: Ca
             instants.map(|instant| Term::Constant(Value::Timestamp(instant))).collect()
         }
         VariableDomain::Text(..) | VariableDomain::Opaque => {
-            // Only equality applies to these types, so one value stands for all that the condition does not name.
+            // Only equality applies to these types, so one value stands for all that the condition does not name. One
+            // is enough for `a != b` too: the value of `a` is a constant of the condition when `b` gets its values.
             let mut texts = (0..=opaque.len()).map(|number| Value::text(&number.to_string()));
             let fresh = texts.find(|fresh| !opaque.contains(fresh));
             fresh.into_iter().chain(opaque).map(Term::Constant).collect()
