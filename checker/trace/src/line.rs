@@ -84,7 +84,7 @@ impl LogLine {
             may_tie: false,
             shares_window: false,
             may_be_count: false,
-            window: Window::default(),
+            window: Window::ALL,
             waited_until: None,
         }
     }
@@ -216,11 +216,14 @@ pub(crate) struct Window {
 /// The window of a line without a time, which has all instants.
 impl Default for Window {
     fn default() -> Self {
-        Self { first: FIRST, last: LAST }
+        Self::ALL
     }
 }
 
 impl Window {
+    /// All instants.
+    pub(crate) const ALL: Self = Self { first: FIRST, last: LAST };
+
     pub(crate) fn at(instant: i64) -> Self {
         Self { first: instant, last: instant }
     }

@@ -35,14 +35,34 @@ struct DroppedPartitions {
     assumptions: Assumptions,
 }
 
+/// The way in which a tie is searched.
+enum TieSearch<'a> {
+    /// Rows are related, so the lines of all rows are ordered together. If that costs too much, those of each row are
+    /// ordered with the `fallback`, a setup in which a row knows nothing of the others.
+    Together { fallback: &'a TraceSetup<'a> },
+    /// Rows are independent, so each has its own ties. A row that a tie leaves with several explanations is *lent*: it
+    /// moves from [`RowScope::All`] into histories of its own, and back as soon as these agree.
+    ///
+    /// For example, a tie gives row 7 the prices 1 and 2, so the row is lent. Its next line shows the price 3, which
+    /// leaves one explanation, so the row moves back.
+    ByRow(LentRows<'a>),
+}
+
+impl<'a> TieSearch<'a> {
+    fn lent_histories(&mut self) -> impl Iterator<Item = &mut Histories<'a>> {
+        let lent = match self {
+            Self::Together { .. } => None,
+            Self::ByRow(lent) => Some(lent),
+        };
+        lent.into_iter().flat_map(LentRows::histories_mut)
+    }
+}
+
 /// The explanations of a log, by partition.
 pub(crate) struct Search<'a> {
     setup: &'a TraceSetup<'a>,
-    /// The setup for searching the tie of one row without the others. It is given exactly if rows are related.
-    row_setup: Option<&'a TraceSetup<'a>>,
     histories: BTreeMap<RowScope, Histories<'a>>,
-    /// The independent rows that a tie has left with several explanations. They are missing in [`RowScope::All`].
-    lent: LentRows<'a>,
+    ties: TieSearch<'a>,
     /// With `--reordered`, the lines that `settle` has not reached.
     waiting: VecDeque<WaitingLine>,
     dropped: DroppedPartitions,
@@ -51,12 +71,16 @@ pub(crate) struct Search<'a> {
 }
 
 impl<'a> Search<'a> {
-    pub(crate) fn new(setup: &'a TraceSetup<'a>, row_setup: Option<&'a TraceSetup<'a>>) -> Self {
+    /// Creates a search. `tie_fallback` is given exactly if rows are related.
+    pub(crate) fn new(setup: &'a TraceSetup<'a>, tie_fallback: Option<&'a TraceSetup<'a>>) -> Self {
+        let ties = match tie_fallback {
+            Some(fallback) => TieSearch::Together { fallback },
+            None => TieSearch::ByRow(LentRows::default()),
+        };
         Self {
             setup,
-            row_setup,
             histories: BTreeMap::new(),
-            lent: LentRows::default(),
+            ties,
             waiting: VecDeque::new(),
             dropped: DroppedPartitions::default(),
             findings: Vec::new(),
@@ -67,10 +91,7 @@ impl<'a> Search<'a> {
     pub(crate) fn add(&mut self, line: &Rc<LogLine>) {
         let setup = self.setup;
         self.note_command(line);
-        if !self.lent.is_empty()
-            && let Some(shared) = self.histories.get_mut(&RowScope::All)
-            && self.lent.try_add(line, shared, &mut self.findings)
-        {
+        if self.add_if_lent(line) {
             return;
         }
 
@@ -92,28 +113,40 @@ impl<'a> Search<'a> {
         }
     }
 
+    /// Adds a line to the histories of its row, and returns true, if that row is lent. In either case lent rows may
+    /// move back to the shared histories: this row if the line settles its content, or all if the line names no row.
+    fn add_if_lent(&mut self, line: &LogLine) -> bool {
+        if let TieSearch::ByRow(lent) = &mut self.ties
+            && !lent.is_empty()
+            && let Some(shared) = self.histories.get_mut(&RowScope::All)
+        {
+            return lent.try_add(line, shared, &mut self.findings);
+        }
+        false
+    }
+
     /// Adds lines that may have happened in any order. Unless rows are related, they are of one row.
     pub(crate) fn add_tie(&mut self, lines: &[Rc<LogLine>]) {
         lines.iter().for_each(|line| self.note_command(line));
         let lines: Vec<&LogLine> = lines.iter().map(Rc::as_ref).collect();
-        let are_rows_independent = !self.relates_rows();
         let shared = self.histories.entry(RowScope::All).or_insert_with(|| Histories::new(self.setup));
 
-        match lines[0].row_id(self.setup.system) {
-            Some(row) if are_rows_independent => self.lent.add_tie(row, lines, shared, &mut self.findings),
-            _ => shared.add_tie(lines, self.row_setup, &mut self.findings),
+        match (&mut self.ties, lines[0].row_id(self.setup.system)) {
+            (TieSearch::Together { fallback }, _) => shared.add_tie(lines, Some(*fallback), &mut self.findings),
+            (TieSearch::ByRow(lent), Some(row)) => lent.add_tie(row, lines, shared, &mut self.findings),
+            (TieSearch::ByRow(_), None) => shared.add_tie(lines, None, &mut self.findings),
         }
     }
 
     pub(crate) fn relates_rows(&self) -> bool {
-        self.row_setup.is_some()
+        matches!(self.ties, TieSearch::Together { .. })
     }
 
     fn note_command(&self, line: &LogLine) {
         if matches!(line.record, LogRecord::Command(_)) {
             self.setup.note_command(line.number);
-            if let Some(row_setup) = self.row_setup {
-                row_setup.note_command(line.number);
+            if let TieSearch::Together { fallback } = &self.ties {
+                fallback.note_command(line.number);
             }
         }
     }
@@ -133,27 +166,32 @@ impl<'a> Search<'a> {
     }
 
     /// Evaluates the rules that read `now` on each row at the last instant of the log.
-    pub(crate) fn judge_idle_rows(&mut self, instant: i64) {
+    pub(crate) fn judge_idle_at_end(&mut self, instant: i64) {
         self.histories
             .values_mut()
-            .chain(self.lent.histories_mut())
-            .for_each(|histories| histories.judge_idle_rows(instant));
+            .chain(self.ties.lent_histories())
+            .for_each(|histories| histories.judge_idle_at_end(instant));
     }
 
     /// Evaluates the rules after the last line.
     pub(crate) fn finish(&mut self) {
         self.histories
             .values_mut()
-            .chain(self.lent.histories_mut())
+            .chain(self.ties.lent_histories())
             .for_each(|histories| histories.finish(&mut self.findings));
-        if let Some(shared) = self.histories.get_mut(&RowScope::All) {
-            self.lent.take_back_all(shared);
+        if let TieSearch::ByRow(lent) = &mut self.ties
+            && let Some(shared) = self.histories.get_mut(&RowScope::All)
+        {
+            lent.take_back_all(shared);
         }
     }
 
     /// Evaluates the rules over several rows on the last contents that a search of each row has found. This is the
     /// fallback for a search that had too many orders to try: the last contents do not depend on how the lines of
     /// different rows interleave, so it works for any number of rows.
+    ///
+    /// A broken rule is no finding of this search. It is marked in `standings`, the results of the rules, which all
+    /// searches share and the reader reports.
     pub(crate) fn judge_last_rows(&self, of_each_row: &Self, line: u64) {
         if of_each_row.setup.has_lost_line.get() {
             return;
@@ -169,6 +207,7 @@ impl<'a> Search<'a> {
             }
         }
         tracker.line = line;
+        // A rule may read only a limited number of rows, and `finish` may have used that up.
         self.setup.judge.grant_last_budget();
         tracker.finish();
         for (rule, _) in tracker.breaches.iter().filter(|(_, breach)| breach.doubt.is_none()) {

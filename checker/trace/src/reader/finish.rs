@@ -1,4 +1,7 @@
 //! Does the work that needs the whole log: evaluates the rules on the last rows, and makes the result.
+//!
+//! To *settle* the lines is to explain those that still wait, and to report all findings so far. The *judge* evaluates
+//! the rules.
 
 use super::LogReader;
 use crate::advice::advise;
@@ -17,7 +20,7 @@ impl LogReader<'_> {
             self.report_missing_columns(last);
         }
         self.judge_last_rows(last);
-        // This only passes on the findings of the two calls above.
+        // No line waits any more, so this only reports the findings of the two calls above.
         self.settle(last, notify);
     }
 
@@ -38,15 +41,20 @@ impl LogReader<'_> {
         let is_reordered = self.setup.options.reordered > 0;
         // Both searches share the judge, so it is prepared first. A rule that was too costly gets one more try.
         judge.grant_last_budget();
-        // The last rows are those at the latest instant, whichever line was tried last.
+        // The judge takes `now` from its window, which is that of the line that was tried last. With `--reordered`,
+        // that need not be the latest line.
         if is_reordered {
             judge.window.set(self.timeline.until_latest());
         }
 
         // This is asked before `Search::finish`, which ends the last step.
         self.coverage.ends_within_step = !is_reordered && self.search.is_within_step();
+
+        // Time alone can break a rule that reads `now`. If an order must not stay open for an hour, one that has had no
+        // line since 9:00 breaks it in a log that ends at 11:00. That needs an instant that no wrong clock can have
+        // shifted, and it comes before `Search::finish`, which reports the breaches.
         if let Some(instant) = self.timeline.last_true_instant() {
-            self.search.judge_idle_rows(instant);
+            self.search.judge_idle_at_end(instant);
         }
         self.search.finish();
 
@@ -57,6 +65,17 @@ impl LogReader<'_> {
                 for_rules.judge_last_rows(&self.search, last);
             }
         }
+    }
+
+    /// Returns true if the log may have been misread for lack of an option. A service writes the wire format, which
+    /// needs none. These are the signs of any other source: a CSV header, records as an export has them, rows that are
+    /// not under `row`, records without a key, and a `--column` that the user has needed already.
+    fn may_need_options(&self) -> bool {
+        self.header.is_some()
+            || (self.traced.read > 0 && self.lines.is_export())
+            || self.lines.style.has_bare_rows()
+            || self.lines.style.is_keyless()
+            || !self.mapping.columns.is_empty()
     }
 
     /// Adds the facts that are known only after the last line.
@@ -77,24 +96,20 @@ impl LogReader<'_> {
 
 /// Makes the result after the last line: the totals, the advice, and then the checklist, which depends on both.
 pub(super) fn conclude(mut reader: LogReader, claims: Claims, reading: Reading) -> Traced {
-    let Reading { system, mapping, .. } = reading;
     let judge = reader.setup.judge;
     let options = reader.setup.options;
+    let may_need_options = reader.may_need_options();
     reader.complete_coverage();
     let LogReader { mut traced, coverage, search, mut lines, header, sample, timeline, messages, counter, .. } = reader;
+
     let (last_rows, moves) = search.totals();
     traced.summary = counter.finish(&last_rows, &moves);
     if traced.read > 0 {
         header.iter().flat_map(Header::unread_columns).for_each(|column| lines.passed_over.note_key(column));
     }
     traced.summary.notes = lines.selection.idle_conditions();
-    traced.summary.notes.extend(coverage.notes(system));
-    // A service writes the wire format. The columns of any other source may have been misread.
-    let may_need_options = header.is_some()
-        || (traced.read > 0 && lines.is_export())
-        || lines.style.has_bare_rows()
-        || lines.style.is_keyless()
-        || !mapping.columns.is_empty();
+    traced.summary.notes.extend(coverage.notes(reading.system));
+
     if may_need_options || traced.is_of_another_system() || !traced.unreadable.is_empty() {
         advise(&sample, reading, options, &coverage, &mut traced);
     }

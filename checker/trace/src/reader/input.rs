@@ -10,6 +10,9 @@
 //! | `search` | with `--reordered N`, which excludes the other three | N further lines are read |
 //!
 //! To *settle* the lines up to a number is to end their wait in `search`, and to report all findings so far.
+//!
+//! If the log is cut or the check is interrupted, the lines that wait stay unchecked, and the report names the last
+//! line before them. For example, if lines 8 and 9 wait in a tie when the data ends, "the log is cut after line 7".
 
 use super::LogReader;
 use crate::follow::LogFinding;
@@ -84,7 +87,8 @@ impl LogReader<'_> {
             self.settle(self.last_to_settle(last_number), notify);
         });
 
-        let checked = if read.is_ok() {
+        // The user can also interrupt the check of the held lines, so the ending is known only after that.
+        let last_checked = if read.is_ok() {
             self.check_held_lines(kept, last_number, watch, notify)
         } else {
             self.stop_early(self.last_to_settle(last_number), notify)
@@ -96,11 +100,11 @@ impl LogReader<'_> {
             Ending::Interrupted if self.mapping.sorts || self.mapping.is_newest_first => {
                 self.coverage.stop = Some("interrupted before all lines were checked".to_owned());
             }
-            Ending::Interrupted => self.coverage.stop = Some(format!("interrupted after line {checked}")),
+            Ending::Interrupted => self.coverage.stop = Some(format!("interrupted after line {last_checked}")),
             Ending::Cut(error) => {
-                self.coverage.stop = Some(format!("the log is cut after line {checked}"));
+                self.coverage.stop = Some(format!("the log is cut after line {last_checked}"));
                 self.search.findings.push(LogFinding::Unchecked(last_number + 1, error.to_string()));
-                self.settle(checked, notify);
+                self.settle(last_checked, notify);
             }
             Ending::Failed(error) => return Err(error),
         }
@@ -113,7 +117,8 @@ impl LogReader<'_> {
     }
 
     /// Checks the lines that have waited for the end of the log, unless `watch` interrupts that. Returns the number of
-    /// the last line that counts as checked.
+    /// the last line that counts as checked. With `--newest-first` or `--sort`, that number does not say which other
+    /// lines are checked, so the report does not use it.
     fn check_held_lines(
         &mut self,
         kept: Vec<KeptRecord>,
@@ -121,8 +126,11 @@ impl LogReader<'_> {
         watch: &Watch,
         notify: &mut dyn FnMut(&LogFinding),
     ) -> u64 {
-        let reached = self.take_backwards(kept, watch, notify).unwrap_or(self.last_to_settle(last_read));
+        // Each of these two calls does nothing without its option.
+        let last_taken_backwards = self.take_backwards(kept, watch, notify);
         self.take_sorted(watch, notify);
+
+        let reached = last_taken_backwards.unwrap_or(self.last_to_settle(last_read));
         if watch.is_interrupted() {
             return self.stop_early(reached, notify);
         }

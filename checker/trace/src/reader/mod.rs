@@ -3,6 +3,14 @@
 //! A *search* follows the runs of the system that could have written the lines. To *settle* a line is to finish its
 //! explanation and report its findings. With `--reordered N`, that waits for N further lines.
 //!
+//! This file has the state of the reader and its bookkeeping. The loop is `read_all`, in `input`. For each record:
+//!
+//! 1. `take_record` makes a line of it, which may be held back for sorting.
+//! 2. `take_in_order` gets the line in its turn, and calls `count_line` and `note_hidden_steps`. It may hold the line
+//!    in a *tie*: a run of lines with one instant, which may have happened in any order.
+//! 3. `add_to_searches` hands on the line or its tie, and then calls `count_row`.
+//! 4. `settle` reports the findings.
+//!
 //! | module | job |
 //! |---|---|
 //! | `setups` | decides which searches the log needs |
@@ -88,6 +96,7 @@ pub(crate) fn trace_live(
 ) -> io::Result<Traced> {
     let claims = Claims::new(system, options);
     let tools = Tools::new(system);
+    // `for_tied_rows` is present if rows are related. With it, the search orders a tie row by row if it is too large.
     let Setups { main, for_rules, for_tied_rows } = tools.setups(options);
     let search = Search::new(&main, for_tied_rows.as_ref());
 
@@ -177,18 +186,24 @@ impl LogReader<'_> {
             self.coverage.error_replies +=
                 u64::from(exchange.reply.as_ref().is_some_and(|reply| reply.error.is_some()));
             self.coverage.without_reply += u64::from(exchange.reply.is_none() && !exchange.is_uncertain);
-        } else {
-            // A row either confirms the commands above it, or stands for steps that have no line. Such steps may have
-            // sent or received any message.
-            let may_hide_steps = self.setup.max_steps(line.number) > 0;
-            self.coverage.has_steps_without_command |= may_hide_steps;
-            if self.coverage.has_steps_without_command {
-                self.messages.lose_track(line.number);
-            }
         }
     }
 
-    /// Counts the row of a line, or notes that the line has left it absent.
+    /// Notes whether a valid line hides steps. A row either confirms the commands above it, or stands for steps that
+    /// have no line. Such steps may have sent or received any message, so messages are not followed from then on.
+    fn note_hidden_steps(&mut self, line: &LogLine) {
+        if matches!(line.record, LogRecord::Command(_)) {
+            return;
+        }
+
+        self.coverage.has_steps_without_command |= self.setup.max_steps(line.number) > 0;
+        if self.coverage.has_steps_without_command {
+            self.messages.lose_track(line.number);
+        }
+    }
+
+    /// Counts the row of a line, if it exists. An absent row is queued to be forgotten instead, so that memory does not
+    /// grow with deleted rows. That has to wait until the findings of its line are counted.
     fn count_row(&mut self, line: &LogLine) {
         let Some((entity, key)) = line.record.row(self.setup.system) else { return };
         let is_absent = match &line.record {
@@ -248,8 +263,11 @@ impl LogReader<'_> {
     fn forget_absent_rows(&mut self, last: u64) {
         while let Some(Absence { row, .. }) = self.absences.pop_front_if(|absence| absence.line <= last) {
             self.counter.forget(&row);
-            // In an export, an older line of the row may still follow.
-            if self.tie.is_empty() {
+
+            // Lines wait in a tie if the log is an export, which may be unsorted: the deletion of a row at 10:05 may be
+            // followed by its line of 10:00. To notice that, the row's last instant is kept for good.
+            let may_be_unsorted = !self.tie.is_empty();
+            if !may_be_unsorted {
                 self.chronology.forget(row);
             }
         }

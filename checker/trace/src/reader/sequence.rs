@@ -23,6 +23,7 @@ impl LogReader<'_> {
 
         if !matches!(line.record, LogRecord::Unreadable(_)) {
             self.count_line(&line);
+            self.note_hidden_steps(&line);
             let has_window = self.timeline.place(&mut line);
             if !has_window {
                 let problem = "it has no `at`, and the declaration reads `now`".to_owned();
@@ -92,7 +93,7 @@ impl LogReader<'_> {
 fn share_window(lines: &mut [LogLine], positions: &[usize]) {
     let window = lines[positions[0]].window;
     let has_only_rows = positions.iter().all(|position| matches!(lines[*position].record, LogRecord::Row(_)));
-    if has_only_rows && positions.len() > 1 && window != Window::default() {
+    if has_only_rows && positions.len() > 1 && window != Window::ALL {
         for position in positions {
             lines[*position].window = window;
             lines[*position].shares_window = true;

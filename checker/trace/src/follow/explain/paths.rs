@@ -72,7 +72,7 @@ impl Explainer<'_> {
 
     /// The rows that a creation can leave, with any input and at any instant up to `last`.
     pub(crate) fn created(&self, entity: EntityId, key: &Value, last: i64) -> Vec<Possibility> {
-        let mut stepper = Stepper::new(self.system, key, Window { last, ..Window::default() });
+        let mut stepper = Stepper::new(self.system, key, Window { last, ..Window::ALL });
         let absent = Possibility::certain(None);
 
         let rows = self.causes(entity).iter().flat_map(|cause| stepper.successors(cause, 1, &absent));

@@ -52,31 +52,50 @@ impl<'a> Histories<'a> {
         let alone = if can_search_alone { row_setup } else { None };
 
         let dependent = self.order_each_row(&mut lines, alone);
-        self.take_fitting_lines(&mut lines, &logged_order);
+        let left_over = self.take_fitting_lines(lines, &logged_order);
+        let has_misplaced_line = self.report_left_over(left_over, &dependent, alone, findings);
+        self.doubt_breaches(&dependent, has_only_rows);
+        self.report_common(findings);
 
-        let mut are_contents_uncertain =
+        // This comes last, because it puts only later lines in doubt. A step that still lacks lines counts too: another
+        // order may have completed it, or left another one open.
+        let has_uncertain_row =
             dependent.values().any(|result| matches!(result, RowResult::UncertainContent | RowResult::NotSearched));
-        for line in lines {
+        self.has_untried_ties |= has_uncertain_row || has_misplaced_line || self.is_within_step();
+    }
+
+    /// Reports and accepts the lines that do not fit. Returns true if one of them may be misplaced: it is accepted
+    /// after the other lines of its row, but may have come earlier and so have left another content.
+    fn report_left_over(
+        &mut self,
+        left_over: Vec<&LogLine>,
+        dependent: &OrderDependentRows,
+        alone: Option<&'a TraceSetup<'a>>,
+        findings: &mut Vec<LogFinding>,
+    ) -> bool {
+        let mut has_misplaced_line = false;
+        for line in left_over {
+            // The line may fit by now, because the passes are limited and each accepted line changes the rows.
             if self.try_line(line) {
                 continue;
             }
-            let is_refuted = match line.row_id(self.setup.system) {
-                Some(row) if let Some(result) = dependent.get(&row) => {
-                    // The line is accepted after the others of its row. If it really came earlier, the row may differ.
-                    are_contents_uncertain |= *result != RowResult::Refuted;
-                    *result == RowResult::Refuted
-                }
-                // The row has only this line, so `order_each_row` has not searched it.
-                Some(row) => self.search_row(&row, &[line], alone).is_some_and(|found| found.complete.is_empty()),
-                None => false,
-            };
-            self.report_and_accept(line, if is_refuted { self.doubt() } else { Some(Doubt::TooManyTies) }, findings);
-        }
 
-        self.doubt_breaches(&dependent, has_only_rows);
-        self.report_common(findings);
-        // This comes last, because it puts only later lines in doubt.
-        self.has_untried_ties |= are_contents_uncertain || self.is_within_step();
+            let row = line.row_id(self.setup.system);
+            let result = row.as_ref().and_then(|row| dependent.get(row)).copied();
+            has_misplaced_line |= result.is_some_and(|result| result != RowResult::Refuted);
+            let is_refuted = match (row, result) {
+                (_, Some(result)) => result == RowResult::Refuted,
+                // The row has only this line, so `order_each_row` has not searched it.
+                (Some(row), None) => {
+                    self.search_row(&row, &[line], alone).is_some_and(|found| found.complete.is_empty())
+                }
+                (None, None) => false,
+            };
+
+            let doubt = if is_refuted { self.doubt_from_earlier_lines() } else { Some(Doubt::TooManyTies) };
+            self.report_and_accept(line, doubt, findings);
+        }
+        has_misplaced_line
     }
 
     /// Puts the lines of each row into an order that fits the row alone.
@@ -124,8 +143,9 @@ impl<'a> Histories<'a> {
         Some(Permutations::search(alone, starts, lines)).filter(|found| !found.is_cut)
     }
 
-    /// Applies and removes the lines that fit, in several passes. Notes a reordering if all fit, but not as logged.
-    fn take_fitting_lines(&mut self, lines: &mut Vec<&LogLine>, logged_order: &[u64]) {
+    /// Applies the lines that fit, in several passes, and returns the others. Notes a reordering if all fit, but not as
+    /// logged.
+    fn take_fitting_lines<'l>(&mut self, mut lines: Vec<&'l LogLine>, logged_order: &[u64]) -> Vec<&'l LogLine> {
         let mut taken_order = Vec::new();
         for _ in 0..MAX_PASSES {
             let taken_before = taken_order.len();
@@ -137,6 +157,7 @@ impl<'a> Histories<'a> {
         if lines.is_empty() && taken_order != logged_order {
             self.all.iter_mut().for_each(|history| history.tracker.assumptions.reordered.add(logged_order[0]));
         }
+        lines
     }
 
     /// Puts in doubt the breaches that another order may avoid.

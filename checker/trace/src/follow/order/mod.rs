@@ -4,7 +4,7 @@
 //! leaves, and the lines that it has not explained yet.
 //!
 //! A line is unexplained, or a rule broken, only if that is so in every history. So a limit that drops or skips a
-//! history must set `is_cut` or `has_untried_ties`. `doubt` reads them, and both findings are then "not decided".
+//! history must set `is_cut` or `has_untried_ties`. Both findings are then "not decided".
 //!
 //! For example, a command `Pay` of unknown effect gives two histories, in which the order is `Open` and `Paid`. If the
 //! next line ships the order, only the second explains it, and the first is dropped.
@@ -91,8 +91,8 @@ impl<'a> Histories<'a> {
         self.all.iter().all(|history| history.tracker.is_within_step())
     }
 
-    pub(crate) fn judge_idle_rows(&mut self, instant: i64) {
-        self.all.iter_mut().for_each(|history| history.tracker.judge_idle_rows(instant));
+    pub(crate) fn judge_idle_at_end(&mut self, instant: i64) {
+        self.all.iter_mut().for_each(|history| history.tracker.judge_idle_at_end(instant));
     }
 
     /// Evaluates the rules after the last line. The log passes only if one explanation keeps all of them.
@@ -113,12 +113,16 @@ impl<'a> Histories<'a> {
         // This is `None` if some history keeps all rules.
         let first_breaches: Option<Vec<_>> = self.all.iter().map(|history| history.tracker.first_breach).collect();
         for FirstBreach { rule, line } in first_breaches.into_iter().flatten() {
-            self.setup.judge.standings.mark_doubted(rule, line, self.doubt().unwrap_or(Doubt::OneOfSeveral));
+            self.setup.judge.standings.mark_doubted(
+                rule,
+                line,
+                self.doubt_from_earlier_lines().unwrap_or(Doubt::OneOfSeveral),
+            );
         }
     }
 
     /// The reason why the histories may lack the true one.
-    fn doubt(&self) -> Option<Doubt> {
+    fn doubt_from_earlier_lines(&self) -> Option<Doubt> {
         if self.setup.has_lost_line.get() {
             Some(Doubt::UnreadableLine)
         } else if self.has_untried_ties {
@@ -133,7 +137,7 @@ impl<'a> Histories<'a> {
     /// Adds a line of a log in which no line is too early.
     pub(crate) fn add_in_order(&mut self, line: &LogLine, findings: &mut Vec<LogFinding>) {
         if !self.try_line(line) {
-            self.report_and_accept(line, self.doubt(), findings);
+            self.report_and_accept(line, self.doubt_from_earlier_lines(), findings);
         }
         self.report_common(findings);
     }

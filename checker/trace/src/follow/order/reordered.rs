@@ -58,7 +58,7 @@ impl Histories<'_> {
             for history in &mut self.all {
                 history.waiting.remove(0);
             }
-            self.report_and_accept(&line, self.doubt(), findings);
+            self.report_and_accept(&line, self.doubt_from_earlier_lines(), findings);
         }
         self.report_common(findings);
     }

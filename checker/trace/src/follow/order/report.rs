@@ -43,10 +43,10 @@ impl Histories<'_> {
     /// Reports the first line that the solver could not decide, if every history has such a line.
     fn report_undecided(&mut self, findings: &mut Vec<LogFinding>) {
         // The minimum is `None` if any history has no such line.
-        if let Some(line) = self.all.iter().map(|history| history.tracker.undecided).min().flatten() {
+        if let Some(line) = self.all.iter().map(|history| history.tracker.first_undecided_line).min().flatten() {
             let words = "not decided: no explanation was found, but there are too many inputs and steps to try all";
             findings.push(LogFinding::Unchecked(line, words.to_owned()));
-            self.all.iter_mut().for_each(|history| history.tracker.undecided = None);
+            self.all.iter_mut().for_each(|history| history.tracker.first_undecided_line = None);
         }
     }
 
@@ -64,7 +64,7 @@ impl Histories<'_> {
                 history.tracker.breaches.remove(&rule.id);
             }
 
-            let doubt_of_search = if rule.is_hazard { None } else { self.doubt() };
+            let doubt_of_search = if rule.is_hazard { None } else { self.doubt_from_earlier_lines() };
             let doubt = breaches.iter().find_map(|breach| breach.doubt).or(doubt_of_search);
             let line = breaches.iter().map(|breach| breach.line).max().unwrap_or_default();
             match doubt {

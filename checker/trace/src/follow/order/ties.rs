@@ -2,7 +2,7 @@
 //!
 //! All orders are searched if that is affordable, and each that fits becomes a *history*: a possible explanation of the
 //! log. Otherwise `likely_order` follows one. If an order that was not tried may have left other rows,
-//! `has_untried_ties` is set, and `doubt` then turns later accusations into "not decided".
+//! `has_untried_ties` is set, which turns later accusations into "not decided".
 //!
 //! For example, an export has only dates, and lists a parcel as `Shipped` and then as `Packed` on one day. The search
 //! finds that the reverse order fits, and notes the reordering. If no order fitted all lines, it would take the longest
@@ -31,7 +31,7 @@ impl<'a> Histories<'a> {
         for setup in row_setup.into_iter().chain([self.setup]) {
             setup.tries_left.update(|tries| tries.saturating_add(TRIES_PER_LINE * lines.len()));
         }
-        self.all.iter_mut().for_each(|history| history.tracker.tied_rows.clear());
+        self.all.iter_mut().for_each(|history| history.tracker.begin_tie());
 
         while !lines.is_empty() {
             if lines.len() > MAX_LINES || self.first().knowledge.size() > MAX_ROWS {
@@ -39,34 +39,50 @@ impl<'a> Histories<'a> {
             }
             let found =
                 Permutations::search(self.setup, self.all.iter().map(|history| history.tracker.clone()), &lines);
-            // A cut search that has found no order proves nothing. One that has found some leaves all rows in doubt.
-            // If the tie may have several rows, the likely order can avoid that, because it searches each row alone.
-            let are_rows_related = row_setup.is_some();
-            if found.is_cut && (found.complete.is_empty() || are_rows_related) {
+            if found.is_cut && prefers_likely_order(&found, row_setup.is_some()) {
                 return self.follow_likely_order(lines, row_setup, findings);
             }
 
             self.has_untried_ties |= found.is_cut;
-            self.all.clear();
-            if found.complete.is_empty()
-                && let Some(Permutation { tracker, positions }) = found.longest
-            {
-                // No order fits all lines: take the longest that fits, report one line, and search the rest again.
-                self.all.push(History { tracker, waiting: Vec::new() });
-                lines = (0..lines.len())
-                    .filter(|position| !positions.contains(position))
-                    .map(|position| lines[position])
-                    .collect();
-                self.report_and_accept(lines.remove(0), self.doubt(), findings);
-            } else {
-                for Permutation { tracker, .. } in found.complete {
-                    self.insert(History { tracker, waiting: Vec::new() });
+            // A search that is not cut has a longest order, even if that has no line. So a history always remains.
+            match found.longest {
+                Some(longest) if found.complete.is_empty() => {
+                    lines = self.continue_with_longest(longest, &lines);
+                    self.report_and_accept(lines.remove(0), self.doubt_from_earlier_lines(), findings);
                 }
-                // `insert` sets `is_cut` if it has no room for an order.
-                self.has_untried_ties |= self.is_cut;
-                lines.clear();
+                _ => {
+                    self.continue_with_all(found.complete);
+                    lines.clear();
+                }
             }
             self.report_common(findings);
         }
     }
+
+    /// Replaces the histories by an order of only some of the lines, and returns the other lines.
+    fn continue_with_longest<'l>(&mut self, longest: Permutation<'a>, lines: &[&'l LogLine]) -> Vec<&'l LogLine> {
+        let Permutation { tracker, positions } = longest;
+        self.all.clear();
+        self.all.push(History { tracker, waiting: Vec::new() });
+        (0..lines.len()).filter(|position| !positions.contains(position)).map(|position| lines[position]).collect()
+    }
+
+    /// Replaces the histories by the orders that fit all lines.
+    fn continue_with_all(&mut self, orders: Vec<Permutation<'a>>) {
+        self.all.clear();
+        for Permutation { tracker, .. } in orders {
+            self.insert(History { tracker, waiting: Vec::new() });
+        }
+        // `insert` sets `is_cut` if it has no room for an order. That alone puts later findings in doubt, but only
+        // `has_untried_ties` makes the report give ties as the reason.
+        self.has_untried_ties |= self.is_cut;
+    }
+}
+
+/// Returns true if a search that has not tried all orders is given up for the likely order.
+///
+/// If it has found no order, it proves nothing. If it has found some, it leaves all rows in doubt. The likely order can
+/// avoid that by searching each row alone, but only the tie of related rows has more than one row.
+fn prefers_likely_order(cut_search: &Permutations, are_rows_related: bool) -> bool {
+    cut_search.complete.is_empty() || are_rows_related
 }

@@ -3,11 +3,14 @@
 //!
 //! A timestamp is inexact in three ways. The clock of an actor may be wrong by its *skew*. A line may be written after
 //! its step, by up to the *tolerance* that the user gives. A date without a time stands for a whole day, whose length
-//! is the *span* of the line. The `lag` of a line is the sum of the tolerance and the span.
+//! is the *span* of the line; its timestamp is the end of that day. The `lag` of a line is the sum of the tolerance and
+//! the span.
 //!
 //! For example, with a tolerance of 2 seconds, a command with the timestamp 10:00:00 has the window from 9:59:58 to
 //! 10:00:00. A line that only shows a row does not say when that changed. If the row has lines at 10:00:00 and
-//! 10:05:00, the first has a window without a start, and the second has the window from 9:59:58 to 10:05:00.
+//! 10:05:00, the first has a window without a start, and the second has the window from 9:59:58 to 10:05:00. If its
+//! lines have only the dates 1 March and 3 March, the second has the window from 2 seconds before the start of 1 March
+//! to the end of 3 March.
 
 use super::instants::{LineInstant, millis};
 use crate::line::{LogLine, LogRecord, ObservedRow, RowId, Window};
@@ -19,8 +22,9 @@ pub(super) struct Windows<'a> {
     system: &'a System,
     /// True if a command or a rule reads `now`.
     reads_clock: bool,
-    /// The greatest skew of any actor, plus the tolerance.
-    skew_and_tolerance: i64,
+    /// The greatest skew of any actor.
+    greatest_skew: i64,
+    tolerance: i64,
     /// The longest span of a line so far.
     longest_span: i64,
     /// The greatest instant that a line has shown.
@@ -35,7 +39,8 @@ impl<'a> Windows<'a> {
         Self {
             system,
             reads_clock: system.commands.iter().any(Command::reads_clock) || system.rules.iter().any(Rule::uses_time),
-            skew_and_tolerance: greatest_skew + tolerance,
+            greatest_skew,
+            tolerance,
             longest_span: 0,
             greatest_shown: None,
             last_seen: BTreeMap::new(),
@@ -47,56 +52,59 @@ impl<'a> Windows<'a> {
         if !self.reads_clock {
             return true;
         }
-        let Some(now) = millis(line) else { return false };
+        let Some(timestamp) = millis(line) else { return false };
+
+        // `waited_until` needs the span of this line, but only the timestamps of the lines before it.
         self.longest_span = self.longest_span.max(line.span);
+        line.waited_until = self.waited_until(line);
+        self.greatest_shown = self.greatest_shown.max(Some(timestamp));
 
-        // The rows have stayed as they are until this command ran. A rule that reads `now` may break in that time, so
-        // the tracker evaluates it at the earliest instant of the command.
-        if matches!(&line.record, LogRecord::Command(exchange) if !exchange.is_uncertain) {
-            let earliest = LineInstant::of(self.system, line).map(|instant| instant.earliest);
-            line.waited_until = earliest.filter(|earliest| self.is_after_all_steps(*earliest));
-        }
-
-        self.greatest_shown = self.greatest_shown.max(Some(now));
+        let first = timestamp - line.lag;
         line.window = match &line.record {
             // A command of unknown effect may have been executed at any later instant.
-            LogRecord::Command(exchange) if exchange.is_uncertain => {
-                Window { first: now - line.lag, ..Window::default() }
-            }
-            LogRecord::Row(seen) => self.next_window_of_row(line, seen, now),
-            _ => Window { first: now - line.lag, last: now },
+            LogRecord::Command(exchange) if exchange.is_uncertain => Window { first, ..Window::ALL },
+            LogRecord::Row(seen) => self.next_window_of_row(seen, timestamp, line.span),
+            _ => Window { first, last: timestamp },
         };
         true
     }
 
-    /// Returns the window of a line that shows a row at `now`, and remembers that instant for the row's next line.
-    fn next_window_of_row(&mut self, line: &LogLine, seen: &ObservedRow, now: i64) -> Window {
+    /// For a command, an instant at which the rows were still as the earlier lines have left them. A rule that reads
+    /// `now` may have broken while they waited for the command, so it is evaluated at that instant.
+    ///
+    /// For example, with a tolerance of 2 seconds, a command at 10:00:10 ran at 10:00:08 or later. That is the result
+    /// if the previous line is at 10:00:00. If it is at 10:00:09, its step may have come later, so there is none.
+    fn waited_until(&self, line: &LogLine) -> Option<i64> {
+        if !matches!(&line.record, LogRecord::Command(exchange) if !exchange.is_uncertain) {
+            return None;
+        }
+
+        let earliest = LineInstant::of(self.system, line)?.earliest;
+        let error = self.clock_error();
+        // Without any error, `earliest` is the instant of the step itself, which follows all earlier steps.
+        let is_after_all_steps = error == 0 || self.greatest_shown.is_some_and(|latest| latest + error <= earliest);
+        is_after_all_steps.then_some(earliest)
+    }
+
+    /// Returns the window of a line that shows a row, and remembers its instant for the row's next line.
+    fn next_window_of_row(&mut self, seen: &ObservedRow, timestamp: i64, span: i64) -> Window {
         let row = (seen.entity, seen.key.clone());
-        let start_of_span = now - line.span;
+        let start_of_span = timestamp - span;
         let previous =
             if seen.row.is_some() { self.last_seen.insert(row, start_of_span) } else { self.last_seen.remove(&row) };
 
-        let tolerance = line.lag - line.span;
         let first = match previous {
             // The steps came after those of the row's previous line, which may have been written late too.
-            Some(previous) if previous <= now => previous - tolerance,
+            Some(previous) if previous <= timestamp => previous - self.tolerance,
             // There is no previous line, or its timestamp is later than this one and so gives no start.
-            _ => Window::default().first,
+            _ => Window::ALL.first,
         };
-        Window { first, last: now }
+        Window { first, last: timestamp }
     }
 
     /// The greatest error of any timestamp so far.
     fn clock_error(&self) -> i64 {
-        self.skew_and_tolerance + self.longest_span
-    }
-
-    /// Returns true if the steps of all lines so far came before this instant of the next line. An exact timestamp is
-    /// that of the next step itself, so it always does. Otherwise an earlier step may have been later than its line
-    /// says.
-    fn is_after_all_steps(&self, instant: i64) -> bool {
-        let error = self.clock_error();
-        error == 0 || self.greatest_shown.is_some_and(|latest| latest + error <= instant)
+        self.greatest_skew + self.tolerance + self.longest_span
     }
 
     /// The instant of the latest line, if no clock can be wrong.
@@ -106,6 +114,6 @@ impl<'a> Windows<'a> {
 
     /// All instants up to that of the latest line.
     pub(super) fn until_latest(&self) -> Window {
-        self.greatest_shown.map_or_else(Window::default, |last| Window { last, ..Window::default() })
+        self.greatest_shown.map_or(Window::ALL, |last| Window { last, ..Window::ALL })
     }
 }

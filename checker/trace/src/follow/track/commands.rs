@@ -37,7 +37,7 @@ impl<'a> Tracker<'a> {
             self.record_world_rules();
         }
         // Time has passed since the last line, which alone can break a rule.
-        self.judge_idle_before(exchange);
+        self.judge_idle_before_command(exchange);
 
         let system = self.setup.system;
         let branches = exchange.is_uncertain && may_branch && self.needs_branches();

@@ -7,6 +7,10 @@
 //! For example, one step cancels a show and its only booking. The line of the show waits, because no step changes the
 //! show alone. The line of the booking completes the step. Only then are both stored and the rules over several rows
 //! evaluated, so no rule sees a cancelled show with a held booking.
+//!
+//! A sighting may be a result of the current step, so it waits too. If the unknown booking 2 is shown `Held` and then
+//! `Cancelled`, its first line is a sighting. The second proves that the first belongs to an earlier step, so that is
+//! stored. The row is then known, and the second line is a step line.
 
 use super::rows::{Difference, Incarnation, StepToJudge};
 use super::rules::LineKind;
@@ -14,7 +18,7 @@ use super::{LineResult, Tracker};
 use crate::follow::judge::{Failures, JudgedStep};
 use crate::follow::symbolic::Satisfiable;
 use crate::follow::whole_step;
-use crate::line::ObservedRow;
+use crate::line::{ObservedRow, RowId};
 
 impl<'a> Tracker<'a> {
     /// Returns true if lines are checked together. That needs a line for each change, and the other rows as they are.
@@ -29,12 +33,9 @@ impl<'a> Tracker<'a> {
         if is_repetition {
             return LineResult::Explained;
         }
-        // A step has only one line for each row. So if this row was sighted, the current step began after that.
-        if let Some(sightings) = self.pending.take_sightings_up_to(&row) {
-            sightings.for_each(|earlier| self.store(earlier));
-            self.record_world_rules();
-        }
+        self.store_sightings_up_to(&row);
 
+        // The `uid` of the line may show that the row was deleted and created again since its last line.
         let incarnation = self.incarnation(seen);
         match self.difference(seen, incarnation) {
             Difference::NoKnownStart => self.add_sighting(seen, incarnation),
@@ -47,15 +48,27 @@ impl<'a> Tracker<'a> {
         }
     }
 
+    /// Stores the sighting of a row that has another line, if there is one. A step has only one line for each row, so
+    /// that sighting is from before the current step, and so are all earlier ones. The step lines keep waiting.
+    fn store_sightings_up_to(&mut self, row: &RowId) {
+        if let Some(sightings) = self.pending.take_sightings_up_to(row) {
+            sightings.for_each(|earlier| self.store(earlier));
+            self.record_world_rules();
+        }
+    }
+
     /// Holds the line of a row whose content was not known, if at most one step can have left it so.
     fn add_sighting(&mut self, seen: &ObservedRow, incarnation: Incarnation) -> LineResult<'a> {
-        let answer = self.search_paths(seen, 1, incarnation);
+        let max_steps = 1;
+        let answer = self.search_paths(seen, max_steps, incarnation);
         if answer == Satisfiable::No {
             return LineResult::Unexplained;
         }
 
         self.note_if_undecided(answer);
         self.record_row_rules(seen);
+        // The position tells which sightings are earlier. With `--reordered`, the order of the lines does not show
+        // that.
         let position = if self.setup.options.reordered == 0 { Some(self.checked_lines) } else { None };
         self.pending.add_sighting(seen.clone(), position);
         LineResult::Explained
@@ -65,27 +78,39 @@ impl<'a> Tracker<'a> {
     fn continue_step(&mut self, seen: &ObservedRow) -> LineResult<'a> {
         self.pending.push_step_line(seen.clone());
         let found = whole_step::search(self.setup.explainer, &self.knowledge, self.pending.step_lines(), self.window);
-        if found.complete == Satisfiable::No && found.partial == Satisfiable::No {
-            self.pending.retract_step_line();
-            return LineResult::Unexplained;
-        }
-        self.record_row_rules(seen);
-        if found.complete == Satisfiable::No {
-            self.note_if_undecided(found.partial);
-            return LineResult::Explained;
-        }
 
-        // This tracker ends the step. If it may also go on, a copy waits for its further lines.
-        let mut result = LineResult::Explained;
-        if found.partial != Satisfiable::No {
-            let mut unfinished = Box::new(self.clone());
-            unfinished.note_if_undecided(found.partial);
-            result = LineResult::Ambiguous(unfinished);
+        // `complete` says whether a step has exactly these lines, and `partial` whether one has these and more.
+        match (found.complete, found.partial) {
+            (Satisfiable::No, Satisfiable::No) => {
+                self.pending.retract_step_line();
+                LineResult::Unexplained
+            }
+            (Satisfiable::No, partial) => {
+                self.record_row_rules(seen);
+                self.note_if_undecided(partial);
+                LineResult::Explained
+            }
+            (complete, Satisfiable::No) => {
+                self.record_row_rules(seen);
+                self.end_step(complete);
+                LineResult::Explained
+            }
+            // This tracker ends the step, and a copy waits for its further lines.
+            (complete, partial) => {
+                self.record_row_rules(seen);
+                let mut unfinished = Box::new(self.clone());
+                unfinished.note_if_undecided(partial);
+                self.end_step(complete);
+                LineResult::Ambiguous(unfinished)
+            }
         }
-        self.note_if_undecided(found.complete);
+    }
+
+    /// Ends the current step and records the rules that it breaks. `answer` is the solver's for that step.
+    fn end_step(&mut self, answer: Satisfiable) {
+        self.note_if_undecided(answer);
         let failures = self.finish_step();
         self.record(failures, LineKind::Row);
-        result
     }
 
     /// Stores the pending lines, and returns the failures of the rules on their step.

@@ -2,9 +2,13 @@
 //!
 //! For example, two orders leave the same rows. One breaks the rules A and B, and the other breaks only B. Either may
 //! be the true one, so the merged explanation breaks only B.
+//!
+//! If one breaks only A and the other only B, no breach remains. But `first_breach` stays set, because every order
+//! breaks some rule: the log must not pass, although no single rule can be accused.
 
 use super::Tracker;
 use super::assumptions::Assumptions;
+use super::rules::Breach;
 
 impl Tracker<'_> {
     /// The key by which the best explanation sorts first: one that breaks no rule, and then one that assumes less.
@@ -12,10 +16,11 @@ impl Tracker<'_> {
         (self.first_breach.is_some(), self.assumptions)
     }
 
-    /// Returns true if no further lines can make the other explanation better than this one.
+    /// Returns true if no further lines can make the other explanation better than this one. Among the first
+    /// undecided lines, `None` is the least and the best.
     pub(crate) fn subsumes(&self, other: &Self) -> bool {
         self.rank() <= other.rank()
-            && self.undecided <= other.undecided
+            && self.first_undecided_line <= other.first_undecided_line
             && self.breaches.iter().all(|(rule, ours)| {
                 other.breaches.get(rule).is_some_and(|theirs| ours.doubt == theirs.doubt && ours.rows == theirs.rows)
             })
@@ -40,9 +45,7 @@ impl Tracker<'_> {
 
         self.breaches.retain(|rule, breach| {
             let Some(other) = other.breaches.get(rule) else { return false };
-            breach.doubt = breach.doubt.or(other.doubt);
-            breach.line = breach.line.max(other.line);
-            breach.rows.retain(|row| other.rows.contains(row));
+            breach.weaken_to(other);
             true
         });
         if other.first_breach.is_none() {
@@ -50,6 +53,16 @@ impl Tracker<'_> {
         }
 
         // `None` is the least: one explanation without an undecided line is enough.
-        self.undecided = self.undecided.min(other.undecided);
+        self.first_undecided_line = self.first_undecided_line.min(other.first_undecided_line);
+    }
+}
+
+impl Breach {
+    /// Keeps only what is also true of another breach of the same rule. The result is in doubt if either is, and has
+    /// the later line, because only from there on have both explanations broken the rule.
+    fn weaken_to(&mut self, other: &Self) {
+        self.doubt = self.doubt.or(other.doubt);
+        self.line = self.line.max(other.line);
+        self.rows.retain(|row| other.rows.contains(row));
     }
 }

@@ -7,7 +7,11 @@
 //! case: that a machine has started, that an earlier step has ended, or what `--before` claims for an unknown row.
 //!
 //! A *tie* is a run of lines with one instant, which may have happened in any order. The *window* of a line is the
-//! range of instants at which its step may have read the clock.
+//! range of instants at which its step may have read the clock. The *judge* evaluates the rules; all trackers share
+//! one.
+//!
+//! The modules below add methods to the tracker. Those that check a line, `observe` and `check_command`, keep the rule
+//! above: they store its rows only if it is explained.
 //!
 //! | module | job |
 //! |---|---|
@@ -86,14 +90,17 @@ pub(crate) struct Tracker<'a> {
     /// The lines since then, which are not in `knowledge` yet.
     pending: PendingLines,
     transactions: Transactions,
-    /// For each row that has had a line in the current tie, the window of its further lines there.
-    pub(crate) tied_rows: BTreeMap<RowId, Window>,
+    /// For each row that has had a line in the current tie, the window of its further lines there. `begin_tie`
+    /// empties it.
+    tied_rows: BTreeMap<RowId, Window>,
 
     // The current line.
     /// Its number in the log.
     pub(crate) line: u64,
     window: Window,
-    /// An instant until which the rows were as they are before it.
+    /// If the line is a command, an instant just before its step, at which `rules` evaluates the rules that read `now`
+    /// on the old rows. For example, an order is created at 9:00 and paid at 11:00, so it was still open at 11:00. That
+    /// is certain only if every step has a line, so in any other log this is `None`.
     waited_until: Option<i64>,
 
     // The lines so far.
@@ -106,7 +113,7 @@ pub(crate) struct Tracker<'a> {
     pub(crate) breaches: BTreeMap<usize, Breach>,
     pub(crate) first_breach: Option<FirstBreach>,
     /// The first line that it accepts although the solver could not decide it.
-    pub(crate) undecided: Option<u64>,
+    pub(crate) first_undecided_line: Option<u64>,
 }
 
 impl<'a> Tracker<'a> {
@@ -118,20 +125,25 @@ impl<'a> Tracker<'a> {
             transactions: Transactions::default(),
             tied_rows: BTreeMap::new(),
             line: 0,
-            window: Window::default(),
+            window: Window::ALL,
             waited_until: None,
             checked_lines: 0,
             habits: LogHabits::default(),
             assumptions: Assumptions::default(),
             breaches: BTreeMap::new(),
             first_breach: None,
-            undecided: None,
+            first_undecided_line: None,
         }
     }
 
     /// Returns true if a step that changes several rows still lacks some of their lines.
     pub(crate) fn is_within_step(&self) -> bool {
         !self.pending.step_lines().is_empty()
+    }
+
+    /// Forgets the windows of the previous tie.
+    pub(crate) fn begin_tie(&mut self) {
+        self.tied_rows.clear();
     }
 
     /// Checks a line, and updates the rows if it is explained. With `may_branch`, a command of unknown effect is ambiguous.
@@ -154,7 +166,8 @@ impl<'a> Tracker<'a> {
         }
     }
 
-    /// Makes a line the current one. All trackers share the judge, so it has to get the window each time.
+    /// Makes a line the current one, before any rule is evaluated for it. The judge takes `now` from the window, and
+    /// another tracker may have given it a different one.
     fn turn_to(&mut self, line: &LogLine) {
         self.line = line.number;
         self.window = self.window_of(line);
@@ -162,7 +175,8 @@ impl<'a> Tracker<'a> {
         self.setup.judge.span.set(line.span);
     }
 
-    /// Makes the rows ready for a line to read them. Each call needs the result of the one before.
+    /// Makes the rows ready for a line to read them. The order matters: `start_machine` reads the row that `focus` has
+    /// fetched, and the indexes must include the row that it may create.
     fn prepare_rows(&mut self, line: &LogLine) {
         let setup = self.setup;
         // If no row reads another, only the row of the line is kept at hand.
@@ -220,7 +234,8 @@ impl<'a> Tracker<'a> {
         }
     }
 
-    /// Describes why a line is unexplained. A line that could not be read accuses nobody.
+    /// Describes why a line is unexplained. A line that could not be read accuses nobody. This evaluates no
+    /// rule, so the line need not be the current one.
     pub(crate) fn why(&self, line: &LogLine) -> Option<Deviation> {
         let window = self.window_of(line);
         let explainer = self.setup.explainer;
@@ -265,7 +280,7 @@ impl<'a> Tracker<'a> {
     fn note_if_undecided(&mut self, answer: Satisfiable) {
         // With `--gaps`, even a refuted line would be accepted, so an undecided one needs no report.
         if answer == Satisfiable::Undecided && !self.setup.options.gaps {
-            self.undecided.get_or_insert(self.line);
+            self.first_undecided_line.get_or_insert(self.line);
         }
     }
 
@@ -289,6 +304,6 @@ fn window_after(line: &LogLine, seen: &ObservedRow) -> Window {
         line.window.end(line.lag)
     } else {
         // Outside a tie, the line that creates a deleted row again has a window without a start. So it has here.
-        Window { last: line.window.last, ..Window::default() }
+        Window { last: line.window.last, ..Window::ALL }
     }
 }

@@ -57,7 +57,10 @@ impl<'a> Tracker<'a> {
             Difference::ChangedFrom(before) if max_steps > 0 => {
                 self.explain_change(before, seen, max_steps, incarnation)
             }
-            _ => (self.search_paths(seen, max_steps, incarnation), StepToJudge::Nothing),
+            // If no step is allowed, the search refuses a change. Without a known start, it tries each possible one.
+            Difference::ChangedFrom(_) | Difference::NoKnownStart => {
+                (self.search_paths(seen, max_steps, incarnation), StepToJudge::Nothing)
+            }
         };
         if answer == Satisfiable::No {
             return LineResult::Unexplained;
@@ -100,16 +103,22 @@ impl<'a> Tracker<'a> {
     ) -> (Satisfiable, StepToJudge) {
         let setup = self.setup;
         let answer = setup.explainer.one_step(self.others(), before, seen, self.window);
-
-        // `one_step` tries only commands that address the row. If the `also` of a command on another row may have
-        // changed it, even a single step needs the search for paths.
-        let must_be_one_step = max_steps == 1 && !setup.options.gaps && !setup.explainer.has_also;
-        if !must_be_one_step && answer != Satisfiable::Yes {
+        if answer != Satisfiable::Yes && self.may_need_path(max_steps) {
             return (self.search_paths(seen, max_steps, incarnation), StepToJudge::Nothing);
         }
 
         let has_rules = setup.judge.has_step_rules(seen.entity);
         (answer, if has_rules { StepToJudge::From(before.cloned()) } else { StepToJudge::Nothing })
+    }
+
+    /// Returns true if a change may be something else than one command that addresses its row. It may be:
+    ///
+    /// - several steps, with `--coalesced`;
+    /// - the result of missing lines, with `--gaps`, so the rules over steps must not take it for one step;
+    /// - the `also` of a command on another row. Such a line comes here, and not to `grouped`, if the other rows are
+    ///   unknown.
+    fn may_need_path(&self, max_steps: u32) -> bool {
+        max_steps != 1 || self.setup.options.gaps || self.setup.explainer.has_also
     }
 
     pub(super) fn incarnation(&self, seen: &ObservedRow) -> Incarnation {
@@ -127,20 +136,17 @@ impl<'a> Tracker<'a> {
         if seen.contradiction(system).is_some() {
             return Satisfiable::No;
         }
+
+        // Only if no `uid` says otherwise may a path delete the row and create it again.
+        let may_delete = incarnation == Incarnation::Unknown;
         if incarnation == Incarnation::New {
             // One step deleted the row, and the others made a new one.
-            return explainer.steps(
-                &[Possibility::certain(None)],
-                seen,
-                self.window,
-                max_steps.saturating_sub(1),
-                false,
-            );
+            let absent = [Possibility::certain(None)];
+            return explainer.steps(&absent, seen, self.window, max_steps.saturating_sub(1), may_delete);
         }
 
         let from = self.knowledge.possibilities(system, seen.entity, &seen.key);
         let is_unchanged = Term::any(from.iter().map(|before| before.is(seen.row.as_ref())));
-        let may_delete = incarnation == Incarnation::Unknown;
         match Solver::default().solve(&is_unchanged) {
             Satisfiable::Yes => Satisfiable::Yes,
             unchanged => unchanged.or(explainer.steps(&from, seen, self.window, max_steps, may_delete)),

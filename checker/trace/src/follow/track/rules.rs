@@ -2,13 +2,17 @@
 //!
 //! A [`Breach`] stays with its tracker until `order` finds it in every explanation. It has a [`Doubt`] whenever the
 //! system may never have had the rows that break the rule. An *idle* row is one that stays as it is while time passes,
-//! which can break a rule that reads `now`.
+//! which can break a rule that reads `now`. Such rules are evaluated at `waited_until`, the instant up to which the
+//! rows have certainly waited for the current command. It is `None` unless every step has a line.
+//!
+//! The [subject](RuleSubject) of a rule is each row alone, a step, or the world of all rows. A rule *relates* rows if
+//! it reads several: every rule about the world does, and so does a rule about a step that also reads other rows.
 //!
 //! For example, with `--gaps` the last lines of two bookings show the same seat. That breaks a rule of uniqueness only in
 //! doubt, because a missing line may have cancelled the first. A line that shows a negative price breaks a rule about
 //! each row beyond doubt.
 
-use super::{FirstBreach, SearchPurpose, Tracker};
+use super::{FirstBreach, Tracker};
 use crate::follow::judge::{Failures, RuleFailure, RuleSubject, Watched};
 use crate::follow::standing::Doubt;
 use crate::line::{Exchange, LogRecord, RowId};
@@ -40,7 +44,7 @@ impl<'a> Tracker<'a> {
     /// date, so rules over steps can be evaluated afterwards.
     pub(super) fn world_failures(&mut self) -> Failures<'a> {
         let mut failures = Vec::new();
-        if self.setup.purpose != SearchPurpose::EachRow {
+        if self.setup.purpose.has_all_rows() {
             self.setup.judge.prepare(&mut self.knowledge, self.line);
             self.setup.judge.world(self.line, &self.knowledge, &mut failures);
         }
@@ -54,7 +58,7 @@ impl<'a> Tracker<'a> {
     }
 
     /// Evaluates the rules that read `now` on the rows as they are before a command, at its instant.
-    pub(super) fn judge_idle_before(&mut self, exchange: &Exchange) {
+    pub(super) fn judge_idle_before_command(&mut self, exchange: &Exchange) {
         let judge = self.setup.judge;
         let Some(instant) = self.waited_until else { return };
         if !judge.reads_clock() {
@@ -62,7 +66,7 @@ impl<'a> Tracker<'a> {
         }
 
         // A search of each row has neither the other rows nor their indexes.
-        if self.setup.purpose != SearchPurpose::EachRow {
+        if self.setup.purpose.has_all_rows() {
             let mut failures = Vec::new();
             judge.prepare(&mut self.knowledge, self.line);
             judge.idle_world(self.line, instant, &self.knowledge, &mut failures);
@@ -72,7 +76,8 @@ impl<'a> Tracker<'a> {
         self.judge_idle_row(exchange.entity, exchange.key(self.setup.system));
     }
 
-    /// Evaluates the rules that read `now` on a row that the command is about to change.
+    /// Evaluates the rules that read `now` on a row that the command is about to change: its own, or that of an
+    /// `also`.
     pub(super) fn judge_idle_row(&mut self, entity: EntityId, key: &Value) {
         let Some(instant) = self.waited_until else { return };
         let Some(row) = self.knowledge.world.row(entity, key) else { return };
@@ -83,7 +88,7 @@ impl<'a> Tracker<'a> {
     }
 
     /// Evaluates the rules that read `now` on each row at the end of a log of commands.
-    pub(crate) fn judge_idle_rows(&mut self, instant: i64) {
+    pub(crate) fn judge_idle_at_end(&mut self, instant: i64) {
         if !self.setup.shows_each_step(self.line) || !self.setup.judge.reads_clock() {
             return;
         }
@@ -127,31 +132,27 @@ impl<'a> Tracker<'a> {
     /// The reason why a failure of the rule at this kind of line would prove nothing.
     pub(super) fn doubt(&self, rule: &Watched, line_kind: LineKind) -> Option<Doubt> {
         let options = self.setup.options;
-        let may_be_wrong = match (line_kind, rule.subject) {
-            (LineKind::UncertainCommand, _) => return Some(Doubt::UnknownEffect),
+        // The first arm that applies gives the reason.
+        match (line_kind, rule.subject) {
+            (LineKind::UncertainCommand, _) => Some(Doubt::UnknownEffect),
             // The lines of two transactions can alternate.
-            (_, RuleSubject::World(_)) if self.transactions.is_any_open() => return Some(Doubt::OpenTransaction),
+            (_, RuleSubject::World(_)) if self.transactions.is_any_open() => Some(Doubt::OpenTransaction),
             // The line shows the whole row, so the system has had it, whichever lines are missing.
-            (LineKind::Row, RuleSubject::Row(..)) => false,
+            (LineKind::Row, RuleSubject::Row(..)) => None,
             // A command shows its own step, unless a missing line has changed the row before it. Only `--gaps` lets a
             // log of commands lack lines: `--coalesced` concerns the steps before a line that shows a row.
-            (LineKind::Command, _) if !rule.relates => options.gaps,
+            (LineKind::Command, _) if !rule.relates => options.gaps.then_some(Doubt::MissingLines),
             // The rule also reads what the line does not show: other rows, or the old content of an observed row. With
             // `--gaps` or `--coalesced`, steps without a line may have changed that.
-            _ => options.hides_steps(),
-        };
-        may_be_wrong.then_some(Doubt::MissingLines)
+            (LineKind::Row | LineKind::Command, _) => options.hides_steps().then_some(Doubt::MissingLines),
+        }
     }
 
     /// Records a failure as an unknown value, as a deferred breach, or as a breach of this explanation.
     pub(super) fn record_one(&mut self, failure: RuleFailure, doubt: Option<Doubt>) {
         let RuleFailure { rule, is_broken, row } = failure;
-        let belongs_to_other_search = match self.setup.purpose {
-            SearchPurpose::Everything => false,
-            SearchPurpose::EachRow => rule.relates,
-            SearchPurpose::ForRules => !rule.relates,
-        };
-        if belongs_to_other_search {
+        // A log may have two searches, one of each row alone and one for the rules that relate rows.
+        if !self.setup.purpose.reports_on(rule) {
             return;
         }
         if !is_broken {

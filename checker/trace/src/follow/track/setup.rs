@@ -2,7 +2,7 @@
 
 use crate::follow::explain::Explainer;
 use crate::follow::index::IndexPlans;
-use crate::follow::judge::Judge;
+use crate::follow::judge::{Judge, Watched};
 use crate::options::TraceOptions;
 use selvedge_spec::internal::is_machine;
 use selvedge_spec::ir::System;
@@ -21,6 +21,22 @@ pub(crate) enum SearchPurpose {
     EachRow,
     /// Only the rules over several rows, which a search of each row leaves out.
     ForRules,
+}
+
+impl SearchPurpose {
+    /// Returns true if the search follows all rows together, and not each row alone.
+    pub(super) fn has_all_rows(self) -> bool {
+        self != Self::EachRow
+    }
+
+    /// Returns true if this search is the one that reports on a rule.
+    pub(super) fn reports_on(self, rule: &Watched) -> bool {
+        match self {
+            Self::Everything => true,
+            Self::EachRow => !rule.relates,
+            Self::ForRules => rule.relates,
+        }
+    }
 }
 
 /// The parts of a search that all trackers share.

@@ -40,7 +40,7 @@ pub(super) struct Executions<'p> {
     before: &'p [Possibility],
     /// The executions that the solver has not refuted.
     pub(super) all: Vec<Execution<'p>>,
-    /// The solver's answer to whether any of them is possible.
+    /// The solver's answer to whether any outcome can give the reply.
     answer: Satisfiable,
 }
 
@@ -92,7 +92,13 @@ impl<'a> Tracker<'a> {
     }
 
     /// Gives the rows the contents that these executions may leave, and records the failures of the rules. Returns
-    /// false if there is no execution.
+    /// false, and does neither, if the solver has refuted every outcome.
+    ///
+    /// | certainty | the command | the old contents | the rules |
+    /// |---|---|---|---|
+    /// | `Executed` | was executed | are replaced | are evaluated |
+    /// | `MaybeExecuted` | is of unknown effect | stay possible | are evaluated, but its own step proves nothing |
+    /// | `Unexplained` | has a line that no outcome explains | stay possible | are not evaluated |
     pub(super) fn apply_executions(
         &mut self,
         exchange: &Exchange,
@@ -104,22 +110,39 @@ impl<'a> Tracker<'a> {
         }
         self.note_if_undecided(executions.answer);
 
+        let others = self.store_results(exchange, executions, certainty);
+        match certainty {
+            Certainty::Executed => self.judge_results(exchange, executions, &others, LineKind::Command),
+            Certainty::MaybeExecuted => self.judge_results(exchange, executions, &others, LineKind::UncertainCommand),
+            Certainty::Unexplained => {}
+        }
+        true
+    }
+
+    /// Stores the contents that the executions may leave. Returns the rows that an `also` may have changed.
+    fn store_results(&mut self, exchange: &Exchange, executions: &Executions, certainty: Certainty) -> Vec<OtherRow> {
         let system = self.setup.system;
         let input: Vec<Term> = exchange.input.0.iter().map(Term::from).collect();
         let may_be_unchanged = certainty != Certainty::Executed;
         let others = self.change_others(&input, &executions.all, may_be_unchanged);
+
         let unchanged = if may_be_unchanged { executions.before } else { &[] };
         let after = unchanged.iter().chain(executions.all.iter().map(|execution| &execution.after)).cloned().collect();
         self.knowledge.put_one_of(system, exchange.entity, exchange.key(system), after);
+        others
+    }
 
-        let kind_if_executed = match certainty {
-            Certainty::Executed => LineKind::Command,
-            Certainty::MaybeExecuted => LineKind::UncertainCommand,
-            Certainty::Unexplained => return true,
-        };
+    /// Records the failures of the rules. `knowledge` has the new rows by now; `executions` and `others` have the old.
+    fn judge_results(
+        &mut self,
+        exchange: &Exchange,
+        executions: &Executions,
+        others: &[OtherRow],
+        kind_if_executed: LineKind,
+    ) {
         // These failures are found in the stored rows, which cover a command that was not executed too.
         let mut in_any_case = self.world_failures();
-        for other in &others {
+        for other in others {
             self.add_failures_of_other_row(other, &mut in_any_case);
         }
         // These are found in the executions, so they prove nothing if none took place.
@@ -127,7 +150,6 @@ impl<'a> Tracker<'a> {
 
         self.record(in_any_case, LineKind::Command);
         self.record(if_executed, kind_if_executed);
-        true
     }
 
     /// Evaluates the rules on a row that an `also` may have changed, and on its step from each old content.
