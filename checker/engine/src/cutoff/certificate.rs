@@ -7,6 +7,9 @@
 //! An *arrangement* says how the fields compare with each other and with the constants, such as
 //! `state = 1, 0 < price < limit`. The search keeps one *representative* row for it, whose values other than constants
 //! are *symbolic*.
+//!
+//! A *place* is a key or a field, also one inside a record. Places that are compared or copied to each other form a
+//! *class*, which has the constants that they are compared with. A *gap* is the range between two neighbouring constants.
 
 use super::Cutoffs;
 use super::arrangement::FlatRow;
@@ -15,11 +18,12 @@ use super::gaps::ValueGap;
 use super::plan::SearchPlan;
 use super::search::ReachedArrangement;
 use super::usage::ValueUse;
+use super::value_class::ValueClass;
 use selvedge_smt::encoding::formula::{Moment, TermScope};
 use selvedge_smt::encoding::records::components_of;
 use selvedge_smt::encoding::script::{RowFunction, SmtScript};
 use selvedge_smt::encoding::{and, has_value, integer, question};
-use selvedge_spec::internal::places::ValueSort;
+use selvedge_spec::internal::places::{PlaceId, ValueSort};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{CommandId, EntityId, OutcomeId, Rule, RuleBody, RuleKind};
 
@@ -132,7 +136,8 @@ fn ask_about_worlds(script: &mut SmtScript<'_>, entity: EntityId, rules: &[&Rule
 
     script.assert(&invariant);
     if with_facts {
-        let broken = script.facts(entity, false, Moment::Before);
+        let facts_hold = false;
+        let broken = script.facts(entity, facts_hold, Moment::Before);
         refute(script, &broken, "a world of the invariant breaks facts_hold");
     }
     for rule in rules {
@@ -204,53 +209,76 @@ struct SymbolicTerm<'a> {
 }
 
 /// Lists the formulas that a row satisfies if this representative stands for it.
+///
+/// For example, `price` and `limit` form an ordered class with the constants 0 and 100. A representative in which they
+/// are 32 and 64 gives these formulas for them, with shortened names:
+///
+/// ```text
+/// (< 0 price 100) (< 0 limit 100) (> limit price)
+/// ```
 fn arrangement_terms(script: &mut SmtScript<'_>, classes: &ValueClasses<'_>, row: &FlatRow) -> Vec<String> {
     let entity = row.entity;
-    let first = script.places.key(entity);
     let mut parts = vec![format!("(= {} {})", parameter(script, entity, RowFunction::State), row.state.0)];
     let mut earlier: Vec<SymbolicTerm<'_>> = Vec::new();
-    for (at, value) in first.onwards().zip(&row.values) {
-        let place = &script.places.all[at];
-        let class = classes.of(at);
 
-        if place.optional
-            && !class.is_unread
-            && place.parent.is_none_or(|record| row.values[record.offset_from(first)].is_some())
-        {
-            parts.push(has_value(parameter(script, entity, RowFunction::Has(at)), value.is_some()));
+    // The places of an entity are consecutive, beginning with its key. The row has an optional value for each of them.
+    for (place, value) in script.places.key(entity).onwards().zip(&row.values) {
+        if is_presence_relevant(classes, row, place) {
+            parts.push(has_value(parameter(script, entity, RowFunction::Has(place)), value.is_some()));
         }
 
+        // A value that is only copied is an arbitrary example, and stands for any other. The fields of a record have
+        // places of their own.
+        let class = classes.of(place);
         if class.usage == ValueUse::Copied || class.sort == ValueSort::Record {
             continue;
         }
         let Some(value) = value else { continue };
-        let term = parameter(script, entity, RowFunction::At(at));
-        if !class.is_symbolic(value) {
-            parts.push(format!("(= {term} {})", script.literal(value)));
-            continue;
-        }
 
-        let is_ordered = class.usage == ValueUse::Ordered;
-        if is_ordered {
-            let ValueGap { low, high } = class.gap(value);
-            parts.push(format!("(< {} {term} {})", integer(low), integer(high)));
+        let term = parameter(script, entity, RowFunction::At(place));
+        if class.is_symbolic(value) {
+            let symbolic = SymbolicTerm { class: classes.index[place], value, term };
+            parts.extend(relations_to_constants(script, class, &symbolic));
+            let same_class = earlier.iter().filter(|other| other.class == symbolic.class);
+            parts.extend(same_class.map(|other| relation_between(class, &symbolic, other)));
+            earlier.push(symbolic);
         } else {
-            parts.extend(
-                class.constants.iter().map(|constant| format!("(distinct {term} {})", script.literal(constant))),
-            );
+            parts.push(format!("(= {term} {})", script.literal(value)));
         }
-
-        for known in earlier.iter().filter(|known| known.class == classes.index[at]) {
-            let relation = match value.cmp(known.value) {
-                std::cmp::Ordering::Equal => "=",
-                _ if !is_ordered => "distinct",
-                std::cmp::Ordering::Less => "<",
-                std::cmp::Ordering::Greater => ">",
-            };
-            parts.push(format!("({relation} {term} {})", known.term));
-        }
-        earlier.push(SymbolicTerm { class: classes.index[at], value, term });
     }
 
     parts
+}
+
+/// Returns true if the arrangement of a row says whether a place has a value.
+///
+/// That is not so if the declaration never reads the place, because the representative then stands for both cases. Nor
+/// is it so for a field of a record that is absent.
+fn is_presence_relevant(classes: &ValueClasses<'_>, row: &FlatRow, place: PlaceId) -> bool {
+    let key = classes.places.key(row.entity);
+    let is_present = |record: PlaceId| row.values[record.offset_from(key)].is_some();
+    let declared = &classes.places.all[place];
+    declared.optional && !classes.of(place).is_unread && declared.parent.is_none_or(is_present)
+}
+
+/// States that a symbolic value lies in its gap if its class is ordered, and else that it differs from each constant.
+fn relations_to_constants(script: &mut SmtScript<'_>, class: &ValueClass, symbolic: &SymbolicTerm<'_>) -> Vec<String> {
+    let term = &symbolic.term;
+    if class.usage == ValueUse::Ordered {
+        let ValueGap { low, high } = class.gap(symbolic.value);
+        vec![format!("(< {} {term} {})", integer(low), integer(high))]
+    } else {
+        class.constants.iter().map(|constant| format!("(distinct {term} {})", script.literal(constant))).collect()
+    }
+}
+
+/// States that two parameters of one class compare as their values in the representative do.
+fn relation_between(class: &ValueClass, left: &SymbolicTerm<'_>, right: &SymbolicTerm<'_>) -> String {
+    let relation = match left.value.cmp(right.value) {
+        std::cmp::Ordering::Equal => "=",
+        _ if class.usage != ValueUse::Ordered => "distinct",
+        std::cmp::Ordering::Less => "<",
+        std::cmp::Ordering::Greater => ">",
+    };
+    format!("({relation} {} {})", left.term, right.term)
 }

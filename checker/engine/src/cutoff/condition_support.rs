@@ -71,10 +71,14 @@ impl SupportAnalysis<'_> {
                 // A claim about all rows stays true for fewer rows. A claim about some row needs its witness.
                 if *all == value { body.for_all() } else { Ok(body.for_some(*entity, 1)) }
             }
+            // Values stay unique if no further row becomes selected, and each row keeps its value.
+            Expr::Unique(path, rows) if value => {
+                self.stays_unselected(rows, roots)?.and(&self.root(&path.root, true)?).for_all()
+            }
+            // A duplicate needs its two rows, each of which stays selected and keeps its value.
             Expr::Unique(path, rows) => {
-                // Values stay unique if no further row becomes selected. A duplicate needs its two rows.
-                let each = self.selection(rows, !value, roots)?.and(&self.root(&path.root, true)?);
-                if value { each.for_all() } else { Ok(each.for_some(rows.entity, 2)) }
+                let one_row = self.stays_selected(rows, roots)?.and(&self.root(&path.root, true)?);
+                Ok(one_row.for_some(rows.entity, 2))
             }
             // A dropped row is absent, and in no state. Only the opposite needs the row.
             Expr::In(root, _) => self.root(root, value),
@@ -92,28 +96,47 @@ impl SupportAnalysis<'_> {
         }
     }
 
-    /// Returns the support of one row being selected by an aggregate, or of its being left out.
-    fn selection(&self, rows: &Rows, value: bool, roots: &PathRoots) -> Supported {
-        self.condition(&rows.condition, value, &roots.bind(rows.entity))
+    /// Returns the support that keeps one row selected by the condition of a `count`, a `sum` or a `unique`.
+    fn stays_selected(&self, rows: &Rows, roots: &PathRoots) -> Supported {
+        self.condition(&rows.condition, true, &roots.bind(rows.entity))
     }
 
-    /// Returns the support of a comparison that holds. Without some rows a count can only fall, and so can a sum of
-    /// terms that are never negative.
+    /// Returns the support that keeps one row left out by such a condition.
+    fn stays_unselected(&self, rows: &Rows, roots: &PathRoots) -> Supported {
+        self.condition(&rows.condition, false, &roots.bind(rows.entity))
+    }
+
+    /// Returns an error if dropping some rows can make another row selected, so that a count grows.
+    ///
+    /// For example, a count of the bookings `b` with `!(Seat[b.seat] in Free)` grows when a free seat is dropped. To
+    /// prevent that, each of any number of bookings would have to keep its seat.
+    fn ensure_selection_cannot_grow(&self, rows: &Rows, roots: &PathRoots) -> Result<(), &'static str> {
+        self.stays_unselected(rows, roots)?.for_all().map(drop)
+    }
+
+    /// Returns the support of a comparison that holds.
+    ///
+    /// If its selection cannot grow, a count only falls when rows are dropped, and so does a sum of terms that are never
+    /// negative. Such a number stays below an upper limit without any rows.
     fn comparison(&self, comparison: Comparison, left: &Expr, right: &Expr, roots: &PathRoots) -> Supported {
         use Comparison::{Eq, Ge, Gt, Le, Lt, Ne};
         let support = match (left, comparison, right) {
-            (Expr::Count(rows), Lt | Le, _) => self.selection(rows, false, roots)?.for_all()?,
+            (Expr::Count(rows), Lt | Le, _) => {
+                self.ensure_selection_cannot_grow(rows, roots)?;
+                self.no_rows()
+            }
             (Expr::Sum(path, rows), Lt | Le, _) if self.is_never_negative(path, rows, roots) => {
-                self.selection(rows, false, roots)?.for_all()?
+                self.ensure_selection_cannot_grow(rows, roots)?;
+                self.no_rows()
             }
             (Expr::Count(rows), Eq | Ne | Gt | Ge, Expr::Literal(Literal::Int(limit))) => {
-                // The count must not grow either, so rows that are not counted have to stay uncounted.
+                // A larger count could make `==` or `!=` false too.
                 if matches!(comparison, Eq | Ne) {
-                    self.selection(rows, false, roots)?.for_all()?;
+                    self.ensure_selection_cannot_grow(rows, roots)?;
                 }
                 // `count >= 2` needs two of the counted rows. `count > 2` needs three, and so may `count != 2`.
                 let count = limit.saturating_add(matches!(comparison, Gt | Ne).into()).max(0);
-                self.selection(rows, true, roots)?.for_some(rows.entity, count.try_into().unwrap_or(usize::MAX))
+                self.stays_selected(rows, roots)?.for_some(rows.entity, count.try_into().unwrap_or(usize::MAX))
             }
             _ => self.operand(left)?,
         };
@@ -126,6 +149,7 @@ impl SupportAnalysis<'_> {
         !summand.root.is_other() && place.is_some_and(|place| self.places.all[place].range.0 >= 0)
     }
 
+    /// Returns the support that keeps the exact value of an operand.
     fn operand(&self, operand: &Expr) -> Supported {
         match operand {
             Expr::Literal(_) => Ok(self.no_rows()),
@@ -136,6 +160,8 @@ impl SupportAnalysis<'_> {
                 let mut fields = fields.iter().flatten();
                 fields.try_fold(self.no_rows(), |support, field| Ok(support.and(&self.operand(field)?)))
             }
+            // The exact value of a count or a sum depends on every selected row. The other kinds are not analysed as
+            // operands. Refusing them is sound, and they get the same reason although it does not describe them.
             Expr::Compare(..)
             | Expr::Is(..)
             | Expr::In(..)

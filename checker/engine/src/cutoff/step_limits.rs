@@ -39,6 +39,17 @@ pub(super) enum Postponement {
     IfCounting,
 }
 
+/// The cause for which a search gives up.
+#[derive(PartialEq)]
+enum GiveUp {
+    /// It has taken more than `max_steps`.
+    OverLimit,
+    /// The condition of its [`Postponement`] holds.
+    Postponed,
+    /// It is expected to take more than twice `max_steps`, and has little left to find.
+    Hopeless,
+}
+
 impl StepLimits {
     fn should_postpone(self, steps: u128, expected: Option<u128>) -> bool {
         match self.postponement {
@@ -48,35 +59,49 @@ impl StepLimits {
         }
     }
 
-    /// Names the limit for the report. [`SHORT_SEARCH_STEPS`] needs no text: `proof.rs` replaces a search that it has
-    /// ended by one with samples, and reports on that.
-    fn exceeded(self) -> SearchStop {
-        let limit = if self.postponement == Postponement::IfCounting { COUNTING_SEARCH_STEPS } else { self.max_steps };
-        SearchStop::TooManySteps(format!("the limit of {} steps was reached", grouped(limit)))
+    /// Returns the limit that the report names as reached. It is the same for every cause, also for a hopeless search,
+    /// which was only expected to reach it.
+    fn reported_limit(self) -> u128 {
+        match self.postponement {
+            // Such a search is a proof, whose `max_steps` is at least `PROOF_STEPS`. So it passes this limit first.
+            Postponement::IfCounting => COUNTING_SEARCH_STEPS,
+            // A search with samples replaces one that ends under `IfLong`, and the report describes only the former.
+            Postponement::Never | Postponement::IfLong => self.max_steps,
+        }
     }
 }
 
 impl ArrangementSearch<'_, '_> {
     /// Returns an error if the search has to give up after `steps`, in which it has `expanded` some arrangements.
+    ///
+    /// A postponement is also recorded in `is_postponed`. Unlike the error, that flag is still there after a search with
+    /// samples has replaced this one.
     pub(super) fn check_step_limits(
         &mut self,
         steps: u128,
         expanded: usize,
         limits: StepLimits,
     ) -> Result<(), SearchStop> {
+        let Some(cause) = self.cause_to_give_up(steps, expanded, limits) else { return Ok(()) };
+        if cause == GiveUp::Postponed {
+            *self.is_postponed = true;
+        }
+        Err(SearchStop::TooManySteps(format!("the limit of {} steps was reached", grouped(limits.reported_limit()))))
+    }
+
+    fn cause_to_give_up(&self, steps: u128, expanded: usize, limits: StepLimits) -> Option<GiveUp> {
         if steps > limits.max_steps {
-            return Err(limits.exceeded());
+            return Some(GiveUp::OverLimit);
         }
 
         let expected = self.expected_steps(steps, expanded);
         if limits.should_postpone(steps, expected) {
-            *self.is_postponed = true;
-            return Err(limits.exceeded());
+            Some(GiveUp::Postponed)
+        } else if self.is_hopeless(expected, limits) {
+            Some(GiveUp::Hopeless)
+        } else {
+            None
         }
-        if self.is_hopeless(expected, limits) {
-            return Err(limits.exceeded());
-        }
-        Ok(())
     }
 
     /// Estimates the steps for expanding all arrangements reached so far; `None` if it is too early to tell.
@@ -85,6 +110,9 @@ impl ArrangementSearch<'_, '_> {
     }
 
     /// Returns true if a search that cannot be postponed is far too large, and each of its declared rules has a path.
+    ///
+    /// Going on could then only shorten these paths, or test the built-in rules further. While a declared rule has no
+    /// path, the search uses all its steps, because it may still find one.
     fn is_hopeless(&self, expected: Option<u128>, limits: StepLimits) -> bool {
         limits.postponement == Postponement::Never
             && expected.is_some_and(|expected| expected / 2 > limits.max_steps)
