@@ -5,13 +5,24 @@
 //!
 //! | what happened | consequence | function |
 //! |---|---|---|
-//! | in any world, a message was lost or a transaction rolled back, or a merge affects a `delay` | the check is incomplete | [`overflow_reason`] |
+//! | in any world, a message was lost, or a merge affects a `delay` | the check is incomplete | [`overflow_reason`] |
+//! | a path goes on after a message was lost | that path does not count | [`without_lost_messages`] |
 //! | equal messages were merged | paths after that do not count, nor proofs of liveness | [`merged_reason`] |
 //! | a path delivers copies that were not counted | that path does not count | [`uncounted_reason`] |
 //! | a path ends in a transaction that is rolled back | that path does not count | [`undone_reason`] |
 //!
 //! A command's *inbox* names its hidden entities. A row of `slots` holds a waiting message, and the state of a row of
-//! `keys` records a loss, a merge or a rollback. A *ruling* is the result of the search for one rule.
+//! `keys` records these events:
+//!
+//! | state | event |
+//! |---|---|
+//! | `FULL` | a message found no free slot |
+//! | `STRAY` | a message was addressed to a key that the bound lacks |
+//! | `ROLLED_BACK` | a command rejected a message that another had accepted, which the checker cannot undo |
+//! | `MERGED` | a message found no free slot, and an equal one that waits already stands for it |
+//!
+//! In the first three (`Inbox::LOST`) the message counts as *lost*, which is also called an *overflow*. A *ruling* is the
+//! result of the search for one rule.
 
 mod copies;
 
@@ -24,7 +35,7 @@ use crate::state_graph::PathStep;
 use selvedge_spec::interpret::{self, Input, World, is_repeat};
 use selvedge_spec::ir::{Bound, Command, CommandId, Inbox, StateId, System};
 
-/// Returns true if a row in this state records that a message did not fit into the bound.
+/// Returns true if a row in this state records that a message was lost, in any of the three ways.
 pub(crate) fn is_overflow(system: &System, entity: usize, state: StateId) -> bool {
     let mut inboxes = system.commands.iter().filter_map(|command| command.inbox.as_ref());
     Inbox::LOST.contains(&state) && inboxes.any(|inbox| inbox.keys.0 == entity)
@@ -112,25 +123,48 @@ fn rollback_text(system: &System, command: &Command) -> String {
 }
 
 /// Says why the path of a ruling is no real run, if it ends within a transaction that is then rolled back.
+///
+/// For example, `Reserve` and `Charge` both receive the event `Ordered`, so the outbox executes them in one transaction.
+/// A path breaks a rule right after `Reserve`. If `Charge` then rejects the message, nobody ever sees that world.
+///
+/// Only a rollback that the interpreter reaches discounts a path. If it cannot continue the path, the result is `None`.
 pub(super) fn undone_reason(system: &System, commands: &[(CommandId, Input)], ruling: &Ruling) -> Option<String> {
     let path = ruling.decided.as_ref()?;
     if !interpret::internal::has_transactions(system) {
         return None;
     }
+
     let now = time_after(system, path);
+    let world = world_after_step(system, commands, now, path.last()?)?;
+    let rejecting = command_that_rolls_back(system, commands, now, world)?;
+    Some(rollback_text(system, rejecting))
+}
 
-    let last = path.last()?;
-    let mut world = match &last.after {
-        Some(after) => World::clone(after),
-        None => world_after(system, last.act.reading(now), &last.before, commands.get(last.act.command as usize)?)?,
-    };
+/// Returns the world after the last step of a path, which happens at the true time `now`.
+fn world_after_step(system: &System, commands: &[(CommandId, Input)], now: i64, step: &PathStep) -> Option<World> {
+    if let Some(after) = &step.after {
+        return Some(World::clone(after));
+    }
 
+    // If the step itself decides the rule, the path has no world after it. Repeat the step with the time that its clock
+    // showed, which may be skewed.
+    let command = commands.get(step.act.command as usize)?;
+    world_after(system, step.act.reading(now), &step.before, command)
+}
+
+/// Runs the open transaction of a world to its end, and returns the command that rolls it back, if one does.
+fn command_that_rolls_back<'s>(
+    system: &'s System,
+    commands: &[(CommandId, Input)],
+    now: i64,
+    mut world: World,
+) -> Option<&'s Command> {
     // The outbox itself executes the routed commands, all those for one message in one transaction. So the rest of an
     // open transaction consists of them.
     let routed = commands.iter().filter(|(id, _)| system.command(*id).inbox.as_ref().is_some_and(Inbox::is_routed));
     loop {
         if let Some(command) = system.commands.iter().find(|command| has_rolled_back(command, &world)) {
-            return Some(rollback_text(system, command));
+            return Some(command);
         }
         if !interpret::internal::is_in_transaction(system, &world) {
             return None;

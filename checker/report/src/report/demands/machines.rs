@@ -1,5 +1,8 @@
 //! Recognises the transitions of a machine whose source states the author has not written one by one.
 //!
+//! Coverage normally demands that an outcome answers in each state in which it can. For such a transition one state is
+//! enough, because the author has made no claim about each of them.
+//!
 //! The short form `machine` is translated to ordinary commands, so its text has to be recovered from them. A transition
 //! becomes an outcome whose guard begins with a test of the source states:
 //!
@@ -15,25 +18,30 @@ use selvedge_spec::internal::ExemptionOrigin;
 use selvedge_spec::ir::{CommandId, ExemptPart, Expr, OutcomeId, Root, StateId, System};
 use std::collections::BTreeSet;
 
-/// Returns true for a machine's transition from `any` or from a group. It is false for the outcomes of all timers.
-pub(super) fn starts_from_group(system: &System, id: CommandId, outcome: OutcomeId) -> bool {
-    if !ends_with_refused(system, id) {
+/// Returns true if an outcome belongs to a machine, and does not list its source states one by one.
+///
+/// That is so for a transition from `any` or from a group, and for the outcomes that the translation adds, such as
+/// `refused`. It is false for the outcomes of all timers.
+pub(super) fn has_unlisted_sources(system: &System, id: CommandId, outcome: OutcomeId) -> bool {
+    if !is_machine_command(system, id) {
         return false;
     }
 
     let command = system.command(id);
     let groups = &system.entity(command.entity).groups;
     match command.outcome(outcome).guard.as_ref().and_then(source_states) {
+        // A list of several states cannot be told from a group with just these, so it counts as that group.
         Some(states) => states.len() > 1 && groups.iter().any(|group| group.states == *states),
+        // The guard names no states, or there is no guard, as for `refused`.
         None => true,
     }
 }
 
-/// Returns true if a command has the implicit outcome `refused`, and so belongs to a machine.
+/// Returns true for a command of a machine, other than a timer. It is recognised by its implicit outcome `refused`.
 ///
 /// An implicit outcome is marked by an exemption from coverage. The only other one is `not_due`, which every timer has,
 /// also outside a machine.
-fn ends_with_refused(system: &System, id: CommandId) -> bool {
+fn is_machine_command(system: &System, id: CommandId) -> bool {
     let is_timer = system.command(id).due.is_some();
     !is_timer
         && system.exemptions.iter().any(|exemption| {
@@ -42,7 +50,7 @@ fn ends_with_refused(system: &System, id: CommandId) -> bool {
         })
 }
 
-/// Returns the states with which the guard of a transition begins; `None` for `any`.
+/// Returns the states that a guard tests first; `None` if it begins with another test, such as that the row exists.
 fn source_states(guard: &Expr) -> Option<&BTreeSet<StateId>> {
     match guard {
         Expr::In(Root::Row, states) => Some(states),

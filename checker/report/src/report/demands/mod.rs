@@ -21,7 +21,7 @@ mod senders;
 use crate::rules::Builtin;
 use crate::steps::Cell;
 use forbidden::{breaks_rule, is_forbidden};
-use machines::starts_from_group;
+use machines::has_unlisted_sources;
 use overflow::guards_against_overflow;
 use selvedge_spec::internal::entered_state;
 use selvedge_spec::ir::{Change, Command, CommandId, Effect, EntityId, MoveId, Outcome, OutcomeId, StateId, System};
@@ -105,7 +105,7 @@ impl<'a> Demands<'a> {
         Self::requires_cells(command)
             && self.requires_outcome(id, outcome)
             && place.is_none_or(|state| self.requires_state(command.entity, state))
-            && !starts_from_group(self.system, id, outcome)
+            && !has_unlisted_sources(self.system, id, outcome)
             && !rejects_the_rest(command.outcome(outcome))
     }
 
