@@ -120,7 +120,7 @@ impl<'a> Cutoffs<'_, 'a> {
         let limits = self.setting.options.limits;
         let has_limit = limits.worlds.is_some() || limits.time.is_some() || limits.bytes.is_some();
         // If declared bounds have been searched before, the user's limit was meant for those.
-        if has_limit && !self.evidence.adds_to_bounds { u128::MAX } else { PROOF_STEPS }
+        if has_limit && !self.evidence.adds_to_bounds() { u128::MAX } else { PROOF_STEPS }
     }
 
     /// Decides whether a search may be put off until the other methods have had their turn. That pays if a counter makes

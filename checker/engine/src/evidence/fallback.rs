@@ -30,13 +30,15 @@ impl Evidence<'_> {
         rules
     }
 
-    /// Returns true if a check within a bound would only test the built-in rules further, after the random runs.
+    /// Returns true if a check within a bound would only test the built-in rules further. That is so if random runs have
+    /// taken the place of the exhaustive searches of a few rows, and have tested each rule that needs the bound.
     pub(crate) fn needs_bound_only_as_test(&mut self) -> bool {
-        !self.has_searches && self.rules_for_bound().iter().all(|it| self.is_tested(*it) || self.has_no_instance(*it))
+        !self.searches_arrangements
+            && self.rules_for_bound().iter().all(|it| self.is_tested(*it) || self.is_needless_rows_come_back(*it))
     }
 
-    /// Returns true for `rows_come_back` if no entity is resettable.
-    fn has_no_instance(&self, id: RuleId) -> bool {
+    /// Returns true for the built-in rule `rows_come_back` if nothing has exercised it, as when no entity is resettable.
+    fn is_needless_rows_come_back(&self, id: RuleId) -> bool {
         id == Builtin::RowsComeBack.into() && self.found.rulings[id.0].exercised == 0
     }
 
@@ -52,24 +54,33 @@ impl Evidence<'_> {
             return own;
         }
 
-        let result = fallback.rules.iter().find(|rule| rule.name == info.name);
-        // A built-in rule without a result does not apply. But a search that ended early has not shown that.
-        if result.is_none() && info.kind == Kind::Builtin && fallback.incomplete.is_some() {
-            return own;
-        }
-
-        let Some(extent) = extent_from_bound(self.form(id), result, own.scope.extent) else { return own };
-        let scope = match extent {
-            Extent::Example => VerdictScope { extent, reason: String::new(), ..own.scope },
-            Extent::Bound => VerdictScope { extent, bound: Some(fallback.bound.clone()), ..own.scope },
-            Extent::Unbounded | Extent::Tried => VerdictScope { extent, ..own.scope },
+        let form = self.form(id);
+        let Some(result) = fallback.rules.iter().find(|rule| rule.name == info.name) else {
+            // A report leaves out the rules that do not apply. That settles a rule which only a bound can decide. But
+            // a search that ended early may also have left out a built-in rule that it has not come to.
+            let may_be_missed = info.kind == Kind::Builtin && fallback.incomplete.is_some();
+            if may_be_missed || !matches!(form, RuleForm::Bounded(_)) {
+                return own;
+            }
+            return Judgement { rule: None, scope: with_extent(own.scope, Extent::Bound, fallback) };
         };
-        Judgement { rule: result.cloned(), scope }
+
+        let Some(extent) = extent_from_bound(form, result, own.scope.extent) else { return own };
+        Judgement { rule: Some(result.clone()), scope: with_extent(own.scope, extent, fallback) }
     }
 
-    /// Returns true if a check within a bound can say more about a rule.
+    /// Returns true if a check within a bound can say more about a rule. The first row that fits decides:
+    ///
+    /// | the rule | needs a bound |
+    /// |---|---|
+    /// | is not asked for, or has a path that an earlier search of a derived bound has found | never |
+    /// | is the built-in rule that time passes | if the declared bound has a delay of 0 |
+    /// | is about liveness, and has a proof or a counterexample | if no path has reached its premise |
+    /// | any other, if no bound is declared | if it is about liveness |
+    /// | any other, if a bound is declared | if it was only tried, or is incomplete |
     fn needs_bound(&self, id: RuleId, Judgement { rule, scope }: &Judgement) -> bool {
-        if self.rules[id.0].is_skipped || self.rules[id.0].from_derived_bound.is_some() {
+        let has_path_already = self.rules[id.0].from_derived_bound.is_some();
+        if self.rules[id.0].is_skipped || has_path_already {
             return false;
         }
         if TimerRule::of(self.setting.system, id) == Some(TimerRule::TimePasses) {
@@ -88,15 +99,23 @@ impl Evidence<'_> {
     }
 }
 
+/// Returns a scope with the extent that the report `fallback` supports.
+fn with_extent(scope: VerdictScope, extent: Extent, fallback: &Report) -> VerdictScope {
+    match extent {
+        Extent::Example => VerdictScope { extent, reason: String::new(), ..scope },
+        Extent::Bound => VerdictScope { extent, bound: Some(fallback.bound.clone()), ..scope },
+        Extent::Unbounded | Extent::Tried => VerdictScope { extent, ..scope },
+    }
+}
+
 /// Returns how far the `result` of a rule within a bound reaches; `None` if it adds nothing. `own` is the extent of the
 /// rule's result without a bound.
-fn extent_from_bound(form: RuleForm, result: Option<&RuleReport>, own: Extent) -> Option<Extent> {
-    let has_path = result.is_some_and(|rule| rule.path.is_some());
-    let holds = result.is_some_and(|rule| rule.verdict == Verdict::Holds);
+fn extent_from_bound(form: RuleForm, result: &RuleReport, own: Extent) -> Option<Extent> {
     match form {
+        // Only a bound can decide such a rule, so any result counts.
         RuleForm::Bounded(_) => Some(Extent::Bound),
-        _ if has_path => Some(Extent::Example),
-        _ if !holds => None,
+        _ if result.path.is_some() => Some(Extent::Example),
+        _ if result.verdict != Verdict::Holds => None,
         RuleForm::Reachability => Some(Extent::Example),
         // The rule is proved, and the bound only had to show that its premise occurs.
         RuleForm::Safety | RuleForm::Progress if own == Extent::Unbounded => Some(Extent::Unbounded),

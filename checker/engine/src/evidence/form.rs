@@ -8,6 +8,9 @@ use crate::rules::{Builtin, RuleId, RuleRef, TimerRule, rules_of};
 use selvedge_spec::internal::searched_condition;
 use selvedge_spec::ir::{Rule, RuleKind};
 
+/// The reason why a rule with `within` needs a bound.
+const NAMES_BOUNDS: &str = "the rule names its bounds";
+
 /// The kind of evidence that decides a rule.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum RuleForm {
@@ -50,6 +53,8 @@ impl Evidence<'_> {
     }
 
     /// Returns the index that `timers_advance` has after the declared rules, if the induction is to prove it.
+    ///
+    /// Only a full report has a verdict on that built-in rule. A caller who uses the induction alone does not ask for it.
     pub(crate) fn timer_rule(&self) -> Option<usize> {
         let system = self.setting.system;
         (self.has_report && system.has_timers()).then_some(system.rules.len() + TimerRule::TimersAdvance as usize)
@@ -79,14 +84,17 @@ impl Evidence<'_> {
     }
 
     fn form_of_declared(&self, id: RuleId, declared: &Rule) -> RuleForm {
-        let is_found = searched_condition(declared).is_some() && self.has_path(id);
+        let names_bounds = !declared.within.is_empty();
+        // One path is no example for a `reach` about coverage, which has no condition to search for.
+        let has_example = searched_condition(declared).is_some() && self.has_path(id);
         match declared.kind {
             RuleKind::Eventually if self.rules[id.0].rank.is_some() || self.has_path(id) => RuleForm::Progress,
             RuleKind::Eventually => {
                 RuleForm::Bounded("a rank needs Z3, and `P leads to Q` about one row with a fair command or a timer")
             }
-            _ if !declared.within.is_empty() && !is_found => RuleForm::Bounded("the rule names its bounds"),
+            RuleKind::Always | RuleKind::Never if names_bounds => RuleForm::Bounded(NAMES_BOUNDS),
             RuleKind::Always | RuleKind::Never => RuleForm::Safety,
+            RuleKind::Reach | RuleKind::Hazard if names_bounds && !has_example => RuleForm::Bounded(NAMES_BOUNDS),
             RuleKind::Reach | RuleKind::Hazard => RuleForm::Reachability,
         }
     }

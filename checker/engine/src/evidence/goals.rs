@@ -4,6 +4,16 @@
 //! rule, or to the condition of a `reach` or `hazard`. A rule is *open* while it has neither a proof nor a
 //! counterexample. Goals only direct the effort: leaving one out cannot make a rule pass.
 //!
+//! | the rule | its evidence | its goal |
+//! |---|---|---|
+//! | `always`, `never` | neither a proof nor a path | a counterexample |
+//! | `reach`, `hazard` | neither a proof nor a path | an example of its condition |
+//! | any of these | a proof by induction, and no path to its premise | an example of its premise |
+//! | liveness of one row | undecided, and no path to its premise | an example of its premise |
+//! | about coverage | | an example of each cell, outcome and move that is missing |
+//!
+//! Examples are goals only while [`Evidence::seeks_examples`] is true, because a declared bound may supply them.
+//!
 //! Take `always paid: all o in Order: o is Shipped implies o.is_charged`. While the rule is open, its goal is a
 //! counterexample. Once induction has proved it, its goal is a shipped order, which shows that it is not vacuous.
 
@@ -13,8 +23,7 @@ use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{Builtin, Kind, RuleId};
 use crate::state_graph::Cell;
 use selvedge_spec::internal::searched_condition;
-use selvedge_spec::ir::RuleKind;
-use selvedge_spec::ir::{CommandId, Effect, EntityId, MoveId, OutcomeId};
+use selvedge_spec::ir::{CommandId, Effect, EntityId, MoveId, OutcomeId, Rule, RuleKind};
 use std::collections::BTreeSet;
 
 /// Something that a path can reach.
@@ -37,21 +46,23 @@ impl PathGoal {
     }
 }
 
-/// The part that the declared bounds play in finding examples.
-enum ExamplesFromBounds {
-    /// The bounds have been searched before this check. They have reached every example, or a violation has made the
-    /// missing ones irrelevant.
-    AllFound,
-    /// The bounds have been searched before this check, and have missed some example.
-    SomeMissed,
-    /// A bound is searched at the end of this check, as with `--unbounded`. It has the user's own values.
-    FoundLater,
-    /// No bound is declared, or this check consists of runs and the solver alone. The latter is the case with time or
-    /// messages, where the search of a bound can take far longer than they do.
-    NotExpected,
+/// The result of searching the declared bounds before this check.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum EarlierBounds {
+    /// No bound has been searched, or this check does not build on that search.
+    NotSearched,
+    /// The bounds have reached every example, or a violation has made the missing ones irrelevant.
+    FoundAllExamples,
+    /// The bounds have missed some example.
+    MissedExamples,
 }
 
 impl<'a> Evidence<'a> {
+    /// Returns true if this check only adds to an earlier search of the declared bounds.
+    pub(crate) fn adds_to_bounds(&self) -> bool {
+        self.earlier_bounds != EarlierBounds::NotSearched
+    }
+
     /// Returns true if a path from a run, from the solver or from a derived bound may decide a rule.
     pub(crate) fn accepts_path(&self, rule: RuleId) -> bool {
         !self.ignores(rule) && !self.has_path(rule) && !self.waits_for_exhaustive_search(rule)
@@ -65,36 +76,37 @@ impl<'a> Evidence<'a> {
 
         // An obstacle is a reason why the search would be no proof even without the limit.
         let is_exhaustive = evidence.obstacles.is_empty();
-        // If declared bounds have been searched before, the user's limit of worlds was meant for those.
-        let is_limit_of_bounds = self.adds_to_bounds && stop_reason.starts_with(Stop::Worlds.reason());
+        // If declared bounds have been searched before, the user's limit of worlds was meant for those. The reason
+        // begins with the text of the limit, which the causes of the search's size may follow.
+        let is_limit_of_bounds = self.adds_to_bounds() && stop_reason.starts_with(Stop::Worlds.reason());
         is_exhaustive && !is_limit_of_bounds
     }
 
-    fn needs_path(&self, rule: RuleId) -> bool {
+    /// Returns true if a rule has no proof, and a path may decide it.
+    fn awaits_decision(&self, rule: RuleId) -> bool {
         self.accepts_path(rule) && !self.rules[rule.0].is_proof()
-    }
-
-    fn examples_from_bounds(&self) -> ExamplesFromBounds {
-        if self.adds_to_bounds {
-            if self.bounds_lack_paths { ExamplesFromBounds::SomeMissed } else { ExamplesFromBounds::AllFound }
-        } else if self.setting.bound.is_some() && self.has_searches {
-            ExamplesFromBounds::FoundLater
-        } else {
-            ExamplesFromBounds::NotExpected
-        }
     }
 
     /// Returns true if runs and the solver are to seek examples, and not only counterexamples.
     fn seeks_examples(&self) -> bool {
-        match self.examples_from_bounds() {
+        match self.earlier_bounds {
             // The worlds on the way to the examples help to decide an open rule.
-            ExamplesFromBounds::AllFound => self.has_open_rule(),
-            ExamplesFromBounds::FoundLater => false,
-            ExamplesFromBounds::SomeMissed | ExamplesFromBounds::NotExpected => true,
+            EarlierBounds::FoundAllExamples => self.has_open_rule(),
+            EarlierBounds::MissedExamples => true,
+            EarlierBounds::NotSearched => !self.leaves_examples_to_later_bound(),
         }
     }
 
-    /// Returns true if some path could still add to the report.
+    /// Returns true if the examples are to come from a declared bound that is searched at the end of this check, as with
+    /// `--unbounded`. Such examples have the user's own values.
+    ///
+    /// A check that consists of runs and the solver alone finds them itself. That is the case with time or messages,
+    /// where the search of a bound can take far longer.
+    fn leaves_examples_to_later_bound(&self) -> bool {
+        self.setting.bound.is_some() && self.searches_arrangements
+    }
+
+    /// Returns true if some path could still add to the report: a rule is open, or there is a goal.
     pub(crate) fn lacks_path(&self) -> bool {
         self.has_open_rule() || !self.rule_goals().is_empty() || !self.coverage_goals().is_empty()
     }
@@ -107,9 +119,10 @@ impl<'a> Evidence<'a> {
     pub(crate) fn coverage_goals(&self) -> Vec<PathGoal> {
         let system = self.setting.system;
         let mut goals = Vec::new();
-        let is_wanted = self.seeks_coverage || self.has_open_rule();
+        // Even if the caller has selected no rule about coverage, the worlds on the way help to decide an open rule.
+        let is_wanted = self.is_coverage_selected || self.has_open_rule();
         // All rules about coverage share the goals of `every_outcome_reached`.
-        if !is_wanted || !self.seeks_examples() || !self.needs_path(Builtin::EveryOutcomeReached.into()) {
+        if !is_wanted || !self.seeks_examples() || !self.awaits_decision(Builtin::EveryOutcomeReached.into()) {
             return goals;
         }
 
@@ -150,25 +163,30 @@ impl<'a> Evidence<'a> {
     /// Lists the paths that the declared rules lack.
     pub(crate) fn rule_goals(&self) -> Vec<PathGoal> {
         let seeks_examples = self.seeks_examples();
-        let mut goals = Vec::new();
-        for (index, rule) in self.setting.system.rules.iter().enumerate() {
-            if searched_condition(rule).is_none() {
-                continue;
-            }
-
-            let id = RuleId::declared(index);
-            let is_decided_by_example = Kind::from(rule.kind).is_search();
-            if (seeks_examples || !is_decided_by_example) && self.needs_path(id) {
-                goals.push(PathGoal::Decision(index));
-            } else if seeks_examples && self.is_proved_without_premise(id) {
-                goals.push(PathGoal::Premise(index));
-            }
-        }
-
+        let rules = self.setting.system.rules.iter().enumerate();
+        let mut goals: Vec<_> = rules.filter_map(|(index, rule)| self.goal_of(index, rule, seeks_examples)).collect();
         if seeks_examples {
             goals.extend(self.liveness_without_premise().iter().map(|rule| PathGoal::Premise(rule.index)));
         }
         goals
+    }
+
+    /// Returns the goal of the declared rule at `index`, by the first three rows of the table at the top of this file.
+    fn goal_of(&self, index: usize, rule: &Rule, seeks_examples: bool) -> Option<PathGoal> {
+        // Liveness, coverage and safety within named bounds have no condition that a path could be aimed at.
+        searched_condition(rule)?;
+
+        let id = RuleId::declared(index);
+        let is_decided_by_example = Kind::from(rule.kind).is_search();
+        if is_decided_by_example && !seeks_examples {
+            None
+        } else if self.awaits_decision(id) {
+            Some(PathGoal::Decision(index))
+        } else if seeks_examples && self.is_proved_without_premise(id) {
+            Some(PathGoal::Premise(index))
+        } else {
+            None
+        }
     }
 
     /// Returns true if induction has proved a rule, but no path has reached its premise, so that it may be vacuous.

@@ -65,6 +65,7 @@ use crate::options::Options;
 use crate::report::{Report, UnboundedReport};
 use crate::rules::{Kind, RuleId, Ruling, rules_of};
 use crate::simulation::Run;
+use goals::EarlierBounds;
 use kept::KeptProofs;
 use recording::NO_PATH;
 use selvedge_spec::interpret::{Input, World};
@@ -82,25 +83,21 @@ const TIME_OR_MESSAGES: &str = "no search without a bound covers time, messages 
 pub(crate) const ANY_LENGTH: &str = "no search is complete, because lists, sets or the lengths of texts matter";
 
 /// All that the methods of one check have shown so far.
-#[expect(clippy::struct_excessive_bools, reason = "they are independent facts about the declaration and the caller")]
 pub(crate) struct Evidence<'a> {
     pub(crate) setting: &'a Setting<'a>,
     /// The description of the system under check.
     subject: &'static str,
 
-    /// True if the declared bounds have been searched, so that only proofs and counterexamples are of interest.
-    /// [`Self::add_to`] sets it before any method runs.
-    pub(crate) adds_to_bounds: bool,
-    /// True if the declared bounds have missed an outcome or a premise, so that examples are of interest too.
-    bounds_lack_paths: bool,
+    /// The result of the declared bounds, if they were searched before. [`Self::add_to`] sets it before any method runs.
+    earlier_bounds: EarlierBounds,
     /// False if [`Self::select`] has left out all rules about coverage.
-    seeks_coverage: bool,
+    is_coverage_selected: bool,
     /// The rules whose violation ends the check; `None` unless [`Self::seek_only`] was called.
     sought: Option<Vec<RuleId>>,
     /// False if the caller takes only the results of the induction.
     pub(crate) has_report: bool,
     /// False with time, messages or `reads`, which arrangements do not cover, and if the caller asks only for runs.
-    pub(crate) has_searches: bool,
+    pub(crate) searches_arrangements: bool,
     /// The reason why random runs test the built-in rules, if no search does.
     pub(crate) reason_for_runs: Option<&'static str>,
 
@@ -144,18 +141,17 @@ pub(crate) fn with_evidence<T>(
 impl<'a> Evidence<'a> {
     fn new(setting: &'a Setting<'a>) -> Self {
         let rules = rules_of(setting.system).len();
-        let has_searches = !setting.uses_time && setting.system.command_with_sender().is_none();
+        let searches_arrangements = !setting.uses_time && setting.system.command_with_sender().is_none();
         let reason_for_runs =
-            if has_searches { setting.uses_elements.then_some(ANY_LENGTH) } else { Some(TIME_OR_MESSAGES) };
+            if searches_arrangements { setting.uses_elements.then_some(ANY_LENGTH) } else { Some(TIME_OR_MESSAGES) };
         Self {
             setting,
             subject: "nothing",
-            adds_to_bounds: false,
-            bounds_lack_paths: false,
-            seeks_coverage: true,
+            earlier_bounds: EarlierBounds::NotSearched,
+            is_coverage_selected: true,
             sought: None,
             has_report: true,
-            has_searches,
+            searches_arrangements,
             reason_for_runs,
             rules: vec![RuleEvidence::default(); rules],
             found: nothing_explored(rules),

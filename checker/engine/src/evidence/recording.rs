@@ -1,7 +1,10 @@
 //! Records what an executed path shows: the rule that it decides, its coverage, and some of its worlds.
 //!
-//! A path *decides* a rule if it is a counterexample, or the example that a `reach` asks for. The [`Ruling`] of a rule
-//! holds that path.
+//! The [`Ruling`] of a rule can hold two paths, and each of them *decides* the rule:
+//!
+//! - `decided` is a counterexample, or the example that a `reach` asks for.
+//! - `meaningless` leads to a world or a step in which the rule cannot be evaluated, as when a sum overflows. The rule
+//!   then counts as violated whatever else was found, so the report shows this path in preference to the other.
 
 use super::Evidence;
 use super::executed_path::{ExecutedPath, TimedWorld};
@@ -24,17 +27,19 @@ impl Evidence<'_> {
     pub(super) fn record(&mut self, rule: RuleId, executed: &ExecutedPath) -> bool {
         let witnesses = executed.graph.record(rule);
         let steps_to = |witness| executed.steps_to(self.setting.system, rule, witness);
-        let decided = witnesses.decided.and_then(steps_to);
-        let meaningless = witnesses.meaningless.and_then(steps_to);
-        if decided.is_none() && meaningless.is_none() {
+        let path_to_decision = witnesses.decided.and_then(steps_to);
+        let path_to_error = witnesses.meaningless.and_then(steps_to);
+        if path_to_decision.is_none() && path_to_error.is_none() {
             return false;
         }
 
+        let first_world = executed.graph.rows(0);
         let ruling = Ruling {
             exercised: self.found.rulings[rule.0].exercised.max(1),
-            decided,
-            meaningless,
-            first: executed.graph.rows(0),
+            decided: path_to_decision,
+            meaningless: path_to_error,
+            first: first_world,
+            // The path is finite, so it has no step at which a cycle starts.
             again: None,
             detail: witnesses.detail.clone(),
         };
@@ -45,13 +50,14 @@ impl Evidence<'_> {
     /// Stores a ruling whose steps refer to `commands` by index.
     ///
     /// All stored rulings share the list `self.commands`, so the steps are renumbered. If that list has 10 commands,
-    /// the command 0 of the ruling becomes 10. A wait has no command, so its index means nothing.
+    /// the command 0 of the ruling becomes 10.
     pub(super) fn set_ruling(&mut self, rule: RuleId, mut ruling: Ruling, commands: &[(CommandId, Input)]) {
         let offset = self.commands.len();
         self.commands.extend_from_slice(commands);
 
         for step in ruling.decided.iter_mut().chain(&mut ruling.meaningless).flatten() {
             let command = CommandIndex::new(offset + step.act.command_index().get());
+            // The step keeps its `way`, so a wait stays a wait. Its index is shifted too, but means nothing.
             step.act = Action::send(command, step.act.way);
         }
         self.found.rulings[rule.0] = ruling;

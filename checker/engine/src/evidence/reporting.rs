@@ -135,7 +135,7 @@ impl Evidence<'_> {
         let subject = self.subject;
         let engine = self.setting.options.engine;
         let took = self.setting.started.elapsed();
-        let method = match (self.has_searches, self.setting.uses_elements) {
+        let method = match (self.searches_arrangements, self.setting.uses_elements) {
             (false, _) => METHOD_WITH_RUNS,
             (_, true) => METHOD_WITH_LISTS,
             _ => METHOD,

@@ -2,11 +2,20 @@
 //!
 //! A *skipped* rule needs no verdict, and the report leaves it out unless some path happens to decide it.
 //!
-//! A caller makes those of the following calls that it needs. Two pairs of them have a fixed order:
+//! The callers combine the methods of this file as follows, in this order:
 //!
-//! - [`Evidence::forgo_searches`] comes before [`Evidence::prepare`], which notes for each rule that no search proves it.
-//! - [`Evidence::select`] comes before [`Evidence::add_to`], which skips further rules.
+//! | purpose | calls |
+//! |---|---|
+//! | a whole check | [`Evidence::prepare`], [`Evidence::select`] |
+//! | a supplement to the search of the declared bounds | the same, and then [`Evidence::add_to`] |
+//! | either of these without the searches of a few rows | [`Evidence::forgo_searches`] before the others |
+//! | runs that seek one violation, as for a mutant | [`Evidence::select`] if needed, [`Evidence::seek_only`] |
+//! | such runs on generated code | the same, and then [`Evidence::prepare`] |
+//!
+//! The order matters in two places: `prepare` reads whether there will be searches, and `select` would undo the skips of
+//! `add_to`.
 
+use super::goals::EarlierBounds;
 use super::{Evidence, NO_BOUND, TIME_OR_MESSAGES};
 use crate::declaration::CommandError;
 use crate::report::internal::{has_final_violation, lacks_example};
@@ -19,7 +28,8 @@ const COVERAGE: [Builtin; 4] =
     [Builtin::EveryOutcomeReached, Builtin::EveryMoveReached, Builtin::EveryStateReached, Builtin::EveryCellReached];
 
 impl Evidence<'_> {
-    /// Reads the proof file, and records the reasons that are known in advance why searches cannot prove some rules.
+    /// Takes the description of the system under check, reads the proof file, and records the *obstacles* that are known
+    /// in advance: the reasons why searches cannot prove some rules.
     pub(crate) fn prepare(&mut self) -> Result<(), CommandError> {
         let subject = (self.setting.make)(&self.setting.declaration.system, &[]).map_err(CommandError::usage)?;
         self.subject = subject.describe();
@@ -36,7 +46,9 @@ impl Evidence<'_> {
                 self.rules[rule.index()].obstacles.push(reason.to_owned());
             }
         }
-        if !self.has_searches {
+        if !self.searches_arrangements {
+            // The lack of any search supersedes the obstacles above. Its text names the usual cause, even if the caller
+            // has forgone the searches.
             self.rules.iter_mut().for_each(|evidence| evidence.obstacles = vec![TIME_OR_MESSAGES.to_owned()]);
         }
         Ok(())
@@ -50,16 +62,17 @@ impl Evidence<'_> {
         }
 
         // A `reach` can ask for coverage too.
-        self.seeks_coverage = COVERAGE.iter().any(|rule| is_selected(rule.name()))
+        self.is_coverage_selected = COVERAGE.iter().any(|rule| is_selected(rule.name()))
             || rules.iter().any(|rule| rule.kind == Kind::Reach && is_selected(&rule.name));
     }
 
     /// Makes this check a supplement to `known`, the report on the declared bounds: it seeks only what that lacks.
     pub(crate) fn add_to(&mut self, known: &Report) {
-        self.adds_to_bounds = true;
         // After a violation that no further path can undo, the check fails whatever else is reached.
-        self.bounds_lack_paths = known.rules.iter().any(|rule| lacks_path(known, rule)) && !has_final_violation(known);
-        if self.bounds_lack_paths {
+        let needs_examples = known.rules.iter().any(|rule| lacks_path(known, rule)) && !has_final_violation(known);
+        self.earlier_bounds =
+            if needs_examples { EarlierBounds::MissedExamples } else { EarlierBounds::FoundAllExamples };
+        if needs_examples {
             // The runs then aim only at the outcomes, moves and states that the bounds have missed.
             let reached = &known.coverage.reached;
             self.found.cells.extend(&reached.cells);
@@ -95,10 +108,10 @@ impl Evidence<'_> {
         self.sought = Some(self.safety_rules(is_sought));
     }
 
-    /// Declares that runs take the place of the exhaustive searches of a few rows (`cutoff`). Without this call, all
-    /// that the runs do not reach would count as unreachable.
+    /// Declares that random runs take the place of the exhaustive searches of a few rows (`cutoff`), with a reason for
+    /// the report. Without this call, all that the runs do not reach would count as unreachable.
     pub(crate) fn forgo_searches(&mut self) {
-        self.has_searches = false;
+        self.searches_arrangements = false;
         self.reason_for_runs = Some("only runs were asked for");
     }
 
@@ -111,10 +124,15 @@ impl Evidence<'_> {
 /// Returns true if a report has a proof of a declared rule that covers the first rows of every bound.
 fn is_proved_for_all_bounds(known: &Report, info: &RuleInfo) -> bool {
     let has_proof = known.scope(&info.name).is_some_and(|scope| scope.extent == Extent::Unbounded);
-    // If the first bound has too few slots for its messages, the plan passes the report of one check without a bound in
-    // its place. The proofs in that report cover only the first rows of that bound.
-    let is_of_one_bound = known.bound == NO_BOUND;
-    info.kind != Kind::Builtin && has_proof && !is_of_one_bound
+    info.kind != Kind::Builtin && has_proof && !is_from_single_check(known)
+}
+
+/// Returns true if the report on the declared bounds is in fact that of a single check without a bound.
+///
+/// The plan makes that substitution if the first bound has too few slots for its messages. Such a check still begins
+/// with the first rows of that bound, so its proofs say nothing about the other bounds.
+fn is_from_single_check(known: &Report) -> bool {
+    known.bound == NO_BOUND
 }
 
 /// Returns true if the bounds have missed a path that a rule needs: one to its premise, to the outcomes, moves or states

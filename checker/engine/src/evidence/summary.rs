@@ -104,11 +104,11 @@ impl Evidence<'_> {
 
     fn counted(&self, declared: &ProvedShare, builtin: &ProvedShare) -> Counted {
         // The built-in rules are mentioned for their proofs only if the exhaustive searches of a few rows have run.
-        let mentions_builtin = self.has_searches && builtin.proved > 0;
+        let mentions_builtin = self.searches_arrangements && builtin.proved > 0;
         if declared.total > 0 && !mentions_builtin {
             return Counted::Declared;
         }
-        if declared.total == 0 && !self.has_searches {
+        if declared.total == 0 && !self.searches_arrangements {
             return Counted::NoRule;
         }
 

@@ -12,24 +12,21 @@ use crate::rules::{Kind, rules_of};
 use crate::verdict::Verdict;
 
 impl PlanRun<'_> {
-    /// Returns the main report with the answers of all methods.
-    ///
-    /// A report holds its scopes and notes in the part `unbounded`, which a report on a bound lacks. That tells the two
-    /// kinds of main reports apart, so no note may have been added to `main`.
+    /// Returns the main report with the answers of all methods. Nothing may have been added to `main` yet.
     pub(super) fn with_answers(&self, main: Report) -> Report {
         let answers = self.new_answers(&main);
 
         let mut report = main;
-        if report.unbounded.is_none() {
-            // A report on a bound takes the notes and the invariants of the methods without a bound.
+        if Source::of_main(&report) == Source::MainBound {
+            // A report keeps its scopes, notes and invariants in the part `unbounded`. One on a bound has none, so it
+            // takes the notes and the invariants of the methods without a bound.
             let beyond = self.reports.attempts.first().and_then(|first| first.report.unbounded.clone());
             report.unbounded = Some(UnboundedReport { scopes: Vec::new(), ..beyond.unwrap_or_default() });
         }
 
         for answer in answers {
-            let is_new_counterexample = answer.source != Source::Main && answer.is_counterexample();
-            if is_new_counterexample && bounds_named_by(&report, &answer.result.name).is_empty() {
-                self.advise_on_bound(&mut report, &answer.result);
+            if let Some(bound) = self.bound_left_by(&answer, &report) {
+                self.advise_on_bound(&mut report, &answer.result, bound);
             }
             set_rule(&mut report, answer.result.into_owned(), answer.scope);
         }
@@ -38,21 +35,35 @@ impl PlanRun<'_> {
 
     /// Lists the answers that come from another method, or that add a scope to the main report.
     fn new_answers(&self, main: &Report) -> Vec<MethodResult<'static>> {
-        let main_has_scopes = main.unbounded.is_some();
         let mut answers = Vec::new();
         for rule in rules_of(&main.declaration.system) {
             let is_named = self.plan.rules.contains(&rule.name);
             let Some(answer) = answer(main, &self.reports, &rule.name, is_named) else { continue };
-            if answer.source != Source::Main || !main_has_scopes && states_scope(&answer) {
+            let is_new = match answer.source {
+                Source::DeclaredBounds | Source::BeyondBounds => true,
+                // The report has the verdict, but no scopes.
+                Source::MainBound => states_scope(&answer),
+                // The report has the verdict and its scope.
+                Source::MainAttempt => false,
+            };
+            if is_new {
                 answers.push(answer.into_owned());
             }
         }
         answers
     }
 
-    /// Adds a note on how to restrict a rule to the chosen bound, after a counterexample from outside that bound.
-    fn advise_on_bound(&self, report: &mut Report, rule: &RuleReport) {
-        let Some(Report { bound, incomplete: None, .. }) = &self.reports.chosen else { return };
+    /// Returns the name of the chosen bound if an answer is a counterexample that leaves it, to a rule without `within`.
+    ///
+    /// A path is known to leave that bound if another method has found it, although the search of the bound was complete.
+    fn bound_left_by(&self, answer: &MethodResult<'_>, report: &Report) -> Option<&str> {
+        let chosen = self.reports.chosen.as_ref()?;
+        let leaves_bound = !answer.source.is_main() && answer.is_counterexample() && chosen.incomplete.is_none();
+        if leaves_bound && bounds_named_by(report, &answer.result.name).is_empty() { Some(&chosen.bound) } else { None }
+    }
+
+    /// Adds a note on how to restrict a rule to a bound.
+    fn advise_on_bound(&self, report: &mut Report, rule: &RuleReport, bound: &str) {
         let remedy = format!("write `within {bound}` after the rule's name, or use `--bound {bound}`");
         note(report, format!("A path leaves the bound `{bound}`. To claim only that bound, {remedy}."));
 

@@ -12,33 +12,35 @@ use super::run::{PlanRun, unless_refused};
 use super::sources::{ProofAttempt, Start};
 use crate::declaration::CommandError;
 use crate::evidence::{Evidence, with_evidence};
+use crate::report::Report;
 use selvedge_spec::interpret::first_worlds;
 use selvedge_spec::ir::System;
 
 /// The maximum number of worlds in the chosen bound, if its search would only test the built-in rules further.
 const TESTED_WORLDS: usize = 5_000;
 
-/// The purpose of an attempt, with the bound whose assumptions it makes.
+/// The assumptions and the purpose of one attempt.
 #[derive(Clone, Copy)]
-pub(super) enum AttemptKind<'b> {
-    /// The only attempt of a check, for the chosen bound. Its report can be that of the check, so it seeks examples too.
-    Standalone,
-    /// Like `Standalone`, but the first of the attempts for all bounds. It takes the place of a search of the chosen
-    /// bound that had too few slots for its messages.
-    InPlaceOfChosenBound { start: Start },
-    /// One of the attempts for all bounds, which only adds what their searches have left open. `bound` is `None` for the
-    /// chosen one.
-    Supplement { bound: Option<&'b str>, start: Start },
-}
-
-impl AttemptKind<'_> {
-    fn is_supplement(self) -> bool {
-        matches!(self, Self::Supplement { .. })
-    }
+struct AttemptTask<'b> {
+    /// The name of the bound whose assumptions it makes; `None` for the first bound, or if there is none.
+    bound: Option<&'b str>,
+    /// The start of that bound; `None` for the only attempt of a check, which need not be told from others.
+    start: Option<Start>,
+    /// True if it only adds what the searches of the declared bounds have left open. Otherwise its report can become
+    /// that of the check, so it seeks examples too.
+    is_supplement: bool,
 }
 
 impl PlanRun<'_> {
+    /// Makes the only attempt of a check, for the chosen bound.
+    pub(super) fn attempt_once(&mut self) -> Result<(), CommandError> {
+        let options = self.options;
+        self.attempt(AttemptTask { bound: options.bound.as_deref(), start: None, is_supplement: false })
+    }
+
     /// Makes an attempt for each combination of a start, delays and skews that some bound has.
+    ///
+    /// The plan does this only if the options name no bound, so the chosen bound is the first.
     pub(super) fn attempt_beyond_each_bound(&mut self) -> Result<(), CommandError> {
         let system = self.declaration.system.as_declared();
         let starts = starts_of_bounds(system);
@@ -51,61 +53,30 @@ impl PlanRun<'_> {
                 continue;
             }
 
-            let kind = if !attempted.is_empty() {
-                AttemptKind::Supplement { bound: Some(bound.name.as_str()), start }
-            } else if self.reports.overflowing_command.is_some() {
-                AttemptKind::InPlaceOfChosenBound { start }
-            } else {
-                AttemptKind::Supplement { bound: None, start }
-            };
+            let is_first = attempted.is_empty();
+            let name = if is_first { None } else { Some(bound.name.as_str()) };
+            // If the search of the chosen bound had too few slots for its messages, the first attempt takes its place.
+            let replaces_search = is_first && self.reports.overflowing_command.is_some();
+            let task = AttemptTask { bound: name, start: Some(start), is_supplement: !replaces_search };
             attempted.push(assumptions);
-            unless_refused(self.attempt(kind))?;
+            unless_refused(self.attempt(task))?;
         }
         Ok(())
     }
 
     /// Makes one attempt, and stores its report.
-    pub(super) fn attempt(&mut self, kind: AttemptKind<'_>) -> Result<(), CommandError> {
-        let chosen = self.options.bound.as_deref();
-        let (bound, start) = match kind {
-            AttemptKind::Standalone => (chosen, None),
-            AttemptKind::InPlaceOfChosenBound { start } => (chosen, Some(start)),
-            AttemptKind::Supplement { bound, start } => (bound, Some(start)),
-        };
-        let options = self.remaining(bound);
-        let known = self.report();
+    fn attempt(&mut self, task: AttemptTask<'_>) -> Result<(), CommandError> {
+        let options = self.remaining_options(task.bound);
+        let report_so_far = self.report();
         let index = self.reports.attempts.len();
 
         with_evidence(self.declaration, &options, self.make, |evidence| {
-            if self.plan.omits(ProofMethod::Cutoffs) {
-                evidence.forgo_searches();
-            }
-            evidence.prepare()?;
-            evidence.select(&|name| self.plan.selects(name));
-            if kind.is_supplement()
-                && let Some(known) = &known
-            {
-                evidence.add_to(known);
-            }
-
+            self.prepare_evidence(evidence, task, report_so_far.as_ref())?;
             let mut methods = Methods::new(evidence);
-            let needs_one_row = methods.evidence.setting.needs_one_row();
-            let mut has_begun = false;
-            for method in ProofMethod::in_order(self.mode.uses_all_methods(), needs_one_row) {
-                if self.plan.omits(method) || !methods.needs(method) {
-                    continue;
-                }
-                // An observer sees an interim report on the earlier methods.
-                if has_begun && self.plan.observer.is_some() {
-                    self.reports.set_attempt(index, ProofAttempt { start, report: methods.evidence.report() });
-                }
-                has_begun = true;
-                self.announce(method.name());
-                self.apply(method, &mut methods, kind)?;
-            }
+            self.apply_in_order(&mut methods, task, index)?;
 
             self.reports.can_advise_empty_bound = methods.is_one_row_visited;
-            self.reports.set_attempt(index, ProofAttempt { start, report: evidence.report() });
+            self.reports.set_attempt(index, ProofAttempt { start: task.start, report: evidence.report() });
             if self.plan.keeper.is_some() {
                 self.proof_entries.extend(evidence.entries_to_keep());
             }
@@ -113,19 +84,67 @@ impl PlanRun<'_> {
         })?
     }
 
+    /// Tells fresh evidence which methods and rules are wanted.
+    fn prepare_evidence(
+        &self,
+        evidence: &mut Evidence<'_>,
+        task: AttemptTask<'_>,
+        report_so_far: Option<&Report>,
+    ) -> Result<(), CommandError> {
+        // This comes first, because `prepare` notes for each rule if no search can prove it.
+        if self.plan.omits(ProofMethod::Cutoffs) {
+            evidence.forgo_searches();
+        }
+        evidence.prepare()?;
+
+        // Of the rules that the user has selected, a supplement then skips those that are settled.
+        evidence.select(&|name| self.plan.selects(name));
+        if task.is_supplement
+            && let Some(known) = report_so_far
+        {
+            evidence.add_to(known);
+        }
+        Ok(())
+    }
+
+    /// Applies each method that can still decide something. `index` is the position of this attempt among all.
+    fn apply_in_order(
+        &mut self,
+        methods: &mut Methods<'_, '_>,
+        task: AttemptTask<'_>,
+        index: usize,
+    ) -> Result<(), CommandError> {
+        let needs_one_row = methods.evidence.setting.needs_one_row();
+        let mut has_earlier_method = false;
+        for method in ProofMethod::in_order(self.mode.uses_all_methods(), needs_one_row) {
+            if self.plan.omits(method) || !methods.needs(method) {
+                continue;
+            }
+
+            // `announce` shows an observer the stored reports, so store an interim one on the earlier methods.
+            if has_earlier_method && self.plan.observer.is_some() {
+                self.reports.set_attempt(index, ProofAttempt { start: task.start, report: methods.evidence.report() });
+            }
+            self.announce(method.name());
+            self.apply(method, methods, task)?;
+            has_earlier_method = true;
+        }
+        Ok(())
+    }
+
     /// Applies a method. The plan itself runs those that search a bound.
     fn apply(
         &self,
         method: ProofMethod,
         methods: &mut Methods<'_, '_>,
-        kind: AttemptKind<'_>,
+        task: AttemptTask<'_>,
     ) -> Result<(), CommandError> {
         match method {
             ProofMethod::SmallBounds => self.search_small_bounds(methods),
             ProofMethod::OneRow => self.visit_one_row(methods.evidence),
             ProofMethod::RemainingInBound => {
                 // A supplement follows the search of the declared bounds, so they have nothing left to add.
-                let can_use_chosen_bound = !kind.is_supplement() && !self.declaration.system.bounds.is_empty();
+                let can_use_chosen_bound = !task.is_supplement && !self.declaration.system.bounds.is_empty();
                 if can_use_chosen_bound {
                     self.fall_back_on_chosen_bound(methods.evidence)?;
                 } else {
@@ -139,7 +158,7 @@ impl PlanRun<'_> {
 
     /// Searches the chosen bound for the rules that no other method has decided.
     fn fall_back_on_chosen_bound(&self, evidence: &mut Evidence<'_>) -> Result<(), CommandError> {
-        let mut options = self.remaining(self.options.bound.as_deref());
+        let mut options = self.remaining_options(self.options.bound.as_deref());
         if evidence.needs_bound_only_as_test() {
             options.limits.worlds.get_or_insert(TESTED_WORLDS);
         }

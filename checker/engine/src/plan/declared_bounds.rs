@@ -52,7 +52,7 @@ impl PlanRun<'_> {
             }
             self.announce(&format!("bound {}", bound.name));
 
-            let mut options = self.remaining(Some(bound.name.as_str()));
+            let mut options = self.remaining_options(Some(bound.name.as_str()));
             let budget = if needs_coverage { FOR_COVERAGE } else { FOR_VIOLATIONS };
             let worlds = options.limits.worlds.get_or_insert(budget.worlds_in(system, bound));
             if effort == Effort::Short {

@@ -70,7 +70,7 @@ impl PlanRun<'_> {
         }
 
         // A limit that the user has raised for their own bound is not meant for this one.
-        let mut options = self.remaining(Some(derived.bound().name.as_str()));
+        let mut options = self.remaining_options(Some(derived.bound().name.as_str()));
         options.limits.worlds = Some(options.limits.worlds.map_or(worlds, |limit| limit.min(worlds)));
         if creates_numbered_rows(system.as_declared()) {
             options.limits.depth = Some(options.limits.depth.map_or(GROWING_DEPTH, |limit| limit.min(GROWING_DEPTH)));

@@ -223,7 +223,7 @@ impl PlanRun<'_> {
     ) -> Option<SearchedBound> {
         let system = &bound.declaration.system;
         let options = if self.decides_in_derived_bounds() {
-            let mut options = self.remaining(Some(bound.bound().name.as_str()));
+            let mut options = self.remaining_options(Some(bound.bound().name.as_str()));
             options.limits.worlds.get_or_insert(budget.worlds_in(system, bound.bound()));
             options.engine = limited_engine(system);
             options

@@ -52,7 +52,7 @@ impl<'e, 'a> Methods<'e, 'a> {
 
         let lacks_path = evidence.lacks_path();
         match method {
-            ProofMethod::Cutoffs => evidence.has_searches,
+            ProofMethod::Cutoffs => evidence.searches_arrangements,
             ProofMethod::LongCutoffs => self.searches.has_postponed() && evidence.stop().is_none(),
             ProofMethod::KeptPaths => !evidence.kept.paths.is_empty(),
             ProofMethod::GuidedSearch | ProofMethod::LongerSearch => lacks_path,
@@ -70,7 +70,7 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::PathsForRules => !evidence.rule_goals().is_empty(),
             ProofMethod::SkippedSteps => !one_sided_rules(evidence).is_empty(),
             // The declared bounds have been searched already. What remains are the derived bounds for liveness.
-            ProofMethod::RemainingInBound if evidence.adds_to_bounds => evidence.has_open_liveness(),
+            ProofMethod::RemainingInBound if evidence.adds_to_bounds() => evidence.has_open_liveness(),
             ProofMethod::RemainingInBound => !evidence.rules_for_bound().is_empty(),
         }
     }

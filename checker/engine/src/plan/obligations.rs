@@ -1,7 +1,16 @@
 //! Chooses the *answer* for a rule among the results that the methods of a check have for it.
 //!
-//! The *main* report is the one that the final report is made from: that on the chosen bound (by default the first), or
-//! with `--unbounded` that of the methods without a bound. A rule has one or more *obligations*:
+//! The final report is made from the *main* report. The results come from that and from these others:
+//!
+//! | check | main report | reports on declared bounds | reports beyond bounds |
+//! |---|---|---|---|
+//! | by default | the search of the first bound | the search of each bound | each *attempt* |
+//! | with `--unbounded` | the only attempt | the *recheck* | that attempt |
+//!
+//! An attempt is one pass of the methods without a bound. The recheck is a second check, without `--unbounded`. The main
+//! report also occurs in one of the other columns. That does no harm, because its results are listed first.
+//!
+//! A rule has one or more *obligations*:
 //!
 //! | the rule | its obligations | each is decided by |
 //! |---|---|---|
@@ -29,11 +38,27 @@ use std::borrow::Cow;
 /// The kind of report that a result comes from.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Source {
-    Main,
-    /// The search of one declared bound, or the check of all of them that follows one with `--unbounded`.
+    /// The main report, if it is on the search of a bound.
+    MainBound,
+    /// The main report, if it is on an attempt. Besides `--unbounded`, that is so if no bound is declared, or if an
+    /// attempt has replaced a search that had too few slots for its messages.
+    MainAttempt,
+    /// The search of one declared bound, or the recheck.
     DeclaredBounds,
     /// The methods without a bound. Such a result counts only if it is an example or a counterexample.
     BeyondBounds,
+}
+
+impl Source {
+    /// Returns the kind of a main report to which nothing has been added. Only that of an attempt has scopes and notes,
+    /// which are in its part `unbounded`.
+    pub(super) fn of_main(main: &Report) -> Self {
+        if main.unbounded.is_some() { Self::MainAttempt } else { Self::MainBound }
+    }
+
+    pub(super) fn is_main(self) -> bool {
+        matches!(self, Self::MainBound | Self::MainAttempt)
+    }
 }
 
 /// The result of one method for one rule.
@@ -79,10 +104,9 @@ pub(super) fn answer<'r>(
     };
     let mut answer = decisive?.clone();
 
-    // The main report of the methods without a bound has its own proofs already.
-    let is_from_chosen_bound = answer.source == Source::Main && main.unbounded.is_none();
+    // The report on an attempt has its own proofs already.
     let can_be_proved = !answer.is(Verdict::Violated) && !answer.result.kind.is_search();
-    if is_from_chosen_bound && can_be_proved {
+    if answer.source == Source::MainBound && can_be_proved {
         match reports.proof_status(&answer.result) {
             ProofStatus::Proved(attempt) => add_proof(&mut answer, attempt),
             ProofStatus::Failed(attempt) => explain_missing_proof(&mut answer, attempt),
@@ -102,10 +126,10 @@ pub(super) fn bounds_named_by<'r>(report: &'r Report, rule: &str) -> Vec<&'r str
 
 /// Lists the results that all reports have for a rule. Their order only decides which of several paths is shown.
 fn results_for<'r>(rule: &str, main: &'r Report, reports: &'r MethodReports) -> Vec<MethodResult<'r>> {
-    // The chosen bound is listed here too, because the main report may be one without a bound.
+    // `chosen` is the search of the first bound. It is needed here if the main report is on an attempt.
     let of_bounds = reports.chosen.iter().chain(reports.other_reports()).chain(reports.recheck.report());
 
-    let mut results = Vec::from_iter(result_in(main, rule, Source::Main));
+    let mut results = Vec::from_iter(result_in(main, rule, Source::of_main(main)));
     results.extend(of_bounds.filter_map(|report| result_in(report, rule, Source::DeclaredBounds)));
     results.extend(reports.attempt_reports().filter_map(|report| result_in(report, rule, Source::BeyondBounds)));
     results
@@ -126,7 +150,7 @@ fn result_in<'r>(report: &'r Report, rule: &str, source: Source) -> Option<Metho
 /// Returns the result that decides a rule without `within`.
 fn decide_for_all_worlds<'a, 'r>(results: &'a [MethodResult<'r>]) -> Option<&'a MethodResult<'r>> {
     // A result of another method that has no path says nothing about the worlds of the main report.
-    first_with_path(results.iter()).or_else(|| results.iter().find(|result| result.source == Source::Main))
+    first_with_path(results.iter()).or_else(|| results.iter().find(|result| result.source.is_main()))
 }
 
 /// Returns the result that decides a rule with `within`: the worst of those for its bounds.
@@ -142,17 +166,19 @@ fn decide_for_bounds<'a, 'r>(
 
     // An unfinished search of a further bound is left out, unless the user has named the rule. Earlier releases pass
     // such a check, so only the headline of the report mentions it.
-    let counted = decided.filter(|result| result.source == Source::Main || is_named || !result.is(Verdict::Incomplete));
+    let counted = decided.filter(|result| result.source.is_main() || is_named || !result.is(Verdict::Incomplete));
     // Of two equally bad results, that of the main report wins.
-    counted.min_by_key(|result| (precedence(result), result.source != Source::Main))
+    counted.min_by_key(|result| (precedence(result), !result.source.is_main()))
 }
 
+/// Returns true if a result can decide the obligation for a bound.
+///
+/// The scope of a result names a bound if its verdict is limited to that one. It names none if a method without a bound
+/// has given the verdict, with a proof for example. Such a result stands for every bound, but only in the main report.
 fn is_for_bound(result: &MethodResult<'_>, bound: &str) -> bool {
-    match (result.source, &result.scope.bound) {
-        // A result of the main report that is not tied to one bound stands for each of them.
-        (Source::Main, None) => true,
-        (Source::Main | Source::DeclaredBounds, Some(name)) => name == bound,
-        (Source::DeclaredBounds, None) | (Source::BeyondBounds, _) => false,
+    match &result.scope.bound {
+        Some(name) => name == bound && result.source != Source::BeyondBounds,
+        None => result.source.is_main(),
     }
 }
 

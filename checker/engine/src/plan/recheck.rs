@@ -30,7 +30,7 @@ impl PlanRun<'_> {
         }
 
         self.announce("declared bounds");
-        let mut options = self.remaining(None);
+        let mut options = self.remaining_options(None);
         options.unbounded = UnboundedOptions { enabled: false, certificate: false, ..options.unbounded };
         let system = &self.declaration.system;
         options.limits.worlds.get_or_insert(FOR_VIOLATIONS.worlds_in(system, &system.bounds[0]));

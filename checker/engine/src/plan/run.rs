@@ -3,9 +3,8 @@
 //! The *chosen* bound is the one that the options name, or else the first. An *attempt* is one pass of all methods that
 //! need no bound. Each step stores its report in [`PlanRun::reports`], from which the final report is made.
 //!
-//! All steps share one time limit, so each after the first takes its options from [`PlanRun::remaining`].
+//! All steps share one time limit, so each after the first takes its options from [`PlanRun::remaining_options`].
 
-use super::attempt::AttemptKind;
 use super::declared_bounds::Effort;
 use super::mode::Mode;
 use super::next_step::add_next_step;
@@ -83,15 +82,15 @@ impl PlanRun<'_> {
                 self.search_other_bounds(Effort::Long)?;
                 // A proof can stand in for a search that had too few slots for its messages.
                 if self.reports.overflowing_command.is_some() && self.stop().is_none() {
-                    unless_refused(self.attempt(AttemptKind::Standalone))?;
+                    unless_refused(self.attempt_once())?;
                 }
                 Ok(())
             }
             Mode::ProofsThenBounds => {
-                self.attempt(AttemptKind::Standalone)?;
+                self.attempt_once()?;
                 self.recheck_with_bounds()
             }
-            Mode::OnlyProofs => self.attempt(AttemptKind::Standalone),
+            Mode::OnlyProofs => self.attempt_once(),
         }
     }
 
@@ -113,7 +112,7 @@ impl PlanRun<'_> {
     }
 
     /// Returns the options for a bound, with the time that is left.
-    pub(super) fn remaining(&self, bound: Option<&str>) -> Options {
+    pub(super) fn remaining_options(&self, bound: Option<&str>) -> Options {
         let mut options = Options { bound: bound.map(str::to_owned), ..self.options.clone() };
         options.limits.time = options.limits.time.map(|time| time.saturating_sub(self.started.elapsed()));
         options

@@ -32,7 +32,10 @@ impl PlanRun<'_> {
         self.leave_out_unselected(&mut report);
 
         if self.mode.uses_all_methods() {
-            demand_kept_proofs(&ProofFile::proved_rules(self.declaration), &mut report);
+            // `judged` below fails the check if one of these rules has lost its proof.
+            let kept_proofs = ProofFile::proved_rules(self.declaration);
+            Omissions::of_mut(&mut report).with_kept_proofs.clone_from(&kept_proofs);
+            note_lost_proofs(&kept_proofs, &mut report);
             // An incomplete report has the interruption as its reason.
             if self.options.watch.is_interrupted() && report.incomplete.is_none() {
                 note(&mut report, "The check was interrupted.".to_owned());
@@ -129,6 +132,9 @@ impl PlanRun<'_> {
 
     /// Names the rules that the methods without a bound have refuted, for a caller who has asked about one bound. They
     /// get no verdict, because their paths may leave that bound.
+    ///
+    /// The names are appended to the reason why the report is incomplete. A complete report needs none, because in this
+    /// mode an attempt is made only after an incomplete search.
     fn name_violations_beyond_bound(&self, report: &mut Report) {
         let Some(reason) = &mut report.incomplete else { return };
         for rule in self.reports.attempt_reports().flat_map(|attempt| &attempt.rules).filter(|rule| is_refuted(rule)) {
@@ -138,8 +144,11 @@ impl PlanRun<'_> {
 }
 
 /// Names the rules that are proved from the first rows of the first bound, but not from those of every bound.
+///
+/// A proof covers only runs that begin with certain rows. The attempt behind `report` begins with those of the first
+/// bound, whereas `recheck` counts a rule as proved only if it has a proof from those of each bound. For example, the
+/// bound `a` begins without rows, and `b` with an administrator. A rule that only `report` proves may fail from `b`.
 fn name_proofs_of_one_start(recheck: &Report, report: &mut Report) {
-    let is_proved = |report: &Report, name: &str| report.scope(name).is_some_and(|it| it.extent == Extent::Unbounded);
     if has_one_start(report.declaration.system.as_declared()) {
         return;
     }
@@ -152,9 +161,11 @@ fn name_proofs_of_one_start(recheck: &Report, report: &mut Report) {
     }
 }
 
-/// Makes the check fail if a rule has lost the proof that the proof file lists for it.
-fn demand_kept_proofs(proved: &[String], report: &mut Report) {
-    Omissions::of_mut(report).with_kept_proofs = proved.to_vec();
+/// Adds notes on the rules that the proof file lists as `proved`, but that do not exist or have no proof in the report.
+///
+/// The report must have these names in `with_kept_proofs` already. Otherwise [`open_rules`] would miss a liveness rule
+/// that holds within a bound, since no proof is normally expected of it.
+fn note_lost_proofs(proved: &[String], report: &mut Report) {
     let rules = rules_of(&report.declaration.system);
     for name in proved.iter().filter(|name| rules.iter().all(|rule| rule.name != **name)) {
         let path = proof_path(&report.declaration);
@@ -171,6 +182,11 @@ fn demand_kept_proofs(proved: &[String], report: &mut Report) {
         );
         note(report, text);
     }
+}
+
+/// Returns true if a report has a proof of the rule with this name.
+fn is_proved(report: &Report, name: &str) -> bool {
+    report.scope(name).is_some_and(|scope| scope.extent == Extent::Unbounded)
 }
 
 /// Returns true if a rule has a counterexample.

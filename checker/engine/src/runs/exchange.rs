@@ -39,7 +39,7 @@ pub fn runs_to_outcomes(declaration: &Declaration, options: &Options) -> Vec<Tim
         runs.evidence.read_proof_file();
         runs.evidence.select(&is_about_coverage);
         // No search follows, so the runs must not leave any outcome to a bound.
-        runs.evidence.has_searches = false;
+        runs.evidence.searches_arrangements = false;
 
         runs.follow_kept_paths();
         runs.run_randomly();
