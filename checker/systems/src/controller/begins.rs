@@ -6,7 +6,7 @@
 
 use super::Controller;
 use super::explore::Explorer;
-use super::judge::RuleResult;
+use super::judge::{RuleResult, RuleSet};
 use super::rules::{Moment, RuleDefinition, Seen};
 use super::world::{ABSENT, LoopStep, Position, World};
 
@@ -26,7 +26,7 @@ impl<C: Controller> Explorer<'_, C> {
         // rows on which the plan was based.
         let visible_rows = self.rows.store(&self.rows.listed(&world.rows))?;
         let planned_on = world.planned_on.map(|planned_on| self.rows.store(&planned_on)).transpose()?;
-        let mut exercised = 0;
+        let mut exercised = RuleSet::default();
         for index in 0..self.rules.len() {
             let RuleDefinition::Claim(place) = self.rules[index].definition else { continue };
             let claim = &self.config.claims[place];
@@ -37,7 +37,7 @@ impl<C: Controller> Explorer<'_, C> {
                 // `Never`), and false only exercises it. A refused command starts nothing, so it counts as false.
                 let occurs = (claim.weigh)(&observation).map(|holds| holds && is_accepted);
                 let result = RuleResult::of(occurs, || vec![LoopStep::Issues]);
-                exercised |= self.record_result(index, world_id, result);
+                self.record_result(index, world_id, result, &mut exercised);
             }
         }
         self.count_exercised(exercised);

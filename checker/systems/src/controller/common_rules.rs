@@ -5,7 +5,8 @@
 //! comes with the acts that demonstrate it.
 //!
 //! A condition describes the bad case, as an `Option<bool>`: `Some(true)` breaks a rule or shows a hazard, and `None`
-//! means that the rule does not apply.
+//! means that the rule does not apply. A *hazard* is a bad case that the loop admits to have, in its `permits`. The
+//! check must find it, and the permits exempt the worlds with that hazard from the rules that it would break.
 
 use super::Controller;
 use super::convergence::{End, Interruptions};
@@ -28,25 +29,28 @@ impl<C: Controller> Explorer<'_, C> {
         let listing = || vec![LoopStep::List];
         Ok(match rule {
             // `diverges` seeks a schedule without faults that misses the goal.
-            Common::EventuallyStable => self.diverges(round.idle)?.map_or(RuleResult::Exercised, RuleResult::Decided),
+            Common::EventuallyStable => self.diverges(round.idle)?.map_or(RuleResult::Passed, RuleResult::BadCase),
             // A world that is excused from reaching the goal must really have such a schedule.
             Common::NoNeedlessExclusion => RuleResult::of(Some(self.diverges(round.idle)?.is_none()), Vec::new),
             Common::WithinRounds => self.within_rounds(round)?,
-            Common::Idempotent => self.idempotent(round.idle, round.plan)?,
-            Common::InterruptedSameEnd => self.compare_ends(round, Interruptions::Claimed)?,
+            Common::Idempotent => self.idempotent(round)?,
+            // An interruption is a crash or a failed command. This rule says that none changes the final state, as long
+            // as `same_end_from` selects the worlds before and after it.
+            Common::InterruptedSameEnd => self.compare_ends(round, Interruptions::WithSameEndPromised)?,
+            // This is the matching hazard: some interruption, in any world, does change the final state.
             Common::AnotherEnd => self.compare_ends(round, Interruptions::All)?,
             Common::OneActionPerRow => RuleResult::of(one_row_twice(self.plans.plan(round.plan)), listing),
             Common::EndsBeforeStarts => RuleResult::of(ends_late(self.plans.plan(round.plan)), listing),
             Common::UnlistedUntouched => RuleResult::of(self.touches_unlisted(round), listing),
             Common::Wedged => self.wedged(round)?,
-            Common::Unbounded => self.endless_repair(round.idle, round.plan)?,
+            Common::Unbounded => self.endless_repair(round)?,
         })
     }
 
     /// Returns false if the loop's permits exempt this world from a rule.
     fn is_required(&self, rule: Common, round: &NextRound<C::Store>) -> bool {
         let permits = &self.config.permits;
-        let wanted = &self.config.wanted[usize::from(round.idle.wanted)].1;
+        let wanted = self.config.desired_state(round.idle.wanted);
         let makes_promises = || (permits.speaks_of)(wanted);
         let must_reach_goal = || (permits.reaches_from)(wanted, &round.listed);
         match rule {
@@ -70,9 +74,9 @@ impl<C: Controller> Explorer<'_, C> {
 
         self.most_rounds = self.most_rounds.max(round.converged.rounds);
         if round.converged.rounds <= self.config.rounds {
-            return Ok(RuleResult::Exercised);
+            return Ok(RuleResult::Passed);
         }
-        Ok(RuleResult::Decided(self.acts_until_settled(round.idle)?))
+        Ok(RuleResult::BadCase(self.acts_until_settled(round.idle)?))
     }
 
     /// Checks that the loop has not stopped short of its goal, as it has if the controller leaves a paused container in
@@ -93,15 +97,16 @@ impl<C: Controller> Explorer<'_, C> {
     /// Seeks an interruption that changes the final state. An empty plan has nothing to interrupt.
     fn compare_ends(&mut self, round: &NextRound<C::Store>, considered: Interruptions) -> Result<RuleResult, String> {
         Ok(match self.another_end(round.idle, &round.converged, considered)? {
-            None if self.plans.first(round.plan).is_none() => RuleResult::NotApplicable,
-            None => RuleResult::Exercised,
-            Some(acts) => RuleResult::Decided(acts),
+            None if self.plans.is_empty(round.plan) => RuleResult::NotApplicable,
+            None => RuleResult::Passed,
+            Some(acts) => RuleResult::BadCase(acts),
         })
     }
 
     /// Checks that a round does not repeat a step of the round before it.
-    fn idempotent(&mut self, idle: IdleState, plan: u32) -> Result<RuleResult, String> {
-        if self.plans.first(plan).is_none() {
+    fn idempotent(&mut self, round: &NextRound<C::Store>) -> Result<RuleResult, String> {
+        let NextRound { idle, plan, .. } = *round;
+        if self.plans.is_empty(plan) {
             return Ok(RuleResult::NotApplicable);
         }
         let after = self.after_round(idle)?;
@@ -112,39 +117,45 @@ impl<C: Controller> Explorer<'_, C> {
         if second.steps.iter().any(|step| first.steps.iter().any(|done| done.says == step.says)) {
             let mut acts = self.acts_of_round(idle)?;
             acts.push(LoopStep::List);
-            return Ok(RuleResult::Decided(acts));
+            return Ok(RuleResult::BadCase(acts));
         }
-        Ok(RuleResult::Exercised)
+        Ok(RuleResult::Passed)
     }
 
     /// Returns whether the plan addresses a row that exists and was not listed.
     fn touches_unlisted(&self, round: &NextRound<C::Store>) -> Option<bool> {
-        let rows = &round.idle.rows;
-        let listed = self.rows.listed(rows);
-        if *rows == listed {
+        // Both arrays have the content of each row. They differ only where a row exists and the listing lacks it.
+        let actual = round.idle.rows;
+        let listed = self.rows.listed(&actual);
+        if actual == listed {
             return None;
         }
+
+        let is_unlisted = |row: usize| actual[row] != listed[row];
         let commands = self.plans.plan(round.plan).steps.iter().flat_map(|step| &step.commands);
-        Some(commands.map(|command| self.rows.command(*command).row).any(|row| rows[row] != listed[row]))
+        let mut addressed_rows = commands.map(|command| self.rows.command(*command).row);
+        Some(addressed_rows.any(is_unlisted))
     }
 
     /// Seeks a fault that leads back to this world after the round has repaired it, so that both can repeat forever.
-    fn endless_repair(&mut self, idle: IdleState, plan: u32) -> Result<RuleResult, String> {
+    fn endless_repair(&mut self, round: &NextRound<C::Store>) -> Result<RuleResult, String> {
+        let NextRound { idle, plan, .. } = *round;
         // A repair is a step for a row that stays.
         if !self.plans.plan(plan).steps.iter().any(|step| step.row.is_some() && !step.ends) {
             return Ok(RuleResult::NotApplicable);
         }
         let repaired = self.after_round(idle)?;
-        let faults: Vec<u16> = self.others.iter().filter(|it| !it.carries_on).map(|it| it.command).collect();
+        // A fault is a command of another actor that does not finish pending work.
+        let faults: Vec<_> = self.others.iter().filter(|it| !it.carries_on).map(|it| it.command).collect();
         for fault in faults {
             let (rows, _) = self.rows.step(&repaired.rows, fault)?;
             if rows != repaired.rows && (IdleState { rows, ..repaired }) == idle {
                 let mut acts = self.acts_of_round(idle)?;
                 acts.push(LoopStep::Happens(fault));
-                return Ok(RuleResult::Decided(acts));
+                return Ok(RuleResult::BadCase(acts));
             }
         }
-        Ok(RuleResult::Exercised)
+        Ok(RuleResult::Passed)
     }
 }
 

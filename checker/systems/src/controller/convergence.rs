@@ -37,15 +37,13 @@ pub(super) struct Convergence {
 pub(super) enum Interruptions {
     All,
     /// Only those that leave a world which `Permits::same_end_from` selects.
-    Claimed,
+    WithSameEndPromised,
 }
 
 /// Cached results.
 #[derive(Default)]
 pub(super) struct Convergences {
     converged: Map<IdleState, Convergence>,
-    /// The rules that were exercised in a world, one bit for each. Only `judge_idle` writes and reads this cache.
-    pub(super) judged: Map<IdleState, u64>,
     /// For listed rows and a desired state: whether the goal holds.
     goals: Map<(Codes, u8), bool>,
 }
@@ -99,7 +97,7 @@ impl<C: Controller> Explorer<'_, C> {
         if let Some(is_goal) = self.convergences.goals.get(&(listed, idle.wanted)) {
             return Ok(*is_goal);
         }
-        let is_goal = (self.config.goal)(&self.config.wanted[usize::from(idle.wanted)].1, &self.rows.store(&listed)?);
+        let is_goal = (self.config.goal)(self.config.desired_state(idle.wanted), &self.rows.store(&listed)?);
         self.convergences.goals.insert((listed, idle.wanted), is_goal);
         Ok(is_goal)
     }
@@ -228,6 +226,6 @@ impl<C: Controller> Explorer<'_, C> {
     /// Returns whether a round that is interrupted in this world has to end like an undisturbed one.
     fn is_claimed(&mut self, idle: &IdleState) -> Result<bool, String> {
         let listed = self.rows.store(&self.rows.listed(&idle.rows))?;
-        Ok((self.config.permits.same_end_from)(&self.config.wanted[usize::from(idle.wanted)].1, &listed))
+        Ok((self.config.permits.same_end_from)(self.config.desired_state(idle.wanted), &listed))
     }
 }

@@ -2,16 +2,17 @@
 //! faults.
 //!
 //! In a *round*, the controller lists the rows, makes a plan for the desired (`wanted`) state, and issues its commands.
-//! An *act* is one edge of the search, a [`LoopStep`]. A *part* is a group of desired states that is explored by itself.
-//! Commands, plans and memories are interned, so a world holds only numbers.
+//! An *act* is one edge of the search, a [`LoopStep`]. A *part* is a group of desired states that is explored by
+//! itself. Commands, plans and memories are interned, so a world holds only numbers.
 
 use super::convergence::Convergences;
+use super::judge::RuleSet;
 use super::plans::Plans;
 use super::resources::Resources;
 use super::rows::Rows;
 use super::rules::{Moment, Rule, rules};
 use super::schedule::ScheduleResults;
-use super::world::{ABSENT, Codes, EMPTY_MEMORY, LoopStep, MAX_ROWS, World};
+use super::world::{ABSENT, Codes, EMPTY_MEMORY, IdleState, LoopStep, MAX_ROWS, World};
 use super::{CommandOf, Controller, Loop};
 use crate::check::Options;
 use selvedge_engine::limits::Stop;
@@ -53,6 +54,8 @@ pub(super) struct Explorer<'a, C: Controller> {
     pub(super) others: Vec<OtherActorCommand>,
     pub(super) resources: Resources,
     pub(super) convergences: Convergences,
+    /// The rules that apply in each idle world that has been judged.
+    pub(super) judged_idle: Map<IdleState, RuleSet>,
     pub(super) schedule_results: ScheduleResults,
     pub(super) rules: Vec<Rule>,
     /// One tally for each of `rules`, which `judge` updates.
@@ -70,6 +73,12 @@ pub(super) struct Explorer<'a, C: Controller> {
 }
 
 impl<C: Controller> Loop<C> {
+    /// The desired state at an index, without its name.
+    pub(super) fn desired_state(&self, index: u8) -> &C::Wanted {
+        let (_name, state) = &self.wanted[usize::from(index)];
+        state
+    }
+
     /// Returns the number of a command that the controller issues.
     pub(super) fn own(&self, rows: &mut Rows<C::Store>, command: &CommandOf<C>) -> Result<u16, String> {
         let number = rows.name(command)?;
@@ -116,7 +125,7 @@ impl<'a, C: Controller> Explorer<'a, C> {
         }
 
         let rules = rules(&config.permits, &config.claims, config.rounds);
-        // The rules that a world exercises are the bits of one word.
+        // A `RuleSet` has one bit of a word for each rule.
         if rules.len() > u64::BITS as usize {
             return Err(format!("the loop has {} rules with the built-in ones, and 64 is the most", rules.len()));
         }
@@ -130,6 +139,7 @@ impl<'a, C: Controller> Explorer<'a, C> {
             others,
             resources: Resources::default(),
             convergences: Convergences::default(),
+            judged_idle: Map::default(),
             schedule_results: ScheduleResults::default(),
             rules,
             tallies,
@@ -167,7 +177,8 @@ impl<'a, C: Controller> Explorer<'a, C> {
                 (limits.time.is_some_and(|most| started.elapsed() >= most), Stop::Time),
             ];
             if let Some((_, stop)) = reached.iter().find(|(reached, _)| *reached) {
-                // The worlds in the queue are still judged. With `stop` set, the report cannot say that the check holds.
+                // The worlds in the queue are still judged. With `stop` set, the report cannot say that the check
+                // holds.
                 self.stop = self.stop.or(Some(*stop));
                 continue;
             }

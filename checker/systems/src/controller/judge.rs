@@ -1,10 +1,13 @@
 //! Evaluates every rule of a controller's loop in one world.
 //!
 //! In a *round*, the controller lists the rows, makes a plan and issues its commands; between rounds it is *idle*.
+//! It plans from the listed rows, its own *memory*, and the *desired state* (`wanted`), such as "two replicas of `w`".
+//! A loop can consist of independent *parts*, such as workloads, each with desired states of its own.
+//!
 //! Every loop has the rules in `common_rules`, and may add *claims* of its own. An *act* is a [`LoopStep`].
 //!
 //! A condition describes the bad case, as an `Option<bool>`: `Some(true)` breaks a rule or shows a hazard, and `None`
-//! means that the rule does not apply.
+//! means that the rule does not apply. A world *exercises* the rules that apply to it, and the report counts those.
 
 use super::Controller;
 use super::convergence::Convergence;
@@ -16,10 +19,10 @@ use super::world::{IdleState, LoopStep, Position, World};
 pub(super) enum RuleResult {
     /// The rule does not apply to this world.
     NotApplicable,
-    /// The rule applies and is not decided here.
-    Exercised,
-    /// The rule is decided: an invariant is broken, or a hazard is found. The acts demonstrate it.
-    Decided(Vec<LoopStep>),
+    /// The rule applies, and its bad case does not occur here.
+    Passed,
+    /// An invariant is broken, or a hazard is found. That decides the rule, and the acts demonstrate it.
+    BadCase(Vec<LoopStep>),
 }
 
 impl RuleResult {
@@ -27,9 +30,23 @@ impl RuleResult {
     pub(super) fn of(condition: Option<bool>, acts: impl FnOnce() -> Vec<LoopStep>) -> Self {
         match condition {
             None => Self::NotApplicable,
-            Some(false) => Self::Exercised,
-            Some(true) => Self::Decided(acts()),
+            Some(false) => Self::Passed,
+            Some(true) => Self::BadCase(acts()),
         }
+    }
+}
+
+/// A set of indices into the rules of a loop. `Explorer::new` refuses a loop with more than 64 rules.
+#[derive(Clone, Copy, Default)]
+pub(super) struct RuleSet(u64);
+
+impl RuleSet {
+    fn insert(&mut self, index: usize) {
+        self.0 |= 1 << index;
+    }
+
+    fn contains(self, index: usize) -> bool {
+        self.0 >> index & 1 == 1
     }
 }
 
@@ -59,46 +76,51 @@ impl<C: Controller> Explorer<'_, C> {
     /// Evaluates the rules in a world between two rounds. The number of remaining faults does not influence the result,
     /// so worlds that differ only in it share one.
     fn judge_idle(&mut self, world_id: u32, idle: IdleState) -> Result<(), String> {
-        if let Some(exercised) = self.convergences.judged.get(&idle) {
-            let exercised = *exercised;
+        if let Some(exercised) = self.judged_idle.get(&idle).copied() {
             self.count_exercised(exercised);
             return Ok(());
         }
-        let listed = self.rows.listed(&idle.rows);
-        let decided = self.plans.decide(self.config, &mut self.rows, listed, idle.wanted, idle.memory)?;
-        let listed = self.rows.store(&listed)?;
-        let converged = self.settle(idle)?;
-        let round = NextRound { idle, plan: decided.plan, listed, converged };
-        let mut exercised = 0;
+
+        let round = self.next_round(idle)?;
+        let mut exercised = RuleSet::default();
         for index in 0..self.rules.len() {
             let result = match self.rules[index].definition {
                 RuleDefinition::Common(common) => self.common_rule(common, &round)?,
                 RuleDefinition::Claim(claim_index) => self.claim(claim_index, &round)?,
             };
-            exercised |= self.record_result(index, world_id, result);
+            self.record_result(index, world_id, result, &mut exercised);
         }
-        self.convergences.judged.insert(idle, exercised);
+        self.judged_idle.insert(idle, exercised);
         self.count_exercised(exercised);
         Ok(())
     }
 
-    /// Records the result of a rule. Returns the rule's bit if the rule was exercised.
-    pub(super) fn record_result(&mut self, index: usize, world_id: u32, result: RuleResult) -> u64 {
+    /// Lets the controller plan in an idle world, and finds the end that the loop reaches from there without faults.
+    fn next_round(&mut self, idle: IdleState) -> Result<NextRound<C::Store>, String> {
+        let listed_rows = self.rows.listed(&idle.rows);
+        let planned = self.plans.decide(self.config, &mut self.rows, listed_rows, idle.wanted, idle.memory)?;
+        let store = self.rows.store(&listed_rows)?;
+        let converged = self.settle(idle)?;
+        Ok(NextRound { idle, plan: planned.plan, listed: store, converged })
+    }
+
+    /// Keeps the first bad case of the rule at an index, and adds the rule to `exercised` if it applies.
+    pub(super) fn record_result(&mut self, index: usize, world_id: u32, result: RuleResult, exercised: &mut RuleSet) {
         match result {
-            RuleResult::NotApplicable => return 0,
-            RuleResult::Exercised => {}
-            RuleResult::Decided(acts) => {
+            RuleResult::NotApplicable => return,
+            RuleResult::Passed => {}
+            RuleResult::BadCase(acts) => {
                 let tally = &mut self.tallies[index];
                 tally.decided.get_or_insert((world_id, acts));
             }
         }
-        1 << index
+        exercised.insert(index);
     }
 
-    /// Counts one more world for each rule whose bit is set.
-    pub(super) fn count_exercised(&mut self, exercised: u64) {
+    /// Counts one more world for each of these rules.
+    pub(super) fn count_exercised(&mut self, exercised: RuleSet) {
         for (index, tally) in self.tallies.iter_mut().enumerate() {
-            tally.exercised += exercised >> index & 1;
+            tally.exercised += u64::from(exercised.contains(index));
         }
     }
 
@@ -122,6 +144,8 @@ impl<C: Controller> Explorer<'_, C> {
     }
 
     /// Builds the observation that the condition of a claim reads. `begins` is the step that is about to execute.
+    ///
+    /// The result has no `planned_on`. `judge_step` adds that, for a plan that is based on a stale listing.
     pub(super) fn seen<'s>(
         &'s self,
         wanted_index: u8,
@@ -130,17 +154,26 @@ impl<C: Controller> Explorer<'_, C> {
         begins: Option<Position>,
     ) -> Seen<'s, C> {
         let steps = self.plans.plan(plan).steps.iter().map(|step| SeenStep {
+            // This is its description, such as `start w/0`.
             says: &step.says,
             row: step.row.map(|row| self.rows.text(row)),
+            // This is true if the step ends that row.
             ends: step.ends,
         });
-        let wanted_of_part = &self.config.wanted[self.part_of(wanted_index)];
-        let wanted = &self.config.wanted[usize::from(wanted_index)].1;
-        let breaks = self.plans.plan(plan).breaks.as_deref();
         let begins = begins.map(|position| {
             let command = self.rows.command(self.plans.command(position));
             (usize::from(position.step), &command.typed)
         });
-        Seen { wanted, known: wanted_of_part, listed, planned_on: None, breaks, steps: steps.collect(), begins }
+        Seen {
+            wanted: self.config.desired_state(wanted_index),
+            // These are all desired states of the same part.
+            known: &self.config.wanted[self.part_of(wanted_index)],
+            listed,
+            planned_on: None,
+            // A controller can have rules of its own, and names the one that its plan breaks.
+            breaks: self.plans.plan(plan).breaks.as_deref(),
+            steps: steps.collect(),
+            begins,
+        }
     }
 }

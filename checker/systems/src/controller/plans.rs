@@ -84,7 +84,7 @@ impl<C: Controller> Plans<C> {
 
         let store = rows.store(&listed)?;
         let remembered = self.memory(memory);
-        let decision = config.controller.observe(&config.wanted[usize::from(wanted)].1, &store, remembered);
+        let decision = config.controller.observe(config.desired_state(wanted), &store, remembered);
 
         let mut steps = Vec::new();
         for step in &decision.steps {
@@ -142,9 +142,14 @@ impl<C: Controller> Plans<C> {
         &self.all[number as usize]
     }
 
+    /// Returns true if a plan has no step.
+    pub(super) fn is_empty(&self, plan: u32) -> bool {
+        self.plan(plan).steps.is_empty()
+    }
+
     /// The position of a plan's first command.
     pub(super) fn first(&self, plan: u32) -> Option<Position> {
-        (!self.plan(plan).steps.is_empty()).then_some(Position { plan, step: 0, command: 0 })
+        (!self.is_empty(plan)).then_some(Position { plan, step: 0, command: 0 })
     }
 
     /// The command at this position.

@@ -29,25 +29,36 @@ pub(super) fn starts_beside_the_current(seen: &Seen<'_, Agent>) -> Option<bool> 
     Some(unended(seen).is_some_and(|it| has_started_version(&it) && was_known_to_planner(seen, &it)))
 }
 
-/// Returns false if the plan is based on a stale listing that lacks this container. Its id may have passed to it from
-/// another container since then. That does not count, because only the small bound reuses ids.
+/// Returns false if the plan is based on a stale listing that lacks this container in this version.
+///
+/// Suppose that the listing has the container `a` in version 1, which is then removed, and that a new container in
+/// version 2 gets the id `a`. The plan's step that ends `a` was not meant for the new one, so the plan has not failed
+/// to end a container of version 2. Only the model reuses ids like this, because it has just a few.
 fn was_known_to_planner(seen: &Seen<'_, Agent>, container: &Container) -> bool {
     let Some(stale_listing) = seen.planned_on else { return true };
     containers(stale_listing).iter().any(|then| then.id == container.id && then.version == container.version)
 }
 
 /// The container that still runs in the slot in which the plan starts another one, although the plan should have ended
-/// it. `None` if the slot has several containers.
+/// it. `None` if the step that begins is no start, or if the slot has several containers.
 fn unended(seen: &Seen<'_, Agent>) -> Option<Container> {
-    // A step names its slot only in its text, so that is compared with the text of a start in the container's slot.
     let (step_index, _) = seen.begins?;
-    let text = seen.steps[step_index].says;
-    let is_in_started_slot = |it: &Container| {
-        let start = Step { action: Action::Start, container: None, ..Step::stop(it) };
-        !it.legacy && start.to_string() == text
-    };
+    let step_text = seen.steps[step_index].says;
 
-    let mut in_slot = containers(seen.listed).into_iter().filter(is_in_started_slot);
+    let mut in_slot = containers(seen.listed).into_iter().filter(|it| is_start_in_slot_of(step_text, it));
     let (only, None) = (in_slot.next()?, in_slot.next()) else { return None };
     if plans_to_end(seen, &only) && runs(&only) { Some(only) } else { None }
+}
+
+/// Returns true if a step starts a container in the slot of this one. A step has its action and its slot only as a
+/// text, such as `start w/0`, so the text is compared with that of such a start.
+fn is_start_in_slot_of(step_text: &str, container: &Container) -> bool {
+    // A legacy container has no replica number, and so no slot.
+    if container.legacy {
+        return false;
+    }
+
+    // `Step::stop` serves only to copy the slot from the container.
+    let start = Step { action: Action::Start, container: None, ..Step::stop(container) };
+    start.to_string() == step_text
 }
